@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schemas/course.json
-# What `quorate ui clusters` begins with. The title of an exercise names its symptom, never its cause.
+# The start page of `quorate ui clusters`. An exercise's title names the symptom, never the cause.
 title: ZooKeeper and Hadoop, hands on
 about: Watch each system work, then repair it. The clusters are simulated in your browser, which also keeps your work.
 zh:

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./schemas/scenario.json
-name: a scheduler that forgets its token is caught
+name: an invariant catches a scheduler that omits its fencing token
 cluster: ./cluster.yaml
 start: running
 let: { old: leading Scheduler }

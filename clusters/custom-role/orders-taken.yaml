@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./schemas/scenario.json
-name: orders are taken until the stock is gone
+name: orders are accepted until the stock runs out
 cluster:
   plugins: [./orders.ts]
   hosts: { shop: { roles: OrderDesk }, m1: {} }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# For `quorate explore`: all four systems, with the cures that cost little. The other known
-# causes are accepted. This folder has a scenario for each of them.
-name: The full stack for storms
+# A target for `quorate explore`: all four systems, with the inexpensive fixes applied. The
+# remaining known failure modes are accepted, and each has a scenario in this directory.
+name: Full stack under random fault schedules
 cluster:
   extends: ../full-stack/cluster.yaml
   conf:

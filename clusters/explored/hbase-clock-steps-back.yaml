@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A cell gets its time stamp from the clock of the RegionServer, and a read returns the cell with
-# the highest one. After the clock is set back, the old value hides the new one. A clock that is
-# slowed down instead, as chronyd does by default, reaches the right time without this.
-name: a clock that steps back hides a new value
+# A cell is timestamped by the RegionServer's clock, and a read returns the cell with the highest
+# timestamp. After the clock is set back, the old value hides the new one. Slewing the clock, as
+# chronyd does by default, avoids the problem.
+name: a backward clock step hides a newly written HBase value
 matrix:
   correction:
     - { name: step, step: { fault: clock, host: [m1, m2, m3], behind: 20s } }

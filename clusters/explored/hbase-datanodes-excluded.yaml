@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The logs of a server avoid up to three DataNodes that have failed, for six hours (HBASE-26347).
-# After a rolling restart of three DataNodes none is left, and the servers that write abort.
-name: a rolling restart of three DataNodes ends the servers of HBase
+# A server's write-ahead log excludes up to three failed DataNodes for six hours (HBASE-26347).
+# After a rolling restart of three DataNodes, none is left, and every server that writes aborts.
+name: a rolling restart of three DataNodes makes the HBase servers abort
 tags: long
 matrix: { excluded: [3, 0] }
 cluster:

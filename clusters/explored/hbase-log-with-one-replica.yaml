@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# While the other DataNodes are down, a RegionServer writes its log to its own host alone. HDFS copies
-# no block of an open file, so that stays so for up to an hour. If the host is lost then, its regions
-# wait for it.
-name: a log that was written without other DataNodes has one replica
+# While the other DataNodes are down, a RegionServer writes its write-ahead log only to its own
+# host. HDFS does not re-replicate the blocks of an open file, so this can last an hour. If the host
+# fails during that time, its regions stay offline until it returns.
+name: a WAL written while the other DataNodes are down has only one replica
 matrix: { down: [m1, none] }
 cluster:
   plugins: [zookeeper, hdfs-ha, hbase]

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# HBase acknowledges an edit when the DataNodes have it in memory. If they all lose power before
-# the kernel has written it, the end of the write-ahead log is gone. `hbase.wal.hsync` waits for
-# their disks.
-name: acknowledged edits are lost with the power
+# HBase acknowledges an edit once the DataNodes have it in memory. If they all lose power before the
+# kernel flushes it, the tail of the write-ahead log is lost. With `hbase.wal.hsync`, HBase waits
+# until the edit is on disk.
+name: acknowledged HBase edits are lost when all DataNodes lose power
 tags: long
 matrix: { hsync: [false, true] }
 cluster:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# For `quorate explore`: HBase on HDFS, with the cures that cost little. The other known
-# causes are accepted. This folder has a scenario for each of them.
-name: HBase for storms
+# A target for `quorate explore`: HBase on HDFS, with the inexpensive fixes applied. The remaining
+# known failure modes are accepted, and each has a scenario in this directory.
+name: HBase under random fault schedules
 cluster:
   extends: ../hbase/cluster.yaml
   conf:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # The host of a paused NameNode still accepts connections. The other NameNode takes over, but a
-# client that has asked the paused one waits for its answer: `ipc.client.rpc-timeout.ms` is 0.
-name: a client waits for a paused NameNode after the failover
+# client that has called the paused one waits forever, because `ipc.client.rpc-timeout.ms` is 0.
+name: a client keeps waiting for a paused NameNode after the failover
 matrix: { timeout: [0, 20000] }
 cluster:
   extends: ../ha-hdfs/cluster.yaml

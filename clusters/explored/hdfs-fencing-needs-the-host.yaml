@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# `sshfence` logs in to the host of the old NameNode. If that host has no power, fencing fails and
-# no NameNode becomes active. A second method that succeeds ends the wait; hdfs-stale-read.yaml
-# shows the price of this one.
-name: sshfence alone cannot fence a host without power
+# `sshfence` logs in to the old NameNode's host. If that host is powered off, fencing fails and no
+# NameNode becomes active. A second fencing method that succeeds unblocks the failover;
+# hdfs-stale-read.yaml shows the risk of the one used here.
+name: sshfence alone cannot fence a powered-off host
 matrix: { second: ["", shell(/bin/true)] }
 cluster:
   extends: ../ha-hdfs/cluster.yaml

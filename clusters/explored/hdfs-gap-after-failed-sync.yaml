@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A NameNode without JournalNodes ends when it cannot sync an edit. At its next start it still reads that
-# edit from the cache of the system, and names the segment after it. A loss of power then takes the edit.
-name: a failed sync and a loss of power leave a gap in the edit log
+# A NameNode without JournalNodes exits when it cannot sync an edit. On restart it still reads that
+# edit from the page cache, and starts the next segment after it. A power failure then loses the edit.
+name: a failed sync followed by a power failure leaves a gap in the edit log
 matrix: { cure: ["true", hdfs dfsadmin -safemode enter && hdfs dfsadmin -saveNamespace] }
 cluster: ./small-hdfs.yaml
 timeline:

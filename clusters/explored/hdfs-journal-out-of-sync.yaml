@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A JournalNode that has missed one edit gets no more until the next segment begins, which takes up
-# to two minutes. It runs and looks healthy, but the NameNode cannot afford to lose another one.
-name: a JournalNode that has come back does not count until the next roll
+# A JournalNode that misses an edit receives no more until the next segment starts, up to two minutes
+# later. It looks healthy in the meantime, but the NameNode cannot tolerate the loss of another one.
+name: a restarted JournalNode does not count toward the quorum until the next log roll
 matrix: { cure: ["true", hdfs dfsadmin -rollEdits] }
 cluster:
   extends: ../ha-hdfs/cluster.yaml

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A client that appends to a file with three replicas wants three DataNodes. When one is gone, it
-# asks for another one, and fails if the cluster has only three. With `best-effort` it goes on.
+# Appending to a file with three replicas requires three DataNodes. When one fails, the client asks
+# for a replacement, and fails if the cluster has only three. With `best-effort`, it continues.
 name: an append fails without a spare DataNode
 matrix: { best-effort: [false, true] }
 cluster:

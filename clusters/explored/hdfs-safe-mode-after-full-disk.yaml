@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A NameNode looks at its disk every 5 s, and enters safe mode with less than 100 MB free. It does
-# not leave safe mode when there is space again. No key changes that, so the cure is a command.
-name: safe mode outlasts a full disk
+# A NameNode checks its disk every 5 s, and enters safe mode if less than 100 MB is free. It does not
+# leave safe mode when space is freed. No property changes this, so an operator has to run a command.
+name: the NameNode stays in safe mode after disk space is freed
 matrix: { command: [get, leave] }
 cluster: ./small-hdfs.yaml
 timeline:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A DataNode is dead after two recheck intervals and ten heartbeats: 10.5 minutes by default. Until
-# then, each new file gets it as a target, and waits more than a minute before it goes on without.
-# A MapReduce job writes about ten files. `dfs.namenode.avoid.write.stale.datanode` helps only if
-# there are more DataNodes than replicas.
-name: each new file waits for a silent DataNode
+# A DataNode is declared dead after two recheck intervals and ten heartbeats: 10.5 minutes by
+# default. Until then, it is chosen as a target for every new file, and the writer waits over a
+# minute before skipping it. A MapReduce job writes about ten files.
+# `dfs.namenode.avoid.write.stale.datanode` helps only if there are more DataNodes than replicas.
+name: an unresponsive DataNode delays every new file
 matrix: { recheck: [300000, 15000] }
 cluster:
   extends: ./small-hdfs.yaml

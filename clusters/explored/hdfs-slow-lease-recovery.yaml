@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# To close the file of a dead writer, one DataNode asks all others that have its last block. The
-# NameNode leaves out a silent one only if two others remain. With two replicas, the DataNode tries
-# to connect 45 times, for 15 minutes. HBase waits that long for the log of a dead RegionServer.
-name: the recovery of a file waits for a silent DataNode
+# To close a dead writer's file, one DataNode contacts all others that hold its last block. The
+# NameNode omits an unresponsive one only if two others remain. With two replicas, the DataNode
+# makes 45 connection attempts over 15 minutes. HBase waits that long for a dead RegionServer's log.
+name: lease recovery waits for an unresponsive DataNode
 matrix: { retries: [45, 1] }
 cluster:
   extends: ./small-hdfs.yaml

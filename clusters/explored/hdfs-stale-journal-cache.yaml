@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A NameNode that is cut off gets an edit to its own JournalNode only. The others give that transaction
-# id to another edit. The JournalNode misses the recovery and keeps the first one in its cache. A
-# standby that tails by RPC compares how many edits the JournalNodes have, and not which ones.
+# A partitioned NameNode writes an edit only to its local JournalNode. The others assign that transaction
+# ID to a different edit. The JournalNode misses the recovery and keeps the first edit in its cache. A
+# standby that tails by RPC compares the JournalNodes' edit counts, not the edits themselves.
 name: a standby applies an edit that was never committed
 tags: long
 matrix: { in-progress: [true, false] }

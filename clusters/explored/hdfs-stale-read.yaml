@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The controller of the active NameNode ends, and the other controller cannot ask that NameNode to
-# step down. `shell(/bin/true)` reports success and stops nothing. Until the old NameNode tries to
-# write, it says that a new directory does not exist. `sshfence` ends it.
-name: a NameNode that was not really fenced answers with old data
+# The active NameNode's failover controller exits, and the other controller cannot ask that NameNode
+# to step down. `shell(/bin/true)` reports success without stopping anything. Until the old NameNode
+# tries to write, it reports that a new directory does not exist. `sshfence` would kill it.
+name: a NameNode serves stale reads when fencing only pretends to succeed
 matrix: { fencing: [shell(/bin/true), sshfence] }
 cluster:
   extends: ../ha-hdfs/cluster.yaml

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A file is closed when the DataNodes have it in memory. The kernel writes it within half a minute.
-# If all its DataNodes lose power before that, no whole replica is left.
-name: a closed file is lost with the power
+# Closing a file only requires that the DataNodes have it in memory. The kernel flushes it within
+# half a minute. If all its DataNodes lose power before then, no complete replica survives.
+name: a closed file is lost when all its DataNodes lose power
 matrix: { synconclose: [false, true] }
 cluster:
   extends: ./small-hdfs.yaml

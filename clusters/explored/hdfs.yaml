@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# For `quorate explore`: the cluster of the book, with the cures that cost little. The other known
-# causes are accepted. This folder has a scenario for each of them.
-name: HDFS for storms
+# A target for `quorate explore`: the textbook's cluster, with the inexpensive fixes applied. The
+# remaining known failure modes are accepted, and each has a scenario in this directory.
+name: HDFS under random fault schedules
 cluster:
   extends: ../ha-hdfs/cluster.yaml
   conf:

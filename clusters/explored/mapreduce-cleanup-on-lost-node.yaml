@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The ResourceManager says that the node of a task is lost. Before the ApplicationMaster runs the task
-# again, it asks that node to stop the container, 19 times. That takes three minutes if the host refuses
-# the connection, and more than nine if it is silent.
-name: a job waits while its master tries to reach a lost node
+# The ResourceManager reports that a task's node is lost. Before it reruns the task, the
+# ApplicationMaster tries 19 times to stop the container on that node. This takes three minutes if
+# the host refuses connections, and more than nine if it is unresponsive.
+name: a job stalls while its ApplicationMaster tries to reach a lost node
 matrix: { wait: [180000, 10000] }
 cluster:
   extends: ../yarn-ha/one-host.yaml

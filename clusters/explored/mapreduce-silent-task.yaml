@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A task ends together with its NodeManager. The new NodeManager has another port, and so is another
-# node. Nobody reports the end of the task until the old node expires, or the ApplicationMaster gives up
-# on the task. Each takes ten minutes by default.
-name: a job waits for a task that ended with its NodeManager
+# A task dies together with its NodeManager. The new NodeManager uses a different port, so it counts
+# as a new node. The task's death goes unnoticed until the old node expires or the ApplicationMaster
+# times the task out. Each takes ten minutes by default.
+name: a job waits for a task that died with its NodeManager
 matrix: { timeout: [600000, 30000] }
 cluster:
   extends: ../yarn-ha/one-host.yaml

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/cluster.json
-# One NameNode, three DataNodes and a client, for the causes that need no failover.
+# One NameNode, three DataNodes and a client, for failure modes that do not involve a failover.
 name: small-hdfs
 plugins: [hadoop-common, hdfs-ha]
 hosts:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The cause `yarn-ha/lock-kept` (YARN-11870). A ResourceManager that is forced to standby keeps the lock of
-# the election, so no other one takes over. Cure: restart it.
-name: a forced change to standby leaves no active ResourceManager
+# The failure mode `yarn-ha/lock-kept` (YARN-11870). A ResourceManager that is forced to standby
+# keeps the election lock, so the other one cannot take over. To fix it, restart the ResourceManager.
+name: forcing a transition to standby leaves no active ResourceManager
 cluster: ../yarn-ha/yarn-only.yaml
 let: { old: active ResourceManager, new: standby ResourceManager }
 timeline:

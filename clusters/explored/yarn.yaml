@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# For `quorate explore`: HDFS and YARN, with the cures that cost little. The other known
-# causes are accepted. This folder has a scenario for each of them.
-name: YARN for storms
+# A target for `quorate explore`: HDFS and YARN, with the inexpensive fixes applied. The remaining
+# known failure modes are accepted, and each has a scenario in this directory.
+name: YARN under random fault schedules
 cluster:
   extends: ../yarn-ha/cluster.yaml
   conf:

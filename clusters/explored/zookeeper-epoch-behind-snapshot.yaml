@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A follower with an empty disk gets a snapshot. It renames `acceptedEpoch`, the snapshot and
-# `currentEpoch`, in this order. Killed before it writes the last one, it finds a snapshot that is
-# newer than its epoch, and refuses to start.
-name: a follower that is killed after its snapshot does not start again
+# A follower with an empty disk receives a snapshot. It renames `acceptedEpoch`, the snapshot and
+# `currentEpoch` into place, in that order. If it is killed before the last step, it finds a
+# snapshot that is newer than its epoch, and refuses to start.
+name: a follower killed right after receiving a snapshot fails to restart
 matrix: { cure: ["true", cp acceptedEpoch currentEpoch] }
 cluster: ../zk-ensemble/cluster.yaml
 let: { late: any follower QuorumPeerMain }

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# For `quorate explore`. No key cures the known causes, which each take one server out, so they are accepted.
-name: ZooKeeper for storms
+# A target for `quorate explore`. The known failure modes each take out one server and have no configuration
+# fix, so they are accepted.
+name: ZooKeeper under random fault schedules
 cluster: ../zk-ensemble/cluster.yaml
 timeline: []
 nemesis:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/cluster.json
-# Five machines with ZooKeeper, HDFS, YARN and HBase, all with high availability. The files in `conf/` are
-# real configuration files: replace them by yours, and name your hosts below.
+# Five hosts with ZooKeeper, HDFS, YARN and HBase, all highly available. The files in `conf/` are
+# real configuration files: replace them with your own, and list your hosts below.
 name: full-stack
 plugins: [zookeeper, journalnode, hdfs-ha, yarn-ha, hbase]
 hosts:

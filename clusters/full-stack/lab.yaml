@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Each host in turn loses power and comes back, while jobs run and a table is written. The table at the end
-# says how long each service was away. Before an upgrade, copy this folder, and put your own configuration
-# files into `conf/`.
-name: the whole platform, one host after another without power
+# Each host in turn loses power and comes back while jobs run and a client writes to a table. The
+# summary at the end shows each service's downtime. Before an upgrade, copy this directory and put
+# your own configuration files in `conf/`.
+name: the full stack survives a power failure on each host in turn
 tags: long
 cluster: ./cluster.yaml
 workloads:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Two faults, chosen by the seed, strike the whole platform one after the other. Each time all services come
-# back, and nothing that was acknowledged is lost. Play it with many seeds:
+# Two faults, chosen by the seed, are injected one after the other. After each, all services recover
+# and no acknowledged write is lost. Run it with many seeds:
 #   quorate run clusters/full-stack/random-faults.yaml --seeds 1..500
-name: the whole platform under random faults
+name: the full stack recovers from random faults
 tags: long
 cluster:
   extends: ./cluster.yaml

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# An access control list gives more users and groups rights to a directory. With default entries, new files
-# get them too, whatever the umask says. Both NameNodes know it, so it holds after a failover.
-name: a colleague reads the reports, also after a failover
+# An access control list grants additional users and groups access to a directory. New files inherit its
+# default entries, regardless of the umask. Both NameNodes store the ACL, so it survives a failover.
+name: an ACL still grants read access after a failover
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
 timeline:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Which alerts fire when the host of the active NameNode dies, and when? It also has a DataNode and a JournalNode.
-# The script stands for the rules of Prometheus, which reads /prom of both NameNodes.
+# Which alerts fire when the active NameNode's host dies, and when? The host also runs a DataNode and a
+# JournalNode. The script stands in for Prometheus alerting rules, and reads /prom on both NameNodes.
 name: alerts fire when a host dies
 cluster:
   extends: ./cluster.yaml

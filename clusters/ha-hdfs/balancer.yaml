@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Three DataNodes are more than half full, and a fourth one joins. HDFS writes new blocks to it, but leaves the
-# old ones where they are until somebody runs the balancer. It copies a block before the NameNode
-# deletes the replica that is too many, so a DataNode may die in the middle.
-name: the balancer fills a new DataNode while another one dies
+# Three DataNodes are more than half full, and a fourth joins. HDFS writes new blocks to it, but
+# does not move existing blocks until the balancer runs. The balancer copies a block before the
+# NameNode deletes the excess replica, so it is safe for a DataNode to die partway through.
+name: the balancer fills a new DataNode even though another DataNode dies
 cluster:
   extends: ./cluster.yaml
   hosts: { m4: { ip: 192.168.0.5 } }

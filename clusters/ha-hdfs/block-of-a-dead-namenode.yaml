@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The active NameNode allocates a block, writes this to the journal, and dies before it answers. The client
-# asks the other NameNode, which knows the block, but not its DataNodes: the journal has no locations.
-name: the active NameNode dies between a new block and its answer
+# The active NameNode allocates a block, journals the allocation, and dies before it replies. The client retries
+# on the other NameNode, which knows the block but not its DataNodes, because locations are not journaled.
+name: the active NameNode dies after allocating a block but before replying
 cluster: ./cluster.yaml
 timeline:
   - let: { old: active NameNode, new: standby NameNode }

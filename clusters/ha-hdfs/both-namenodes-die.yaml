@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Both NameNodes are killed, so there is no candidate for the election. The first one to restart
-# becomes active. If the breadcrumb in ZooKeeper names it, nothing is fenced. If it names the other
-# one, that one is asked to step down, without an answer, and then fenced.
-name: both NameNodes die, and one comes back
+# Both NameNodes are killed, so the election has no candidate. The first one to restart becomes
+# active. If the breadcrumb in ZooKeeper names it, no fencing is needed. If it names the other
+# NameNode, that one is asked to step down, does not respond, and is fenced.
+name: after both NameNodes die, the first to restart becomes active
 cluster: ./cluster.yaml
 matrix:
   first:

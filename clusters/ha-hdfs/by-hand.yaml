@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/cluster.json
-# The machines as the book's chapter on HDFS leaves them, to type the chapter on ZooKeeper by hand:
+# The hosts as they are at the end of the textbook's HDFS chapter, ready for you to type in the ZooKeeper chapter:
 #   quorate shell clusters/ha-hdfs/by-hand.yaml
 # HDFS has run with one NameNode, and is stopped. ZooKeeper is not installed.
 name: ha-hdfs, before the chapter

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A NameNode applies all edits since the last image when it starts. To keep their number small, the
-# standby writes an image every hour and uploads it to the active NameNode. There is no
-# SecondaryNameNode. Only the last two images are kept.
-name: the standby makes the images for both
+# On startup, a NameNode replays all edits since the last image. To keep that short, the standby
+# writes an image every hour and uploads it to the active NameNode. There is no SecondaryNameNode.
+# Only the last two images are kept.
+name: the standby writes checkpoints for both NameNodes
 tags: long
 cluster: ./cluster.yaml
 uptime: 0s # the hour counts from the start of the standby

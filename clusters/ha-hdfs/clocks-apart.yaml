@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The wall clock of the active NameNode's host is set back by an hour, that of the other host
-# ahead by a day. Elections, sessions, health checks and time-outs use the monotonic clock,
-# so nothing happens. Only the dates of files change, because the active NameNode writes
+# The wall clock is set back an hour on the active NameNode's host, and forward a day on
+# the other. Elections, sessions, health checks and timeouts use the monotonic clock, so
+# they are unaffected. Only file timestamps change, because the active NameNode assigns
 # them.
-name: the clocks of the NameNodes' hosts are far apart
+name: clock skew between the NameNode hosts affects only file timestamps
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
 workloads:

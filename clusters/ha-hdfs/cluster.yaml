@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/cluster.json
-# The three machines of the textbook. Each has a ZooKeeper server, a JournalNode and a DataNode;
-# m1 and m2 also have a NameNode and its failover controller. Keys and values are those of the
+# The textbook's three hosts. Each runs a ZooKeeper server, a JournalNode and a DataNode; m1 and
+# m2 also run a NameNode and its failover controller. The configuration is the same as in the
 # book.
 name: ha-hdfs
 plugins: [zookeeper, journalnode, hdfs-ha]

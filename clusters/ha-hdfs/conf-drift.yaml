@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The files on m1 say that nn2 is at m2:9001, but it is at m2:9000. This has no effect until nn2
-# dies. Then the controller on m1 wins the lock, and reads in the breadcrumb that it must fence nn2
-# at m2:9000. Because the addresses differ, it refuses, releases the lock, waits a second, and tries
-# again. No NameNode is active until the files agree.
-name: the hosts do not agree where a NameNode is
+# The configuration on m1 puts nn2 at m2:9001, but it listens on m2:9000. This has no effect until
+# nn2 dies. Then the controller on m1 wins the lock, and learns from the breadcrumb that it must
+# fence nn2 at m2:9000. Because the addresses differ, it refuses, releases the lock, waits a second,
+# and retries. No NameNode is active until the configurations match.
+name: failover is blocked when hosts disagree on a NameNode's address
 cluster:
   extends: ./cluster.yaml
   hosts:

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # A NameNode stays active if its failover controller has exited, because nothing else tells it to
-# step down. Here its host runs the ZooKeeper leader and is cut off. A leader without followers
+# step down. Here its host runs the ZooKeeper leader and is partitioned. A leader without followers
 # steps down after 10 to 13 s, and expires sessions until then. The controller on that host learns
 # that its session has expired, tries three times to open a new one (10 s each, with 5 s between),
 # and exits. The standby NameNode on the other side takes over. When the network is back, the old
-# NameNode still answers reads with old data. After a restart, its controller finds that the lock is
-# taken, and tells it to step down.
-name: a controller gives up, and its NameNode stays active
+# NameNode still serves stale reads. After a restart, its controller finds that the lock is taken,
+# and tells it to step down.
+name: a NameNode stays active after its ZKFC exits
 cluster:
   extends: ./cluster.yaml
   conf:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A failover controller that cannot reach ZooKeeper at its start exits. It waits 10 s for a
-# session, its time-out, and ends with exit code 6. It is not restarted automatically. One
-# ZooKeeper server of three accepts the connection, but gives no session. The NameNodes keep
+# A failover controller exits if it cannot reach ZooKeeper at startup. It waits 10 s (its session
+# timeout) for a session, then exits with code 6. It is not restarted automatically. One of the
+# three ZooKeeper servers accepts the connection, but cannot grant a session. The NameNodes keep
 # running as standbys.
-name: a controller that finds no quorum of ZooKeeper ends
+name: a ZKFC exits at startup if ZooKeeper has no quorum
 cluster: ./cluster.yaml
 start: formatted
 timeline:

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# One of three DataNodes is killed. After 30 s without a heartbeat it is stale, and is read from
-# last. 630 s after its last heartbeat (twice 300 s, plus ten of 3 s) it is dead; this is checked every
-# 300 s. With three DataNodes and three replicas, there is no host for new copies. Reads and
-# writes continue. When the DataNode is back, its replicas count again, and newer blocks are
-# copied to it.
-name: a DataNode is dead after ten and a half minutes
+# One of three DataNodes is killed. After 30 s without a heartbeat it is stale, and readers try it
+# last. It counts as dead 630 s after its last heartbeat (2 × 300 s + 10 × 3 s); the NameNode checks
+# this every 300 s. With three DataNodes and three replicas, there is nowhere to re-replicate to.
+# Reads and writes continue. When the DataNode returns, its replicas count again, and newer blocks
+# are copied to it.
+name: a killed DataNode is declared dead after ten and a half minutes
 cluster: ./cluster.yaml
 timeline:
   - { host: m1, run: "echo hello > /tmp/a.txt && hdfs dfs -put /tmp/a.txt /a.txt" }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # A live DataNode is decommissioned once its blocks have enough replicas elsewhere, and a dead one immediately.
-name: DataNodes are decommissioned while alive, dying and dead
+name: live, dying and dead DataNodes can all be decommissioned
 cluster:
   plugins: [hadoop-common, hdfs-ha]
   hosts:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The commands of an HDFS administrator. Commands about the namespace go to the active NameNode,
-# those about the state of a NameNode to both. saveNamespace needs safe mode, so that nothing
-# changes meanwhile. A DataNode is decommissioned through the file of excluded hosts, and serves
-# until its replicas are copied.
-name: the administrator's commands
+# The commands that an HDFS administrator uses. Namespace commands go to the active NameNode, and
+# commands about a NameNode's state go to both. saveNamespace requires safe mode, so that nothing
+# changes while it runs. A DataNode is decommissioned through the exclude file, and keeps serving
+# until its replicas have been copied.
+name: a tour of the HDFS administration commands
 cluster:
   extends: ./cluster.yaml
   conf:

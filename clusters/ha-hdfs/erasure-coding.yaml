@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# How many of five DataNodes may fail? With RS-3-2, each file is divided into three units of data, and two of
-# parity are computed from them. Any three restore the file, so two DataNodes may die at the same time, as with
-# three replicas, but large files take 1.7 times their size instead of 3 times. Lost units are made again only if
-# there is a DataNode without a unit of that file: here a sixth one.
+# How many of five DataNodes can fail? RS-3-2 splits each file into three data units and computes two
+# parity units. Any three restore the file, so two DataNodes can die at once, as with three replicas,
+# but large files take 1.7 times their size instead of 3 times. Lost units are reconstructed only if
+# some DataNode holds no unit of that file, which is why this cluster has a sixth.
 name: an erasure-coded file survives the loss of two of five DataNodes
 cluster:
   name: ec

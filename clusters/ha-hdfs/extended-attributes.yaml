@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Programs keep notes on files in extended attributes: here where a file came from. They are part of the namespace,
-# so both NameNodes know them, and a snapshot keeps the old value.
-name: a file says where it came from, also after a failover
+# Programs store metadata in extended attributes, in this case a file's origin. Attributes are part
+# of the namespace, so both NameNodes have them, and a snapshot keeps the old value.
+name: extended attributes survive a failover
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
 timeline:

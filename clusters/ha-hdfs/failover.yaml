@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # The last part of the lab. The active NameNode is stopped, and the other one takes over within
 # seconds.
-name: the standby NameNode takes over
+name: the standby takes over when the active NameNode is stopped
 cluster: ./cluster.yaml
 start: running
 let: { old: active NameNode, new: standby NameNode }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The host of the active NameNode loses power, and sshfence is the only fencing method. It cannot
-# connect, so the controller does not know whether the old NameNode still writes. It releases the
-# lock, waits a second, and tries again. No NameNode is active until the host is back. Then ssh
-# connects, finds that nothing uses the port, and succeeds.
-name: with sshfence alone nobody takes over from a dead host
+# The active NameNode's host loses power, and sshfence is the only fencing method. It cannot
+# connect, so the controller cannot tell whether the old NameNode is still writing. It releases the
+# lock, waits a second, and retries. No NameNode is active until the host is back. Then ssh
+# connects, finds no process on the port, and succeeds.
+name: with only sshfence, the standby cannot take over from a powered-off host
 cluster:
   extends: ./cluster.yaml
   without: { warning: hadoop-common/only-sshfence, because: that is what happens here }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The host of the active NameNode loses power, and two fencing methods are configured. sshfence
-# fails after 30 s (dfs.ha.fencing.ssh.connect-timeout); then /bin/true succeeds. With the session
-# (6 to 12 s) and two attempts to connect (40 s) this takes 76 to 84 s. With /bin/true alone it
-# takes 46 to 54 s.
-name: sshfence fails for a dead host, and the next method decides
+# The active NameNode's host loses power, and two fencing methods are configured. sshfence fails
+# after 30 s (dfs.ha.fencing.ssh.connect-timeout); then /bin/true succeeds. Including session expiry
+# (6 to 12 s) and two connection attempts (40 s), the failover takes 76 to 84 s. With /bin/true
+# alone it takes 46 to 54 s.
+name: the next fencing method runs when sshfence cannot reach the host
 cluster:
   extends: ./cluster.yaml
   conf: { hdfs-site.xml: { dfs.ha.fencing.methods: "sshfence\nshell(/bin/true)" } }

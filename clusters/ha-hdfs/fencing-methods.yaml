@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The active NameNode is paused, but its host works. sshfence logs in, finds the process
+# The active NameNode is paused, but its host is up. sshfence logs in, finds the process
 # that uses the port (fuser), and kills it. Compare namenode-paused.yaml, where
 # /bin/true stops nothing. Methods are tried in order until one succeeds; /bin/false
 # always fails.
-name: fencing kills a NameNode that does not answer
+name: sshfence kills an unresponsive NameNode
 cluster:
   extends: ./cluster.yaml
   conf: { hdfs-site.xml: { dfs.ha.fencing.methods: "${{ matrix.methods }}" } }

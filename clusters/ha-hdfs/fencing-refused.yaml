@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # The fencing method shell(/bin/false) always fails. This has no effect while the old NameNode
-# answers the request to step down. Here it was killed, so fencing fails, and the other NameNode
+# responds to the step-down request. Here it was killed, so fencing fails, and the other NameNode
 # does not become active. The controller releases the lock, waits a second, and tries again. When
 # the old NameNode is back, one of the two becomes active.
-name: a fencing method that always fails
+name: a fencing method that always fails blocks the failover
 cluster:
   extends: ./cluster.yaml
   conf: { hdfs-site.xml: { dfs.ha.fencing.methods: shell(/bin/false) } }

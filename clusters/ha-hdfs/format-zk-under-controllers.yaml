@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# ZooKeeper is formatted while the controllers run, although the command warns about it.
+# ZooKeeper is formatted while the controllers are running, despite the command's warning.
 # This deletes the lock, the breadcrumb and their parent. The controllers try to create the
 # lock again. A slow one finds the new parent and continues; a fast one finds no parent and
 # exits. Without the breadcrumb, the next controller fences nothing and makes its NameNode
-# active next to the old one. The JournalNodes refuse the next edit of the old one, and it
+# active alongside the old one. The JournalNodes reject the old NameNode's next edit, and it
 # exits.
-name: formatZK under running controllers leaves two active NameNodes
+name: running formatZK while the ZKFCs are up leaves two active NameNodes
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
 timeline:

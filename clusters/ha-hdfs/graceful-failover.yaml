@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A failover on request, for maintenance. The controller of the target asks the other one to cede.
-# That one has its NameNode step down and deletes the breadcrumb, so nothing is fenced.
-name: a failover on request
+# An operator requests a failover, as for maintenance. The target's controller asks the other controller
+# to cede. That controller makes its NameNode step down and deletes the breadcrumb, so nothing is fenced.
+name: a graceful failover needs no fencing
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
 workloads:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Every command of the HDFS shell at least once, with its errors. Paths without a host refer to
+# Runs every HDFS shell command at least once, including its errors. Paths without a host refer to
 # fs.defaultFS, and the client finds the active NameNode behind that name. Each block has a replica
 # on each of the three DataNodes.
-name: a session with hdfs dfs
+name: a tour of the hdfs dfs commands
 cluster: ./cluster.yaml
 timeline:
   - name: files and directories

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A JournalNode starts with an empty disk. It reports that it is not formatted, and the
-# NameNode continues with the other two. No command formats a single JournalNode. To fix it,
-# copy VERSION from another one and restart it. The next segment includes it, and the syncer
-# copies finished segments, in rounds two minutes apart. Its promises are lost with the disk, so
-# this must not happen to two JournalNodes.
-name: a journal with an empty disk needs the VERSION of another
+# A JournalNode starts with an empty disk. It reports that it is not formatted, and the NameNode
+# continues with the other two. No command formats a single JournalNode. To fix it, copy VERSION
+# from another one and restart it. The next segment includes it, and the syncer copies finalized
+# segments, in rounds two minutes apart. Its promised epoch is lost with the disk, so this must not
+# happen to two JournalNodes.
+name: a JournalNode with an empty disk rejoins once VERSION is copied from a peer
 cluster: ./cluster.yaml
 uptime: 0s # the last checks count and name the first segments
 let: { dir: /root/journalnode/data/hdfs-cluster/current }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# One of three JournalNodes is killed. The active NameNode waits for a majority only, so writes
-# continue. When the JournalNode is back, it gets edits from the next segment on, and fetches what
-# it missed from the others.
-name: a journal that was away is left out until the next segment
+# One of three JournalNodes is killed. The active NameNode only waits for a majority, so writes
+# continue. When the JournalNode is back, it receives edits starting with the next segment, and
+# fetches what it missed from the others.
+name: a restarted JournalNode is skipped until the next segment
 cluster: ./cluster.yaml
 let: { lead: active NameNode }
 timeline:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The host of a JournalNode returns with another address. The NameNode looks up the name again only
-# after a connection to the old address has timed out, and writes there again after the next roll.
-# A NameNode that still has the old address in its DNS cache (30 s) rejects the host's DataNode for as long
-# as their connection lasts, so the DataNode needs another restart.
+# A JournalNode's host comes back with a new address. The NameNode resolves the name again only
+# after a connection to the old address has timed out, and resumes writing to it after the next
+# roll. A NameNode that still has the old address in its DNS cache (30 s) rejects the host's
+# DataNode for as long as their connection lasts, so the DataNode needs another restart.
 name: a NameNode finds a JournalNode at its new address
 cluster: ./cluster.yaml
 start: running

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# start-dfs.sh starts the NameNodes before the JournalNodes. A NameNode that starts tries a refused
+# start-dfs.sh starts the NameNodes before the JournalNodes. A starting NameNode retries a refused
 # call ten times, a second apart, so the JournalNodes can be that late. After that it starts as a
-# standby with an old image. When it should become active, it needs the JournalNodes, and exits
-# after ten more attempts; then the other NameNode does the same. A higher
-# ipc.client.connect.max.retries allows more time.
-name: NameNodes have ten seconds of patience with their journals
+# standby with an old image. To become active it needs the JournalNodes, so it exits after ten more
+# attempts; then the other NameNode does the same. Raising ipc.client.connect.max.retries allows
+# more time.
+name: NameNodes wait only ten seconds for late JournalNodes
 cluster: ./cluster.yaml
 start: formatted
 matrix:

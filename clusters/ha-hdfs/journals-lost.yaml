@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Two of three JournalNodes are lost, so no edit can reach a majority. The active NameNode
-# notices at its next write: after ten attempts, a second apart, if the JournalNodes are dead;
-# after the time-out of 20 s if they hang. Then it exits. The other NameNode wins the lock and
-# asks for a new epoch. It exits too, after ten seconds of refusals or two minutes without an
-# answer. The periodic log roll is a write too, so the fault comes just after one.
-name: no NameNode outlives the majority of its journals
+# Two of three JournalNodes are lost, so no edit can reach a majority. The active NameNode notices
+# on its next write: after ten attempts, a second apart, if the JournalNodes are dead; after the
+# timeout of 20 s if they hang. Then it exits. The other NameNode wins the lock and asks for a new
+# epoch. It exits too, after ten seconds of refused connections or two minutes without a response.
+# The periodic log roll is a write too, so the fault comes just after one.
+name: NameNodes abort when the JournalNode quorum is lost
 cluster: ./cluster.yaml
 matrix:
   journals:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The textbook's lab exactly as printed, and where it fails: the directory for `echo 1 >>`
-# does not exist; ZooKeeper looks for its id in /tmp/zookeeper, because dataDir is in
-# /etc/profile; start-dfs.sh refuses to run as root, because the users are in
-# sbin/hadoop-env.sh. Each cell fixes one more mistake. With all three fixed, two
-# differences remain: nn2 exits at the first start-dfs.sh, and either NameNode can be active
-# at the end.
-name: the chapter's lab as it is printed
+# The textbook's lab exactly as printed, and where it fails: the directory for `echo 1 >>` does
+# not exist; ZooKeeper looks for its ID in /tmp/zookeeper, because dataDir is set in
+# /etc/profile; start-dfs.sh refuses to run as root, because the users are set in
+# sbin/hadoop-env.sh. Each matrix cell fixes one more mistake. With all three fixed, two
+# differences remain: nn2 exits at the first start-dfs.sh, and either NameNode can be active at
+# the end.
+name: the textbook's lab as printed, with its mistakes fixed one at a time
 cluster: ./cluster.yaml # for its texts of core-site.xml and hdfs-site.xml, which are the chapter's
 start: bare
 matrix:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The textbook's lab: install ZooKeeper, install HDFS with two NameNodes, and fail over.
-# The commands are those of the book. Where they would not work, `differs` says why.
-name: HDFS with two NameNodes
+# The textbook's lab: install ZooKeeper, install HDFS with two NameNodes, and fail over. The
+# commands come from the book. Where they would not work, `differs` explains why.
+name: set up HDFS with two NameNodes and fail over
 cluster: ./cluster.yaml
 start: bare # machines, a JDK and Hadoop 3.3.6; nothing is configured, nothing runs
 timeline:

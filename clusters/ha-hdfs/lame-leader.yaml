@@ -4,7 +4,7 @@
 # its session, and tries three times to open a new one (10 s each, with 5 s between). After 45 s
 # without a quorum it exits. The NameNode continues without a controller, until the other side
 # takes over.
-name: a long outage of ZooKeeper can cost a controller
+name: a long ZooKeeper outage can make a ZKFC exit
 cluster: ./cluster.yaml
 seed: 2 # where it does
 let: { lead: active NameNode }

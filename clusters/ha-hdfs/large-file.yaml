@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A file is cut into blocks of 128 MiB (dfs.blocksize). The last block is only as long as its data.
-# Each block has three replicas of its own.
-name: a large file has several blocks
+# A file is split into blocks of 128 MiB (dfs.blocksize). The last block is only as long as its
+# data. Each block has its own three replicas.
+name: a large file is split into several blocks
 cluster: ./cluster.yaml
 timeline:
   - { host: m1, run: dd if=/dev/zero of=/tmp/large bs=1M count=130 }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A lifeline port has handlers of its own, so it answers while the NameNode's other ports do not.
-# A DataNode whose heartbeat is overdue reports there, and is not taken for dead. The failover
-# controller makes its health checks there too.
+# The lifeline port has its own handlers, so it responds even when the NameNode's other ports do
+# not. A DataNode whose heartbeat is overdue reports to it, and is not declared dead. The failover
+# controller also sends its health checks there.
 name: a lifeline keeps a DataNode alive while its heartbeats are stuck
 cluster:
   plugins: [zookeeper, hdfs-ha]

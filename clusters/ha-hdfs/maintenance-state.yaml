@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A DataNode in maintenance may be down without its blocks being copied: the NameNode only keeps
-# dfs.namenode.maintenance.replication.min replicas of each elsewhere. The state needs the list of hosts in JSON.
-name: a DataNode goes into maintenance
+# A DataNode in maintenance can be down without its blocks being copied: the NameNode only keeps
+# dfs.namenode.maintenance.replication.min replicas of each elsewhere. This state requires the JSON hosts file.
+name: blocks are not fully re-replicated while a DataNode is in maintenance
 cluster:
   plugins: [hadoop-common, hdfs-ha]
   hosts:

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Without automatic failover, an administrator decides which NameNode is active. haadmin
-# asks the old active NameNode to step down, fences it if that fails, and never makes a
-# second one active. Here the fencing method succeeds only if the operator has turned off
-# the machine and left a note. Clients try both NameNodes in turn, fifteen times, with
-# growing pauses.
-name: failover by hand
+# Without automatic failover, an administrator decides which NameNode is active. haadmin asks
+# the old active NameNode to step down, fences it if that fails, and never makes two
+# NameNodes active. Here the fencing method succeeds only if the operator has turned off the
+# machine and left a note. Clients try both NameNodes in turn, fifteen times, with increasing
+# backoff.
+name: an administrator fails over manually with haadmin
 cluster:
   extends: ./cluster.yaml
   conf:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# With automatic failover, haadmin refuses to change states by hand. With --forcemanual it asks,
-# warns and does it. The controller then finds its NameNode in an unexpected state. At the second
-# health check it releases the lock, and the other controller wins it, so the change does not
-# last.
-name: under automatic failover a change by hand is refused, or does not last
+# With automatic failover, haadmin rejects manual state transitions. With --forcemanual it warns,
+# asks for confirmation and proceeds. The controller then finds its NameNode in an unexpected state.
+# On the second health check it releases the lock and the other controller wins it, so the change
+# does not last.
+name: with automatic failover, a manual transition is rejected or reverted
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# What monitoring and load balancers read: the state of each NameNode at /jmx and /isActive. After the
-# death of the active one, the other says that it is active, and when that began.
-name: monitoring sees a failover
+# Monitoring systems and load balancers read each NameNode's state from /jmx and /isActive. After
+# the active NameNode dies, the other one reports that it is active, and since when.
+name: /jmx and /isActive reflect a failover
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
 timeline:

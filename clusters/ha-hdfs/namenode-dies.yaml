@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The active NameNode ends by SIGTERM or SIGKILL. Its controller notices at the next health check,
-# and releases the lock by closing its session. The other controller acquires the lock, asks the old
-# NameNode twice to step down, fences it, and makes its own NameNode active. No session has to
-# expire.
-name: the active NameNode dies
+# The active NameNode is terminated with SIGTERM or SIGKILL. Its controller notices at the next
+# health check, and releases the lock by closing its session. The other controller acquires the
+# lock, asks the old NameNode twice to step down, fences it, and makes its own NameNode active. No
+# session has to expire.
+name: the standby takes over when the active NameNode dies
 cluster: ./cluster.yaml
 matrix:
   hit: [stop, kill]

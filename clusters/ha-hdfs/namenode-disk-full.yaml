@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The disk of the active NameNode's host fills up. With less than 100 MB left
+# The disk fills up on the active NameNode's host. With less than 100 MB left
 # (dfs.namenode.resource.du.reserved) the NameNode reports itself unhealthy at the
 # next health check. Its controller releases the lock, and the NameNode steps down
-# when asked. Nothing is fenced. When there is space again, it is a healthy
+# when asked. Nothing is fenced. Once space is freed, it becomes a healthy
 # standby.
-name: the disk of the active NameNode fills up
+name: the active NameNode steps down when its disk fills up
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
 workloads:

@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The host of the active NameNode is cut off, and comes back. The others take over as after a
-# power loss: in 46 to 54 s, or in 59 to 66 s if the host also ran the ZooKeeper leader. On the
-# host itself, the NameNode still believes that it is active. When the network is back, its
-# controller finds the lock taken and tells it to step down. It cannot close its segment, because
-# the JournalNodes have promised a later epoch, and exits. A controller that learned of its
-# expired session while it was cut off has exited, and must be restarted (see
-# controller-gives-up). A client that waited for an answer has waited all the time, because
+# The active NameNode's host is partitioned, and later reconnects. The others take over as
+# after a power loss: in 46 to 54 s, or in 59 to 66 s if the host also ran the ZooKeeper
+# leader. On the isolated host, the NameNode stays active. When the network is back, its
+# controller finds the lock taken and tells it to step down. It cannot close its segment,
+# because the JournalNodes have promised a later epoch, and exits. A controller that learned of
+# its expired session during the partition has exited, and must be restarted (see
+# controller-gives-up). A client with a pending call blocks throughout, because
 # ipc.client.rpc-timeout.ms is 0.
-name: the host of the active NameNode is cut off, and comes back
+name: the active NameNode's host is partitioned and later reconnects
 cluster: ./cluster.yaml
 matrix:
   zookeeper:

@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The host of the active NameNode loses power, so its controller cannot release the lock.
+# The active NameNode's host loses power, so its controller cannot release the lock.
 # - The session expires 10 to 12 s after its last ping, which was up to 4 s before. If the host also
 #   ran the ZooKeeper leader, the followers first wait for syncLimit (10 s) and elect a new one, and
-#   all sessions start again.
-# - Then the other controller tries twice to connect: 20 s each without an answer; 3 s each, with 1
-#   s between, if a neighbour answers "No route to host".
-# - Becoming active takes up to 2 s with one JournalNode less.
-# A client that waits for an answer waits until TCP gives up after 15 minutes.
-name: the host of the active NameNode loses power
+#   all session timers restart.
+# - Then the other controller tries twice to connect: 20 s each without a response, or 3 s each, 1 s
+#   apart, if the error is "No route to host".
+# - Becoming active takes up to 2 s with one JournalNode down.
+# A client with a pending call blocks until TCP gives up after 15 minutes.
+name: the standby takes over when the active NameNode's host loses power
 cluster:
   extends: ./cluster.yaml
   network: { unreachable: "${{ matrix.case.looks }}" }

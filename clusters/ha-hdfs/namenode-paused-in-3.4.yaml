@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # Since Hadoop 3.4, ipc.client.rpc-timeout.ms is 120 s. A client whose call is stuck in a paused
 # NameNode gives up after that time, and finds the new active one. Before 3.4 it waits until the old
-# one goes on: try `--software hadoop=3.3.6`.
-name: a client of Hadoop 3.4 leaves a paused NameNode after two minutes
+# one resumes: try `--software hadoop=3.3.6`.
+name: a Hadoop 3.4 client gives up on a paused NameNode after two minutes
 tags: long
 cluster: { extends: ./cluster.yaml, software: { hadoop: 3.4.2 } }
 let: { old: active NameNode, new: standby NameNode }

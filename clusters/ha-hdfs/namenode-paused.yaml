@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The active NameNode stops answering, but does not end. Its host still accepts connections, so each
-# caller waits: the health check 45 s (started up to 1 s later), the request for a thread dump 20 s,
-# the request to step down 5 s. A client waits forever, because ipc.client.rpc-timeout.ms is 0.
-# /bin/true stops nothing, so the old NameNode still believes that it is active when it continues.
-# The JournalNodes refuse its first write, and it exits.
-name: the active NameNode is paused, and believes when it goes on
+# The active NameNode stops responding, but does not exit. Its host still accepts connections, so
+# every caller waits: the health check for 45 s (starting up to 1 s later), the thread dump request
+# for 20 s, and the step-down request for 5 s. A client waits forever, because
+# ipc.client.rpc-timeout.ms is 0. /bin/true stops nothing, so the old NameNode still considers
+# itself active when it resumes. The JournalNodes reject its first write, and it exits.
+name: a paused NameNode still acts as active when it resumes
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
 workloads:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The host of the standby NameNode returns with another address. Its name is missing from DNS for a
-# while, as that of a pod that is not ready. DataNodes drop the old address, and keep asking.
+# The standby NameNode's host comes back with a new address. Its name is missing from DNS for a while,
+# as happens with a pod that is not ready. DataNodes drop the old address, and keep retrying the lookup.
 name: a NameNode with a new address can take over
 cluster: ./cluster.yaml
 start: running

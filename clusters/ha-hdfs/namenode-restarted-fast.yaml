@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The active NameNode ends and is back before the next health check, which is every 30 s here. It
-# starts as standby, and its controller holds the lock and sees a healthy NameNode, so both would
-# stay standby. The controller therefore also compares the state. At the second difference it
-# releases the lock, and the other one takes over.
-name: a NameNode is restarted before anybody looks
+# The active NameNode restarts before the next health check, which runs every 30 s here. It comes up
+# as a standby, while its controller holds the lock and sees a healthy NameNode, so both would stay
+# in standby. The controller therefore also compares the HA state. On the second mismatch it
+# releases the lock, and the other NameNode takes over.
+name: the ZKFC detects a NameNode that restarts between two health checks
 cluster:
   extends: ./cluster.yaml
   conf: { core-site.xml: { ha.health-monitor.check-interval.ms: 30000 } }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A client leaves an observer that refuses it, but not one that is silent: after each time-out it
-# asks the same one again. Its reads stop for the whole pause, although the active NameNode is well.
-name: a client stays with an observer that hangs
+# A client moves on from an observer that refuses connections, but not from an unresponsive one: after each timeout
+# it retries the same observer. Its reads stall for the whole pause, although the active NameNode is healthy.
+name: a client keeps retrying a hung observer NameNode
 cluster:
   extends: ./with-observer.yaml
   conf: { core-site.xml: { ipc.client.rpc-timeout.ms: 5000 } }

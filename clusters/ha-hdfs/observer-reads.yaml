@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A client writes to the active NameNode and reads from the observer. Each read names the last
-# transaction that the client knows of, and the observer answers only when it has that one.
-name: clients read their own writes from an observer, or from the active NameNode without one
+# A client writes to the active NameNode and reads from the observer. Each read carries the ID of the
+# last transaction that the client has seen, and the observer responds only once it has caught up to it.
+name: clients read their own writes from an observer, and fall back to the active NameNode
 cluster: ./with-observer.yaml
 workloads:
   app: { workload: hdfs-ha/append, host: c1, path: /orders.log, reads: true, every: 1s }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# dfs.namenode.state.context.enabled is off by default. An observer then answers at once, even if
-# it lacks what the client has just written.
-name: without state ids a client misses its own write
+# dfs.namenode.state.context.enabled is off by default. An observer then responds immediately, even
+# if it does not yet have the client's latest write.
+name: without state IDs, an observer read misses the client's own write
 cluster:
   extends: ./with-observer.yaml
   without: [{ warning: hdfs-ha/no-state-ids, because: this scenario shows the mistake }]

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A standby can become an observer, which answers reads. Its controller leaves the election. An
-# observer lags like a standby, so it is useful only if it tails segments in progress. A client must
+# A standby can become an observer, which serves reads. Its controller leaves the election. An
+# observer lags like a standby, so it is useful only if it tails in-progress segments. A client must
 # use its address, or the proxy provider of observer-reads.yaml. An observer must become standby
 # before it can become active.
-name: an observer answers reads and never leads
+name: an observer NameNode serves reads and stays out of the election
 cluster:
   extends: ./three-namenodes.yaml
   conf:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The pseudo-distributed HDFS of most first chapters: all daemons on one host, without high availability.
-# A SecondaryNameNode makes the checkpoints. It is no deputy: when the NameNode dies, nobody takes over.
-name: HDFS on one host, with a SecondaryNameNode
+# Pseudo-distributed HDFS, as in most tutorials: all daemons on one host, without high availability. A
+# SecondaryNameNode writes the checkpoints. It is not a standby, and does not take over when the NameNode dies.
+name: pseudo-distributed HDFS with a SecondaryNameNode
 cluster:
   plugins: [hdfs-ha]
   hosts: [hadoop1]

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # HDFS with a single NameNode: the edits are on its own disk, and there are no
-# JournalNodes and no ZooKeeper. It is active as soon as it runs. While it is down, HDFS
-# is down, and a client gives up at once. After a restart and safe mode, all
-# data is there.
+# JournalNodes and no ZooKeeper. It is active as soon as it starts. While it is down, HDFS
+# is down, and a client gives up at once. After a restart and safe mode, all data is
+# intact.
 name: one NameNode is a single point of failure
 cluster:
   name: hdfs-plain

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# An edit has reached one other JournalNode when the host of the active NameNode is
-# cut off. Two of three have it, so it must survive. The session expires after 6 to 12
-# s, two attempts to connect take 20 s each, and the epoch of the new writer excludes
-# the old one. When the network is back, the old NameNode's next write is refused, and
-# it exits. A client with a pending call gets an error after
+# An edit has reached one other JournalNode when the active NameNode's host is
+# partitioned. Two of three have it, so it must survive. The session expires after 6
+# to 12 s, two connection attempts take 20 s each, and the new writer's epoch fences
+# the old one. When the network is back, the old NameNode's next write is rejected,
+# and it exits. A client with a pending call gets an error after
 # ipc.client.rpc-timeout.ms.
-name: the active NameNode is cut off just as its edit reaches the first journal
+name: the active NameNode is partitioned just as an edit reaches the first remote JournalNode
 cluster:
   extends: ./cluster.yaml
   conf: { core-site.xml: { ipc.client.rpc-timeout.ms: 10000 } }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Three racks, each with a ZooKeeper server, a JournalNode and two DataNodes. One of them loses power. HDFS
-# has a replica of each block elsewhere only if it knows the racks.
-name: a rack loses power
+# Three racks, each with a ZooKeeper server, a JournalNode and two DataNodes. One of them loses
+# power. HDFS keeps a replica of each block in another rack only if it knows the rack topology.
+name: rack awareness keeps all blocks available when a rack loses power
 cluster:
   extends: ./cluster.yaml
   network: { unreachable: neighbour }

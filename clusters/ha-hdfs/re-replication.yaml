@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # With a fourth DataNode, lost replicas can be replaced. Both NameNodes declare the lost
-# one dead after 630 s, at their next check. Only the active one gives orders: a DataNode
-# that has a replica copies it to one that does not. DataNodes ignore the orders of a
+# DataNode dead at their first check after 630 s. Only the active one issues commands: a
+# DataNode that has a replica copies it to one that does not. DataNodes ignore commands from a
 # standby.
-name: a fourth DataNode takes the replicas of a dead one
+name: a dead DataNode's blocks are re-replicated to a fourth DataNode
 cluster:
   extends: ./cluster.yaml
   hosts: { m4: { ip: 192.168.0.5 } }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The lab is repeated from the start, but only the directories of the NameNodes are removed.
-# Formatting asks, because the JournalNodes are not empty, and then fails all the same: with data, they
-# are formatted with `-force` only. This creates a new cluster id. The DataNodes still have the old one,
-# so they refuse to serve, and exit. They join the new cluster after their directories are removed too.
-name: DataNodes do not serve a cluster that was formatted anew
+# The lab is repeated from the start, but only the NameNode directories are removed. Formatting prompts,
+# because the JournalNodes are not empty, and then fails anyway: JournalNodes that hold data can only be
+# formatted with `-force`. This creates a new cluster ID. The DataNodes still have the old ID, so they
+# refuse to serve, and exit. They join the new cluster once their directories are removed too.
+name: DataNodes refuse to join a reformatted cluster
 cluster: ./cluster.yaml
 timeline:
   - { host: m1, run: stop-dfs.sh }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# With one NameNode, HDFS is down while it restarts. A writer waits for its only DataNode, if that says
-# that it stops for an upgrade. Until the upgrade is finalized, deleted blocks stay on the disks.
+# With one NameNode, HDFS is down while it restarts. A writer waits for its only DataNode, if that
+# announces an upgrade restart. Until the upgrade is finalized, deleted blocks stay on disk.
 name: a rolling upgrade with one NameNode
 cluster:
   plugins: [hadoop-common, hdfs-ha]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The steps of Apache's guide to a rolling upgrade. The release stays the same, so no format changes.
-name: a rolling upgrade
+# Follows Apache's rolling upgrade guide. The release stays the same, so the storage format does not change.
+name: a rolling upgrade of an HA cluster
 cluster:
   plugins: [zookeeper, journalnode, hdfs-ha]
   hosts:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A NameNode starts in safe mode, until the DataNodes have reported its blocks. The replicas of a node
-# that is being decommissioned count, too.
-name: safe mode ends although all replicas are on a decommissioning node
+# A NameNode stays in safe mode after startup until the DataNodes have reported its blocks. Replicas
+# on a decommissioning node count too.
+name: the NameNode leaves safe mode even if all replicas are on a decommissioning node
 cluster:
   extends: ../explored/small-hdfs.yaml
   conf:

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A NameNode that starts does not know where its blocks are. It stays in safe mode until DataNodes
-# have reported 99.9 % of them, and for 30 s more. It answers reads, but makes no changes. A
-# NameNode in safe mode is healthy and can become active. With high availability, clients retry a
-# change during this safe mode. If an administrator turns safe mode on, changes fail at once, until
-# it is turned off.
-name: after a restart HDFS waits for its blocks
+# A starting NameNode does not know where its blocks are. It stays in safe mode until DataNodes have
+# reported 99.9 % of them, and for 30 s more. It serves reads, but rejects writes. A NameNode in
+# safe mode is healthy and can become active. With high availability, clients retry writes during
+# this startup safe mode. If an administrator turns safe mode on, writes fail immediately until it
+# is turned off.
+name: a restarted NameNode stays in safe mode until its blocks are reported
 cluster: ./cluster.yaml
 timeline:
   - host: m3

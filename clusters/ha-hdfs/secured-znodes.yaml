@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The lock and the breadcrumb decide which NameNode is active. Without a login, everybody who reaches
-# ZooKeeper can delete them. Here, as in clusters with Kerberos, the failover controllers log in as `nn`,
-# and only `nn` may change their znodes.
+# The lock and the breadcrumb decide which NameNode is active. Without authentication, anyone who
+# can reach ZooKeeper can delete them. Here, as in clusters with Kerberos, the failover controllers
+# log in as `nn`, and only `nn` may change their znodes.
 name: only the failover controllers can change their znodes
 cluster:
   extends: ./cluster.yaml

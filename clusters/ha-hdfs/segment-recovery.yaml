@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# What a new active NameNode does with the JournalNodes before it serves. It claims a new
-# epoch on a majority, which excludes the old writer. It chooses the best copy of the
-# last segment, has a majority accept it, finalizes it, and reads it to the end. It does
-# not wait for the third JournalNode, which has missed an edit and gets the segment
+# Shows how a new active NameNode recovers the journal before it serves. It claims a
+# new epoch on a majority, which fences the old writer. It chooses the best copy of the
+# last segment, has a majority accept it, finalizes it, and reads it to the end. It
+# does not wait for the third JournalNode, which missed an edit and fetches the segment
 # later.
-name: the last segment is made one before anybody writes on
+name: a new active NameNode recovers the last segment before it writes
 cluster: ./cluster.yaml
 uptime: 0s # the last check names the first segment
 let: { old: active NameNode, new: standby NameNode }

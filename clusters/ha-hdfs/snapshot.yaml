@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A snapshot keeps the files of a directory as they were, and costs no copy. Both NameNodes know it, from
-# the edits or from the image, so a deleted file comes back after a failover and after a restart.
-name: a deleted file comes back from a snapshot
+# A snapshot preserves a directory's files without copying them. Both NameNodes load it from the
+# edits or the image, so a deleted file can be restored after a failover and after a restart.
+name: a deleted file is restored from a snapshot
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
 timeline:

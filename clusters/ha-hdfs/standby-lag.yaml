@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The standby reads finished segments every 60 s, and has the active NameNode start a new one if the
-# last is older than 120 s. It therefore lags by up to three minutes. The second scenario also reads
-# segments in progress (dfs.ha.tail-edits.in-progress), every second. A failover needs neither,
-# because the new active NameNode reads all edits first.
-name: how far the standby lags behind
+# The standby reads finalized segments every 60 s, and has the active NameNode start a new one if
+# the last is older than 120 s. It therefore lags by up to three minutes. The second scenario also
+# reads in-progress segments (dfs.ha.tail-edits.in-progress), every second. A failover needs
+# neither, because the new active NameNode reads all edits first.
+name: standby lag depends on whether in-progress edits are tailed
 cluster:
   extends: ./cluster.yaml
   conf:

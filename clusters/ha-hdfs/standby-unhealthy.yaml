@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The active NameNode dies while the disk of the standby is full. There is no candidate, so nobody
-# holds the lock. The first NameNode to recover becomes active: here the standby, when its disk has
-# space again.
+# The active NameNode dies while the standby's disk is full. There is no candidate, so the lock
+# stays free. The first NameNode to recover becomes active: here the standby, once disk space is
+# freed.
 name: the active NameNode dies while the standby is unhealthy
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }

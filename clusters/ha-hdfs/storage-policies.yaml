@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Each DataNode has a disk, and a slow volume for old files ([ARCHIVE]). Storage policies say which files belong
-# where: the policy of a directory holds for new files at once, and for old ones after `hdfs mover` has run.
-name: last year's logs move to the archive
+# Each DataNode has a disk, and a slow volume for old files ([ARCHIVE]). Storage policies decide where files
+# belong. A directory's policy applies to new files immediately, and to existing ones after `hdfs mover` has run.
+name: hdfs mover migrates old files to archive storage
 cluster:
   extends: ./cluster.yaml
   conf:

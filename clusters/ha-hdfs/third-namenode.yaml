@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # Hadoop 3 supports more than two NameNodes. One of three is active, and the other two watch the
-# same lock; the first to create it wins. Two may fail. Only one standby uploads images to the
-# active NameNode; those of the other are refused.
-name: of three NameNodes two may be lost
+# same lock; the first to create it wins. Two can fail. Only one standby uploads images to the
+# active NameNode; the other's uploads are rejected.
+name: HDFS with three NameNodes survives the loss of two
 cluster: ./three-namenodes.yaml
 workloads:
   writer: { workload: hdfs-ha/append, host: m1, path: /orders.log, every: 200ms }

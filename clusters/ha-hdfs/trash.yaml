@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# With fs.trash.interval, -rm moves files into the trash of the user. They stay there for this number of
-# minutes after -expunge, or the NameNode, has put them under their date.
-name: a deleted file comes back from the trash
+# With fs.trash.interval, -rm moves files to the user's trash. They stay there for that many minutes
+# after -expunge, or the NameNode, has moved them into a dated checkpoint.
+name: a deleted file is restored from the trash
 cluster:
   plugins: [hadoop-common, hdfs-ha]
   hosts: { m1: { roles: [NameNode, DataNode] } }

@@ -2,7 +2,7 @@
 # Federation: two nameservices with two NameNodes each share the DataNodes, JournalNodes and
 # ZooKeeper. Each has its own lock, journal and block pool, so a failover of one does not affect the
 # other. DataNodes report to all four NameNodes, and obey the two active ones.
-name: two nameservices fail over apart
+name: two federated nameservices fail over independently
 cluster:
   name: federation
   plugins: [zookeeper, journalnode, hdfs-ha]

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# WebHDFS: programs without Hadoop's libraries read and write files over HTTP. The NameNode sends them
-# to a DataNode for the data. Such a program must find the active NameNode itself: the other one
-# answers with a StandbyException.
-name: a program writes through WebHDFS, and goes on after a failover
+# WebHDFS lets programs read and write files over HTTP without Hadoop's libraries. The NameNode
+# redirects them to a DataNode for the data. Such a program must find the active NameNode itself,
+# because the standby responds with a StandbyException.
+name: a WebHDFS client keeps writing after a failover
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
 timeline:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The failover controller of the active NameNode is killed. The lock stays until its session
-# expires, after 10 to 12 s. Then the other controller asks the NameNode to step down, and it does.
-# Nothing is fenced.
-name: the controller of the active NameNode is killed
+# The active NameNode's failover controller is killed. The lock stays until its session expires,
+# after 10 to 12 s. Then the other controller asks the NameNode to step down, and it does. Nothing
+# is fenced.
+name: killing the active NameNode's ZKFC triggers a failover
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
 timeline:

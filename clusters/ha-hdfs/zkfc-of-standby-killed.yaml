@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The failover controller of the standby is killed. Nothing happens, but no NameNode can take
-# over any more. When the active NameNode dies too, its controller releases the lock, and
-# nobody acquires it. When the killed controller is started again, the standby becomes
+# The standby's failover controller is killed. Nothing happens at first, but failover is
+# no longer possible. When the active NameNode dies too, its controller releases the lock,
+# and the lock stays free. When the killed controller is restarted, the standby becomes
 # active.
-name: without its controller a standby takes over nothing
+name: a standby cannot take over while its ZKFC is down
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
 timeline:

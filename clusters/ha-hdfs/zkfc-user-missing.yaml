@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# HDFS_ZKFC_USER is missing in hadoop-env.sh. As root, start-dfs.sh refuses to start the
-# failover controllers, and starts everything else. Both NameNodes stay standby. Adding the line
-# fixes it.
-name: nobody says as whom the failover controllers run
+# HDFS_ZKFC_USER is missing from hadoop-env.sh. As root, start-dfs.sh refuses to start the failover
+# controllers, but starts everything else. Both NameNodes stay in standby. Adding the line fixes
+# it.
+name: start-dfs.sh does not start the ZKFCs without HDFS_ZKFC_USER
 cluster:
   extends: ./cluster.yaml
   without: { warning: hadoop-common/daemon-user, because: that is what happens here }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Only the ZooKeeper ports are cut, between the host of the active NameNode and the others. The
-# ZooKeeper server on that host has no quorum, so the controller there has no ZooKeeper. Its session
-# expires 6 to 12 s later, and the other controller asks the NameNode to step down. It does. Nothing
-# is fenced.
-name: the controller of the active NameNode is cut off from ZooKeeper
+# Only the ZooKeeper ports are blocked, between the active NameNode's host and the others. The
+# ZooKeeper server on that host has no quorum, so the controller there cannot use ZooKeeper. Its
+# session expires 6 to 12 s later, and the other controller asks the NameNode to step down. It does.
+# Nothing is fenced.
+name: the active NameNode steps down when its ZKFC is partitioned from ZooKeeper
 cluster: ./cluster.yaml
 workloads:
   writer: { workload: hdfs-ha/append, host: m3, path: /orders.log, every: 500ms }

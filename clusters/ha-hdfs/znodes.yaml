@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# HDFS has two znodes in ZooKeeper: the lock, which is deleted with the session of its owner, and
-# the breadcrumb, which stays. Both have the same 29 bytes of protobuf: the nameservice, id, host
-# and ports of the active NameNode. The edits are on the JournalNodes, so nothing grows here. Each
+# HDFS has two znodes in ZooKeeper: the lock, which is deleted with its owner's session, and the
+# breadcrumb, which stays. Both contain the same 29 bytes of protobuf: the nameservice, ID, host and
+# ports of the active NameNode. The edits are on the JournalNodes, so nothing grows here. Each
 # failover creates a new lock, and increments the version of the breadcrumb.
-name: two znodes are all that HDFS has in ZooKeeper
+name: HDFS stores only a lock and a breadcrumb in ZooKeeper
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode, dir: /hadoop-ha/hdfs-cluster }
 timeline:

@@ -2,7 +2,7 @@
 # All ZooKeeper servers are lost. The NameNodes keep their states, and clients continue to read and
 # write, but no failover is possible. When ZooKeeper is back, the sessions are renewed, and the
 # first controller to create the lock wins.
-name: HDFS works without ZooKeeper, but for failover
+name: HDFS keeps serving without ZooKeeper, but cannot fail over
 cluster: ./cluster.yaml
 let: { lead: active NameNode }
 timeline:

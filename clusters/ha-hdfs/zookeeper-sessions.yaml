@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# How failures of ZooKeeper affect HDFS.
-# - One server or the leader is lost: the sessions of the controllers move to another server. No
-#   NameNode changes.
+# How ZooKeeper failures affect HDFS.
+# - One server or the leader is lost: the controllers' sessions move to another server. Neither
+#   NameNode changes state.
 # - A majority is lost: no session expires, and a new leader gives each session its 10 s again.
-# - The session of the active side's controller expires: its lock is deleted, and the other side
-#   takes over. The old NameNode steps down when asked. Nothing is fenced.
-name: sessions outlive servers of ZooKeeper, and a lost session costs the lock
+# - The active controller's session expires: its lock is deleted, and the other side takes over. The
+#   old NameNode steps down when asked. Nothing is fenced.
+name: ZooKeeper server failures do not trigger a failover, but session expiry does
 cluster: ./cluster.yaml
 let: { lead: active NameNode, other: standby NameNode, first: leader QuorumPeerMain }
 timeline:

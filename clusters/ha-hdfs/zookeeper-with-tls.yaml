@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Hadoop 3.3 has no settings for TLS to ZooKeeper. Its ZooKeeper client has: they are Java options, here in the
-# variable for the failover controllers. Other hosts cannot reach the plain port, so the controllers need TLS.
-name: failover controllers reach ZooKeeper with TLS only
+# Hadoop 3.3 has no settings for TLS to ZooKeeper, but its ZooKeeper client reads them from Java options, set
+# here for the failover controllers. Other hosts cannot reach the plaintext port, so the controllers need TLS.
+name: failover controllers connect to ZooKeeper over TLS
 cluster:
   extends: ./cluster.yaml
   conf:

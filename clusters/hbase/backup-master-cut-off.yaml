@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The active master is restarted while the backup master has no contact to ZooKeeper. Afterwards, its
-# watch says that /hbase/master has changed. It must watch again, or it misses the next failure.
-name: a backup master that missed a restart of the active one still takes over
+# The active master restarts while the backup master is disconnected from ZooKeeper. Afterwards, the backup's
+# watch reports that /hbase/master has changed. It must set the watch again, or it will miss the next failure.
+name: a backup master that missed a restart of the active master still takes over
 cluster:
   extends: ./cluster.yaml
   without: { warning: cluster/roles-replaced, because: the backup master has a host of its own }

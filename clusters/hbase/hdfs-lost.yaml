@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The NameNode of HDFS is gone. HBase goes on until it needs a file. When a RegionServer dies, the master
-# cannot split its logs, and aborts; so does the next master.
-name: HDFS is gone
+# The NameNode is down. HBase keeps working until it needs a file. When a RegionServer dies, the
+# master cannot split its logs, and aborts; so does the next master.
+name: HBase masters abort when they cannot split logs without HDFS
 cluster: ./cluster.yaml
 timeline:
   - { fault: kill, process: NameNode, host: m1 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# HDFS is in safe mode, so nobody can create or rename a file. A master that takes over waits for its end.
-name: HDFS is in safe mode
+# HDFS is in safe mode, so files cannot be created or renamed. A master that takes over waits until safe mode ends.
+name: a new HBase master waits for HDFS to leave safe mode
 cluster: ./cluster.yaml
 timeline:
   - { host: m1, run: hdfs dfsadmin -safemode enter }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# HBase from the first start to a crash that loses nothing. Look around in ZooKeeper, create a table with four
-# regions, and kill a RegionServer and the master while clients write. The shell gives up after 8 s if a region
-# is not open, so other clients write here; they wait.
-name: HBase, from the first start to a crash
+# Takes HBase from its first start through a crash without data loss. Inspect ZooKeeper, create a
+# table with four regions, and kill a RegionServer and the master while clients write. The shell
+# gives up after 8 s if a region is not open, so the writes come from other clients, which wait.
+name: start HBase, create a table and recover from crashes
 cluster: ./cluster.yaml
 workloads:
   rows: { workload: hbase/rows, host: m2, regions: 4, every: 500ms } # begins when HBase runs

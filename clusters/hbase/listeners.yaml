@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Each process of HBase has one watcher of ZooKeeper. It calls its listeners in the order in which they were
-# registered, on one thread. A listener that blocks delays the others and all later events: here, the master
-# hears of a dead RegionServer 10 s late, because other listeners are told first.
-name: a slow listener delays the others
+# Each HBase process has one ZooKeeper watcher, which calls its listeners on a single thread, in
+# registration order. A listener that blocks delays the others and all later events. Here, the
+# master learns of a dead RegionServer 10 s late, because other listeners are notified first.
+name: a slow ZooKeeper listener delays the other listeners
 cluster: ./cluster.yaml
 timeline:
   - { fault: hbase/slow-listener, host: m1, as: slow }

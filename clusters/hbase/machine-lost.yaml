@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A whole machine loses power, with its RegionServer and its DataNode. HDFS keeps choosing that DataNode
-# for new files, and by default each writer waits a minute or more for it: then the regions are closed for
-# five minutes, and all writes stop for two. With these keys they are closed for 70 to 150 s: with only
-# three DataNodes, HDFS still falls back on the stale one, but writers give it up sooner.
-name: the machine of a RegionServer loses power
+# A host loses power, taking down its RegionServer and its DataNode. HDFS keeps choosing that DataNode
+# for new files, and by default each writer waits a minute or more for it, so regions are offline for
+# five minutes and all writes stop for two. With these settings, regions are offline for 70 to 150 s:
+# with only three DataNodes, HDFS still falls back on the stale one, but writers give up on it sooner.
+name: regions recover after a RegionServer's host loses power
 cluster:
   extends: ./cluster.yaml
   conf:

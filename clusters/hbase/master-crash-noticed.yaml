@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Only the process of the active master is killed. Its start script runs `hbase master clear`, which deletes
-# the znode of the master, and the waiting master takes over within seconds.
-name: the start script reports the crash of a master
+# Only the active master's process is killed. Its start script runs `hbase master clear`, which
+# deletes the master's znode, and the backup master takes over within seconds.
+name: the start script speeds up failover by deleting a crashed master's znode
 cluster: ./cluster.yaml
 timeline:
   - { fault: kill, process: HMaster, host: m1, as: death }

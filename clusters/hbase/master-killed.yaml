@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The active master is killed. The waiting master takes over when the session of the old one has ended.
-# Clients notice nothing: reads and writes do not need a master.
-name: the active master is killed
+# The active master is killed. The backup master takes over once the old master's session expires.
+# Clients are unaffected, because reads and writes do not need a master.
+name: the backup master takes over when the active master is killed
 cluster: ./cluster.yaml
 matrix:
   hit: [kill, stop] # SIGTERM ends a master without closing its session, too

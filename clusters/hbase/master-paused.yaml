@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The backup master takes over within seconds. But a client first asks the master that it knows whether it
-# still runs, and does so twice. So it waits for two time-outs, which take two minutes by default.
-name: a client waits twice for a paused master
+# The backup master takes over within seconds. But a client first checks twice whether its cached
+# master is still running. It therefore waits for two timeouts, which take two minutes by default.
+name: a client waits for two timeouts on a paused master
 cluster:
   extends: ./cluster.yaml
   conf:

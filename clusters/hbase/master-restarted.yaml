@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The active master is killed and started again on the same host. The new process deletes the znode of its
-# predecessor, so nobody waits for the session to expire. Then both masters try to become the active one, and
-# either can win.
-name: a restarted master deletes the znode of its predecessor
+# The active master is killed and restarted on the same host. The new process deletes its
+# predecessor's znode, so there is no wait for the session to expire. Both masters then compete to
+# become active, and either can win.
+name: a restarted master deletes its predecessor's znode
 cluster: ./cluster.yaml
 timeline:
   - { host: m1, run: rm /tmp/hbase-root-master.znode } # or the start script would tell ZooKeeper

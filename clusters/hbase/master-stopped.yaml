@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# An administrator stops the active master from the shell. It deletes its znode, so the waiting master takes
-# over at once and not only after a session time-out. Clients notice nothing.
-name: the active master is stopped from the shell
+# An administrator stops the active master from the shell. It deletes its znode, so the backup
+# master takes over without waiting for a session timeout. Clients are unaffected.
+name: the backup master takes over immediately when the active master is stopped
 cluster: ./cluster.yaml
 workloads:
   rows: { workload: hbase/rows, host: m3, regions: 3, every: 1s }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# All masters are dead for 73 s. Reads and writes go on; only new tables, the balancer and the recovery of
-# servers must wait for a master.
-name: there is no master
+# All masters are down for 73 s. Reads and writes continue; only table creation, the balancer and
+# server recovery have to wait for a master.
+name: reads and writes continue while all masters are down
 cluster: ./cluster.yaml
 workloads:
   rows: { workload: hbase/rows, host: m3, regions: 3, every: 1s }

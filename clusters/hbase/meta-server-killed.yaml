@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The RegionServer that carries hbase:meta is killed. The master recovers this region before all others,
-# because it needs the table to change any other region. Clients that know where their rows are go on.
-name: the server of hbase:meta is killed
+# The RegionServer that hosts hbase:meta is killed. The master recovers this region first, because it
+# needs the table to reassign any other region. Clients with cached region locations keep working.
+name: hbase:meta is recovered first when its RegionServer is killed
 cluster: ./cluster.yaml
 workloads:
   rows: { workload: hbase/rows, host: m2, regions: 3, every: 1s }

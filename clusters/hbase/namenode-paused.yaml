@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The NameNode stands still. Small writes go on, because the log that takes them is open already. A region
-# that has to flush waits for the NameNode, and refuses writes once its memstore is four times too large.
-name: a busy region waits for the NameNode
+# The NameNode is paused. Small writes continue, because the write-ahead log is already open. A region that
+# has to flush waits for the NameNode, and rejects writes once its memstore reaches four times the flush size.
+name: a busy region blocks writes while the NameNode is paused
 cluster: ./cluster.yaml
 workloads:
   small: { workload: hbase/rows, host: m2, table: small, regions: 1, every: 4s }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The master dies after it has written the new place of a region to hbase:meta, and before it has stored
-# that step. Clients use the region meanwhile. The next master repeats the step, and the RegionServer,
-# which has the region already, only reports it again.
-name: a region that is open is not opened again
+# The master dies after writing a region's new location to hbase:meta, but before persisting that
+# step. Clients use the region in the meantime. The next master repeats the step, and the
+# RegionServer, which already has the region open, just reports it again.
+name: a new master does not reopen a region that is already open
 cluster:
   extends: ./cluster.yaml
   conf: { hbase-site.xml: { zookeeper.session.timeout: 10000 } }

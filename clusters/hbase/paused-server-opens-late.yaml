@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The master gives regions to a server that is paused. When it goes on, it finds the request before it
-# hears that its session has expired. It has lost its log by then, so it cannot open them.
-name: a dead RegionServer opens no region
+# The master assigns regions to a paused server. When the server resumes, it sees the request before
+# it learns that its session has expired. By then it has lost its log, so it cannot open them.
+name: a RegionServer that was declared dead cannot open regions
 cluster: ./cluster.yaml
 timeline:
   - { fault: pause, process: HRegionServer, host: m3, as: pause }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# One application sends too much. An administrator limits the requests to its table, and the others go
-# on as before. RegionServers read the quotas every five minutes by default, here every second.
-name: a quota slows down one application
+# One application sends too many requests. An administrator throttles its table, and other applications
+# are unaffected. RegionServers refresh quotas every five minutes by default, but every second here.
+name: a quota throttles one application without affecting the others
 cluster:
   extends: ./cluster.yaml
   conf:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# An administrator splits, moves and merges regions, and reads in hbase:meta what became of them. The
-# rows stay the same.
+# An administrator splits, moves and merges regions, and checks the result in hbase:meta. The rows
+# stay the same.
 name: regions are split, moved and merged
 cluster: ./cluster.yaml
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Only the process of a RegionServer is killed, and `hbase-daemon.sh`, which started it, lives. The script
-# deletes the znode of the server, so the master need not wait for the end of the session.
-name: the start script reports a crash
+# Only the RegionServer process is killed; `hbase-daemon.sh`, which started it, survives. The script
+# deletes the server's znode, so the master does not have to wait for the session to expire.
+name: the start script speeds up recovery by deleting a crashed RegionServer's znode
 cluster: ./cluster.yaml
 workloads:
   rows: { workload: hbase/rows, host: m2, regions: 3, every: 1s }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A machine needs maintenance. An administrator decommissions its RegionServer, so that its regions move
-# away before it stops, and clients hardly wait.
+# A host needs maintenance. An administrator decommissions its RegionServer, so that its regions
+# move away before it stops, and clients see almost no downtime.
 name: a RegionServer is decommissioned for maintenance
 cluster: ./cluster.yaml
 workloads:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A RegionServer and the script that watches it are killed. Nobody closes its ZooKeeper session, so the
-# master learns of the death when the session ends: 27 to 42 s later, because ZooKeeper grants 40 s and
-# the last sign of life may be 13 s old. Then the master takes the logs of the server away, another
-# server sorts their edits by region, and the regions open elsewhere. A client waits, and loses nothing.
-name: a RegionServer is killed
+# A RegionServer and its wrapper script are killed. Its ZooKeeper session stays open, so the master
+# learns of the crash only when the session expires: 27 to 42 s later, because ZooKeeper grants 40 s
+# and the last ping may be 13 s old. Then the master fences the server's logs, another server splits
+# them by region, and the regions open elsewhere. A client has to wait, but loses no data.
+name: a killed RegionServer's regions reopen after its session expires
 cluster: ./cluster.yaml
 workloads:
   rows: { workload: hbase/rows, host: m2, regions: 3, every: 1s }

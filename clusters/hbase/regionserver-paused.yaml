@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A RegionServer stands still for 47 s, as in a long garbage collection. Its session ends, and the master
-# gives its regions to others. Before that, the master renames the folder of its logs. When the server wakes
-# up, it cannot write to its log any more, and aborts.
-name: a RegionServer is paused
+# A RegionServer is paused for 47 s, as in a long garbage collection. Its session expires, and the
+# master renames its log directory and then reassigns its regions. When the server resumes, it can
+# no longer write to its log, and aborts.
+name: a paused RegionServer aborts when it resumes
 cluster: ./cluster.yaml
 workloads:
   rows: { workload: hbase/rows, host: m2, regions: 3, every: 1s }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A RegionServer is killed and started again at once. The new process registers from the same address, so
-# the master knows that the old one is dead, long before its session ends.
-name: a RegionServer is restarted after a crash
+# A RegionServer is killed and restarted immediately. The new process registers from the same
+# address, so the master knows that the old one is dead long before its session expires.
+name: restarting a crashed RegionServer avoids the wait for session expiry
 cluster: ./cluster.yaml
 workloads:
   rows: { workload: hbase/rows, host: m2, regions: 3, every: 1s }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# SIGTERM stops a RegionServer cleanly: it writes its memory to store files, closes its regions and deletes
-# its znode. There are no logs to split, and the regions are open elsewhere within seconds.
-name: a RegionServer is stopped
+# SIGTERM stops a RegionServer cleanly: it flushes its memstores to store files, closes its regions and
+# deletes its znode. There are no logs to split, and the regions are open elsewhere within seconds.
+name: a cleanly stopped RegionServer's regions reopen within seconds
 cluster: ./cluster.yaml
 workloads:
   rows: { workload: hbase/rows, host: m2, regions: 3, every: 1s }

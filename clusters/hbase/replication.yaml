@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A second cluster gets a copy of all edits. A RegionServer dies before it has sent its last ones. Another
-# server finds its queue in ZooKeeper, reads the rest from its log, and sends it: both clusters are equal.
-name: edits reach a second cluster, although a RegionServer dies
+# All edits are replicated to a second cluster. A RegionServer dies before it has shipped its last edits.
+# Another server finds its queue in ZooKeeper and ships the rest of its log, so both clusters end up identical.
+name: replication delivers all edits even though a RegionServer dies
 cluster:
   extends: ./cluster.yaml
   hosts:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# New settings need a restart of every server. `graceful_stop.sh` moves the regions off a RegionServer
-# before it stops it, and brings them back. `rolling-restart.sh` does that for all, or restarts the masters.
-name: all servers restart while a client writes
+# New settings require a restart of every server. `graceful_stop.sh` moves the regions off a RegionServer before
+# stopping it, and moves them back. `rolling-restart.sh` does that for all RegionServers, or restarts the masters.
+name: a rolling restart of HBase while a client writes
 cluster: ./cluster.yaml
 workloads: { rows: { workload: hbase/rows, regions: 6, every: 2s, host: m2 } }
 timeline:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The shell of HBase at a terminal: a table, rows, versions and counters, and what it says about mistakes.
-name: a person at the HBase shell
+# An interactive HBase shell session: a table, rows, versions and counters, and the errors for common mistakes.
+name: a tour of the HBase shell
 cluster: ./cluster.yaml
 timeline:
   - { terminal: alice, host: m1, run: hbase shell }

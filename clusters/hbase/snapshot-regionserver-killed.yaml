@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A RegionServer dies while a snapshot is taken. The others have written down their part, but the master
-# does not notice that one is missing: it waits for the dead server until its time-out of five minutes,
-# long after the regions have moved. Then the snapshot fails as a whole. A second attempt is complete.
-name: a RegionServer dies during a snapshot
+# A RegionServer dies during a snapshot. The others have written their parts, but the master does
+# not notice that one is missing. It waits for the dead server until its five-minute timeout, long
+# after the regions have moved. Then the whole snapshot fails. A second attempt succeeds.
+name: a snapshot fails when a RegionServer dies while it is being taken
 cluster: ./cluster.yaml
 timeline:
   - host: m1

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# With `hbase.split.wal.zk.coordinated`, as in older releases, the master writes a task for each log of a dead
-# server to /hbase/splitWAL, and RegionServers take the tasks.
-name: logs are split through ZooKeeper
+# With `hbase.split.wal.zk.coordinated`, as in older releases, the master writes a task for each log
+# of a dead server to /hbase/splitWAL, and RegionServers claim the tasks.
+name: WAL splitting is coordinated through ZooKeeper
 cluster:
   extends: ./cluster.yaml
   conf:

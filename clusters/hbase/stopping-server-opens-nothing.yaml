@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # HBase is stopped while m2 and m3 cannot reach the NameNode, so their RegionServers are slow to
-# close their regions. The master offers them hbase:meta, which m1 has closed. They refuse it: nobody
-# would flush it, and a server that stops cleanly leaves no log to split.
-name: a RegionServer that is stopping opens no region
+# close their regions. The master offers them hbase:meta, which m1 has closed. They refuse, because
+# it would never be flushed, and a server that stops cleanly leaves no log to split.
+name: a stopping RegionServer refuses to open regions
 cluster: ./cluster.yaml
 timeline:
   - host: m1

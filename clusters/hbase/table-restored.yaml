@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A table is deleted by mistake. Its snapshot brings it back as it was, without a copy of any data: the
-# files of a deleted table move to /hbase/archive, and stay there as long as a snapshot names them.
-name: a deleted table comes back from a snapshot
+# A table is deleted by mistake, and restored from a snapshot without copying any data. A deleted
+# table's files move to /hbase/archive, and stay there as long as a snapshot references them.
+name: a deleted table is restored from a snapshot
 cluster: ./cluster.yaml
 timeline:
   - host: m1

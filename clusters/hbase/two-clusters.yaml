@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Two clusters of HBase share ZooKeeper and HDFS. Each has its own `zookeeper.znode.parent` and its own folder.
-# They do not notice each other: a table of one is unknown in the other, and when a server of one dies, the
-# other does not move a region.
-name: two clusters on one ensemble
+# Two HBase clusters share ZooKeeper and HDFS. Each has its own `zookeeper.znode.parent` and root
+# directory. They are isolated from each other: neither sees the other's tables, and when a server
+# dies in one cluster, no region moves in the other.
+name: two HBase clusters share one ZooKeeper ensemble
 cluster:
   extends: ./cluster.yaml
   hosts:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Two of three ZooKeeper servers are down for 70 s. Without a majority no session ends, so nobody is declared
-# dead. Masters, RegionServers and connected clients go on.
-name: ZooKeeper has no majority
+# Two of three ZooKeeper servers are down for 70 s. Without a quorum no session expires, so no
+# server is declared dead. Masters, RegionServers and connected clients keep working.
+name: HBase keeps serving while ZooKeeper has no quorum
 cluster: ./cluster.yaml
 workloads:
   rows: { workload: hbase/rows, host: m3, regions: 3, every: 1s }

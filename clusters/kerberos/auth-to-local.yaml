@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The rules of hadoop.security.auth_to_local turn principals into users. The NameNode here has one rule, for
-# daemons: it closes the connection to everybody else, and only its log says why.
-name: the NameNode has no rule for users
+# The rules in hadoop.security.auth_to_local map principals to users. This NameNode has a single
+# rule, for daemons. It closes every other connection, and the reason appears only in its log.
+name: the NameNode rejects principals that match no auth_to_local rule
 cluster:
   extends: ./cluster.yaml
   hosts:

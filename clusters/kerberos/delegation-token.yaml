@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # A delegation token lets a program act for a user whose ticket has expired, as nightly jobs do. It expires after
 # a day unless its renewer renews it, and after a week in any case. Here both times are shorter.
-name: a program goes on without a ticket
+name: a delegation token keeps working after the user's ticket expires
 cluster:
   extends: ./cluster.yaml
   conf:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A job has a delegation token, so it keeps running after the ticket of its user has expired. The ResourceManager
-# renews the token in time, and cancels it after the job.
-name: a job outlives the ticket of its user
+# A job has a delegation token, so it keeps running after its user's ticket has expired. The
+# ResourceManager renews the token in time, and cancels it after the job.
+name: a job keeps running after its user's ticket expires
 cluster:
   extends: ./cluster.yaml
   plugins: [yarn-ha]

@@ -2,7 +2,7 @@
 # HDFS keeps working without its KDC: connections stay open, and daemons keep their tickets. Only new users
 # cannot log in. But once the tickets have expired, here after two minutes, a NameNode cannot open new connections
 # to the JournalNodes. A failover then leaves HDFS without an active NameNode.
-name: the KDC dies, and a failover comes too late
+name: a failover fails once the KDC is down and tickets have expired
 cluster:
   extends: ../ha-hdfs/cluster.yaml
   hosts: { kdc: { roles: [KDC] }, c1: {} }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# `ktadd` gives a principal a new key each time. If you use it to make a second key table, the first one stops
-# working, and so does the daemon that has it. `-norandkey` keeps the key.
-name: a second key table makes the first one useless
+# Each `ktadd` generates a new key for the principal. If you use it to create a second keytab, the
+# first one stops working, and so does the daemon that uses it. `-norandkey` keeps the existing key.
+name: exporting a second keytab invalidates the first
 cluster: ./cluster.yaml
 timeline:
   - { host: c1, run: kinit -kt /etc/security/keytabs/nn.service.keytab nn/c1 }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# HDFS refuses everybody without a ticket, even root. To be the superuser, log in with the key table of the
-# NameNode. Tickets expire, here after ten minutes.
-name: a user needs a ticket
+# HDFS rejects anyone without a ticket, even root. To act as the superuser, log in with the
+# NameNode's keytab. Tickets expire after ten minutes here.
+name: HDFS rejects users without a Kerberos ticket
 cluster: ./cluster.yaml
 timeline:
   - host: c1

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# With Red Hat's krb5.conf, tickets are in a key ring of the kernel, which Java does not read. `klist` shows a
-# ticket, but Hadoop finds none. Set KRB5CCNAME, or default_ccache_name in krb5.conf, to a file.
-name: klist shows a ticket that Hadoop does not see
+# With Red Hat's krb5.conf, tickets are stored in the kernel keyring, which Java does not read. `klist`
+# shows a ticket, but Hadoop finds none. Set KRB5CCNAME, or default_ccache_name in krb5.conf, to a file.
+name: klist shows a ticket that Hadoop cannot find
 cluster:
   extends: ./cluster.yaml
   conf:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Even in a cluster with Kerberos, WebHDFS accepts any user name without a check. With
+# Even in a cluster with Kerberos, WebHDFS accepts any user name without verifying it. With
 # `hadoop.http.authentication.type: kerberos`, `curl` needs a ticket and the option `--negotiate`.
-name: anybody writes through WebHDFS, until it wants a ticket
+name: WebHDFS accepts any user until Kerberos is enabled for HTTP
 cluster:
   extends: ./cluster.yaml
   conf:

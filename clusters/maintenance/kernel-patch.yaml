@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The three masters of HDFS get a new kernel, one after another, while a client appends to a file. Each is rebooted
-# through ssh, as a runbook does it. The next one waits until all daemons are in sync and a client could write.
-name: a kernel patch of the masters loses no write
+# The three HDFS masters get a new kernel, one at a time, while a client appends to a file. Each is rebooted
+# over ssh, as in a runbook. The next reboot waits until all daemons are in sync and a client can write.
+name: patching the kernel on the masters loses no writes
 cluster:
   extends: quorate/hdfs-ha
   systemd: {} # the daemons start at boot

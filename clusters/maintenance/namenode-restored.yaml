@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The only NameNode loses its folder, and starts from an image that was fetched earlier. Files that are newer than
-# the image are gone, which `accept-loss` declares as meant. Their blocks are still on the DataNodes, with generation
-# stamps that the NameNode has not given out yet, so it stays in safe mode until the operator gives them up.
+# The only NameNode loses its directory, and starts from an image that was fetched earlier. Files newer than the
+# image are lost, which `accept-loss` declares as intended. Their blocks are still on the DataNodes, with generation
+# stamps that the NameNode has not issued yet, so it stays in safe mode until the operator discards them.
 name: a NameNode is restored from a backup
 cluster:
   hosts:

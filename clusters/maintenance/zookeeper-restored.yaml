@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# An ensemble goes back to a backup. All servers get the same files: one that kept its own would have the latest
-# transactions, win the election, and undo the restore. What was written after the backup is gone, which the
-# invariants would report as a loss, if `accept-loss` did not say that it is meant.
+# An ensemble is restored from a backup. All servers get the same files, because a server that kept its
+# own would have the latest transactions, win the election, and undo the restore. Writes made after the
+# backup are lost. The invariants would report this if `accept-loss` did not declare it as intended.
 name: ZooKeeper is restored from a backup
 cluster: quorate/zookeeper
 let: { data: /root/zookeeper-3.8.4/data }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/cluster.json
-# A cluster of the shape that companies run: 30 hosts in three racks, with ZooKeeper, HDFS, YARN and HBase under systemd.
-# The files in `conf/` have about 300 keys, as those of a vendor do, and change no time-out.
+# A typical production cluster: 30 hosts in three racks, with ZooKeeper, HDFS, YARN and HBase under systemd.
+# The files in `conf/` set about 300 properties, as a vendor distribution does, and keep the default timeouts.
 name: production
 plugins: [zookeeper, journalnode, hdfs-ha, yarn-ha, hbase]
 hosts:

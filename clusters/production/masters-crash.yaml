@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A process that is killed closes its connections, so its peers notice at once. systemd starts it again after 5 s.
-name: clients go on while the active masters crash
+# A killed process closes its connections, so its peers notice immediately. systemd restarts it after 5 s.
+name: clients keep working when the active masters crash
 cluster: ./cluster.yaml
 start: ready
 let: { old: active NameNode }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The rack has a third of the workers, a ZooKeeper server, a JournalNode, a ResourceManager and an HBase master.
-# When the power is back, systemd starts them all; nobody types a command.
-name: files and rows survive a power cut in one rack
+# The rack has a third of the workers, a ZooKeeper server, a JournalNode, a ResourceManager and an
+# HBase master. When power returns, systemd starts them all without operator action.
+name: files and rows survive a power failure in one rack
 cluster: ./cluster.yaml
 start: ready
 timeline:

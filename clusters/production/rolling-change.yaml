@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A new value reaches the DataNodes of one rack, which restart one after another while a client writes.
-name: the DataNodes of a rack get a new value without an outage
+# A new setting is deployed to the DataNodes of one rack, which restart one at a time while a client writes.
+name: a configuration change rolls out to one rack's DataNodes without an outage
 cluster: ./cluster.yaml
 start: ready
 workloads:

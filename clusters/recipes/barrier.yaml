@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: all go when the last has come
+name: a barrier releases all clients when the last one arrives
 note: |
-  Who comes creates a znode and waits for one named `ready`, which whoever sees that all are there
-  creates: one event wakes them all. A watch can be set on what does not exist yet; `DoubleBarrier` of
-  the client for plugins is made so.
+  Each client creates a znode and waits for one named `ready`. The client that sees that all have
+  arrived creates it, so one event wakes them all. A watch can be set on a znode that does not exist
+  yet. `DoubleBarrier` in the plugin client library works this way.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   hosts: { c1: {}, c2: {}, c3: {} }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a master that works without a condition harms the next one
+name: an invariant catches a deposed master that keeps writing
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   plugins: [recipes]

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: all readers use the new configuration at once, also the one that was away
+name: all readers pick up a new configuration, including one that was disconnected
 note: |
-  Push and pull: ZooKeeper tells each reader that the configuration has changed, and the reader asks
-  for the new one. A reader that misses a change reads the last one when it is back.
+  Push and pull: ZooKeeper notifies each reader that the configuration has changed, and the reader
+  fetches the new one. A reader that misses a change gets the latest value on reconnecting.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   plugins: [recipes]

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: two who count at the same time do not overwrite each other
+name: versioned writes keep concurrent increments from overwriting each other
 note: |
-  To read 10 and write 11 is two steps, and somebody else may count in between. The version says whether
-  that has happened: a write with a version is done only if it still is the one that was read. Whoever is
-  refused reads again. `Counter` of the client for plugins is made so.
+  Reading 10 and writing 11 are two steps, and another client can increment in between. The version
+  detects this: a versioned write succeeds only if the znode is unchanged since the read. A client
+  whose write is rejected reads again. `Counter` in the plugin client library works this way.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   hosts: { c1: {}, c2: {} }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: an exclusive lock passes on when its holder's session expires
+name: an exclusive lock passes to the next client when its holder's session expires
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   hosts: { c1: {}, c2: {} } # clients on machines of their own: a partition cuts between hosts

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a dead member is missed when its session expires, a member that leaves in a moment
+name: a crashed member is detected on session expiry, and a departing one immediately
 note: |
-  Nobody connects to the members to see whether they live: each has an ephemeral znode. How long it
-  takes to miss one is its session time-out, here 6 s.
+  Members are not polled for liveness. Instead, each has an ephemeral znode, so detecting a failure
+  takes one session timeout: 6 s here.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   plugins: [recipes]

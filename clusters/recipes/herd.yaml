@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: what a release of the lock costs when 50 clients want it
+name: the herd effect of releasing a lock that 50 clients are waiting for
 note: |
-  The naive lock wakes all who wait, though one can have it. With a queue each watches the one ahead.
-  `messages-per-release` counts what ZooKeeper and its clients send each other.
+  The naive lock wakes all waiters, although only one can acquire it. With a queue, each watches its
+  predecessor. `messages-per-release` counts the messages between ZooKeeper and its clients.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   plugins: [recipes]

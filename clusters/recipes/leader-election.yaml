@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the next in line leads, and only it is woken
+name: leader election wakes only the next candidate in line
 note: |
-  Everybody stands in line with an ephemeral sequential znode. The lowest leads, and each of the others
-  watches the one right before it: if all watched the leader, all would be woken to find that one of
-  them leads (a herd). `Election` and `Mutex` of the client for plugins are made so.
+  Each candidate creates an ephemeral sequential znode. The lowest number leads, and every other
+  candidate watches its predecessor. If all watched the leader, all would wake up although only one
+  can win (the herd effect). `Election` and `Mutex` in the plugin client library work this way.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   hosts: { c1: {}, c2: {}, c3: {} }

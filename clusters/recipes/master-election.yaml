@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a backup becomes the master, and the old one does no harm
+name: a backup becomes master, and the old master is fenced
 note: |
-  The paused master believes that it still leads when it continues. Each of its writes is done only if
-  its znode still exists, so `recipes/one-master` holds.
+  When the paused master resumes, it still considers itself the leader. Each of its writes is
+  conditional on its znode still existing, so `recipes/one-master` holds.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   plugins: [recipes]

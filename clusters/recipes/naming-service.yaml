@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: no name is given twice, though the leader dies
+name: a naming service issues no duplicate names when the leader dies
 note: |
-  ZooKeeper numbers sequential znodes below one parent. A number whose answer was lost is skipped, so
-  the names have gaps, but `recipes/names-unique` always holds.
+  ZooKeeper numbers the sequential znodes under one parent. If a response is lost, its number is
+  skipped, so the names have gaps, but `recipes/names-unique` always holds.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   plugins: [recipes]

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: every listener hears every message, in order
+name: every listener receives every message in order
 note: |
-  Each message is a sequential znode, and all who listen watch the parent. If the messages were
-  written into one znode, a listener would miss those between two reads.
+  Each message is a sequential znode, and all listeners watch the parent. If all messages were written
+  to a single znode, a listener would miss those written between two reads.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   plugins: [recipes]

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the progress of a dead worker is lost with its session
+name: a dead worker's progress is deleted when its session expires
 note: |
-  The znode of a worker says that it lives, and how far it is. As it is ephemeral, nobody can continue
-  the work of a dead worker. HBase therefore keeps tasks in persistent znodes, with their owner's name.
+  A worker's znode shows that it is alive, and records its progress. The znode is ephemeral, so a dead
+  worker's task cannot be resumed. HBase therefore keeps tasks in persistent znodes, with their owner's name.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   plugins: [recipes]

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: who leaves with quit takes everything along, who is killed leaves it behind
+name: quit deletes ephemeral znodes immediately, but kill leaves them until session expiry
 note: |
-  `quit` closes the session, and its ephemerals are gone at once. A client that is killed says
-  nothing: its ephemerals stay until the session has expired, and nobody may yet take its place.
+  `quit` closes the session, which deletes its ephemeral znodes immediately. A killed client cannot do
+  that, so its znodes stay, and block any replacement, until the session expires.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   hosts: { c1: {}, c2: {} }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: readers share the lock, and a writer has it alone
+name: readers share a lock, and a writer holds it exclusively
 note: |
-  Each reader reads twice while it holds the lock. `recipes/readers-undisturbed` says that both values
-  are always the same.
+  Each reader reads twice while it holds the lock. `recipes/readers-undisturbed` asserts that both
+  values are always the same.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   plugins: [recipes]

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a watch fires once, and what happens before it is set again is not told
+name: a watch fires once and misses changes until it is set again
 note: |
-  The mistake of the first week with ZooKeeper: to count on a watch for every change. It is told of
-  the first one only, and whoever sets it anew must read again, for something may have happened
-  meanwhile.
+  A classic beginner's mistake is to expect a watch to report every change. It fires only for the
+  first one. A client that sets the watch again must also read again, because the znode may have
+  changed in the meantime.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   hosts: { c1: {}, c2: {} }

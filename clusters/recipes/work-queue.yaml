@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: what a dead worker had taken, another one takes
+name: another worker picks up a dead worker's item
 note: |
-  Items are sequential znodes, and to take one is to create an ephemeral znode of its name: one of two
-  who try succeeds. Whoever is done deletes both. Whoever dies leaves the item, and its claim goes with
-  its session: work is done at least once. `Queue` of the client for plugins is made so.
+  Items are sequential znodes. A worker claims one by creating an ephemeral znode of the same name, so
+  only one claim succeeds. When it is done, it deletes both. If it dies, its claim expires and the
+  item remains, so work is done at least once. `Queue` in the plugin client library works this way.
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   hosts: { c1: {}, c2: {} }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A new DataNode joins, and an old one is decommissioned. From then on the cluster needs the new one, and
-# does not miss the old one.
-name: a node joins while another leaves
+# A new DataNode joins, and an old one is decommissioned. From then on the cluster needs the new
+# one, and no longer needs the old one.
+name: a new DataNode replaces a decommissioned one
 cluster:
   hosts:
     nn: { roles: [NameNode] }

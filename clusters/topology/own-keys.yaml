@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A small cluster by roles, with racks and keys of its own. It also runs on the real software.
-name: a cluster with racks and its own keys keeps a replica in each rack
+# A small cluster defined by roles, with racks and custom properties. It also runs on the real software.
+name: a cluster with racks and custom properties keeps a replica in each rack
 cluster:
   hosts:
     nn: { roles: [NameNode] }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# HDFS puts the replicas of a block into two racks. So even with two replicas, a whole rack may fail.
+# HDFS places a block's replicas in two racks, so a whole rack can fail even with only two replicas.
 name: files survive the loss of a rack
 cluster:
   hosts:

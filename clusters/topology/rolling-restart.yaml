@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # Twenty DataNodes are restarted one after another, while a client appends to a file. Each must report
 # its blocks before the next one stops.
-name: a rolling restart of 20 workers loses no write
+name: a rolling restart of 20 workers loses no writes
 cluster:
   hosts:
     nn: { roles: [NameNode] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Two data centres have two ZooKeeper servers each. Neither has a majority, so a fifth server in a third
-# place decides which of them goes on.
+# Two data centres have two ZooKeeper servers each. Neither has a majority, so a fifth server at a
+# third site decides which one keeps serving.
 name: two sites and a tie-breaker survive the loss of either site
 cluster:
   hosts:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Six workers get a new kernel, two at a time. Each is down for longer than the NameNode waits for a heartbeat.
-# In maintenance, that costs no copies of blocks, and files can be read and written meanwhile.
-name: workers reboot in batches under maintenance
+# Six workers get a new kernel, two at a time. Each is down for longer than the NameNode waits for a
+# heartbeat. In maintenance mode, this triggers no re-replication, and files stay readable and writable.
+name: workers reboot in batches using maintenance mode
 cluster:
   hosts:
     m1: { roles: [NameNode] }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a RegionServer is refused, because its clock is wrong
+name: the master rejects a RegionServer with a skewed clock
 exercise:
   message: "Reported time is too far out of sync with master."
   task: "The RegionServer on m3 serves."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a client looks for ZooKeeper on its own host
+name: an HBase client looks for ZooKeeper on localhost
 exercise:
   message: "KeeperErrorCode = ConnectionLoss for /hbase/master"
   task: "The client on c1 reaches HBase and creates the table `orders`."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a RegionServer does not start with a larger block cache
+name: a RegionServer fails to start when its block cache is too large
 exercise:
   message: "RegionServer heap memory allocation is invalid"
   task: "The RegionServer on m3 serves."

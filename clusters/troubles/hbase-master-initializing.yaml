@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the master waits for RegionServers
+name: the master keeps initializing until a RegionServer registers
 exercise:
   message: "org.apache.hadoop.hbase.PleaseHoldException: Master is initializing"
   task: "The master on m1 is active."

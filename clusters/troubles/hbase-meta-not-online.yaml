@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a master waits for hbase:meta after the folder of HBase was deleted
+name: the master waits for hbase:meta after the HBase root directory is deleted
 exercise:
   message: "Master startup cannot progress, in holding-pattern until region onlined."
   task: "A master is active."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a master without its store refuses the old hbase:meta
+name: a master that lost its local store aborts on the existing hbase:meta
 exercise:
   message: "Meta table is not partial, please sideline this meta directory"
   task: "A master is active, and the table `orders` has its row."

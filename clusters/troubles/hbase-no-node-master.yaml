@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a client looks for HBase at the wrong znode
+name: an HBase client uses the wrong parent znode
 exercise:
   message: "KeeperErrorCode = NoNode for /hbase/master"
   task: "The client on c1 reaches HBase and creates the table `orders`."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a row has a column family that the table does not have
+name: a write fails because the column family does not exist
 exercise:
   message: "org.apache.hadoop.hbase.regionserver.NoSuchColumnFamilyException: Column family note does not exist"
   task: "`sh /root/import.sh` on m1 stores its row. After that it creates the file /root/imported."

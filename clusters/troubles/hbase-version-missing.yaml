@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: no master starts without hbase.version
+name: the master fails to start without hbase.version
 exercise:
   message: "hbase.version file is missing."
   task: "A master is active, and the table `orders` has its row."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a RegionServer that was paused ends
+name: a RegionServer aborts after a long pause
 exercise:
   message: "org.apache.hadoop.hbase.YouAreDeadException: Server REPORT rejected; currently processing"
   task: "The RegionServer on m3 serves again."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a DataNode cannot start, because the old one still runs
+name: a DataNode fails to start because the old process is still running
 exercise:
   message: "java.net.BindException: Address already in use"
   task: "The DataNode on m3 uses its new directory, /data/datanode."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the balancer does not start, because the file of a killed one is still open
+name: the balancer fails to start because a killed balancer's lock file is still open
 exercise:
   message: "java.io.IOException: Another Balancer is running."
   task: "`hdfs balancer` runs on m1."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the balancer moves nothing, because the NameNode became active a moment ago
+name: the balancer moves nothing right after the NameNode becomes active
 exercise:
   message: "No block has been moved for 5 iterations. Exiting..."
   task: "The balancer moves blocks from m1 to m2 and m3."

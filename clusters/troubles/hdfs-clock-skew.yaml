@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the clock of a client is wrong
+name: Kerberos rejects a client with a skewed clock
 exercise:
   message: "Clock skew too great (37) - PROCESS_TGS"
   task: "The host c1 has created the directory /data in HDFS."

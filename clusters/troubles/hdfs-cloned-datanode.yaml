@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a DataNode ends, because another one is a copy of it
+name: a DataNode exits because another DataNode is a clone of it
 exercise:
   message: "is expected to serve this storage."
   task: "A DataNode serves on each of the three hosts."

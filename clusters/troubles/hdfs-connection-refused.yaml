@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: no NameNode answers
+name: a client cannot connect to any NameNode
 exercise:
   message: "failed on connection exception: java.net.ConnectException: Connection refused"
   task: "One of the NameNodes is active."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a block cannot be copied, because its only replica is damaged
+name: a block cannot be replicated because its only replica is corrupt
 exercise:
   message: "Checksum error in block"
   task: "Replace the damaged file. Its source is /root/greeting on m1."

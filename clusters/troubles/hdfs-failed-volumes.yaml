@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a DataNode does not start, because one of its directories is unusable
+name: a DataNode fails to start because one of its volumes is unusable
 exercise:
   message: "Too many failed volumes"
   task: "The DataNode on m3 serves."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: sshd refuses the login of sshfence, but not that of ssh
+name: sshfence fails to authenticate although ssh works
 exercise:
   message: "com.jcraft.jsch.JSchException: Auth fail"
   task: "The NameNode that is left becomes active."

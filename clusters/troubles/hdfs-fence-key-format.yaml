@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: sshfence cannot read a key that ssh can
+name: sshfence cannot read a private key that works with ssh
 exercise:
   message: "com.jcraft.jsch.JSchException: invalid privatekey"
   task: "The NameNode that is left becomes active."

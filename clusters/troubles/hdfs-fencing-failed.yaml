@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: nobody takes over, because the dead host cannot be fenced
+name: failover stalls because the dead host cannot be fenced
 exercise:
   message: |-
     Unable to fence service by any configured method.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a file cannot be appended to, because a killed program had it open
+name: an append fails because a killed client still holds the lease
 exercise:
   message: "because this file lease is currently owned by"
   task: "The line `second` is appended to /orders.log."

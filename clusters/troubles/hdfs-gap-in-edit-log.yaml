@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a NameNode was off for so long that the edits it needs are deleted
+name: a NameNode was down for so long that the edits it needs have been purged
 exercise:
   message: "There appears to be a gap in the edit log.  We expected txid 1, but got txid 3."
   task: "The NameNode on m2 is standby again."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a DataNode is refused, because the NameNode finds no name for its address
+name: the NameNode rejects a DataNode whose address has no reverse DNS entry
 exercise:
   message: "Datanode denied communication with namenode because hostname cannot be resolved"
   task: "The DataNode on m3 serves."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a NameNode does not find its list of excluded hosts
+name: a NameNode cannot find its exclude file
 exercise:
   message: "error reading hosts files"
   task: "The NameNode on m2 has its list of excluded hosts."

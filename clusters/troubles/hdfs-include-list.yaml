@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a DataNode is refused, because it is not in the list of hosts
+name: the NameNode rejects a DataNode that is not in the include file
 exercise:
   message: "Datanode denied communication with namenode because the host is not in the include-list"
   task: "The DataNode on m3 serves."

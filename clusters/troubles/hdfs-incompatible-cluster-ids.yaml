@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a DataNode has the data of another cluster
+name: a DataNode's cluster ID does not match the NameNode's
 exercise:
   message: "Incompatible clusterIDs in /root/hdfs/datanode"
   task: "The DataNode on m3 serves again."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: Hadoop does not find Java
+name: Hadoop cannot find Java
 exercise:
   message: "JAVA_HOME is not set and could not be found."
   task: "The DataNode on m3 serves again."

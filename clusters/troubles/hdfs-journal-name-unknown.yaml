@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a NameNode does not start, because it cannot resolve one JournalNode
+name: a NameNode fails to start because it cannot resolve one JournalNode
 exercise:
   message: "Unable to construct journal"
   task: "The NameNode on m2 is a standby."

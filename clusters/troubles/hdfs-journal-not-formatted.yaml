@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a JournalNode lost its disk
+name: a JournalNode is unformatted after losing its disk
 exercise:
   message: "not formatted ; journal id: hdfs-cluster"
   task: "The JournalNode on m3 stores edits again."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a NameNode ends, because most JournalNodes are gone
+name: a NameNode aborts because a majority of JournalNodes is down
 exercise:
   message: "Got too many exceptions to achieve quorum size 2/3."
   task: "One NameNode is active."

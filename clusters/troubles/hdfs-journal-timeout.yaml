@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a NameNode ends, because the JournalNodes answer too late
+name: a NameNode aborts because the JournalNodes respond too slowly
 exercise:
   message: "Timed out waiting 20000ms for a quorum of nodes to respond."
   task: "One NameNode is active, and the other is standby."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the active NameNode stands still for a minute
+name: the active NameNode's JVM pauses for a minute
 exercise:
   message: "Detected pause in JVM or host machine"
   task: "The NameNode that stood still runs again, as the standby."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: no KDC answers
+name: the KDC is unreachable
 exercise:
   message: "Cannot contact any KDC for realm 'LAB' while getting initial credentials"
   task: "The host c1 has a ticket for its own principal, host/c1@LAB."

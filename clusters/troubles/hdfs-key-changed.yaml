@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a NameNode has an old key
+name: a NameNode's keytab is out of date
 exercise:
   message: "GSS initiate failed"
   task: "Clients on c1 reach HDFS again."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a DataNode finds no key for its principal
+name: a DataNode cannot find a key for its principal
 exercise:
   message: "Unable to obtain password from user"
   task: "The DataNode on m1 serves again."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the NameNode listens at 127.0.1.1, where other hosts cannot reach it
+name: the NameNode listens on 127.0.1.1, where other hosts cannot reach it
 exercise:
   message: "Problem connecting to server: m1/192.168.0.2:9000"
   task: "The DataNode on m2 serves."

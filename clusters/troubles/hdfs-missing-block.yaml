@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a file cannot be read, because its only replica is on a dead host
+name: a file is unreadable because its only replica is on a dead host
 exercise:
   message: "Could not obtain block"
   task: "`hdfs dfs -cat /orders` shows the file again."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a NameNode ends at a log roll, because its directory was deleted
+name: a NameNode aborts on a log roll because its directory was deleted
 exercise:
   message: "too few journals successfully started"
   task: "The NameNode on m1 is a standby."

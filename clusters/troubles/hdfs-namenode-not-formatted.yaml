@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a NameNode without data does not start
+name: an unformatted NameNode fails to start
 exercise:
   message: "NameNode is not formatted."
   task: "The NameNode on m2 runs as standby."

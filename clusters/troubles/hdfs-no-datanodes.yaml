@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a file cannot be written, because no DataNode is there
+name: a write fails because no DataNode is available
 exercise:
   message: |-
     could only be written to 0 of the 1 minReplication nodes. There are 0 datanode(s) running and 0 node(s) are excluded in this operation.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a NameNode that was paused ends when it writes again
+name: a paused NameNode aborts on its first write after resuming
 exercise:
   message: "is less than the last promised epoch"
   task: "One NameNode is active, and the other is standby."

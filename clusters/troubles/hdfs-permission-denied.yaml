@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a user may not write to HDFS
+name: a user lacks permission to write to HDFS
 exercise:
   message: 'Permission denied: user=alice, access=WRITE, inode="/":root:supergroup:drwxr-xr-x'
   task: "The user alice has stored /etc/hosts in HDFS, in her home directory."

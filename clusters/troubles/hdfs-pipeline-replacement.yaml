@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: an append fails, because no other DataNode is there
+name: an append fails because no replacement DataNode is available
 exercise:
   message: "Failed to replace a bad datanode on the existing pipeline due to no more good datanodes being available to try."
   mode: hdfs-ha/no-spare-datanode

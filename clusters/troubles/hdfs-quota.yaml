@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a small file does not fit into a quota
+name: a small file exceeds a space quota
 exercise:
   message: "The DiskSpace quota of /reports is exceeded"
   task: "/etc/hosts of m1 is stored in HDFS as /reports/hosts."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: HDFS is read-only, because the disk of the NameNode was full
+name: HDFS stays read-only after the NameNode's disk was full
 exercise:
   message: "Resources are low on NN. Please add or free up more resources"
   mode: hdfs-ha/safe-mode-after-full-disk

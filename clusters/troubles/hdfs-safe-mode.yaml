@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: HDFS stays in safe mode, because the blocks are missing
+name: HDFS stays in safe mode because blocks are missing
 exercise:
   message: "Name node is in safe mode."
   task: "The NameNode on m1 leaves safe mode, and its files can be read."

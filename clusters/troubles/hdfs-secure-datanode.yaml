@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a DataNode with Kerberos is not protected
+name: a Kerberized DataNode fails to start without secure data transfer and web ports
 exercise:
   message: "Cannot start secure DataNode due to incorrect config."
   task: "The DataNode on m1 serves."

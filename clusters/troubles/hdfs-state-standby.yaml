@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: both NameNodes are standby
+name: both NameNodes are in standby
 exercise:
   message: "Operation category READ is not supported in state standby"
   task: "One of the NameNodes is active."

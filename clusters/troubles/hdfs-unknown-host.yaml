@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a client takes the nameservice for a host
+name: a client mistakes the nameservice for a hostname
 exercise:
   message: "java.net.UnknownHostException: hdfs-cluster"
   task: "`hdfs dfs -mkdir /reports` on m3 creates the directory."

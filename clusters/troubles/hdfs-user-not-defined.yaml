@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a start script does not know as whom a daemon runs
+name: a start script fails because a daemon's user variable is not set
 exercise:
   message: |-
     but there is no HDFS_ZKFC_USER defined. Aborting operation.

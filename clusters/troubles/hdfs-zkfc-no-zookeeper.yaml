@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a failover controller does not start without ZooKeeper
+name: a failover controller fails to start without ZooKeeper
 exercise:
   message: "Unable to start failover controller. Unable to connect to ZooKeeper quorum"
   task: "The failover controller on m1 runs."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a failover controller finds no znode of its own
+name: a failover controller cannot find its parent znode
 exercise:
   message: "Unable to start failover controller. Parent znode does not exist."
   task: "The failover controller on m1 runs."

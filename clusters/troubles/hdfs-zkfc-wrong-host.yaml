@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the failover controller does not find its NameNode
+name: a failover controller cannot determine its NameNode ID
 exercise:
   message: "Could not get the namenode ID of this node"
   task: "The failover controller on m2 runs."

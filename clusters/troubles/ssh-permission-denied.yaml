@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a host refuses the ssh key of the start scripts
+name: a host rejects the ssh key that the start scripts use
 exercise:
   message: "Permission denied (publickey,password)."
   task: "`ssh m3 hostname` on m1 writes its answer into /tmp/answer without a password."

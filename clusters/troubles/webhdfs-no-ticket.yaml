@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a program uses WebHDFS without a ticket
+name: WebHDFS rejects a client without a Kerberos ticket
 exercise:
   message: "HTTP ERROR 401 Authentication required"
   task: "The host c1 has created the directory /data in HDFS."

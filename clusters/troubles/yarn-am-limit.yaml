@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a second job waits, although there is enough memory
+name: a second job waits although there is enough memory
 exercise:
   message: "Queue's AM resource limit exceeded."
   task: "The second job, `word count`, ends while the first one still runs."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a new queue is refused, because the capacities do not add up
+name: a new queue is rejected because the capacities do not add up
 exercise:
   message: "Illegal capacity of 1.3 for children of queue root"
   task: "A `pi` job has finished in the queue etl. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."

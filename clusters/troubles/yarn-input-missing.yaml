@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the input of a job is not where the job looks for it
+name: a job fails because its input path does not exist
 exercise:
   message: "Input path does not exist: hdfs://m1:9000/user/root/input"
   task: "A `wordcount` job has counted the words of /etc/hosts. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."

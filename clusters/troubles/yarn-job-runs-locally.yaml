@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: YARN does not know a job, because it runs in its client
+name: a job runs locally and never appears in YARN
 exercise:
   message: "Running job: job_local"
   task: "A `wordcount` job has run on YARN: `yarn application -list -appStates FINISHED` shows it."

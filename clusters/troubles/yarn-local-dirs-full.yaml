@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a job waits, because the disk of the only node is full
+name: a job waits because the only node's disk is full
 exercise:
   message: "1/1 local-dirs usable space is below configured utilization percentage/no more usable space"
   task: "The `wordcount` job, which stays in the state ACCEPTED, runs to its end. Nobody needs the files in /var."

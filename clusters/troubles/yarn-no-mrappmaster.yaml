@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: containers do not find the classes of MapReduce
+name: containers cannot find the MapReduce classes
 exercise:
   message: "Could not find or load main class org.apache.hadoop.mapreduce.v2.app.MRAppMaster"
   task: "A `wordcount` job has counted the words of /input, which is in HDFS. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."

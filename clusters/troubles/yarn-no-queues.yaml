@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a ResourceManager does not start without its queues
+name: a ResourceManager fails to start without a queue configuration
 exercise:
   message: "Queue configuration missing child queue names for root"
   task: "The ResourceManager on m1 is active."

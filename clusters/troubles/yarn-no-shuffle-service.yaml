@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: NodeManagers do not run the shuffle service of MapReduce
+name: NodeManagers are missing the MapReduce shuffle service
 exercise:
   message: "The auxService:mapreduce_shuffle does not exist"
   task: "The map and reduce tasks of a `wordcount` job succeed. Its input is /input in HDFS, its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."

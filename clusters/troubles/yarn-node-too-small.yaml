@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a NodeManager is sent away, because it is too small
+name: the ResourceManager rejects a NodeManager with too few resources
 exercise:
   message: "doesn't satisfy minimum allocations"
   task: "The NodeManager on m1 is registered."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the output directory of a job exists
+name: a job fails because its output directory already exists
 exercise:
   message: "Output directory hdfs://m1:9000/output already exists"
   task: "A `wordcount` job has counted the words of /input, which is in HDFS. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a failover kills the jobs of one queue
+name: a failover kills the jobs in a queue that the standby does not have
 exercise:
   message: "which no longer exists after restart."
   task: "A `pi` job has finished in the queue etl. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."

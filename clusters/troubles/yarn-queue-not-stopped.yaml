@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a queue cannot be removed or renamed while it runs
+name: a running queue cannot be removed or renamed
 exercise:
   message: "cannot be deleted from the capacity scheduler configuration, as the queue is not yet in stopped state"
   task: "A `pi` job has finished in the queue reports. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."

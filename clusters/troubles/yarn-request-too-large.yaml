@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: an ApplicationMaster asks for more memory than a container may have
+name: an ApplicationMaster requests more than the maximum container memory
 exercise:
   message: "Invalid resource request! Cannot allocate containers as requested resource is greater than maximum allowed allocation."
   task: "A `wordcount` job has counted the words of /input, which is in HDFS. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."

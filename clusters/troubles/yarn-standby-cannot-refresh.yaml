@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the standby ResourceManager does not take over
+name: the standby ResourceManager cannot take over because its refresh fails
 exercise:
   message: "Error on refreshAll during transition to Active"
   task: "A ResourceManager is active."

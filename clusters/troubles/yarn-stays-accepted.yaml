@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a job stays ACCEPTED, because no NodeManager is registered
+name: a job is stuck in ACCEPTED because no NodeManager is registered
 exercise:
   message: "Application is added to the scheduler and is not yet activated. Skipping AM assignment as cluster resource is empty."
   task: "The `wordcount` job, which stays in the state ACCEPTED, runs to its end."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a streaming job fails, because `grep` finds nothing in a part of the file
+name: a streaming job fails because `grep` finds no match in one input split
 exercise:
   message: "PipeMapRed.waitOutputThreads(): subprocess failed with code 1"
   task: "A streaming job has written the lines of /hosts with `m1` to the folder /found."

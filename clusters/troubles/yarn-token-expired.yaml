@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a node starts no container, because its clock is ahead
+name: a node cannot start containers because its clock is ahead
 exercise:
   message: "Unauthorized request to start container."
   task: "A `pi` job has finished. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."

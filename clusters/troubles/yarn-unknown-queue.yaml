@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a job is refused, because its queue does not exist
+name: a job is rejected because its queue does not exist
 exercise:
   message: "submitted by user root to unknown queue: reports"
   task: "A `wordcount` job has counted the words of /input. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."

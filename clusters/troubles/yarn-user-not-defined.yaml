@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: start-yarn.sh does not know as whom the ResourceManager runs
+name: start-yarn.sh fails without YARN_RESOURCEMANAGER_USER
 exercise:
   message: |-
     but there is no YARN_RESOURCEMANAGER_USER defined. Aborting operation.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: tasks are killed for their virtual memory
+name: tasks are killed for exceeding the virtual memory limit
 exercise:
   message: "beyond the 'VIRTUAL' memory limit"
   task: "A `pi` job has finished. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."

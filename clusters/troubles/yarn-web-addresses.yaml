@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: with two ResourceManagers, every job fails at its start
+name: with two ResourceManagers, every job fails unless their web addresses are set
 exercise:
   message: "MRClientService.getHttpPort"
   task: "A `pi` job has finished. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."

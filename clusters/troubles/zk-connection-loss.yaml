@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a client of ZooKeeper loses its connection
+name: a ZooKeeper client loses its connection
 exercise:
   message: "KeeperErrorCode = ConnectionLoss for /"
   task: "`zkCli.sh ls /` works on m1."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a server does not start, because its data are damaged
+name: a ZooKeeper server fails to start because its data is corrupt
 exercise:
   message: "Unable to load database on disk"
   task: "The ZooKeeper server on m3 runs again."

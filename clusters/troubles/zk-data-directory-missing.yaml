@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: myid cannot be written, because the data directory does not exist
+name: myid cannot be written because the data directory does not exist
 exercise:
   message: "bash: /root/zookeeper-3.8.4/data/myid: No such file or directory"
   task: "The ZooKeeper server on m1 runs."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a ZooKeeper server listens at 127.0.1.1
+name: peers cannot reach a ZooKeeper server that listens on 127.0.1.1
 exercise:
   message: "Cannot open channel to 2 at election address"
   task: "The ZooKeeper server on m2 joins the others."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a ZooKeeper server has promised a later epoch than that of the leader
+name: a ZooKeeper server's accepted epoch is ahead of the leader's
 exercise:
   message: "Leaders epoch, 1 is less than accepted epoch, 9"
   mode: zookeeper/epoch-ahead

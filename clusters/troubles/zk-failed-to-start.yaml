@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a server does not start, because its disk is full
+name: a ZooKeeper server fails to start because its disk is full
 exercise:
   message: "Starting zookeeper ... FAILED TO START"
   task: "The ZooKeeper server on m3 runs again. Nobody needs the file in /var."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a write to a protected znode is refused
+name: a write to a protected znode is rejected
 exercise:
   message: "Insufficient permission : /salary"
   task: "The znode /salary has the value 2000. It belongs to the user alice, whose password is secret."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a ZooKeeper server refuses its configuration
+name: a ZooKeeper server rejects an invalid configuration
 exercise:
   message: "Invalid config, exiting abnormally"
   task: "The ZooKeeper server on m1 runs again."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a program that is no ZooKeeper client connects to the client port
+name: a non-ZooKeeper client connects to the client port
 exercise:
   message: "advertised length of 1195725856 is either a malformed message or too large to process"
   task: "The health check on m2 uses the right port: `curl` writes what the admin server of m1 answers to `ruok` into /tmp/health."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: dataLogDir is new, and the logs are still in dataDir
+name: a ZooKeeper server fails to start after dataLogDir is set without moving the logs
 exercise:
   message: "Snapshot directory has log files. Check if dataLogDir and dataDir configuration is correct."
   task: "The ZooKeeper server on m3 runs again, with its logs in /root/txlog."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a ZooKeeper server has a log, but no snapshot
+name: a ZooKeeper server has a transaction log but no snapshot
 exercise:
   message: "No snapshot found, but there are log entries. Something is broken!"
   task: "The ZooKeeper server on m3 runs again."

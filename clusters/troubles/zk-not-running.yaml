@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: zkServer.sh status says that ZooKeeper is probably not running
+name: zkServer.sh status reports that ZooKeeper is probably not running
 exercise:
   message: "Error contacting service. It is probably not running."
   task: "`zkServer.sh status` on m1 reports a mode."

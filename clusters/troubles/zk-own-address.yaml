@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a ZooKeeper server cannot listen at its own address
+name: a ZooKeeper server cannot bind to its own address
 exercise:
   message: "Exception while listening to address"
   task: "The ZooKeeper server on m3 serves again."

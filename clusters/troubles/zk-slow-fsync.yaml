@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the disk of a ZooKeeper server is too slow for its log
+name: a slow disk delays a ZooKeeper server's fsync
 exercise:
   message: "fsync-ing the write ahead log in"
   task: "The server on m3 serves with a log on another disk: /root/fast stands for one."

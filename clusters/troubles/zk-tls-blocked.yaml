@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: one server without TLS among others with TLS
+name: a TLS ensemble blocks a server that does not use TLS
 exercise:
   message: "Blocked insecure connection attempt"
   task: "The ZooKeeper server on m1 is a member again."

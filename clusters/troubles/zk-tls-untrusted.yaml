@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a client does not trust the certificate of the servers
+name: a client does not trust the servers' certificate
 exercise:
   message: "unable to find valid certification path to requested target"
   task: "On c1, `zkCli.sh -server m1:2281` creates the znode /app."

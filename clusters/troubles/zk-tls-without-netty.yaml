@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: secureClientPort without Netty
+name: secureClientPort does not work without Netty
 exercise:
   message: "SSL isn't supported in NIOServerCnxn"
   task: "The ZooKeeper server on m1 runs again, with its port for TLS."

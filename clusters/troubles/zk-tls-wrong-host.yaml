@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the certificate of a server is for another host
+name: a server's certificate was issued for a different host
 exercise:
   message: "Failed to verify both host address and host name"
   task: "`zkCli.sh -server m1:2281 create /app 1` works."

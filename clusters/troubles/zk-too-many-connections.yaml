@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a server refuses more connections from one address
+name: a server rejects too many connections from one address
 exercise:
   message: "Too many connections from /192.168.0.5 - max is 1"
   task: "The znode /orders exists. Create it from c1, where another client must stay connected."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a znode is larger than one server can read
+name: a znode exceeds one server's jute.maxbuffer limit
 exercise:
   message: "java.io.IOException: Unreasonable length = 5088"
   task: "The ZooKeeper server on m3 serves again."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a four-letter word is not executed
+name: a four-letter command is not on the whitelist
 exercise:
   message: "stat is not executed because it is not in the whitelist."
   task: "The server on m1 answers the four-letter word `stat`."

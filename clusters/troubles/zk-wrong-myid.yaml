@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the number in myid has no line in zoo.cfg
+name: the ID in myid has no matching server line in zoo.cfg
 exercise:
   message: "My id 4 not in the peer list"
   task: "The ZooKeeper server on m1 runs again."

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Logs of containers are on the disks of their nodes. With yarn.log-aggregation-enable, the nodes copy them
-# to HDFS when the application has ended, and `yarn logs` finds them also when a node is gone.
-name: the logs of a job outlive its node
+# Container logs are stored on each node's local disks. With yarn.log-aggregation-enable, the nodes
+# copy them to HDFS when the application finishes, so `yarn logs` finds them even if a node is gone.
+name: aggregated logs stay available after a job's node is lost
 cluster:
   extends: ./one-host.yaml
   conf: { yarn-site.xml: { yarn.log-aggregation-enable: true } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# An ApplicationMaster that dies is started again, once: yarn.resourcemanager.am.max-attempts is 2.
-name: the ApplicationMaster is killed, and killed again
+# An ApplicationMaster that dies is restarted once, because yarn.resourcemanager.am.max-attempts is 2.
+name: a killed ApplicationMaster is restarted only once
 cluster: ./cluster.yaml
 timeline:
   - host: m3

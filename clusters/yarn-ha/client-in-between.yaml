@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A client looks for a ResourceManager while none is active. The first change of side is immediate; before
-# each further one it waits 15 to 45 s, although the new one is active long before.
+# A client looks for a ResourceManager while none is active. Its first failover is immediate. Before
+# each later one it waits 15 to 45 s, although the new ResourceManager is active much sooner.
 name: a job is submitted while no ResourceManager is active
 cluster: ./cluster.yaml
 let: { old: active ResourceManager, new: standby ResourceManager }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/cluster.json
-# Three machines with HDFS and YARN, both with high availability. m1 and m2 have a ResourceManager, and
-# each machine has a NodeManager. Keys and values are those of the book, with two shorter time-outs.
+# Three hosts with HDFS and YARN, both highly available. m1 and m2 run a ResourceManager, and every
+# host runs a NodeManager. The configuration is the textbook's, with two shorter timeouts.
 name: yarn-ha
 plugins: [zookeeper, journalnode, hdfs-ha, yarn-ha]
 hosts:

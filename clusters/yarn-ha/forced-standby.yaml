@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The command makes the ResourceManager standby, but its elector keeps the lock (YARN-11870). So the
-# other one cannot take over, until somebody makes one active by hand.
-name: a forced change to standby leaves no ResourceManager active
+# The command moves the ResourceManager to standby, but its elector keeps the lock (YARN-11870). The
+# other one therefore cannot take over until an operator activates one manually.
+name: a ResourceManager that is forced to standby keeps the election lock
 cluster: ./yarn-only.yaml
 let: { old: active ResourceManager }
 timeline:

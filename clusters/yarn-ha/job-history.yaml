@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# An ApplicationMaster ends with its job. Afterwards clients ask the JobHistoryServer, and without it they
-# knock at port 10020 until they give up.
-name: the history of finished jobs
+# An ApplicationMaster exits with its job. After that, clients query the JobHistoryServer. If it is
+# not running, they retry port 10020 until they give up.
+name: clients need the JobHistoryServer to query finished jobs
 cluster:
   extends: ./one-host.yaml
   conf:

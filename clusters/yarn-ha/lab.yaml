@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The theory chapter on YARN, played: two ResourceManagers elect the active one, keep their state in
-# ZooKeeper, and a job runs on while the one that it was submitted to goes away. Where the chapter errs,
-# `differs` says what is so.
-name: HA-YARN, a job survives its ResourceManager
+# Demonstrates the textbook's chapter on YARN: two ResourceManagers elect an active one and keep
+# their state in ZooKeeper, and a job keeps running when the one it was submitted to fails. Where
+# the chapter is wrong, `differs` describes the real behaviour.
+name: a YARN job survives a ResourceManager failover
 cluster: ./cluster.yaml
 start: formatted # HDFS has its namespace; nothing runs
 timeline:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Without automatic failover both ResourceManagers start as standby, and somebody makes one active. The old
-# one is told nothing when another is forced to be active: it finds out at the next check of its state
-# store, which it makes once in a session time-out (hadoop.zk.timeout-ms).
-name: ResourceManagers are made active by hand
+# Without automatic failover, both ResourceManagers start in standby until an operator activates
+# one. The old one is not notified when another is forced to become active. It finds out at the next
+# check of its state store, which runs once per session timeout (hadoop.zk.timeout-ms).
+name: an administrator activates ResourceManagers manually
 cluster:
   extends: ./yarn-only.yaml
   conf: { yarn-site.xml: { yarn.resourcemanager.ha.automatic-failover.enabled: false } }

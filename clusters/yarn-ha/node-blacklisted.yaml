@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A job avoids a node on which its tasks have failed: three by default, and here one. It ignores its
-# blacklist once that has a third of the nodes, but by then the next attempt has a container elsewhere.
-name: a job avoids the node on which its task has failed
+# A job avoids a node after a number of task failures there: three by default, and one here. It ignores its
+# blacklist once that covers a third of the nodes, but by then the next attempt has a container elsewhere.
+name: a job blacklists the node where its task failed
 cluster: ./cluster.yaml
 timeline:
   - host: m3

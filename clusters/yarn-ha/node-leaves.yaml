@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # A host needs maintenance while a job runs on it. Its NodeManager gets no new containers, and leaves when
-# the job has ended. Without `-g`, the node would go at once, and the job would repeat its tasks.
-name: a node leaves when its work is done
+# the job has finished. Without `-g`, the node would leave immediately, and the job would rerun its tasks.
+name: a gracefully decommissioned node finishes its work before it leaves
 cluster:
   extends: ./cluster.yaml
   conf:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A node is lost when it has been silent for yarn.nm.liveness-monitor.expiry-interval-ms, 30 s here.
-# The ResourceManager looks three times in this period.
-name: nodes are killed, paused and stopped
+# A node is marked lost after yarn.nm.liveness-monitor.expiry-interval-ms (30 s here) without a
+# heartbeat. The ResourceManager checks three times per interval.
+name: the ResourceManager detects killed, paused and stopped NodeManagers
 cluster: ./yarn-only.yaml
 timeline:
   - { fault: kill, process: NodeManager, host: m1, as: kill }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A NodeManager ends while it runs a job, and starts again. Containers are processes of their own.
-# - By default, the next NodeManager does not know them. The ResourceManager starts another
-#   ApplicationMaster, and the task begins anew.
-# - With yarn.nodemanager.recovery.enabled, it takes them up, and the job goes on.
-# - A NodeManager that is stopped, not killed, ends its containers first, unless it is "supervised".
-name: a NodeManager starts again during a job
+# A NodeManager restarts while it is running a job. Containers are separate processes.
+# - By default, the next NodeManager does not know about them. The ResourceManager starts another
+#   ApplicationMaster, and the task starts over.
+# - With yarn.nodemanager.recovery.enabled, it recovers them, and the job continues.
+# - A NodeManager that is stopped rather than killed terminates its containers first, unless it is "supervised".
+name: a NodeManager restarts during a job
 matrix:
   restart:
     - { name: by default, hit: kill, recovery: false, supervised: false, masters: 2 }

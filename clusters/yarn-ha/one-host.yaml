@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/cluster.json
-# One machine with HDFS and YARN, without high availability: enough for scenarios about single jobs.
+# One host with HDFS and YARN, without high availability: enough for scenarios about single jobs.
 name: one-host
 plugins: [hdfs-ha, yarn-ha]
 hosts:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # After kill -9 the lock stays until ZooKeeper expires the session (hadoop.zk.timeout-ms, 10 s). A
-# standby does not listen for nodes, so each node waits 15 to 45 s between two tries.
-name: a ResourceManager is killed, and the other one takes over when its session expires
+# standby does not listen for nodes, so each node waits 15 to 45 s between attempts.
+name: the standby takes over when a killed ResourceManager's session expires
 cluster: ./yarn-only.yaml
 let: { old: active ResourceManager, new: standby ResourceManager }
 timeline:

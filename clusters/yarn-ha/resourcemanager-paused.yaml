@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Others see a paused ResourceManager as a killed one, but its host still accepts connections: a
-# NodeManager whose heartbeat is on the way waits for the answer without a limit
-# (ipc.client.rpc-timeout.ms is 0), until the old ResourceManager goes on.
-name: a ResourceManager is paused, and its nodes wait for it
+# A paused ResourceManager looks like a killed one, except that its host still accepts connections.
+# A NodeManager with a heartbeat in flight waits indefinitely for the response
+# (ipc.client.rpc-timeout.ms is 0), until the old ResourceManager resumes.
+name: NodeManagers keep waiting for a paused ResourceManager
 cluster: ./yarn-only.yaml
 let: { old: active ResourceManager, new: standby ResourceManager }
 timeline:

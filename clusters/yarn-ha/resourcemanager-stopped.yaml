@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # A clean stop deletes the breadcrumb and closes the session, so the lock is free at once. Nodes that
-# look for the new active ResourceManager before it listens wait 15 to 45 s before the next try.
-name: a ResourceManager is stopped, and the other one takes over at once
+# look for the new active ResourceManager before it is listening wait 15 to 45 s before they retry.
+name: the standby takes over immediately when the active ResourceManager is stopped
 cluster: ./yarn-only.yaml
 let: { old: active ResourceManager, new: standby ResourceManager }
 timeline:

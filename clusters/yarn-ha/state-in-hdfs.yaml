@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# `FileSystemRMStateStore`, the default class, keeps the state in files. In HDFS the other ResourceManager
-# can read them, so jobs survive a failover. But nothing keeps an old active one from writing there.
-name: the state of YARN is in HDFS
+# `FileSystemRMStateStore`, the default class, keeps the state in files. In HDFS the other ResourceManager can
+# read them, so jobs survive a failover. But nothing stops a formerly active ResourceManager from writing there.
+name: jobs survive a failover with the ResourceManager state in HDFS
 cluster:
   extends: ./cluster.yaml
   without: { warning: yarn-ha/unfenced-store, because: that is what happens here }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# `-format-state-store` asks nothing and checks nothing. The active ResourceManager notices at its next
-# write, and until then everything looks well.
-name: the state store is deleted under an active ResourceManager
+# `-format-state-store` runs without a prompt or any safety check. The active ResourceManager
+# notices on its next write, and everything looks healthy until then.
+name: the state store is formatted while a ResourceManager is active
 cluster: ./yarn-only.yaml
 let: { lead: active ResourceManager }
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Hadoop Streaming runs any command as mapper and reducer, here `awk` and a script. The job counts how often
-# each user has logged in. Meanwhile the ResourceManager dies, and the job goes on.
-name: shell commands as a MapReduce job, which survives its ResourceManager
+# Hadoop Streaming runs any command as mapper and reducer, here `awk` and a script. The job counts
+# how often each user has logged in. Meanwhile the ResourceManager dies, and the job continues.
+name: a Hadoop Streaming job survives a ResourceManager failure
 cluster: ./cluster.yaml
 let: { old: active ResourceManager }
 timeline:

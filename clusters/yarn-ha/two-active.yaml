@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# An operator makes the standby active by force, so there are two. Both say `active`, for neither has
-# written since. The first write of the old one fails, because the state store belongs to the new one
-# now. A client whose job was refused goes on to the new one.
-name: two active ResourceManagers, until the state store fences one
+# An operator forces the standby to become active, so both report `active` until one of them writes.
+# The old one's first write fails, because the state store now belongs to the new one. A client
+# whose job was rejected fails over to the new one.
+name: the state store fences one of two active ResourceManagers
 cluster: ./cluster.yaml
 let: { old: active ResourceManager, new: standby ResourceManager }
 timeline:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Many class texts leave yarn.resourcemanager.recovery.enabled at its default, false. The other
-# ResourceManager takes over as always, but knows no application: when a node registers, its
+# Many tutorials leave yarn.resourcemanager.recovery.enabled at its default, false. The other
+# ResourceManager takes over as usual, but knows of no applications. When a node registers, its
 # containers are stopped, and the job is lost.
-name: without recovery a failover loses the job
+name: a failover loses the job when recovery is disabled
 cluster:
   extends: ./cluster.yaml
   without: { warning: yarn-ha/recovery-off, because: that is what happens here }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Without a majority no ResourceManager can hold the lock, and the active one steps down by itself
-# after the session time-out. While there is no leader no session expires, so the same one is active
-# again afterwards.
-name: ZooKeeper loses its majority, and no ResourceManager is active
+# Without a quorum no ResourceManager can hold the lock, and the active one steps down after the
+# session timeout. Sessions do not expire while ZooKeeper has no leader, so the same ResourceManager
+# becomes active again afterwards.
+name: no ResourceManager is active while ZooKeeper has no quorum
 cluster: ./yarn-only.yaml
 let: { lead: active ResourceManager }
 timeline:

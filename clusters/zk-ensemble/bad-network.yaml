@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A network that loses 5 % of the packets and delays the others by 200 ms. TCP retransmits lost
-# packets, and ZooKeeper tolerates the delay as long as it is well below syncLimit.
-name: loss and delay make an ensemble slow, not wrong
+# The network drops 5 % of packets and delays the rest by 200 ms. TCP retransmits lost packets, and
+# ZooKeeper tolerates the delay as long as it is well below syncLimit.
+name: packet loss and delay slow an ensemble down without affecting correctness
 cluster: ./cluster.yaml
 timeline:
   - { fault: loss, between: [m1, m2, m3], rate: 5%, for: 2m, as: lossy }

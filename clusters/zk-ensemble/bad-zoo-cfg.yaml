@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # Mistakes in zoo.cfg. The server exits with code 2 and logs the reason; `zkServer.sh start` only
 # reports the failure.
-name: a wrong zoo.cfg is refused
+name: a server rejects an invalid zoo.cfg
 cluster: ./cluster.yaml
 start: configured
 timeline:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A byte in a follower's log is damaged. The checksum does not match, and the server refuses to
+# A byte in a follower's log is corrupted. The checksum does not match, and the server refuses to
 # start. zkTxnLogToolkit.sh can recompute the checksum, but cannot restore the byte, so the server
-# starts with wrong data. It is better to delete its files, and let it copy the data of the leader,
-# as this scenario does at the end.
-name: a repaired checksum is not a repaired transaction
+# starts with wrong data. It is better to delete its files, and let it copy the leader's data, as
+# this scenario does at the end.
+name: repairing a checksum does not repair the corrupt transaction
 cluster: ./cluster.yaml
 without:
   invariant: zookeeper/prefix-consistency

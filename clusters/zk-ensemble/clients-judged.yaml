@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # Sessions read, write and watch at random while the leader dies and a follower is paused. The
-# servers record the changes of each transaction, so invariants can check every answer with its
-# Stat, every watch event and every refusal.
-name: whatever servers go through, clients hear nothing that is wrong
+# servers record the changes of each transaction, so invariants can check every response with its
+# Stat, every watch event and every error.
+name: clients get only correct responses while servers fail
 cluster:
   extends: ./cluster.yaml
   hosts: { c1: {} }

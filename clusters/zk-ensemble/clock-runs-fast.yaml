@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The clock of the leader runs 50 % too fast, so its 30 seconds take 20. It expires a silent client
-# 10 seconds too early, and pings its followers more often.
+# The leader's clock runs 50 % fast, so it counts 30 seconds in 20. It expires an unresponsive
+# client 10 seconds early, and pings its followers more often.
 name: a leader with a fast clock expires sessions early
 cluster: { extends: ./cluster.yaml, hosts: { c1: {} } }
 timeline:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The wall clock of the leader is set ahead by a day. Sessions are not affected, because time-outs
-# use the monotonic clock. The dates in a Stat change, because the leader writes them. Do not use
+# The leader's wall clock is set forward a day. Sessions are not affected, because timeouts use the
+# monotonic clock. The timestamps in a Stat change, because the leader assigns them. Do not use
 # ctime and mtime to order events.
-name: a clock that is set wrong changes dates, not sessions
+name: a wrong wall clock affects timestamps but not sessions
 cluster: { extends: ./cluster.yaml, hosts: { c1: {} } }
 timeline:
   - host: c1

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/cluster.json
-# The three machines of the textbook, each with a ZooKeeper server. The configuration is
-# zoo_sample.cfg (tickTime 2000, initLimit 10, syncLimit 5, clientPort 2181) with the keys below.
+# The textbook's three hosts, each with a ZooKeeper server. The configuration is zoo_sample.cfg
+# (tickTime 2000, initLimit 10, syncLimit 5, clientPort 2181) plus the properties below.
 name: zk-ensemble
 plugins: [zookeeper]
 hosts:

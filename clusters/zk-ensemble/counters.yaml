@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Clients increment counters by compare-and-set while the leader is killed and the next one is cut
-# off. If a connection breaks during a write, the client does not know whether the write was
+# Clients increment counters by compare-and-set while the leader is killed and the next one is
+# partitioned. If a connection breaks during a write, the client does not know whether the write was
 # executed. It must neither repeat it nor count it. At the end, all acknowledged increments must be
-# there.
-name: counters lose nothing when a leader dies and the next one is cut off
+# present.
+name: counters lose no increments when one leader dies and the next is partitioned
 cluster: { extends: ./cluster.yaml, hosts: { c1: {}, c2: {} } }
 workloads:
   counting: { workload: zookeeper/counters, host: [c1, c2], every: 200ms }

@@ -2,7 +2,7 @@
 # Port 3888 is blocked everywhere. A running ensemble does not notice, because only elections use
 # this port. When the leader dies, the other two servers cannot elect a new one, although they can
 # reach each other on all other ports.
-name: a blocked election port is noticed only when the leader dies
+name: a blocked election port goes unnoticed until the leader dies
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain }
 timeline:

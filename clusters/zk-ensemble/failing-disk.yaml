@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # fsync fails with an input/output error. The server cannot know what is on the disk, so it exits at
 # the first error.
-name: a server whose disk fails ends itself rather than lie
+name: a server exits when fsync fails
 cluster: ./cluster.yaml
 let: { lead: leader QuorumPeerMain, broken: any follower QuorumPeerMain }
 timeline:

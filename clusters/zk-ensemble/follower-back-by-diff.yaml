@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A follower that missed a few writes gets only these: DIFF. The leader keeps the last 500 committed
-# transactions in memory for this.
-name: a follower that was down for a while gets what it missed
+# A follower that missed a few writes receives only those writes (DIFF). The leader keeps the last
+# 500 committed transactions in memory for this purpose.
+name: a follower that was briefly down catches up with a DIFF
 cluster: ./cluster.yaml
 let: { lead: leader QuorumPeerMain, away: any follower QuorumPeerMain }
 timeline:

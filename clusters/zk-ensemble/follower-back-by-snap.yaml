@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A follower that missed more than the 500 transactions in the leader's memory gets the whole tree:
-# SNAP. This is expensive for a large tree, so do not leave a server down for long in a busy
+# A follower that missed more than the 500 transactions in the leader's memory receives the whole
+# tree (SNAP). This is expensive for a large tree, so do not leave a server down for long in a busy
 # ensemble.
-name: a follower that was down for too long gets a whole snapshot
+name: a follower that was down too long receives a full snapshot
 cluster: ./cluster.yaml
 let: { lead: leader QuorumPeerMain, away: any follower QuorumPeerMain }
 timeline:

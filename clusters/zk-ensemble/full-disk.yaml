@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The disk of the leader is full. It cannot write its log, so it steps down, and the others elect
-# a new leader. It keeps trying to join, but cannot write the new epoch until there is space
-# again.
-name: a server with a full disk gives up its role, and is back when there is room
+# The leader's disk is full. It cannot write its log, so it steps down, and the others elect
+# a new leader. It keeps trying to join, but cannot write the new epoch until space is
+# freed.
+name: a leader with a full disk steps down, and rejoins once space is freed
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain, others: each follower QuorumPeerMain }
 timeline:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The disk of a follower hangs. A follower that does not acknowledge a proposal within syncLimit
-# is disconnected, even if it answers pings. It cannot join again, because that also needs the
+# A follower's disk hangs. A follower that does not acknowledge a proposal within syncLimit
+# is disconnected, even if it answers pings. It cannot rejoin, because that also needs the
 # disk.
-name: a follower with a hung disk is thrown out after syncLimit
+name: a follower with a hung disk is dropped after syncLimit
 cluster: ./cluster.yaml
 let: { lead: leader QuorumPeerMain, slow: any follower QuorumPeerMain }
 timeline:

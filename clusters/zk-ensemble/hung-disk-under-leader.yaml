@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The disk of the leader hangs: writes never return. The leader still sends pings, so its followers
-# stay. With both followers, the ensemble continues, because two disks are a quorum. With one
-# follower less nothing is committed any more, although every server reports that it is fine. Only a
-# write shows the problem.
-name: a hung disk under the leader leaves an ensemble that looks healthy
+# The leader's disk hangs: writes never return. The leader still sends pings, so its followers stay
+# connected. With both followers up, the ensemble keeps working, because two disks are a quorum.
+# With one follower down, nothing is committed, although every server reports that it is healthy.
+# Only a write reveals the problem.
+name: an ensemble looks healthy although the leader's disk hangs
 cluster: ./cluster.yaml
 let: { lead: leader QuorumPeerMain, lost: any follower QuorumPeerMain }
 timeline:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Two of three servers are down for longer than the session time-out. Only a leader expires
-# sessions, and a new leader gives each of them its full time-out again, so all survive. These are
-# the clients that `--session` adds to `assess` and `rehearse`.
-name: a session of 10 s survives 20 s without a quorum
+# Two of three servers are down for longer than the session timeout. Only a leader expires sessions,
+# and a new leader gives each of them its full timeout again, so all survive. These are the clients
+# that `--session` adds to `assess` and `rehearse`.
+name: a 10 s session survives 20 s without a quorum
 cluster: { extends: ./cluster.yaml, hosts: { c1: {} } }
 workloads:
   members: { workload: zookeeper/idle, host: c1, clients: 3, timeout: 10s }

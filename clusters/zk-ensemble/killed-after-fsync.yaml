@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The leader has a write on its own disk only, because it was cut off just before. Then it is
+# The leader has a write only on its own disk, because it was partitioned just before. Then it is
 # killed. The others elect a new leader and continue without the write. When the old leader is back,
-# it must remove the write from its log: TRUNC.
-name: a write that only the dead leader has synced does not come back
+# it must truncate the write from its log (TRUNC).
+name: a write that only the dead leader synced is discarded
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain }
 timeline:

@@ -2,7 +2,7 @@
 # The leader is killed after it has created a proposal, and before it has sent it. The
 # client gets "connection loss", which does not say whether the write was executed. Here it
 # was not.
-name: the leader is killed in the act of proposing, and the write is lost
+name: a write is lost when the leader is killed before sending the proposal
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain }
 timeline:

@@ -3,7 +3,7 @@
 # synced. The client gets "connection loss", as in killed-after-proposing.yaml. But both followers
 # have the write, so the new leader has it too: it was executed. A client that repeats a write must
 # expect this.
-name: the leader is killed before its fsync, and the write survives all the same
+name: a write survives when the leader is killed before its own fsync
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain }
 timeline:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # A server promises an epoch by writing a small file and renaming it over the old one. It is killed
-# before the rename, while it joins a new leader. The old promise is still valid, so it starts and
-# joins again.
-name: a follower is killed while it promises the new epoch
+# before the rename, while it joins a new leader. The old promise is still valid, so it restarts and
+# rejoins.
+name: a follower rejoins after being killed while accepting a new epoch
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain, one: any follower QuorumPeerMain }
 timeline:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Parts 1 and 2 of the textbook's lab: install, start, check and stop ZooKeeper on three machines.
-name: an ensemble, from wget to zkServer.sh stop
+# Parts 1 and 2 of the textbook's lab: install, start, check and stop ZooKeeper on three hosts.
+name: install, start and stop a ZooKeeper ensemble
 cluster: ./cluster.yaml
 start: bare # machines and a JDK; nothing is installed, nothing runs
 timeline:

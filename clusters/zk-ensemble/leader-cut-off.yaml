@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The leader is cut off, but does not know it yet. It proposes a write that nobody acknowledges, so
-# the write is never committed, and the client gets no answer. Once a tick the leader counts the
-# followers that it heard from within syncLimit. Without a quorum it steps down. When it is back,
-# the write is removed from its log.
-name: a leader that is cut off never commits
+# The leader is partitioned, but does not know it yet. It proposes a write that no follower
+# acknowledges, so the write is never committed, and the client gets no response. On every tick, the
+# leader counts the followers that it has heard from within syncLimit. Without a quorum it steps
+# down. When it rejoins, the write is removed from its log.
+name: a partitioned leader cannot commit writes
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain, others: each follower QuorumPeerMain }
 timeline:

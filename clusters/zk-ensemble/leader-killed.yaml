@@ -2,7 +2,7 @@
 # From the textbook: with one leader and two followers, stop the leader, and the followers elect a
 # new one; the data stays the same. The followers notice at once, because the kernel closes the
 # connections of a dead process. The election takes 200 ms, the time to wait for a better vote.
-name: the leader is killed, and both followers elect one of them
+name: the followers elect a new leader when the leader is killed
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain, others: each follower QuorumPeerMain }
 timeline:

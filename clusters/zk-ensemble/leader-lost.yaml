@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# One scenario for each way to lose a leader. The matrix has the step that differs, and a file of
-# steps has what is the same. `quorate explain` shows the result. With `--param soon=1s` the
+# One scenario for each way to lose a leader. The matrix holds the step that differs, and a step
+# file holds the shared steps. `quorate explain` shows the result. With `--param soon=1s` the
 # partition fails.
-name: a leader is lost, and what was written is not
+name: committed data survives the loss of the leader
 cluster: ./cluster.yaml
 tags: [elections]
 params:

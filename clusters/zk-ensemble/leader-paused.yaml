@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # The leader is paused, as by a long garbage collection. Its host still acknowledges packets,
 # so no connection breaks, but the pings stop. After syncLimit (5 ticks of 2 s) without a
-# packet the followers give up. When the old leader continues, it finds out that there is a new
+# packet the followers give up. When the old leader resumes, it finds out that there is a new
 # one.
-name: the leader is paused, and is replaced after syncLimit
+name: a paused leader is replaced after syncLimit
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain, others: each follower QuorumPeerMain }
 timeline:

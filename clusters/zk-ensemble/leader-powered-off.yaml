@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The host of the leader loses power. Unlike a killed process, it closes no connections, so the
+# The leader's host loses power. Unlike a killed process, it closes no connections, so the
 # followers wait for syncLimit. When the host is back, its disk is intact, but the server must be
 # started.
-name: the leader's host loses power, and comes back
+name: the leader's host loses power and later rejoins
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain, others: each follower QuorumPeerMain }
 timeline:

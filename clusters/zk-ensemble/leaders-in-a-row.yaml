@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A rule says once what must follow each death of a leader. In `whenever`, `leader` is the leader of
-# the moment, so the rule also covers those that are elected later.
-name: each leader that dies has a successor within two seconds
+# A single rule states what must happen whenever a leader dies. In `whenever`, `leader` means the
+# current leader, so the rule also covers leaders that are elected later.
+name: every leader that dies is replaced within two seconds
 cluster: ./cluster.yaml
 timeline:
   - repeat: 3

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # Two of three servers are lost. The last one runs and accepts connections, but does not even serve
-# reads, because without a quorum the answers could be wrong. `zkServer.sh status` reports it with
-# exit code 1. When one of the others is back, everything works again.
-name: without a quorum nothing is served
+# reads, because without a quorum the data could be stale. `zkServer.sh status` reports it with exit
+# code 1. When one of the others is back, everything works again.
+name: a server without a quorum serves no requests
 cluster: ./cluster.yaml
 let: { lost: majority of QuorumPeerMain }
 timeline:

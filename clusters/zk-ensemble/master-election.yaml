@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # How HDFS, YARN and HBase elect a master: all candidates try to create the same ephemeral znode,
-# and one succeeds. The others watch it. When the session of the master ends, the znode is deleted,
-# and the others try again.
-name: of all candidates one becomes master, and another when it is gone
+# and one succeeds. The others watch it. When the master's session ends, the znode is deleted, and
+# the others try again.
+name: one candidate becomes master, and another takes over when its session ends
 cluster: { extends: ./cluster.yaml, hosts: { c1: {}, c2: {} } }
 timeline:
   - host: c1

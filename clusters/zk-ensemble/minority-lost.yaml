@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # One of three servers is lost. Two are still a majority, so there is no election. Only clients of
 # the lost server notice.
-name: a follower is lost, and the ensemble goes on serving
+name: the ensemble keeps serving when a follower is lost
 cluster: ./cluster.yaml
 let: { lead: leader QuorumPeerMain, lost: any follower QuorumPeerMain }
 timeline:

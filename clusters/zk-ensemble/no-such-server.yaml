@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # myid is 4, but zoo.cfg has servers 1 to 3. This happens when the file is copied with the rest of
 # the installation, or mistyped.
-name: a server whose id is not in zoo.cfg refuses to start
+name: a server whose ID is not in zoo.cfg refuses to start
 cluster: ./cluster.yaml
 start: configured
 timeline:

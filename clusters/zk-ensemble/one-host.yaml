@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Three servers on one machine, each with its own configuration file, data directory and ports. This
-# is for learning, because all servers fail with the machine.
-name: three servers share a host, and elect another leader among them
+# Three servers on one host, each with its own configuration file, data directory and ports. This is
+# for learning, because all servers fail with the host.
+name: three servers on one host elect a new leader
 cluster:
   plugins: [zookeeper]
   hosts:

@@ -2,7 +2,7 @@
 # Packets from the followers reach the leader, but not the reverse. TCP needs both directions: the
 # followers miss the pings, and the leader misses the acknowledgements. The followers elect a new
 # leader.
-name: a leader that can hear but not speak is replaced
+name: a leader that can receive but not send is replaced
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain, others: each follower QuorumPeerMain }
 timeline:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A leader that is cut off logs a write that the others do not have. zkTxnLogToolkit.sh prints the
-# logs and shows the difference. After the leader is back, the write is gone, because it was never
+# A partitioned leader logs a write that the others do not have. zkTxnLogToolkit.sh prints the logs
+# and shows the difference. After the leader is back, the write is gone, because it was never
 # committed.
-name: the logs tell what only the old leader has logged
+name: zkTxnLogToolkit.sh shows a write that only the old leader logged
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain, other: any follower QuorumPeerMain }
 timeline:

@@ -2,7 +2,7 @@
 # All three servers lose power at once. Every acknowledged write was on the disks of a
 # quorum, so every quorum that comes back has it. Writes that were not acknowledged may be
 # lost.
-name: what was acknowledged survives a power cut of the whole room
+name: acknowledged writes survive a power failure on all servers
 cluster: ./cluster.yaml
 timeline:
   - host: m1

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# As killed-before-fsync.yaml, but the host of the leader loses power during the fsync. The write
+# Like killed-before-fsync.yaml, but the leader's host loses power during the fsync. The write
 # may be lost or torn on its disk, but the followers have it. The old leader gets it back from
 # them.
-name: the leader's host loses power before the fsync, and gets its write back
+name: a leader that loses power before fsync recovers the write from its followers
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain }
 timeline:

@@ -2,7 +2,7 @@
 # A firewall blocks port 2888 of one follower, which followers use to talk to the leader. The
 # follower can still vote on port 3888, so it knows the leader and keeps trying to connect. The
 # others are not affected.
-name: a follower without the quorum port stays outside, and disturbs nobody
+name: a follower with a blocked quorum port cannot join, and does not affect the others
 cluster: ./cluster.yaml
 let: { lead: leader QuorumPeerMain, cut-off: any follower QuorumPeerMain }
 timeline:

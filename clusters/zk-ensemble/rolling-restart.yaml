@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # How to change a configuration or a version: restart one server at a time, the leader last, and
-# wait until each one follows again. A client that knows all three servers keeps its session. Each
-# restart of its server, and that of the leader, disconnects it for a moment.
-name: a rolling restart costs no session and no data
+# wait until each one has rejoined. A client that knows all three servers keeps its session. It is
+# briefly disconnected whenever its own server or the leader restarts.
+name: a rolling restart loses no sessions and no data
 cluster: { extends: ./cluster.yaml, hosts: { c1: {} } }
 let: { lead: leader QuorumPeerMain, others: each follower QuorumPeerMain }
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A server returns with another address, as a replaced pod does. The servers with higher ids must call
-# it back, and their JVMs cache its old address for 30 s.
-name: a server with a new address joins when the DNS caches expire
+# A server comes back with a new address, as a replaced pod does. The servers with higher IDs must
+# connect back to it, and their JVMs cache its old address for 30 s.
+name: a server with a new address rejoins when the DNS caches expire
 cluster: ./cluster.yaml
 timeline:
   - { wait: 35s, note: the look-ups of the start expire }

@@ -2,7 +2,7 @@
 # The leader expires the session of a healthy client. Its ephemeral znodes are deleted,
 # and the client must open a new session. Use this fault to test how your client
 # reacts.
-name: a healthy client's session is expired
+name: a fault expires a healthy client's session
 cluster: { extends: ./cluster.yaml, hosts: { c1: {} } }
 timeline:
   - host: c1

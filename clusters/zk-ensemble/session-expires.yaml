@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The host of a client loses power. The client pings when it has been silent for a third of its
-# time-out (30 s here), so its last message is 0 to 10 s old. After 30 s more, rounded up to the
-# next tick, the leader expires the session and deletes its ephemeral znodes in one transaction. A
-# client that sends `quit` ends its session at once.
-name: a session ends when its client is silent for too long, or says goodbye
+# A client's host loses power. The client pings when it has been idle for a third of its timeout
+# (30 s here), so its last message is 0 to 10 s old. After 30 s more, rounded up to the next tick,
+# the leader expires the session and deletes its ephemeral znodes in one transaction. A client that
+# sends `quit` ends its session at once.
+name: a session ends when its client times out or quits
 cluster: { extends: ./cluster.yaml, hosts: { c1: {}, c2: {} } }
 timeline:
   - host: c1

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # A session belongs to the ensemble, not to a server. When its server dies, the client connects to
-# the next server in its list with the session id and password, and continues. Its ephemeral znodes
+# the next server in its list with the session ID and password, and continues. Its ephemeral znodes
 # stay, with the same owner.
 name: a session survives a move to another server
 cluster:

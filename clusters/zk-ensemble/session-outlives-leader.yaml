@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Only the leader measures how long a client is silent. When the client and then the
-# leader are lost, the new leader gives every session a full time-out again. An
-# ephemeral znode can thus stay for almost twice the time-out, which makes a failover
+# Only the leader tracks session timeouts. When the client and then the leader
+# are lost, the new leader gives every session a full timeout again. An ephemeral
+# znode can thus stay for almost twice the timeout, which makes a failover
 # slower.
-name: a new leader gives every session a fresh time-out
+name: a new leader resets every session's timeout
 cluster: { extends: ./cluster.yaml, hosts: { c1: {} } }
 timeline:
   - host: c1

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A client requests a time-out, and the server limits it to 2 to 20 ticks (4 s to 40 s with tickTime
+# A client requests a timeout, and the server limits it to 2 to 20 ticks (4 s to 40 s with tickTime
 # 2000). When a client is killed, its connection ends at once, but its session only after the
-# time-out. A lock therefore outlives its holder.
-name: time-outs are negotiated, and a killed client's session lives on until then
+# timeout. A lock therefore outlives its holder.
+name: a killed client's session lasts until its negotiated timeout
 cluster: { extends: ./cluster.yaml, hosts: { c1: {} } }
 timeline:
   - host: c1

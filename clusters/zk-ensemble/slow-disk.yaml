@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # A disk is a thousand times slower: an fsync takes two to three seconds. On one server this has no
 # effect, because a commit needs the two fastest servers. On two servers it slows down every write.
-name: one slow disk is hidden by the quorum, two are not
+name: a quorum masks one slow disk, but not two
 cluster: ./cluster.yaml
 let: { lead: leader QuorumPeerMain, slow: any follower QuorumPeerMain }
 timeline:

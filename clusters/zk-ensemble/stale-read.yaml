@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A server answers reads from its own memory. A follower that is cut off does not know it yet, and
-# returns old data for up to syncLimit. A client that needs the newest value calls `sync` first.
-# Here `sync` gets no answer.
-name: a follower that is cut off answers with old values for a while
+# A server answers reads from its own memory. A partitioned follower does not notice the partition
+# at first, and returns stale data for up to syncLimit. A client that needs the latest value calls
+# `sync` first. Here, `sync` gets no response.
+name: a partitioned follower serves stale reads for a while
 cluster: ./cluster.yaml
 let: { lead: leader QuorumPeerMain, behind: any follower QuorumPeerMain }
 timeline:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A leader that goes on after a pause believes for a while that it leads, and answers `sync` without
-# asking a majority. A client of it then reads old data, although it has synced. The workload must
-# not take that for a loss.
-name: old data from a deposed leader is no loss
+# A leader that resumes after a pause still acts as the leader for a while, and answers `sync`
+# without consulting a quorum. Its clients then read stale data even after a sync. The workload must
+# not mistake that for data loss.
+name: a stale read from a deposed leader is not reported as data loss
 cluster: ./cluster.yaml
 seed: 5
 workloads:

@@ -3,7 +3,7 @@
 # and all data would be lost. With db.autocreate=false, a server with an empty disk votes only after
 # zkServer-initialize.sh. There is no leader until an operator runs it on one of them, while the
 # third server is available.
-name: servers that lost their disks elect nobody until they are told to
+name: servers that lost their disks do not vote until they are initialized
 cluster:
   extends: ./cluster.yaml
   conf: { zoo.cfg: { db.autocreate: false } }

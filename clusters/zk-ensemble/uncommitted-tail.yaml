@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A leader that is cut off logs a write that the others do not have. The write was never
-# acknowledged, and the others continue without it. When the old leader is back, it removes the
-# write from its log: TRUNC.
-name: what only the old leader has logged is cut off again
+# A partitioned leader logs a write that the others do not have. The write was never acknowledged,
+# and the others continue without it. When the old leader is back, it removes the write from its log
+# (TRUNC).
+name: the old leader's uncommitted write is truncated when it rejoins
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain }
 timeline:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# How to find out which data of an ensemble grows. A leader takes a snapshot when it starts to lead.
-# Comparing two snapshots shows the growth at each level of the tree. A single snapshot shows the
-# znodes and sessions at that time, including sessions that zkCli.sh did not close.
-name: snapshots tell which part of the tree grows
+# How to find out which data in an ensemble is growing. A leader takes a snapshot when it is
+# elected. Comparing two snapshots shows the growth at each level of the tree. A single snapshot
+# shows the znodes and sessions at that time, including sessions that zkCli.sh did not close.
+name: comparing snapshots shows which part of the tree is growing
 cluster: ./cluster.yaml
 let: { first: leader QuorumPeerMain }
 timeline:

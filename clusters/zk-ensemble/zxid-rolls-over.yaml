@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# The lower 32 bits of a zxid count the writes of one leader. When they are used up, the leader steps down,
-# and the next epoch counts anew. At 1,000 writes per second that happens every 50 days. ZooKeeper's own
-# switch for tests lets each leader begin 300 writes before the end.
+# The lower 32 bits of a zxid count the writes of one leader. When they are used up, the leader steps
+# down, and the counter restarts in the next epoch. At 1,000 writes per second that happens every 50
+# days. ZooKeeper's own test setting makes each leader start 300 writes before the rollover.
 name: the leader steps down when the zxid rolls over
 cluster:
   extends: ./cluster.yaml

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # One group has no weight, so both others are needed. If two servers of one group are lost, there is
 # no quorum, however many servers are left. The server with weight 0 never becomes leader.
-name: a quorum of groups is not a majority of heads
+name: a hierarchical quorum can be lost while most servers are up
 cluster: ./cluster.yaml
 timeline:
   - { host: c1, run: zkCli.sh create /orders 1 }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: atomicity - an update happens on all servers, or on none
+name: "atomicity: an update is applied on all servers or on none"
 note: |
   The leader dies in the middle of an update. The client learns only that the connection is lost. The
   other servers then agree: all have the old value, or all have the new one.

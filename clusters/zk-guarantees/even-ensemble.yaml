@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: four servers are allowed, though they tolerate no more failures than three
+name: four servers work, but tolerate no more failures than three
 cluster: { name: zk-4, plugins: [zookeeper], hosts: [m1, m2, m3, m4] }
 timeline:
   - differs: B17 - the number of servers need not be odd

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Clients log in with a name and a password (SASL). The server's JAAS file has the users, and each client
-# has a file of its own. `auth` in an access control list stands for whoever creates the znode.
-name: only those who are logged in may read and write
+# Clients log in with a name and a password (SASL). The server's JAAS file lists the users, and each
+# client has its own file. `auth` in an access control list stands for the user who creates the znode.
+name: only authenticated clients can read and write
 cluster:
   extends: ../zk-ensemble/cluster.yaml
   conf:

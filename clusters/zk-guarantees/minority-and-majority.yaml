@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a majority works on, and a minority answers nobody
+name: the majority keeps serving, and the minority stops
 cluster: { extends: ../zk-ensemble/cluster.yaml, hosts: { c1: {} } }
 let: { alone: any follower QuorumPeerMain, lead: leader QuorumPeerMain }
 timeline:

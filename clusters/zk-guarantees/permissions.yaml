@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: each of the five permissions, and what is refused without it
+name: what each of the five ACL permissions allows
 note: |
-  Each znode here lacks one permission, which its name says. `c` and `d` are about the children: whether
-  a znode can be deleted is said by its parent.
+  Each znode here is named after the one permission that it lacks. `c` and `d` apply to children, so
+  the parent's ACL decides whether a znode can be deleted.
 cluster: ../zk-ensemble/cluster.yaml
 timeline:
   - { terminal: alice, host: m1, run: "zkCli.sh -server m1:2181" }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: reliability - what was acknowledged survives, even if all servers lose power at once
+name: "reliability: acknowledged writes survive even if all servers lose power at once"
 cluster: { extends: ../zk-ensemble/cluster.yaml, hosts: { c1: {} } }
 timeline:
   - { host: c1, run: zkCli.sh -server m1:2181 create /order paid }

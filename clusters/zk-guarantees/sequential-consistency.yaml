@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: sequential consistency - updates are applied in the order in which a client sent them
+name: "sequential consistency: updates are applied in the order that a client sent them"
 note: |
-  Alice sends three updates without waiting for an answer. Each server applies them in this order, so
-  at any moment the value belongs to its version.
+  Alice sends three updates without waiting for a response. Each server applies them in that order, so
+  the value always matches its version.
 cluster: ../zk-ensemble/cluster.yaml
 timeline:
   - { host: m1, run: zkCli.sh -server m1:2181 create /price 0 }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a session survives its server, and its ephemeral znodes with it
+name: a session and its ephemeral znodes survive the loss of their server
 note: |
-  The session belongs to the ensemble. When the server dies, the client goes to the next one with the
-  session's id and password.
+  The session belongs to the ensemble. When the server dies, the client connects to the next one with
+  the session ID and password.
 cluster: { extends: ../zk-ensemble/cluster.yaml, hosts: { c1: {} } }
 timeline:
   - { terminal: alice, host: c1, run: "zkCli.sh -server m1:2181,m2:2181,m3:2181" }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: single system image - a client never moves to a server that is behind
+name: "single system image: a client never moves to a server that is behind"
 note: |
-  Bob has seen the new price when he loses his server. The other server in his list still has the old
-  one, and refuses him until it has caught up.
+  Bob has already seen the new price when he loses his server. The other server in his list still has
+  the old price, and rejects him until it has caught up.
 cluster: { extends: ../zk-ensemble/cluster.yaml, hosts: { c1: {} } }
 let: { lead: leader QuorumPeerMain, behind: any follower QuorumPeerMain }
 timeline:

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: the fields of Stat, and what changes each of them
+name: which operations change each Stat field
 cluster: ../zk-ensemble/cluster.yaml
 timeline:
   - { terminal: alice, host: m1, run: "zkCli.sh -server m1:2181" }

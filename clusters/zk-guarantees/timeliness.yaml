@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: timeliness - a read may be old, and sync brings the newest value
+name: "timeliness: a read may be stale, and sync brings it up to date"
 note: |
   Updates reach one server two seconds late. Its clients read the old price until then. `sync` waits
   until the server has everything that the leader had committed.

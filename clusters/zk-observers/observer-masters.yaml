@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# With observerMasterPort, observers learn from followers. The leader sends each transaction only to
+# With observerMasterPort, observers sync from followers. The leader sends each transaction only to
 # its two followers, which forward it. Clients see no difference. When a follower dies, its
 # observers use the other one. The leader does not listen on this port.
-name: observers learn from followers
+name: observers sync from followers when observerMasterPort is set
 cluster:
   extends: ./cluster.yaml
   conf: { zoo.cfg: { observerMasterPort: 2191 } }

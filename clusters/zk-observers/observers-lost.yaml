@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # Both observers are lost, and with them the second data centre. The quorum is two of three voters,
-# so the voters are not affected. Observers add servers to read from without making writes slower or
-# less available.
-name: losing all observers harms nobody
+# so the voters are not affected. Observers add read capacity without making writes slower or less
+# available.
+name: losing all observers does not affect the voters
 cluster: ./cluster.yaml
 timeline:
   - { fault: power-off, host: [o1, o2], as: outage }

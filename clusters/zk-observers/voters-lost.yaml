@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Two of three voters are lost. Three of five servers are left, but observers do not count for the
-# quorum, so no server serves clients.
-name: observers do not help when the voters' quorum is lost
+# Two of three voters are lost. Three of five servers are left, but observers do not count toward
+# the quorum, so no server serves clients.
+name: observers stop serving when the voters lose their quorum
 cluster: ./cluster.yaml
 let: { lead: leader QuorumPeerMain, one: any follower QuorumPeerMain }
 timeline:

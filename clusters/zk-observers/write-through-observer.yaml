@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # Clients do not notice whether their server is an observer. It forwards a write to the leader, the
 # three voters decide, and the observer gets the result as INFORM.
-name: a write through an observer is decided by the voters
+name: an observer forwards writes for the voters to commit
 cluster: ./cluster.yaml
 timeline:
   - host: o1

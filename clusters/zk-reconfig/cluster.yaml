@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/cluster.json
-# Three servers whose membership can change at run time, and two that will join. Each of these two
-# knows the three and itself. skipACL allows every client to reconfigure.
+# Three servers whose membership can change at run time, and two that will join. Each new server is
+# configured with the three and itself. skipACL allows every client to reconfigure.
 name: zk-reconfig
 plugins: [zookeeper]
 hosts:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # The ensemble grows from three servers to five while clients write. The two new servers already
-# follow without a vote. After the change is committed they count, and two of the old ones may fail.
+# follow as non-voters. After the change is committed they vote, and two of the old ones can fail.
 name: an ensemble grows from three servers to five
 cluster: ./cluster.yaml
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # The leader is removed from the ensemble. It commits the change, names a server that has all
-# transactions as the new leader, and follows it without a vote. There is no election.
-name: a leader that is removed hands over without an election
+# transactions as the new leader, and follows it as a non-voter. There is no election.
+name: a removed leader hands over without an election
 cluster: ./cluster.yaml
 timeline:
   - { host: m1, run: zkCli.sh create /orders 1 }

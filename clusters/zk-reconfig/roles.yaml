@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # A voter becomes an observer, and later a voter again. Its role follows the membership, not its own
 # zoo.cfg.
-name: a voter becomes an observer, and votes again
+name: a voter is reconfigured as an observer and back
 cluster: ./cluster.yaml
 timeline:
   - { host: m2, run: zkCli.sh create /orders 1 }

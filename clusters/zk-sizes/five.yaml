@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Five servers: a quorum is three, so any two may fail. One can be down for maintenance while
+# Five servers: a quorum is three, so any two can fail. One can be down for maintenance while
 # another one fails.
-name: 5 servers - lose service with the third
+name: five servers tolerate two failures, but not three
 cluster: { name: zk-5, plugins: [zookeeper], hosts: [m1, m2, m3, m4, m5] }
 let: { few: minority of QuorumPeerMain }
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Four servers: a quorum is three, so only one may fail, as with three servers. Each write needs one
+# Four servers: a quorum is three, so only one can fail, as with three servers. Each write needs one
 # more disk.
-name: 4 servers - lose service with the second
+name: four servers tolerate one failure, but not two
 cluster: { name: zk-4, plugins: [zookeeper], hosts: [m1, m2, m3, m4] }
 let: { few: minority of QuorumPeerMain }
 timeline:

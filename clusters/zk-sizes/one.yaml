@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # One server runs in standalone mode, without elections. Its data depends on one disk, and while it
 # is down, so is ZooKeeper.
-name: 1 server - loses service with its only one
+name: a standalone server is a single point of failure
 cluster: { name: zk-1, plugins: [zookeeper], hosts: [m1] }
 timeline:
   - { host: m1, run: zkServer.sh status, expect: { output: { contains: "Mode: standalone" } } }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Seven servers: a quorum is four, so any three may fail. Larger ensembles are rare, because each
+# Seven servers: a quorum is four, so any three can fail. Larger ensembles are rare, because each
 # write goes to every server. To serve more readers, add observers (../zk-observers).
-name: 7 servers - lose service with the fourth
+name: seven servers tolerate three failures, but not four
 cluster: { name: zk-7, plugins: [zookeeper], hosts: [m1, m2, m3, m4, m5, m6, m7] }
 let: { few: minority of QuorumPeerMain }
 timeline:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Six servers: a quorum is four, so any two may fail, as with five.
-name: 6 servers - lose service with the third
+# Six servers: a quorum is four, so any two can fail, as with five.
+name: six servers tolerate two failures, but not three
 cluster: { name: zk-6, plugins: [zookeeper], hosts: [m1, m2, m3, m4, m5, m6] }
 let: { few: minority of QuorumPeerMain }
 timeline:

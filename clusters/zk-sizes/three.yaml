@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Three servers, the usual number: a quorum is two, so any one may fail.
-name: 3 servers - lose service with the second
+# Three servers, the usual number: a quorum is two, so any one can fail.
+name: three servers tolerate one failure, but not two
 cluster: { name: zk-3, plugins: [zookeeper], hosts: [m1, m2, m3] }
 let: { few: minority of QuorumPeerMain }
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# Two servers: a quorum is two, so both must run. This is less available than one server; only the
-# data is on two disks.
-name: 2 servers - lose service with the first
+# Two servers: a quorum is two, so both must run. This is less available than one server; the only
+# gain is a second copy of the data.
+name: two servers cannot tolerate any failure
 cluster: { name: zk-2, plugins: [zookeeper], hosts: [m1, m2] }
 let: { one: any QuorumPeerMain }
 timeline:

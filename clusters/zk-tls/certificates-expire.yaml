@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# All certificates were made on the same day, so they expire on the same day. At first nothing happens, because
-# connections stay open. But a server that restarts cannot join again, and when the leader restarts, the ensemble
+# All certificates were issued on the same day, so they expire on the same day. At first nothing happens, because
+# connections stay open. But a server that restarts cannot rejoin, and when the leader restarts, the ensemble
 # stops. With new certificates all servers need a restart, unless zoo.cfg has sslQuorumReloadCertFiles=true.
-name: the certificates of all servers expire on one day
+name: all server certificates expire on the same day
 cluster:
   extends: ./cluster.yaml
   conf: { zoo.cfg: { sslQuorum: true } }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# A client needs a certificate that the servers trust, and must trust theirs. The subject of its certificate is its
-# id in access control lists, with the scheme `x509`.
-name: clients with TLS, and those that are refused
+# A client needs a certificate that the servers trust, and must trust theirs. The subject of its
+# certificate is its identity in access control lists, with the scheme `x509`.
+name: TLS clients connect only with trusted certificates
 cluster:
   extends: ./cluster.yaml
   conf:

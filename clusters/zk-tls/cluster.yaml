@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/cluster.json
-# Three servers with a port for TLS, and a client. The key stores that the files name exist with valid
-# certificates, as if an administrator had made them.
+# Three servers with a TLS port, and a client. The keystores that the configuration references exist
+# and hold valid certificates, as if an administrator had created them.
 name: zk-tls
 extends: ../zk-ensemble/cluster.yaml
 hosts: { c1: {} }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # How to encrypt the connections between servers without an outage: three rolling restarts. First all
-# servers learn to accept both kinds of connections, then they use TLS, then they refuse the rest.
-name: a running ensemble changes to TLS without an outage
+# servers accept both kinds of connection, then they switch to TLS, and finally they reject plaintext.
+name: a running ensemble migrates to TLS without an outage
 cluster: ./cluster.yaml
 workloads:
   counting: { workload: zookeeper/counters, host: c1, every: 2s }

@@ -1,4 +1,4 @@
-name: the second attempt of an ApplicationMaster does only the shards that are left
+name: a restarted ApplicationMaster processes only the remaining shards
 cluster: ./cluster.yaml
 start: running
 timeline:

@@ -1,4 +1,4 @@
-name: an ApplicationMaster of one's own survives a failover of the ResourceManager
+name: a custom ApplicationMaster survives a ResourceManager failover
 cluster: ./cluster.yaml
 start: running
 timeline:

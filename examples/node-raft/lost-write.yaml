@@ -1,4 +1,4 @@
-name: a leader that was cut off keeps its own entries, and loses acknowledged writes
+name: a partitioned leader keeps its own entries and loses acknowledged writes
 cluster: { extends: ./cluster.yaml, hosts: { client: {} } }
 workloads: { clients: { workload: node/clients, host: client, keys: 10 } }
 let: { old: leader Kv }

@@ -1,4 +1,4 @@
-name: a store on Raft in storms that end no process
+name: a Raft store under random network faults and pauses
 cluster: ./cluster.yaml
 timeline: []
 nemesis:

@@ -1,4 +1,4 @@
-name: the mended leader runs no job after a pause
+name: the fixed scheduler runs no extra job after its leader is paused
 cluster: ./mended.yaml
 timeline:
   - use: ./pause-the-leader.yaml

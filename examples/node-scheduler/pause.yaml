@@ -1,4 +1,4 @@
-name: a leader that was paused runs one job too many
+name: a paused leader runs one job too many when it resumes
 cluster: ./cluster.yaml
 timeline:
   - use: ./pause-the-leader.yaml

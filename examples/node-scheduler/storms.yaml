@@ -1,4 +1,4 @@
-name: the mended scheduler in storms
+name: the fixed scheduler under random fault schedules
 cluster: ./mended.yaml
 timeline: []
 never: { event: node/crashed }

@@ -21,15 +21,15 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     at: ['2 output'],
     why: 'the real NameNode did not end within the 30 s of the step, on a busy machine; refusals/one-host.yaml tries a DataNode',
   },
-  'of all candidates one becomes master, and another when it is gone': {
+  'one candidate becomes master, and another takes over when its session ends': {
     at: ['4 output', '6 output'],
     why: 'the real `zkCli.sh` prints prompts and echoes commands that come from a pipe',
   },
-  'a wrong zoo.cfg is refused': {
+  'a server rejects an invalid zoo.cfg': {
     at: ['2.2 output', '3.2 output'],
     why: 'the real server also logs "Exiting JVM with code 2"',
   },
-  'a server does not start, because its data are damaged': {
+  'a ZooKeeper server fails to start because its data is corrupt': {
     at: ['4 exit code', '4 output'],
     why: 'the real server was still alive when the start script checked it after one second, so the script reported success. The server fails on both sides',
   },
@@ -37,19 +37,19 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     at: ['4 output'],
     why: 'the real NodeManager, still trying to register, did not stop within 5 s, so the script warned and killed it',
   },
-  'a job waits for a task that ended with its NodeManager [timeout: 30000]': {
+  'a job waits for a task that died with its NodeManager [timeout: 30000]': {
     at: ['7 output'],
     why: 'the real message of the failed cleanup has a stack trace, and the simulated shell says that the job in the background is done',
   },
-  'the start script reports a crash': {
+  "the start script speeds up recovery by deleting a crashed RegionServer's znode": {
     at: ['end.2 measure', 'end.2 measure'],
     why: 'the real clients waited 19 s, not 8 s. The wait includes the start of the JVM that deletes the znode',
   },
-  'a RegionServer is restarted after a crash': {
+  'restarting a crashed RegionServer avoids the wait for session expiry': {
     at: ['end.2 measure', 'end.2 measure'],
     why: 'the real clients waited 33 s, not 8 s. The wait includes the start of the new RegionServer',
   },
-  'all DataNodes stay cut off from HBase': {
+  'HBase aborts when all DataNodes stay unreachable': {
     at: ['3.2 exit code'],
     why: 'the real master answered a repeated `create` with the id of its procedure, so the client went on waiting for the result. The simulated client fails when the master aborts',
   },
@@ -57,11 +57,11 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     at: ['3 output'],
     why: 'the real master gives no region to a RegionServer before its first report, so the first move back failed and RegionMover said so',
   },
-  'a follower that was down for a while gets what it missed': {
+  'a follower that was briefly down catches up with a DIFF': {
     at: ['3 output'],
     why: 'the real `zkCli.sh` prints prompts and echoes commands also when they come from a pipe. Quorate prints only the answers, as a client without JLine does, because scenarios read the last line of them',
   },
-  'a master without its store refuses the old hbase:meta': {
+  'a master that lost its local store aborts on the existing hbase:meta': {
     at: ['5 output'],
     why: 'the real shell prints a stack trace after the error',
   },

@@ -1,8 +1,8 @@
-# The files in conf/ are those of ../conf, with the keys that are marked "Hardened". From this folder:
+# The files in conf/ are copies of ../conf, plus the properties marked "Hardened". From this directory:
 #
 #   npx quorate assess conf
 #
-# The simulated cluster is almost empty. Compare each shorter time-out with the slowest calls and pauses of yours.
+# The simulated cluster is almost empty. Check each shortened timeout against your own slowest calls and longest pauses.
 limits:
   ZooKeeper:
     limit: 90s

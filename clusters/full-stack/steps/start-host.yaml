@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../schemas/steps.json
-# Starts the daemons of a host that do not run, as its init system would after power returns.
+# Starts any daemons that are not running on a host, as its init system would after a power failure.
 params: { host: { type: selector } }
 steps:
   - host: ${{ params.host }}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../schemas/steps.json
-# Every service is whole: one is active, its deputies stand by, and all workers have registered.
+# Every service is healthy: one master is active, the others are on standby, and all workers have registered.
 steps:
   - expect:
       - { count: leader QuorumPeerMain, is: 1 }

@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
 # HADOOP-10251, fixed in 2.5.0: both NameNodes were healthy standbys until an operator noticed.
-# - The network of the standby's host was bad. The active NameNode was restarted, the other
+# - The standby's host had a bad network. The active NameNode was restarted, and the other
 #   controller won the lock and asked it to step down. The request was delayed, and that
 #   controller's session expired.
 # - The restarted NameNode became active again. Then the old request arrived, and it stepped down.
 #   Its controller still held the lock and did not notice.
-# - Fix: a controller compares the state of its NameNode with the expected one at each health check,
-#   and leaves the election at the second difference.
-name: a late request to step down does not leave two standbys
+# - Fix: a controller compares the state of its NameNode with the expected state at each health
+#   check, and leaves the election on the second mismatch.
+name: a delayed step-down request does not leave both NameNodes in standby
 cluster: ../cluster.yaml
 matrix: { behaviour: [fixed, old] }
 let: { old: active NameNode, new: standby NameNode }

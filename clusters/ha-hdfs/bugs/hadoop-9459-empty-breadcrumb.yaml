@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
 # HADOOP-9459, fixed in 2.1.0-beta: no NameNode could become active any more.
 # - A controller started while its NameNode hung, and lost its session before the first health
-#   check. Its elector joined the election again without data for the breadcrumb.
+#   check. Its elector rejoined the election without data for the breadcrumb.
 # - It won when the active NameNode was restarted, and wrote an empty breadcrumb. At the next
-#   failover the winner could not read it, released the lock, and tried again forever.
-# - Fix: an elector joins again only if it has data to write.
-name: a controller that never saw its NameNode healthy leaves no empty breadcrumb
+#   failover the winner could not read it, released the lock, and retried forever.
+# - Fix: an elector rejoins only if it has data to write.
+name: a ZKFC that never saw its NameNode healthy does not write an empty breadcrumb
 cluster: ../cluster.yaml
 matrix: { behaviour: [fixed, old] }
 let: { old: active NameNode, new: standby NameNode }

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
 # HDFS-16689, fixed in 3.4.0; Hadoop 3.3.6 still has it: no NameNode was left after a failover.
-# - The standby tailed edits in progress by RPC, and used the first two of three answers. It did the
-#   same for the last edits at the failover, but one JournalNode had missed some of them.
+# - The standby tailed in-progress edits by RPC, and used the first two of three responses. It did
+#   the same for the last edits at the failover, but one JournalNode had missed some of them.
 # - It exited with "Cannot start writing at txid … when there is a stream available for read". The
 #   old active NameNode did the same when it was restarted.
-# - Fix: the last edits are read from the segments, which are final by then.
-name: a new active reads the last edits even if a JournalNode has missed them
+# - Fix: the last edits are read from the segments, which are finalized by then.
+name: a new active NameNode reads the latest edits even if a JournalNode missed them
 cluster:
   extends: ../cluster.yaml
   conf:

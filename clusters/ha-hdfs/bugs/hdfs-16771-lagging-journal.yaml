@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# HDFS-16659 and HDFS-16771, fixed in 3.4.0; Hadoop 3.3.6 still has them: the standby lagged more
-# and more.
-# - A standby that tails edits in progress uses the first two answers of the JournalNodes. One of
-#   them had missed edits, and quickly answered that there were no new ones.
-# - Fix: a JournalNode refuses requests for edits beyond its end, and the standby waits for a third
-#   answer.
-name: a JournalNode that lags does not keep a standby from tailing
+# HDFS-16659 and HDFS-16771, fixed in 3.4.0; Hadoop 3.3.6 still has them: the standby fell further
+# and further behind.
+# - A standby that tails in-progress edits uses the first two JournalNode responses. One of them had
+#   missed edits, and quickly replied that there were no new ones.
+# - Fix: a JournalNode rejects requests beyond its last edit, and the standby waits for a third
+#   response.
+name: a lagging JournalNode does not stop the standby from tailing edits
 cluster:
   extends: ../cluster.yaml
   conf:

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
 # HDFS-16987, fixed in 3.5.0; Hadoop 3.3.6 still has it: after a failover fsck reported lost files,
 # although all replicas were good.
-# - A report of a replica to the standby was delayed. Meanwhile a client appended to the file, which
-#   gave the block a new generation stamp.
-# - The old report did not match, so the standby kept it for later, even after a newer report. At
-#   the failover it marked good replicas as corrupt.
-# - Fix: a new report of a replica replaces older ones.
-name: a report that came late does not make good replicas corrupt after a failover
+# - A block report to the standby was delayed. Meanwhile a client appended to the file, which gave
+#   the block a new generation stamp.
+# - The old report did not match, so the standby queued it, even after a newer report. At the
+#   failover it marked good replicas as corrupt.
+# - Fix: a new report for a replica replaces older ones.
+name: a delayed block report does not mark good replicas corrupt after a failover
 cluster:
   extends: ../cluster.yaml
   without: [{ warning: check/known-bug, because: this scenario is about that bug }]

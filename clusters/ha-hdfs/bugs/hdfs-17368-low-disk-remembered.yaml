@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
 # HDFS-17231 and HDFS-17368, fixed in 3.4.0 and 3.5.0; Hadoop 3.3.6 still has them: HDFS accepted no
 # writes after a failover.
-# - The disk of the active NameNode had less than 100 MB left. It entered safe mode, and the other
+# - The active NameNode had less than 100 MB of disk space left. It entered safe mode, and the other
 #   NameNode took over. An operator freed space.
 # - At a later failover the first NameNode became active again, and was still in safe mode.
 # - Fix: a NameNode leaves this safe mode when it becomes standby, and checks the disk again when it
 #   is active.
-name: a NameNode whose disk was full once takes writes after a later failover
+name: a NameNode that once ran out of disk space accepts writes after a later failover
 cluster:
   extends: ../cluster.yaml
   without: [{ warning: check/known-bug, because: this scenario is about that bug }]

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# HDFS-3561, fixed in 2.0.3-alpha: HDFS was down for 15 minutes after the host of the active
-# NameNode had disappeared.
-# - The winner of the election first asks the old NameNode to step down. Each attempt to connect
+# HDFS-3561, fixed in 2.0.3-alpha: HDFS was down for 15 minutes after the active NameNode's host
+# became unreachable.
+# - The winner of the election first asks the old NameNode to step down. Each connection attempt
 #   takes 20 s, and there were 46 attempts.
-# - Fix: this call has its own key, with one retry. The failover takes 10 to 12 s until the session
-#   expires, and two attempts of 20 s. Fencing is /bin/true here.
-name: a vanished host is not asked for long to step down
+# - Fix: this call has its own retry property, set to one. The failover takes 10 to 12 s for the
+#   session to expire, plus two attempts of 20 s. Fencing is /bin/true here.
+name: graceful fencing gives up quickly on an unreachable host
 cluster: ../cluster.yaml
 matrix: { behaviour: [fixed, old] }
 let: { old: active NameNode, new: standby NameNode }

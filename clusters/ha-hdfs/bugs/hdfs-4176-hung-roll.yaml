@@ -2,11 +2,11 @@
 # HDFS-4176, fixed in 2.9.0 and 3.0.0-alpha2: a standby did not take over from a NameNode that
 # hung.
 # - The thread that reads edits had asked the active NameNode to roll its log, and waited for the
-#   answer. A standby cannot become active before this thread has ended.
+#   response. A standby cannot become active until this thread exits.
 # - Fix: another thread makes the call. The failover then takes 45 s for the health check, 20 s for
-#   a thread dump and 5 s for the request to step down. The old call, made half a minute after the
+#   a thread dump and 5 s for the step-down request. The old call, made half a minute after the
 #   hang, takes three attempts of 20 s.
-name: a standby that asks a frozen NameNode to roll its log takes over all the same
+name: a standby takes over while its log roll request to a hung NameNode is pending
 cluster:
   extends: ../cluster.yaml
   conf:

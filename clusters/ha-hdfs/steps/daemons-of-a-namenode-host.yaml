@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../schemas/steps.json
-# Starts the daemons of a host after a power loss, in the right order.
+# Starts a host's daemons after a power loss, in the right order.
 name: the daemons are started again
 params:
   host: { type: selector }

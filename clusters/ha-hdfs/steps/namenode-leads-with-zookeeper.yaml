@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../schemas/steps.json
-# Makes the NameNode active whose host runs the ZooKeeper leader. If m3 has the leader, which has no
-# NameNode, the leader moves. ZooKeeper server N and NameNode nnN are on the same host.
+# Activates the NameNode on the host that runs the ZooKeeper leader. If the leader is on m3, which
+# has no NameNode, the leader is moved. ZooKeeper server N and NameNode nnN share a host.
 name: the active NameNode moves to the host that leads ZooKeeper
 steps:
   - { host: m3, run: zkServer.sh restart }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# HBASE-23187, fixed in 2.3.0: a region that had been split came back beside its daughters.
-# - After a split, the memory of the master knew that the old region was gone. In hbase:meta it was only
-#   closed.
+# HBASE-23187, fixed in 2.3.0: a region that had been split came back alongside its daughters.
+# - After a split, only the master's memory recorded that the parent region was gone. In hbase:meta
+#   it was merely closed.
 # - A new master found a closed region of an enabled table, and opened it.
-# - Fix: masters look in hbase:meta whether the region is split.
-name: a new master does not open a region that was split
+# - Fix: masters check in hbase:meta whether the region is split.
+name: a new master does not reopen a region that was split
 cluster: ../cluster.yaml
 matrix: { behaviour: [fixed, old] }
 timeline:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# HBASE-24632, fixed in 2.4.0: the logs of dead servers vanished, although replication had to read them.
+# HBASE-24632, fixed in 2.4.0: the logs of dead servers vanished, although replication still needed them.
 # - After a log had been split by a procedure, the master deleted it.
-# - Fix: it moves the log to oldWALs. The log cleaner deletes it there after ten minutes, if nobody needs it.
-name: the log of a dead server is kept
+# - Fix: it moves the log to oldWALs. The log cleaner deletes it there after ten minutes, unless it is still needed.
+name: a dead RegionServer's WAL is archived instead of deleted
 cluster: ../cluster.yaml
 matrix: { behaviour: [fixed, old] }
 timeline:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
 # HBASE-28659, still in 2.5.13: regions stayed closed after a RegionServer and the master had died.
-# - The master died while it recovered the RegionServer. The next one took up the ServerCrashProcedure.
-# - It had no entry for the dead server in its memory. The procedure ended with a NullPointerException.
+# - The master died while recovering the RegionServer. The next one resumed the ServerCrashProcedure.
+# - It had no entry for the dead server in its memory. The procedure failed with a NullPointerException.
 # - Fix: a missing entry is tolerated.
-name: a new master goes on with the recovery of a server
+name: a new master resumes the recovery of a dead RegionServer
 cluster: ../cluster.yaml
 matrix: { behaviour: [fixed, old] }
 workloads:

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
 # HBASE-8519, fixed in 0.95.1: the first master died during its initialization, and no master was left.
-# - /hbase/running says that the cluster is up. The active master writes it during its initialization.
-# - A waiting master that saw the active one disappear looked there, found nothing, and exited, because it
-#   took this for a shutdown.
+# - /hbase/running signals that the cluster is up. The active master writes it during its initialization.
+# - A backup master that saw the active one disappear found no such znode, mistook that for a cluster
+#   shutdown, and exited.
 # - Fix: only the deletion of the znode means a shutdown.
-name: a waiting master takes over from one that died early
+name: a backup master takes over from a master that died during initialization
 cluster: ../cluster.yaml
 matrix: { behaviour: [fixed, old] }
 timeline:

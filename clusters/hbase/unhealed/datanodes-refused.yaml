@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
 # The next write, or a check within 30 s, rolls a log that has lost a DataNode. No DataNode is left
 # for the new file, so the RegionServer and the master abort.
-name: all DataNodes stay down under HBase
+name: HBase aborts when all DataNodes stay down
 tags: long
 cluster:
   hosts:

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# A log waits a minute for its DataNode, and the new file another one. Then the RegionServer and the master abort.
-name: all DataNodes stay cut off from HBase
+# A log waits a minute for its DataNode, and the new log file waits another minute. Then the RegionServer and
+# the master abort.
+name: HBase aborts when all DataNodes stay unreachable
 tags: long
 cluster:
   hosts:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# Writes need no NameNode, but the first read of a store file does. The regions of w1 have moved to w2 and
-# have files now, hbase:meta among them. So a new client cannot even look up where to write.
-name: regions that have moved are not read without the NameNode
+# Writes do not need the NameNode, but the first read of a store file does. The regions of w1 have moved to
+# w2 and now have store files, including hbase:meta. So a new client cannot even look up where to write.
+name: moved regions cannot be read while the NameNode is unavailable
 tags: long
 cluster:
   hosts:

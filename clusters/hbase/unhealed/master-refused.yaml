@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# The RegionServer goes on serving. A command that needs the master fails.
-name: the only master stays down
+# The RegionServer keeps serving. A command that needs the master fails.
+name: the RegionServer keeps serving while the only master stays down
 tags: long
 cluster:
   hosts:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# The RegionServer goes on serving. A command that needs the master fails after its retries.
-name: the only master stays cut off
+# The RegionServer keeps serving. A command that needs the master fails after its retries.
+name: the RegionServer keeps serving while the only master stays unreachable
 tags: long
 cluster:
   hosts:

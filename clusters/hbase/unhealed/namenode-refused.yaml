@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# A write needs only the DataNodes of the open log. The master does not abort: it tries again and again
-# to make the folder of the new table, and its client waits.
-name: the only NameNode stays down under HBase
+# A write needs only the DataNodes of the open log. The master does not abort: it keeps trying to
+# create the new table's directory, and its client waits.
+name: HBase accepts writes but cannot create tables while the NameNode stays down
 tags: long
 cluster:
   hosts:

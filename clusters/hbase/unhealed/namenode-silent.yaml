@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# A write needs only the DataNodes of the open log. A new table waits for its folder.
-name: the only NameNode stays cut off from HBase
+# A write needs only the DataNodes of the open log. Creating a table blocks on its directory.
+name: HBase accepts writes but cannot create tables while the NameNode stays unreachable
 tags: long
 cluster:
   hosts:

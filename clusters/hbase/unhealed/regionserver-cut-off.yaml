@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# A RegionServer that is cut off never hears that its session has expired. It asks ZooKeeper for the master
-# when a report has failed, and aborts after five attempts. Its process ends after five more, to delete its znode.
-name: a RegionServer that stays cut off aborts
+# A partitioned RegionServer never learns that its session has expired. When a report fails, it looks up the
+# master in ZooKeeper, and aborts after five attempts. It exits after five more attempts to delete its znode.
+name: a RegionServer that stays partitioned aborts
 tags: long
 cluster:
   hosts:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# The master and the RegionServer go on, since neither asks ZooKeeper anything. A new client gives each
-# request ten seconds: `create` gives up after 20 s, and `put`, which looks its region up eight times, after 100 s.
-name: the only ZooKeeper server stays down
+# The master and the RegionServer keep running, since neither queries ZooKeeper. A new client gives each request
+# ten seconds: `create` gives up after 20 s, and `put`, which looks its region up eight times, after 100 s.
+name: new HBase clients time out while the only ZooKeeper server stays down
 tags: long
 cluster:
   hosts:

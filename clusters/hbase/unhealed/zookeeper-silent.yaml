@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# A silent ZooKeeper costs a new client no more time than one that refuses. The servers go on.
-name: the only ZooKeeper server stays cut off
+# A new client waits no longer for an unresponsive ZooKeeper than for one that refuses connections. The
+# servers keep running.
+name: new HBase clients time out while the only ZooKeeper server stays unreachable
 tags: long
 cluster:
   hosts:

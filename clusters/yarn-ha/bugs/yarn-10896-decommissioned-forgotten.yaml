@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
 # YARN-10896, which Hadoop 3.3.6 has: decommissioned nodes disappeared.
-# - An operator excluded a host. Its NodeManager ended, and the list of nodes said DECOMMISSIONED.
-# - After a failover the list did not have the host any more.
+# - An operator excluded a host. Its NodeManager exited, and the node list showed DECOMMISSIONED.
+# - After a failover the host was no longer listed.
 # - Fix: a ResourceManager that becomes active reads the excluded hosts into its list.
 name: a decommissioned node is still listed after a failover
 cluster:

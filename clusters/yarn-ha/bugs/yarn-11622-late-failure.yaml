@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
 # YARN-11622, which Hadoop 3.3.6 has: a ResourceManager stepped down for no reason.
-# - ZooKeeper had no majority for a while. The active ResourceManager could not store a new job, and became
-#   standby.
-# - ZooKeeper was back, and the same ResourceManager was active again. Then the failure of the old write
-#   was handled, and it became standby once more.
+# - ZooKeeper had no quorum for a while. The active ResourceManager could not store a new job, and
+#   became standby.
+# - ZooKeeper recovered, and the same ResourceManager became active again. Then the failure of the
+#   old write was handled, and it became standby once more.
 # - Fix: a failure ends only the activation that it belongs to.
-name: the late failure of an old write does not end a new activation
+name: a late failure of an old write does not demote a reactivated ResourceManager
 cluster:
   extends: ../cluster.yaml
   conf:

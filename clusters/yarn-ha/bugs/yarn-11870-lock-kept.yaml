@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# YARN-11870, which 3.3.6 and later releases have: no ResourceManager was active after a change by hand.
-# - An operator made the active ResourceManager standby with --forcemanual.
+# YARN-11870, which 3.3.6 and later releases have: no ResourceManager was active after a manual transition.
+# - An operator moved the active ResourceManager to standby with --forcemanual.
 # - Its elector still held the lock, so the other one could not win it.
-# - Fix: the ResourceManager gives up the lock, and the other one takes over.
-name: a forced change to standby lets the other ResourceManager take over
+# - Fix: the ResourceManager releases the lock, and the other one takes over.
+name: forcing a transition to standby lets the other ResourceManager take over
 cluster: ../yarn-only.yaml
 matrix: { behaviour: [fixed, old] }
 let: { old: active ResourceManager, new: standby ResourceManager }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
 # YARN-5677, fixed in 2.8 and 3.0: two ResourceManagers were active.
-# - The host of the active ResourceManager reached no ZooKeeper server any more. Its session expired,
-#   and the other ResourceManager took over.
-# - The old one was never told, and stayed active.
-# - Fix: without contact for the time of a session, a ResourceManager becomes standby by itself.
-name: the active ResourceManager loses ZooKeeper, and steps down
+# - The active ResourceManager's host could no longer reach any ZooKeeper server. Its session
+#   expired, and the other ResourceManager took over.
+# - The old one was never notified, and stayed active.
+# - Fix: a ResourceManager steps down after it has been disconnected for a session timeout.
+name: the active ResourceManager steps down when it loses ZooKeeper
 cluster: ../yarn-only.yaml
 matrix: { behaviour: [fixed, old] }
 let: { old: active ResourceManager, new: standby ResourceManager }

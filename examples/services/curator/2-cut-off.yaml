@@ -1,4 +1,4 @@
-name: a standby replaces a primary that is cut off
+name: a standby replaces a partitioned primary
 matrix: { twin: [{ name: none, limit: 15s }, { name: tight-limit, limit: 2s }] }
 cluster: ./cluster.yaml
 timeline:

@@ -1,4 +1,4 @@
-name: a primary whose session expires is replaced, and registers again
+name: a primary whose session expires is replaced and registers again
 matrix: { twin: [none, registers-once] }
 cluster: { extends: ./cluster.yaml, programs: { Latch: { env: { BUG: "${{ matrix.twin }}" } } } }
 timeline:

@@ -1,4 +1,4 @@
-name: a paused primary serves nothing after it was replaced
+name: a paused primary stops serving once it has been replaced
 matrix: { twin: [none, never-steps-down] }
 cluster: { extends: ./cluster.yaml, programs: { Latch: { env: { BUG: "${{ matrix.twin }}" } } } }
 workloads: { users: { workload: node/clients, host: c1, staying: true } }

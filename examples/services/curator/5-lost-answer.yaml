@@ -1,4 +1,4 @@
-name: a write whose answer is lost is applied once
+name: a write whose response is lost is applied once
 matrix: { twin: [none, retries-blindly] }
 cluster: { extends: ./cluster.yaml, programs: { Latch: { env: { BUG: "${{ matrix.twin }}" } } } }
 timeline:

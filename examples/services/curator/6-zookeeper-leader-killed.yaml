@@ -1,4 +1,4 @@
-name: the primary survives ZooKeeper's leader
+name: the primary survives the loss of the ZooKeeper leader
 matrix: { twin: [none, resigns-at-once] }
 cluster: { extends: ./cluster.yaml, programs: { Latch: { env: { BUG: "${{ matrix.twin }}" } } } }
 let: { old: primary Latch, others: each standby Latch }

@@ -1,4 +1,4 @@
-name: a replica replaces a primary that is cut off
+name: a replica replaces a partitioned primary
 matrix: { twin: [{ name: none, limit: 40s }, { name: tight-limit, limit: 5s }] }
 cluster: ./cluster.yaml
 timeline:

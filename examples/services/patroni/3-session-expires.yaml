@@ -1,4 +1,4 @@
-# Patroni may take the lock again itself, if it is the first to ask.
+# Patroni may reacquire the lock itself if it gets there first.
 name: a primary whose session expires registers again
 matrix: { twin: [{ name: none, limit: 30s }, { name: tight-limit, limit: 10ms }] }
 cluster: ./cluster.yaml

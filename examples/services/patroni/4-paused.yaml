@@ -1,5 +1,5 @@
 # PostgreSQL wakes up as a primary, and accepts writes until Patroni demotes it. Synchronous replication prevents that.
-name: a paused primary accepts no write after it was replaced
+name: a paused primary accepts no writes once it has been replaced
 matrix: { twin: [{ name: none, commit: "on" }, { name: asynchronous, commit: local }] }
 cluster:
   extends: ./cluster.yaml

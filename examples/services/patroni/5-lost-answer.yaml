@@ -1,5 +1,5 @@
 # PATCH writes with the version that it has read. PUT writes without one, so Patroni's retry is applied too.
-name: a write whose answer is lost is applied once
+name: a write whose response is lost is applied once
 matrix: { twin: [{ name: none, method: PATCH }, { name: unconditional-write, method: PUT }] }
 cluster: ./cluster.yaml
 let: { old: primary Patroni }

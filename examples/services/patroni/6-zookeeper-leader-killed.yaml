@@ -1,4 +1,4 @@
-name: the primary survives ZooKeeper's leader
+name: the primary survives the loss of the ZooKeeper leader
 matrix: { twin: [{ name: none, limit: 10s }, { name: tight-limit, limit: 10ms }] }
 cluster: ./cluster.yaml
 let: { old: primary Patroni }
