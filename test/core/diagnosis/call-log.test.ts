@@ -27,7 +27,7 @@ const printed = vi.spyOn(console, 'debug').mockImplementation(() => {});
 const pair = await play({ cluster, timeline: [{ wait: '3s' }] });
 const printedLines = printed.mock.calls.flat();
 
-test('each attempt of an RPC or HTTP call has its callee and its outcome, but no payload', () => {
+test('the call log records the callee and outcome of each RPC or HTTP attempt, but no payload', () => {
   expect(pair.calls().map(summary)).toEqual([
     'assign s1 Worker@w1 answered',
     'resign Worker@w1 error not now',
@@ -41,7 +41,7 @@ test('each attempt of an RPC or HTTP call has its callee and its outcome, but no
   expect(JSON.stringify(pair.callLog)).not.toContain('payload');
 });
 
-test('a call has its processes, its times and the line that made it', () => {
+test("the call log records a call's processes, times and source line", () => {
   const pidOf = (role: string) => pair.trace.find(({ process }) => process === role)!.pid;
   const [call] = pair.calls({ method: 'rpc/assign' });
   expect(call).toMatchObject({
@@ -56,7 +56,7 @@ test('a call has its processes, its times and the line that made it', () => {
   expect(pair.calls({ path: '/hea*' })[0]!.place).toEqual(lineOf('health'));
 });
 
-test('console output and events have their host, time and line', () => {
+test('console output and events are logged with their host, time and source line', () => {
   const [entry] = pair.callLog.console;
   expect(entry).toMatchObject({ host: 'b1', text: 'done with 7', place: lineOf('console') });
   expect(printedLines).toEqual([expect.stringMatching(/^\[b1 \d\.\d+ s\] done with 7$/)]);
@@ -64,7 +64,7 @@ test('console output and events have their host, time and line', () => {
   expect(pair.callLog.events).toMatchObject([{ host: 'w1', sequence, place: lineOf('observe') }]);
 });
 
-test('the log is the same with a thread for each host', async () => {
+test('the call log is the same with one thread per host', async () => {
   const threads = await play({ cluster, timeline: [{ wait: '3s' }] }, { executor: 'threads' });
   expect(threads.callLog).toEqual(pair.callLog);
 });
@@ -72,7 +72,7 @@ test('the log is the same with a thread for each host', async () => {
 test.each([
   ['Worker', { outcome: 'lost', error: 'closed without an answer' }],
   ['Boss', { outcome: 'lost', hasCallerEnded: true }],
-])('a pending call is lost if the %s is killed', async (process, lost) => {
+])('a pending call is logged as lost if the %s is killed', async (process, lost) => {
   const timeline = [{ wait: '3s' }, { fault: 'kill', process }, { wait: '1s' }];
   const run = await play({ cluster, timeline });
   expect(run.calls().at(-1)).toMatchObject({ method: 'ponder', ...lost });
@@ -103,7 +103,7 @@ test('ZooKeeper handshakes, requests and watch events are logged', async () => {
   expect(refused!.to.pid).toBeUndefined();
 });
 
-test('a full log keeps the latest calls and the failed ones, and says what it dropped', async () => {
+test('a full call log keeps the latest and the failed calls, and reports what it dropped', async () => {
   const chatty = definePlugin({
     name: 'chatty',
     summary: 'Logs many calls',
@@ -138,12 +138,12 @@ test('a full log keeps the latest calls and the failed ones, and says what it dr
   expect(short.dropped!.calls).toBe(20_012 - 5);
 });
 
-test('a misspelt filter is an error, not an empty answer', () => {
+test('a misspelt call filter is an error instead of an empty result', () => {
   expect(() => pair.calls({ metod: 'assign' } as object)).toThrow('`method`');
   expect(() => pair.calls({ outcome: 'timedout' as 'timed-out' })).toThrow('`timed-out`');
 });
 
-test('repeats fold across other calls, until the result changes or a break comes', () => {
+test('repeated calls are folded across other calls until the result changes or a break occurs', () => {
   const [answered, failed] = pair.calls();
   const beat = (startMs: number, change: Partial<LoggedCall> = {}) => ({
     ...answered!,

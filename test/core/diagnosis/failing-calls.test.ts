@@ -27,7 +27,7 @@ function screenOf({ result }: PlayedRun): string {
   return drawShortFailure(result, options).join(' ').replace(/\s+/g, ' ');
 }
 
-test('a call that keeps failing is shown with its count and line, but not an error of the healthy cluster', async () => {
+test('a repeatedly failing call is shown with its count and line, but a routine error is not', async () => {
   const run = await play({ cluster, timeline: [...RESTART, { wait: '2s' }, BUSY] });
   const { calls = [] } = run.expectFailed();
   const count = run.calls({ method: 'assign', outcome: 'error' }).length;
@@ -39,14 +39,14 @@ test('a call that keeps failing is shown with its count and line, but not an err
   expect(() => run.expectPassed()).toThrow(row);
 });
 
-test('a secret in the error of a call is masked', async () => {
+test("a secret in a call's error is masked", async () => {
   const secret = { host: 'b1', run: 'true', env: { DB_PASSWORD: 'hunter2x9' } };
   const run = await play({ cluster, timeline: [secret, ...RESTART, { wait: '2s' }, BUSY] });
   expect(run.report()).toContain('assign: unknown epoch for');
   expect(run.report()).not.toContain('hunter2x9');
 });
 
-test('a failure that has nothing to do with calls shows none', async () => {
+test('a failure that is unrelated to calls shows no calls', async () => {
   const run = await play({ cluster, timeline: [{ wait: '3s' }, { host: 'b1', run: 'false' }] });
   expect(run.expectFailed().calls).toBeUndefined();
 });
@@ -60,7 +60,7 @@ test('a stuck role is located at its `await`, with the line that waits for it', 
   expect(screenOf(run)).toContain(`awaiting Boss on b1 at ${FILE}:${place.line}, from line`);
 });
 
-test('a role that waits for an answer is shown with that call, once', async () => {
+test('a role that is waiting for a response is shown with that call only once', async () => {
   const run = await play({ cluster, timeline: [{ host: 'w1', run: 'touch /hang' }, ...WAIT, UP] });
   expect(run.expectFailed().calls![0]).toMatchObject({
     outcome: 'pending',
@@ -82,7 +82,7 @@ test('a command that is stopped while it waits is shown with its call', async ()
   expect(screenOf(run)).toContain('curl on b1 → Worker on w1: GET /status: no answer for 5.0 s');
 });
 
-test('a violating event has its line and the call that led to it, even if it is frequent', async () => {
+test('a violating event is shown with its line and the call that caused it, even if it is frequent', async () => {
   const never = { event: 'team/assigned' };
   const run = await play({
     cluster,

@@ -39,7 +39,7 @@ function call(startMs: number, change: Partial<LoggedCall> = {}): LoggedCall {
   };
 }
 
-test('the last call of a stuck role is the last to be answered, even if it began earlier', () => {
+test("a stuck role's last call is the one answered last, even if it started earlier", () => {
   const calls = [call(29_000, { endMs: 29_500 }), call(29_001, { to: node('c') })];
   const subjects = [{ ...node('a'), link: LINK.named, isStuck: true }];
   expect(rankCalls(calls, { ...RUN, subjects })).toMatchObject([{ to: { host: 'b' }, count: 1 }]);
@@ -50,14 +50,14 @@ const everySecond = (fromMs: number, count: number, change: Partial<LoggedCall>)
   Array.from({ length: count }, (_, at) => call(fromMs + at * 1_000, change));
 const builtIn = (calls: readonly LoggedCall[]) => calls.map(({ place: _, ...rest }) => rest);
 
-test('a call that used to work and fails up to the end is shown, although the check names nobody', () => {
+test('a call that used to work and keeps failing is shown, even if the check names no process', () => {
   const refusals = everySecond(20_000, 10, REFUSED);
   expect(rankCalls(builtIn([call(5_000), ...refusals]), RUN)).toMatchObject([{ count: 10 }]);
   expect(rankCalls(builtIn(refusals), RUN)).toEqual([]);
   expect(rankCalls(builtIn([call(5_000), ...refusals.slice(0, 2)]), RUN)).toEqual([]);
 });
 
-test('retries that come in bursts still go on between two bursts', () => {
+test('bursts of retries count as ongoing between bursts', () => {
   const lost = call(10_000, { outcome: 'lost' });
   const calls = builtIn([call(5_000), lost, ...everySecond(18_000, 3, REFUSED)]);
   expect(rankCalls(calls, RUN)).toMatchObject([{ outcome: 'refused', count: 3 }]);
@@ -72,21 +72,21 @@ test.each([
   expect(rankCalls(builtIn(calls), run)).toEqual([]);
 });
 
-test('a refused call to a stuck role is shown if its caller has gone on without that role', () => {
+test('a refused call to a stuck role is shown if its caller continued without that role', () => {
   const run = { ...RUN, subjects: [{ ...node('b'), link: LINK.named, isStuck: true }] };
   const calls = [call(11_000, REFUSED), call(12_000, { to: node('c') })];
   expect(rankCalls(calls, run)).toMatchObject([{ outcome: 'refused' }]);
   expect(rankCalls([...calls, call(13_000)], run)).toEqual([]);
 });
 
-test('an error that a healthy built-in daemon got for another path is left out', () => {
+test('an error that a healthy built-in daemon got for another path is omitted', () => {
   const exists = (path: string) => ({ outcome: 'error', error: 'Exists', paths: [path] }) as const;
   const calls = [call(5_000, exists('/a')), ...everySecond(25_000, 5, exists('/b'))];
   expect(rankCalls(builtIn(calls), RUN)).toEqual([]);
   expect(rankCalls(calls, RUN)).toMatchObject([{ paths: ['/b'] }]);
 });
 
-test('any log can be ranked, and only its own calls are shown', () => {
+test('ranking accepts any call log, and returns only calls from that log', () => {
   const timeMs = fc.integer({ min: 0, max: END_MS });
   const party = fc.record({
     host: fc.constantFrom('a', 'b'),

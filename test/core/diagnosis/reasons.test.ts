@@ -20,7 +20,7 @@ test.each([
   { znode: '/group', numChildren: 1 },
   { znode: '/group/a', exists: true },
 ])(
-  'a check of $znode shows the expiry that deleted a znode, and where its owner waits',
+  'a failed check on $znode shows the session expiry that deleted it, and where its owner is waiting',
   async (check) => {
     const run = await play({ cluster: group, timeline: [...EXPIRE, { expect: check }] });
     const { lastChange, awaits } = run.expectFailed();
@@ -31,7 +31,7 @@ test.each([
   },
 );
 
-test('a later write is the last change, and one to another znode is not', async () => {
+test('the last change is the latest write to the checked znode, not to another one', async () => {
   const write = { host: 'm1', run: 'zkCli.sh set /group x && zkCli.sh create /other' };
   const timeline = [...EXPIRE, write, { expect: { znode: '/group', is: 'y' } }];
   const { lastChange, awaits } = (await play({ cluster: group, timeline })).expectFailed();
@@ -47,7 +47,7 @@ function hdfs(keys: Record<string, string | number>) {
 }
 const PUT = { host: 'c1', run: 'echo a | hdfs dfs -put - /a' };
 
-test('the key of a timeout is not blamed if a fault has made it expire', async () => {
+test("a timeout's property is not blamed if a fault caused the timeout", async () => {
   const run = await play({
     cluster: hdfs({ 'dfs.client.socket-timeout': 3000 }),
     timeline: [
@@ -60,7 +60,7 @@ test('the key of a timeout is not blamed if a fault has made it expire', async (
   expect(causes.at(-1)).toMatchObject({ sentence: expect.stringContaining('partition') });
 });
 
-test('a DataNode that cannot be decommissioned is shown with the blocks that hold it up', async () => {
+test('a DataNode that cannot be decommissioned is shown with the blocks that are holding it up', async () => {
   const run = await play({
     cluster: hdfs({ 'dfs.namenode.decommission.interval': 2 }),
     timeline: [

@@ -28,7 +28,7 @@ export default { name: 'app', summary: 'Goes', commands: { go: { summary: 'Goes'
 const TIMELINE = 'timeline: [{ host: a, run: go }]';
 const SCENARIO = `cluster: { plugins: [./p.ts], hosts: [a] }\n${TIMELINE}`;
 
-test('a refused call names its package, and the line of the plugin that led to it', () => {
+test('a forbidden call is reported with its package and the plugin line that led to it', () => {
   const { text } = project({
     'node_modules/@x/stamp/package.json': '{}',
     'node_modules/@x/stamp/index.js':
@@ -46,7 +46,7 @@ test('`console.log` shows the host and the virtual time, and keeps its format', 
   expect(text).toMatch(/\[a 7\.\d+ s\] 3 apples/);
 });
 
-test('the coverage of a function maps to its line in the source', () => {
+test('coverage maps a function to its source line', () => {
   const head = `${'interface Shape { width: number }\n'.repeat(9)}export function unused() {}`;
   const { cwd, quorate } = project({ 'p.ts': pluginThat('', head), 's.yaml': SCENARIO });
   quorate(undefined, { NODE_V8_COVERAGE: 'coverage' });
@@ -71,7 +71,7 @@ test.each([
   [9999, '{}', false],
   [2181, "{ zookeeper: '^1' }", false],
 ])(
-  'a stuck role that calls port %d, with requires %s, gets the hint: %s',
+  'a stuck role that calls port %d, with `requires` %s, gets the hint: %s',
   (port, requires, hasHint) => {
     const main = `(sys) => { sys.net.connect('a', ${port}).onError = () => {}; return sys.forever(); }`;
     const { code, text } = project({
@@ -85,7 +85,7 @@ timeline: [{ expect: { cluster: whole } }]`,
   },
 );
 
-test('a package offers its clusters by name', () => {
+test("a package's clusters can be loaded by name", () => {
   const { quorate } = project({
     'node_modules/quorate-plugin-app/package.json': '{}',
     'node_modules/quorate-plugin-app/p.ts': pluginThat(''),

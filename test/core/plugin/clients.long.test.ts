@@ -16,7 +16,7 @@ const ALONE = {
 const played = (cluster: object, timeline: readonly object[]) =>
   play({ cluster, start: 'running', timeline }, { executor: 'inline' });
 
-test('HTTP and RPC', async () => {
+test('a plugin can use the HTTP and RPC clients', async () => {
   (
     await played(WEB, [
       { host: 'c', run: 'use-http' },
@@ -25,7 +25,7 @@ test('HTTP and RPC', async () => {
   ).expectPassed();
 });
 
-test('HDFS and HBase', async () => {
+test('a plugin can use the HDFS and HBase clients', async () => {
   const cluster = { extends: './clusters/hbase/cluster.yaml', plugins: ['hbase', PLUGIN] };
   (
     await played(cluster, [
@@ -35,7 +35,7 @@ test('HDFS and HBase', async () => {
   ).expectPassed();
 });
 
-test('YARN, with Kerberos', async () => {
+test('a plugin can use the YARN client with Kerberos', async () => {
   const { cluster } = parse(readFileSync('clusters/kerberos/job-without-ticket.yaml', 'utf8'));
   const own = {
     ...cluster,
@@ -46,7 +46,7 @@ test('YARN, with Kerberos', async () => {
   (await played(own, [{ host: 'm1', run: `${login} && use-yarn` }])).expectPassed();
 });
 
-test('an ApplicationMaster learns of containers that ended just before a failover', async () => {
+test('an ApplicationMaster learns of containers that exited just before a failover', async () => {
   const cluster = {
     extends: './clusters/yarn-ha/cluster.yaml',
     plugins: ['yarn-ha', './examples/clients/shards.ts'],
@@ -68,7 +68,7 @@ test('an ApplicationMaster learns of containers that ended just before a failove
   run.expectPassed();
 });
 
-test('a candidate leads only after it has fenced the last leader, unless that one has left', async () => {
+test('a candidate leads only after fencing the previous leader, unless that leader left voluntarily', async () => {
   const candidate = { roles: 'Candidate' };
   const hosts = { z: { roles: 'QuorumPeerMain' }, a: candidate, b: candidate };
   const is = (host: string, state: string) => ({
@@ -100,7 +100,7 @@ test('a candidate leads only after it has fenced the last leader, unless that on
   expect(run.events('clients/leads')).toHaveLength(3);
 });
 
-describe('a report follows a failed call to the fault', () => {
+describe('failed calls in reports', () => {
   const HDFS = {
     plugins: ['hdfs-ha', PLUGIN],
     hosts: { m1: { roles: ['NameNode', 'DataNode'] }, c: {} },
@@ -116,15 +116,18 @@ describe('a report follows a failed call to the fault', () => {
     ],
     ['ask-rpc', WEB, { fault: 'partition', between: ['b', 'rest'] }, /store\.timeout/],
     ['ask-hdfs', HDFS, { fault: 'kill', process: 'NameNode', host: 'm1' }, /SIGKILL/],
-  ])('%s, %#', async (run, cluster, fault, through) => {
-    const failed = await played(cluster, [fault, { host: 'c', run }]);
-    let report = '';
-    try {
-      failed.expectPassed();
-    } catch (error) {
-      report = (error as Error).message;
-    }
-    expect(report).toMatch(through);
-    expect(report).toMatch(new RegExp(`<- .*fault: ${fault.fault}`));
-  });
+  ])(
+    'the report traces a failed call from %s back to the fault (case %#)',
+    async (run, cluster, fault, through) => {
+      const failed = await played(cluster, [fault, { host: 'c', run }]);
+      let report = '';
+      try {
+        failed.expectPassed();
+      } catch (error) {
+        report = (error as Error).message;
+      }
+      expect(report).toMatch(through);
+      expect(report).toMatch(new RegExp(`<- .*fault: ${fault.fault}`));
+    },
+  );
 });

@@ -8,7 +8,7 @@ const folder = 'clusters/custom-role';
 const SEEDS = [2, 3];
 
 test.each(SEEDS)(
-  'seed %i: jobs are run once, and the forgetful scheduler is caught',
+  'with seed %i, each job runs once, and a scheduler that omits its token is caught',
   async (seed) => {
     const runs = await playAll('two-leaders.yaml', { folder, seed });
     expect(runs).toHaveLength(2);

@@ -8,11 +8,11 @@ import { parse } from 'yaml';
 import { play } from '../../../features/test-api/index.ts';
 import { GUIDES, snippetsOf } from './guides.ts';
 
-test.each(GUIDES)('%s has code of each kind', (guide) => {
+test.each(GUIDES)('the guide %s contains code snippets', (guide) => {
   expect(snippetsOf(guide).length).toBeGreaterThan(2);
 });
 
-describe('the plugins of the guide', () => {
+describe('plugins from the guide', () => {
   let folder = '';
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'quorate-guide-'));
@@ -23,7 +23,7 @@ describe('the plugins of the guide', () => {
   });
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  test('behave as described', async () => {
+  test("the guide's plugins behave as described", async () => {
     const hosts = {
       m1: { roles: ['QuorumPeerMain', 'Store', 'Worker'] },
       m2: { roles: ['QuorumPeerMain', 'Counter', 'Worker'] },
@@ -48,7 +48,7 @@ describe('the plugins of the guide', () => {
     (await play({ cluster: { hosts, plugins }, timeline }, { folder })).expectPassed();
   });
 
-  test('have the bug that the sequence diagram shows, and its fix works', async () => {
+  test("the guide's plugin has the bug in the sequence diagram, and the fix works", async () => {
     const guide = readFileSync(GUIDES[0]!, 'utf8');
     const scenario = parse(/^```yaml mirror.yaml\n([\s\S]*?)^```/m.exec(guide)![1]!);
     const broken = await play(scenario, { folder });
@@ -61,7 +61,7 @@ describe('the plugins of the guide', () => {
     (await play(scenario, { folder })).expectPassed();
   });
 
-  test('use HTTP and RPC, and a workload detects what a server loses', async () => {
+  test("the guide's HTTP and RPC workload detects data that a server loses", async () => {
     const hosts = { m1: { roles: 'NoteServer' }, m2: { roles: 'NoteServer' }, m3: {} };
     const run = await play(
       {
@@ -79,7 +79,7 @@ describe('the plugins of the guide', () => {
     run.expectPassed();
   });
 
-  test('and the broken counter is caught', async () => {
+  test("the guide's invariant catches the broken counter", async () => {
     const cluster = { hosts: { m1: { roles: 'Counter' } }, plugins: ['./counter.ts'] };
     const timeline = [{ fault: 'counter/skip', for: '5s' }, { wait: '6s' }];
     (await play({ cluster, timeline }, { folder })).expectFailed('counter/no-gaps');

@@ -21,7 +21,7 @@ const names = new Map(
   ),
 );
 
-test('each code block of the guides compiles on its own', () => {
+test('each code block in the guides compiles on its own', () => {
   const host = ts.createCompilerHost(options);
   const { readFile, fileExists, getSourceFile } = host;
   host.readFile = (name) => names.get(name) ?? readFile(name);

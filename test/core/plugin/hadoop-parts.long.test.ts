@@ -45,7 +45,7 @@ const keepLog: CommandDefinition = {
   },
 };
 
-test('a program of another plugin keeps files in HDFS', async () => {
+test('a program in another plugin can store files in HDFS', async () => {
   const files = definePlugin({ name: 'files', summary: 'Files', commands: { keepLog } });
   const run = await play(
     {

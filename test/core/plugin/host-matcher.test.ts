@@ -35,12 +35,12 @@ test.each([
   ['m2', '[m3, chosen]', true],
   ['m1', '[m3, chosen]', false],
   ['m1', 'pair', true],
-])('after `echo %s`, %s matches m2: %s', async (printed, matcher, matches) => {
+])('after `echo %s`, the host matcher %s matches m2: %s', async (printed, matcher, matches) => {
   expect((await check(printed, matcher)).passed).toBe(matches);
   expect((await check(printed, `{ not: ${matcher} }`)).passed).toBe(!matches);
 });
 
-test('a name that stands for no host does not satisfy `not`', async () => {
+test('a name that refers to no host does not satisfy `not`', async () => {
   const run = await check('nobody', '{ not: chosen }');
   expect([run.passed, run.report()]).toEqual([false, expect.stringContaining('no host')]);
 });

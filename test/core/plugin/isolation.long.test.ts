@@ -32,7 +32,7 @@ async function played(files: Readonly<Record<string, unknown>>): Promise<readonl
 
 const failures = (all: readonly Played[]) => all.map(({ failure }) => failure?.message);
 
-test('roles, commands and workloads have the events and the files of their plugin', async () => {
+test("roles, commands and workloads can use their plugin's events and files", async () => {
   const all = await played({
     'same.js': `import { definePlugin, t } from 'quorate/plugin';
       export default definePlugin({
@@ -55,7 +55,7 @@ test('roles, commands and workloads have the events and the files of their plugi
   expect(failures(all)).toEqual(['same/silent: sent 7']);
 });
 
-test('state in the modules of a plugin ends with its process', async () => {
+test("state in a plugin's modules does not outlive its process", async () => {
   const count = { host: 'm1', run: 'count', expect: '1 2 1 1 1 1' };
   const all = await played({
     'counter.ts': 'let count = 0;\nexport const next = (): number => ++count;',
@@ -124,7 +124,7 @@ const SIMULATED = {
   'ownText.length > 0': 'true',
 };
 
-test('the real clock, randomness and machine are rejected by name, or replaced by those of the host', async () => {
+test('access to the real clock, randomness or machine is rejected by name, or redirected to the simulated host', async () => {
   const calls = [...Object.keys(REFUSED), ...Object.keys(SIMULATED)];
   const cluster = { plugins: ['./asks.js'], hosts: ['m1'] };
   const step = (call: string) => ({ host: 'm1', run: `ask ${calls.indexOf(call)}` });

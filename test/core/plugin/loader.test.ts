@@ -42,7 +42,7 @@ test.each([
   ['@me/mine', 'mine'],
   ['@me/quorate-plugin-mine', 'mine'],
   ['other-name', 'other'],
-])('`%s` is found from a subfolder', async (specifier, name) => {
+])('the plugin `%s` is resolved from a subdirectory', async (specifier, name) => {
   const resolved = resolveSpecifier(specifier, join(folder, 'deep/down'));
   expect((await importPlugin(resolved)).name).toBe(name);
 });
@@ -51,7 +51,7 @@ test.each([
   ['empty', /has no file that it exports/],
   ['mine', /a file is named by a path: `\.\/mine\.ts`/],
   ['zokeeper', /did you mean `zookeeper`\?/],
-])('`%s` gives a specific error', (specifier, detail) => {
+])('resolving the plugin `%s` fails with a specific error', (specifier, detail) => {
   const from = join(folder, 'deep/down');
   const unknown = expect.objectContaining({
     code: 'plugin/unknown',
@@ -60,7 +60,7 @@ test.each([
   expect(() => resolveSpecifier(specifier, from)).toThrow(unknown);
 });
 
-test('an option of a fault cannot have the name of a step key', () => {
+test('a fault option cannot have the same name as a step key', () => {
   const words = [...VERB_NAMES, ...Object.keys(verbModifiers('fault'))];
   expect([...STEP_KEYS].sort()).toEqual([...new Set(words)].sort());
 });

@@ -55,7 +55,7 @@ test.each<[unknown, string[], string[]]>([
   [{ lines: [] }, [''], ['a']],
   [{ lines: ['<a|b|c>', '<a|b>', 'a'] }, ['a\nb\nc'], ['a\nc\nc', 'b\nb\nc']],
   [{ lines: { none: ['a', 'b'] } }, ['', 'ab'], ['c\nb']],
-])('%j matches %j, and not %j', (written, matching, others) => {
+])('the matcher %j matches %j but not %j', (written, matching, others) => {
   const { matcher } = read(written);
   const holds = (seen: string) => testMatcher(matcher, seen, () => 'a.b');
   expect([...matching, ...others].filter(holds)).toEqual(matching);
@@ -69,12 +69,12 @@ test.each<[string, number[], number[]]>([
   ['more than 2', [3, 1e15], [2]],
   ['1 .. 3', [1, 3], [0, 4]],
   ['2..2', [2], [1, 3]],
-])('the quantity %j includes %j, and not %j', (written, inside, outside) => {
+])('the quantity %j includes %j but not %j', (written, inside, outside) => {
   const { matcher } = read(written, NUMBER);
   expect([...inside, ...outside].filter((seen) => testMatcher(matcher, seen))).toEqual(inside);
 });
 
-test('a blank text is not zero, and a map is compared as its lines', () => {
+test('a blank string does not match zero, and a map is compared line by line', () => {
   expect([' ', ' 0 '].map((seen) => testMatcher(read('0', NUMBER).matcher, seen))).toEqual([
     false,
     true,
@@ -82,7 +82,7 @@ test('a blank text is not zero, and a map is compared as its lines', () => {
   expect(testMatcher(read('a: 1\nb: x').matcher, { a: 1, b: 'x' })).toBe(true);
 });
 
-test('the lines of a bound value are literal and whole, and an unbound name is an error', () => {
+test("a bound value's lines match literally and in full, and an unbound name is an error", () => {
   const { matcher } = read(NAME);
   const holds = (seen: string) => testMatcher(matcher, seen, () => 'a.\nb');
   expect(['a.\nb', 'ax\nb', 'a.\nbb', 'xa.\nb'].filter(holds)).toEqual(['a.\nb']);
@@ -111,7 +111,7 @@ test.each<[unknown, string, string?]>([
   [{ not: '<int as a>' }, 'no-capture'],
   ['<itn as a>', 'unknown-wildcard', '`int`'],
   [{ lines: `\${{ other }}` }, 'unbound-name'],
-])('%j is refused as %s', (written, code, hint = '') => {
+])('the matcher %j is rejected as %s', (written, code, hint = '') => {
   const { matcher, problems } = read(written);
   expect(matcher).toBeUndefined();
   expect(problems).toMatchObject([
@@ -133,14 +133,14 @@ test.each<[unknown, string]>([
   ['not at least 2', ''],
   [`at least \${{ other }}`, ''],
   [{ contains: '2' }, '`at least 2`'],
-])('the quantity %j is refused, with the hint %s', (written, hint) => {
+])('the quantity %j is rejected with the hint %s', (written, hint) => {
   const { matcher, problems } = read(written, NUMBER);
   expect(matcher).toBeUndefined();
   expect(problems).toMatchObject([{ hint: expect.stringContaining(hint) }]);
   expect(problems[0]!.message).toMatch(WHOLE_SENTENCE);
 });
 
-test('a capture that the scenario refuses, or a text of the wrong type, gives no matcher', () => {
+test('an invalid capture or a value of the wrong type produces no matcher', () => {
   expect(read('<int as taken>').matcher).toBeUndefined();
   const flags = ['maybe', 'true', '<...>', NAME].map((text) => read(text, t.matcher(t.bool())));
   expect(flags.map(({ matcher }) => matcher !== undefined)).toEqual([false, true, true, true]);
@@ -152,7 +152,7 @@ test.each<[unknown, string]>([
   [{ matches: 'a+' }, 'matches /a+/'],
   [{ lines: ['a'] }, 'exactly the lines "a"'],
   [{ lines: { some: 'a', none: 'b' } }, 'a line each of "a", and no line "b"'],
-])('%j is described as %j', (written, description) => {
+])('the matcher %j is described as %j', (written, description) => {
   expect(describeMatcher(read(written).matcher)).toBe(description);
 });
 
@@ -175,7 +175,7 @@ test.each([
   [parsePercent, ' 10.25 ', 'has no unit'],
   [parsePercent, '-1', 'is not a valid percentage'],
   [parsePercent, '1%%', 'is not a valid percentage'],
-])('a unit: %#', (parse, text, expected) => {
+])('a value with a unit is parsed or rejected (case %#)', (parse, text, expected) => {
   const parsed = parse(text);
   if ('hint' in parsed && parsed.hint) expect(english(parsed.hint)).toMatch(/`[^`]+`/);
   expect('value' in parsed ? parsed.value : english(parsed.wrong)).toBe(expected);
@@ -214,7 +214,7 @@ test.each([
   expect(context.problems).toMatchObject([{ at: { column: 4, length: wildcard.length } }]);
 });
 
-test('only a capture with an unknown word is a misspelt wildcard', () => {
+test('only a capture with an unknown word is reported as a misspelt wildcard', () => {
   const unknown = unknownWildcards('<br> <int as a> <itn as b> <c as 1> <d\ne as f>');
   expect(unknown).toMatchObject([{ word: 'itn', capture: 'b', start: 16, end: 26 }]);
 });
@@ -232,12 +232,12 @@ test.each([
 test.each([
   ['>=  20', 'use `at least 20`'],
   ['==20', 'use `20`'],
-])('the hint for %j has the whole number', (text, hint) => {
+])('the hint for %j includes the whole number', (text, hint) => {
   const split = splitComparison(text);
   expect('hint' in split && english(split.hint)).toBe(hint);
 });
 
-test('only the word of a comparison is marked for translation', () => {
+test('only the comparison word is marked for translation', () => {
   const messages = ['at least 2', '2', '1..3', '> 2'].map(quantityToMessage);
   expect(messages.map((message) => typeof message)).toEqual([
     'object',
@@ -256,7 +256,7 @@ test.each([
   [parsePercent, ' 12 ', 'add a unit: `12%`'],
   [parsePercent, '12a', 'use a percentage'],
   [parsePercent, 'a12%', 'use a percentage'],
-])('the hint for a wrong unit: %#', (parse, text, hint) => {
+])('a wrong unit gets a hint (case %#)', (parse, text, hint) => {
   const parsed = parse(text);
   expect('hint' in parsed && english(parsed.hint ?? '')).toContain(hint);
 });
@@ -267,7 +267,7 @@ test.each<[TraceValue, string]>([
   [['a', [1, null], 'b'], 'a\n1\n\nb'],
   [12n, '12'],
   [false, 'false'],
-])('an observed value is compared as a text: %#', (value, text) => {
+])('an observed value is converted to a string for matching (case %#)', (value, text) => {
   expect(textOf(value)).toBe(text);
 });
 
@@ -278,7 +278,7 @@ test.each<[string, string, string[], string[]]>([
   ['', `a ${NAME}`, ['a', 'a  '], ['a b']],
   ['a\nb', `x${NAME}`, [], ['a\nb', 'xa']],
   ['a\nb', `${NAME}x`, [], ['a\nb', 'a\nbx']],
-])('with the value %j, %j matches %j, and not %j', (value, written, matching, others) => {
+])('with the bound value %j, %j matches %j but not %j', (value, written, matching, others) => {
   const holds = (seen: string) => testMatcher(read(written).matcher, seen, () => value);
   expect([...matching, ...others].filter(holds)).toEqual(matching);
 });

@@ -15,8 +15,8 @@ const LOCK = `\${{ lock }}`;
 
 const text = (value: string): Matcher => ({ kind: 'text', text: value });
 
-describe('a string is compared as a whole', () => {
-  test('ignores only spaces at line ends and newlines at the end', () => {
+describe('string matchers', () => {
+  test('a string matcher ignores only trailing spaces and final newlines', () => {
     expect(testMatcher(matcher('a\nb'), 'a  \nb\n\n')).toBe(true);
     expect(testMatcher(matcher('a\nb\n'), 'a\n b')).toBe(false);
     expect(testMatcher(matcher('active'), 'inactive')).toBe(false);
@@ -51,7 +51,7 @@ describe('a string is compared as a whole', () => {
     ['a<...>c', 'ab', false],
     ['<property>', '<property>', true],
     ['[a] (b) 1+1 $x ^y \\z', '[a] (b) 1+1 $x ^y \\z', true],
-  ])('%s against %s: %s', (expected, seen, holds) => {
+  ])('the wildcard pattern %s matches %s: %s', (expected, seen, holds) => {
     expect(testMatcher(text(expected), seen)).toBe(holds);
   });
 
@@ -65,7 +65,7 @@ describe('a string is compared as a whole', () => {
     expect(testMatcher(text(`a\n${LOCK}\nd`), 'a\nb\nc\nd', () => 'b\nc\n')).toBe(true);
   });
 
-  test('captures are returned', () => {
+  test('a match returns its captures', () => {
     const seen = 'leader: m1  token: 4294967301';
     expect(matchValue(text('leader: <...>  token: <int as token>'), seen)).toEqual({
       token: '4294967301',
@@ -96,7 +96,7 @@ describe('other matchers', () => {
     expect(testMatcher(some, '1 Jps\n2 NameNode')).toBe(false);
   });
 
-  test('`not`, and several matchers at once', () => {
+  test('`not` negates a matcher, and several matchers can be combined', () => {
     expect(testMatcher(matcher({ not: 'a' }), 'b')).toBe(true);
     const both = matcher({ contains: 'a', not: { contains: 'b' } });
     expect(testMatcher(both, 'a')).toBe(true);
@@ -117,11 +117,11 @@ describe('other matchers', () => {
     ['at least 1', '', false],
     ['at least 1', 'many', false],
     ['at least 1', 4_294_967_301n, true],
-  ])('`%s` against %s: %s', (expected, seen, holds) => {
+  ])('the quantity `%s` matches %s: %s', (expected, seen, holds) => {
     expect(testMatcher(matcher(expected, t.quantity()), seen)).toBe(holds);
   });
 
-  test('quantities of time and size carry their unit', () => {
+  test('time and size quantities keep their unit', () => {
     const most = matcher('at most 6s', t.quantity(t.duration()));
     expect(most).toMatchObject({ max: 6_000_000 });
     expect(matcher('1KB..2KB', t.matcher(t.bytes()))).toMatchObject({ min: 1000, max: 2000 });
@@ -164,7 +164,7 @@ describe('captures', () => {
     return matcher;
   };
 
-  test('work in strings, `contains` and `lines`, and in place of a number', () => {
+  test('captures work in strings, `contains` and `lines`, and in place of a number', () => {
     const seen = 'pid 7\n12 of 0xab';
     const parts = read({ contains: 'pid <pid as p>' });
     expect(matchValue(parts, seen)).toEqual({ p: '7' });

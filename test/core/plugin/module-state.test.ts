@@ -10,7 +10,7 @@ import { findModuleState } from '../../../core/plugin/loading/module-state.ts';
 const told = (source: string) =>
   findModuleState(source).map(({ line, column, what }) => `${line}:${column} ${what}`);
 
-describe('definite state is reported with its location', () => {
+describe('stateful modules', () => {
   test.each([
     ['let times = 0;', ['1:1 `let times`']],
     ['const a = 1;\n  export var b;', ['2:10 `var b`']],
@@ -23,10 +23,12 @@ describe('definite state is reported with its location', () => {
       'const by: Record<string, number> = {};\nconst f = () => { by["a"] += 1; };',
       ['1:1 the object `by`'],
     ],
-  ])('%s', (source, expected) => expect(told(source)).toEqual(expected));
+  ])('module state is reported with its location: %s', (source, expected) =>
+    expect(told(source)).toEqual(expected),
+  );
 });
 
-describe('code that may be stateless is accepted', () => {
+describe('possibly stateless modules', () => {
   test.each([
     ['a variable of a function', 'function f() { let x = 1; for (let i = 0; i < x; i++) {} }'],
     ['a table that the module fills', 'const t = [];\nfor (const x of [1, 2]) t.push(x);'],
@@ -40,10 +42,10 @@ describe('code that may be stateless is accepted', () => {
     ['a word in a text', 'const a = "let x = 1", b = `var ${1} y`;'],
     ['a word in a pattern', 'const a = /let x = [/]/g;\nconst b = 6 / 2 / 3;'],
     ['a property that is called so', 'const a = { let: 1, var: 2 };'],
-  ])('%s', (_, source) => expect(told(source)).toEqual([]));
+  ])('a module is accepted if it has %s', (_, source) => expect(told(source)).toEqual([]));
 });
 
-describe('each load of a plugin creates a new module instance', () => {
+describe('module instances', () => {
   let folder = '';
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'quorate-modules-'));
@@ -61,13 +63,16 @@ describe('each load of a plugin creates a new module instance', () => {
   });
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  test.each(['plugin.js', 'plugin.ts'])('%s, and what it imports', async (file) => {
-    const first = await importPlugin(join(folder, file));
-    const second = await importPlugin(join(folder, file));
-    expect(first).not.toBe(second);
-    expect(first.requires).not.toBe(second.requires);
-    expect(first).toEqual(second);
-  });
+  test.each(['plugin.js', 'plugin.ts'])(
+    'each load of %s creates new instances of it and its imports',
+    async (file) => {
+      const first = await importPlugin(join(folder, file));
+      const second = await importPlugin(join(folder, file));
+      expect(first).not.toBe(second);
+      expect(first.requires).not.toBe(second.requires);
+      expect(first).toEqual(second);
+    },
+  );
 
   test('built-in plugins are stateless, and loaded once', async () => {
     expect(await importPlugin('zookeeper')).toBe(await importPlugin('zookeeper'));

@@ -22,7 +22,7 @@ test.each([
   expect(run.expectPassed().warnings).toEqual([]);
 });
 
-test('two plugins of the user still clash', async () => {
+test('two user plugins that define the same command conflict', async () => {
   const plugins = [pluginNamed('one'), pluginNamed('two')];
   await expect(play({ cluster: { hosts: ['m1'] }, timeline: [] }, { plugins })).rejects.toThrow(
     'plugin/clash',

@@ -29,14 +29,17 @@ function project(files: Readonly<Record<string, string>>) {
   return { cwd, node };
 }
 
-test.each(['inline', 'threads'])('%s, processes are separate, or the run says not', (executor) => {
-  const twice = { ...STUCK, timeline: [...STUCK.timeline, ...STUCK.timeline] };
-  const scenarios = { 'a.yaml': JSON.stringify(SEPARATE), 'b.yaml': JSON.stringify(twice) };
-  const line = `run a.yaml b.yaml --strict --jobs 1 --reporter json --executor ${executor}`;
-  const { text } = project({ ...FILES, ...scenarios }).node('dist/cli/main.js', line);
-  const runs: { failure?: { by: string } }[] = JSON.parse(text).scenarios;
-  expect(runs.map(({ failure }) => failure?.by)).toEqual([undefined, 'check/shared-memory']);
-});
+test.each(['inline', 'threads'])(
+  'with the %s executor, processes are isolated or the run reports shared memory',
+  (executor) => {
+    const twice = { ...STUCK, timeline: [...STUCK.timeline, ...STUCK.timeline] };
+    const scenarios = { 'a.yaml': JSON.stringify(SEPARATE), 'b.yaml': JSON.stringify(twice) };
+    const line = `run a.yaml b.yaml --strict --jobs 1 --reporter json --executor ${executor}`;
+    const { text } = project({ ...FILES, ...scenarios }).node('dist/cli/main.js', line);
+    const runs: { failure?: { by: string } }[] = JSON.parse(text).scenarios;
+    expect(runs.map(({ failure }) => failure?.by)).toEqual([undefined, 'check/shared-memory']);
+  },
+);
 
 const SOURCES = {
   'src/index.ts': `import { basename } from 'node:path';
@@ -70,7 +73,7 @@ const SOURCES = {
     });`,
 };
 
-test('Vitest marks the lines that no process has run, while hosts share nothing', () => {
+test('Vitest coverage marks the lines that no process ran, while hosts stay isolated', () => {
   const { cwd, node } = project(SOURCES);
   const modules = join(cwd, 'node_modules');
   // A copy, since Vitest would translate a linked package.

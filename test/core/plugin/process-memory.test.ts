@@ -18,13 +18,13 @@ afterAll(() => {
   Reflect.deleteProperty(JSON, 'madeAtLoad');
 });
 
-test('modules, static fields, globals and the environment are those of one process', async () => {
+test('modules, static fields, globals and the environment are private to each process', async () => {
   const run = await play(SEPARATE, { folder, strict: true });
   expect(run.expectPassed().warnings).toEqual([]);
   expect(process.env.TALLY_MARK).toBeUndefined();
 });
 
-test('processes do not get the copy of a CommonJS file that the test has loaded', async () => {
+test("processes do not share the test's copy of a CommonJS module", async () => {
   const main = '(sys) => sys.print(String(++old.count))';
   const commands = `{ count: { summary: 'Counts', usage: 'count', main: ${main} } }`;
   const text = `import old from './old.cjs';\nexport default { name: 'old', summary: 'Counts', commands: ${commands} };`;
@@ -59,7 +59,7 @@ async function expectOnBothHosts(name: string, atLoad: string, main: string, pri
   expect(run.expectPassed().warnings).toEqual([]);
 }
 
-test('a process does not see the name of a global that another has made', async () => {
+test('a process cannot see the name of a global that another process created', async () => {
   const atLoad = "if (!('askedEarly' in globalThis)) globalThis.askedEarly = [];";
   const main = `if (!Object.hasOwn(globalThis, 'askedLate')) globalThis.askedLate = [];
     await sys.sleep(1);
@@ -68,7 +68,7 @@ test('a process does not see the name of a global that another has made', async 
   expect('askedLate' in globalThis).toBe(false);
 });
 
-test('a global that is defined, not assigned, is that of one process too', async () => {
+test('a global that is defined rather than assigned is also private to its process', async () => {
   const main = `if (!globalThis.defined) Object.defineProperty(globalThis, 'defined', { value: [], configurable: true });
     sys.print(String(globalThis.defined.push(0)));`;
   await expectOnBothHosts('defines', '', main, '1');
@@ -89,7 +89,7 @@ test('a property that a process puts on a built-in object fails `strict`', async
   expect(run.expectFailed('check/shared-memory').message).toContain('`Math.stuck`');
 });
 
-test('a global that the test has made stays shared, and gets a warning', async () => {
+test('a global that the test created stays shared, and causes a warning', async () => {
   const emit = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => emit.mockRestore());
   Reflect.set(globalThis, 'madeLater', 10);
@@ -99,7 +99,7 @@ test('a global that the test has made stays shared, and gets a warning', async (
   expect(Reflect.get(globalThis, 'madeLater')).toBe(12);
 });
 
-test('`play` leaves `process.env` as it found it, also after overlapping and invalid runs', async () => {
+test('`play` restores `process.env`, even after overlapping and invalid runs', async () => {
   const [object, values] = [process.env, { ...process.env }];
   Reflect.deleteProperty(globalThis, 'madeLater');
   const timeline = SEPARATE.timeline.slice(2);

@@ -10,7 +10,7 @@ import { play } from '../../../features/test-api/index.ts';
 test.each([
   ['app', []],
   ['other', ['name.ts', 'p.ts']],
-])('beside the object `%s`, V8 knows these files by their URL: %j', async (name, files) => {
+])('with the plugin object `%s`, V8 reports these files by URL: %j', async (name, files) => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-replaced-'));
   writeFileSync(join(folder, 'name.ts'), "export const name: string = 'app';");
   writeFileSync(

@@ -18,9 +18,12 @@ describe('the first line that differs', () => {
     [['<int>', LOCK], '5\n/lick', 1],
     [[], 'a', 0],
     [['a'], '', 0],
-  ])('%j against %j: %j', (expected, seen, wrong) => {
-    expect(firstDifference(expected, seen, value)).toBe(wrong);
-  });
+  ])(
+    'comparing the screen %j with %j finds the first difference at %j',
+    (expected, seen, wrong) => {
+      expect(firstDifference(expected, seen, value)).toBe(wrong);
+    },
+  );
 });
 
 describe('updating the expected screen', () => {
@@ -41,7 +44,7 @@ describe('updating the expected screen', () => {
     ['what would be read as a wildcard becomes one', ['a'], 'say <int> now', ['<...>']],
     ['so does a placeholder', ['a'], `echo ${LOCK}`, ['<...>']],
     ['and what cannot stand in a file', ['a'], '\u001b[1mbold', ['<...>']],
-  ])('%s', (_, expected, seen, fresh) => {
+  ])('updating an expected screen produces one that matches: %s', (_, expected, seen, fresh) => {
     expect(updateExpectedScreen(expected, seen, value)).toEqual(fresh);
     expect(matchText(fresh.join('\n'), seen, value)).toBeDefined();
   });

@@ -28,13 +28,13 @@ describe('selectors', () => {
     'minority of follower QuorumPeerMain',
     '2 of QuorumPeerMain',
     'leader QuorumPeerMain of first',
-  ])('`%s` is parsed and formatted again', (text) => {
+  ])('`%s` round-trips through parsing and formatting', (text) => {
     const selector = read(text);
     expect(selector).toBeTypeOf('object');
     expect(describeSelector(selector as never)).toBe(text);
   });
 
-  test('role names may be written in any case, and by their aliases', () => {
+  test('role names are case-insensitive, and accept aliases', () => {
     const leader = {
       kind: 'role',
       quantifier: 'one',
@@ -48,7 +48,7 @@ describe('selectors', () => {
     expect(read('each follower of zookeeper')).toMatchObject({ quantifier: 'each' });
   });
 
-  test('a list is several selectors', () => {
+  test('a list is parsed as several selectors', () => {
     expect(read(['m1', 'old'])).toEqual({
       kind: 'list',
       items: [
@@ -72,7 +72,7 @@ describe('selectors', () => {
   });
 
   test.each(['leader zookeper', 'leader of zookeper'])(
-    'the misspelt word of `%s` is reported',
+    'the misspelt word in `%s` is reported',
     (text) => {
       const context = contextOf(NAMES);
       readSelector(nodeOf(text), context);
@@ -91,7 +91,7 @@ describe('selectors', () => {
     ['/exclusive_lock', false],
     ['hello world', false],
     ['m4', false],
-  ])('`let` takes `%s` as a selector: %s', (text, holds) => {
+  ])('`let` treats `%s` as a selector: %s', (text, holds) => {
     expect(looksLikeSelector(text, contextOf(NAMES))).toBe(holds);
   });
 });

@@ -22,7 +22,7 @@ function clusterOf(states: readonly string[], other: string) {
 test.each([
   ['until no process searches', ['searching', 'leading', 'following'], 'following'],
   ['for a leader, if the others can only search', ['searching', 'leading'], 'searching'],
-])('the start waits %s', async (_, states, other) => {
+])('`start: running` waits %s', async (_, states, other) => {
   const checks = [
     { role: 'Voter', host: 'm1', is: 'leading' },
     { role: 'Voter', host: 'm2', is: other },
@@ -34,7 +34,7 @@ test.each([
 
 const ZOOKEEPER = { plugins: 'zookeeper', hosts: { m1: { roles: 'QuorumPeerMain' } } };
 
-test('`without` can disable all invariants of a plugin, and $ZOOKEEPER_HOME is set', async () => {
+test("`without` can disable all of a plugin's invariants, and $ZOOKEEPER_HOME is set", async () => {
   const without = { invariant: 'zookeeper/*', because: 'they are not the subject' };
   const timeline = [{ host: 'm1', run: 'test -f $ZOOKEEPER_HOME/bin/zkCli.sh' }];
   const run = await play({ cluster: ZOOKEEPER, without, timeline });
@@ -46,7 +46,7 @@ test('`without` can disable all invariants of a plugin, and $ZOOKEEPER_HOME is s
   );
 });
 
-test('a selector under `let` that finds nothing fails at its own line', async () => {
+test('a `let` selector that matches nothing fails at its own line', async () => {
   const text = `cluster: ${JSON.stringify(ZOOKEEPER)}\nlet:\n  here: m1\n  nobody: follower QuorumPeerMain\ntimeline: []\n`;
   const { result } = await play(join(project({ 's.yaml': text }), 's.yaml'));
   expect(result.failure?.at.line).toBe(4);

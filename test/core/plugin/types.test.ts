@@ -34,7 +34,7 @@ function read(entries: Readonly<Record<string, unknown>>) {
 }
 
 describe('types', () => {
-  test('the values of options have the types that were declared', () => {
+  test('option values have their declared types', () => {
     type Read = Values<typeof options>;
     expectTypeOf<Read['host']>().toEqualTypeOf<Selector>();
     expectTypeOf<Read['is']>().toEqualTypeOf<'full' | 'hung'>();
@@ -47,7 +47,7 @@ describe('types', () => {
     expectTypeOf<Read['env']>().toEqualTypeOf<Readonly<Record<string, string>> | undefined>();
   });
 
-  test('the fields of an event are typed in its sentence', () => {
+  test("an event's fields are typed in its `sentence` function", () => {
     const led = t.event({ token: t.int(), by: t.text() }, ({ token, by }) => `${by} ${token + 1}`);
     expect(led.sentence({ token: 1, by: 'm1' })).toBe('m1 2');
     // @ts-expect-error a field that was not declared
@@ -62,7 +62,7 @@ describe('types', () => {
     expect(values).toEqual({ is: 'hung', how: 'fast', host: { kind: 'all' }, rate: 10_000 });
   });
 
-  test('the problems of all options are reported at once', () => {
+  test('problems with all options are reported at once', () => {
     const { values, codes } = read({ free: '10', ports: [0], rtae: '1%', id: '0xg' });
     expect(values).toBeUndefined();
     expect(codes).toEqual([
@@ -74,14 +74,14 @@ describe('types', () => {
     ]);
   });
 
-  test('64-bit ids are exact, and integers beyond the safe range are rejected', () => {
+  test('64-bit IDs are exact, and integers beyond the safe range are rejected', () => {
     const context = contextOf();
     expect(t.long().read(nodeOf('0x1b00133dc0'), context)).toBe(115965377984n);
     expect(t.long().read(nodeOf('12345678901234567890'), context)).toBe(12345678901234567890n);
     expect(t.int().read(nodeOf('12345678901234567890'), context)).toBeUndefined();
   });
 
-  test('each type describes itself as JSON Schema, with help and default', () => {
+  test('each type converts to JSON Schema, with its description and default', () => {
     expect(options.host.schema()).toMatchObject({ description: 'where', default: 'all' });
     expect(options.is.schema()).toMatchObject({ anyOf: [{ enum: ['full', 'hung'] }, {}] });
     expect(t.text().schema()).toEqual(TEXT_SCHEMA);

@@ -45,7 +45,7 @@ describe('configuration', () => {
     (await run(typed, { conf: { parts: '2' } })).expectPassed();
   });
 
-  test('a missing file gives the defaults; a key without one ends the program with exit code 1', async () => {
+  test('a missing file gives the defaults, and a key without a default makes the program exit with code 1', async () => {
     const file = '/etc/workshop/workshop.properties';
     const missing = { exit: 1, stderr: `workshop: ${file}: No such file or directory` };
     const wrong = { exit: 1, stderr: `workshop: ${file}: \`parts\`: \`many\` is not an integer` };
@@ -66,7 +66,7 @@ describe('configuration', () => {
 });
 
 describe('programs', () => {
-  test('a wrong call prints the usage and returns 2; `fail` returns its code', async () => {
+  test('an invalid invocation prints the usage and returns 2, and `fail` returns its code', async () => {
     const usage = { exit: 2, stderr: 'usage: workshop show | wait MS' };
     const waited = { exit: 4, stdout: '1500 ms', stderr: 'waited' };
     const played = await run(
@@ -93,7 +93,7 @@ describe('programs', () => {
     ['nothing', '', 0],
     ['a number', 'seven', 7],
     ['an error of a program', 'broken', 1],
-  ])('a role that returns %s', async (_, label, code) => {
+  ])('a role that returns %s exits with the matching code', async (_, label, code) => {
     const wait = { wait: { event: 'workshop/closed' }, within: '5s' };
     const gone = { expect: { process: 'Workshop', host: 'm1', is: 'gone' }, within: '1s' };
     const played = await run([wait, gone], { conf: { label } });
@@ -107,7 +107,7 @@ describe('programs', () => {
 });
 
 describe('checks', () => {
-  test('read the newest event, compare it, and report the observed value', async () => {
+  test('a plugin check reads the newest event, compares it, and reports the observed value', async () => {
     const holds = { expect: { 'workshop/made': '3', on: 'm1' }, within: '5s' };
     (await run([holds])).expectPassed();
     const played = await run([
@@ -119,7 +119,7 @@ describe('checks', () => {
     );
   });
 
-  test('a missing subject is reported as missing', async () => {
+  test("a check's missing subject is reported as missing", async () => {
     const played = await run([{ expect: { 'workshop/made': '1' } }], { roles: [] });
     expect(told(played).actual).toBe('nothing was ever made');
   });
@@ -128,7 +128,7 @@ describe('checks', () => {
 describe('faults', () => {
   const spoil = { fault: 'workshop/spoil', as: 'spoilt' };
 
-  test('affect a role only while they last', async () => {
+  test('a plugin fault affects a role only while it is active', async () => {
     const played = await run([{ ...spoil, for: '600ms' }, { wait: 'spoilt' }, { wait: '2s' }], {
       conf: { parts: '8' },
     });
@@ -142,7 +142,7 @@ describe('faults', () => {
     ['when it ends', [{ ...spoil, for: '50ms' }, { wait: '1s' }]],
     ['when it is healed', [spoil, { wait: '50ms' }, { heal: 'spoilt' }, { wait: '1s' }]],
     ['at the end of the scenario', [spoil, { wait: '50ms' }]],
-  ])('without effect are an error %s, at their step', async (_, steps) => {
+  ])('a fault that had no effect fails its own step %s', async (_, steps) => {
     const conf = { 'make.every': '20s' };
     const played = await run([{ expect: { 'workshop/made': '1' }, within: '1s' }, ...steps], {
       conf,
@@ -156,7 +156,7 @@ describe('faults', () => {
     expect(played.failure?.step).toBe('2');
   });
 
-  test('take one process; a selector that matches two is rejected', async () => {
+  test('a single-process fault rejects a selector that matches two', async () => {
     const played = await run([{ ...spoil, host: ['m1', 'm2'] }], { roles: ['m1', 'm2'] });
     expect(told(played).message).toContain('this fault takes one host');
   });

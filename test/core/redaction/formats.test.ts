@@ -10,7 +10,7 @@ import { YamlFile } from '../../../core/redaction/yaml.ts';
 
 const reduceValue = (key: string, value: string) => (key === 'read' ? value : '?');
 
-test('edits apply in the order of the text, and one that overlaps an earlier one is dropped', () => {
+test('edits are applied in text order, and one that overlaps an earlier edit is dropped', () => {
   const edit = (start: number, end: number, text: string) => ({ start, end, text });
   const edits = [edit(4, 5, 'E'), edit(0, 2, 'A'), edit(1, 3, 'B'), edit(2, 3, 'C')];
   expect(applyEdits('abcdef', edits)).toBe('ACdEf');
@@ -34,7 +34,7 @@ test.each([
   ["a=\"b\\\" c\" 'd e'='f\\' g' h=\"i", "a=\"hidden-1\" 'd e'='hidden-2' h=hidden-3"],
   ['a=true b="FALSE" c=untrue d=trueish', 'a=true b="FALSE" c=hidden-1 d=hidden-2'],
   ['a="x//y" // b=c\n/* d\ne */ f=true /* g', 'a="hidden-1" \n\n f=true '],
-])('JAAS: %j', (text, reduced) => {
+])('a JAAS file is redacted: %j', (text, reduced) => {
   expect(redactJaas(text, new Secrets())).toBe(reduced);
 });
 
@@ -53,7 +53,7 @@ test.each([
     'max_life',
     'max_renewable_life*',
   ].map((key) => [`${key}=a`, `${key}=a`]),
-])('Kerberos: %j', (text, reduced) => {
+])('a krb5.conf file is redacted: %j', (text, reduced) => {
   expect(redactKerberos(text)).toBe(reduced);
 });
 
@@ -104,7 +104,7 @@ describe('XML', () => {
     property('other', 'quoted'),
     '\n  <!-- quoted -->\n',
     `<!-- ${property('read', 'a')}\n-->`,
-  ])('keeps %j', (inside) => {
+  ])('XML redaction keeps %j', (inside) => {
     const text = `<?xml version="1.0"?>\n<?xml-stylesheet href="a"?>\n${file(inside)}`;
     expect(reduced(text)).toBe(text);
   });
@@ -124,18 +124,18 @@ describe('XML', () => {
       '<property><name>read</name><value>a</value><name>other</name></property>',
       '<property><name>read</name><value>?</value><name>other</name></property>',
     ],
-  ])('reduces %j', (inside, expected) => {
+  ])('XML redaction rewrites %j', (inside, expected) => {
     expect(reduced(file(inside))).toBe(file(expected));
   });
 
   test.each([
     `<!DOCTYPE configuration []>${file(property('other', 'lemon'))}`,
     file('<property  name="other" value="lemon"/>'),
-  ])('writes a file with unusual syntax anew: %s', (text) => {
+  ])('XML redaction regenerates a file with unusual syntax: %s', (text) => {
     expect(reduced(text)).toMatch(/<name>other<\/name>\s*<value>\?<\/value>/);
   });
 
-  test('keeps nothing of a broken file', () => {
+  test('XML redaction keeps nothing from a malformed file', () => {
     expect(reduced(file('<property>lemon'))).not.toMatch(/lemon|property/);
   });
 });
@@ -179,7 +179,7 @@ describe('YAML', () => {
       '# a\ncluster:\n  hosts: [m] # b\n  name: n\ntimeline: [] # c',
       '# a\ncluster:\n  hosts: [m] \n  name: n\ntimeline: [] # c',
     ],
-  ])('reduces %j', (text, expected) => {
+  ])('YAML redaction rewrites %j', (text, expected) => {
     expect(reduced(text)).toBe(expected);
   });
 
@@ -191,11 +191,11 @@ describe('YAML', () => {
     'cluster: ./a.yaml # a',
     'hosts: { cluster: { m: { conf: { f: { b: c } } } } }',
     'note: |\n  # a\n',
-  ])('keeps %j', (text) => {
+  ])('YAML redaction keeps %j', (text) => {
     expect(reduced(text)).toBe(text);
   });
 
-  test('tells the values of steps from those of the configuration', () => {
+  test('YAML redaction distinguishes step values from configuration values', () => {
     const text =
       'conf: { f: { a: b } }\nprograms: { p: { env: { A: c } } }\ntimeline: [{ run: d }, e]';
     expect(new YamlFile(text).otherValues).toEqual(['d', 'e']);

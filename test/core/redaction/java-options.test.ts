@@ -15,7 +15,7 @@ function reduced(script: string): string {
   return secrets.inText(new ScriptRedactor({ secrets, ...rules }).redact(script, true));
 }
 
-test('no flag of a recorded JDK is taken for a secret', () => {
+test('no flag from a recorded JDK is mistaken for a secret', () => {
   const names = groups.flatMap((group) => group.names.split(' '));
   const scripts = names.map((name) => `OPTS="-XX:${name}=1 -XX:${name}=$SIZE"`);
   expect(scripts.filter((script) => reduced(script) !== script)).toEqual([]);
@@ -27,11 +27,11 @@ test.each([
   'OPTS="-XX:MaxTenuringThreshold=100000"',
   'ssh -o PasswordAuthentication=no m1',
   'ssh -oStrictHostKeyChecking=no -oPasswordAuthentication=no m1',
-])('`%s` stays as it is', (script) => {
+])('the Java option `%s` is left unchanged', (script) => {
   expect(reduced(script)).toBe(script);
 });
 
-test('a numeric password and the text of a flag are still hidden', () => {
+test("a numeric password and a flag's string value are still hidden", () => {
   expect(reduced('OPTS="-Dpin=123456 -Dpassword=1 -XX:OnError=lemon"')).toBe(
     'OPTS="-Dpin=hidden-1 -Dpassword=hidden-2 -XX:OnError=hidden-3"',
   );

@@ -34,7 +34,7 @@ test.each([
   'ls <<<a\nls b\na\n',
   '[[ a && b ]]',
   'pdu <<END\na.LoginModule\nEND\n',
-])('keeps %j', (script) => {
+])('script redaction keeps %j', (script) => {
   expect(reduced(script, true)).toBe(script);
 });
 
@@ -55,11 +55,11 @@ test.each([
   ['OPTS="-Da=${X}b"', 'OPTS="-Da=${X}-?"'],
   ['pdu <<-"END"\na\n\tEND\nls b', 'pdu <<-"END"\n\tEND\nls b'],
   ['pdu <<END\na', 'pdu <<END\n'],
-])('reduces %j', (script, expected) => {
+])('script redaction rewrites %j', (script, expected) => {
   expect(reduced(script, true)).toBe(expected);
 });
 
-test('output that nobody reads is hidden', () => {
+test('script output that is never read is hidden', () => {
   expect(reduced('printf a; ls <<END\nb\nEND\n', false)).toBe('printf ?; ls <<END\nEND\n');
 });
 
@@ -76,12 +76,12 @@ test.each([
   ['${a:-b c} d', ['${a:-b c}', 'd']],
   [') a', [')', 'a']],
   ['<<A <<B\na\nA\nb\nB\nc', ['<<', 'A', '<<', 'B', '\n', 'a\n', 'b\n', 'c']],
-])('splits %j', (text, words) => {
+])('the tokenizer splits %j', (text, words) => {
   const tokens = shellTokens(text).filter(({ kind }) => kind !== 'blank');
   expect(tokens.map(({ raw }) => raw)).toEqual(words);
 });
 
-test('tells the parts of a word apart, however deeply it nests', () => {
+test('the tokenizer separates the parts of a word at any nesting depth', () => {
   const [word] = shellTokens('ab"$c1-$1"\'d\'${e}$(f)');
   expect(word?.kind === 'word' && word.parts.map(({ kind, raw }) => `${kind} ${raw}`)).toEqual([
     ...['text ab', 'quote "', 'variable $c1', 'text -', 'variable $1', 'quote "'],
@@ -99,7 +99,7 @@ test.each([
   'OPTS="$(case $A in a) ls "b c";; esac) d"',
   'for f in /a/*.jar; do OPTS="$OPTS:$f"; done',
   'N=4; OPTS=-Xmx$((N * 2))g; ls a#b 2>&1 >/dev/null',
-])('a script keeps what is read: %s', (script) => {
+])('script redaction keeps values that are read: %s', (script) => {
   expect(reduced(script, false)).toBe(script);
 });
 
@@ -113,11 +113,11 @@ test.each([
   ['DB_PASSWORD=a; OPTS=$DB_PASSWORD', 'DB_PASSWORD=?; OPTS=$DB_PASSWORD'],
   ['echo a | sudo vault login -p b', 'echo ? | sudo vault ? -p ?'],
   ["cat >/a <<'END'\nit's a\nEND\nOPTS=b", "cat >/a <<'END'\nEND\nOPTS=b"],
-])('a script loses the rest: %s', (script, expected) => {
+])('script redaction removes values that are not read: %s', (script, expected) => {
   expect(reduced(script, false)).toBe(expected);
 });
 
-test('any text is split into tokens without loss, and reduced without an error', () => {
+test('any string is tokenized without loss, and redacted without an error', () => {
   const pieces = [...'"\'`\\$(){}<>;&| \n=a-', '$(', '${', '((', '<<', 'OPTS=', '-Da='];
   const text = fc.array(fc.constantFrom(...pieces), { maxLength: 30 }).map((all) => all.join(''));
   const holds = (script: string) => {
@@ -141,7 +141,7 @@ test.each([
   'OPTS=`ls a`$(ls b',
   'OPTS=${#X}${!X}${?}${X[@]}${X-a}${X+b}',
   'OPTS="-Dread=a b" OPTS=a-Db=c',
-])('keeps %j, which the simulation reads', (script) => {
+])('script redaction keeps %j, which the simulation reads', (script) => {
   expect(reduced(script, true)).toBe(script);
 });
 
@@ -163,6 +163,6 @@ test.each([
   ['OPTS="-Da=truex -Db=1kk -long-name=c"', 'OPTS="-Da=? -Db=? -long-name=?"'],
   ['B=b; OPTS="-Da=$B"', 'B=?; OPTS="-Da=$B"'],
   ['OPTS="$(pdu a) -Db=c"', 'OPTS="$(pdu ?) -Db=?"'],
-])('hides what is not read in %j', (script, expected) => {
+])('script redaction hides the unread values in %j', (script, expected) => {
   expect(reduced(script, true)).toBe(expected);
 });

@@ -35,14 +35,14 @@ test.each<(secret: string) => unknown>([
   (secret) => ({ path: '/etc/http-secret', text: `${secret}\n` }),
   (secret) => ({ 'a.password': '${site.word}', 'site.word': secret }),
   (secret) => [{ 'ssl.keyStore.passwordPath': '/etc/ks' }, { path: '/etc/ks', text: secret }],
-])('a secret is masked without its name: %#', (input) => {
+])('a secret is masked even where it appears without its name (case %#)', (input) => {
   const isMasked = (secret: string) =>
     new SecretMask(input(secret)).inData(`got x${secret}x`) === 'got x…x';
   const secrets = fc.stringMatching(/^Zq9[A-Za-z0-9!%*+._$-]{4,20}$/);
   fc.assert(fc.property(secrets, isMasked), { seed: 1, numRuns: 30 });
 });
 
-test('a password that names the software is masked only as a value', () => {
+test('a password that equals a software name is masked only as a value', () => {
   const mask = new SecretMask('a.password=hadoop');
   const shown = mask.inData({
     host: 'hadoop',
@@ -66,16 +66,16 @@ test.each([
   'note: Basic fail-over test',
   'cat: /data/secret: No such file or directory',
   "root@m2's password: Permission denied",
-])('`%s` has no secret', (text) => {
+])('no secret is found in `%s`', (text) => {
   expect(new SecretMask(text).inData(text)).toBe(text);
 });
 
-test('a secret that was cut short or escaped is masked', () => {
+test('a truncated or escaped secret is masked', () => {
   const mask = new SecretMask({ password: 'Zq9"madeUp' });
   expect(mask.inData(['login Zq9"ma…', '"Zq9\\"madeUp"'])).toEqual(['login …', '"…"']);
 });
 
-test('a result is not modified, and always has the same masked copy', () => {
+test('masking does not modify a result, and always returns the same copy', () => {
   const mask = new SecretMask('password=Zq9madeUp');
   const result = { saw: msg`[term] ${'Zq9madeUp'}` };
   expect(`${mask.inData(result).saw} ${result.saw}`).toBe('… Zq9madeUp');
@@ -88,7 +88,7 @@ test.each([
     String.raw`printf 'addauth digest ann:masked-0\nls /'`,
   ],
   ['ha.zookeeper.auth: digest:ann:Zq9madeUp', 'ha.zookeeper.auth: digest:ann:masked-0'],
-])('in a file for replay, %s loses only its password', (text, masked) => {
+])('in a replay file, only the password in %s is replaced', (text, masked) => {
   expect(new SecretMask(text).inReplayedFile(text)).toBe(masked);
 });
 
@@ -113,7 +113,7 @@ test('a masked file keeps its columns', () => {
 });
 
 test.each(['differs', 'leader', 'root', '1'])(
-  'the password `%s` leaves states and verdicts intact',
+  'masking the password `%s` leaves states and verdicts intact',
   (word) => {
     const result = { verdict: word, state: word, user: word, standing: [word] };
     const mask = new SecretMask({ password: word });
@@ -121,7 +121,7 @@ test.each(['differs', 'leader', 'root', '1'])(
   },
 );
 
-test('a password that is also the name of a host or file is masked only as a value', () => {
+test('a password that equals a host or file name is masked only as a value', () => {
   const model = { file: 'zk-prod.yaml', hosts: [{ name: 'node101', roles: [] }] };
   const mask = new SecretMask(model, 'a.password=node101\nb.password=zk-prod');
   expect(mask.inData('run zk-prod.yaml on node101 a.password=node101')).toBe(
@@ -138,14 +138,14 @@ test.each([
   '{ run: kadmin.local addprinc -pw @, host: m1 }',
   '{ run: kinit ann, stdin: @ }\nrun: addprinc -pw @ ann',
   'run: sed -i s/@/other/ jaas.conf\npassword="@";',
-])('a file for replay keeps the syntax around its password: %s', (form) => {
+])('a replay file keeps the syntax around its password: %s', (form) => {
   for (const password of ['Zq9madeUp', 'tigerlily', 'lemon']) {
     const text = form.replaceAll('@', password);
     expect(new SecretMask(text).inReplayedFile(text)).toBe(form.replaceAll('@', 'masked-0'));
   }
 });
 
-test('a file for replay keeps a keyword that equals a password', () => {
+test('a replay file keeps a keyword that equals a password', () => {
   const text = 'timeline:\n  - { run: PASSWORD=timeline }';
   expect(new SecretMask(text).inReplayedFile(text)).toBe(
     'timeline:\n  - { run: PASSWORD=masked-0 }',

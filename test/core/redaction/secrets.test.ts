@@ -20,7 +20,7 @@ test.each<(secret: string) => string>([
   (one) => `jdbc:mysql://db/meta?user=hive&password=${one}&ssl=true`,
   (one) => `digest:hdfs:${one}`,
   (one) => `# the old one was ${one}`,
-])('a file loses its secret: %#', (line) => {
+])('a secret is removed from a file (case %#)', (line) => {
   const hides = (one: string) => !new Secrets().inFile('any.sh', `${line(one)}\n`).includes('Zq');
   fc.assert(fc.property(secret, hides), { seed: 1, numRuns: 50 });
 });
@@ -30,17 +30,17 @@ test.each([
   ["sed 's/lemon/melon/' ann.conf", true],
   ['addauth digest ann:lemon', true],
   ['hdfs dfs -ls /lemon', false],
-])('a password stays beside the step `%s`: %s', (step, stays) => {
+])('given the step `%s`, a password is kept: %s', (step, stays) => {
   expect(new Secrets(step).hide('lemon') === 'lemon').toBe(stays);
 });
 
-test('what is no secret stays', () => {
+test('values that are not secrets are kept', () => {
   const text =
     '#!/bin/sh\nexport PASSWORD=$FROM_VAULT\nssl.keyStore.passwordPath=/etc/pw\nmkdir -p /data\n';
   expect(new Secrets().inFile('env.sh', text)).toBe(text);
 });
 
-test("ZooKeeper's digest still fits its password, and a wrong one still does not", () => {
+test('after redaction, a ZooKeeper digest still matches its password, and a wrong one still does not', () => {
   const digestOf = (login: string) => createHash('sha1').update(login).digest('base64');
   const secrets = new Secrets();
   const acl = secrets.inText(`digest:hdfs:${digestOf('hdfs:right')}:rwcda`);
@@ -75,7 +75,7 @@ test.each([
   ['secret.path.old=a', 'secret.path.old=hidden-1'],
   ['pwd=$(cat file) secret=${a}b', 'pwd=$(cat file) secret=hidden-1'],
   ['digest:ann:lemon,b digest:bob:tree', 'digest:ann:hidden-1,b digest:bob:hidden-2'],
-])('a text loses only its secrets: %j', (text, hidden) => {
+])('only the secrets are removed from %j', (text, hidden) => {
   expect(new Secrets().inText(text)).toBe(hidden);
 });
 

@@ -22,7 +22,7 @@ test.each([
   ],
   ['<<<A\nb', 'operator(<<<) word(A) operator(\n) word(b)'],
   ['<<;\nb', 'operator(<<) operator(;) operator(\n) word(b)'],
-])('%j has the tokens %j', (text, tokens) => {
+])('%j is split into the tokens %j', (text, tokens) => {
   const described = shellTokens(text).map(({ kind, raw }) => `${kind}(${raw})`);
   expect(described.join(' ')).toBe(tokens);
 });
@@ -49,12 +49,12 @@ test.each([
   ['$(echo case)d', 'command($(echo case)) text(d)'],
   ['$(undo case)d', 'command($(undo case)) text(d)'],
   ['$(docker case)d', 'command($(docker case)) text(d)'],
-])('%j has the parts %j', (text, parts) => {
+])('%j is split into the parts %j', (text, parts) => {
   const described = shellParts(text).map(({ kind, raw }) => `${kind}(${raw})`);
   expect(described.join(' ')).toBe(parts);
 });
 
-test.each(['$(', '${'])('%s can be nested without end', (opening) => {
+test.each(['$(', '${'])('deeply nested %s is parsed without an error', (opening) => {
   const text = opening.repeat(20_000);
   expect(shellParts(text).map(({ raw }) => raw)).toEqual([text]);
 });

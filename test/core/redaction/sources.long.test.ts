@@ -36,7 +36,7 @@ function plantedProject(planted: readonly string[], timeline: readonly object[])
   });
 }
 
-test('reduced files are valid and keep their lines, whatever signs the values have', async () => {
+test('redacted files stay valid and keep their line count, whatever characters the values contain', async () => {
   const holds = async (planted: string[]) => {
     const { folder: cwd } = plantedProject(planted, [{ wait: '1s' }]);
     const loaded = await loadScenarios(['.'], { cwd });
@@ -51,7 +51,7 @@ test('reduced files are valid and keep their lines, whatever signs the values ha
   await fc.assert(fc.asyncProperty(values, holds), { seed: 1, numRuns: 15, endOnFailure: true });
 });
 
-test('the pages of run, explore and ui, and saved findings, have no marker', async () => {
+test('the run, explore and ui pages and saved findings contain no planted marker', async () => {
   const print = 'cd $HADOOP_HOME/etc/hadoop; cat core-site.xml hdfs-site.xml hadoop-env.sh';
   const here = plantedProject(fc.sample(values, { seed: 2, numRuns: 1 })[0]!, [
     { host: 'nn', run: print },

@@ -39,7 +39,7 @@ test('a secret in a file is masked in the file and in each of its lines', () => 
   fc.assert(fc.property(secretFile, check), SEEDED);
 });
 
-test('ordinary values and scenario names are no secrets', () => {
+test('ordinary values and scenario names are not treated as secrets', () => {
   const check = (name: string, { run }: { run: string }, write: (data: unknown) => string) => {
     const text = `# ${name.includes('=') ? '' : name}\n${write({ name, timeline: [{ run }] })}`;
     expect([...maskOf('s.yaml', text).secrets]).toEqual([]);
@@ -49,7 +49,7 @@ test('ordinary values and scenario names are no secrets', () => {
   fc.assert(fc.property(names, ordinaryCommand, yamlWriter, check), { ...SEEDED, numRuns: 100 });
 });
 
-test('any text can be searched, and keeps its length when it is masked', () => {
+test('any string can be scanned, and keeps its length when masked', () => {
   const pieces = [
     'password',
     'a.secret',
@@ -78,7 +78,7 @@ test('any text can be searched, and keeps its length when it is masked', () => {
 });
 
 test.each(['$(', '"$(a ', '# ', '${a:-', 'a=', '[', '<a>'])(
-  '%s can be nested without end',
+  'deeply nested %s is scanned without an error',
   (opening) => {
     for (const name of ['a.sh', 'a.yaml'])
       expect(() => maskOf(name, `${opening.repeat(1_000)} password=a`)).not.toThrow();
@@ -121,7 +121,7 @@ test.each([
   ['s.yaml', 'a: &word @\npassword: *word'],
   ['s.yaml', 'params: { apiToken: @ }'],
   ['s.yaml', 'steps: [{ write: /etc/http-secret, content: @ }]'],
-])('%s: `%s` has a secret', (name, form) => {
+])('in %s, a secret is found in `%s`', (name, form) => {
   const text = form.replace('@', `${MARK}madeUp`);
   expect(maskOf(name, text).inData(text)).not.toContain(MARK);
 });

@@ -31,7 +31,7 @@ const lab = (conf: unknown, more: object = {}, plugins = ['zookeeper']) =>
     ...more,
   });
 
-describe('a single value or file', () => {
+describe('single values and files', () => {
   let clusters: ConstructorParameters<typeof ConfFileRedactor>[0] | undefined;
   async function reducer(steps = '') {
     if (!clusters) {
@@ -74,7 +74,7 @@ describe('a single value or file', () => {
     ['site.a', 'org.apache.hadoop.fs2.LocalFs'],
     ['dfs.site.size', '+1.25e-10kb , 0xFF,3'],
     ['site.mentioned', '12'],
-  ])('%s keeps %j', async (key, value) => {
+  ])('redacting %s keeps %j', async (key, value) => {
     expect((await reducer()).redactValue('core-site.xml', key, value)).toBe(value);
   });
 
@@ -103,11 +103,11 @@ describe('a single value or file', () => {
       'sshfence\n shell(pdu lemon) \npowershell(pdu lemon)',
       'sshfence\n shell(pdu ?) \npowershell(pdu ?)',
     ],
-  ])('%s loses %j', async (key, value, reduced) => {
+  ])('redacting %s removes %j', async (key, value, reduced) => {
     expect(plain((await reducer()).redactValue('core-site.xml', key, value))).toBe(reduced);
   });
 
-  test('a key or variable that a step uses is read', async () => {
+  test('a property or variable that a step uses counts as read', async () => {
     const files = await reducer('hdfs getconf -confKey "site.a"; echo ${site.b} $ONE ${TWO}');
     const values = ['a', 'b', 'c'].map((key) =>
       files.redactValue('core-site.xml', `site.${key}`, 'x'),
@@ -146,7 +146,7 @@ describe('a single value or file', () => {
     ['workers', 'm1 # lemon\nm2', 'm1 \nm2'],
     ['krb5.conf', 'kdc = m1\nsite = lemon', 'kdc = m1\nsite = not-read'],
     ['jaas.conf', 'a.B required site="lemon";', 'a.B required site="?";'],
-  ])('%s: %j', async (name, text, reduced) => {
+  ])('%s is redacted according to its format: %j', async (name, text, reduced) => {
     expect(plain((await reducer()).redactText(name, text))).toBe(reduced);
   });
 
@@ -159,11 +159,14 @@ describe('a single value or file', () => {
     ['my-java.env', 'X=a', 'X=a'],
     ['workers', '# the lemon tree\nm1', '\nm1'],
     ['zoo.cfg', 'dataDir = /a\\b\r\n', 'dataDir = /a\\b\r\n'],
-  ])('%s is read as its name or first line says: %j', async (name, text, reduced) => {
-    expect(plain((await reducer()).redactText(name, text))).toBe(reduced);
-  });
+  ])(
+    'the format of %s is detected from its name or first line: %j',
+    async (name, text, reduced) => {
+      expect(plain((await reducer()).redactText(name, text))).toBe(reduced);
+    },
+  );
 
-  test('a script makes a key read by asking for it', async () => {
+  test('a property that a script queries counts as read', async () => {
     const files = await reducer();
     files.redactText('a.sh', 'hdfs getconf -confKey site.a\nhdfs getconf -confKey site.b');
     const values = ['a', 'b', 'c'].map((key) =>
@@ -172,7 +175,7 @@ describe('a single value or file', () => {
     expect(values).toEqual(['x', 'x', 'not-read']);
   });
 
-  test('a value makes what it refers to read, unless it is secret or not read itself', async () => {
+  test('a property that a value references counts as read, unless that value is secret or unread', async () => {
     const files = await reducer();
     const value = (key: string, text: string) =>
       plain(files.redactValue('core-site.xml', key, text));
@@ -190,7 +193,7 @@ describe('a single value or file', () => {
     ['pdu () { :; }', true],
     ['function pdu { :; }', true],
     ['other() { :; }', false],
-  ])('a function gets its arguments: %j', async (text, isRead) => {
+  ])('arguments are kept only if the called function is defined: %j', async (text, isRead) => {
     const files = await withModel({ hosts: [{ conf: { a: { name: 'a', path: '/a', text } } }] });
     expect(files.redactText('a.sh', 'pdu lemon').includes('lemon')).toBe(isRead);
   });
@@ -201,20 +204,23 @@ describe('a single value or file', () => {
     ['/opt/pdu', 'getopts a b', true],
     ['/opt/pdu', 'echo $A', false],
     ['/opt/other', 'echo $1', false],
-  ])('the script %s with %j gets the arguments of `pdu`: %s', async (path, text, isRead) => {
-    const files = await withModel({ hosts: [{ conf: { a: { name: 'a', path, text } } }] });
-    expect(files.redactText('a.sh', './pdu lemon').includes('lemon')).toBe(isRead);
-  });
+  ])(
+    'given the script %s with %j, the arguments to `pdu` are kept: %s',
+    async (path, text, isRead) => {
+      const files = await withModel({ hosts: [{ conf: { a: { name: 'a', path, text } } }] });
+      expect(files.redactText('a.sh', './pdu lemon').includes('lemon')).toBe(isRead);
+    },
+  );
 
   test.each([{ programs: {} }, { plugins: ['linux', './mine.ts'] }])(
-    'code of the user in one of the clusters may read any variable: %j',
+    'user code in any cluster makes every variable count as read: %j',
     async (model) => {
       const files = await withModel(model);
       expect(plain(files.redactText('hadoop-env.sh', 'X=a PASSWORD=b'))).toBe('X=a PASSWORD=?');
     },
   );
 
-  test('a misspelt key is taken for the declared one, unless it is read or secret', async () => {
+  test('a misspelt property maps to the declared one, unless it is read or secret', async () => {
     const files = await reducer();
     const keys = ['tickTme', 'tickTime', 'site', 'ssl.keyStore.passwordd'];
     const meant = keys.map((key) => files.intendedKey('zoo.cfg', key));
@@ -222,7 +228,7 @@ describe('a single value or file', () => {
     expect(files.intendedKey('unknown.cfg', 'tickTme')).toBeUndefined();
   });
 
-  test('the file of a host is compact, and keeps which keys are final', async () => {
+  test("a host's redacted file is compact, and preserves final properties", async () => {
     const files = await reducer();
     const text = '# a\n# b\ntickTime=9\n# c\n# d\n# e\ninitLimit=5\n';
     expect(files.redactPlan('zoo.cfg', { text })).toBe('tickTime=9\n\ninitLimit=5\n');
@@ -242,7 +248,7 @@ describe('a single value or file', () => {
   });
 });
 
-describe('the files of a page', () => {
+describe('files in a page', () => {
   const ZOO_CFG =
     '# note\n#initLimit=7\n#site.b=lemon\ndataDir=/d\nsite.a=lemon tree\ntickTme=3000\n';
   async function reduce(files: Readonly<Record<string, string>>, only?: string[], path?: string) {
@@ -250,7 +256,7 @@ describe('the files of a page', () => {
     return redactSources(loaded, { cwd, ...(only && { only }) });
   }
 
-  test('keep a harmless setting in a comment, and results lose what the files lose', async () => {
+  test('page files keep a harmless commented-out setting, and results are redacted like the files', async () => {
     const { files, isChanged, redact } = await reduce({
       'lab.yaml': lab({ 'zoo.cfg': './my.cfg' }),
       'my.cfg': ZOO_CFG,
@@ -271,7 +277,7 @@ describe('the files of a page', () => {
     expect(redact('#site.b=lemon\n#siteXb=lemon')).toBe('\n#siteXb=not-read');
   });
 
-  test('keep what a step quotes, and in an exercise the value of a misspelt key', async () => {
+  test("page files keep what a step quotes and, in an exercise, a misspelt property's value", async () => {
     const { files } = await reduce({
       'lab.yaml': lab(
         { 'zoo.cfg': './my.cfg' },
@@ -288,7 +294,7 @@ describe('the files of a page', () => {
     );
   });
 
-  test('are unchanged if all is read, or comes from a parameter', async () => {
+  test('page files are unchanged if every value is read or comes from a parameter', async () => {
     const text = lab(
       { 'zoo.cfg': { tickTime: 9, site: '${{ params.a }}' } },
       { params: { a: 'b' } },
@@ -297,7 +303,7 @@ describe('the files of a page', () => {
     expect([[...files], isChanged, redact('a b')]).toEqual([[['lab.yaml', text]], false, 'a b']);
   });
 
-  test('of a cluster alone are reduced too, also XML that no plugin declares', async () => {
+  test("a standalone cluster's files are redacted too, including XML that no plugin declares", async () => {
     const { files, isChanged } = await reduce({
       'lab.yaml': 'cluster: ./more.yaml\ntimeline: [{ use: ./steps.yaml }]',
       'steps.yaml': 'steps: [{ wait: 1s }]',
@@ -310,7 +316,7 @@ describe('the files of a page', () => {
     expect(files.get('more.yaml')).toBe('extends: ./base.yaml ');
   });
 
-  test('lose a value in results from four letters on, unless a file still has it', async () => {
+  test('a removed value of four or more characters is redacted in results, unless a file still contains it', async () => {
     const keys = { a: 'fig', b: 'pear', c: '/data', d: 'é+(x', e: 'pear tree', dataDir: '/data' };
     const { redact } = await reduce({ 'lab.yaml': lab({ 'zoo.cfg': keys }) });
     const texts = ['a fig', 'a pear', 'a spear', 'in /data', 'a é+(x', 'a pear tree', 'pear'];
@@ -320,7 +326,7 @@ describe('the files of a page', () => {
     ]);
   });
 
-  test('lose a line in results also if the file gets shorter', async () => {
+  test('a removed line is redacted in results even if the file gets shorter', async () => {
     const { files, redact } = await reduce({
       'lab.yaml': lab({ '/a.sh': './a.sh', '/b.sh': './b.sh', '/c.txt': './c.txt' }),
       'a.sh': 'pdu <<END\n  the lemon\nEND\n# a note\n',
@@ -335,7 +341,7 @@ describe('the files of a page', () => {
     expect(redact('saw the lemon, END')).toBe('saw , END');
   });
 
-  test('lose a secret even if a step quotes it', async () => {
+  test('a secret is removed from page files even if a step quotes it', async () => {
     const timeline = [{ host: 'm1', run: 'ls', expect: 'lemon' }];
     const conf = { 'zoo.cfg': { site: 'lemon', 'ssl.keyStore.password': 'lemon' } };
     const { files } = await reduce({ 'lab.yaml': lab(conf, { timeline }) });
@@ -345,7 +351,7 @@ describe('the files of a page', () => {
     });
   });
 
-  test('keep the included properties of XML that is written anew', async () => {
+  test('regenerated XML keeps its included properties', async () => {
     const including = (href: string) =>
       `<configuration><xi:include href="${href}"/></configuration>`;
     const { files } = await reduce({
@@ -359,7 +365,7 @@ describe('the files of a page', () => {
     });
   });
 
-  test('are found in folders, on hosts and through includes; foreign YAML is left out', async () => {
+  test('page files are found in directories, on hosts and through includes, and unrelated YAML is omitted', async () => {
     const hosts = { m1: { conf: { 'hadoop-env.sh': './m1.txt' } } };
     const cluster = { plugins: ['hdfs-ha'], hosts, conf: './etc' };
     const given = {
@@ -400,14 +406,14 @@ describe('secrets', () => {
       '-----BEGIN RSA PRIVATE KEY-----\nab\ncd\n-----END',
       '-----BEGIN RSA PRIVATE KEY-----\nhidden-1\n-----END',
     ],
-  ])('are replaced one to one in %j', (text, hidden) => {
+  ])('each distinct secret in %j gets its own placeholder', (text, hidden) => {
     expect(new Secrets().inText(text)).toBe(hidden);
   });
 
   test.each([
     'password.file=/a secret_dir=/b password.enable=yes bypass=a my.token.ttl=5',
     'password="" pwd=true secret="${a.b}" passwd=$(cat passphrase=hidden-12x',
-  ])('are not seen in %j', (text) => {
+  ])('no secrets are detected in %j', (text) => {
     expect(new Secrets().inText(text)).toBe(text);
   });
 
@@ -415,11 +421,11 @@ describe('secrets', () => {
     ['etc/http-secret.txt', ' a b\n', 'hidden-1\n'],
     ['get-secret', '#!/bin/sh\ncat a\n', '#!/bin/sh\ncat a\n'],
     ['secrets/a.js', ' // a\n /* b\nc */ d // e', '\n\n d // e'],
-  ])('are found in the file %s', (name, text, hidden) => {
+  ])('secrets are detected in the file %s', (name, text, hidden) => {
     expect(new Secrets().inFile(name, text)).toBe(hidden);
   });
 
-  test('are hidden in a message, but other replaced values are not', () => {
+  test('secrets are hidden in a message, but other replaced values are not', () => {
     const secrets = new Secrets();
     secrets.hide('lemon');
     secrets.standIn('host');
@@ -434,14 +440,14 @@ describe('secrets', () => {
     ['sshpass -p lemon', true],
     ['a=lemons b=lemon-tree', false],
     ['lemon: a lemon', false],
-  ])('stay if the published text %j has them: %s', (text, stays) => {
+  ])('a secret is kept if the published text %j contains it: %s', (text, stays) => {
     const kept = [new Secrets(text), new Secrets('', text)].map(
       (one) => one.hide('lemon') === 'lemon',
     );
     expect(kept).toEqual([stays, stays]);
   });
 
-  test('of a digest stay if a step has its password or its hash', () => {
+  test('a digest is kept if a step contains its password or its hash', () => {
     const hash = 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=';
     expect(new Secrets('addauth digest super:test').inText(hash)).toBe(hash);
     expect(new Secrets('', hash).inText('digest:super:test')).toBe('digest:super:test');
@@ -449,11 +455,11 @@ describe('secrets', () => {
   });
 
   test.each(['<name>a.secret<', 'a.secret=1', "-  'a.secret': 1", 'export a.secret =1'])(
-    'are named in %j',
+    "the secret's name is found in %j",
     (text) => expect(secretNamesIn(text)).toEqual(['a.secret']),
   );
 
-  test('are named by their keys, once each', () => {
+  test('secrets are listed by their keys, once each', () => {
     const text =
       '<name> a.secret</name>\n + export "B_PWD" = 1\nx -Dc.password=1\nd=1 e.secret=2\nB_PWD: 3';
     expect(secretNamesIn(text)).toEqual(['a.secret', 'B_PWD', 'c.password']);

@@ -5,7 +5,7 @@ import type { JsonScenario } from '../../../core/report/json.ts';
 
 const roundTrip = (runs: readonly object[]) => unpackRuns(packRuns(runs as JsonScenario[]));
 
-test('failed runs survive unchanged, however similar they are', () => {
+test('failed runs round-trip through a blob unchanged, however similar they are', () => {
   const part = oneof(
     constantFrom<unknown>([], {}, [1], { 0: 1 }, null),
     jsonValue({ maxDepth: 2 }),

@@ -19,7 +19,7 @@ async function reportOf(scenario: string, plugin = '', ...flags: string[]): Prom
   return stdout;
 }
 
-test('a missed deadline names the time-out that was running', async () => {
+test('a missed deadline names the timeout that was pending', async () => {
   const report = await reportOf(`cluster: quorate/zookeeper
 timeline:
   - { fault: power-off, host: leader QuorumPeerMain }
@@ -27,7 +27,7 @@ timeline:
   expect(report).toMatch(/timeouts .*syncLimit \* tickTime = 10000 ms/);
 });
 
-test('a refused command shows its error, and blames no daemon that is down', async () => {
+test('a rejected command shows its error, and does not blame a daemon that is down', async () => {
   const report = await reportOf(`cluster:
   hosts: { m1: { roles: [NameNode, DataNode] }, m2: { roles: [DataNode] } }
 timeline:
@@ -42,7 +42,7 @@ test.each([
   ["await zk.getData('/absent')", 'NoNode for /absent'],
   ["sys.disk.readText('/absent')", '/absent: No such file or directory'],
   ["throw new ProgramError('no licence')", 'no licence'],
-])('a role that ends at `%s` is reported with that line', async (statement, message) => {
+])('a role that exits at `%s` is reported with that line', async (statement, message) => {
   const plugin = `import { definePlugin, ProgramError, type System } from 'quorate/plugin';
 import { connect } from 'quorate/plugin/zookeeper';
 async function main(sys: System) {
@@ -79,7 +79,7 @@ timeline: [{ expect: { cluster: whole }, for: 5s }]`;
   expect(report.includes('fails with no licence'), report).toBe(isError);
 });
 
-test('the report has the fault that fired, and the rare events and warnings of an own role with their lines', async () => {
+test("the report shows the fault that fired, and a custom role's rare events and warnings with their lines", async () => {
   const plugin = `import { definePlugin, type System, t } from 'quorate/plugin';
 async function main(sys: System) {
   sys.state('up');
@@ -105,7 +105,7 @@ timeline:
   );
 });
 
-test('a chain ends at the error, and not at the command that first met the damage', async () => {
+test('a causal chain ends at the error, not at the command that first hit the damage', async () => {
   const report = await reportOf(`cluster:
   hosts:
     m1: { roles: [QuorumPeerMain, JournalNode, NameNode, DFSZKFailoverController] }
@@ -121,7 +121,7 @@ timeline:
   expect(report).not.toContain('   later');
 });
 
-test('a daemon that has ended over its new keys is traced to them', async () => {
+test('a daemon that exits because of a changed property is traced to that change', async () => {
   const report = await reportOf(`cluster: { hosts: { m1: { roles: [NameNode, DataNode] } } }
 timeline:
   - { configure: core-site.xml, host: m1, set: { fs.defaultFS: "file:///" } }
@@ -134,7 +134,7 @@ test.each([
   ['hdfs-ha', 'active NameNode', 'without-active'],
   ['zookeeper', 'leader QuorumPeerMain', 'without-leader'],
 ])(
-  '%s: the longest time without a leader leads to its own fault',
+  'in %s, the longest time without a leader is traced to the fault that caused it',
   async (system, leader, measure) => {
     const report = await reportOf(`cluster: quorate/${system}
 timeline:
@@ -158,16 +158,19 @@ test.each([
   ],
   ['expect: { datanode: m2, is: dead }, within: 515s', /later .*after 1\d min/],
   ['expect: { datanode: m2, is: dead }, within: 5s', /dfs.namenode.heartbeat.recheck-interval/],
-])('`%s` is told that a DataNode is called dead only later', async (step, expected) => {
-  const report = await reportOf(`cluster:
+])(
+  'the report for `%s` explains that a DataNode is declared dead only later',
+  async (step, expected) => {
+    const report = await reportOf(`cluster:
   hosts: { m1: { roles: [NameNode, DataNode] }, m2: { roles: [DataNode] } }
 timeline:
   - { fault: kill, process: DataNode, host: m2 }
   - { ${step} }`);
-  expect(report).toMatch(expected);
-});
+    expect(report).toMatch(expected);
+  },
+);
 
-test('--why lists a key that has a wrong value, but cannot be left out', async () => {
+test('--why lists a property that has a wrong value but cannot be omitted', async () => {
   const scenario = `cluster:
   hosts: { m1: { roles: [NameNode, DataNode] } }
   conf:
@@ -178,7 +181,7 @@ timeline: [{ host: m1, run: hdfs dfs -ls -d /, expect: { output: { contains: adm
   expect(report).toMatch(/check the value +dfs.permissions.superusergroup: .*s.yaml:5\n +without/);
 });
 
-test('the start of a daemon is not the cause of its time-outs', async () => {
+test("a daemon's start is not reported as the cause of its timeouts", async () => {
   const report = await reportOf(`cluster:
   extends: quorate/zookeeper
   network: { bandwidth: 25KB/s }

@@ -27,7 +27,7 @@ const failure = {
   },
 } as Partial<Failure> as Failure;
 
-test('is short, fits 80 columns with its margin, and keeps a key whole', () => {
+test('the --why summary is short, fits 80 columns with its margin, and does not split a property name', () => {
   const lines = formatExperiment(failure, styleFor(false));
   expect(lines.filter((line) => line.length > 77)).toEqual([]);
   expect(lines.length).toBeLessThanOrEqual(10);
@@ -35,7 +35,7 @@ test('is short, fits 80 columns with its margin, and keeps a key whole', () => {
   expect(lines.join()).not.toContain('jps');
 });
 
-test('has everything if it is verbose', () => {
+test('verbose --why output includes all details', () => {
   const text = formatExperiment(failure, styleFor(false), true).join('\n');
   expect(text.match(/restart\.yaml/g)).toHaveLength(7);
   expect(text.match(/mkdir/g)).toHaveLength(12);

@@ -59,7 +59,7 @@ describe('fix', () => {
   const REBOOT = ['fault: power-off, host: m1, for: 1s', 'wait: 2s'];
   const DAMAGE = 'host: m1, run: echo tickTime=x >> /root/zookeeper-3.8.4/conf/zoo.cfg';
 
-  test('says that a daemon does not start at boot, if the check misses it', async () => {
+  test('the fix explains that a daemon does not start at boot, if the check expects it', async () => {
     const { cure } = await failureOf(scenarioOf(ONE_SERVER, ...REBOOT, IS_WHOLE));
     expect(cure).toContain('`heal: daemons` starts it');
   });
@@ -73,7 +73,7 @@ describe('fix', () => {
       'fault: pause, process: QuorumPeerMain',
       IS_WHOLE,
     ],
-  ])('is absent if %s', async (_, ...steps) => {
+  ])('no fix is suggested if %s', async (_, ...steps) => {
     expect((await failureOf(scenarioOf(ONE_SERVER, ...steps))).cure).toBeUndefined();
   });
 
@@ -81,15 +81,18 @@ describe('fix', () => {
     ['its only server', 'measure: w.unserved, is: 0', true, ONE_SERVER],
     ['three servers', 'measure: w.unserved, is: 0', false, 'quorate/zookeeper'],
     ['its only server', 'file: /absent, host: c1', false, ONE_SERVER],
-  ])('after a workload lost %s, `%s` advises more: %s', async (_, check, isAdvised, cluster) => {
-    const steps = ['wait: 2s', 'fault: kill, process: each QuorumPeerMain', 'wait: 5s'];
-    const { cure = '' } = await failureOf(
-      `workloads: { w: { workload: zookeeper/counters, host: c1, every: 1s } }
+  ])(
+    'after a workload lost %s, the fix for `%s` gives extra advice: %s',
+    async (_, check, isAdvised, cluster) => {
+      const steps = ['wait: 2s', 'fault: kill, process: each QuorumPeerMain', 'wait: 5s'];
+      const { cure = '' } = await failureOf(
+        `workloads: { w: { workload: zookeeper/counters, host: c1, every: 1s } }
 eventually: { measure: w.longest-outage, is: at most 1s }
 ${scenarioOf(cluster, ...steps, `expect: { ${check} }`)}`,
-    );
-    expect(cure.includes('so no key helps'), cure).toBe(isAdvised);
-  });
+      );
+      expect(cure.includes('so no key helps'), cure).toBe(isAdvised);
+    },
+  );
 });
 
 describe('cause', () => {
@@ -108,7 +111,7 @@ ${scenarioOf('quorate/zookeeper', ...steps, 'wait: 20s', 'expect: { measure: w.u
   });
 });
 
-test('the step during which an invariant breaks is shown, and marked in place of the name', async () => {
+test('the step that is running when an invariant breaks is shown, and marked instead of the scenario name', async () => {
   const ticking: Behaviour = async (sys) => {
     for (;;) {
       const atMs = sys.clock.wall();
@@ -134,7 +137,7 @@ test('the step during which an invariant breaks is shown, and marked in place of
   expect(screen.match(/too late/g)).toHaveLength(1);
 });
 
-describe('a daemon that is gone', () => {
+describe('daemons that have exited', () => {
   const idle = appThat(async () => {});
 
   test.each([
@@ -142,14 +145,14 @@ describe('a daemon that is gone', () => {
     ['host: a, run: "(sleep 1; pkill -f App) &"', 'SIGTERM from `pkill -f App` in line 4'],
     ['host: a, run: "kill -9 $(pgrep -f App)"', 'SIGKILL from .*line 4'],
     ['fault: power-off, host: a, for: 1s', 'power loss'],
-  ])('after `%s` is shown with %s', async (step, reason) => {
+  ])('a daemon killed by `%s` is shown with %s', async (step, reason) => {
     const harmless = 'host: a, run: ls';
     const scenario = scenarioOf(APPS, harmless, step, 'host: b, run: ls', 'wait: 2s', IS_WHOLE);
     const { screen } = await failedRun(scenario, idle);
     expect(screen).toMatch(new RegExp(`App on a is gone: ${reason}`));
   });
 
-  test('names the daemon that had it killed over SSH', async () => {
+  test('a daemon killed over SSH is shown with the daemon that killed it', async () => {
     const fence: Behaviour = async (sys) => {
       await sys.sleep(5_000);
       sys.spawnProgram('ssh', ['ssh', '-o', 'StrictHostKeyChecking=no', 'a', 'pkill -9 -f Ap.$']);
@@ -162,7 +165,7 @@ describe('a daemon that is gone', () => {
     expect(screen).toContain('SIGKILL from `pkill -9 -f Ap.$`, run by Other on b');
   });
 
-  test('is shown with the first line of a message that begins with a line break', async () => {
+  test('an exited daemon is shown with the first line of a message that starts with a line break', async () => {
     const plugins = appThat(async (sys) => {
       await sys.sleep(3_000);
       sys.print('ERROR no start\njava.io.IOException: \nOld layout.\nPlease upgrade.');
@@ -189,7 +192,7 @@ describe('logged errors', () => {
     ['a routine warning', 'WARN db has no logs yet', 99, false],
     ['an exception at level INFO that goes on', RETRY, 99, true],
     ['an exception at level INFO that has stopped', RETRY, 3, false],
-  ])('%s is shown only if it can matter', async (_, line, times, isShown) => {
+  ])('%s in a log is shown only if it could be relevant', async (_, line, times, isShown) => {
     const plugins = appThat(logging(line, times), undefined, { routineErrors: ['no logs yet'] });
     const scenario = scenarioOf(APPS, 'wait: 40s', 'expect: { file: /absent, host: a }');
     const { screen } = await failedRun(scenario, plugins);
@@ -201,7 +204,7 @@ test.each([
   ['ERROR the store is locked', 'app/locked'],
   ['ERROR cannot reach db:99', 'app/port'],
   ['ERROR something else', undefined],
-])('a daemon that ends with `%s` repeats the warning %s', async (error, code) => {
+])('a daemon that exits with `%s` repeats the warning %s', async (error, code) => {
   const rule = (reason: string, more: object) => ({
     summary: reason,
     check: () => [{ reason, fix: 'Correct it.' }],
@@ -228,7 +231,7 @@ test.each([
   ['is connected', 'wait: 1s', true],
   ['is cut off', 'fault: partition, between: [waiting lock-user, rest]', false],
 ])(
-  'a client that waits for a lock is healthy only if connected: it %s',
+  'a client that is waiting for a lock is healthy only if connected: it %s',
   async (_, step, isWhole) => {
     const cluster = `{ plugins: [zookeeper, recipes],
   hosts: { z: { roles: QuorumPeerMain }, "c[1:2]": { roles: lock-user } } }`;

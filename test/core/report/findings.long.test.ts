@@ -26,7 +26,7 @@ const FILES = globSync(
 ).sort();
 const QUICK = /\/mistakes\/|findings\/zk-/;
 
-test('there are at least thirty findings of storms', () => {
+test('the fixtures include at least thirty storm findings', () => {
   expect(FILES.filter((file) => file.includes('/explored/')).length).toBeGreaterThanOrEqual(30);
 });
 
@@ -95,7 +95,7 @@ async function blamedInVain({
   return flaws;
 }
 
-test.each(FILES)('the report of %s names its cause, and no unrelated daemon', async (file) => {
+test.each(FILES)('the report for %s names its cause, and no unrelated daemon', async (file) => {
   const failed = await failedRun(file);
   const text = readFileSync(file, 'utf8');
   const report = failureReasons(failed.failure).join('\n');
@@ -110,6 +110,6 @@ const SIMPLE = globSync('test/fixtures/failures/*.yaml', {
   ignore: ['**/cluster.yaml', ...AWAIT_THEIR_FAULT],
 }).sort();
 
-test.each(SIMPLE)('each step that the report of %s blames matters', async (file) => {
+test.each(SIMPLE)('each step that the report for %s blames affects the failure', async (file) => {
   expect(await blamedInVain(await failedRun(file))).toEqual([]);
 });

@@ -24,7 +24,7 @@ test.each([
     { exitCode: 130, notRun: [{}] },
     'Incomplete: 2 not finished',
   ],
-])('%j with %j', (scenarios, more, text) => {
+])('the headline summarizes the runs %j with %j', (scenarios, more, text) => {
   const summary = { scenarios, exitCode: 0, problems: [], errors: [], notRun: [], ...more };
   expect(english(headline(summary as unknown as RunSummary, 'run'))).toBe(text);
 });

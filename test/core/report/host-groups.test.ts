@@ -34,12 +34,12 @@ test('hosts are grouped by site and then by rack, whatever their order in the fi
   expect(outline(hosts)).toEqual(['east /r1: a | d', 'east /r2: c', 'west /r1: b']);
 });
 
-test('like hosts are folded only in a large cluster', () => {
+test('similar hosts are folded only in a large cluster', () => {
   expect(outline(workers('w', 6))).toEqual([': w1 | w2 | w3 | w4 | w5 | w6']);
   expect(outline(workers('w', 7))).toEqual([': w[1:7]']);
 });
 
-test('a host that had a fault, or ended, or started late is never hidden in a fold', () => {
+test('a host that had a fault, exited or started late is never folded', () => {
   const fault = { title: 'slow disk', hosts: ['w3'], fromMs: 0, toMs: 1, event: EVENT };
   const odd = [worker('ended', {}, [0, 50]), worker('late', {}, [20, 100])];
   expect(outline([...workers('w', 6), ...odd], [fault])).toEqual([
@@ -47,13 +47,13 @@ test('a host that had a fault, or ended, or started late is never hidden in a fo
   ]);
 });
 
-test('differences during the set-up do not count', () => {
+test('differences during setup do not prevent folding', () => {
   expect(outline([...workers('w', 6), worker('w7', {}, [20, 100])], [], 30_000)).toEqual([
     ': w[1:7]',
   ]);
 });
 
-test('racks with only like hosts are one group, and the odd rack stays apart', () => {
+test('racks with only similar hosts form one group, and a different rack stays separate', () => {
   const racks = ['a', 'b', 'c', 'd'].flatMap((name) => workers(name, 3, { rack: `/${name}` }));
   expect(outline([...racks, worker('b4', { rack: '/b' }, [0, 50])])).toEqual([
     '/a,/c,/d: a[1:3], c[1:3], d[1:3]',
@@ -66,6 +66,6 @@ test.each([
   ['w08 w09 w10 w12', 'w[08:10,12]'],
   ['r1n1.dc r1n2.dc r1n3.dc r2n1.dc', 'r1n[1:3].dc, r2n1.dc'],
   ['ash elm oak', 'ash, elm, oak'],
-])('%s is written %s', (names, text) => {
+])('the hosts %s are formatted as %s', (names, text) => {
   expect(formatRanges(names.split(' '))).toBe(text);
 });

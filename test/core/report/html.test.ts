@@ -22,7 +22,7 @@ timeline:
   - { host: m1, run: "echo '\${{ params.before }}\${{ matrix.word }}'", expect: on one }
 `;
 
-test('lists failures first, with charts, escaped markup, and the files for a replay', async () => {
+test('the HTML report lists failures first, with charts, escaped markup and the replay files', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-html-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'a.yaml'), SCENARIO);
@@ -61,7 +61,7 @@ function run(seed: number, passed: boolean): EmbeddedRun {
   return { file: 'a.yaml', index: 0, seed, result, chart };
 }
 
-test('keeps failures complete when space is short, and counts the omitted runs', () => {
+test('the HTML report keeps failures complete when space is short, and counts the omitted runs', () => {
   const { length } = JSON.stringify(run(1, false));
   const kept = new EmbeddedRuns({ chars: length * 2.5, runs: 4 });
   for (const seed of [1, 2, 3, 4, 5, 6]) kept.add(run(seed, seed !== 3 && seed !== 6));

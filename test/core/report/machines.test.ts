@@ -74,7 +74,7 @@ function all(node: XmlNode, name: string): XmlNode[] {
 }
 
 describe('junit', () => {
-  test('a suite per file, a case per scenario and seed, and consistent totals', async () => {
+  test('JUnit output has a suite per file, a case per scenario and seed, and consistent totals', async () => {
     const root = parseXml(await reporterOutput(junitReporter, ALL, {}, summary));
     expect(root.name).toBe('testsuites');
     const suites = all(root, 'testsuite');
@@ -97,7 +97,7 @@ describe('junit', () => {
     expect(names).toEqual(['the lab', `${CLEAN} (seed 7)`, 'broken', 'the lab']);
   });
 
-  test('a failure contains the text report, without characters that XML forbids', async () => {
+  test('a JUnit failure contains the text report, without characters that XML forbids', async () => {
     const root = parseXml(await reporterOutput(junitReporter, ALL, {}, summary));
     const [failed] = all(root, 'failure');
     expect(failed!.attributes).toEqual({
@@ -111,7 +111,7 @@ describe('junit', () => {
     expect(outs[3]!.split('\n').slice(-3)).toEqual(NOTES);
   });
 
-  test('an interrupted run is an error, and one that did not start is skipped', async () => {
+  test('JUnit output reports an interrupted run as an error, and an unstarted run as skipped', async () => {
     const stopped = scenario({ passed: false, interrupted: true });
     const more = {
       interrupted: 'SIGINT',
@@ -122,7 +122,7 @@ describe('junit', () => {
     expect(all(root, 'skipped')[0]!.attributes.message).toBe('not run: SIGINT');
   });
 
-  test('an attribute keeps its newlines and tabs', () => {
+  test('a JUnit attribute keeps its newlines and tabs', () => {
     const text = 'a\n\tb\r\nc';
     const root = parseXml(xmlDocument(element('a', { text }, element('b', {}, text))));
     expect(root.attributes.text).toBe(text);
@@ -131,7 +131,7 @@ describe('junit', () => {
 });
 
 describe('tap', () => {
-  test('a test point per scenario, a YAML block per failure, and the plan last', async () => {
+  test('TAP output has a test point per scenario, a YAML block per failure, and the plan last', async () => {
     const text = await reporterOutput(tapReporter, ALL, {}, summary);
     const { points, plan, comments } = parseTap(text);
     expect(text.trimEnd().split('\n').at(-1)).toBe('1..6');
@@ -160,7 +160,7 @@ describe('tap', () => {
     expect(comments.slice(-3)).toEqual(NOTES);
   });
 
-  test('after an interruption it bails out', async () => {
+  test('TAP output bails out after an interruption', async () => {
     const stopped = scenario({ passed: false, interrupted: true });
     const { bailOut, points } = parseTap(
       await reporterOutput(tapReporter, [stopped], {}, { interrupted: 'SIGINT' }),
@@ -189,7 +189,7 @@ describe('github-actions', () => {
       }));
   }
 
-  test('failures and problems are annotations at their lines, escaped', async () => {
+  test('failures and problems become escaped annotations at their lines', async () => {
     const text = await reporterOutput(
       (options) => githubAnnotations(options, {}),
       ALL,
@@ -203,7 +203,7 @@ describe('github-actions', () => {
     expect(text.split('\n').filter((line) => line !== '' && !COMMAND.test(line))).toEqual([]);
   });
 
-  test('problems have file, line and column, and commas and percent signs survive', async () => {
+  test('annotations have a file, line and column, and preserve commas and percent signs', async () => {
     let text = '';
     const write = (more: string) => {
       text += more;
@@ -217,7 +217,7 @@ describe('github-actions', () => {
     );
   });
 
-  test('if selected by name, it groups each session, and program output cannot inject commands', async () => {
+  test('the explicit github-actions reporter groups each session, and program output cannot inject commands', async () => {
     const said = '::error::mine\nand ##[error]mine\n';
     const output = [{ stream: 'stdout' as const, text: said }];
     const steps = [step({ path: '1', title: 'run', commands: [command({ text: 'x', output })] })];
@@ -229,7 +229,7 @@ describe('github-actions', () => {
     expect(text).toContain(' scenarios  1 passed');
   });
 
-  test('paths are relative to the workspace root', async () => {
+  test('annotation paths are relative to the workspace root', async () => {
     const environment = { GITHUB_WORKSPACE: join(process.cwd(), '..') };
     const make = (options: Parameters<typeof githubAnnotations>[0]) =>
       githubAnnotations(options, environment);

@@ -28,7 +28,7 @@ const linesOf = (runs: readonly ScenarioResult[], columns?: number) =>
     formatMatrixTable(table, styleFor(false), columns).slice(1),
   );
 
-test('has the measures that tell the cells apart, and fits the terminal', () => {
+test('the matrix table shows the measures that differ between cells, and fits the terminal', () => {
   const runs = [
     run('7', { 'w.errors': 3, 'w.lost': 0, 'w.ops': 100, 'w.max': 1 }),
     run('13', { 'w.lost': 0, 'w.ops': 101, 'w.max': 9 }, { passed: false }),
@@ -60,7 +60,7 @@ function seeds(limit: string, values: readonly number[], more: Partial<ScenarioR
 const findingsOf = (...cells: ScenarioResult[][]) =>
   matrixTables(cells.flat())[0]!.findings.map(String).join('\n');
 
-test('with seeds, it has the range of each checked measure, the longest wait and who ended', () => {
+test("with seeds, the matrix table shows each checked measure's range, the longest wait and any exits", () => {
   const longestWait = { ms: 14_000, limitMs: 14_000, what: 'a follower waits', key: 'syncLimit' };
   const aborts = [{ host: 'm1', role: 'Desk', atMs: 1 }];
   const runs = [...seeds('7', [3, 1, 5], { longestWait }), ...seeds('13', [5, 5, 5], { aborts })];
@@ -73,7 +73,7 @@ test('with seeds, it has the range of each checked measure, the longest wait and
   ]);
 });
 
-test('names the lowest cell and those whose ranges lie above it, and doubts few seeds', () => {
+test('the comparison names the lowest cell and those with higher ranges, and warns about few seeds', () => {
   const cells = [seeds('a', [4, 9]), seeds('b', [1, 5]), seeds('c', [6, 7])];
   expect(findingsOf(...cells)).toMatch(/^wait: lower with limit b than with c\.\n.*only 2 seeds/);
   expect(findingsOf(seeds('a', [1, 2, 3, 4, 5]), seeds('b', [6, 7, 8, 9, 9]))).not.toMatch(
@@ -81,7 +81,7 @@ test('names the lowest cell and those whose ranges lie above it, and doubts few 
   );
 });
 
-test('a lower bound can be the higher value, but never the lower or an equal one', () => {
+test('a lower bound can rank as higher, but never as lower or equal', () => {
   expect(findingsOf(seeds('a', [1, 2]), seeds('b', [-3, -4]))).toMatch(/lower with limit a/);
   expect(findingsOf(seeds('a', [-1, 2]), seeds('b', [3, 4]))).toMatch(/not known/);
   expect(findingsOf(seeds('a', [-3, -3]), seeds('b', [-3, -3]))).toMatch(/not known/);
@@ -99,7 +99,7 @@ test('a cell that failed early is not called better, unless the measure itself w
   expect(failed({ step: '2', violations })).toMatch(/lower with limit a/);
 });
 
-test('a measure that ended its run early could have grown, so it is neither lower nor equal', () => {
+test('a measure that ended its run early could have grown, so it ranks as neither lower nor equal', () => {
   const violations = [{ kind: 'measure', measure: 'wait', value: 1, mustBeZero: false }] as const;
   const failed = (failure: Partial<Failure>) => ({
     passed: false,
@@ -120,7 +120,7 @@ test('the more cells are compared, the more seeds it takes to rule out chance', 
   expect(findingsOf(seeds('a', [1, 2, 3, 4, 5]), ...others)).toMatch(/only 5 seeds/);
 });
 
-test('each variable is judged with the others held equal', () => {
+test('each matrix variable is compared with the others held constant', () => {
   const cell = (limit: string, hit: string, values: number[]) =>
     seeds(limit, values, { cell: { limit, hit } });
   const findings = findingsOf(
@@ -132,7 +132,7 @@ test('each variable is judged with the others held equal', () => {
   expect(findings).toMatch(/no difference by limit.*\nwait: lower with hit kill than with pause/);
 });
 
-test('a check of a part of the run is compared by that part', () => {
+test('a check on part of the run is compared over that part', () => {
   const during = (value: number): Partial<ScenarioResult> => ({
     checkedMeasures: [
       { measure: 'wait', part: 'during cut', ofPart: { value, unit: 'count', text: '' } },
@@ -143,7 +143,7 @@ test('a check of a part of the run is compared by that part', () => {
   );
 });
 
-test('a statistic that an unfinished span could raise is a lower bound, and none exceeds the maximum', () => {
+test('a statistic that an unfinished interval could raise is a lower bound, and none exceeds the maximum', () => {
   const texts = (values: number[]) => {
     const { least, median, most } = distributions(seeds('a', values)).get('wait')!;
     return [least.text, median.text, most.text, most.seed];
@@ -153,7 +153,7 @@ test('a statistic that an unfinished span could raise is a lower bound, and none
   expect(texts([5, -1, 5])).toEqual(['at least 1', '5', 'at least 5', 2]);
 });
 
-test('needs two finished cells of one file', () => {
+test('the matrix table requires two finished cells from one file', () => {
   const others = [{ interrupted: true }, { skipped: 'why' }, { file: 'b.yaml' }];
   expect(linesOf([run('7', {}), ...others.map((more) => run('13', {}, more))])).toEqual([]);
 });

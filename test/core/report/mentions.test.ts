@@ -17,13 +17,13 @@ test.each<[Partial<RecordedChange>, string, string]>([
   [{ key: 'a.url', value: 'hdfs://m1:9001' }, 'to m1/10.0.0.1:9001', 'to m1/10.0.0.1:9000'],
   [{ key: 'a.user', value: 'root' }, 'Unknown user: root', 'root is denied access'],
   [{ lines: ['id=abc'] }, 'id = abc', 'id = xyz'],
-])('%j is named by "%s", but not by "%s"', (change, naming, other) => {
+])('the change %j is mentioned by "%s", but not by "%s"', (change, naming, other) => {
   const mention = (text: string) => mentionOf({ ...CHANGE, ...change }, text, () => true);
   expect(mention(naming)).not.toBe(MENTION.none);
   expect(mention(other)).toBe(MENTION.none);
 });
 
-test('the error of a log is the innermost cause of the first exception of the last attempt', () => {
+test("a log's error is the innermost cause of the first exception in the last attempt", () => {
   const error = lastError([
     [0, 'ERROR a\njava.io.IOException: old'],
     [9e6, 'WARN only one directory is configured'],
@@ -40,7 +40,7 @@ test.each([
   ['async file:///my%20app/p.ts?v=1:7:12', '/my app/'],
   ['main (C:\\app\\p.ts:7:12)', 'C:/app/'],
   ['main (file:///C:/app/p.ts:7:12)', 'C:/app/'],
-])('the place of the frame %s is found behind those of packages', (frame, folder) => {
+])('the location of the frame %s is found below package frames', (frame, folder) => {
   const stack = `Error\n    at call (${folder}node_modules/a/b.js:1:2)\n    at ${frame}`;
   expect(placeInStack(stack, [folder])).toEqual({ file: `${folder}p.ts`, line: 7 });
 });

@@ -22,16 +22,19 @@ async function drawn(make: typeof dotReporter, columns: number, colour = false):
   return reporterOutput(make, [{ ...result, wallTimeMs: 100 }], { columns, colour, readFile });
 }
 
-describe.each([40, 80])('on %i columns', (columns) => {
+describe.each([40, 80])('with %i columns', (columns) => {
   test.each([
     ['pretty', prettyReporter],
     ['dot', dotReporter],
-  ] as const)('%s fits, with Chinese characters, emoji and combining marks', async (name, make) => {
-    const text = await drawn(make, columns);
-    const wide = text.split('\n').filter((line) => stringWidth(line) > columns);
-    expect(wide).toEqual([]);
-    await expect(steady(text)).toMatchFileSnapshot(`../../golden/report/${name}-${columns}.txt`);
-  });
+  ] as const)(
+    '%s fits the terminal, even with Chinese characters, emoji and combining marks',
+    async (name, make) => {
+      const text = await drawn(make, columns);
+      const wide = text.split('\n').filter((line) => stringWidth(line) > columns);
+      expect(wide).toEqual([]);
+      await expect(steady(text)).toMatchFileSnapshot(`../../golden/report/${name}-${columns}.txt`);
+    },
+  );
 
   test('colours do not affect the layout, and do not leak into the next line', async () => {
     const plain = await drawn(prettyReporter, columns);
@@ -41,13 +44,13 @@ describe.each([40, 80])('on %i columns', (columns) => {
   });
 });
 
-describe('a line that is too long', () => {
-  test('breaks before a column that then fits on one line', () => {
+describe('long lines', () => {
+  test('a long line breaks before a column that then fits on one line', () => {
     const line = ' PASS  a name   3.2 s virtual   trace 1234567';
     expect(fitLines([line], 34)).toEqual([' PASS  a name   3.2 s virtual', '   trace 1234567']);
   });
 
-  test('continues indented below its label or margin', () => {
+  test('a long line wraps with an indent below its label or margin', () => {
     expect(fitLines(['   expected  one two three four'], 29)).toEqual([
       '   expected  one two three',
       '             four',

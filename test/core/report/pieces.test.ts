@@ -8,7 +8,7 @@ import { displayWidth, padEnd, prepareWidths, truncate, wrap } from '../../../co
 import { failure, reporterOutput, scenario, step } from '../../support/results.ts';
 
 describe('colours', () => {
-  test('a flag beats NO_COLOR, which beats FORCE_COLOR, which beats the terminal', () => {
+  test('a colour flag overrides NO_COLOR, which overrides FORCE_COLOR, which overrides the terminal', () => {
     expect(wantsColour(true, { NO_COLOR: '1' }, false)).toBe(true);
     expect(wantsColour(false, { FORCE_COLOR: '1' }, true)).toBe(false);
     expect(wantsColour(undefined, { NO_COLOR: '1', FORCE_COLOR: '1' }, true)).toBe(false);

@@ -159,7 +159,7 @@ test('a failure shows the location, expected and actual values, causes, state an
   await expect(text).toMatchFileSnapshot('../../golden/report/failure.txt');
 });
 
-test('multi-line texts are shown as a diff', async () => {
+test('multi-line strings are shown as a diff', async () => {
   const failed = scenario({
     failure: failure({
       expected: 'a\nb\nc',
@@ -174,7 +174,7 @@ test('multi-line texts are shown as a diff', async () => {
   expect(lines).not.toContain('- a');
 });
 
-test('an exception shows its stack and the last events of the host', async () => {
+test("an exception is shown with its stack and the host's last events", async () => {
   const event = { timeMs: 5, host: 'm1', process: 'bad', sentence: 'starts bad', key: undefined };
   const failed = scenario({
     traceHash: '',

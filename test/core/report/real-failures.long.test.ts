@@ -47,7 +47,7 @@ async function drawn(name: string): Promise<{ short: string; whole: string }> {
   return { short: text(fitLines(short, 80)), whole: text(whole) };
 }
 
-describe('a failure explains itself', () => {
+describe('failure explanations', () => {
   for (const file of files) {
     test(file, async () => {
       const { short, whole } = await drawn(file);
@@ -65,7 +65,7 @@ function shownIn(page: string): [string, string][] {
   return [...blocks].map(([, name = '', text = '']) => [name, text]);
 }
 
-test('the page about failures shows what the program prints', async () => {
+test('the docs page about failures matches the real output', async () => {
   const shown = shownIn(readFileSync('docs/reading-a-failure.md', 'utf8'));
   expect(shown).toHaveLength(2);
   for (const [name, text] of shown)

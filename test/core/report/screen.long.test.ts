@@ -25,12 +25,12 @@ async function screenOf(cluster: string, ...steps: string[]): Promise<string> {
 const ZOOKEEPER = 'quorate/zookeeper';
 const HAS_LEADER = 'expect: { cluster: led }, within: 3s';
 
-test('a fault that is still in force is the cause', async () => {
+test('a fault that is still active is reported as the cause', async () => {
   const fault = 'fault: pause, process: leader QuorumPeerMain';
   expect(await screenOf(ZOOKEEPER, fault, HAS_LEADER)).toMatch(/cause +fault: pause.*s.yaml:3/);
 });
 
-test('an edit that the error names is the cause', async () => {
+test('an edit that the error mentions is reported as the cause', async () => {
   const screen = await screenOf(
     ZOOKEEPER,
     'configure: zoo.cfg, host: m1, set: { dataDir: /absent }',
@@ -60,7 +60,7 @@ test.each([
     'fault: pause, process: QuorumPeerMain, host: m1',
     'expect: { file: /absent, host: c1, exists: true }',
   ],
-])('%s is not called the cause', async (_, ...steps) => {
+])('%s is not reported as the cause', async (_, ...steps) => {
   const screen = await screenOf(ZOOKEEPER, ...steps);
   expect(screen).not.toMatch(/^ +cause /m);
   expect(screen).toContain('--why');
@@ -73,7 +73,7 @@ test.each([
   ['w', 'hdfs dfs -cat /absent', false],
   ['s', 'hdfs dfs -ls / hdfs://w:1/', false],
   ['m', 'hdfs dfs -Dipc.client.connect.max.retries.on.timeouts=0 -ls /', true],
-])('with %s powered off, `%s` has a cause: %s', async (host, command, hasCause) => {
+])('with %s powered off, a cause is reported for `%s`: %s', async (host, command, hasCause) => {
   const screen = await screenOf(
     HDFS,
     `fault: power-off, host: ${host}`,
@@ -96,14 +96,14 @@ timeline:
   expect(output).not.toMatch(/^ +cause /m);
 });
 
-test('a restart that went well is no evidence for a later failure', async () => {
+test('a successful restart is not used as evidence for a later failure', async () => {
   const output = await outputOf(`cluster: ${HDFS}
 timeline: [{ fault: restart, process: DataNode, host: w }, { wait: 10s }]
 eventually: { hdfs: /absent, is: x }`);
   expect(output).not.toMatch(/^ +events /m);
 });
 
-test('the JSON report has the timeouts that broke a required service', async () => {
+test('the JSON report lists the timeouts that broke a required service', async () => {
   const scenario = `cluster:
   hosts:
     "z[1:3]": { roles: [QuorumPeerMain] }
@@ -130,7 +130,7 @@ test.each([
   ['prompt-error', "await sys.sleep(9000); sys.print('ERROR told to leave');", true],
   ['stale-error', "sys.print('ERROR told to leave'); await sys.sleep(9000);", false],
   ['prompt-warning', "await sys.sleep(9000); sys.print('WARN told to leave'); return 1;", false],
-])('a daemon exits by itself after a %s', async (name, body, isQuoted) => {
+])("an exited daemon's error is quoted only if it is recent: %s", async (name, body, isQuoted) => {
   const screen = await screenOf(daemonThat(name, body), 'expect: { cluster: whole }, for: 20s');
   expect(/broken .*told to leave/.test(screen), screen).toBe(isQuoted);
 });
@@ -156,7 +156,7 @@ test('a slow command is shown with its longest wait, and is not run again', asyn
   expect(screen).not.toMatch(/^ +later /m);
 });
 
-test('the second run gets two more minutes', async () => {
+test('the diagnostic rerun waits two more minutes', async () => {
   const screen = await screenOf(
     '{ hosts: { a: {} } }',
     'host: a, run: "(sleep 200; touch /done) &"',
@@ -165,7 +165,7 @@ test('the second run gets two more minutes', async () => {
   expect(screen).toMatch(/later .* 2 min 1 s/);
 });
 
-test('the second run outlasts a timeout that is about to expire', async () => {
+test('the diagnostic rerun outlasts a timeout that is about to expire', async () => {
   const screen = await screenOf(
     '{ extends: quorate/zookeeper, conf: { zoo.cfg: { syncLimit: 100 } } }',
     'fault: power-off, host: leader QuorumPeerMain',

@@ -25,7 +25,7 @@ async function screenOf(parts: Partial<Failure>, verbose = false): Promise<strin
   return text.slice(text.indexOf(' FAIL '));
 }
 
-test('a failure with every part at great length fits 80 by 24, with its error, cause and command', async () => {
+test('a failure with very long parts fits 80 by 24, and keeps its error, cause and command', async () => {
   const words = 'many words, '.repeat(60);
   const hosts = Array.from({ length: 200 }, (_, at) => `worker-${2 * at}`);
   const broken = hosts.map((host, at) => ({ host, role: `Role${at % 9}`, state: 'gone' }));
@@ -68,7 +68,7 @@ test('a failure with every part at great length fits 80 by 24, with its error, c
 });
 
 test.each(['actual', 'message', 'cure'])(
-  'a full screen does not cut the advice in `%s`',
+  'a full screen does not truncate the advice in `%s`',
   async (field) => {
     const words = 'many words, '.repeat(60);
     const text = await screenOf({
@@ -81,7 +81,7 @@ test.each(['actual', 'message', 'cure'])(
   },
 );
 
-test('like daemons share a line, healthy ones are a count, and a guess is only in the whole report', async () => {
+test('similar daemons share a line, healthy ones are counted, and guesses appear only in the full report', async () => {
   const gone = { role: 'NameNode', state: 'gone', error: 'IOException: bad epoch' };
   const parts = {
     causes: [link('ends with exit code 1')],
@@ -97,7 +97,7 @@ test('like daemons share a line, healthy ones are a count, and a guess is only i
   expect(await screenOf(parts, true)).toMatch(/harmless[\s\S]*bad epoch[\s\S]*DataNode/);
 });
 
-test('`later` names the longest time-out, and events leave out what `broken` says', async () => {
+test('`later` names the longest timeout, and `events` omits what `broken` already says', async () => {
   const event = (code: string, text: string, facts = {}) =>
     render({ sentence: concat`${createMessage(code, facts, text)}` });
   const timeOut = (key: string, ms: number) =>
@@ -113,7 +113,7 @@ test('`later` names the longest time-out, and events leave out what `broken` say
   expect(text).toContain('it waited for long');
 });
 
-test('a full screen keeps the longest wait of the failed workload with its property, and then the error', async () => {
+test("a full screen keeps the failed workload's longest wait and its property, followed by the error", async () => {
   const words = 'many words, '.repeat(60);
   const wait = (key: string, ms: number) => ({ key, ms, limitMs: 1_000, what: words });
   const outage = { subject: words, fromMs: 0, toMs: 90_000, isOpen: false, said: undefined };
@@ -141,12 +141,12 @@ test('an error that both a daemon and its peer log is shown once', async () => {
   expect(text.match(/clock skew|disk full/g)).toEqual(['clock skew', 'disk full']);
 });
 
-test('of a long output, the exit code and the error are shown', async () => {
+test('long output is shortened to its exit code and error', async () => {
   const actual = `exit 1\n${'INFO fine\n'.repeat(20)}java.io.IOException: no space\n${'\tat a.B.c\n'.repeat(20)}`;
   expect(await screenOf({ actual })).toMatch(/last saw +exit 1\n +IOException: no space\n/);
 });
 
-test('hosts lose their shared domain, but not in what a command printed', () => {
+test('host names drop their shared domain, except in command output', () => {
   const host = 'm1.example.com';
   const steps = [
     step({ path: '1', title: 'run', passed: false, commands: [command({ text: 'x', host })] }),
@@ -160,7 +160,7 @@ test('hosts lose their shared domain, but not in what a command printed', () => 
   });
 });
 
-test('the long output of a command that passed is cut, on whichever streams it came', async () => {
+test("a passing command's long output is truncated on any stream", async () => {
   const output = Array.from({ length: 30 }, (_, at) => ({
     stream: at % 2 ? ('stdout' as const) : ('stderr' as const),
     text: 'a line\n',
@@ -177,7 +177,7 @@ test('the long output of a command that passed is cut, on whichever streams it c
   ]);
 });
 
-test('a fault says whom it hit, and `eventually` reports each check that fails', async () => {
+test('a fault lists its targets, and `eventually` reports each failed check', async () => {
   const { result } = await play(
     `cluster: quorate/zookeeper
 timeline:
@@ -210,7 +210,7 @@ test.each([
   '<property><name>a.password</name><value>hunter2</value></property>',
   'run: export JVMFLAGS=-Dtrust.password=hunter2',
   'ha.zookeeper.auth: digest:alice:hunter2',
-])('an excerpt masks the secret in `%s`, and its marker keeps its place', (line) => {
+])('an excerpt masks the secret in `%s` without moving its marker', (line) => {
   const [before = '', marked = '', marker = ''] = excerptOf(`${line}\n${line}, next: 1`, 'next');
   expect(before + marked).not.toContain('hunter2');
   expect(marker.indexOf('^^^^')).toBe(marked.indexOf('next'));
@@ -223,7 +223,7 @@ test('a marker far to the right stays in view, and its remark does not wrap', ()
   expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(40);
 });
 
-test('of a long output without an error, the last line shows, and no line of level INFO is taken for an error', async () => {
+test('long output without an error shows its last line, and INFO lines are not mistaken for errors', async () => {
   const info = (text: string) => `2025-01-01 00:00:24,988 INFO conf.Configuration: ${text}\n`;
   const log = info('Unable to find a file') + info('goes on').repeat(20) + info('Running job');
   const text = await screenOf({ actual: `exit 124\n${log}` });
@@ -242,14 +242,14 @@ test.each([
   'run: keytool -list -storepass hunter2',
   '  ssl.keyStore.password: one,hunter2',
   '  ssl.keyStore.password=one;hunter2',
-])('an excerpt masks the secret in %j, and not the line after it', (text) => {
+])('an excerpt masks the secret in %j, but not the next line', (text) => {
   const shown = excerptOf(`${text}\nnext: <value>1</value>`, 'next');
   expect(shown.join('\n')).not.toContain('hunter2');
   expect(shown.join('\n')).toContain('next: <value>1</value>');
   expect(excerptOf(text, 'hunter2').join('\n')).not.toContain('hunter2');
 });
 
-test('the message and the other failed checks do not show what the excerpt masks', async () => {
+test('the message and the other failed checks do not reveal what the excerpt masks', async () => {
   const other = {
     at: AT,
     message: 'it exited with status 1',

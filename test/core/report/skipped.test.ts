@@ -13,7 +13,7 @@ const WHY = 'waits for <the> # night';
 const SKIPPED = scenario({ name: 'later', skipped: WHY, traceHash: '', steps: [] });
 const BOTH = [scenario({}), SKIPPED];
 
-test('junit: a skipped case, counted as skipped', async () => {
+test('the junit reporter marks and counts a skipped scenario', async () => {
   const root = parseXml(await reporterOutput(junitReporter, BOTH));
   expect(root.attributes).toMatchObject({ tests: '2', failures: '0', errors: '0', skipped: '1' });
   const [suite] = root.children;
@@ -23,23 +23,23 @@ test('junit: a skipped case, counted as skipped', async () => {
   ]);
 });
 
-test('tap: a point with the directive SKIP', async () => {
+test('the tap reporter gives a skipped scenario the SKIP directive', async () => {
   const { points, plan } = parseTap(await reporterOutput(tapReporter, BOTH));
   expect(plan).toBe(2);
   expect(points.map(({ skip }) => skip)).toEqual([undefined, WHY]);
 });
 
-test('dot: its own character', async () => {
+test('the dot reporter uses a distinct character for a skipped scenario', async () => {
   expect((await reporterOutput(dotReporter, BOTH)).split('\n')[0]).toBe('·-');
 });
 
-test('pretty: one line with the reason, and totals that add up', async () => {
+test("the pretty reporter prints a skipped scenario's reason on one line, with correct totals", async () => {
   const text = await reporterOutput(prettyReporter, BOTH);
   expect(text).toContain(` SKIP  later   ${WHY}\n`);
   expect(text).toContain(' scenarios  1 passed, 1 skipped\n');
 });
 
-test('pretty: a skipped step appears in the session with its reason', async () => {
+test('the pretty reporter shows a skipped step and its reason in the session', async () => {
   const steps = [step({ path: '1', title: 'run: jps', skipped: 'not yet' })];
   const text = await reporterOutput(prettyReporter, [scenario({ steps })]);
   expect(text).toContain('-  0.000    │ run: jps   (skipped: not yet)\n');

@@ -24,11 +24,14 @@ test.each([
   ['seq 2', { contains: 'x' }, 'expected contains "x", last saw 1 | 2'],
   ['seq 3', '1\n5\n3', 'expected 5, last saw 2'],
   ['ls /no', { exit: 0 }, 'expected exit 0, last saw exit 2 | ls: cannot access'],
-])('%s with %j', async (run, expected, summary) => {
-  expect(summarizeFailure((await resultOf(run, expected)).failure!)).toContain(summary);
-});
+])(
+  'the failure summary describes how the output of %s differs from %j',
+  async (run, expected, summary) => {
+    expect(summarizeFailure((await resultOf(run, expected)).failure!)).toContain(summary);
+  },
+);
 
-test('a brief session omits most of an output whose nearest line is known, but the result has it all', async () => {
+test('a brief session omits most output once the nearest line is known, but the result keeps all of it', async () => {
   const result = await resultOf(REPORT, { contains: 'Live datanodes (3)' });
   expect(
     transcript(result, { style: styleFor(false), columns: 80, brief: true }).length,

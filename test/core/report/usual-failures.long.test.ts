@@ -71,7 +71,7 @@ async function explained({
 }
 
 describe('common failures', () => {
-  test.each(ROWS)('$name', async (row) => {
+  test.each(ROWS)('the causal chain explains a common failure: $name', async (row) => {
     const links = await explained(row);
     const shown = links.join('\n');
     expect(links[0] ?? '', shown).toMatch(row.first);

@@ -17,20 +17,23 @@ test.each([
   ['paid', { sum: 1 }, 'check/undeclared-field', false],
   ['paid', { amount: 1, ntoe: 'x' }, 'check/undeclared-field', false],
   ['paid', { amount: 1, customer: 'x' }, 'check/undeclared-field', true],
-])('%s %j gets the note %s; passes level 3: %s', async (name, data, code, passed) => {
-  const { result } = await play(scenario(`emit ${name} '${JSON.stringify(data)}'`), {
-    strictLevel: 3,
-  });
-  expect([result.vacuous[0]?.code, result.passed]).toEqual([code, passed]);
-});
+])(
+  'emitting %s with %j gets the note %s, and passes level 3: %s',
+  async (name, data, code, passed) => {
+    const { result } = await play(scenario(`emit ${name} '${JSON.stringify(data)}'`), {
+      strictLevel: 3,
+    });
+    expect([result.vacuous[0]?.code, result.passed]).toEqual([code, passed]);
+  },
+);
 
-test('the note has the line and the nearest name, and passes level 2', async () => {
+test('the note for an undeclared event gives the line and the nearest name, and passes level 2', async () => {
   const { result } = await play(scenario('pay; pay'), { strictLevel: 2 });
   const why = expect.stringContaining('`payed` (till.ts:15)');
   expect(result).toMatchObject({ passed: true, vacuous: [{ why, hint: 'did you mean `paid`?' }] });
 });
 
-test('for a plugin that declares no events, the note only informs', async () => {
+test('the note is only informational if the plugin declares no events', async () => {
   const main = (sys: System) => sys.observe('reached');
   const commands = { mark: { summary: 'Marks the trace', usage: 'mark', main } };
   const plugins = [definePlugin({ name: 'marks', summary: 'Marks the trace', commands })];

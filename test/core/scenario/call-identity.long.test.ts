@@ -35,39 +35,42 @@ test.each([
   [lose('method: create, in: round'), 'zookeeper/create /owner/child at claim.ts:18'],
   ['{ fault: power-off, host: w1, before: { call: write } }', 'write at claim.ts:35'],
   ['{ fault: power-off, host: w1, after: { call: fsync } }', 'fsync at claim.ts:36'],
-])('%s hits %s', async (step, call) => {
+])('the fault %s hits the call %s', async (step, call) => {
   expect(await hitBy(step)).toBe(` (hit ${call})`);
 });
 
-test('a fault in a function that makes no such call fails the run', async () => {
+test('a fault in a function that makes no matching call fails the run', async () => {
   const { result } = await run(lose('method: multiRead, in: claim'));
   expect(result.failure?.message).toContain('`multiRead in claim`) never came');
 });
 
-test('`multi` still counts a `multiRead` in a finding of an earlier release', async () => {
+test('`multi` still matches a `multiRead` in a finding from an earlier release', async () => {
   expect(await hitBy(lose('method: zookeeper/multi'), OLD_HEADING)).toContain('multiRead');
   expect(await hitBy(lose('method: zookeeper/multi'), FINDING_HEADING)).toContain('claim.ts:7');
 });
 
-test.each(['inline', 'threads'])('each line is a separate point with %s', async (executor) => {
-  const request = { roles: ['Owner'], windows: [{ step: '1', until: '3' }] };
-  const { coverage } = await run('{ wait: 1s }', '', {
-    executor,
-    collect: { coverage: { points: request } },
-  });
-  const points = coverage!.points!.filter(
-    ({ kind, name }) => kind === 'answer' || name === 'fsync',
-  );
-  expect(
-    points.map(({ name, place, caller, nthOnHost }) => [name, place, caller, nthOnHost]),
-  ).toEqual([
-    ['zookeeper/multiRead', 'claim.ts:15', '', 1],
-    ['zookeeper/multi', 'claim.ts:7', 'renew', 1],
-    ['zookeeper/multi', 'claim.ts:11', 'claim', 1],
-    ['zookeeper/create', 'claim.ts:18', '', 1],
-    ['fsync', 'claim.ts:36', '', 1],
-  ]);
-});
+test.each(['inline', 'threads'])(
+  'each source line is a separate fault point with the %s executor',
+  async (executor) => {
+    const request = { roles: ['Owner'], windows: [{ step: '1', until: '3' }] };
+    const { coverage } = await run('{ wait: 1s }', '', {
+      executor,
+      collect: { coverage: { points: request } },
+    });
+    const points = coverage!.points!.filter(
+      ({ kind, name }) => kind === 'answer' || name === 'fsync',
+    );
+    expect(
+      points.map(({ name, place, caller, nthOnHost }) => [name, place, caller, nthOnHost]),
+    ).toEqual([
+      ['zookeeper/multiRead', 'claim.ts:15', '', 1],
+      ['zookeeper/multi', 'claim.ts:7', 'renew', 1],
+      ['zookeeper/multi', 'claim.ts:11', 'claim', 1],
+      ['zookeeper/create', 'claim.ts:18', '', 1],
+      ['fsync', 'claim.ts:36', '', 1],
+    ]);
+  },
+);
 
 const KILL = '{ fault: kill, process: Owner, if possible: true }';
 const MISSED_WAIT = '{ wait: { event: fault/fired }, within: 1s, if possible: true }';
@@ -76,7 +79,7 @@ test.each([
   [`${KILL}, ${KILL}`, true],
   [`${MISSED_WAIT}, ${KILL}`, true],
   [`${KILL}, ${MISSED_WAIT}`, false],
-])('a saved finding with %s passes with a note: %s', async (steps, isNoted) => {
+])('a saved finding with %s passes with a divergence note: %s', async (steps, isNoted) => {
   const { passed, vacuous } = (await run(steps, FINDING_HEADING)).result;
   expect([passed, vacuous.some(({ code }) => code === 'check/finding-diverged')]).toEqual([
     true,

@@ -8,7 +8,7 @@ test.each([
   ['http://json-schema.org/draft-07/schema#', 'dependencies'],
   ['https://json-schema.org/draft/2019-09/schema', 'dependentRequired'],
   ['https://json-schema.org/draft/2020-12/schema', 'dependentRequired'],
-])('a schema of %s is applied', async ($schema, keyword) => {
+])('a %s document schema is enforced', async ($schema, keyword) => {
   const file = { schema: { $schema, [keyword]: { user: ['group'] } }, contents: {} };
   const plugin = { name: 'shop', summary: 'Has a file', configuration: { 'shop.yaml': file } };
   const cluster = (keys: string) =>

@@ -40,13 +40,13 @@ async function fingerprintOf(files: Record<string, string>): Promise<string> {
   return new InputFingerprints().ofScenario(scenarios[0]!);
 }
 
-test.each(Object.entries(CODE))('it changes with %s', async (name, text) => {
+test.each(Object.entries(CODE))('the fingerprint changes when %s changes', async (name, text) => {
   expect(await fingerprintOf({ ...FILES, [name]: `${text} ` })).not.toBe(
     await fingerprintOf(FILES),
   );
 });
 
-test('it ignores the directory, line endings, output and unrelated code', async () => {
+test('the fingerprint ignores the directory, line endings, output and unrelated code', async () => {
   const onWindows = mapValues(FILES, (text) => text.replaceAll('\n', '\r\n'));
   const other = { 'reports/1.json': '{}', 'out.log': 'done', 'src/unused.ts': '' };
   expect(await fingerprintOf({ ...onWindows, ...other })).toBe(await fingerprintOf(FILES));
@@ -69,7 +69,7 @@ test.each([
   ['node_modules/wire/package.json', true],
   // Reading the code of every package that a project's tests and tools import would take minutes.
   ['node_modules/driver/codecs/text.js', false],
-] as const)('behind a computed import, %s is read: %s', async (name, isRead) => {
+] as const)('with a computed import, the fingerprint covers %s: %s', async (name, isRead) => {
   const files = WITH_COMPUTED_IMPORT;
   const changed = await fingerprintOf({ ...files, [name]: `${files[name]} ` });
   expect(changed !== (await fingerprintOf(files))).toBe(isRead);

@@ -43,7 +43,7 @@ test.each([
   expect((await strictFailure({ host: 'm1', run: `${line} || true` }))?.by).toBe(CODE);
 });
 
-test('so does a script that ssh has left behind on another host', async () => {
+test('a harmful script that ssh left running on another host fails --strict', async () => {
   const failure = await strictFailure(
     { write: '/cut.sh', host: 'm2', content: 'sleep 5\numount /data\n' },
     { host: 'm1', run: "ssh m2 'nohup bash /cut.sh >/dev/null 2>&1 &'" },
@@ -52,7 +52,7 @@ test('so does a script that ssh has left behind on another host', async () => {
   expect(failure?.by).toBe(CODE);
 });
 
-test('the command of a fencer is not blamed on the step that runs meanwhile', async () => {
+test("a fencer's command is not blamed on a concurrent step", async () => {
   const fencer = 'shell(iptables -A INPUT -j DROP || true)';
   const run = await play({
     cluster: {
@@ -68,7 +68,7 @@ test('the command of a fencer is not blamed on the step that runs meanwhile', as
   expect(run.result.vacuous.map(({ code }) => code)).not.toContain(CODE);
 });
 
-test('a line of a script that goes on in the background fails --strict', async () => {
+test('a harmful line in a background script fails --strict', async () => {
   const failure = await strictFailure(
     { write: '/cut.sh', host: 'm1', content: 'sleep 5\numount /data\n' },
     { host: 'm1', run: 'bash /cut.sh &' },
@@ -85,11 +85,11 @@ test.each([
   { run: 'false && tc qdisc add dev eth0 root netem; true' },
   { run: 'sysctl -w vm.swappiness=1 || true' },
   { run: 'umount /data', exit: 2, expect: { stderr: { contains: 'not modelled' } } },
-])('%j passes --strict', async (step) => {
+])('the harmless step %j passes --strict', async (step) => {
   expect(await strictFailure({ host: 'm1', ...step })).toBeUndefined();
 });
 
-test('the warning comes before the run, unless the cluster turns it off', async () => {
+test('the harmful-command warning appears before the run, unless the cluster disables it', async () => {
   const timeline = [{ host: 'm1', run: 'ifdown eth0 || true' }];
   const codes = async (more: object) => {
     const run = await play({ cluster: { ...cluster, ...more }, start: 'bare', timeline });
@@ -105,6 +105,6 @@ test.each([
   ['mount | grep data; tc qdisc show; ip addr', []],
   ['ssh m1 echo umount /data # umount /data', []],
   ['hdfs dfs -mkdir /init now; reboot', []],
-])('the words of `%s` have the harmful commands %j', (script, commands) => {
+])('`%s` contains the harmful commands %j', (script, commands) => {
   expect(harmfulCommandsIn(script).map(({ command }) => command)).toEqual(commands);
 });

@@ -33,16 +33,19 @@ const TWINS: readonly (readonly [harmful: string, harmless: string])[] = [
   ['systemctl --no-block stop zookeeper', 'systemctl --no-block stop firewalld'],
 ];
 
-test.each(TWINS)('`%s` fails, and `%s` passes', async (harmful, harmless) => {
-  const cluster = { hosts: ['m1', 'm2'], disk: { capacity: '10MB' } };
-  const run = (line: string) =>
-    play(
-      { cluster, start: 'bare', timeline: [{ host: 'm1', run: `${line} || true` }] },
-      { strict: true },
-    );
-  (await run(harmful)).expectFailed('check/harm-refused');
-  expect((await run(harmless)).expectPassed().warnings).toEqual([]);
-});
+test.each(TWINS)(
+  '--strict fails the harmful `%s` and passes the harmless `%s`',
+  async (harmful, harmless) => {
+    const cluster = { hosts: ['m1', 'm2'], disk: { capacity: '10MB' } };
+    const run = (line: string) =>
+      play(
+        { cluster, start: 'bare', timeline: [{ host: 'm1', run: `${line} || true` }] },
+        { strict: true },
+      );
+    (await run(harmful)).expectFailed('check/harm-refused');
+    expect((await run(harmless)).expectPassed().warnings).toEqual([]);
+  },
+);
 
 test.each([
   ['sudo ufw --force enable', 'ufw disable; ufw allow 2181; ufw --dry-run enable'],

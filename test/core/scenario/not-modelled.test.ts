@@ -10,7 +10,7 @@ async function resultOf(timeline: readonly object[], more: object = {}) {
   return (await play(scenario, { executor: 'inline' })).result;
 }
 
-describe('a command that fails because it is not modelled', () => {
+describe('unmodelled commands', () => {
   test.each([
     ['a program', 'iptables -L', 'nonzero'],
     ['a program that is not installed', 'fallocate -l 1M file', 'nonzero'],
@@ -20,14 +20,14 @@ describe('a command that fails because it is not modelled', () => {
     ['a builtin', 'trap "" DEBUG', 'nonzero'],
     ['a hidden message', 'bash -c "sysctl -a" 2>/dev/null', 'nonzero'],
     ['another host', 'sleep 1; ssh m2 sysctl -a', 'nonzero'],
-  ])('does not satisfy an expected failure: %s', async (_, run, exit) => {
+  ])('an unmodelled command does not satisfy an expected failure: %s', async (_, run, exit) => {
     const { failure, steps, caveats = [] } = await resultOf([{ host: 'm1', run, exit }]);
     expect(failure?.message).toMatch(/is not modelled, so the exit code proves nothing$/);
     expect(caveats).toMatchObject([{ kind: 'not-modelled' }]);
     expect(steps.at(-1)?.commands[0]?.notModelled).toEqual([caveats[0]?.name]);
   });
 
-  test('passes with a note if the step expects the words, or any exit code', async () => {
+  test('an unmodelled command passes with a note if the step expects the `not modelled` message, or any exit code', async () => {
     const { passed, caveats } = await resultOf([
       { host: 'm1', run: 'top', exit: 'nonzero', expect: { stderr: { contains: 'not modelled' } } },
       { host: 'm1', run: 'free', exit: 'any' },
@@ -37,19 +37,19 @@ describe('a command that fails because it is not modelled', () => {
     expect(caveats?.at(-1)?.text).toBe('free is not modelled: it was refused');
   });
 
-  test('does not pass by expecting that the words are absent', async () => {
+  test('an unmodelled command does not pass a step that expects the `not modelled` message to be absent', async () => {
     const stdout = { not: { contains: 'not modelled' } };
     const step = { host: 'm1', run: 'free', exit: 'nonzero', expect: { stdout } };
     expect((await resultOf([step])).passed).toBe(false);
   });
 
-  test('does not satisfy `fails`', async () => {
+  test('an unmodelled command does not satisfy `fails`', async () => {
     const fails = { by: 'expectation' };
     expect((await resultOf([{ host: 'm1', run: 'false' }], { fails })).passed).toBe(true);
     expect((await resultOf([{ host: 'm1', run: 'free' }], { fails })).passed).toBe(false);
   });
 
-  test('does not affect a real failure in another terminal', async () => {
+  test('an unmodelled command does not affect a real failure in another terminal', async () => {
     const parallel = [
       { host: 'm1', run: 'sleep 2; false', exit: 'nonzero' },
       { host: 'm2', run: 'sleep 1; free', exit: 'any' },
@@ -58,7 +58,7 @@ describe('a command that fails because it is not modelled', () => {
   });
 });
 
-test('a step that writes a recovery key which no daemon reads gets a note', async () => {
+test('a step that sets a recovery property that no daemon reads gets a note', async () => {
   const harmlessKey = 'dfs.namenode.top.num.users';
   const timeoutKey = 'dfs.datanode.socket.reuse.keepalive';
   const properties = [harmlessKey, timeoutKey].map(

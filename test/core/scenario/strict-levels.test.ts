@@ -11,7 +11,7 @@ import { play } from '../../../features/test-api/index.ts';
 import { quorate } from '../../support/cli.ts';
 
 // Do not extend this list: a new rule belongs to a level that has not been released.
-test('level 1 has the rules that it was released with', () => {
+test('level 1 has exactly the rules that it was released with', () => {
   const rules = Object.entries(STRICT_RULES).flatMap(([rule, level]) => (level === 1 ? rule : []));
   expect(rules.toSorted()).toEqual([
     'check/cannot-match',
@@ -44,7 +44,7 @@ test('level 1 has the rules that it was released with', () => {
   ]);
 });
 
-test('level 2 has the rules that it was released with', () => {
+test('level 2 has exactly the rules that it was released with', () => {
   const rules = Object.entries(STRICT_RULES).flatMap(([rule, level]) => (level === 2 ? rule : []));
   expect(rules.toSorted()).toEqual([
     'check/deposed-leader:out-of-sync',
@@ -61,7 +61,7 @@ test('level 2 has the rules that it was released with', () => {
   ]);
 });
 
-test('every note has a row in the table', () => {
+test('every note has a row in the strict levels table', () => {
   const codes = [...CHECK_NOTE_CODES, ...SURPRISES];
   expect(codes.filter((code) => !Object.hasOwn(STRICT_RULES, code))).toEqual([]);
 });
@@ -106,13 +106,13 @@ test.each<[string[], string | undefined, string, number]>([
   },
 );
 
-test('`play` takes a level, and rejects an unknown one', async () => {
+test('`play` accepts a strict level, and rejects an unknown one', async () => {
   expect((await play(FAILS_LEVEL_2, { strict: true })).passed).toBe(true);
   expect((await play(FAILS_LEVEL_2, { strictLevel: 2 })).passed).toBe(false);
   await expect(play(FAILS_LEVEL_2, { strictLevel: 4 as 3 })).rejects.toThrow('1, 2 or 3');
 });
 
-test('merged shards keep their level; one without a level ran at level 1', async () => {
+test('merged shards keep their strict level, and a shard without one counts as level 1', async () => {
   const folder = project('strictLevel: 2\nseeds: 1..2\njobs: 1');
   const merge = async () => (await quorate(['merge-reports', 'a.json'], {}, folder)).code;
   await quorate(['run', 's.yaml', '--shard', '1/1', '--reporter', 'json=a.json'], {}, folder);
@@ -123,7 +123,7 @@ test('merged shards keep their level; one without a level ran at level 1', async
   expect(await merge()).toBe(0);
 });
 
-test('a run up to a line may leave a job pending, so the replay command has no line', async () => {
+test('the replay command omits the line if running up to it could leave a job pending', async () => {
   const folder = project(
     'strictLevel: 2',
     `cluster: { hosts: [m1] }

@@ -10,26 +10,29 @@ const MINUTE_US = 60_000_000;
 const cluster = { hosts: ['m1'] };
 const timeline = [{ wait: '1s' }];
 
-describe('the value of a seed', () => {
+describe('uptime chosen by the seed', () => {
   const range = { min: MINUTE_US, max: 10 * MINUTE_US };
 
-  test.each([0, 1, 77, 2 ** 32 - 3, 2 ** 50])('seeds from %d on leave no large gap', (first) => {
-    for (const count of [3, 6, 10, 100]) {
-      const values = Array.from({ length: count }, (_, at) => pickUptimeUs(range, first + at));
-      const points = [range.min, ...values.toSorted((a, b) => a - b), range.max];
-      const gaps = points.slice(1).map((point, at) => point - points[at]!);
-      expect(Math.min(...gaps)).toBeGreaterThanOrEqual(0);
-      expect(Math.max(...gaps)).toBeLessThan((2 * (range.max - range.min)) / count);
-    }
-  });
+  test.each([0, 1, 77, 2 ** 32 - 3, 2 ** 50])(
+    'consecutive seeds from %d spread uptimes without a large gap',
+    (first) => {
+      for (const count of [3, 6, 10, 100]) {
+        const values = Array.from({ length: count }, (_, at) => pickUptimeUs(range, first + at));
+        const points = [range.min, ...values.toSorted((a, b) => a - b), range.max];
+        const gaps = points.slice(1).map((point, at) => point - points[at]!);
+        expect(Math.min(...gaps)).toBeGreaterThanOrEqual(0);
+        expect(Math.max(...gaps)).toBeLessThan((2 * (range.max - range.min)) / count);
+      }
+    },
+  );
 
-  test('stays the same across releases, so that a seed replays', () => {
+  test("a seed's uptime is stable across releases, so that runs replay", () => {
     const valuesMs = [1, 2, 3].map((seed) => pickUptimeUs(range, seed) / 1_000);
     expect(valuesMs).toEqual([60_000, 393_738, 187_476]);
   });
 });
 
-describe('where it is set', () => {
+describe('uptime precedence', () => {
   const withUptime = { cluster: { ...cluster, uptime: '2m' } };
 
   test.each([
@@ -39,7 +42,7 @@ describe('where it is set', () => {
     ['a scenario can opt out', { ...withUptime, uptime: '0s' }, false, 0],
     ['the flag overrides all', { ...withUptime, uptime: '3m' }, true, 1],
     ['none applies before `running`', { ...withUptime, start: 'formatted' }, true, 0],
-  ])('%s', async (_, keys, overrides, minutes) => {
+  ])('uptime precedence: %s', async (_, keys, overrides, minutes) => {
     const texts = new Map([['s.yaml', JSON.stringify({ cluster, timeline, ...keys })]]);
     const uptime = { range: { min: MINUTE_US, max: MINUTE_US }, overrides };
     const { scenarios } = await loadScenarios(['s.yaml'], { texts, uptime });
@@ -51,13 +54,13 @@ describe('where it is set', () => {
     [{ uptime: '5m..1m' }, {}, '1m..5m'],
     [{ cluster: { ...cluster, uptime: 5 } }, {}, 'has no unit'],
     [{}, { uptime: '5' }, 'the uptime `5` has no unit'],
-  ])('%j with the options %j is rejected', async (keys, options, message) => {
+  ])('the uptime %j with the options %j is rejected', async (keys, options, message) => {
     await expect(play({ cluster, timeline, ...keys }, options)).rejects.toThrow(message);
   });
 });
 
-describe('a run with an uptime', () => {
-  test('counts `at` from the end of the uptime', async () => {
+describe('runs with an uptime', () => {
+  test('`at` is measured from the end of the uptime', async () => {
     const scenario = { cluster, timeline: [{ wait: '1s', at: '5s' }] };
     const { result } = await play(scenario, { uptime: '1m..10m', seed: 2 });
     expect(result).toMatchObject({ passed: true, uptimeMs: 393_738, uptimeRange: '1m..10m' });
@@ -69,13 +72,13 @@ describe('a run with an uptime', () => {
   test.each([
     ['8s', undefined],
     ['11s', 'kernel/too-long'],
-  ])('keeps its whole time limit for a timeline of %s', async (wait, kind) => {
+  ])('a run with an uptime keeps its full time limit for a timeline of %s', async (wait, kind) => {
     const limited = { ...cluster, limits: { time: '10s' } };
     const { result } = await play({ cluster: limited, uptime: '5m', timeline: [{ wait }] });
     expect(result.failure?.kind).toBe(kind);
   });
 
-  test('of zero has the same trace as a run without one', async () => {
+  test('a zero uptime gives the same trace as no uptime', async () => {
     const hash = async (keys: object) =>
       (await play({ cluster, timeline, ...keys })).result.traceHash;
     expect(await hash({ uptime: '0s' })).toBe(await hash({}));
@@ -83,8 +86,8 @@ describe('a run with an uptime', () => {
   });
 });
 
-describe('the place of the uptime', () => {
-  test('is before the stages that build on `running`, whose faults still last', async () => {
+describe('when the uptime runs', () => {
+  test('the uptime comes before stages that build on `running`, so their faults stay active', async () => {
     const stages = { paused: [{ fault: 'pause', process: 'QuorumPeerMain', for: '20s' }] };
     const { steps } = (
       await play({
@@ -105,7 +108,7 @@ describe('the place of the uptime', () => {
     [0, '2m', 'always', false],
     [1, '1m', undefined, false],
   ])(
-    'exit %i after 90 s, uptime %s, restart %s: fails is %s',
+    'a daemon that exits with %i after 90 s, with uptime %s and restart %s, fails the run: %s',
     async (code, uptime, restart, fails) => {
       const worker = definePlugin({
         name: 'worker',

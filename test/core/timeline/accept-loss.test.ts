@@ -58,7 +58,7 @@ test.each<Role>(['QuorumPeerMain', 'NameNode'])(
   },
 );
 
-test('the step fails while one of the daemons runs', async () => {
+test('`accept-loss` fails while one of the daemons is running', async () => {
   const run = await play({
     cluster: 'quorate/zookeeper',
     timeline: [
@@ -69,7 +69,7 @@ test('the step fails while one of the daemons runs', async () => {
   expect(run.failure?.message).toBe('QuorumPeerMain still runs on m3');
 });
 
-test('a part of an ensemble cannot begin again while the rest runs', async () => {
+test('`accept-loss` cannot reset part of an ensemble while the rest is running', async () => {
   const roles = ['QuorumPeerMain'];
   const run = await play({
     cluster: { hosts: { 'm[1:2]': { roles, rack: '/a' }, m3: { roles, rack: '/b' } } },
@@ -81,7 +81,7 @@ test('a part of an ensemble cannot begin again while the rest runs', async () =>
   expect(run.failure?.message).toBe('QuorumPeerMain still runs on m3');
 });
 
-test("the loss of a DataNode's data does not excuse that of the NameNode on its host", async () => {
+test("accepting a DataNode's data loss does not excuse a loss by the NameNode on the same host", async () => {
   const { cluster, backUp, write, restore } = SYSTEMS.NameNode;
   const timeline = [
     ...backUp,
@@ -97,7 +97,7 @@ test("the loss of a DataNode's data does not excuse that of the NameNode on its 
   expect(run.expectFailed('invariant').cure).toContain('accept-loss: NameNode');
 });
 
-test('the restore of a nameservice leaves the last replicas of another one watched', () => {
+test('restoring one nameservice keeps the last-replica invariant active for another', () => {
   const { start, background, on, afterLoss } = lastReplicaKept;
   const state = start();
   const pools = ['restored', 'other'];
@@ -119,7 +119,7 @@ test('the restore of a nameservice leaves the last replicas of another one watch
 });
 
 test.each(['m1', 'leader QuorumPeerMain'])(
-  '`%s` is refused, since it is no role',
+  '`accept-loss` rejects `%s`, because it is not a role',
   async (value) => {
     const played = play({ cluster: 'quorate/zookeeper', timeline: [{ 'accept-loss': value }] });
     await expect(played).rejects.toThrow('where a role is named');
@@ -153,7 +153,7 @@ test.each<[Role, unknown, string]>([
   run.expectFailed('invariant');
 });
 
-test('a region must keep the edits with which it opened after an accepted loss', () => {
+test('a region must keep the edits that it opened with after an accepted loss', () => {
   const { start, on, afterLoss } = acknowledgedSurvive;
   const state = start();
   const failed: number[] = [];

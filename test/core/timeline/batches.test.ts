@@ -9,7 +9,7 @@ const steps = [{ host: 'h', run: 'if [ $(hostname) = a ]; then sleep 20; else sl
 test.each([
   ['a list', hosts],
   ['a selector that only the run resolves', 'each sshd'],
-])('the next batch of %s begins when the slowest round has ended', async (_, h) => {
+])('the next batch of %s starts when the slowest round has finished', async (_, h) => {
   const timeline = [{ wait: '100ms' }, { each: { h }, batch: 2, steps }];
   const run = (await play({ cluster: { hosts }, start: 'bare', timeline })).expectPassed();
   const starts = run.steps
@@ -25,6 +25,6 @@ test.each([
     { each: { h: 'all' }, batch: 2, steps: [{ host: 'a', terminal: 'one', run: 'true' }] },
     /terminal `one`/,
   ],
-])('%j is refused', async (step, message) => {
+])('the batch settings %j are rejected', async (step, message) => {
   await expect(play({ cluster: { hosts }, timeline: [step] })).rejects.toThrow(message);
 });

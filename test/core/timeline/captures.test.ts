@@ -11,7 +11,7 @@ const run = async (...lines: string[]) => {
 
 const SAYS_SEVEN = '- { host: m1, run: echo token 7, expect: "token <int as token>" }';
 
-test('a later command, a later text and a later number use it', async () => {
+test('a capture can be used in a later command, string and number', async () => {
   const result = await run(
     SAYS_SEVEN,
     `- { host: m2, run: "echo \${{ token }} times", expect: "\${{ token }} times" }`,
@@ -32,7 +32,7 @@ test('captures come from the event whose fields all match', async () => {
   expect(result.failure).toBeUndefined();
 });
 
-test('captures in branches of `parallel` are visible after them', async () => {
+test('captures in `parallel` branches are visible afterwards', async () => {
   const result = await run(
     '- parallel:',
     '    - { host: m1, run: echo 1, expect: "<int as one>" }',

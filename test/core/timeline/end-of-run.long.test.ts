@@ -26,12 +26,12 @@ function played(way: string): ReturnType<typeof play> {
 }
 
 describe.each(['inline', 'threads', 'two hosts to a thread', 'windows of L/7'])('%s', (way) => {
-  test('of two violations at one instant that of the first host wins', async () => {
+  test("if two violations occur at the same instant, the first host's is reported", async () => {
     const { result } = await played(way);
     expect(result.failure?.message).toBe('rules/silence: m1 said it');
   });
 
-  test('the trace has no events from the time of the end or later', async () => {
+  test('the trace has no events at or after the end time', async () => {
     const { result, trace } = await played(way);
     const end = result.virtualTimeMs * 1_000;
     expect(trace.filter(({ lane, time }) => lane > 0 && time >= end)).toEqual([]);

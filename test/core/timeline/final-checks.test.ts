@@ -29,13 +29,13 @@ const playEnd = (eventually: unknown, more: object = {}) => {
   return play({ cluster: { hosts: ['m1', 'm2'] }, timeline, eventually, ...more }, { folder });
 };
 
-test('a shared file runs at the end, and all its failures are reported', async () => {
+test('a shared file in `eventually` runs at the end, and all its failures are reported', async () => {
   (await playEnd(limits({}))).expectPassed();
   const { failure } = await playEnd(limits({ first: '/b', second: '/c' }));
   expect(failure).toMatchObject({ step: 'end', otherFailures: [{ at: { line: 5 } }] });
 });
 
-test('a loop over a selector checks the hosts that it finds', async () => {
+test('a loop over a selector in `eventually` checks each matching host', async () => {
   const loop = { each: { h: 'some' }, steps: [{ expect: { file: '/a', host: 'h' } }] };
   (await playEnd(loop, { let: { some: ['m1'] } })).expectPassed();
   (await playEnd(loop, { let: { some: ['m1', 'm2'] } })).expectFailed('expectation');
@@ -51,14 +51,14 @@ test.each([
   [{ goal: 'known', holds: file('/b') }, { by: 'known' }],
   [limits({ first: '/b' }), { by: 'first' }],
   [limits({ first: '/b', second: '/c' }), { by: 'limits' }],
-])('the known failure %j hides no other check', async (known, fails) => {
+])('the expected failure %j does not hide other checks', async (known, fails) => {
   const alone = await playEnd([known, file('/a')], { fails });
   expect(alone.result).toMatchObject({ passed: true, expectedFailure: { step: 'end' } });
   expect((await playEnd([known, file('/lost')], { fails })).failure?.actual).toContain('/lost');
   expect((await playEnd([file('/lost'), known], { fails })).failure?.actual).toContain('/lost');
 });
 
-test('a known failure must occur, and hides neither the rest of its file nor `sometimes`', async () => {
+test('an expected failure must occur, and hides neither the rest of its file nor `sometimes`', async () => {
   const fails = { by: 'first' };
   expect((await playEnd(limits({}), { fails })).failure?.message).toContain('nothing failed');
   const both = await playEnd(limits({ first: '/b', second: '/c' }), { fails });
@@ -67,13 +67,13 @@ test('a known failure must occur, and hides neither the rest of its file nor `so
   expect(unseen.failure?.message).toContain('it never held');
 });
 
-test('a known failure does not hide an invariant that breaks after it', async () => {
+test('an expected failure does not hide a later invariant violation', async () => {
   const end = `eventually: [{ name: known, expect: ${LIT} }, { host: m1, run: turn burning }]`;
   const verdict = await verdictOf(['{ host: m1, run: turn off }'], `${end}\nfails: { by: known }`);
   expect(verdict).toContain('lamp/safe');
 });
 
-test('`by: expectation` gets a note for each further check that fails', async () => {
+test('`by: expectation` gets a note for each additional failed check', async () => {
   const notesOf = async (path: string) =>
     (await playEnd([file('/b'), file(path)], { fails: { by: 'expectation' } })).result.vacuous;
   expect(await notesOf('/a')).toEqual([]);
@@ -95,7 +95,7 @@ test('a vacuous check keeps its note when it moves to `eventually`', async () =>
   expect(await verdictOf(steps, end)).toBe('passed check/held-before-fault');
 });
 
-test('the line of a final check selects the whole scenario', async () => {
+test("running up to a final check's line selects the whole scenario", async () => {
   const scenario = await scenarioOf('  - wait: 1s\neventually: { file: /a, host: m1 }\nseed: 2');
   expect(truncateAtLine(scenario, 6)).toEqual({ scenario, cut: undefined });
   expect(() => truncateAtLine(scenario, 7)).toThrow();
@@ -111,13 +111,13 @@ test('a saved real outcome is out of date when a step inside `eventually` change
   expect(await fingerprintOf('/a')).not.toBe(await fingerprintOf('/b'));
 });
 
-test('the report is headed by the name of the final check that failed unexpectedly', async () => {
+test("the report's heading names the final check that failed unexpectedly", async () => {
   const named = ['/a', '/known', '/lost'].map((name) => ({ name, ...file(name) }));
   const run = await playEnd(named, { fails: { by: '/known' } });
   expect(() => run.expectPassed()).toThrow('inline > /lost');
 });
 
-test('an `eventually` that only waits is no check', async () => {
+test('an `eventually` that only waits does not count as a check', async () => {
   const timeline = [{ fault: 'power-off', host: 'm2' }];
   const playStrict = (...steps: object[]) =>
     play({ cluster: { hosts: ['m1', 'm2'] }, timeline, eventually: { steps } }, { strict: true });

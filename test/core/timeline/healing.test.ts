@@ -16,7 +16,7 @@ async function resultOf(timeline: string, cluster = '') {
 }
 
 describe('heal', () => {
-  test('`everything` ends active and armed faults, and starts daemons that are down', async () => {
+  test('`heal: everything` ends active and armed faults, and starts daemons that are down', async () => {
     const { failure } = await resultOf(`
   - { heal: everything }
   - { fault: kill, process: QuorumPeerMain, host: m1 }
@@ -29,7 +29,7 @@ describe('heal', () => {
     expect(failure).toBeUndefined();
   });
 
-  test('afterwards a daemon that exits is restarted, unless a step stopped it', async () => {
+  test('after `heal: everything`, a daemon that exits is restarted, unless a step stopped it', async () => {
     const { failure } = await resultOf(`
   - { host: m1, run: (sleep 5; pkill -9 -f QuorumPeerMain) & }
   - { heal: everything }
@@ -40,7 +40,7 @@ describe('heal', () => {
     expect(failure).toMatchObject({ step: '6', actual: 'QuorumPeerMain on m2 is gone' });
   });
 
-  test('`daemons` leaves faults as they are', async () => {
+  test('`heal: daemons` leaves faults active', async () => {
     const { failure } = await resultOf(`
   - { fault: kill, process: QuorumPeerMain, host: m1 }
   - { fault: power-off, host: m2 }
@@ -49,7 +49,7 @@ describe('heal', () => {
     expect(failure?.actual).toBe('QuorumPeerMain on m2 is gone');
   });
 
-  test('`roles` starts only some daemons, and is checked', async () => {
+  test('`heal` with `roles` starts only those daemons, and validates the roles', async () => {
     const { failure } = await resultOf(
       `
   - { fault: kill, process: QuorumPeerMain, host: m1 }
@@ -77,7 +77,7 @@ describe('heal', () => {
   });
 });
 
-test('a cluster is not whole while a replaced leader still says that it leads', async () => {
+test('a cluster is not whole while a replaced leader still claims to lead', async () => {
   const { failure } = await resultOf(`
   - { let: { old: leader QuorumPeerMain } }
   - { fault: pause, process: QuorumPeerMain, host: old, as: hang }
@@ -105,11 +105,11 @@ describe('systemd', () => {
     ['{ restart: no }', ['m1', 'm2']],
     ['{ enabled: false }', ['m2', 'm3']],
     ['{ restart: always, hosts: m2 }', ['m1', 'm3']],
-  ])('%s leaves %j down', async (systemd, hosts) => {
+  ])('`systemd: %s` leaves %j down', async (systemd, hosts) => {
     expect(await gone(systemd)).toEqual(hosts);
   });
 
-  test('gives up on a daemon that keeps exiting at once', async () => {
+  test('systemd gives up on a daemon that keeps exiting immediately', async () => {
     const timeline = `
   - { host: m1, run: rm /root/zookeeper-3.8.4/data/myid }
   - { fault: kill, process: QuorumPeerMain, host: m1 }
@@ -118,13 +118,13 @@ describe('systemd', () => {
     expect((await resultOf(timeline, 'systemd: { after: 100ms }')).failure).toBeUndefined();
   });
 
-  test('a misspelt role is an error', async () => {
+  test('a misspelt role under `systemd` is an error', async () => {
     const { problems } = await load(' []', 'systemd: { roles: QuorumPeerMian }');
     expect(problems).toMatchObject([{ hint: expect.stringContaining('`QuorumPeerMain`') }]);
   });
 });
 
-test('`if possible` skips a fault without a target, and an event that does not come', async () => {
+test('`if possible` skips a fault without a target, and an event that does not occur', async () => {
   const { failure, steps } = await resultOf(`
   - { fault: pause, process: any observer QuorumPeerMain, as: hang, if possible: true }
   - { heal: hang }

@@ -38,7 +38,7 @@ test('`always` survives a NameNode restart, and a deleted file has no holders', 
   (await play({ cluster: HDFS, timeline })).expectPassed();
 });
 
-test('a paused RegionServer holds a table until it is replaced; a misspelt table is unknown', async () => {
+test('a paused RegionServer holds a table until it is replaced, and a misspelt table is unknown', async () => {
   const master = { roles: ['QuorumPeerMain', 'NameNode', 'DataNode', 'HMaster'] };
   const holder = 'HRegionServer of hbase:meta';
   const run = await play({

@@ -7,7 +7,7 @@ const ZK = 'QuorumPeerMain';
 const HOSTS = `"m[1:3]": { roles: ${ZK}, site: east, rack: /e/r1 }, m3: { site: west, rack: /w/r1 }, c1: { site: east }`;
 const run = (...steps: string[]) => playSteps(`{ hosts: { ${HOSTS} } }`, ...steps);
 
-describe('after the servers of one site were killed', () => {
+describe("after one site's servers are killed", () => {
   test.each([
     [`process: ${ZK}, host: rack /e, is: gone`, true],
     [`process: ${ZK}, host: "m[2:3]", is: gone`, false],
@@ -20,7 +20,7 @@ describe('after the servers of one site were killed', () => {
     [`process: ${ZK}, host: [majority of ${ZK}], is: gone`, true],
     [`process: ${ZK}, host: [majority of ${ZK}], is: running`, false],
     [`process: ${ZK}, host: [m3, majority of ${ZK}], is: running`, false],
-  ])('%s is %s', async (check, holds) => {
+  ])('after one site is killed, the check %s is %s', async (check, holds) => {
     const { failure } = await run(
       `{ fault: kill, process: ${ZK}, host: site east }`,
       `expect: { ${check} }`,
@@ -35,7 +35,7 @@ test.each([
   `count: ${ZK}, host: [rest], is: 0`,
   'file: /none, host: rest, exists: true',
   'event: process/exited, host: rest, times: 0',
-])('%s fails if rest is no host', async (check) => {
+])('%s fails if `rest` matches no host', async (check) => {
   const { failure } = await run(
     '{ fault: partition, between: [site east, site west] }',
     `expect: { ${check} }`,
@@ -53,7 +53,7 @@ describe('each', () => {
     ['h: site east', 'm1 m2 c1'],
     ['h: "m[2:3]", n: [1, 2]', 'm2 m2 m3 m3'],
     ['s: [site west, site east], h: s', 'm3 m1 m2 c1'],
-  ])('{ %s } takes %s, and prints them', async (names, hosts) => {
+  ])('`each: { %s }` iterates over %s, and prints them', async (names, hosts) => {
     const { steps, failure } = await run(
       `expect: { role: ${ZK}, host: m2, is: leader }`,
       `let: { order: [each follower ${ZK}, leader ${ZK}] }`,
@@ -66,7 +66,7 @@ describe('each', () => {
     );
   });
 
-  test('does not skip a member that is down', async () => {
+  test('`each` does not skip a member that is down', async () => {
     const { steps } = await run(
       `{ fault: kill, process: ${ZK}, host: m1 }`,
       `{ each: { h: each ${ZK} }, steps: [{ fault: restart, process: ${ZK}, host: h }] }`,
@@ -75,13 +75,13 @@ describe('each', () => {
     expect(failed?.title).toBe(`fault: restart, process: ${ZK}, host: m1`);
   });
 
-  test('fails if its selector finds nothing', async () => {
+  test('`each` fails if its selector matches nothing', async () => {
     const { failure } = await run(`{ each: { h: each looking ${ZK} }, steps: [{ wait: 1s }] }`);
     expect(failure?.kind).toBe('selector');
   });
 });
 
-test('only a connection to another site takes a round trip of site-latency', async () => {
+test('only a cross-site connection takes a round trip of site-latency', async () => {
   const { steps } = await playSteps(
     `{ hosts: { ${HOSTS} }, network: { site-latency: 100ms } }`,
     '{ host: c1, run: nc -z m1 2181 }',

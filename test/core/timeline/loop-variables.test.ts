@@ -32,7 +32,7 @@ test.each([
   { use: './forwards.yaml', with: { to: 'h' } },
   { host: 'm1', run: 'echo ${{ h.host }}' },
   { steps: [{ let: { same: 'h' } }, { host: 'same', run: 'hostname' }] },
-])('%j sees the host of the round', async (step) => {
+])("%j sees the current round's host", async (step) => {
   expect(await outputOf([{ each: { h: ['m2', 'last'] }, steps: [step] }])).toEqual(['m2', 'm3']);
 });
 
@@ -41,7 +41,7 @@ test('a string that equals the name of a loop variable stays a string', async ()
   expect(await outputOf([{ each: { h: ['m2'] }, steps }])).toEqual(['h']);
 });
 
-test('a variable may be called like the alias of a role, and has the id of its daemon', async () => {
+test("a loop variable can share a role's alias, and exposes its daemon's ID", async () => {
   const steps = [{ host: 'zookeeper', run: 'echo $(hostname) ${{ zookeeper.id }}' }];
   const timeline = [
     { each: { zookeeper: 'each zookeeper' }, steps },
@@ -56,7 +56,7 @@ test('`count` rejects a word that is both a variable and a role', async () => {
   await expect(outputOf([loop], 'quorate/zookeeper')).rejects.toThrow('`QuorumPeerMain`');
 });
 
-test('a variable whose value is its own name is an unknown host', async () => {
+test('a loop variable whose value is its own name is an unknown host', async () => {
   const loop = { each: { h: ['h'] }, steps: [{ host: 'h', run: 'hostname' }] };
   await expect(outputOf([loop])).rejects.toThrow('language/unknown-host');
 });
@@ -66,7 +66,7 @@ test('an error in a shared file names the line that passed the value', async () 
   await expect(outputOf([{ use: './caller.yaml' }])).rejects.toThrow('caller.yaml:1');
 });
 
-test('`owner` takes a loop variable', async () => {
+test('`owner` accepts a loop variable', async () => {
   const timeline = [
     { host: 'm1', terminal: 'client', type: 'zkCli.sh' },
     { terminal: 'client', type: 'create -e /lock' },

@@ -14,7 +14,7 @@ async function passes(cluster: string, ...steps: string[]) {
 
 const HDFS = `{ hosts: { nn: { roles: NameNode }, d1: { roles: DataNode }, d2: {} }, conf: { hdfs-site.xml: { dfs.hosts.exclude: /x }, /x: '' } }`;
 
-test('a DataNode that has joined is restarted, missed and healed', () =>
+test('a DataNode that joined later can be restarted, reported missing and healed', () =>
   passes(
     HDFS,
     '{ host: d2, run: hdfs --daemon start datanode }',
@@ -27,7 +27,7 @@ test('a DataNode that has joined is restarted, missed and healed', () =>
     WHOLE,
   ));
 
-test('a tool, and a daemon that fails to start, do not join', () =>
+test('a tool, or a daemon that fails to start, does not become a member', () =>
   passes(
     HDFS,
     '{ host: d2, run: hdfs namenode -format -force, exit: any }',
@@ -35,7 +35,7 @@ test('a tool, and a daemon that fails to start, do not join', () =>
     'expect: { cluster: whole }',
   ));
 
-test('a DataNode is not missed from its decommissioning until it is taken back', () =>
+test('a decommissioned DataNode is not reported missing until it is recommissioned', () =>
   passes(
     HDFS,
     '{ host: nn, run: echo d1 > /x; hdfs dfsadmin -refreshNodes }',
@@ -49,7 +49,7 @@ test('a DataNode is not missed from its decommissioning until it is taken back',
     WHOLE,
   ));
 
-test('a DataNode whose decommissioning has not ended is missed', () =>
+test('a DataNode that is still decommissioning is reported missing', () =>
   passes(
     HDFS,
     '{ host: nn, run: echo a | hdfs dfs -put - /a; echo d1 > /x; hdfs dfsadmin -refreshNodes }',
@@ -58,7 +58,7 @@ test('a DataNode whose decommissioning has not ended is missed', () =>
     NOT_WHOLE,
   ));
 
-test('a NodeManager is not missed until it registers again', () =>
+test('a decommissioned NodeManager is not reported missing until it registers again', () =>
   passes(
     `{ hosts: { m: { roles: [NameNode, DataNode, ResourceManager] }, n: { roles: NodeManager } }, conf: { yarn-site.xml: { yarn.resourcemanager.nodes.exclude-path: /x }, /x: '' } }`,
     '{ host: m, run: echo n > /x; yarn rmadmin -refreshNodes }',
@@ -70,7 +70,7 @@ test('a NodeManager is not missed until it registers again', () =>
     NOT_WHOLE,
   ));
 
-test('a RegionServer is not missed until it starts again', () =>
+test('a decommissioned RegionServer is not reported missing until it restarts', () =>
   passes(
     'quorate/hbase',
     `{ host: c1, run: "echo \\"decommission_regionservers 'm4', true\\" | hbase shell -n" }`,
@@ -82,7 +82,7 @@ test('a RegionServer is not missed until it starts again', () =>
     NOT_WHOLE,
   ));
 
-test('a dead ZooKeeper server is missed until reconfig removes it', () =>
+test('a dead ZooKeeper server is reported missing until reconfig removes it', () =>
   passes(
     './clusters/zk-reconfig/cluster.yaml',
     kill('QuorumPeerMain', 'm3'),

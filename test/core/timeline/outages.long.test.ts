@@ -17,7 +17,7 @@ async function resultOf(heals: string, checks: string) {
     .result;
 }
 
-test('the successes of one subject do not hide the outage of another', async () => {
+test("one subject's successes do not hide another's outage", async () => {
   const result = await resultOf('12s', 'eventually: { measure: w.longest-gap, is: at most 1s }');
   expect(result.passed).toBe(true);
   expect(result.workloads[0]?.measures['longest-outage']?.value).toBeCloseTo(10e6, -6);
@@ -38,7 +38,7 @@ test("the chart of a passing run shows the outage in the client's row", async ()
   ]);
 });
 
-test('an outage that does not end goes on until it has passed its limit', async () => {
+test('an unfinished outage is followed until it exceeds its limit', async () => {
   const { failure } = await resultOf(
     '1h',
     'eventually: { measure: w.longest-outage, is: at most 90s }',
@@ -49,7 +49,7 @@ test('an outage that does not end goes on until it has passed its limit', async 
   ]);
 });
 
-test('`always` fails when an open outage passes its limit, also after the last step', async () => {
+test('`always` fails when an open outage exceeds its limit, even after the last step', async () => {
   const limit = 'always: { measure: w.longest-outage, is: at most 90s }';
   expect((await resultOf('12s', limit)).passed).toBe(true);
   expect((await resultOf('1h', limit)).failure?.actual).toMatch(/is 90.* s/);
@@ -62,7 +62,7 @@ test('`unserved` counts the subjects without a success since a step', async () =
   expect((await resultOf('30s', recover)).failure).toBeUndefined();
 });
 
-test('an unfinished job, or no job at all, fails any limit on the duration of jobs', async () => {
+test('an unfinished job, or no job at all, fails any limit on job duration', async () => {
   const sleep =
     'yarn jar $HADOOP_HOME/share/hadoop/mapreduce/*jobclient*tests.jar sleep -m 1 -r 0 -mt 9000000 >/dev/null 2>&1 &';
   const here = project({
@@ -81,7 +81,7 @@ eventually: { measure: yarn-ha.job-duration, is: at most 30s }
   ]);
 });
 
-test('`slow-after` slows a workload only while another has waited that long', async () => {
+test('`slow-after` slows a workload only while another has been stalled that long', async () => {
   const text = `  - { wait: 60s }
 workloads:
   stuck: { workload: rules/pair, host: m1, heals: 42s, slow-after: 10s }

@@ -18,11 +18,13 @@ async function expectPass(cluster: string, timeline: string) {
   expect((await resultOf(cluster, timeline)).failure).toBeUndefined();
 }
 
-describe('a host or process that two faults hold recovers when both have ended', () => {
-  test.each(['power-off', 'replace'])('power-off and %s', (second) =>
-    expectPass(
-      BARE,
-      `
+describe('overlapping faults', () => {
+  test.each(['power-off', 'replace'])(
+    'a host under both power-off and %s recovers only when both have ended',
+    (second) =>
+      expectPass(
+        BARE,
+        `
   - { fault: power-off, host: m1, as: one }
   - { fault: ${second}, host: [m1, m2], as: both }
   - { expect: { count: all, is: 0 } }
@@ -30,10 +32,10 @@ describe('a host or process that two faults hold recovers when both have ended',
   - { expect: { count: all, is: 1 }, for: 1s }
   - { heal: one }
   - { expect: { count: all, is: 2 } }`,
-    ),
+      ),
   );
 
-  test('pause', () =>
+  test('a process under two pauses resumes only when both have ended', () =>
     expectPass(
       SERVERS,
       `
@@ -45,7 +47,7 @@ describe('a host or process that two faults hold recovers when both have ended',
   - { expect: { process: each QuorumPeerMain, is: running } }`,
     ));
 
-  test('a pause that a command has ended holds nothing', () =>
+  test('a pause that a command has ended does not keep the process paused', () =>
     expectPass(
       SERVERS,
       `
@@ -56,7 +58,7 @@ describe('a host or process that two faults hold recovers when both have ended',
   - { expect: { process: QuorumPeerMain, host: m1, is: running } }`,
     ));
 
-  test('disk', () =>
+  test('a disk under several faults recovers only when all have ended', () =>
     expectPass(
       BARE,
       `
@@ -73,7 +75,7 @@ describe('a host or process that two faults hold recovers when both have ended',
   - { host: m1, run: echo x > /f; sync /f }`,
     ));
 
-  test('a milder disk fault of the same kind repairs nothing', () =>
+  test('a milder disk fault of the same kind does not repair the disk', () =>
     expectPass(
       BARE,
       `
@@ -87,7 +89,7 @@ describe('a host or process that two faults hold recovers when both have ended',
   - { host: m1, run: sync /f, expect: { took: at least 10s } }`,
     ));
 
-  test('the rate of a clock', () =>
+  test('healing one clock rate fault leaves the other in effect', () =>
     expectPass(
       BARE,
       `
@@ -98,7 +100,7 @@ describe('a host or process that two faults hold recovers when both have ended',
     ));
 });
 
-test('a fault of several hosts leaves out the daemons that are down', async () => {
+test('a fault on several hosts skips daemons that are down', async () => {
   const down = '\n  - { fault: power-off, host: m1 }';
   const kill = (hosts: string) => `\n  - { fault: kill, process: QuorumPeerMain, host: ${hosts} }`;
   const count = '\n  - { expect: { count: QuorumPeerMain, is: 1 } }';
@@ -107,20 +109,20 @@ test('a fault of several hosts leaves out the daemons that are down', async () =
   expect(failure).toMatchObject({ kind: 'selector', step: '2' });
 });
 
-describe('a fault that `heal: everything` ends before it has fired', () => {
+describe('armed faults ended by `heal: everything`', () => {
   const armed = (fault: string) => `\n  - { fault: ${fault}, host: m1, before: { call: fsync } }`;
   const HEAL = '\n  - { heal: everything }';
   const codesOf = async (timeline: string) =>
     (await resultOf(BARE, timeline)).vacuous.flatMap(({ code }) => code ?? []);
 
-  test('gets a note, unless it is optional', async () => {
+  test('a fault that is healed before it fires gets a note, unless it is optional', async () => {
     expect(await codesOf(armed('power-off') + HEAL)).toEqual(['check/fault-never-fired']);
     expect(await codesOf(armed('power-off, if possible: true') + HEAL)).toEqual([]);
     const fire = '\n  - { host: m1, run: sync /etc/hosts, exit: any }';
     expect(await codesOf(armed('power-off') + fire + HEAL)).toEqual([]);
   });
 
-  test('leaves the host as it is', () =>
+  test('a fault that is healed before it fires leaves the host unchanged', () =>
     expectPass(
       BARE,
       `${armed('clock, offset: 1h')}${armed('replace')}${HEAL}
@@ -129,8 +131,8 @@ describe('a fault that `heal: everything` ends before it has fired', () => {
     ));
 });
 
-describe('a step that cannot end fails before the run reaches its limit', () => {
-  test('a restart whose start script hangs', async () => {
+describe('steps that cannot finish', () => {
+  test("a restart whose start script hangs fails before the run's time limit", async () => {
     const { failure } = await resultOf(
       '{ hosts: { m1: { roles: [NameNode] } }, limits: { time: 3h } }',
       `
@@ -141,13 +143,16 @@ describe('a step that cannot end fails before the run reaches its limit', () => 
     expect(failure).toMatchObject({ step: '2', exit: 1, message });
   });
 
-  test.each(['{ event: host/powered-off }', 'cut'])('wait: %s', async (what) => {
-    const { failure } = await resultOf(
-      BARE,
-      `
+  test.each(['{ event: host/powered-off }', 'cut'])(
+    "an endless `wait: %s` fails before the run's time limit",
+    async (what) => {
+      const { failure } = await resultOf(
+        BARE,
+        `
   - { fault: partition, between: [m1, m2], as: cut }
   - { wait: ${what} }`,
-    );
-    expect(failure).toMatchObject({ step: '2', exit: 1 });
-  });
+      );
+      expect(failure).toMatchObject({ step: '2', exit: 1 });
+    },
+  );
 });

@@ -22,7 +22,7 @@ test.each([
   ['nn,16020,1735689600000', ['m3']],
   ['m3\\nm2\\n', ['m3', 'm2']],
   ['m2:2181,m3:2181', ['m2', 'm3']],
-])('`%s` names %j', async (printed, hosts) => {
+])('the output `%s` selects the hosts %j', async (printed, hosts) => {
   const steps = [
     { host: '${{ asked.stdout }}', run: 'true' },
     { host: 'named', run: 'true' },
@@ -36,7 +36,7 @@ test.each([
 test.each([
   ['', '`named` is empty, so it names no host'],
   ['m2 m9', '`named` has `m9`, which is no host of the cluster'],
-])('the text `%s` fails the step', async (printed, message) => {
+])('using the output `%s` as a selector fails the step', async (printed, message) => {
   const run = await playWith(printed, { fault: 'power-off', host: 'named' });
   expect(run.failure?.message).toBe(message);
 });

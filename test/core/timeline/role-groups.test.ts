@@ -9,18 +9,18 @@ function groupsOf(...hosts: Partial<GroupedHost>[]): string[] {
   return groups.map((group) => group.hosts.toSorted().join());
 }
 
-test('a published group replaces that of the cluster file', () => {
+test('a published group replaces the one from the cluster file', () => {
   expect(groupsOf({}, { planned: 'b' }, {})).toEqual(['m1,m3', 'm2']);
   expect(groupsOf({}, { planned: 'b' }, { published: { group: 'b' } })).toEqual(['m1', 'm2,m3']);
 });
 
-test('hosts belong together if one lists the other, also through a third', () => {
+test('hosts are in one group if one lists the other, directly or through a third', () => {
   const alone = { published: { members: [] } };
   expect(groupsOf(alone, alone)).toEqual(['m1', 'm2']);
   expect(groupsOf(alone, {}, { published: { members: ['m1', 'm2'] } })).toEqual(['m1,m2,m3']);
 });
 
-test('hosts that are no members can lead a group, but make none', () => {
+test('non-members can lead a group, but do not form one', () => {
   const joining = (group: string) => ({ published: { group }, isMember: false });
   expect(groupsOf({}, joining('a'), joining('b'))).toEqual(['m1,m2']);
 });

@@ -14,8 +14,8 @@ async function failureOf(timeline: string) {
   return (await play(await scenarioOf(timeline, ['m1', 'm2', 'm3']), 1)).result.failure;
 }
 
-describe('a selector with the wrong number of matches is an error', () => {
-  test('nothing matches', async () => {
+describe('selectors with the wrong number of matches', () => {
+  test('a selector that matches nothing is an error', async () => {
     const lines = `${servers('follower 1') + UP}  - { fault: kill, process: leader Server }\n`;
     expect(await failureOf(lines)).toMatchObject({
       kind: 'selector',
@@ -24,7 +24,7 @@ describe('a selector with the wrong number of matches is an error', () => {
     });
   });
 
-  test('several match where one is asked for', async () => {
+  test('a selector that matches several processes where one is required is an error', async () => {
     const lines = `${servers('leader 1', 'leader 1') + UP}  - { fault: kill, process: leader Server }\n`;
     expect(await failureOf(lines)).toMatchObject({
       kind: 'selector',
@@ -32,7 +32,7 @@ describe('a selector with the wrong number of matches is an error', () => {
     });
   });
 
-  test('fewer match than are asked for', async () => {
+  test('a selector that matches fewer processes than requested is an error', async () => {
     const lines = `${servers('leader 1', 'follower 1') + UP}  - { fault: kill, process: 3 of Server }\n`;
     expect(await failureOf(lines)).toMatchObject({
       kind: 'selector',
@@ -41,21 +41,21 @@ describe('a selector with the wrong number of matches is an error', () => {
   });
 });
 
-test('of several processes in one state, the highest rank is selected', async () => {
+test('among several processes in one state, the highest rank is selected', async () => {
   const lines = `${servers('leader 1', 'leader 7', 'leader 3') + UP}  - { fault: kill, process: leader Server }
   - expect: { process: Server, host: m2, is: gone }
 `;
   expect(await failureOf(lines)).toBeUndefined();
 });
 
-test('only the events that the timeline saw before the step began count', async () => {
+test('a selector uses only events that the timeline saw before the step began', async () => {
   const lines = `  - { host: m1, run: server leader 1 & }
   - { fault: kill, process: leader Server }
 `;
   expect(await failureOf(lines)).toMatchObject({ kind: 'selector' });
 });
 
-describe('a fault whose target is already in the faulty state is an error', () => {
+describe('faults whose target is already faulty', () => {
   const TWICE: Record<string, [string, RegExp]> = {
     pause: [
       `${servers('leader 1') + UP}  - { fault: pause, process: Server }\n  - { fault: pause, process: Server }\n`,
@@ -75,10 +75,13 @@ describe('a fault whose target is already in the faulty state is an error', () =
     ],
   };
 
-  test.each(Object.entries(TWICE))('%s', async (_name, [lines, why]) => {
-    const failure = await failureOf(lines);
-    expect(failure).toMatchObject({ kind: 'fault', message: expect.stringMatching(why) });
-  });
+  test.each(Object.entries(TWICE))(
+    'a fault whose target is already faulty is an error: %s',
+    async (_name, [lines, why]) => {
+      const failure = await failureOf(lines);
+      expect(failure).toMatchObject({ kind: 'fault', message: expect.stringMatching(why) });
+    },
+  );
 
   test('a random packet loss that happens to drop nothing is not an error', async () => {
     expect(
@@ -98,7 +101,7 @@ test('with `if possible`, a fault without a target is recorded as skipped', asyn
   });
 });
 
-describe('the result of a selector', () => {
+describe('selector results', () => {
   /** The leader is paused; another comes to lead; then the pause ends. */
   const PAUSED = `${servers('leader 1') + UP}  - { fault: pause, process: leader Server, for: 5s, as: pause }
   - { host: m2, run: server leader 2 & }
@@ -107,7 +110,7 @@ describe('the result of a selector', () => {
 `;
   const of = (scenario: ScenarioModel) => play(scenario, 1, undefined, true);
 
-  test('is kept until the fault is healed, even if the leader changes', async () => {
+  test("a selector's result is kept until the fault is healed, even if the leader changes", async () => {
     const { trace } = await of(await scenarioOf(PAUSED));
     const places = (kind: string) =>
       trace.filter((record) => record.kind === kind).map(({ lane, pid }) => ({ lane, pid }));
@@ -115,7 +118,7 @@ describe('the result of a selector', () => {
     expect(places('process/stopped')).toHaveLength(1);
   });
 
-  test('is recorded in the trace', async () => {
+  test("a selector's result is recorded in the trace", async () => {
     const { trace } = await of(await scenarioOf(PAUSED));
     const resolved = trace.filter(({ kind }) => kind === 'timeline/resolved');
     expect(resolved.map(({ data }) => data)).toContainEqual({
@@ -124,7 +127,7 @@ describe('the result of a selector', () => {
     });
   });
 
-  test('is chosen by the seed for `any`', async () => {
+  test("a selector's result is chosen by the seed for `any`", async () => {
     const lines = `${servers('leader 1', 'follower 1', 'follower 1') + UP}  - { fault: kill, process: any Server }\n`;
     const scenario = await scenarioOf(lines, ['m1', 'm2', 'm3']);
     const victims = new Set<number>();
@@ -142,7 +145,7 @@ describe('the result of a selector', () => {
   });
 });
 
-test('a bound selector has the configured id of its role on that host', async () => {
+test("a bound selector exposes its role's configured ID on that host", async () => {
   const { scenarios } = await loadScenarios(['test/fixtures/scenarios/bound-ids.yaml']);
   const { result } = await play(scenarios[0]!, 1);
   expect(result.failure).toBeUndefined();

@@ -14,7 +14,7 @@ test.each<[string, SizeLimit]>([
   ['dd if=/dev/zero of=a bs=1G count=9', 'zeros'],
   ['head -c 1G /dev/urandom', 'noise'],
   [`awk 'BEGIN { $999999999 = 1 }'`, 'awkFields'],
-])('%s', async (run, limit) => {
+])('`%s` is rejected for exceeding a size limit', async (run, limit) => {
   const refusal = `not modelled: more than ${SIZE_LIMITS[limit].most} `;
   const timeline = [
     { host: 'm1', run: `{ ${run}; } 2>&1`, exit: 2, expect: { contains: refusal } },
@@ -23,7 +23,7 @@ test.each<[string, SizeLimit]>([
   (await play({ cluster, start: 'bare', timeline })).expectPassed();
 });
 
-test('a table with too many regions', async () => {
+test('creating a table with too many regions is rejected', async () => {
   const create = "create 't', 'f', {NUMREGIONS => 100000000, SPLITALGO => 'HexStringSplit'}";
   const run = `echo "${create}" | hbase shell -n 2>&1`;
   const timeline = [

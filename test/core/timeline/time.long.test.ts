@@ -40,7 +40,7 @@ describe.each(Object.entries({ ...OBSERVED, ...SAMPLED }))('%s', (name, step) =>
   test.each([
     ['6s', [true, true, true, false]],
     ['4s..6s', [false, true, true, false]],
-  ])('within %s counts from the step', async (limit, verdicts) => {
+  ])('`within: %s` is measured from the start of the step', async (limit, verdicts) => {
     const seen = [];
     for (const comes of [3.7, 4.3, 5.7, 6.3])
       seen.push(await passes(`${step}, within: ${limit}`, comes, 0));
@@ -56,12 +56,15 @@ describe.each(Object.entries({ ...OBSERVED, ...SAMPLED }))('%s', (name, step) =>
     ['2s..6s', 3, [false, true, false]],
     ['2s..6s', 5, [false, isObserved, false]],
     ['2s..6s', 9, [false, isObserved, false]],
-  ])('within %s since a step that ended %i s ago', async (limit, begins, verdicts) => {
-    const seen = [];
-    for (const comes of [1, 4.5, 7])
-      seen.push(await passes(`${step}, within: ${limit}, since: mark`, comes, begins));
-    expect(seen).toEqual(verdicts);
-  });
+  ])(
+    '`within: %s` is measured from a `since` step that ended %i s ago',
+    async (limit, begins, verdicts) => {
+      const seen = [];
+      for (const comes of [1, 4.5, 7])
+        seen.push(await passes(`${step}, within: ${limit}, since: mark`, comes, begins));
+      expect(seen).toEqual(verdicts);
+    },
+  );
 });
 
 describe('type', () => {
@@ -74,7 +77,7 @@ describe('type', () => {
     ['within: 2s..6s, since: mark', 5, [false, false, false]],
     ['within: 6s, since: mark', 5, [true, true, false]],
     ['within: 6s, since: mark', 9, [false, false, false]],
-  ])('%s, %i s after the mark', async (limit, begins, verdicts) => {
+  ])('`type` honours %s when it starts %i s after the mark', async (limit, begins, verdicts) => {
     const seen = [];
     for (const comes of [1, 4.5, 7]) seen.push(await passes(`${step}, ${limit}`, comes, begins));
     expect(seen).toEqual(verdicts);
@@ -86,7 +89,7 @@ test.each([
   [OBSERVED.expect, 'within: 5s..20s', /^it held after 4\.0\d+ s, sooner than 5\.000 s$/],
   [SAMPLED.run, 'within: 6s', /^it was not observed in the first 9\.0\d+ s/],
   [SAMPLED.run, 'within: 2s..20s', /^it was not observed in the first 9\.0\d+ s/],
-])('a late `%s, %s` says what went wrong', async (step, limit, message) => {
+])('a late `%s, %s` reports what went wrong', async (step, limit, message) => {
   expect(await verdictOf(scenario(`${step}, ${limit}, since: mark`, 4.05, 9))).toMatch(message);
 });
 
@@ -95,7 +98,7 @@ test('a late step reports when it was satisfied', async () => {
   expect(steps.at(-1)?.heldAfterMs).toBeCloseTo(4_000, -2);
 });
 
-test('a check whose name is bound after its window has closed was not observed', async () => {
+test('a check whose name is bound after its window has closed counts as not observed', async () => {
   const late = (limit: string) => `timeline:
   - { host: m1, run: touch /tmp/f, as: mark }
   - { wait: 5s }
@@ -105,7 +108,7 @@ test('a check whose name is bound after its window has closed was not observed',
   expect(await verdictOf(late('9s'))).toBe('passed');
 });
 
-test('a name that is bound again does not keep what was recorded for its old value', async () => {
+test('rebinding a name discards what was recorded for its old value', async () => {
   const rebound = (host: string) => `let: { where: m1 }
 timeline:
   - { host: m1, run: touch /tmp/f, as: mark }
@@ -130,7 +133,7 @@ test.each([
   expect(await verdictOf(text('2s'))).toMatch(/^it held only after 3/);
 });
 
-test('`since` of a fault with a trigger counts from when it fired', async () => {
+test('`since` on a triggered fault is measured from when it fired', async () => {
   const text = (limit: string) => `timeline:
   - { host: m1, run: "(sleep 2; sync /etc/hosts; sleep 3; touch /tmp/f) &" }
   - { fault: partition, between: [m1, rest], after: { call: fsync }, as: cut }
@@ -140,7 +143,7 @@ test('`since` of a fault with a trigger counts from when it fired', async () => 
   expect(await verdictOf(text('2500ms'))).toMatch(/^it held only after 3/);
 });
 
-test('events from before `since` do not count, unless the check has a `since` of its own', async () => {
+test('events before `since` are ignored, unless the check has its own `since`', async () => {
   const text = (step: string) => `timeline:
   - { host: m1, run: "true", as: first }
   - { host: m1, run: touch /tmp/f }
@@ -158,20 +161,20 @@ test.each([
   ['within: 2s, for: 5s', 'the check failed after holding for only 1.0'],
   ['within: 2s..4s, for: 5s', 'passed'],
   ['within: 4s, for: 8s', 'the check failed after holding for only 7.0'],
-])('a flicker before the stable time, `%s`', async (limit, verdict) => {
+])('`%s` handles a check that flickers before it becomes stable', async (limit, verdict) => {
   const script =
     'sleep 1; touch /tmp/f; sleep 1; rm /tmp/f; sleep 1; touch /tmp/f; sleep 7; rm /tmp/f';
   const text = `timeline: [{ host: m1, run: "(${script}) &" }, { ${OBSERVED.expect}, ${limit} }]`;
   expect(await verdictOf(text)).toContain(verdict);
 });
 
-test('all hosts of a command share one window', async () => {
+test('all hosts in a `run` step share one window', async () => {
   const text = (limit: string) => `timeline: [{ host: all, run: sleep 2, within: ${limit} }]`;
   expect(await verdictOf(text('5s'))).toBe('it came too late');
   expect(await verdictOf(text('7s'))).toBe('passed');
 });
 
-test('a command that does not end fails its step, not the run', async () => {
+test('a command that never finishes fails its step instead of aborting the run', async () => {
   const { failure } = await resultOf('timeline: [{ host: m1, run: sleep 100000, within: 5s }]');
   expect(failure).toMatchObject({ exit: 1, message: 'sleep 100000 has not ended within 5.000 s' });
 });

@@ -24,10 +24,10 @@ function logOf(times: readonly number[], size: number): TraceLog {
   return log;
 }
 
-describe('the log', () => {
+describe('the trace log', () => {
   const TIMES = [1, 2, 3, 4, 4, 4, 5, 6, 7];
 
-  test('hashes and shows only what is sealed', () => {
+  test('the trace log hashes and exposes only sealed events', () => {
     const log = logOf(TIMES, 100);
     const empty = log.hash();
     expect(log.count).toBe(0);
@@ -43,14 +43,14 @@ describe('the log', () => {
     );
   });
 
-  test("includes the timeline's own events at the instant of its end", () => {
+  test("the trace log includes the timeline's own events at its final instant", () => {
     const log = logOf(TIMES, 100);
     log.close(4);
     const at = (lane: number) => log.merged().filter((record) => record.lane === lane).length;
     expect([at(0), at(1)]).toEqual([6, 3]);
   });
 
-  test('does not depend on the chunks, or on how often it was sealed', () => {
+  test('the trace log does not depend on chunk sizes, or on how often it was sealed', () => {
     const hashes = [1, 2, 3, 100].map((size) => {
       const log = logOf(TIMES, size);
       for (const time of size === 2 ? [2, 3, 4, 5, 6] : [5]) log.seal(time);
@@ -61,7 +61,7 @@ describe('the log', () => {
   });
 });
 
-test('events contain the data of a znode or file only if a step asked for it', async () => {
+test('events contain znode or file data only if a step asked for it', async () => {
   const secret = 'nobody-must-read-this';
   const { scenarios } = await loadScenarios(['clusters/zk-ensemble/leader-killed.yaml']);
   const ensemble = scenarios[0]!;

@@ -11,7 +11,7 @@ const run = async (...lines: string[]) => (await play(await scenarioOf(pasted(li
 const FIRST_LINE = 6;
 
 describe('prompts', () => {
-  test('of bash, Debian and Red Hat are recognized; each shell keeps its directory', async () => {
+  test('bash, Debian and Red Hat prompts are recognized, and each shell keeps its directory', async () => {
     const result = await run(
       'root@m1:~# hostname; cd /tmp',
       'm1',
@@ -33,7 +33,7 @@ describe('prompts', () => {
     ]);
   });
 
-  test("with another directory than the shell's fail the step", async () => {
+  test("a prompt whose directory differs from the shell's fails the step", async () => {
     const result = await run('root@m1:~# cd /tmp', 'root@m1:/var/log# ls');
     expect(result.failure).toMatchObject({
       at: { line: FIRST_LINE + 1 },
@@ -43,7 +43,7 @@ describe('prompts', () => {
 });
 
 describe('typed input', () => {
-  test('can continue on lines that begin with `> `', async () => {
+  test('typed input can continue on lines that begin with `> `', async () => {
     const result = await run(
       'root@m1:~# cat <<END',
       '> one',
@@ -58,7 +58,7 @@ describe('typed input', () => {
     expect(result.failure).toBeUndefined();
   });
 
-  test('goes to a program from its first prompt until it exits', async () => {
+  test('typed input goes to a program from its first prompt until it exits', async () => {
     const result = await run(
       `root@m1:~# printf 'name? '; read n; printf 'age? '; read a; echo $n is $a`,
       'name? bob',
@@ -70,7 +70,7 @@ describe('typed input', () => {
     expect(result.failure).toBeUndefined();
   });
 
-  test('must not leave a program waiting', async () => {
+  test('typed input must not leave a program waiting', async () => {
     const result = await run(`root@m1:~# printf 'name? '; read n`, 'root@m1:~# hostname', 'm1');
     expect(result.failure).toMatchObject({
       kind: 'terminal',
@@ -80,21 +80,24 @@ describe('typed input', () => {
   });
 });
 
-describe('output that differs from the pasted one', () => {
+describe('mismatched output', () => {
   test.each([
     ['a line that differs', ['root@m1:~# seq 3', '1', '7', '3'], 2],
     ['behind `...`', ['root@m1:~# seq 4', '1', '...', '7', '4'], 3],
     ['a line too many', ['root@m1:~# seq 1', '1', '2'], 2],
     ['a line too few', ['root@m1:~# seq 2', '1', 'root@m1:~# hostname', 'm1'], 1],
     ['no line at all', ['root@m1:~# hostname'], 0],
-  ])('is reported at its line: %s', async (_, lines, line) => {
-    const { failure } = await run(...lines);
-    expect(failure).toMatchObject({ at: { line: FIRST_LINE + line }, exit: 1, comparable: true });
-    expect(failure?.cure).toContain('`quorate run -u`');
-  });
+  ])(
+    'output that differs from the transcript is reported at its line: %s',
+    async (_, lines, line) => {
+      const { failure } = await run(...lines);
+      expect(failure).toMatchObject({ at: { line: FIRST_LINE + line }, exit: 1, comparable: true });
+      expect(failure?.cure).toContain('`quorate run -u`');
+    },
+  );
 });
 
-test('captures are bound for later steps', async () => {
+test('transcript captures are bound for later steps', async () => {
   const block = pasted(['root@m1:~# echo token 5', 'token <int as token>']);
   const next = `  - { host: m2, run: "echo \${{ token }}", expect: "5" }\n`;
   const { result } = await play(await scenarioOf(block + next), 1);

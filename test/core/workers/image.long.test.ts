@@ -8,9 +8,12 @@ const below = (conf: object) => ({ cluster: { hosts: ['z1'], conf }, timeline: [
 test.each([
   ['inline', { 'zoo.cfg': { dataDir: '/etc/hosts/data' } }],
   ['threads', { '/etc/hosts/data': 'one line\n' }],
-] as const)('%s, a path below a file is refused', async (executor, conf) => {
-  await expect(play(below(conf), { executor })).rejects.toMatchObject({
-    code: 'cluster/file-not-placed',
-    exit: 2,
-  });
-});
+] as const)(
+  'with the %s executor, a path under a regular file is rejected',
+  async (executor, conf) => {
+    await expect(play(below(conf), { executor })).rejects.toMatchObject({
+      code: 'cluster/file-not-placed',
+      exit: 2,
+    });
+  },
+);

@@ -15,7 +15,7 @@ function mailboxes() {
   return { run, hosts, turn: new Int32Array(shared, 0, 1) };
 }
 
-test('a late notify does not pass for an answer', async () => {
+test('a late notification is not mistaken for a response', async () => {
   const { run, hosts, turn } = mailboxes();
   const answer = run.answer();
   const woken = Atomics.waitAsync(turn, 0, turn[0]!).value;
@@ -25,7 +25,7 @@ test('a late notify does not pass for an answer', async () => {
   expect(await answer).toEqual(Uint8Array.of(7));
 });
 
-test('a late notify does not pass for a request', async () => {
+test('a late notification is not mistaken for a request', async () => {
   const { run, hosts, turn } = mailboxes();
   hosts.answer(Uint8Array.of(7));
   const closes = `

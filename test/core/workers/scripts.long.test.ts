@@ -68,7 +68,7 @@ async function settle(): Promise<void> {
   for (let round = 0; round < 3; round++) expect(await answer()).toBe(2);
 }
 
-test('a thread leaves its bytecode, which later ones take without writing it again', async () => {
+test('a thread caches its bytecode, and later threads reuse it without rewriting it', async () => {
   await settle();
   const before = inodes();
   expect(before).toHaveLength(2);
@@ -76,7 +76,7 @@ test('a thread leaves its bytecode, which later ones take without writing it aga
   expect(inodes()).toEqual(before);
 });
 
-test('an edit that keeps the length of the source takes effect', async () => {
+test('a source edit that keeps the same length invalidates the cached bytecode', async () => {
   await settle();
   writeFileSync(second(), readFileSync(second(), 'utf8').replace('* 2', '* 3'));
   expect(await answer()).toBe(3);
@@ -86,7 +86,7 @@ test.each<[string, (bytes: Buffer) => Buffer]>([
   ['zeros in the middle', (bytes) => bytes.fill(0, 100, 300)],
   ['a missing end', (bytes) => bytes.subarray(0, 200)],
   ['no bytes', (bytes) => bytes.subarray(0, 0)],
-])('bytecode with %s is ignored and written again', async (_, damage) => {
+])('bytecode with %s is ignored and rewritten', async (_, damage) => {
   await settle();
   const file = kept()[1]!;
   const damaged = damage(readFileSync(file));
@@ -95,7 +95,7 @@ test.each<[string, (bytes: Buffer) => Buffer]>([
   expect(readFileSync(file).equals(damaged)).toBe(false);
 });
 
-test('processes that write at once leave whole files and no drafts', async () => {
+test('concurrent writers leave complete cache files and no temporary files', async () => {
   const code = `
     const { load } = require(${JSON.stringify(join(folder, 'core/shared/scripts.cjs'))});
     load('first.cjs').answer().then((answer) => {
@@ -116,7 +116,7 @@ test('processes that write at once leave whole files and no drafts', async () =>
   expect(await answer()).toBe(2);
 });
 
-test('a thread that runs other functions adds their bytecode', async () => {
+test('a thread that runs additional functions adds their bytecode to the cache', async () => {
   await answer();
   const size = () => statSync(kept()[1]!).size;
   const before = size();
@@ -127,13 +127,13 @@ test('a thread that runs other functions adds their bytecode', async () => {
   expect(readFileSync(kept()[1]!).subarray(0, -1)).toHaveLength(both.length - 1);
 });
 
-test('where the package cannot be written, the bytecode is in the cache of the user', async () => {
+test("if the package is read-only, the bytecode goes in the user's cache directory", async () => {
   writeFileSync(join(folder, 'bytecode'), 'a file, no folder');
   expect(await answer()).toBe(2);
   expect(kept('cache/quorate')).toHaveLength(2);
 });
 
-test('where nothing can be written, everything still works', async () => {
+test('scripts still run if no cache directory is writable', async () => {
   for (const name of ['bytecode', 'cache']) writeFileSync(join(folder, name), 'a file, no folder');
   expect(await answer()).toBe(2);
   expect(await answer()).toBe(2);

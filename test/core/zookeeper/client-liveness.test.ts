@@ -6,7 +6,7 @@ import { simulate } from '../../support/simulate.ts';
 
 const CLIENTS = 60;
 
-it('a client times out on a silent server, whenever it began to wait', async () => {
+it('a client times out on an unresponsive server, regardless of when it started waiting', async () => {
   const clients = Array.from({ length: CLIENTS }, (_, at) =>
     program(
       `client${at}`,

@@ -163,13 +163,13 @@ function hup(stage: Stage): void {
   stage.control('m2', { verb: 'signal', pid, signal: 'HUP' });
 }
 
-describe('a client that may be read-only', () => {
+describe('read-only clients', () => {
   const connects: Body = async (_sys, client, say) => {
     await client.connected();
     say(client.state);
   };
 
-  it('accepts a server without a quorum, and moves on to a read-write server', async () => {
+  it('a client that allows read-only mode accepts a server without a quorum, and moves on to a read-write server', async () => {
     const stage = await play(
       connects,
       async (s) => {
@@ -197,7 +197,7 @@ describe('a client that may be read-only', () => {
     ]);
   });
 
-  it('probes with exponential backoff', async () => {
+  it('a client that allows read-only mode probes for a read-write server with exponential backoff', async () => {
     const stage = await play(connects, (s) => s.sleep(30_000), {
       readOnly: true,
       servers: { m2: 'ro' },
@@ -207,17 +207,17 @@ describe('a client that may be read-only', () => {
     expect(pauses).toEqual([2, 4, 8, 16, 32, 64, 128]);
   });
 
-  it('is read-only only if it opts in', async () => {
+  it('a client is read-only only if it opts in', async () => {
     const stage = await play(connects, (s) => s.sleep(1_000));
     expect(stage.events('test/connect')[0]?.data).toMatchObject({ mayBe: false });
   });
 });
 
-describe('a reply', () => {
+describe('replies', () => {
   const outcome = (say: (what: string) => void) => (error: KeeperException) =>
     say(`${error.code} ${error.path}`);
 
-  it('that times out closes the connection, and the other requests fail too', async () => {
+  it('a reply that times out closes the connection, and the other requests fail too', async () => {
     const stage = await play(
       async (sys, client, say) => {
         await client.connected();
@@ -244,7 +244,7 @@ describe('a reply', () => {
   });
 
   it.each(['/long', '/short'])(
-    'that is too %s for the client is a broken connection',
+    'a reply that is too %s for the client breaks the connection',
     async (path) => {
       const stage = await play(
         async (_sys, client, say) => {
@@ -262,7 +262,7 @@ describe('a reply', () => {
   );
 });
 
-describe('a persistent watch', () => {
+describe('persistent watches', () => {
   const notify = (s: Stage, type: (typeof EventType)[keyof typeof EventType], path: string) =>
     s.control('m2', {
       verb: 'command',
@@ -271,7 +271,7 @@ describe('a persistent watch', () => {
       argument: { type, path },
     });
 
-  it('fires repeatedly, covers descendants if recursive, and survives a reconnect', async () => {
+  it('a persistent watch fires repeatedly, covers descendants if recursive, and survives a reconnect', async () => {
     const stage = await play(
       async (_sys, client, say) => {
         await client.addWatch('/a', 'persistent', ({ path }) => say(`persistent ${path}`));
@@ -306,7 +306,7 @@ describe('a persistent watch', () => {
     });
   });
 
-  it('fires an event when it is removed, if it existed', async () => {
+  it('a persistent watch fires an event when it is removed, if it existed', async () => {
     const stage = await play(
       async (_sys, client, say) => {
         const hear = (event: Parameters<typeof eventText>[0]) =>
@@ -333,7 +333,7 @@ describe('a persistent watch', () => {
     ]);
   });
 
-  it('can be removed locally when no server is reachable', async () => {
+  it('a persistent watch can be removed locally when no server is reachable', async () => {
     const stage = await play(
       async (sys, client, say) => {
         const hear = (event: Parameters<typeof eventText>[0]) =>

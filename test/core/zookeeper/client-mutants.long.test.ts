@@ -9,18 +9,21 @@ import { CLIENT_MUTANTS, type ClientMutant, encounter, type Need } from './clien
 /** No error may hide for longer. */
 const MAX_SEEDS = 6;
 
-describe('mutants that clients can observe', () => {
-  it.each(Object.entries(CLIENT_MUTANTS))('%s is caught', async (name, { caughtBy, needs }) => {
-    const found = new Set<string>();
-    for (let seed = 1; seed <= MAX_SEEDS && !found.has(caughtBy); seed++) {
-      const { violations } = await encounter(seed, needs, name as ClientMutant);
-      for (const violation of violations) found.add(violation.name);
-    }
-    expect([...found], `within ${MAX_SEEDS} seeds`).toContain(caughtBy);
-  });
+describe('client-visible mutants', () => {
+  it.each(Object.entries(CLIENT_MUTANTS))(
+    'the client-visible mutant %s is caught',
+    async (name, { caughtBy, needs }) => {
+      const found = new Set<string>();
+      for (let seed = 1; seed <= MAX_SEEDS && !found.has(caughtBy); seed++) {
+        const { violations } = await encounter(seed, needs, name as ClientMutant);
+        for (const violation of violations) found.add(violation.name);
+      }
+      expect([...found], `within ${MAX_SEEDS} seeds`).toContain(caughtBy);
+    },
+  );
 
   it.each<Need>(['more', 'expiry', 'pause', 'lag', 'deposed'])(
-    'go well without (%s)',
+    'no invariant is violated without a mutant (%s)',
     async (needs) => {
       expect((await encounter(1, needs)).violations).toEqual([]);
     },

@@ -148,8 +148,8 @@ const pids = (stage: Stage) => ({ server: stage.pid(2, 'scripted') as number });
 const hup = (stage: Stage) =>
   stage.control('m2', { verb: 'signal', pid: pids(stage).server, signal: 'HUP' });
 
-describe('an idle client', () => {
-  it('pings after a third of the session time-out', async () => {
+describe('idle clients', () => {
+  it('an idle client pings after a third of the session timeout', async () => {
     const stage = await play(
       async () => {},
       (s) => s.sleep(20_500),
@@ -168,7 +168,7 @@ describe('an idle client', () => {
     expect(said(stage)).toEqual(['WatchedEvent state:SyncConnected type:None path:null']);
   });
 
-  it('leaves a server that does not answer for two thirds of the time-out', async () => {
+  it('an idle client leaves a server that is unresponsive for two thirds of the timeout', async () => {
     const stage = await play(
       async (_sys, client) => {
         await client.connected();
@@ -187,8 +187,8 @@ describe('an idle client', () => {
   });
 });
 
-describe('a client that loses its connection', () => {
-  it('comes back within a second with its session, password and last zxid', async () => {
+describe('reconnecting', () => {
+  it('a disconnected client reconnects within a second with its session, password and last zxid', async () => {
     const stage = await play(
       async (_sys, client) => {
         await client.connected();
@@ -215,7 +215,7 @@ describe('a client that loses its connection', () => {
     expect(awayMs).toBeLessThan(2010);
   });
 
-  it('sends its identities to the new server, then its watches by table', async () => {
+  it('a disconnected client sends its identities to the new server, then its watches by table', async () => {
     const stage = await play(
       async (_sys, client) => {
         await client.connected();
@@ -251,7 +251,7 @@ describe('a client that loses its connection', () => {
     ]);
   });
 
-  it('splits many watches into packets of 128 KiB of paths', async () => {
+  it('a disconnected client splits many watches into packets with 128 KiB of paths each', async () => {
     const paths = Array.from(
       { length: 40 },
       (_, i) => `/${String(i).padStart(3, '0')}${'x'.repeat(9996)}`,
@@ -274,7 +274,7 @@ describe('a client that loses its connection', () => {
     expect(sizes).toEqual([12, 14, 14]);
   });
 
-  it('fails pending requests with an unknown outcome', async () => {
+  it('a disconnected client fails pending requests with an unknown outcome', async () => {
     const stage = await play(
       async (_sys, client, say) => {
         await client.connected();
@@ -296,7 +296,7 @@ describe('a client that loses its connection', () => {
     ]);
   });
 
-  it('learns on reconnecting that its session has expired, and closes', async () => {
+  it('a disconnected client learns on reconnecting that its session has expired, and closes', async () => {
     const stage = await play(
       async (_sys, client, say) => {
         await client.connected();
@@ -323,8 +323,8 @@ describe('a client that loses its connection', () => {
   });
 });
 
-describe('a client with several servers', () => {
-  it('gives each of them its share of the time-out to connect', async () => {
+describe('clients with several servers', () => {
+  it('a client gives each server an equal share of the timeout to connect', async () => {
     const arrivals: number[] = [];
     for (let seed = 1; seed <= 8; seed++) {
       const stage = await play(
@@ -344,7 +344,7 @@ describe('a client with several servers', () => {
     expect(late.length).toBeLessThan(arrivals.length);
   });
 
-  it('adds its chroot to requests, and removes it from replies', async () => {
+  it('a client adds its chroot to requests, and removes it from replies', async () => {
     const stage = await play(
       async (_sys, client, say) => {
         await client.connected();

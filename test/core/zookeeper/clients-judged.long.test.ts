@@ -23,7 +23,7 @@ async function judged(error?: string): Promise<ScenarioModel> {
   };
 }
 
-it('passes', async () => {
+it('the clients-judged scenario passes with correct servers', async () => {
   expect((await play(await judged(), 1)).result.failure).toBeUndefined();
 });
 
@@ -31,7 +31,7 @@ it.each([
   ['recursive-is-flat', 'watches'],
   ['write-without-permission', 'linearizable-writes'],
   ['read-without-permission', 'answers'],
-])('fails where servers make the error %s', async (error, invariant) => {
+])('the clients-judged scenario fails if the servers have the bug %s', async (error, invariant) => {
   const { failure } = (await play(await judged(error), 1)).result;
   expect(failure).toMatchObject({ kind: 'invariant', exit: 1 });
   expect(JSON.stringify(failure)).toContain(`zookeeper/${invariant}`);

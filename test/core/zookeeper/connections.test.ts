@@ -78,37 +78,40 @@ describe('malformed packets', () => {
   it.each([
     ['a server on its own', 1],
     ['a follower', 3],
-  ])('end their own connection to %s at most, while another client works', async (_, voters) => {
-    const job = async (sys: System, e: Ensemble) => {
-      const client = await e.client(sys, 'm1', 30_000);
-      await client.create('/steady', 'x');
-      const dice = sys.random('mutations');
-      let unanswered = 0;
-      for (let i = 0; i < PACKETS; i += 20) {
-        const raw = new Raw(sys);
-        raw.tcp.write(handshake());
-        for (let j = 0; j < 20; j++) {
-          const packet = new Uint8Array(REQUESTS[dice.int(0, REQUESTS.length - 1)] as Buffer);
-          for (let flips = dice.int(1, 4); flips > 0; flips--) {
-            const at = dice.int(dice.int(0, 9) === 0 ? 0 : 4, packet.length - 1);
-            packet[at] = dice.int(0, 255);
+  ])(
+    'malformed packets sent to %s close at most their own connection, while another client keeps working',
+    async (_, voters) => {
+      const job = async (sys: System, e: Ensemble) => {
+        const client = await e.client(sys, 'm1', 30_000);
+        await client.create('/steady', 'x');
+        const dice = sys.random('mutations');
+        let unanswered = 0;
+        for (let i = 0; i < PACKETS; i += 20) {
+          const raw = new Raw(sys);
+          raw.tcp.write(handshake());
+          for (let j = 0; j < 20; j++) {
+            const packet = new Uint8Array(REQUESTS[dice.int(0, REQUESTS.length - 1)] as Buffer);
+            for (let flips = dice.int(1, 4); flips > 0; flips--) {
+              const at = dice.int(dice.int(0, 9) === 0 ? 0 : 4, packet.length - 1);
+              packet[at] = dice.int(0, 255);
+            }
+            raw.tcp.write(packet);
           }
-          raw.tcp.write(packet);
+          await sys.sleep(20);
+          if (raw.bytes === 0 && raw.ended === undefined) unanswered++;
+          raw.tcp.close();
+          const { text } = await client.getData('/steady');
+          if (text !== 'x') unanswered++;
         }
-        await sys.sleep(20);
-        if (raw.bytes === 0 && raw.ended === undefined) unanswered++;
-        raw.tcp.close();
-        const { text } = await client.getData('/steady');
-        if (text !== 'x') unanswered++;
-      }
-      return unanswered;
-    };
-    expect(await alone('', job, { voters })).toBe(0);
-  });
+        return unanswered;
+      };
+      expect(await alone('', job, { voters })).toBe(0);
+    },
+  );
 });
 
 describe('limits', () => {
-  it('more requests than globalOutstandingLimit are read later, and answered in order', async () => {
+  it('requests beyond globalOutstandingLimit are read later, and answered in order', async () => {
     const job = async (sys: System, e: Ensemble) => {
       const client = await e.client(sys, 'm1', 30_000);
       const order: number[] = [];
@@ -133,7 +136,7 @@ describe('limits', () => {
   it.each([
     ['maxClientCnxns=3\n', 'from one address'],
     ['maxCnxns=3\nmaxClientCnxns=0\n', 'from anywhere'],
-  ])('%s resets the connection that is one too many %s', async (cfg) => {
+  ])('%s resets the first connection over the limit %s', async (cfg) => {
     const ends = await alone(cfg, async (sys) => {
       const all: Raw[] = [];
       for (let i = 0; i < 4; i++) {
@@ -152,7 +155,7 @@ describe('limits', () => {
 });
 
 describe('the container cleanup', () => {
-  it('deletes emptied containers and expired TTL nodes once a minute', async () => {
+  it('container cleanup deletes emptied containers and expired TTL znodes once a minute', async () => {
     const seen = await alone('', async (sys, e) => {
       const client = await e.client(sys, 'm1', 30_000);
       await client.create('/used', '', { mode: 'container' });

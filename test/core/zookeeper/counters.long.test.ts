@@ -52,21 +52,21 @@ async function resultOf(error: boolean) {
   return (await play(scenarios[0]!, 1)).result;
 }
 
-describe('an ensemble', () => {
-  test('that commits without a quorum loses increments, and the workload detects it', async () => {
+describe('ensembles', () => {
+  test('an ensemble that commits without a quorum loses increments, and the workload detects it', async () => {
     const { failure, workloads } = await resultOf(true);
     expect(failure?.actual).toMatch(/^counting\.lost is [1-9]\d* \(expected 0\)$/);
     expect(workloads[0]?.measures.lost?.value).toBeGreaterThan(0);
   });
 
-  test('without that bug loses nothing, although some increments get no reply', async () => {
+  test('a correct ensemble loses no increments, although some get no reply', async () => {
     const { failure, workloads } = await resultOf(false);
     expect(failure).toBeUndefined();
     expect(workloads[0]?.measures.unknown?.value).toBeGreaterThan(0);
   });
 });
 
-describe('the check of counter increments', () => {
+describe('increment verification', () => {
   const findings = () => ({ lost: 0, tookPlace: 0, unexplained: 0 });
 
   test('an increment without a reply may or may not have been applied', () => {
@@ -100,7 +100,7 @@ describe('the check of counter increments', () => {
   });
 });
 
-test('a counter records the increments of each client', () => {
+test("a counter records each client's increments", () => {
   const value = withIncrement(withIncrement(parseCounter('0'), 'c1/2'), 'c1/1');
   expect(formatCounter(withIncrement(value, 'c1/2'))).toBe('3 c1/1=1 c1/2=2');
   expect(parseCounter('3 c1/1=1 c1/2=2').shares.get('c1/2')).toBe(2);

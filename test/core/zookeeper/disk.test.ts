@@ -16,31 +16,34 @@ const filesOf = (e: Ensemble, server: string, prefix: string) =>
   );
 
 describe('a full disk', () => {
-  it.each(['m1', 'm3'])('makes %s give up its role, and lets it come back', async (name) => {
-    const run = await ensemble({
-      voters: 3,
-      script: async (e) => {
-        await e.startAll();
-        await write(e, 0, 5);
-        e.stage.control(name, { verb: 'disk', fault: { kind: 'full', freeBytes: 0 } });
-        await e.stage.sleep(100);
-        await write(e, 5, 10).catch(() => undefined);
-        await e.stage.until(() => e.leader() !== undefined || undefined, 20_000);
-        await write(e, 10, 20);
-        expect(e.pid(name)).toBeDefined();
-        expect(['looking', undefined]).toContain(e.mode(name));
-        e.stage.control(name, { verb: 'disk', fault: null });
-        await e.stage.sleep(5_000);
-        await e.serving(...e.names);
-        expect(await filesOf(e, name, 'log')).not.toHaveLength(0);
-      },
-    });
-    expect(run.violations).toEqual([]);
-  });
+  it.each(['m1', 'm3'])(
+    'a full disk makes %s give up its role, and it rejoins once space is freed',
+    async (name) => {
+      const run = await ensemble({
+        voters: 3,
+        script: async (e) => {
+          await e.startAll();
+          await write(e, 0, 5);
+          e.stage.control(name, { verb: 'disk', fault: { kind: 'full', freeBytes: 0 } });
+          await e.stage.sleep(100);
+          await write(e, 5, 10).catch(() => undefined);
+          await e.stage.until(() => e.leader() !== undefined || undefined, 20_000);
+          await write(e, 10, 20);
+          expect(e.pid(name)).toBeDefined();
+          expect(['looking', undefined]).toContain(e.mode(name));
+          e.stage.control(name, { verb: 'disk', fault: null });
+          await e.stage.sleep(5_000);
+          await e.serving(...e.names);
+          expect(await filesOf(e, name, 'log')).not.toHaveLength(0);
+        },
+      });
+      expect(run.violations).toEqual([]);
+    },
+  );
 });
 
 describe('autopurge', () => {
-  it('keeps the newest snapshots, and the logs that they need', async () => {
+  it('autopurge keeps the newest snapshots, and the logs that they need', async () => {
     const run = await ensemble({
       voters: 1,
       cfg: 'snapCount=4\nautopurge.purgeInterval=1\nautopurge.snapRetainCount=3',

@@ -48,8 +48,8 @@ const vote = (
   state: 'LOOKING',
 });
 
-describe('the bytes of the election port', () => {
-  it('are those of the captured handshake', () => {
+describe('election messages', () => {
+  it('the election handshake matches the captured bytes', () => {
     const captured = 'ffffffffffff000000000000000000020000000f3132372e302e302e313a3233383132';
     expect(hex(encodeHandshake(2, '127.0.0.1:23812'))).toBe(captured);
     expect(decodeHandshake(bytes(captured))).toEqual({
@@ -58,7 +58,7 @@ describe('the bytes of the election port', () => {
     });
   });
 
-  it('are those of the captured notification', () => {
+  it('an election notification matches the captured bytes', () => {
     const out = hex(withLengthPrefix(encodeNotification(vote(2, 0n, 0n), verifier().text)));
     const captured =
       '000000b6000000000000000000000002000000000000000000000000000000010000000000000000000000020000008a73657276';
@@ -67,7 +67,7 @@ describe('the bytes of the election port', () => {
     expect(verifier().text).toBe(CONFIG_TEXT);
   });
 
-  it('round-trip however the stream is split', () => {
+  it('election messages round-trip however the stream is split', () => {
     const votes = fc.array(
       fc.record({
         leader: fc.integer({ min: 1, max: 254 }),
@@ -95,7 +95,7 @@ describe('the bytes of the election port', () => {
     );
   });
 
-  it('understand the two shorter notifications of old servers', () => {
+  it('the two shorter notification formats of old servers are parsed', () => {
     const full = encodeNotification(vote(3, 0x500000007n, 5n), '');
     expect(decodeNotification(full.subarray(0, 28))).toMatchObject({
       leader: 3,
@@ -110,7 +110,7 @@ describe('the bytes of the election port', () => {
     expect(decodeNotification(full.subarray(0, 27))).toBeUndefined();
   });
 
-  it('are refused with a bad version, length, address or configuration length', () => {
+  it('election messages with a bad version, length, address or configuration length are rejected', () => {
     const good = encodeHandshake(2, '127.0.0.1:23812');
     const bad = (at: number, value: number) => good.map((byte, i) => (i === at ? value : byte));
     expect(decodeHandshake(bad(7, 9))).toBe('invalid');
@@ -124,8 +124,8 @@ describe('the bytes of the election port', () => {
   });
 });
 
-describe('the order of votes', () => {
-  it('goes by epoch, then zxid, then server id', () => {
+describe('vote ordering', () => {
+  it('votes are ordered by epoch, then zxid, then server ID', () => {
     const base = vote(2, 10n, 3n);
     expect(isBetterCandidate(vote(1, 0n, 4n), base)).toBe(true);
     expect(isBetterCandidate(vote(1, 11n, 3n), base)).toBe(true);
@@ -134,7 +134,7 @@ describe('the order of votes', () => {
     expect(isBetterCandidate(base, base)).toBe(false);
   });
 
-  it('is total: of two different votes exactly one wins', () => {
+  it('vote ordering is total: exactly one of two different votes wins', () => {
     const any = fc.tuple(fc.integer({ min: 1, max: 3 }), fc.bigInt(0n, 3n), fc.bigInt(0n, 3n));
     fc.assert(
       fc.property(any, any, (a, b) => {
@@ -147,7 +147,7 @@ describe('the order of votes', () => {
     );
   });
 
-  it('compares servers that have a leader by leader and epoch only', () => {
+  it('votes from servers that have a leader are compared by leader and epoch only', () => {
     const settled: ElectionVote = { ...vote(3, 1n, 2n, 7n), state: 'LEADING' };
     expect(sameVote(settled, { ...settled, zxid: 9n, electionEpoch: 1n, state: 'FOLLOWING' })).toBe(
       true,
@@ -158,7 +158,7 @@ describe('the order of votes', () => {
 });
 
 describe('quorums', () => {
-  it('are more than half of the voters', () => {
+  it('a quorum is more than half of the voters', () => {
     expect(verifier().containsQuorum([1])).toBe(false);
     expect(verifier().containsQuorum([1, 3])).toBe(true);
     expect(verifier().containsQuorum([1, 9])).toBe(false);
@@ -167,13 +167,13 @@ describe('quorums', () => {
     expect(four.containsQuorum([1, 2, 4])).toBe(true);
   });
 
-  it('do not count observers', () => {
+  it('observers do not count toward a quorum', () => {
     const withObserver = verifier('server.4=m4:1:2:observer\n');
     expect(withObserver.voters).toEqual([1, 2, 3]);
     expect(withObserver.containsQuorum([1, 4])).toBe(false);
   });
 
-  it('are more than half of the weight in more than half of the groups', () => {
+  it('a hierarchical quorum is more than half of the weight in more than half of the groups', () => {
     const six = [4, 5, 6].map((i) => `server.${i}=m${i}:1:2`).join('\n');
     const groups = verifier(`${six}\ngroup.1=1:2:3\ngroup.2=4:5:6\nweight.1=3\n`);
     expect(groups.weight(1)).toBe(3);

@@ -52,8 +52,8 @@ const asked = (sys: System, word: string): Promise<string> =>
 const stage = (script: EnsembleOptions['script'], more: Partial<EnsembleOptions> = {}) =>
   ensemble({ voters: 3, cfg: CFG, ...more, script });
 
-describe('a server with an empty disk', () => {
-  it('elects no leader among other empty servers', async () => {
+describe('empty disks', () => {
+  it('a server with an empty disk elects no leader among other empty servers', async () => {
     let all: Found[] = [];
     await stage(async (e) => {
       e.start();
@@ -67,7 +67,7 @@ describe('a server with an empty disk', () => {
     }
   });
 
-  it('votes once after initialization, and an uninitialized one follows', async () => {
+  it('an empty server votes once after initialization, and an uninitialized one follows', async () => {
     let all: Found[] = [];
     const { violations } = await stage(async (e) => {
       await initialized(e, 'm1', 'm2');
@@ -82,7 +82,7 @@ describe('a server with an empty disk', () => {
     expect(violations).toEqual([]);
   });
 
-  it('receives the data of the others, and votes from then on', async () => {
+  it("a server with an empty disk receives the others' data, and votes from then on", async () => {
     const modes: (string | undefined)[] = [];
     let data = '';
     const { violations } = await stage(async (e) => {
@@ -110,7 +110,7 @@ describe('a server with an empty disk', () => {
     expect(violations).toEqual([]);
   });
 
-  it('rejects all clients when standalone, because its zxid is below theirs', async () => {
+  it('a server with an empty disk rejects all clients when standalone, because its zxid is below theirs', async () => {
     const modes: (string | undefined)[] = [];
     const answers: string[] = [];
     let [files, isLetIn]: [string[], boolean] = [[], false];

@@ -25,19 +25,22 @@ const childrenOn = (e: Ensemble, server: string) =>
     return children.children.length - 1;
   });
 
-describe('an ensemble', () => {
-  it.each([1, 2, 3, 4, 5, 6, 7])('of %i servers elects, writes and reads', async (voters) => {
-    await holds({
-      voters,
-      script: async (e) => {
-        await e.startAll();
-        await writes(e, 0, 20);
-        for (const name of e.names) expect(await childrenOn(e, name)).toBe(20);
-      },
-    });
-  });
+describe('ensembles', () => {
+  it.each([1, 2, 3, 4, 5, 6, 7])(
+    'an ensemble of %i servers elects a leader, and serves writes and reads',
+    async (voters) => {
+      await holds({
+        voters,
+        script: async (e) => {
+          await e.startAll();
+          await writes(e, 0, 20);
+          for (const name of e.names) expect(await childrenOn(e, name)).toBe(20);
+        },
+      });
+    },
+  );
 
-  it('survives the loss of its leader, which rejoins with a DIFF', async () => {
+  it('an ensemble survives the loss of its leader, which rejoins with a DIFF', async () => {
     await holds({
       voters: 3,
       script: async (e) => {
@@ -56,7 +59,7 @@ describe('an ensemble', () => {
     });
   });
 
-  it('stops serving without a quorum, and resumes with one', async () => {
+  it('an ensemble stops serving without a quorum, and resumes with one', async () => {
     await holds({
       voters: 3,
       script: async (e) => {
@@ -76,7 +79,7 @@ describe('an ensemble', () => {
     });
   });
 
-  it('truncates proposals that only the old leader has', async () => {
+  it('an ensemble truncates proposals that only the old leader has', async () => {
     await holds({
       voters: 3,
       script: async (e) => {
@@ -114,7 +117,7 @@ describe('an ensemble', () => {
     });
   });
 
-  it('sends a snapshot to a server that missed more than the committed log holds', async () => {
+  it('an ensemble sends a snapshot to a server that missed more than the committed log holds', async () => {
     await holds({
       voters: 3,
       cfg: 'snapCount=100',
@@ -145,7 +148,7 @@ describe('an ensemble', () => {
     });
   });
 
-  it('informs observers, which neither vote nor count', async () => {
+  it('an ensemble sends commits to observers, which neither vote nor count toward the quorum', async () => {
     await holds({
       voters: 3,
       observers: 2,
@@ -162,7 +165,7 @@ describe('an ensemble', () => {
     });
   });
 
-  it('keeps what it acknowledged when all lose power at once', async () => {
+  it('an ensemble keeps acknowledged writes when all servers lose power at once', async () => {
     await holds({
       voters: 3,
       script: async (e) => {
@@ -196,8 +199,8 @@ describe('an ensemble', () => {
   });
 });
 
-describe('a session', () => {
-  it('survives its server and the leader, with its ephemerals', async () => {
+describe('sessions', () => {
+  it('a session survives the loss of its server and the leader, along with its ephemeral znodes', async () => {
     await holds({
       voters: 3,
       script: async (e) => {
@@ -218,7 +221,7 @@ describe('a session', () => {
     });
   });
 
-  it('expires between its time-out and one tick later, on all servers at once', async () => {
+  it('a session expires between its timeout and one tick later, on all servers at once', async () => {
     const run = await holds({
       voters: 3,
       script: async (e) => {
@@ -246,7 +249,7 @@ describe('a session', () => {
     expect(silent).toBeLessThan(6_000 + 2_000 + 1_100);
   });
 
-  it('can be expired by a fault at the leader', async () => {
+  it('a session can be expired by a fault at the leader', async () => {
     await holds({
       voters: 3,
       script: async (e) => {
@@ -277,8 +280,8 @@ describe('a session', () => {
   });
 });
 
-describe('a leader', () => {
-  it('that is cut off steps down within syncLimit, and commits nothing meanwhile', async () => {
+describe('leaders', () => {
+  it('a partitioned leader steps down within syncLimit, and commits nothing in the meantime', async () => {
     const run = await holds({
       voters: 3,
       script: async (e) => {
@@ -298,7 +301,7 @@ describe('a leader', () => {
     );
   });
 
-  it('goes on committing with the acknowledgements of others while its disk hangs', async () => {
+  it("a leader keeps committing with its followers' acknowledgements while its own disk hangs", async () => {
     await holds({
       voters: 3,
       script: async (e) => {

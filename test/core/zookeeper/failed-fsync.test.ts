@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { ensemble } from './ensemble.ts';
 
-it('a server whose fsync failed keeps its log intact through the next power cut', async () => {
+it('a server whose fsync failed keeps its log intact through the next power failure', async () => {
   const run = await ensemble({
     voters: 3,
     script: async (e) => {

@@ -18,8 +18,8 @@ function tell(report: FilesReport): void {
   process.stdout.write(`${JSON.stringify({ ...report, heap: heapUsed })}\n`);
 }
 
-describe('a server with a damaged disk', () => {
-  it(`serves a part of its history or refuses to start (${DISKS} disks)`, async () => {
+describe('corrupt disks', () => {
+  it(`a server with a corrupt disk serves part of its history or refuses to start (${DISKS} disks)`, async () => {
     const report = await fuzzStandaloneFiles(FIRST, DISKS);
     tell(report);
     expect(report.wrong).toEqual([]);
@@ -29,7 +29,7 @@ describe('a server with a damaged disk', () => {
     expect(report.refused[2]).toBeGreaterThan(0);
   });
 
-  it(`does not affect other members, and matches them if it serves (${MEMBERS} disks)`, async () => {
+  it(`a server with a corrupt disk does not affect other members, and matches them if it serves (${MEMBERS} disks)`, async () => {
     const report = await fuzzMemberFiles(FIRST, MEMBERS);
     tell(report);
     expect(report.wrong).toEqual([]);
@@ -108,8 +108,8 @@ const zxidIn = (path: string) => Number.parseInt(path.slice(path.lastIndexOf('.'
 const LOG = /\/log\./;
 const SNAPSHOT = /\/snapshot\./;
 
-describe('a log or a snapshot, as with the real server,', () => {
-  it('is read as far as possible, or refused with the real message', async () => {
+describe('corrupt logs and snapshots', () => {
+  it('a corrupt log or snapshot is read as far as possible, or rejected with the real message', async () => {
     const image = await standaloneDisk();
     const path = newestOf(image, LOG);
     const log = image.get(path)!;
@@ -143,12 +143,12 @@ describe('a log or a snapshot, as with the real server,', () => {
       (image: DiskImage) => emptied(without(image, SNAPSHOT), LOG),
       'No snapshot found, but there are log entries. Something is broken!',
     ],
-  ])('is missed when %s', async (_, change, words) => {
+  ])('the server fails to start when %s', async (_, change, words) => {
     const { lives } = await startOn([change(await standaloneDisk())]);
     expect(lives.get(0)![0]).toMatchObject({ code: 1, output: expect.stringContaining(words) });
   });
 
-  it('is not needed when an older snapshot can be read', async () => {
+  it('a corrupt snapshot is skipped when an older one is readable', async () => {
     const image = await standaloneDisk();
     const path = newestOf(image, SNAPSHOT);
     const cut = new Map([...image, [path, image.get(path)!.slice(0, 100)]]);

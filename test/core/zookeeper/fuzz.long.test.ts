@@ -29,11 +29,11 @@ function expectUnharmed(report: WireReport): void {
   }
 }
 
-describe('an ensemble', () => {
+describe('ensembles', () => {
   const runs = Array.from({ length: Math.ceil(PACKETS / PER_RUN) }, (_, i) => FIRST + i);
   let heap = 0;
 
-  it.each(runs)('survives mutated packets on all ports (seed %i)', async (seed) => {
+  it.each(runs)('an ensemble survives mutated packets on all ports (seed %i)', async (seed) => {
     const report = await fuzzWire(seed, Math.min(PACKETS, PER_RUN));
     expectUnharmed(report);
     globalThis.gc?.();
@@ -46,15 +46,15 @@ describe('an ensemble', () => {
   });
 });
 
-describe('a connection with corrupted data', () => {
-  it(`is dropped by a client (${ASKED} requests)`, async () => {
+describe('corrupted connections', () => {
+  it(`a client drops a connection with corrupted data (${ASKED} requests)`, async () => {
     const { wrong, lost, well } = await fuzzReplies(FIRST, ASKED);
     expect(wrong).toEqual([]);
     expect(lost).toBeGreaterThan(0);
     expect(well).toBeGreaterThan(0);
   });
 
-  it(`ends the role of a follower (${ROUNDS} rounds)`, async () => {
+  it(`a follower gives up its role on a connection with corrupted data (${ROUNDS} rounds)`, async () => {
     const { wrong, lost, well, exits } = await fuzzLeader(FIRST, ROUNDS);
     expect(wrong).toEqual([]);
     expect(lost).toBeGreaterThan(0);

@@ -37,7 +37,7 @@ test.each<[string, (sys: System) => Promise<unknown>]>([
     'wrong-session-password',
     async (sys) => talk(sys, handshake((await talk(sys, handshake())).slice(24, 40))),
   ],
-])('a request that passes %s', async (name, client) => {
+])('a request that hits the known bug %s gets a note', async (name, client) => {
   const { log, end } = await ensemble({
     voters: 1,
     script: async (servers) => {
@@ -62,7 +62,7 @@ test.each([
     `zkServer.sh stop; echo ${ROOTLESS.toString('base64')} | base64 -d > /data/version-2/snapshot.ff; zkServer.sh start`,
   ],
   ['failed-fsync', 'zkCli.sh -server b create /a', { fault: 'disk', host: 'a', is: 'failing' }],
-])('a run that passes %s', async (name, run, fault?: object) => {
+])('a run that hits the known bug %s gets a caveat', async (name, run, fault?: object) => {
   const servers = ['a', 'b', 'c'].map((host, at) => [`server.${at + 1}`, `${host}:2888:3888`]);
   const conf = { 'zoo.cfg': { dataDir: '/data', ...Object.fromEntries(servers) } };
   const cluster = { plugins: ['zookeeper'], hosts: ['a', 'b', 'c'], conf };

@@ -46,11 +46,11 @@ function history(without = LONG): Happening[] {
 }
 
 describe('after a long history', () => {
-  it('correct behaviour violates no invariant', () => {
+  it('after a long history, correct behaviour violates no invariant', () => {
     expect(broken(ZAB_INVARIANTS, history())).toEqual([]);
   });
 
-  it('the reuse of a zxid that all servers have is detected', () => {
+  it('after a long history, reusing a zxid that all servers have is detected', () => {
     const { integrity, durability } = ZAB_INVARIANTS;
     const judges = { integrity: integrity!, durability: durability! };
     const again: Happening = ['m2', 'proposed', txn(5)];
@@ -60,7 +60,7 @@ describe('after a long history', () => {
   it.each([
     ['other contents', txn(100, { digest: 'another' }), 'integrity'],
     ['another tree', txn(100, { tree: 7 }), 'prefix-consistency'],
-  ])('a server that was away is judged by what it missed: %s', (_, data, name) => {
+  ])('a server that was down is checked against what it missed: %s', (_, data, name) => {
     const back = (data: TraceEvent['data']): Happening[] => [
       ['m3', 'recovered', { ...txn(99), replayed: 0 }],
       ['m3', 'delivered', data],
@@ -71,7 +71,7 @@ describe('after a long history', () => {
   });
 });
 
-describe('a ledger', () => {
+describe('the ledger', () => {
   /** Of all proposals of a history, by their counters. */
   function ledgerOf(happenings: readonly Happening[]): (counter: number) => number | undefined {
     let ledger: Ledger<number> | undefined;
@@ -87,18 +87,18 @@ describe('a ledger', () => {
     return (counter) => ledger?.get(2 ** 32 + counter);
   }
 
-  it('drops entries that all servers have, except the newest', () => {
+  it('the ledger drops entries that all servers have, except the newest', () => {
     const recall = ledgerOf(history());
     expect([1, 1_000].map(recall)).toEqual([undefined, undefined]);
     expect([LONG - 3_000, LONG].map(recall)).toEqual([LONG - 3_000, LONG]);
   });
 
-  it('keeps entries that one server lacks', () => {
+  it('the ledger keeps entries that one server lacks', () => {
     const recall = ledgerOf(history(1_500));
     expect([1_500, LONG].map(recall)).toEqual([1_500, LONG]);
   });
 
-  it('keeps entries that a server has truncated', () => {
+  it('the ledger keeps entries that a server has truncated', () => {
     const [first, rest] = [history(10).slice(0, 60), history(10).slice(60)];
     const recall = ledgerOf([...first, ['m3', 'truncated', txn(3)], ...rest]);
     expect(recall(4)).toBe(4);

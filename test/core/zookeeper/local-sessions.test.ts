@@ -23,8 +23,8 @@ const codeOf = async (work: Promise<unknown>): Promise<number> => {
 const zxidOn = (e: Ensemble, server: string) =>
   asClient(e, server, async (client) => (await client.exists('/zookeeper'))?.czxid);
 
-describe('with localSessionsEnabled', () => {
-  it('a session needs no transaction, and its client can still write', async () => {
+describe('local sessions', () => {
+  it('a local session needs no transaction, and its client can still write', async () => {
     const run = await holds({
       voters: 3,
       cfg: LOCAL,
@@ -42,22 +42,25 @@ describe('with localSessionsEnabled', () => {
     expect(closed).toHaveLength(6);
   });
 
-  it.each(['m1', 'm3'])('an ephemeral node on %s is refused', async (server) => {
-    await holds({
-      voters: 3,
-      cfg: LOCAL,
-      script: async (e) => {
-        await e.startAll();
-        await asClient(e, server, async (client) => {
-          expect(await codeOf(client.create('/e', '', { mode: 'ephemeral' }))).toBe(-120);
-          await client.create('/p', '');
-        });
-      },
-    });
-  });
+  it.each(['m1', 'm3'])(
+    'a local session on %s cannot create an ephemeral znode',
+    async (server) => {
+      await holds({
+        voters: 3,
+        cfg: LOCAL,
+        script: async (e) => {
+          await e.startAll();
+          await asClient(e, server, async (client) => {
+            expect(await codeOf(client.create('/e', '', { mode: 'ephemeral' }))).toBe(-120);
+            await client.create('/p', '');
+          });
+        },
+      });
+    },
+  );
 
   it.each(['m1', 'm3', 'm4'])(
-    'and upgrading, an ephemeral node on %s makes the session global',
+    'with upgrading enabled, an ephemeral znode on %s makes a local session global',
     async (server) => {
       const run = await holds({
         voters: 3,
@@ -83,7 +86,7 @@ describe('with localSessionsEnabled', () => {
     },
   );
 
-  it('a session does not outlive its server, and expires there', async () => {
+  it('a local session does not outlive its server, and expires there', async () => {
     const run = await holds({
       voters: 3,
       cfg: LOCAL,
@@ -121,7 +124,7 @@ describe('with readonlymode.enabled', () => {
     jvmFlags: '-Dreadonlymode.enabled=true',
   };
 
-  it('a server without a leader serves read-only clients after two seconds, until there is one', async () => {
+  it('a server without a leader serves read-only clients after two seconds, until a leader is elected', async () => {
     await holds({
       ...readOnly,
       script: async (e) => {

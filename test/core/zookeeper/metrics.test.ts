@@ -33,8 +33,8 @@ describe.each(FILES)('%s', (path) => {
 const linesOf = (summary: Summary) =>
   Object.fromEntries([...summary.lines()].map(([name, value]) => [name, `${value}`]));
 
-describe('a summary', () => {
-  it('prints averages as Java prints a double', () => {
+describe('summaries', () => {
+  it('a summary metric prints averages as Java prints a double', () => {
     const summary = new Summary('x');
     expect(linesOf(summary)).toEqual({
       avg_x: '0.0',
@@ -59,7 +59,7 @@ describe('a summary', () => {
     expect(linesOf(summary).avg_x).toBe('5.0E-4');
   });
 
-  it('computes percentiles, also with more samples than its reservoir holds', () => {
+  it('a summary metric computes percentiles, even with more samples than its reservoir holds', () => {
     const few = new PercentileSummary('x');
     for (let i = 1; i <= 100; i++) few.add(i);
     expect(linesOf(few)).toMatchObject({ p50_x: '51', p95_x: '96', p99_x: '100', p999_x: '100' });

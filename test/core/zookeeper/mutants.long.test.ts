@@ -89,7 +89,7 @@ describe('random faults', () => {
   const scenario = (seed: number, { faults }: Case, mutant?: string) =>
     withRandomFaults(ensemble, seed, { ...faults, place: 'instead', ...(mutant && { mutant }) });
 
-  it.each(Object.entries(CASES))('%s is caught', async (error, one) => {
+  it.each(Object.entries(CASES))('random faults expose the mutant %s', async (error, one) => {
     const seeds: number[] = [];
     let names = new Set<string>();
     while (!names.has(one.caughtBy) && seeds.length < MAX_SEEDS) {
@@ -127,16 +127,21 @@ describe('a leader with transactions that no other server has', () => {
     };
   };
 
-  it.each(TRUNCATING)('%s is caught by prefix consistency or agreement', async (name) => {
-    const scenario = upToReturn(await scenarioOf('uncommitted-tail.yaml'));
-    const error = mutantStep(scenario, name);
-    const mutated = { ...scenario, timeline: [error, ...scenario.timeline] };
-    const { trace } = await play({ ...mutated, without: WITHOUT }, 1, undefined, true);
-    const found = namesOf(trace);
-    expect(found.has('prefix-consistency') || found.has('agreement'), [...found].join()).toBe(true);
-    expect((await play(mutated, 1)).result.failure).toMatchObject({ kind: 'invariant', exit: 1 });
-    expect((await play(scenario, 1)).result.failure).toBeUndefined();
-  });
+  it.each(TRUNCATING)(
+    'the mutant %s is caught by prefix consistency or agreement',
+    async (name) => {
+      const scenario = upToReturn(await scenarioOf('uncommitted-tail.yaml'));
+      const error = mutantStep(scenario, name);
+      const mutated = { ...scenario, timeline: [error, ...scenario.timeline] };
+      const { trace } = await play({ ...mutated, without: WITHOUT }, 1, undefined, true);
+      const found = namesOf(trace);
+      expect(found.has('prefix-consistency') || found.has('agreement'), [...found].join()).toBe(
+        true,
+      );
+      expect((await play(mutated, 1)).result.failure).toMatchObject({ kind: 'invariant', exit: 1 });
+      expect((await play(scenario, 1)).result.failure).toBeUndefined();
+    },
+  );
 });
 
 it('every mutant has a test', () => {

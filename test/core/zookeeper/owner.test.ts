@@ -25,7 +25,7 @@ async function failure(...steps: string[]) {
   return (await play(scenarios[0]!, 1)).result.failure;
 }
 
-test('the owner of an ephemeral is reported by terminal, as is an unexpected one', async () => {
+test("an ephemeral znode's owner is reported by terminal, even if it is unexpected", async () => {
   expect(await failure('- { expect: { znode: /lock, owner: alice } }')).toBeUndefined();
   const wrong = await failure('- { expect: { znode: /lock, owner: bob } }');
   expect(wrong?.actual).toMatch(
@@ -33,7 +33,7 @@ test('the owner of an ephemeral is reported by terminal, as is an unexpected one
   );
 });
 
-test('its id can be captured, and compared with; a persistent node has none', async () => {
+test("an owner's ID can be captured and compared, and a persistent znode has none", async () => {
   const nothing = await failure(
     '- { expect: { znode: /lock, owner: "<hex as session>" } }',
     `- { expect: { znode: /lock, owner: "\${{ session }}" } }`,
@@ -44,12 +44,12 @@ test('its id can be captured, and compared with; a persistent node has none', as
   expect(wrong?.actual).toContain('owner is 0x0, so it is no ephemeral (alice holds 0x1');
 });
 
-test('a process without a session owns nothing', async () => {
+test('a process without a session owns no znodes', async () => {
   const wrong = await failure('- { expect: { znode: /lock, owner: leader QuorumPeerMain } }');
   expect(wrong?.actual).toContain('(leader QuorumPeerMain holds no session)');
 });
 
-test('a client that renews its session owns nodes with the new one', async () => {
+test('a client that renews its session owns znodes through the new one', async () => {
   const nothing = await failure(
     '- { terminal: alice, type: quit }',
     '- { terminal: alice, run: zkCli.sh }',

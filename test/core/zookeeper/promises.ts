@@ -15,7 +15,7 @@ export function seedsOr(...otherwise: readonly number[]): readonly number[] {
 
 export function keepsPromises(seeds: readonly number[]): void {
   it.each(seeds)(
-    'an ensemble keeps its promises, whatever happens to it (seed %i)',
+    'an ensemble upholds its guarantees under random faults (seed %i)',
     async (seed) => {
       judge(seed, await survive(seed));
     },
@@ -24,7 +24,7 @@ export function keepsPromises(seeds: readonly number[]): void {
 
 export function keepsPromisesThroughChanges(seeds: readonly number[]): void {
   it.each(seeds)(
-    'an ensemble keeps its promises, whoever belongs to it (seed %i)',
+    'an ensemble upholds its guarantees under random membership changes (seed %i)',
     async (seed) => {
       const { changes, ...outcome } = await surviveChanges(seed);
       judge(seed, outcome, { ...changes, refused: Object.fromEntries(changes.refused) });

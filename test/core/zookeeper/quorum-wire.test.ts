@@ -201,7 +201,7 @@ const isBeat = (line: string): boolean => line.startsWith('PING ');
 const withoutBeats = (lines: readonly string[]) =>
   lines.filter((line) => !isBeat(line)).map(timeless);
 
-describe('what servers send to each other', () => {
+describe('traffic between servers', () => {
   const streams: Stream[] = [];
   const recorded = recording();
 
@@ -229,7 +229,7 @@ describe('what servers send to each other', () => {
     ['to', true],
     ['from', false],
   ] as const) {
-    it(`${direction} the leader: the same packets in the same order, of the same size`, () => {
+    it(`packets ${direction} the leader match the recording in type, order and size`, () => {
       const was = recordedQuorum(direction);
       // Which follower comes first is chance.
       const order = ({ lines }: Talk) =>
@@ -250,7 +250,7 @@ describe('what servers send to each other', () => {
       expect(is.map(others)).toEqual(was.map(others));
     });
 
-    it(`${direction} the leader: heartbeats of the same form`, () => {
+    it(`heartbeats ${direction} the leader match the recorded format`, () => {
       const beats = (talks: readonly Talk[]) =>
         new Set(talks.flatMap(({ lines }) => lines.filter(isBeat)));
       const isAtRest = (line: string) => line.includes('data= ') || line.includes('data=None');
@@ -259,7 +259,7 @@ describe('what servers send to each other', () => {
     });
   }
 
-  it('in the election: the same handshakes and the same votes', () => {
+  it('election handshakes and votes match the recording', () => {
     const talks = streams.filter(({ port }) => port >= FIRST_ELECTION_PORT).map(electionTalk);
     const lines = (all: readonly Talk[]) => [...new Set(all.flatMap((talk) => talk.lines))].sort();
     expect(lines(talks)).toEqual(lines(recorded.filter(({ kind }) => kind === 'election')));

@@ -68,12 +68,12 @@ function damaged(name: string, damage: (bytes: Uint8Array) => Uint8Array) {
   return new Map([...files, [name, damage(bytes.slice())]]);
 }
 
-describe('a data directory of the real server', () => {
-  it('is loaded completely: data, stats, ACLs, the order of children', async () => {
+describe('real data directories', () => {
+  it("a real server's data directory is loaded completely: data, stats, ACLs, the order of children", async () => {
     expect(await served(files)).toEqual(tree);
   });
 
-  it('is read from an older snapshot when the newest is damaged', async () => {
+  it("a real server's data directory is read from an older snapshot when the newest is damaged", async () => {
     const flipped = damaged('snapshot.1c', (bytes) => {
       bytes[700] = (bytes[700] ?? 0) ^ 1;
       return bytes;
@@ -82,19 +82,19 @@ describe('a data directory of the real server', () => {
     expect(await served(damaged('snapshot.1c', (bytes) => bytes.subarray(0, 900)))).toEqual(tree);
   });
 
-  it('is refused when no snapshot is intact', async () => {
+  it("a real server's data directory is rejected when no snapshot is intact", async () => {
     const none = new Map([...files].filter(([name]) => !name.startsWith('snapshot')));
     expect(await served(none)).toBe(1);
   });
 
-  it('is read up to where the last record was torn', async () => {
+  it("a real server's data directory is read up to a torn final record", async () => {
     // The deletion of /late3 is the last transaction.
     const torn = damaged('log.1e', (bytes) => bytes.subarray(0, 16 + 30));
     const nodes = (await served(torn)) as readonly Node[];
     expect(nodes.find(([path]) => path === '/')?.[4]).toContain('late3');
   });
 
-  it('is refused when a record within is damaged', async () => {
+  it("a real server's data directory is rejected when a record in the middle is corrupt", async () => {
     const bad = damaged('log.1e', (bytes) => {
       bytes[40] = (bytes[40] ?? 0) ^ 1;
       return bytes;

@@ -40,8 +40,8 @@ const codeOf = async (work: Promise<unknown>): Promise<number> => {
 const membersOf = (text: string) =>
   [...text.matchAll(/^server\.(\d+)=/gm)].map((m) => Number(m[1]));
 
-describe('an ensemble with reconfigEnabled', () => {
-  it('establishes its first membership under the zxid of the epoch, and moves it to a file', async () => {
+describe('with reconfigEnabled', () => {
+  it("a reconfigurable ensemble establishes its first membership under the epoch's zxid, and moves it to a file", async () => {
     await holds({
       voters: 3,
       script: async (e) => {
@@ -61,7 +61,7 @@ describe('an ensemble with reconfigEnabled', () => {
     });
   });
 
-  it('grows from three servers to five, and is led by one that joined', async () => {
+  it('a reconfigurable ensemble grows from three servers to five, and can be led by a new member', async () => {
     await holds({
       voters: 3,
       joiners: 2,
@@ -91,7 +91,7 @@ describe('an ensemble with reconfigEnabled', () => {
     });
   });
 
-  it('replaces a removed leader without an election', async () => {
+  it('a reconfigurable ensemble replaces a removed leader without an election', async () => {
     const run = await holds({
       voters: 4,
       script: async (e) => {
@@ -116,7 +116,7 @@ describe('an ensemble with reconfigEnabled', () => {
     expect(elections).toHaveLength(4);
   });
 
-  it('moves the ports of a server, which reports them from then on', async () => {
+  it("a reconfigurable ensemble changes a server's ports, and the server reports the new ones", async () => {
     await holds({
       voters: 3,
       cfg: `${RECONFIG}\n4lw.commands.whitelist=conf`,
@@ -145,7 +145,7 @@ describe('an ensemble with reconfigEnabled', () => {
     });
   });
 
-  it('turns a voter into an observer, and an observer into a voter', async () => {
+  it('a reconfigurable ensemble turns a voter into an observer, and an observer into a voter', async () => {
     await holds({
       voters: 3,
       observers: 1,
@@ -166,7 +166,7 @@ describe('an ensemble with reconfigEnabled', () => {
     });
   });
 
-  it('moves the client port of a server, and keeps those who are connected', async () => {
+  it("a reconfigurable ensemble changes a server's client port, and keeps existing connections", async () => {
     await holds({
       voters: 3,
       script: async (e) => {
@@ -184,7 +184,7 @@ describe('an ensemble with reconfigEnabled', () => {
     });
   });
 
-  it('completes its last proposal after all servers restart', async () => {
+  it('a reconfigurable ensemble completes its last proposal after all servers restart', async () => {
     await holds({
       voters: 3,
       joiners: 1,
@@ -207,7 +207,7 @@ describe('an ensemble with reconfigEnabled', () => {
     });
   });
 
-  it('refuses with the reasons of the real server', async () => {
+  it("a reconfigurable ensemble rejects invalid changes with the real server's reasons", async () => {
     await holds({
       voters: 3,
       script: async (e) => {
@@ -235,8 +235,8 @@ describe('an ensemble with reconfigEnabled', () => {
   });
 });
 
-describe('an ensemble without reconfigEnabled, and a standalone server', () => {
-  it('refuse to be reconfigured', async () => {
+describe('without reconfigEnabled', () => {
+  it('a standalone server, or an ensemble without reconfigEnabled, rejects reconfiguration', async () => {
     for (const [voters, cfg, code] of [
       [3, '', -123],
       [1, '', -123],
@@ -255,7 +255,7 @@ describe('an ensemble without reconfigEnabled, and a standalone server', () => {
     }
   });
 
-  it('needs the right to write /zookeeper/config', async () => {
+  it('reconfiguration requires write permission on /zookeeper/config', async () => {
     await holds({
       voters: 3,
       cfg: 'reconfigEnabled=true',

@@ -34,7 +34,7 @@ const setting = (...lines: string[]) =>
   lines.map((line) => `echo '${line}' >> ${CONF}/zoo.cfg`).join('; ');
 const flags = (text: string) => `echo 'JVMFLAGS="${text}"' > ${CONF}/java.env`;
 
-describe('a server', () => {
+describe('servers', () => {
   test.each([
     [setting('dataLogDir=/logs'), 'Snapshot directory has log files'],
     [
@@ -60,7 +60,7 @@ describe('a server', () => {
     [setting('nio.numSelectorThreads=0'), 'numSelectorThreads must be at least 1'],
     [flags('-Xms4g'), 'Initial heap size set to a larger value'],
     [`echo ZK_SERVER_HEAP=2g > ${CONF}/java.env`, 'Invalid maximum heap size: -Xmx2gm'],
-  ])('ends at its start after `%s`', async (change, message) => {
+  ])('a server exits at startup after `%s`', async (change, message) => {
     await played(ENSEMBLE, ...restartedAfter(change), logged(message), {
       expect: { process: 'QuorumPeerMain', host: 'a', is: 'gone' },
     });
@@ -73,7 +73,7 @@ describe('a server', () => {
     ],
     [`echo -n 7 > ${DATA}/acceptedEpoch`, 'is less than accepted epoch, 7'],
     [`sed -i 's/.* a$/127.0.1.1 a/' /etc/hosts`, 'LOOKING'],
-  ])('runs, and never serves, after `%s`', async (change, message) => {
+  ])('a server runs but never serves after `%s`', async (change, message) => {
     const { traceEvents } = await played(ENSEMBLE, ...restartedAfter(change), logged(message), {
       expect: { role: 'QuorumPeerMain', host: 'a', is: 'looking' },
       for: '60s',
@@ -82,7 +82,7 @@ describe('a server', () => {
     expect(traceEvents).toBeLessThan(5_000);
   });
 
-  test('names a snapshot that is cut short, and loads an older one', async () => {
+  test('a server reports a truncated snapshot, and loads an older one', async () => {
     await played(
       SINGLE,
       ...restartedAfter(`head -c 200 ${DATA}/snapshot.0 > ${DATA}/snapshot.1`),
@@ -91,7 +91,7 @@ describe('a server', () => {
     );
   });
 
-  test('logs a slow fsync and, if configured, a pause', async () => {
+  test('a server logs a slow fsync and, if configured, a pause', async () => {
     await played(
       SINGLE,
       ...restartedAfter(setting('jvm.pause.monitor=true', 'fsync.warningthresholdms=50')),
@@ -108,7 +108,7 @@ describe('jute.maxbuffer', () => {
   const big = onA(`zkCli.sh create /big $(printf '%05000d' 0)`);
   const small = flags('-Djute.maxbuffer=0x7d0');
 
-  test('limits what a server reads from its own log', async () => {
+  test('jute.maxbuffer limits what a server reads from its own log', async () => {
     await played(
       SINGLE,
       big,
@@ -117,20 +117,20 @@ describe('jute.maxbuffer', () => {
     );
   });
 
-  test('limits what a server reads from a snapshot', async () => {
+  test('jute.maxbuffer limits what a server reads from a snapshot', async () => {
     const onlySnapshot = `cd ${DATA}; rm log.* snapshot.0`;
     const steps = [big, ...restartedAfter('true'), ...restartedAfter(`${onlySnapshot}; ${small}`)];
     await played(SINGLE, ...steps, logged('Not able to find valid snapshots'));
   });
 
-  test('is doubled for those, unless the extra size is set', async () => {
+  test('jute.maxbuffer is doubled for logs and snapshots, unless the extra size is set', async () => {
     const serves = { expect: { role: 'QuorumPeerMain', host: 'a', is: 'standalone' } };
     await played(SINGLE, big, ...restartedAfter(flags('-Djute.maxbuffer=3000')), serves);
     const extra = flags('-Djute.maxbuffer=3000 -Dzookeeper.jute.maxbuffer.extrasize=0');
     await played(SINGLE, big, ...restartedAfter(extra), logged('Unreasonable length'));
   });
 
-  test('limits the replies that a client reads', async () => {
+  test('jute.maxbuffer limits the replies that a client reads', async () => {
     await played(SINGLE, big, {
       ...onA('CLIENT_JVMFLAGS=-Djute.maxbuffer=2000 zkCli.sh get /big'),
       expect: { output: { contains: 'ConnectionLoss for /big' } },
@@ -138,7 +138,7 @@ describe('jute.maxbuffer', () => {
   });
 });
 
-describe('the caveats of a run', () => {
+describe('caveats', () => {
   test.each([
     ['ZOOKEEPER-2332', 'known-bug', restartedAfter(`touch ${DATA}/log.100000009`)],
     ['ZOOKEEPER-4643', 'known-bug', restartedAfter(`echo -n 5 > ${DATA}/currentEpoch.tmp`)],
@@ -161,18 +161,18 @@ describe('the caveats of a run', () => {
       restartedAfter(setting('quorum.auth.enableSasl=true')),
     ],
     ['watchManagerName=my.Own', 'not-modelled', restartedAfter(setting('watchManagerName=my.Own'))],
-  ])('%s', async (name, kind, steps) => {
+  ])('a run reports the caveat %s', async (name, kind, steps) => {
     const { caveats } = await played(ENSEMBLE, ...steps);
     expect(caveats).toContainEqual(
       expect.objectContaining({ name, kind, program: 'QuorumPeerMain' }),
     );
   });
 
-  test('are empty after an ordinary restart', async () => {
+  test('an ordinary restart produces no caveats', async () => {
     expect((await played(ENSEMBLE, ...restartedAfter('true'))).caveats).toBeUndefined();
   });
 
-  test('are the same in threads, list all hosts, and appear in the report', async () => {
+  test('caveats are the same in threads, list all hosts, and appear in the report', async () => {
     const timeline = [
       onA('zkCli.sh create /kept 1'),
       {

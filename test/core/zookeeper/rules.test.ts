@@ -24,7 +24,7 @@ test('a removed leader is succeeded by the voter that has acknowledged the most'
   expect(nextLeader({ ...before.member(3)!, quorumPort: 1 }, change, [])).toBe(4);
 });
 
-test('a client waits a second after each round of servers without a session', () => {
+test('a client without a session waits a second after each pass over the servers', () => {
   const inOrder = { shuffle: (all: unknown[]) => all, int: () => 7 } as unknown as Random;
   const hosts = new HostList(
     [...'abc'].map((host) => ({ host, port: 1 })),
@@ -51,6 +51,6 @@ test.each([
   ['/a\0//b', 'null character not allowed @2'],
   ['/😀', 'invalid character @1'],
   ['/.../..a/a..', undefined],
-])('the path %j has the problem %j', (path, problem) => {
+])('validating the path %j gives %j', (path, problem) => {
   expect(pathProblem(path)?.replace(/.* caused by /s, '')).toBe(problem);
 });

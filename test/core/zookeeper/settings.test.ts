@@ -34,8 +34,8 @@ const inTerminal = (flags: string) => ({
   within: '10s',
 });
 
-describe('a system property', () => {
-  test('of the real software is modelled, noted or declared harmless', () => {
+describe('system properties', () => {
+  test('every real system property is modelled, noted or declared harmless', () => {
     const isModelled = (name: string) => zooCfg.keys[name]?.inert === false || zooCfg.reads!(name);
     const isHarmless = (name: string) =>
       HARMLESS_PROPERTIES.some((pattern) => matchesNamePattern(pattern, name));
@@ -49,7 +49,7 @@ describe('a system property', () => {
     expect(HARMLESS_PROPERTIES.filter((pattern) => !isReal(pattern))).toEqual([]);
   });
 
-  test('gets a note only with a value that makes a difference', async () => {
+  test('a system property gets a note only if its value makes a difference', async () => {
     const notes = await played(
       '-Dzookeeper.flushDelay=50 -Dzookeeper.digest.enabled=TRUE -Dzookeeper.maxBatchSize=9 -Dzookeeper.authProvider.1=my.Own',
       client('-Dzookeeper.disableAutoWatchReset=true', 'ls /', '[zookeeper]'),
@@ -58,24 +58,27 @@ describe('a system property', () => {
   });
 });
 
-describe('the JVM flags of zkCli.sh', () => {
+describe('zkCli.sh JVM flags', () => {
   test.each([
     ['-Dsun.net.inetaddr.ttl=-1', false],
     ['', true],
-  ])('`%s` decide whether it finds a server that has moved', async (flags, isFound) => {
-    const found = { log: 'QuorumPeerMain', host: 'a', contains: 'Invalid session' };
-    await played(
-      '',
-      inTerminal(flags),
-      { fault: 'replace', host: 'a', for: '5s' },
-      { wait: '10s' },
-      { host: 'a', run: 'zkServer.sh start' },
-      { wait: '1m' },
-      { expect: isFound ? found : { not: found } },
-    );
-  });
+  ])(
+    'the JVM flags `%s` decide whether zkCli.sh finds a server that has moved',
+    async (flags, isFound) => {
+      const found = { log: 'QuorumPeerMain', host: 'a', contains: 'Invalid session' };
+      await played(
+        '',
+        inTerminal(flags),
+        { fault: 'replace', host: 'a', for: '5s' },
+        { wait: '10s' },
+        { host: 'a', run: 'zkServer.sh start' },
+        { wait: '1m' },
+        { expect: isFound ? found : { not: found } },
+      );
+    },
+  );
 
-  test('limit its heap and the wait for a reply', async () => {
+  test("JVM flags limit zkCli.sh's heap and its wait for a reply", async () => {
     await played(
       '',
       client('-Xms1g', 'ls /', 'Initial heap size set to a larger value'),
@@ -103,8 +106,8 @@ describe('32-bit arithmetic', () => {
   });
 });
 
-describe('the client warns', () => {
-  test('of a reply that is too large, and of a server that refuses', async () => {
+describe('client warnings', () => {
+  test('the client warns about an oversized reply, and about a refused connection', async () => {
     await played(
       '',
       client('', `create /big $(printf '%03000d' 0)`, 'Created'),
@@ -114,7 +117,7 @@ describe('the client warns', () => {
     );
   });
 
-  test('of a silent server, and of the session that has then expired', async () => {
+  test('the client warns about an unresponsive server, and about the resulting session expiry', async () => {
     await played(
       '',
       inTerminal(''),

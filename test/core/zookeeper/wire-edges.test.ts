@@ -41,7 +41,7 @@ describe('a standalone server replies as the recorded real one did', () => {
     ['multi, multiRead and paths', 'multi'],
     ['watches of all modes and what they are told', 'watches'],
     ['quotas', 'quotas'],
-  ])('%s', async (_, name) => {
+  ])('a standalone server replies as recorded to %s', async (_, name) => {
     expect(await differencesFrom(name)).toEqual([]);
   });
 });

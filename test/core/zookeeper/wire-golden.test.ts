@@ -244,12 +244,15 @@ beforeAll(async () => {
 });
 
 describe('a follower answers the recorded requests with the recorded bytes', () => {
-  it.each(FIRST.map((section) => section.name))('%s', (name) => {
-    const section = FIRST.find((candidate) => candidate.name === name) as Section;
-    expect(answers.get(name)?.map(replayed)).toEqual(
-      section.received.map((frame) => recorded(withOurAddress(frame))),
-    );
-  });
+  it.each(FIRST.map((section) => section.name))(
+    'a follower replies with the recorded bytes to: %s',
+    (name) => {
+      const section = FIRST.find((candidate) => candidate.name === name) as Section;
+      expect(answers.get(name)?.map(replayed)).toEqual(
+        section.received.map((frame) => recorded(withOurAddress(frame))),
+      );
+    },
+  );
 
   it.each([
     'second client bad auth scheme',
@@ -257,14 +260,14 @@ describe('a follower answers the recorded requests with the recorded bytes', () 
     'connect with unknown session id',
     'unknown opcode 999',
     'connect without trailing readOnly byte (old client)',
-  ])('%s', (name) => {
+  ])('a follower handles this connection as recorded: %s', (name) => {
     const section = SECTIONS.find((candidate) => candidate.name === name) as Section;
     expect(answers.get(name)?.map(replayed)).toEqual(section.received.map(recorded));
   });
 });
 
-describe('a follower treats connections as the recorded one did', () => {
-  it('refuses a read without permission, and shows the stat without it', () => {
+describe('follower connections', () => {
+  it('a follower rejects a read without permission, but returns the Stat', () => {
     const header = (xid: number, err: number, length: number) =>
       `${length.toString(16).padStart(8, '0')}0000000${xid}000000010000002e${(err >>> 0).toString(16).padStart(8, '0')}`;
     expect(notes.get('getData')).toEqual([header(1, -102, 16)]);
@@ -274,16 +277,16 @@ describe('a follower treats connections as the recorded one did', () => {
     expect(notes.get('bad auth closes')).toBe(true);
   });
 
-  it('closes a connection with a wrong password and, unlike 3.8.0, keeps the live one', () => {
+  it('a follower closes a connection with a wrong password and, unlike 3.8.0, keeps the live one', () => {
     expect(notes.get('wrong password')).toEqual({ closed: true, firstClosed: false });
   });
 
-  it('closes without a reply when the client has seen a later zxid', () => {
+  it('a follower closes the connection without a reply when the client has seen a later zxid', () => {
     expect(notes.get('unknown session closes')).toBe(true);
     expect(notes.get('far ahead')).toEqual({ closed: true, frames: 0 });
   });
 
-  it('moves a session to a second socket and closes the first', () => {
+  it('a follower moves a session to a second socket and closes the first', () => {
     expect(notes.get('moved closes the old socket')).toBe(true);
     const moved = answers.get(
       'session move: same sid+pw from a second socket, then the old socket',
@@ -291,13 +294,13 @@ describe('a follower treats connections as the recorded one did', () => {
     expect(moved?.map(replayed)).toEqual(['000000250000000000002ee0SESSION000000010PASSWORD000']);
   });
 
-  it('answers closeSession and an unknown operation, and closes', () => {
+  it('a follower answers closeSession and an unknown operation, then closes the connection', () => {
     expect((notes.get('close') as string[])[0]?.slice(0, 16)).toBe('0000001000000001');
     expect(notes.get('close closes')).toBe(true);
     expect(notes.get('unknown opcode closes')).toBe(true);
   });
 
-  it('keeps session time-outs within 2 and 20 ticks, and frames below jute.maxbuffer', () => {
+  it('a follower limits session timeouts to between 2 and 20 ticks, and frames to jute.maxbuffer', () => {
     expect(notes.get('min')).toBe(4_000);
     expect(notes.get('max')).toBe(40_000);
     expect(notes.get('too large closes')).toBe(true);

@@ -16,7 +16,7 @@ describe.each<[string, (text: string) => Buffer]>([
   ['UTF-8 with a mark', (text) => Buffer.from(text)],
   ['UTF-16LE', (text) => Buffer.from(text, 'utf16le')],
   ['UTF-16BE', (text) => Buffer.from(text, 'utf16le').swap16()],
-])('in %s', (_, encode) => {
+])('input encoded as %s', (_, encode) => {
   function encodedFolder(texts: Texts): string {
     const folder = folderWith({});
     for (const [name, text] of Object.entries(texts))
@@ -28,13 +28,13 @@ describe.each<[string, (text: string) => Buffer]>([
     ['merge-reports a.json', { 'a.json': RUN }, 'a lost leader'],
     ['troubles a.log', { 'a.log': LOG }, 'myid'],
     ['validate', { 'quorate.config.yaml': 'sead: 7\n' }, '`seed`'],
-  ])('`%s` answers as for UTF-8', async (line, texts, word) => {
+  ])('`%s` gives the same output as for UTF-8 input', async (line, texts, word) => {
     const plain = await quorate(line.split(' '), {}, folderWith(texts));
     expect(plain.stdout + plain.stderr).toContain(word);
     expect(await quorate(line.split(' '), {}, encodedFolder(texts))).toEqual(plain);
   });
 
-  test('a report of `assess` opens, and is not taken for a source of an import', () => {
+  test('an `assess` report opens, and is not mistaken for an import source', () => {
     const stored = `${REPORTS}/assess.json`;
     const path = join(encodedFolder({ 'old.json': readFileSync(stored, 'utf8') }), 'old.json');
     expect(readOldReport(path)).toEqual(readOldReport(stored));
@@ -42,7 +42,7 @@ describe.each<[string, (text: string) => Buffer]>([
   });
 });
 
-test('a file in UTF-16 that is cut off is refused, and not read as empty', async () => {
+test('a truncated UTF-16 file is rejected instead of being read as empty', async () => {
   const folder = folderWith({ 'c.yaml': 'plugins: [zookeeper]\nhosts: [m1]\nconf: .\n' });
   writeFileSync(join(folder, 'java.env'), Buffer.from('\uFEFFA=1', 'utf16le').subarray(0, -1));
   const { code, stdout, stderr } = await quorate(['validate', 'c.yaml'], {}, folder);

@@ -37,7 +37,7 @@ async function importedTicks(path: string): Promise<unknown[]> {
   return servers.map(({ conf }) => conf['zoo.cfg']?.keys.tickTime);
 }
 
-describe.skipIf(NO_LINKS)('a folder with symbolic links', () => {
+describe.skipIf(NO_LINKS)('symbolic links', () => {
   const linked = { 'etc/zoo.cfg': '../shared/zoo.cfg' };
 
   test.each<[string, Texts, Texts?]>([
@@ -51,7 +51,7 @@ describe.skipIf(NO_LINKS)('a folder with symbolic links', () => {
       { 'etc/..data': '..2', 'etc/zoo.cfg': '..data/zoo.cfg' },
       { 'etc/..1/zoo.cfg': zooCfg(1000), 'etc/..2/zoo.cfg': zooCfg(3000) },
     ],
-  ])('is read with %s', async (_, links, files = {}) => {
+  ])('a configuration directory is loaded with %s', async (_, links, files = {}) => {
     const folder = project(links, files);
     const { clusters, problems, warnings } = await load(folder);
     expect([...problems, ...warnings]).toEqual([]);
@@ -59,19 +59,22 @@ describe.skipIf(NO_LINKS)('a folder with symbolic links', () => {
     expect(await importedTicks(join(folder, 'etc'))).toEqual(['3000', '3000', '3000']);
   });
 
-  test.each(['gone.cfg', 'zoo.cfg'])('is refused if zoo.cfg leads to %s', async (target) => {
-    const folder = project({ 'etc/zoo.cfg': target });
-    const message = expect.stringContaining(`cannot be read: it is a link to \`${target}\``);
-    expect((await load(folder)).problems).toMatchObject([{ message, at: { line: 3 } }]);
-    expect(await importedTicks(join(folder, 'etc'))).toContainEqual(message);
-  });
+  test.each(['gone.cfg', 'zoo.cfg'])(
+    'loading fails if zoo.cfg is a broken link to %s',
+    async (target) => {
+      const folder = project({ 'etc/zoo.cfg': target });
+      const message = expect.stringContaining(`cannot be read: it is a link to \`${target}\``);
+      expect((await load(folder)).problems).toMatchObject([{ message, at: { line: 3 } }]);
+      expect(await importedTicks(join(folder, 'etc'))).toContainEqual(message);
+    },
+  );
 
-  test('has a warning for a broken link that may have led to a folder', async () => {
+  test('a broken link that may have pointed to a directory causes a warning', async () => {
     const { warnings } = await load(project({ 'etc/conf': '../gone' }));
     expect(warnings).toMatchObject([{ code: 'conf/unreadable-folder' }]);
   });
 
-  test('gives a host the files of the host that its folder leads to', async () => {
+  test("a host directory that links to another host's directory gets that host's files", async () => {
     const files = { 'etc/m1/zoo.cfg': zooCfg(1000), 'etc/m2/zoo.cfg': zooCfg(3000) };
     const path = join(project({ 'etc/m3': 'm2' }, files), 'etc');
     expect(await importedTicks(path)).toEqual(['1000', '3000', '3000']);

@@ -47,8 +47,8 @@ function put(name: string, text: string): void {
   writeFileSync(at(name), text);
 }
 
-describe('an output', () => {
-  test('does not replace an input under another name', async () => {
+describe('output files', () => {
+  test('an output file does not overwrite an input that has another name', async () => {
     linkSync(at('lab.yaml'), at('same'));
     const { code, stderr } = await run('--trace', 'same');
     expect([code, read('lab.yaml')]).toEqual([2, SCENARIO]);
@@ -59,14 +59,14 @@ describe('an output', () => {
     ['package.json', '{ "devDependencies": { "quorate": "1" } }'],
     ['pom.xml', '<project/>'],
     ['other.yaml', 'name: other'],
-  ])('does not replace %s', async (name, text) => {
+  ])("an output file does not overwrite the user's %s", async (name, text) => {
     put(name, text);
     const { code, stderr } = await run('--reporter', `json=${name}`);
     expect([code, read(name)]).toEqual([2, text]);
     expect(stderr).toContain('was not written by Quorate');
   });
 
-  test('replaces an earlier output, which import ignores', async () => {
+  test('an output file overwrites an earlier output, which import ignores', async () => {
     const reporters = ['json=out/a', 'junit=out/b', 'pretty=out/d'];
     const flags = [...reporters.flatMap((choice) => ['--reporter', choice]), '--trace', 'out/c'];
     expect(await run(...flags)).toMatchObject({ code: 0 });
@@ -77,13 +77,13 @@ describe('an output', () => {
     expect(new ImportInput(at('out')).paths).toEqual([]);
   });
 
-  test('cannot share its file with another', async () => {
+  test('two outputs cannot share one file', async () => {
     const { code, stderr } = await run('--reporter', 'json=out', '--trace', './out');
     expect([code, existsSync(at('out'))]).toEqual([2, false]);
     expect(stderr).toContain('two outputs');
   });
 
-  test('keeps the earlier file until the command ends, and after a signal if it is empty', () => {
+  test('an earlier output is kept until the command ends, and after a signal if the new one is empty', () => {
     put('full.csv', 'earlier');
     put('empty.csv', 'earlier');
     openOutput(at('full.csv'))('later');
@@ -94,7 +94,7 @@ describe('an output', () => {
     expect([read('full.csv'), read('empty.csv')]).toEqual(['later', 'earlier']);
   });
 
-  test.skipIf(NO_POSIX)('keeps a link and the mode of its file', () => {
+  test.skipIf(NO_POSIX)('overwriting an output preserves a symbolic link and the file mode', () => {
     writeFileSync(at('private'), 'earlier', { mode: 0o600 });
     symlinkSync('private', at('link'));
     symlinkSync('new', at('dangling'));
@@ -105,7 +105,7 @@ describe('an output', () => {
     expect(statSync(at('private')).mode & 0o777).toBe(0o600);
   });
 
-  test.skipIf(NO_POSIX)('can be a named pipe or /dev/stdout', async () => {
+  test.skipIf(NO_POSIX)('an output file can be a named pipe or /dev/stdout', async () => {
     execFileSync('mkfifo', [at('pipe')]);
     openOutput(at('pipe'));
     commitOutputs(false);
@@ -115,13 +115,13 @@ describe('an output', () => {
   });
 });
 
-describe('an output folder', () => {
+describe('output directories', () => {
   const write = (files: Record<string, string>) => {
     checkOutputDirectory(at('rows'));
     writeOutputDirectory(at('rows'), new Map(Object.entries(files)));
   };
 
-  test('drops the files of the earlier run, keeps those of the user, and is not imported', () => {
+  test("rewriting an output directory removes the earlier run's files, keeps the user's, and is ignored by import", () => {
     write({ 'a.yaml': '1', 'changed/conf/zoo.cfg': 'syncLimit=2' });
     put('rows/notes.txt', 'mine');
     write({ 'a.yaml': '2' });
@@ -129,13 +129,13 @@ describe('an output folder', () => {
     expect(new ImportInput(folder).paths).toEqual([at('lab.yaml')]);
   });
 
-  test('never deletes files outside it, whatever its manifest lists', () => {
+  test('cleanup never deletes files outside the output directory, whatever its manifest lists', () => {
     put('rows/.quorate-output', '../lab.yaml\n');
     write({ 'a.yaml': '1' });
     expect(read('lab.yaml')).toBe(SCENARIO);
   });
 
-  test('is recognised even if an older release wrote it without a manifest', () => {
+  test('an output directory is recognised even if an older release wrote it without a manifest', () => {
     put('rows/cluster.yaml', '# The cluster that `quorate assess` played.\n');
     put('rows/changed/conf/zoo.cfg', 'syncLimit=2');
     expect(new ImportInput(folder).paths).toEqual([at('lab.yaml')]);
@@ -144,7 +144,7 @@ describe('an output folder', () => {
   });
 });
 
-test('`ui --export` replaces its own page, and no other', async () => {
+test('`ui --export` overwrites only its own page', async () => {
   put('site/index.html', 'Welcome');
   const exported = (site: string) => quorate(['ui', 'lab.yaml', '--export', site], {}, folder);
   expect([(await exported('site')).code, read('site/index.html')]).toEqual([2, 'Welcome']);

@@ -13,7 +13,7 @@ test.each([
   expect(hosts.map(hostNames(hosts).of)).toEqual(shown);
 });
 
-test('only whole names of hosts are shortened in a text', () => {
+test('only complete host names are shortened in a string', () => {
   const names = hostNames(['a.example.com', 'b.example.com']);
   expect(names.domain).toBe('example.com');
   expect(names.inText('a.example.com:2181, ba.example.com, a.example.com.au, b.example.com.')).toBe(

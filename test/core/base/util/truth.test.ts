@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { every, not, some, type Truth } from '../../../../core/base/util/truth.ts';
 
-test('not keeps unknown', () => {
+test('negating unknown gives unknown', () => {
   expect([not(true), not(false), not('unknown')]).toEqual([false, true, 'unknown']);
 });
 
@@ -12,6 +12,6 @@ test.each<[Truth[], Truth, Truth]>([
   [[true, 'unknown'], 'unknown', true],
   [[false, 'unknown'], false, 'unknown'],
   [[false, false], false, false],
-])('of %j, every is %s and some is %s', (truths, all, any) => {
+])('for %j, `every` returns %s and `some` returns %s', (truths, all, any) => {
   expect([every(truths), some(truths)]).toEqual([all, any]);
 });

@@ -30,7 +30,7 @@ const read = (value: unknown, startMs: number, endMs: number) =>
 const verdictOf = (...history: HistoryOperation[]) =>
   checkLinearizable(register, history).linearizable;
 
-test.each(NAMES)('%s agrees with brute force on small histories', (name) => {
+test.each(NAMES)('the %s checker agrees with brute force on small histories', (name) => {
   const verdicts = { true: 0, false: 0 };
   for (let seed = 1; seed <= 400; seed++) {
     const shape = {
@@ -47,17 +47,20 @@ test.each(NAMES)('%s agrees with brute force on small histories', (name) => {
   expect(Math.min(verdicts.true, verdicts.false)).toBeGreaterThan(50);
 });
 
-test.each(NAMES)('%s decides a long history with many time-outs, either way', (name) => {
-  const history = generate(name, { operations: 200, clients: 4, timeOutPercent: 12 }, 1);
-  expect(checkLinearizable(models[name], history).linearizable).toBe(true);
-  const index = history.findLastIndex(({ output }) => typeof output === 'number');
-  const wrong = { ...history[index]!, output: -1 };
-  const { counterexample } = checkLinearizable(models[name], history.with(index, wrong));
-  expect(counterexample?.operation).toBe(wrong);
-});
+test.each(NAMES)(
+  'the %s checker decides both valid and invalid long histories with many timeouts',
+  (name) => {
+    const history = generate(name, { operations: 200, clients: 4, timeOutPercent: 12 }, 1);
+    expect(checkLinearizable(models[name], history).linearizable).toBe(true);
+    const index = history.findLastIndex(({ output }) => typeof output === 'number');
+    const wrong = { ...history[index]!, output: -1 };
+    const { counterexample } = checkLinearizable(models[name], history.with(index, wrong));
+    expect(counterexample?.operation).toBe(wrong);
+  },
+);
 
-describe('an operation that timed out', () => {
-  test('costs little if nobody reads its value', () => {
+describe('timed-out operations', () => {
+  test('a timed-out write is cheap to check if its value is never read', () => {
     const unseen = Array.from({ length: 100 }, (_, index) => write(1_000 + index, 0));
     const writes = Array.from({ length: 100 }, (_, value) =>
       write(value, 2 * value, 2 * value + 1),
@@ -66,24 +69,24 @@ describe('an operation that timed out', () => {
     expect(checkLinearizable(register, history, { budget: 1_000 }).linearizable).toBe(false);
   });
 
-  test('may take effect much later, or never', () => {
+  test('a timed-out operation may take effect much later, or never', () => {
     expect(verdictOf(write(1, 0), write(2, 1, 2), read(2, 3, 4), read(1, 900, 901))).toBe(true);
     expect(verdictOf(write(1, 0), read(null, 900, 901))).toBe(true);
   });
 
-  test('takes effect neither twice nor before its start', () => {
+  test('a timed-out operation cannot take effect twice or before it starts', () => {
     expect(verdictOf(write(1, 0), read(1, 1, 2), write(2, 3, 4), read(1, 5, 6))).toBe(false);
     expect(verdictOf(read(1, 0, 1), write(1, 2))).toBe(false);
   });
 });
 
-test('operations that touch are concurrent, unless they are of one client', () => {
+test('operations with touching intervals are concurrent, unless they come from one client', () => {
   const history = [write(1, 0, 5), read(null, 5, 6)];
   expect(verdictOf(...history)).toBe(true);
   expect(verdictOf(...history.map((entry) => ({ ...entry, client: 1 })))).toBe(false);
 });
 
-test('past its budget there is no verdict, after the same number of steps each time', () => {
+test('the checker gives no verdict once its budget is spent, always after the same number of steps', () => {
   const writes = Array.from({ length: 12 }, (_, value) => write(value, 0, 10));
   const history = [...writes, read(-1, 11, 12)];
   const result = checkLinearizable(register, history, { budget: 1_000 });
@@ -91,7 +94,7 @@ test('past its budget there is no verdict, after the same number of steps each t
   expect(checkLinearizable(register, history, { budget: 1_000 })).toEqual(result);
 });
 
-test('a key without a verdict does not hide the violation of another one', () => {
+test('an undecided key does not hide a violation on another key', () => {
   const puts = Array.from({ length: 12 }, (_, value) =>
     operation({ op: 'put', key: 'a', value }, 0, 10),
   );
@@ -100,8 +103,8 @@ test('a key without a verdict does not hide the violation of another one', () =>
   expect(result.counterexample?.operation).toBe(gets[1]);
 });
 
-describe('the counterexample', () => {
-  test('of a stale read has the write that it saw, and the one that replaced it', () => {
+describe('counterexamples', () => {
+  test('the counterexample for a stale read includes the write it saw and the one that replaced it', () => {
     const history = Array.from({ length: 50 }, (_, value) =>
       write(value, 2 * value, 2 * value + 1),
     );
@@ -112,13 +115,13 @@ describe('the counterexample', () => {
     });
   });
 
-  test('has the read which proves that a write without an answer took effect', () => {
+  test('a counterexample includes the read that proves an unacknowledged write took effect', () => {
     const history = [write(1, 0, 1), write(2, 2), read(2, 3, 4), read(1, 5, 6)];
     const { before } = checkLinearizable(register, history).counterexample!;
     expect(before.map(({ operation }) => operation)).toEqual(history.slice(0, 3));
   });
 
-  test('of a value that is dequeued twice has both dequeues', () => {
+  test('the counterexample for a value that is dequeued twice includes both dequeues', () => {
     const dequeue = (startMs: number) => operation({ op: 'dequeue' }, startMs, startMs + 1, 7);
     const history = [operation({ op: 'enqueue', value: 7 }, 0, 1), dequeue(2), dequeue(4)];
     const { before, operation: last } = checkLinearizable(queue, history).counterexample!;
@@ -126,10 +129,10 @@ describe('the counterexample', () => {
   });
 });
 
-describe('a model of the user', () => {
+describe('custom models', () => {
   const adds = Array.from({ length: 9 }, (_, value) => operation({ value }, 0, 1));
 
-  test('has its states compared by value, so that the order of additions to a set does not count', () => {
+  test("a custom model's states are compared by value, so a set's insertion order is ignored", () => {
     const set: Model<Set<number>, { value?: number }, number> = {
       init: () => new Set(),
       step(state, { value }, size) {
@@ -141,7 +144,7 @@ describe('a model of the user', () => {
     expect(checkLinearizable(set as Model, history, { budget: 5_000 }).linearizable).toBe(false);
   });
 
-  test('that is derived from a built-in one has its own first state', () => {
+  test('a model derived from a built-in one uses its own initial state', () => {
     const history = [operation({ op: 'dequeue' }, 0, 1, 7)];
     expect(checkLinearizable({ ...queue, init: () => [7] }, history).linearizable).toBe(true);
   });
@@ -153,9 +156,12 @@ describe('a model of the user', () => {
       'has changed its state',
     ],
     ['returns a promise', async () => undefined, 'cannot be compared by value'],
-  ])('that %s is refused, since its verdicts would be wrong', (_, step, message) => {
-    expect(() => checkLinearizable({ init: () => [], step }, adds)).toThrow(message);
-  });
+  ])(
+    'a custom model that %s is rejected, because its verdicts would be wrong',
+    (_, step, message) => {
+      expect(() => checkLinearizable({ init: () => [], step }, adds)).toThrow(message);
+    },
+  );
 });
 
 test.each([
@@ -166,11 +172,11 @@ test.each([
   [{ client: 1, input: { op: 'read' }, output: 9, startMs: 5, end: 6 }, 'has an `output` but no'],
   [{ client: 1, op: 'read', startMs: 5, endMs: 6 }, 'has no `input`'],
   [null, 'has no `input`'],
-])('the operation %j is refused', (malformed, message) => {
+])('the operation %j is rejected', (malformed, message) => {
   expect(() => verdictOf(write(1, 0, 1), malformed as never)).toThrow(`operation 1 ${message}`);
 });
 
-describe('a malformed model is refused', () => {
+describe('malformed models', () => {
   const stale = [write(1, 0, 1), read(2, 2, 3)];
   const refusingWith = (impossible: unknown, first: unknown = 0): Model => ({
     init: () => first,
@@ -186,52 +192,55 @@ describe('a malformed model is refused', () => {
     [refusingWith(null), 'allows any output'],
     [{ init: () => 0, step: (state: number) => [false, state] }, 'allows any output'],
     [refusingWith(false, []), 'returns `false`'],
-  ])('case %#', (model, message) => {
+  ])('a malformed model is rejected (case %#)', (model, message) => {
     expect(() => checkLinearizable(model as Model, stale)).toThrow(message);
   });
 
-  test('but not the same one that returns `undefined`', () => {
+  test('a model that rejects an output by returning `undefined` is accepted', () => {
     expect(checkLinearizable(refusingWith(undefined), stale).linearizable).toBe(false);
   });
 });
 
-describe('a read that is answered with `undefined`', () => {
+describe('reads that return `undefined`', () => {
   test.each([
     ['register', 'write', 'read'],
     ['key-value', 'put', 'get'],
     ['counter', 'add', 'read'],
     ['queue', 'enqueue', 'dequeue'],
-  ] as const)('finds no value in a %s', (name, writes, reads) => {
-    const written = operation({ op: writes, value: 1 }, 2, 3);
-    const verdictAt = (startMs: number) =>
-      checkLinearizable(models[name], [written, operation({ op: reads }, startMs, startMs + 1)]);
-    expect([verdictAt(0).linearizable, verdictAt(4).linearizable]).toEqual([true, false]);
-  });
+  ] as const)(
+    'a read that returns `undefined` means that the %s has no value',
+    (name, writes, reads) => {
+      const written = operation({ op: writes, value: 1 }, 2, 3);
+      const verdictAt = (startMs: number) =>
+        checkLinearizable(models[name], [written, operation({ op: reads }, startMs, startMs + 1)]);
+      expect([verdictAt(0).linearizable, verdictAt(4).linearizable]).toEqual([true, false]);
+    },
+  );
 
-  test('is known in a model of the user by the outputs of other reads', () => {
+  test('a custom model recognizes an `undefined` read from the outputs of other reads', () => {
     const model = { init: register.init, step: register.step };
     const history = [write(1, 0, 1), read(1, 2, 3), read(undefined, 4, 5)];
     expect(checkLinearizable(model, history).counterexample?.operation.output).toBe(null);
   });
 });
 
-describe('a linearizable history proves nothing', () => {
+describe('vacuous histories', () => {
   const lackOf = (...history: HistoryOperation[]) => checkLinearizable(register, history).vacuous;
 
-  test('if no write succeeded', () => {
+  test('a linearizable history is vacuous if no write succeeded', () => {
     const mismatch = operation({ op: 'cas', expected: 1, value: 2 }, 0, 1, false);
     expect(lackOf()).toBe('no-write');
     expect(lackOf(write(1, 0), mismatch, read(null, 2, 3))).toBe('no-write');
     expect(lackOf(write(1, 0), read(1, 2, 3))).toBeUndefined();
   });
 
-  test('if no read was answered', () => {
+  test('a linearizable history is vacuous if no read was answered', () => {
     expect(lackOf({ ...write(1, 0, 1), output: 'OK' }, operation({ op: 'read' }, 2))).toBe(
       'no-read',
     );
   });
 
-  test('unless its model can refuse an operation that has no output', () => {
+  test('a history is not vacuous if its model can reject an operation without an output', () => {
     const lock: Model = {
       init: () => 'release',
       step: (last, op) => (op === last ? undefined : op),

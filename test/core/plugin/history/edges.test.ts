@@ -15,7 +15,7 @@ class Point {
   x = 1;
 }
 
-test('different values have different keys', () => {
+test('different values get different comparison keys', () => {
   const values = [
     ...[1, '1', 1n, 2n, null, 'null', undefined, [], [1], [[1]], [1, 2], [2, 1], ['1,2'], {}],
     ...[{ a: 1 }, { b: 1 }, { a: '1' }, new Set([1]), new Set([[1, 2]]), new Map([[1, 2]])],
@@ -41,11 +41,11 @@ test.each([
   ],
   [Object.create(null), {}],
   [new Point(), { x: 1 }],
-])('%j equals %j', (one, other) => {
+])('%j is equal by value to %j', (one, other) => {
   expect(isEqual(one, other)).toBe(true);
 });
 
-test('an object without readable content is refused', () => {
+test('an object without readable content is rejected', () => {
   expect(() => valueKey(new (class Hidden {})())).toThrow('a Hidden cannot be compared');
   expect(() => valueKey(Object.assign(/a/, { b: 1 }))).toThrow('a RegExp cannot be compared');
 });
@@ -64,13 +64,13 @@ test.each<[keyof typeof MODELS, unknown, object, unknown, unknown]>([
   ['queue', [1, 2], { op: 'dequeue' }, 2, undefined],
   ['queue', [], { op: 'dequeue' }, null, []],
 ])(
-  'a %s in the state %j takes %j with the output %j to %j',
+  'a %s in state %j applies %j with output %j and moves to %j',
   (name, state, input, output, after) => {
     expect(models[name].step(state, input, output)).toEqual(after);
   },
 );
 
-test.each(Object.entries(models))('a %s refuses an unknown operation', (_, model) => {
+test.each(Object.entries(models))('a %s rejects an unknown operation', (_, model) => {
   expect(() => model.step(model.init(), { op: 'jump' }, 1)).toThrow('has no operation `jump`');
   expect(model.isRead?.({ op: 'jump' })).toBeUndefined();
 });
@@ -80,12 +80,12 @@ test.each([
   ['key-value', 'get', ['put', 'cas', 'delete']],
   ['counter', 'read', ['add']],
   ['queue', 'dequeue', ['enqueue']],
-] as const)('a %s reads with %s, and writes with %j', (name, read, writes) => {
+] as const)('a %s treats %s as a read and %j as writes', (name, read, writes) => {
   const answers = [read, ...writes].map((op) => models[name].isRead?.({ op }));
   expect(answers).toEqual([true, ...writes.map(() => false)]);
 });
 
-test('a counter refuses what is no number, and a model needs a first state', () => {
+test('a counter rejects non-numbers, and a model requires an initial state', () => {
   expect(() => models.counter.step(0, { op: 'add', value: 'a' }, 1)).toThrow('cannot add "a"');
   const model = { ...models.register, init: () => undefined };
   expect(() => checkLinearizable(model, parse('a write 1 0 1'))).toThrow('returns no state');
@@ -126,7 +126,7 @@ test.each([
   expect(checkLinearizable(models.register, parse(history)).linearizable).toBe(expected);
 });
 
-test('a model with a step of its own does not get the shortcuts of the built-in one', () => {
+test("a model with a custom step does not use the built-in model's shortcuts", () => {
   const stack: Model = {
     ...models.queue,
     step: (state, input, output) =>
@@ -138,7 +138,7 @@ test('a model with a step of its own does not get the shortcuts of the built-in 
   expect(checkLinearizable(stack, history).linearizable).toBe(true);
 });
 
-test('a model with a step of its own is not assumed to ignore values that nobody reads', () => {
+test('a model with a custom step is not assumed to ignore unread values', () => {
   const doubling: Model = {
     ...models.register,
     step(state, input, output) {
@@ -150,7 +150,7 @@ test('a model with a step of its own is not assumed to ignore values that nobody
   expect(checkLinearizable(doubling, history).linearizable).toBe(true);
 });
 
-test('of several keys that fail, the one that fails first is shown, and the steps add up', () => {
+test('if several keys fail, the earliest failure is shown, and the step counts are summed', () => {
   const get = (key: string, endMs: number) => ({
     client: key,
     input: { op: 'get', key },
@@ -166,13 +166,13 @@ test('of several keys that fail, the one that fails first is shown, and the step
   });
 });
 
-test('a value that nobody wrote is shown with the last two writes', () => {
+test('a value that was never written is shown with the last two writes', () => {
   const history = parse('a write 1 0 1, a write 2 2 3, a write 3 4 5, a read 3 6 7, a read 9 8 9');
   const { before } = checkLinearizable(models.register, history).counterexample!;
   expect(before.map(({ state }) => state)).toEqual([2, 3]);
 });
 
-test('the budget is a limit on steps, and a large state costs more of it', () => {
+test('the budget limits steps, and a large state uses more of it', () => {
   const stepsWith = (value: string, budget: number) =>
     checkLinearizable(models.register, parse(`a write "${value}" 0 1, a read "${value}" 2 3`), {
       budget,

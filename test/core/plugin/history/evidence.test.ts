@@ -47,7 +47,7 @@ test.each<[unknown, unknown, unknown]>([
   ],
   [{ a: 1, b: 1 }, { b: 2, a: 2 }, { a: 1 }],
 ])(
-  'once %j has had an answer, %j is a read that found nothing, and %j is not',
+  'once %j has returned a value, %j counts as an empty read, and %j does not',
   (read, alike, other) => {
     const model: Model = { init: () => 0, step: (state) => state };
     const history = withEmptyAnswers(model, inTurn([read, 1], [alike], [other]));
@@ -55,7 +55,7 @@ test.each<[unknown, unknown, unknown]>([
   },
 );
 
-test('a model that throws for a wrong output has checked the right one', () => {
+test('a model that throws on a wrong output counts as having checked the right one', () => {
   const model: Model = {
     init: () => 0,
     step: (state, _, output) => (state as number) + (output as string[]).map(String).length,
@@ -63,13 +63,13 @@ test('a model that throws for a wrong output has checked the right one', () => {
   expect(findMissingEvidence(model, inTurn(['add', ['a']]))).toBeUndefined();
 });
 
-test('a history of writes without outputs proves nothing, and is no mistake of the model', () => {
+test('a history of writes without outputs is vacuous, but is not a model error', () => {
   const model: Model = { init: () => 0, step: (_, input) => input };
   expect(checkLinearizable(model, inTurn([1], [2]))).toMatchObject({ vacuous: 'no-read' });
   expect(() => checkLinearizable(model, inTurn([1], [2, 'ok']))).toThrow('allows any output');
 });
 
-test('operations that touch are concurrent if nobody knows their clients', () => {
+test('operations with touching intervals are concurrent if their clients are unknown', () => {
   const history = [
     { input: { op: 'write', value: 1 }, startMs: 0, endMs: 1 },
     { input: { op: 'read' }, output: null, startMs: 1, endMs: 2 },
@@ -77,7 +77,7 @@ test('operations that touch are concurrent if nobody knows their clients', () =>
   expect(checkLinearizable(register as Model, history).linearizable).toBe(true);
 });
 
-test('a queue may hold `null`, and refuses an unknown operation in a history', () => {
+test('a queue may hold `null`, and rejects an unknown operation in a history', () => {
   const history = inTurn([{ op: 'enqueue', value: null }], [{ op: 'dequeue' }, null]);
   const again = inTurn([{ op: 'enqueue' }], [{ op: 'dequeue' }, null], [{ op: 'dequeue' }, null]);
   for (const one of [history, again])
@@ -85,7 +85,7 @@ test('a queue may hold `null`, and refuses an unknown operation in a history', (
   expect(() => checkLinearizable(queue as Model, inTurn([{ op: 'peek' }, 1]))).toThrow('`peek`');
 });
 
-test('the search tries the operation that ends first, so an orderly history needs no way back', () => {
+test('the search tries the earliest-ending operation first, so an orderly history needs no backtracking', () => {
   const writes = [1, 2, 3, 4].map((value) => ({
     input: { op: 'write', value },
     client: value,

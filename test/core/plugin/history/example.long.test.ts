@@ -14,12 +14,12 @@ function copyOfExample(): string {
   return folder;
 }
 
-test('the page has the cluster file of the example', () => {
+test("the docs page contains the example's cluster file", () => {
   const cluster = readFileSync(join(EXAMPLE, 'cluster.yaml'), 'utf8');
   expect(readFileSync('docs/node.md', 'utf8')).toContain(cluster);
 });
 
-test('`explore` shrinks the stale read to one fault, whose page has the picture', async () => {
+test('`explore` shrinks the stale read to one fault, and its page shows the history diagram', async () => {
   const folder = copyOfExample();
   const flags = ['--bail', '-j', '1', '--reporter', 'json'];
   const { code, stdout } = await quorate(['explore', 'cluster.yaml', ...flags], {}, folder);
@@ -32,7 +32,7 @@ test('`explore` shrinks the stale read to one fault, whose page has the picture'
   expect(fixed.code, fixed.stdout).toBe(0);
 });
 
-test('with reads from a majority it passes storms, with the same traces in threads', async () => {
+test('with majority reads, the example passes storms and gives the same traces in threads', async () => {
   const flags = ['--runs', '2', '-j', '1', '--verify-determinism'];
   const { code, stdout } = await quorate(['explore', 'fixed.yaml', ...flags], {}, copyOfExample());
   expect(code, stdout).toBe(0);

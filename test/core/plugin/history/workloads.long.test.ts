@@ -47,8 +47,8 @@ function playService(workload: object, scenario: object = {}, files: Record<stri
   return play({ cluster, workloads, timeline: [{ wait: '3s' }], ...scenario }, { folder });
 }
 
-describe('the workload of a Node program', () => {
-  test('passes on one server, with values that no two hosts share', async () => {
+describe('Node program workloads', () => {
+  test("a Node program's workload passes on one server, and uses values that are unique across hosts", async () => {
     const run = await playService({ keys: 1, operations: { get, put, cas } });
     run.expectPassed();
     expect(run.result.workloads[0]!.history?.linearizable).toBe(true);
@@ -59,7 +59,7 @@ describe('the workload of a Node program', () => {
     expect(outputs).toContain('true');
   });
 
-  test('detects data lost in a restart, and does not report `lost`', async () => {
+  test("a Node program's workload detects data lost in a restart, and does not report `lost`", async () => {
     const run = await playService({ operations: { get, put } }, { timeline: RESTART });
     run.expectFailed('linearizability');
     expect(run.result.failure?.history?.at(-1)).toMatchObject({ output: 'null' });
@@ -67,13 +67,13 @@ describe('the workload of a Node program', () => {
     expect(run.result.workloads[0]!.measures.lost).toBeUndefined();
   });
 
-  test('reports a violation in place of a check that fails after it', async () => {
+  test("a Node program's workload reports a violation instead of a later failed check", async () => {
     const timeline = [...RESTART, { wait: '3s' }, { host: 'm1', run: 'false' }];
     const fails = { by: 'linearizability' };
     (await playService({ operations: { get, put } }, { timeline, fails })).expectPassed();
   });
 
-  test('can have a client that stays with each server', async () => {
+  test("a Node program's workload can pin a client to each server", async () => {
     const servers = ['m1', 'c2'];
     const users = { workload: 'node/clients', host: 'c1', clients: 1, servers, staying: true };
     const run = await playService({ operations: { get, put } }, { workloads: { users } });
@@ -82,7 +82,7 @@ describe('the workload of a Node program', () => {
     expect(new Set(pairs)).toEqual(new Set(['1 m1', '1 c2', '2 m1', '3 c2']));
   });
 
-  test('treats an answer as unknown, unless it is listed as failed', async () => {
+  test("a Node program's workload treats a response as unknown unless it is listed as failed", async () => {
     const lie = { http: `POST /lie/${KEY}/${VALUE}` };
     (await playService({ operations: { get, put: lie } })).expectPassed();
     const failed = { code: '500..599', text: 'not the leader' };
@@ -90,7 +90,7 @@ describe('the workload of a Node program', () => {
     run.expectFailed('linearizability');
   });
 
-  test('empties a queue at the end, through commands', async () => {
+  test("a Node program's workload drains a queue at the end, using commands", async () => {
     const curl = `curl -s ${field('server')}`;
     const operations = {
       enqueue: { run: `${curl}/push/q/${VALUE}` },
@@ -104,7 +104,7 @@ describe('the workload of a Node program', () => {
     expect(taken.length).toBe(sent.length);
   });
 
-  test('kills a command that takes too long, with its children', async () => {
+  test("a Node program's workload kills a command that times out, along with its children", async () => {
     const send = `curl -s ${field('server')}/put/${KEY}/${VALUE}`;
     const operations = { get, put: { run: `${send}; sleep 60` } };
     const eventually = { host: 'c1', run: 'pgrep sleep', exit: 1 };
@@ -113,7 +113,7 @@ describe('the workload of a Node program', () => {
     expect(run.result.workloads[0]!.measures.unknown?.value).toBeGreaterThan(0);
   });
 
-  test('takes a model from a script', async () => {
+  test("a Node program's workload loads a model from a script", async () => {
     const model = `export default { init: () => 0, keyOf: ({ key }) => key,
       step: (last, { op, value }, output) => op === 'store' ? value : output === undefined || (output ?? 0) === last ? last : undefined }`;
     const workload = { model: './model.mjs', operations: { load: get, store: put } };
@@ -131,12 +131,12 @@ describe('the workload of a Node program', () => {
     [{ operations: { get: { http: `GET /${field('kye')}` } } }, 'did you mean `key`?'],
     [{ operations: { get: { http: `/${KEY}` } } }, 'needs either a request or a command'],
     [{ model: 'register', operations: { read: get } }, 'its model has none'],
-  ])('refuses %j', async (workload, message) => {
+  ])("a Node program's workload rejects %j", async (workload, message) => {
     await expect(playService(workload)).rejects.toThrow(message);
   });
 });
 
-describe('the workload of a plugin', () => {
+describe('plugin workloads', () => {
   function playWorkload(model: string, main: string) {
     const plugin = `export default { name: 'own', summary: 'Records', workloads: { calls: {
       summary: 'Calls', options: {}, example: {}, model: ${model},
@@ -149,7 +149,7 @@ describe('the workload of a plugin', () => {
     return play({ cluster: { plugins, hosts: ['m1'] }, workloads, timeline: [{ wait: '1s' }] });
   }
 
-  test('has verified its data once its history is linearizable, unless it has given up', async () => {
+  test("a plugin's workload counts as verified once its history is linearizable, unless it gave up", async () => {
     const main = `call(1, { op: 'write', value: 1 }).acknowledged(); call(1, { op: 'read' }).acknowledged(1);
       await operations.stopped`;
     const lost = async (end: string) =>
@@ -158,12 +158,12 @@ describe('the workload of a plugin', () => {
     expect(await lost('return 1')).toBeUndefined();
   });
 
-  test('keeps the order of a client whose operations take no time', async () => {
+  test("a plugin's workload preserves the order of a client's zero-duration operations", async () => {
     const main = `call(1, { op: 'add' }).acknowledged(); call(1, { op: 'read' }).acknowledged(0)`;
     (await playWorkload(`'counter'`, main)).expectFailed('linearizability');
   });
 
-  test('does not pass if the search runs out of its budget', async () => {
+  test("a plugin's workload does not pass if the search exhausts its budget", async () => {
     // Long states use the budget up in few steps.
     const model = `{ init: () => 'x'.repeat(2e5), step: (state, { op }) => op === 'read' ? undefined : state + op }`;
     const main = `for (let client = 0; client < 9; client++) call(client, { op: 'add ' + client }).acknowledged();
@@ -181,18 +181,21 @@ describe('the workload of a plugin', () => {
       'no-read',
       `call(1, { op: 'write', value: 1 }).acknowledged(); call(1, { op: 'read' }).unknown('late')`,
     ],
-  ])('does not pass with %s, and does not report `lost`', async (missing, main) => {
-    const { result } = await playWorkload(`'register'`, `${main}; operations.verified(0)`);
-    expect([result.passed, result.failure?.kind]).toEqual([false, `history/${missing}`]);
-    expect(result.workloads[0]!.measures.lost).toBeUndefined();
-  });
+  ])(
+    "a plugin's workload does not pass with %s, and does not report `lost`",
+    async (missing, main) => {
+      const { result } = await playWorkload(`'register'`, `${main}; operations.verified(0)`);
+      expect([result.passed, result.failure?.kind]).toEqual([false, `history/${missing}`]);
+      expect(result.workloads[0]!.measures.lost).toBeUndefined();
+    },
+  );
 
-  test('fails if a read finds `undefined` after a write', async () => {
+  test("a plugin's workload fails if a read finds `undefined` after a write", async () => {
     const main = `call(1, { op: 'write', value: 1 }).acknowledged(); call(1, { op: 'read' }).acknowledged(undefined)`;
     (await playWorkload(`'register'`, main)).expectFailed('linearizability');
   });
 
-  test('fails with the error of its model', async () => {
+  test("a plugin's workload fails with the error that its model throws", async () => {
     const { result } = await playWorkload(`'register'`, `call(1, { op: 'get' }).acknowledged(1)`);
     expect(result.failure?.message).toContain('the model has no operation `get`');
   });

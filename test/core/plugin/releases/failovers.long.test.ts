@@ -18,7 +18,7 @@ describe('bugs', () => {
     ['2.7.7', [{ fault: 'yarn-ha/behaviour', of: 'YARN-5677', is: 'fixed' }], 'standby'],
     ['2.10.2', [], 'standby'],
   ])(
-    'a ResourceManager of %s, after %j and without ZooKeeper, is %s',
+    'on Hadoop %s after %j, a ResourceManager that loses ZooKeeper is %s',
     async (hadoop, first, is) => {
       const run = await play(
         {
@@ -41,7 +41,7 @@ describe('bugs', () => {
   test.each([
     ['3.4.3', true],
     ['3.5.0', false],
-  ])('a run of %s notes HDFS-17368: %s', async (version, isNoted) => {
+  ])('a run on Hadoop %s notes HDFS-17368: %s', async (version, isNoted) => {
     const file = resolve('clusters/ha-hdfs/bugs/hdfs-17368-low-disk-remembered.yaml');
     const words = ['run', file, '-t', 'fixed', '--software', `hadoop=${version}`];
     const { code, stdout } = await project({}).run(...words);
@@ -54,7 +54,7 @@ test.each([
   [{ hadoop: '3.3.6', hbase: '2.5.13-hadoop3' }, true],
   [{ hadoop: '3.3.6', hbase: '2.5.13' }, false],
   [{ hadoop: '3.4.2', hbase: '2.6.1-hadoop3' }, false],
-])('with %j, calls of HBase to a paused NameNode time out: %s', async (software, timesOut) => {
+])('with %j, HBase calls to a paused NameNode time out: %s', async (software, timesOut) => {
   const { result } = await play(
     {
       cluster: {
@@ -87,11 +87,11 @@ test.each([
   expect(result.steps.at(-1)).toMatchObject({ verb: 'expect', setup: false, passed: timesOut });
 });
 
-describe('an assessment of a paused NameNode', () => {
+describe('assessing a paused NameNode', () => {
   const only = ['--only', 'active NameNode pauses', '--limit', '3m', '--wait', '4m', '--no-advice'];
   const files = { ...HA, 'etc/workers': 'ash\nelm\noak\n' };
 
-  test('names the assumed release, and marks the row that a newer one changes', async () => {
+  test('`assess` names the assumed release, and marks the row that a newer release changes', async () => {
     const { releases, rows } = await project(files).assess('etc', ...only);
     expect(releases).toContainEqual(expect.objectContaining({ version: '3.3.6', isAssumed: true }));
     expect(rows[0]).toMatchObject({
@@ -100,7 +100,7 @@ describe('an assessment of a paused NameNode', () => {
     });
   });
 
-  test('is survived in 3.4, and its saved cluster has that release', async () => {
+  test('Hadoop 3.4 survives a paused NameNode, and the saved cluster keeps that release', async () => {
     const here = project(files);
     const flags = ['--software', 'hadoop=3.4.2', '--out', 'rows'];
     const { rows, code } = await here.assess('etc', ...only, ...flags);
@@ -110,7 +110,7 @@ describe('an assessment of a paused NameNode', () => {
   });
 });
 
-test('a finding of `explore` keeps the release of the flag', async () => {
+test('an `explore` finding keeps the release that the flag selected', async () => {
   const here = project({
     'zoo.cfg': zooCfg(['a', 'b', 'c']),
     'storms.yaml': `cluster: { hosts: [a, b, c], conf: { zoo.cfg: ./zoo.cfg } }

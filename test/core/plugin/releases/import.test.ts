@@ -37,7 +37,7 @@ test.each<[Texts, string, string]>([
     '3.4.0',
     '`HADOOP_HOME` in `hadoop-env.sh`',
   ],
-])('source %# has Hadoop', async (texts, version, how) => {
+])('import detects the Hadoop release (case %#)', async (texts, version, how) => {
   const { files, assumptions } = await imported(texts);
   expect(files.get('cluster.yaml')).toContain(`software:\n  hadoop: ${version}\n`);
   expect(assumptions.find((text) => text.includes(`Hadoop ${version}`))).toContain(how);
@@ -49,11 +49,11 @@ test.each<[string, Texts]>([
   ['the folder of another product', inFolder(withData('/opt/spark-2.4.5-bin-hadoop2.7/data'))],
   ['a comment', inFolder({ 'hadoop-env.sh': '# export HADOOP_HOME=/opt/hadoop-2.7.3\n' })],
   ['a product that runs nowhere', inFolder(withData('/opt/hbase-2.6.1/data'))],
-])('%s shows no release', async (_, texts) => {
+])('import detects no release from %s', async (_, texts) => {
   expect((await imported(texts)).files.get('cluster.yaml')).not.toContain('software:');
 });
 
-test.skipIf(NO_LINKS)('a link to the installation shows its release', async () => {
+test.skipIf(NO_LINKS)('import detects the release from a link to the installation', async () => {
   const zooCfg = 'dataDir=/zk\nclientPort=2181\nserver.1=ash:2888:3888\n';
   const folder = folderWith({ 'apache-zookeeper-3.9.4-bin/conf/zoo.cfg': zooCfg });
   symlinkSync(join(folder, 'apache-zookeeper-3.9.4-bin'), join(folder, 'current'), 'junction');
@@ -62,7 +62,7 @@ test.skipIf(NO_LINKS)('a link to the installation shows its release', async () =
   });
 });
 
-test('a release of a distribution that is not in the table is unknown', async () => {
+test('a distribution release that is not in the table is unknown', async () => {
   const { files, assumed } = await imported(
     inFolder(withData('/opt/cloudera/parcels/CDH-7.9.1-1/data')),
   );

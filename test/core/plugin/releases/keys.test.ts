@@ -42,7 +42,7 @@ describe('programs', () => {
     ['2.7.7', 'dfs.datanode.balance.bandwidthPerSec', '1048576'],
     ['3.1.1', 'ipc.maximum.data.length', '67108864'],
     ['3.4.3', OF_3_4, '5'],
-  ])('of Hadoop %s have its default of %s', async (hadoop, key, value) => {
+  ])("programs on Hadoop %s use that release's default for %s", async (hadoop, key, value) => {
     const run = await play({
       cluster: { hosts, software: { hadoop } },
       start: 'configured',
@@ -54,18 +54,21 @@ describe('programs', () => {
   test.each([
     ['3.2.4', '404'],
     ['3.3.6', '200'],
-  ])('of Hadoop %s read only its keys: /prom answers %s', async (hadoop, status) => {
-    const conf = { 'core-site.xml': { 'hadoop.prometheus.endpoint.enabled': true } };
-    const curl = "curl -s -o /dev/null -w '%{http_code}' http://a:9870/prom";
-    const run = await play({
-      cluster: { hosts, conf, software: { hadoop } },
-      timeline: [{ host: 'a', run: curl, expect: status }],
-    });
-    run.expectPassed();
-  });
+  ])(
+    "programs on Hadoop %s read only that release's properties: /prom responds with %s",
+    async (hadoop, status) => {
+      const conf = { 'core-site.xml': { 'hadoop.prometheus.endpoint.enabled': true } };
+      const curl = "curl -s -o /dev/null -w '%{http_code}' http://a:9870/prom";
+      const run = await play({
+        cluster: { hosts, conf, software: { hadoop } },
+        timeline: [{ host: 'a', run: curl, expect: status }],
+      });
+      run.expectPassed();
+    },
+  );
 });
 
-test('a run of an old release notes a later name, and no key that works', async () => {
+test('a run on an old release notes a newer property name, but not properties that work', async () => {
   const roles = ['NameNode', 'DataNode', 'ResourceManager', 'NodeManager'];
   const conf = {
     'hdfs-site.xml': { 'dfs.namenode.replication.interval': 5, 'dfs.namenode.acls.enabled': true },
@@ -80,12 +83,12 @@ test('a run of an old release notes a later name, and no key that works', async 
   expect(run.result.caveats?.map(({ name }) => name)).toEqual(['hadoop.zk.num-retries']);
 });
 
-test('the keys of each covered release are recorded', () => {
+test('every covered release has recorded properties', () => {
   expect(CORE_SITE.releaseKeys.versions).toEqual(expect.arrayContaining([...HADOOP.covered]));
   expect(HBASE_SITE.releaseKeys.versions).toEqual(hbase.product.covered);
 });
 
-test('the recorded differences give back what the jars of each release have', () => {
+test("the recorded differences reproduce the properties in each release's jars", () => {
   const file = 'hdfs-site.xml';
   const jars = (defaults: Record<string, string>, ...constants: string[]) => ({
     constants: new Set(constants),

@@ -40,7 +40,7 @@ describe('defaults', () => {
     expect((await here.run('run', 'a.yaml', '-v')).stdout).toContain(`│ ${values}\n`);
   });
 
-  test('the flag overrides the file, and the report and its replay line keep it', async () => {
+  test('`--software` overrides the file, and appears in the report and its replay command', async () => {
     const here = project({
       'cluster.yaml': hdfs('software: { hadoop: 2.7.7 }'),
       'a.yaml': `${getconf(CALL_LIMIT)}  - { host: a, run: 'false' }\n`,
@@ -56,7 +56,7 @@ describe('defaults', () => {
     expect(result.traceHash).toBe(runs[0]?.result.traceHash);
   });
 
-  test('`explain` shows those of the release', async () => {
+  test("`explain` shows the selected release's defaults", async () => {
     const here = project({ 'cluster.yaml': hdfs() });
     const { stdout } = await here.run('explain', 'cluster.yaml', '--json', '--software=hadoop=3.4');
     const [{ software, hosts }] = JSON.parse(stdout);
@@ -67,7 +67,7 @@ describe('defaults', () => {
   });
 });
 
-describe('a release outside the table', () => {
+describe('releases outside the table', () => {
   test.each([
     ['2.6.0', '2.7.7'],
     ['2.9.2', '2.10.2'],
@@ -76,11 +76,11 @@ describe('a release outside the table', () => {
     ['3.4.1', '3.4.1'],
     ['3.10.0', '3.5.0'],
     ['4.0.0', '3.5.0'],
-  ])('%s is simulated as %s', (version, nearest) => {
+  ])('release %s is simulated as %s', (version, nearest) => {
     expect(simulatedVersion(HADOOP, version)).toBe(nearest);
   });
 
-  test('gets a warning, and so does a key that the release lacks', async () => {
+  test('a release outside the table causes a warning, as does a property that the release lacks', async () => {
     const conf = 'conf: { hdfs-site.xml: { dfs.journalnode.enable.sync: true } }';
     const here = project({ 'cluster.yaml': hdfs(`software: { hadoop: 2.6.5 }\n${conf}`) });
     const { code, stdout, stderr } = await here.run('validate', 'cluster.yaml');
@@ -94,7 +94,7 @@ describe('a release outside the table', () => {
   });
 });
 
-test('unknown products and versions are refused together', async () => {
+test('unknown products and versions are rejected together', async () => {
   const here = project({ 'cluster.yaml': hdfs('software: { hadop: 3.4.2, zookeeper: latest }') });
   const { code, stdout, stderr } = await here.run('validate', 'cluster.yaml');
   expect(stdout + stderr).toMatch(/id you mean `hadoop`[\s\S]*not a version of `zookeeper`/);
@@ -112,24 +112,27 @@ describe('ZooKeeper', () => {
     ['3.8.3', 'cZxid'],
     ['3.9.1', 'cZxid'],
     ['3.9.2', 'Insufficient permission'],
-  ])('%s answers `stat` of an unreadable znode with %j', async (version, contains) => {
-    const timeline = [
-      { host: 'a', run: 'zkCli.sh create /secret 1 world:anyone:w' },
-      {
-        host: 'a',
-        run: 'zkCli.sh stat /secret 2>&1',
-        exit: 'any',
-        expect: { output: { contains } },
-      },
-    ];
-    (await play({ cluster: cluster(version), timeline }, { executor: 'inline' })).expectPassed();
-  });
+  ])(
+    'ZooKeeper %s responds to `stat` on an unreadable znode with %j',
+    async (version, contains) => {
+      const timeline = [
+        { host: 'a', run: 'zkCli.sh create /secret 1 world:anyone:w' },
+        {
+          host: 'a',
+          run: 'zkCli.sh stat /secret 2>&1',
+          exit: 'any',
+          expect: { output: { contains } },
+        },
+      ];
+      (await play({ cluster: cluster(version), timeline }, { executor: 'inline' })).expectPassed();
+    },
+  );
 
   test.each([
     ['3.9.2', false],
     ['3.9.3', true],
   ])(
-    'a client of %s without a server takes its session for expired: %s',
+    'a ZooKeeper %s client without a server treats its session as expired: %s',
     async (version, expires) => {
       const timeline = [
         { host: 'b', run: '(sleep 20 | zkCli.sh -server a -timeout 6000 >/tmp/out 2>&1) &' },
@@ -147,17 +150,17 @@ describe('ZooKeeper', () => {
 
 const { plugins, registry } = await PluginCatalog.load();
 
-describe('the named release counts, not the nearest', () => {
+describe('exact releases', () => {
   test.each([
     ['2.8.5', SESSION, undefined],
     ['3.0.0', SESSION, '5000'],
     ['3.1.1', 'dfs.namenode.lease-hard-limit-sec', '3600'],
     ['3.1.4', 'dfs.namenode.lease-hard-limit-sec', undefined],
-  ])('Hadoop %s has %s at %s', (hadoop, key, value) => {
+  ])('on Hadoop %s, %s defaults to %s', (hadoop, key, value) => {
     expect(releaseDifferencesFor(plugins, { hadoop }).defaults[key]).toBe(value);
   });
 
-  test('a bug counts as fixed only in releases whose jars have the fix', () => {
+  test('a bug counts as fixed only in releases whose jars contain the fix', () => {
     const of = (hadoop: string) => releaseDifferencesFor(plugins, { hadoop });
     expect([of('3.4.3').fixedBugs, of('3.5.0').fixedBugs]).toEqual([
       ['HDFS-16689', 'HDFS-16771'],
@@ -179,7 +182,7 @@ describe('the named release counts, not the nearest', () => {
     ['2.6.4', '2.10.2'],
     ['2.6.4-hadoop3', '3.4.2'],
     ['2.6.1-vendor', '3.3.6'],
-  ])('HBase %s on Hadoop 3.3.6 has the client of %s', (hbase, client) => {
+  ])('HBase %s on Hadoop 3.3.6 uses the client from %s', (hbase, client) => {
     expect(
       releaseDifferencesFor(plugins, { hbase, hadoop: '3.3.6' }, 'hbase').versions.hadoop,
     ).toBe(client);
@@ -189,7 +192,7 @@ describe('the named release counts, not the nearest', () => {
     [{ hbase: '2.2.3' }, ['losses']],
     [{ zookeeper: '3.4.6' }, ['narrow-passes', 'replacements']],
     [{ zookeeper: '3.5.9', hbase: '2.4.17' }, []],
-  ])('%j leaves open %j', (software, verdicts) => {
+  ])('the releases %j make these verdicts unknown: %j', (software, verdicts) => {
     expect(releaseAssumptions(plugins, software).map(({ affects }) => affects?.verdicts)).toEqual(
       verdicts,
     );

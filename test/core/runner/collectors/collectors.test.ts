@@ -40,7 +40,7 @@ test('a run collects nothing by default', () => {
 });
 
 test.each(NAMES)(
-  '`%s` adds only its own data, and keeps the trace and the failure',
+  'the `%s` collector adds only its own data, and changes neither the trace nor the failure',
   async (name) => {
     const report = await run(scenario, { collect: { [name]: true } });
     expect(filledIn(report)).toEqual([name]);
@@ -49,7 +49,7 @@ test.each(NAMES)(
   },
 );
 
-test('collectors that add to the same steps keep what the others have added', async () => {
+test("collectors that add to the same steps preserve each other's data", async () => {
   const collect = Object.fromEntries(NAMES.map((name) => [name, true]));
   expect(filledIn(await run(scenario, { collect }))).toEqual(NAMES);
 });

@@ -12,6 +12,6 @@ test.each([
   ['fewer in a small container', runs(20), 2_048, 3],
   ['fewer with one large cluster', [...runs(20), ...runs(1, { hosts: 2_000 })], 8_000, 2],
   ['one even if it does not fit', runs(20), 256, 1],
-])('jobs on eight cores: %s', (_, sizes, memoryMb, jobs) => {
+])('the default job count on eight cores is %s', (_, sizes, memoryMb, jobs) => {
   expect(defaultJobs(sizes, { cores: 8, memoryMb })).toBe(jobs);
 });

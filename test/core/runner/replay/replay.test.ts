@@ -51,7 +51,7 @@ test.each([
 const TOO_IMPATIENT = `  - { expect: { file: /f, host: m1 }, within: 5s }
   - { host: m2, run: "false" }`;
 
-test('`wait` gives the failed step another limit, and ends after it', async () => {
+test('`wait` gives the failed step a new limit, and ends the run after that step', async () => {
   const scenario = await scenarioWith(TOO_IMPATIENT);
   const until = (await run(scenario)).result.steps.at(-1)!;
   const within = {
@@ -66,7 +66,7 @@ test('`wait` gives the failed step another limit, and ends after it', async () =
   expect(replayed.steps.at(-1)!.endMs).toBeGreaterThan(30_000);
 });
 
-test('`extend-limits` lets the timeline go on after the step that missed its deadline', async () => {
+test('`extend-limits` continues the timeline after the step that missed its deadline', async () => {
   const scenario = await scenarioWith(TOO_IMPATIENT);
   const replay = {
     until: 'missed-deadline',

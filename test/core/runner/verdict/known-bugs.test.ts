@@ -29,7 +29,7 @@ async function failureOf(run: string, strictLevel: 2 | 3, ...without: object[]) 
   return (await play(scenario, { plugins: [buggy], strictLevel })).failure;
 }
 
-test('only level 3 fails a run that met a known bug', async () => {
+test('only level 3 fails a run that hit a known bug', async () => {
   expect(await failureOf('meet', 2)).toBeUndefined();
   const failure = await failureOf('meet', 3);
   expect(failure?.by).toBe('check/known-bug');
@@ -46,16 +46,19 @@ test.each([
   [['/a', '/b'], 2, [undefined, undefined]],
   [['/a', '/b'], 3, [undefined, 'check/fault-never-fired']],
   [['/x', '/b'], 3, [undefined, undefined]],
-] as const)('a fault on the paths %j at level %i fails by %j', async (path, strictLevel, by) => {
-  const scenario = {
-    cluster: { hosts: { m1: { roles: ['QuorumPeerMain'] } } },
-    matrix: { path },
-    timeline: [
-      { fault: 'fail-call', host: 'm1', method: 'create', path: '${{ matrix.path }}' },
-      { host: 'm1', run: 'zkCli.sh create /x', exit: 'any' },
-      { heal: 'everything' },
-    ],
-  };
-  const runs = await playAll(scenario, { strictLevel });
-  expect(runs.map(({ failure }) => failure?.by)).toEqual(by);
-});
+] as const)(
+  'a fault armed for the paths %j at level %i fails with %j',
+  async (path, strictLevel, by) => {
+    const scenario = {
+      cluster: { hosts: { m1: { roles: ['QuorumPeerMain'] } } },
+      matrix: { path },
+      timeline: [
+        { fault: 'fail-call', host: 'm1', method: 'create', path: '${{ matrix.path }}' },
+        { host: 'm1', run: 'zkCli.sh create /x', exit: 'any' },
+        { heal: 'everything' },
+      ],
+    };
+    const runs = await playAll(scenario, { strictLevel });
+    expect(runs.map(({ failure }) => failure?.by)).toEqual(by);
+  },
+);

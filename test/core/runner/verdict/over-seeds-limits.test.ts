@@ -34,12 +34,15 @@ test.each<[Statistic, number, number, (number | undefined)[], boolean]>([
   ['median', 1, 5, [1, 2, undefined], true],
   ['median', 0, 5, [1, undefined, undefined], false],
   ['most', 0, Number.POSITIVE_INFINITY, [undefined], false],
-])('%s in %d..%d of %j is %s', (statistic, min, max, values, holds) => {
-  const is = { kind: 'quantity', min, max, text: '' } as const;
-  const limit = { measure: 'p.m', statistic, is, at: syntheticSpan('s.yaml') };
-  expect(testLimit(limit, runsWith(values))).toBe(holds);
-});
+])(
+  'the limit that %s is in %d..%d, for the values %j, holds: %s',
+  (statistic, min, max, values, holds) => {
+    const is = { kind: 'quantity', min, max, text: '' } as const;
+    const limit = { measure: 'p.m', statistic, is, at: syntheticSpan('s.yaml') };
+    expect(testLimit(limit, runsWith(values))).toBe(holds);
+  },
+);
 
-test('the seeds without a value can be named', () => {
+test('the seeds without a value can be listed', () => {
   expect(seedsWithoutValue('p.m', runsWith([1, undefined, 3, undefined]))).toEqual([2, 4]);
 });

@@ -71,7 +71,7 @@ beforeAll(() => void vi.spyOn(process, 'emitWarning').mockImplementation(() => {
 afterAll(() => void vi.restoreAllMocks());
 
 test.each(Object.entries(TWINS))(
-  '%s spares its twin',
+  'the strict rule %s fails a vacuous scenario and passes its harmless twin',
   async (rule, [scenario, wrong, harmless]) => {
     const options = { cluster: 'quorate/zookeeper', plugins: [user], strict: true };
     const run = (value: string) => play(`timeline: ${scenario.replace('X', value)}\n`, options);
@@ -80,7 +80,7 @@ test.each(Object.entries(TWINS))(
   },
 );
 
-test('every rule of level 1 has a twin', () => {
+test('every level 1 rule has a harmless twin', () => {
   const rules = Object.entries(STRICT_RULES).flatMap(([rule, level]) => (level === 1 ? rule : []));
   expect([...Object.keys(TWINS), ...TESTED_ELSEWHERE].toSorted()).toEqual(rules.toSorted());
 });

@@ -30,7 +30,7 @@ test.each<[string, ScenarioResult[], number[]]>([
   ['another line', [run([note(EMPTY.code!, 2)]), run([], { exercised: [noteKey(EMPTY)] })], [0, 1]],
   ['a run beside a failed one', [run([], { passed: false }), run([EMPTY])], [0, 0]],
   ['another kind', [run([note('check/some-hosts')]), run([])], [1, 0]],
-])('the notes of %s', (_, runs, counts) => {
+])('notes are settled across %s', (_, runs, counts) => {
   const notes = new NotesOfFile();
   // Twice, since one file must not affect the next.
   for (const _file of [1, 2]) {
@@ -39,7 +39,7 @@ test.each<[string, ScenarioResult[], number[]]>([
   }
 });
 
-test('a note that only informs fails nothing', () => {
+test('an informational note does not fail a strict run', () => {
   expect(applyStrict(run([{ ...EMPTY, isMinor: true }])).passed).toBe(true);
   expect(applyStrict(run([{ ...EMPTY, isMinor: true }, note('check/x')])).failure?.by).toBe(
     'check/x',
@@ -99,7 +99,7 @@ test.each([
     'over-seeds: { measure: zookeeper.without-leader, most: at most 1ms }',
     '',
   ],
-])('`strict` fails by %s: %s, with %s', async (code, text, wrong, right) => {
+])('`strict` fails with %s for %s, given %s', async (code, text, wrong, right) => {
   const cluster = text.includes('QuorumPeerMain') ? ENSEMBLE : LINUX;
   const failureWith = async (value: string) =>
     (await play(`timeline: ${text.replace('X', value)}\n`, { cluster, strict: true })).failure;
@@ -112,7 +112,7 @@ test.each([
   ['[/f]', 1],
   ['[/g, /f]', 1],
 ])(
-  'a check of /f right after a fault, if %s is deleted later, ends with %i',
+  'a check on /f right after a fault, with %s deleted later, exits with %i',
   async (paths, code) => {
     const text = `cluster: ${JSON.stringify(LINUX)}
 matrix: { path: ${paths} }
@@ -138,32 +138,35 @@ test.each([
   ['{ file: /f, host: m2 }', '{ file: /g, host: m2 }', 5],
   ['{ file: /g, host: m2 }', '{ file: /etc/hosts, host: m2 }', undefined],
   ['{ file: /f, host: m2 }', '{ process: sshd, host: m1, is: gone }', undefined],
-])('the last checks %s and %s are too soon in line %s', async (first, second, line) => {
-  const text = `cluster: ${JSON.stringify(LINUX)}
+])(
+  'the final checks %s and %s are reported as too soon at line %s',
+  async (first, second, line) => {
+    const text = `cluster: ${JSON.stringify(LINUX)}
 timeline:
   - { host: m2, run: "touch /f /g; nohup sh -c 'sleep 30; rm /f; sleep 5; touch /f' >/dev/null 2>&1 &" }
   - { fault: power-off, host: m1 }
   - expect: ${first}
   - expect: ${second}\n`;
-  const [run] = await playAll(text, { strict: true });
-  expect(run?.result.failure?.at.line).toBe(line);
-});
+    const [run] = await playAll(text, { strict: true });
+    expect(run?.result.failure?.at.line).toBe(line);
+  },
+);
 
-test('a short limit of time does not fail a true check right after a fault', async () => {
+test('a short time limit does not fail a true check right after a fault', async () => {
   const text = `cluster: ${JSON.stringify({ ...LINUX, limits: { time: '1m' } })}
 timeline: [{ fault: power-off, host: m1 }, { expect: { file: /etc/hosts, host: m2 } }]\n`;
   const [run] = await playAll(text, { strict: true });
   expect(run?.result).toMatchObject({ passed: true, vacuous: [{ code: 'check/too-soon' }] });
 });
 
-test('an excuse needs a reason, and a code that exists', async () => {
+test('`without` on a check requires a reason and an existing code', async () => {
   const text = `timeline:
   - expect: { count: all, is: 3, without: { warning: check/unknwn, because: b } }
   - expect: { count: all, is: 3, without: { warning: check/unknown } }\n`;
   await expect(play(text, { cluster: LINUX })).rejects.toThrow(/`check\/unknown`[\s\S]*because/);
 });
 
-describe('a matrix of which only some cells trigger a rule', () => {
+describe('matrices in which only some cells trigger a rule', () => {
   const text = (commands: string) => `cluster: ${JSON.stringify(LINUX)}
 matrix: { command: ${commands} }
 timeline: [{ host: m1, run: "\${{ matrix.command }}; sleep 1; id" }]
@@ -172,7 +175,7 @@ whenever: { when: { event: process/started, program: uname }, then: { event: pro
   test.each([
     ['[uname, date]', 0],
     ['[hostname, date]', 1],
-  ])('%s ends with %i, also in `playAll` and through shards', async (commands, code) => {
+  ])('the matrix %s exits with %i, also in `playAll` and with shards', async (commands, code) => {
     const runs = await playAll(text(commands), { strict: true });
     expect(runs.map(({ passed }) => passed)).toEqual([true, code === 0]);
     const folder = mkdtempSync(join(tmpdir(), 'quorate-strict-'));
@@ -190,7 +193,7 @@ whenever: { when: { event: process/started, program: uname }, then: { event: pro
   });
 });
 
-test('`grade` warns of a goal that the empty answer meets', async () => {
+test('`grade` warns about a goal that an empty submission meets', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-strict-'));
   const goal = (name: string) => `{ goal: ${name}, holds: { host: m1, run: test -f /${name} } }`;
   const text = `cluster: ${JSON.stringify(LINUX)}

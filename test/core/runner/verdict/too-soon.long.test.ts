@@ -51,14 +51,14 @@ test.each(Object.entries(SHAPES))('only level 3 fails an early check %s', async 
   expect(await verdicts(shape(CUT), 3)).toEqual(['check/false-later']);
 });
 
-test('one cell does not excuse another, and a harmless fault passes', async () => {
+test('one matrix cell does not excuse an early check in another, and a harmless fault passes', async () => {
   const restart = { fault: 'restart', process: 'QuorumPeerMain', host: 'victim' };
   const timeline = ['${{ matrix.hit }}', { ...check, within: '1m' }];
   const scenario = { matrix: { hit: [restart, CUT, DELAY] }, timeline };
   expect(await verdicts(scenario, 3)).toEqual(['passed', 'check/false-later', 'passed']);
 });
 
-test('one round does not excuse another', async () => {
+test('one loop iteration does not excuse an early check in another', async () => {
   const kill = { fault: 'restart', process: 'QuorumPeerMain', host: 'victim' };
   const steps = ['${{ hit }}', { ...check, within: '1m' }];
   const scenario = { timeline: [{ each: { hit: [kill, CUT] }, steps }] };
@@ -81,7 +81,7 @@ test('a final check is watched while the workloads still run', async () => {
   expect(await verdicts(scenario, 3)).toEqual(['check/false-later']);
 });
 
-test('a gap that only the slower pace of the watch causes is no failure', async () => {
+test('a gap caused only by the slower workloads in the replay is not a failure', async () => {
   const eventually = { measure: 'users.longest-gap', is: 'at most 3500ms' };
   const scenario = { workloads, timeline: [{ wait: '3s' }, DELAY], eventually };
   expect(await verdicts(scenario, 3)).toEqual(['passed']);

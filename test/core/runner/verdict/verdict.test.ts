@@ -40,16 +40,16 @@ describe('conclude', () => {
     ['neither a failure nor an interruption', {}, true],
     ['a failure', { failure: failure({}) }, false],
     ['an interruption', { interrupted: true }, false],
-  ])('with %s', (_, changes, passed) => {
+  ])('`conclude` sets `passed` for a run with %s', (_, changes, passed) => {
     expect(conclude(report({ passed: !passed }), changes).passed).toBe(passed);
   });
 
-  test('keeps a failure when an interruption is withdrawn', () => {
+  test('`conclude` keeps a failure when an interruption is withdrawn', () => {
     const stopped = report({ interrupted: true, failure: failure({}) });
     expect(conclude(stopped, { interrupted: false }).passed).toBe(false);
   });
 
-  test('passes a skipped scenario, and keeps the reason', async () => {
+  test('`conclude` passes a skipped scenario, and keeps the reason', async () => {
     const model = await modelOf('skip: later\ntimeline: []');
     const result = skippedResult(model, { seed: 1, executor: 'inline' });
     expect(result).toMatchObject({ passed: true, skipped: 'later' });
@@ -113,11 +113,11 @@ describe('selectFailure', () => {
       { knownFailure, historyFailure: undecided },
       'history/undecided',
     ],
-  ])('when %s', (_, evidence, kind) => {
+  ])('`selectFailure` picks the right result when %s', (_, evidence, kind) => {
     expect(selectFailure({ ...NOTHING, ...evidence })?.failure.kind).toBe(kind);
   });
 
-  test('does not attribute a violated history to the step whose failure it replaces', () => {
+  test('`selectFailure` does not attribute a history violation to the step whose failure it replaces', () => {
     const selected = selectFailure({ ...NOTHING, historyFailure: violation, timelineFailure });
     expect(selected?.failedIn).toEqual(NO_STEPS);
   });
@@ -127,12 +127,12 @@ describe('judgeExecution', () => {
   const fails = { by: 'never', step: undefined, at: AT };
   const expected = failure({ kind: 'never', by: 'never' });
 
-  test('fails with the selected failure', () => {
+  test('`judgeExecution` fails with the selected failure', () => {
     const result = judgeExecution(report({}), undefined, expected);
     expect(result).toMatchObject({ passed: false, failure: expected });
   });
 
-  test('passes with the failure that `fails` names', () => {
+  test('`judgeExecution` passes with the failure that `fails` names', () => {
     const result = judgeExecution(report({ passed: false }), fails, expected);
     expect(result).toMatchObject({
       passed: true,
@@ -144,12 +144,12 @@ describe('judgeExecution', () => {
   test.each([
     ['no failure', undefined],
     ['another failure', failure({})],
-  ])('fails if `fails` meets %s', (_, selected) => {
+  ])('`judgeExecution` fails if `fails` is set and the run ends with %s', (_, selected) => {
     const result = judgeExecution(report({}), fails, selected);
     expect(result).toMatchObject({ passed: false, failure: { kind: 'fails' } });
   });
 
-  test('does not apply `fails` to an interrupted run', () => {
+  test('`judgeExecution` does not apply `fails` to an interrupted run', () => {
     const result = judgeExecution(report({ interrupted: true }), fails, undefined);
     expect(result).toMatchObject({ passed: false, failure: undefined });
   });
@@ -184,11 +184,14 @@ describe('settleNotes', () => {
     ['check/job-running', 2, passes, ['await-jobs'], []],
     ['check/job-running', 2, fails, ['await-jobs'], ['check/harm-pending']],
     ['check/unknown', 2, passes, [], ['check/unknown']],
-  ] as const)('settles %s at level %s, case %#', async (code, level, replayed, replays, notes) => {
-    expect(await judge(code, level, replayed)).toEqual({ replays, notes });
-  });
+  ] as const)(
+    '`settleNotes` settles %s at level %s (case %#)',
+    async (code, level, replayed, replays, notes) => {
+      expect(await judge(code, level, replayed)).toEqual({ replays, notes });
+    },
+  );
 
-  test('keeps the notes of a run that cannot be replayed', async () => {
+  test('`settleNotes` keeps the notes of a run that cannot be replayed', async () => {
     const noted = report({ vacuous: [note('check/too-soon')] });
     expect(await settleNotes(noted, await modelOf(CHECKED), { strictLevel: 2 })).toEqual(noted);
   });
@@ -202,12 +205,15 @@ describe('settleNotes', () => {
     ['a strict run without checks', UNCHECKED, { strictLevel: 1 }, ['check/no-checks']],
     ['an ordinary run without checks', UNCHECKED, {}, []],
     ['a strict run of a part of the timeline', UNCHECKED, { strictLevel: 1, isPartial: true }, []],
-  ] as const)('notes how the scenario is run: %s', async (_, text, circumstances, codes) => {
-    const { vacuous } = await settleNotes(report({}), await modelOf(text), circumstances);
-    expect(vacuous.map(({ code }) => code)).toEqual(codes);
-  });
+  ] as const)(
+    '`settleNotes` adds notes about how the scenario is run: %s',
+    async (_, text, circumstances, codes) => {
+      const { vacuous } = await settleNotes(report({}), await modelOf(text), circumstances);
+      expect(vacuous.map(({ code }) => code)).toEqual(codes);
+    },
+  );
 
-  test('has clients try every moment only from level 2', async () => {
+  test('`settleNotes` has clients try every moment only at level 2 and above', async () => {
     const model = await modelOf(CHECKED);
     const tries = ([undefined, 1, 2] as const).map((level) => preparedForLevel(model, level));
     expect(tries.map(({ triesAllMoments }) => triesAllMoments)).toEqual([
@@ -241,21 +247,21 @@ describe('SuiteJudge', () => {
     ['check/harm-pending', 1, false],
     ['check/harm-pending', 2, true],
     ['check/job-running', 2, false],
-  ] as const)('applies the strict rules: %s at level %s', (code, level, isFailure) => {
+  ] as const)('`SuiteJudge` applies the strict rules: %s at level %s', (code, level, isFailure) => {
     for (const isShard of [false, true])
       expect(failuresOf([noted(code)], level, isShard)).toEqual([isFailure ? code : undefined]);
   });
 
-  test('fails the last seed for a check that was empty with every seed', () => {
+  test('`SuiteJudge` fails the last seed for a check that was vacuous with every seed', () => {
     expect(failuresOf([noted(EMPTY), noted(EMPTY)], 1)).toEqual([undefined, EMPTY]);
   });
 
-  test('drops that note before the strict rules if another seed refutes it', () => {
+  test('`SuiteJudge` drops a vacuous note before the strict rules if another seed refutes it', () => {
     const refuting = report({ exercised: [noteKey(note(EMPTY))] });
     expect(failuresOf([refuting, noted(EMPTY)], 1)).toEqual([undefined, undefined]);
   });
 
-  test('keeps that note in the merge although a shard has failed a run by another strict rule', () => {
+  test('`SuiteJudge` keeps a vacuous note in the merge even if a shard failed a run by another strict rule', () => {
     const both = report({ vacuous: [note('check/unknown'), note(EMPTY)] });
     const place: RunPlace = {
       strictLevel: 1,
@@ -269,12 +275,12 @@ describe('SuiteJudge', () => {
 
   const unseen = () => report({ sightings: [NEVER_HELD] });
 
-  test('fails the last seed for a `sometimes` that held with no seed', () => {
+  test('`SuiteJudge` fails the last seed for a `sometimes` that never held', () => {
     expect(failuresOf([unseen(), unseen()])).toEqual([undefined, 'sometimes']);
     expect(failuresOf([report({ sightings: [HELD] }), unseen()])).toEqual([undefined, undefined]);
   });
 
-  test('leaves what depends on all seeds to the merge if it judges a shard', () => {
+  test('`SuiteJudge` defers checks that need all seeds to the merge when judging a shard', () => {
     expect(failuresOf([unseen(), unseen()], 1, true)).toEqual([undefined, undefined]);
     expect(failuresOf([noted(EMPTY), noted(EMPTY)], 1, true)).toEqual([undefined, undefined]);
   });

@@ -48,7 +48,7 @@ const FILES = {
   }),
 };
 
-it('lists keys that are not simulated, and shows what may be wrong first', async () => {
+it('validation lists unsimulated properties, with the suspicious ones first', async () => {
   const { code, stdout, stderr } = await validate(FILES);
   const said = stdout + stderr;
   expect(code, said).toBe(0);
@@ -64,7 +64,7 @@ it('lists keys that are not simulated, and shows what may be wrong first', async
   expect(said.match(/start-dfs\.sh/g)).toHaveLength(1);
 });
 
-it('gives one annotation on GitHub for all keys of a file that are not simulated', async () => {
+it('all unsimulated properties in a file share one GitHub annotation', async () => {
   const argv = ['validate', '.', '--reporter', 'github-actions'];
   const { stdout } = await quorate(argv, {}, folderOf(FILES));
   const titles = [...stdout.matchAll(/^::warning .*title=([\w/-]+)/gm)].map(([, title]) => title);
@@ -72,7 +72,7 @@ it('gives one annotation on GitHub for all keys of a file that are not simulated
   expect(titles.length).toBeLessThan(15);
 });
 
-it('reads zookeeper-env.sh, and starts NodeManagers with services of other software', async () => {
+it("a distribution's zookeeper-env.sh is read, and NodeManagers start with third-party services", async () => {
   const scenario = `
 cluster: ./cluster.yaml
 start: configured
@@ -85,7 +85,7 @@ timeline:
   expect(code, stdout).toBe(0);
 });
 
-it('says which file decides where a daemon runs, and which quorum has no server', async () => {
+it('validation says which file places a daemon, and which quorum address has no server', async () => {
   const { code, stdout, stderr } = await validate({
     'roles.yaml':
       'hosts: { m1: { roles: [NameNode] }, m2: {} }\nconf: { core-site.xml: { fs.defaultFS: "hdfs://m2" } }\n',

@@ -16,7 +16,7 @@ const FILES = {
 const cluster = (conf: string): string =>
   `plugins: [./orders.ts]\nhosts: { m1: { roles: OrderDesk } }\nconf:\n  orders.yaml: ${conf}\n`;
 
-it('tells wrong values with line and column, all at once', async () => {
+it('all invalid values in a document are reported at once, with line and column', async () => {
   const { code, stdout, stderr } = await validate({
     ...FILES,
     'cluster.yaml': cluster('./orders.yaml'),
@@ -32,7 +32,7 @@ it('tells wrong values with line and column, all at once', async () => {
   expect(said).toMatch(/orders\.yaml:4:29 [\s\S]*?did you mean `small`\?/);
 });
 
-it('checks the values that a cluster changes, at their place in the cluster file', async () => {
+it('values that a cluster overrides are validated at their location in the cluster file', async () => {
   const { code, stdout, stderr } = await validate({
     ...FILES,
     'cluster.yaml': cluster('[./orders.yaml, { port: 70000, stock: { lamp: { pieces: 2 } } }]'),
@@ -43,7 +43,7 @@ it('checks the values that a cluster changes, at their place in the cluster file
   expect(stdout + stderr).toContain('1 problem');
 });
 
-it('tells a schema that cannot be read', async () => {
+it('an unreadable schema is reported', async () => {
   const { code, stdout, stderr } = await validate({
     'orders.ts': FILES['orders.ts'],
     'cluster.yaml': cluster('{ port: 1, stock: {} }'),

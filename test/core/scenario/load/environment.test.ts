@@ -35,8 +35,8 @@ done
 [ -d /nowhere ] || ZOO_LOG_DIR=/var/log/zk
 `;
 
-describe('an environment file is a shell script', () => {
-  it('runs hadoop-env.sh and java.env before each command, with loops, tests and commands', async () => {
+describe('environment files', () => {
+  it('hadoop-env.sh and java.env run before each command, including their loops, tests and commands', async () => {
     const { code, stdout } = await run({
       'cluster.yaml': `
 plugins: [zookeeper, hdfs-ha]
@@ -62,7 +62,7 @@ timeline:
     expect(code, stdout).toBe(0);
   });
 
-  it('has the software in the folders that it names', async () => {
+  it('the software is installed in the directories that an environment file names', async () => {
     const { code, stdout } = await run({
       'hadoop-env.sh': 'export HADOOP_CONF_DIR=/etc/hadoop/conf\nHDFS_NAMENODE_USER=root\n',
       'profile.sh': 'export HADOOP_HOME="/opt/hadoop"\nZK_HOME=/srv/zk/\n',

@@ -67,13 +67,13 @@ timeline:
   - { host: m1, run: zkServer.sh status, exit: ${exit}, expect: { output: { contains: "${said}" } } }
 `;
 
-describe('configuration files as people save them', () => {
-  it('are read as Hadoop reads them', async () => {
+describe('real-world configuration files', () => {
+  it('real-world configuration files are parsed as Hadoop parses them', async () => {
     const { code, stdout } = await run(SAVED);
     expect(code, stdout).toBe(0);
   });
 
-  it('zkServer.sh status does what its grep and sed do', async () => {
+  it('zkServer.sh status handles trailing spaces and CRLF as its real grep and sed do', async () => {
     const { code, stdout } = await run({
       'blanks.cfg': ZOO_CFG.replaceAll('\n', '  \n'),
       'windows.cfg': ZOO_CFG.replaceAll('\n', '\r\n'),
@@ -83,7 +83,7 @@ describe('configuration files as people save them', () => {
     expect(code, stdout).toBe(0);
   });
 
-  it('a server finds its myid in a dataDir with a blank behind it', async () => {
+  it('a server finds its myid when dataDir has a trailing space', async () => {
     const servers = [1, 2, 3].map((id) => `server.${id}=m${id}:2888:3888\n`);
     const { code, stdout } = await run({
       'zoo.cfg': `${ZOO_CFG.replace('dataDir=/data', 'dataDir=/data ')}${servers.join('')}`,
@@ -94,7 +94,7 @@ describe('configuration files as people save them', () => {
     expect(code, stdout).toBe(0);
   });
 
-  it('that cannot be read are told with the reason', async () => {
+  it('an unreadable configuration file is reported with the reason', async () => {
     const { code, stdout, stderr } = await validate({
       'cluster.yaml': 'plugins: [zookeeper, hdfs-ha]\nhosts: [m1]\nconf: ./etc\n',
       'etc/hdfs-site.xml': latin(

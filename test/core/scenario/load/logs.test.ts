@@ -61,26 +61,26 @@ const SITE =
   '<configuration><property><name>fs.defaultFS</name><value>hdfs://a:9000</value></property></configuration>\n';
 
 describe('logs and reports', () => {
-  it('say whom a server misses, what it cannot read, and that its disk is full', async () => {
+  it('logs say which peer a server cannot reach, what it cannot read, and that its disk is full', async () => {
     const files = { 'alone.yaml': ALONE, 'unread.yaml': NO_SNAPSHOT, 'open.yaml': EVERYWHERE };
     const { code, stdout } = await run(files);
     expect(code, stdout).toBe(0);
   });
 
-  it('quote the reason for which a process ended', async () => {
+  it('a report quotes the reason why a process exited', async () => {
     const { code, stdout } = await run({ 'new.yaml': NOT_FORMATTED });
     expect(code).toBe(1);
     expect(stdout).toContain('storage directory does not exist or is not accessible.');
   });
 
-  it('quote what a process says that is stuck', async () => {
+  it('a report quotes the output of a stuck process', async () => {
     const leader = '  - { expect: { count: leader QuorumPeerMain, is: 1 }, within: 5s }\n';
     const { code, stdout } = await run({ 'stuck.yaml': ALONE + leader }, '-v');
     expect(code).toBe(1);
     expect(stdout).toMatch(/log +b QuorumPeerMain warned last:[\s\S]*Cannot open channel to/);
   });
 
-  it('suggest the command that was meant', async () => {
+  it('a report suggests the intended command', async () => {
     const typo = EVERYWHERE.replace(/ {2}- \{ expect.*/, '  - { host: a, run: zkSever.sh status }');
     const { code, stdout } = await run({ 'typo.yaml': typo });
     expect(code).toBe(1);
@@ -88,7 +88,7 @@ describe('logs and reports', () => {
   });
 });
 
-it('takes the list of workers by its old name', async () => {
+it('the workers file is accepted under its old name', async () => {
   const files = { 'etc/core-site.xml': SITE, 'etc/slaves': 'b\r\n', 'old.yaml': OLD_FOLDER };
   const { code, stdout } = await run(files);
   expect(code, stdout).toBe(0);

@@ -60,18 +60,18 @@ timeline:
   - { expect: { log: NameNode, host: m1, contains: "Problem binding to [m2:9000] java.net.BindException: Cannot assign requested address" } }
 `;
 
-describe('names resolve as on Linux', () => {
-  it('takes full and short names, aliases, any letter case and digits first', async () => {
+describe('name resolution', () => {
+  it('full names, short names, aliases, any letter case and leading digits all resolve', async () => {
     const { code, stdout } = await run({ 'names.yaml': NAMES });
     expect(code, stdout).toBe(0);
   });
 
-  it('believes /etc/hosts, and listens only on addresses of the own host', async () => {
+  it("name resolution follows /etc/hosts, and a process can bind only its own host's addresses", async () => {
     const { code, stdout } = await run({ 'debian.yaml': WRONG_HOSTS, 'foreign.yaml': FOREIGN });
     expect(code, stdout).toBe(0);
   });
 
-  it('refuses a host that has only digits for a name', async () => {
+  it('an all-digit host name is rejected', async () => {
     const { code, stdout, stderr } = await validate({ 'cluster.yaml': 'hosts: ["12", m_2]\n' });
     expect(code).toBe(2);
     expect(stdout + stderr).toContain('cluster.yaml:1:9  `12` is not a valid name');

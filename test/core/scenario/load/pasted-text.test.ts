@@ -20,7 +20,7 @@ test.each([
   ['steps:\n  - { host:_m1 }\n', ['yaml/special-space 2:12']],
   ['steps:\n  - { host: m1,_run: jps }\n', ['yaml/special-space 2:16']],
   ['steps:\n\u3000\u3000- wait: 1s\n', ['yaml/special-space 2:1']],
-])('%j is refused', (text, expected) => {
+])('the pasted text %j is rejected', (text, expected) => {
   expect(problemsOf(text)).toEqual(expected);
 });
 
@@ -33,10 +33,10 @@ test.each([
   'name: a\n# _\nseed: 1\n',
   'name: a\r',
   'name: a\r\nseed: 1\r\n',
-])('%j is content', (text) => {
+])('the pasted text %j is accepted as content', (text) => {
   expect(problemsOf(text)).toEqual([]);
 });
 
-test('nothing is reported after a bracket that is never closed', () => {
+test('no further errors are reported after an unclosed bracket', () => {
   expect(problemsOf('a: [1, 2\nb: @c\nd: "\\q"\n')).toEqual(['yaml/syntax 1:4']);
 });

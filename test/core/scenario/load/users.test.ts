@@ -69,12 +69,12 @@ eventually:
 `;
 
 describe('service users', () => {
-  it('run the daemons that hadoop-env.sh gives them, and own their files', async () => {
+  it('service users run the daemons that hadoop-env.sh assigns to them, and own their files', async () => {
     const { code, stdout } = await run({ 'users.yaml': SERVICE_USERS });
     expect(code, stdout).toBe(0);
   });
 
-  it('own HDFS, and workloads may still write there', async () => {
+  it('a service user owns HDFS, and workloads can still write to it', async () => {
     const { code, stdout } = await run({ 'workloads.yaml': WORKLOADS });
     expect(code, stdout).toBe(0);
   });

@@ -86,7 +86,7 @@ const MISTAKES: readonly (readonly [string, Files, string, string])[] = [
 ];
 
 describe('validate', () => {
-  it.each(MISTAKES)('%s', async (_, files, place, said) => {
+  it.each(MISTAKES)('`validate` warns about %s', async (_, files, place, said) => {
     const { code, stdout } = await validate(files);
     expect(code).toBe(0);
     expect(stdout).toContain(place);
@@ -94,7 +94,7 @@ describe('validate', () => {
     expect(stdout).not.toContain('conf/unknown-key');
   });
 
-  it('names what the shell does not have in a script, with its line', async () => {
+  it('`validate` reports an unsupported shell feature in a script, with its line', async () => {
     const { stdout } = await validate({
       'cluster.yaml':
         'plugins: [zookeeper, hdfs-ha]\nhosts: [m1]\nconf: { hadoop-env.sh: ./hadoop-env.sh }\n',
@@ -103,7 +103,7 @@ describe('validate', () => {
     expect(stdout).toMatch(/hadoop-env\.sh:3:\d+ .*does not have this: coproc/);
   });
 
-  it('suggests the option that takes the value, and the command that exists', async () => {
+  it('`validate` suggests the option that accepts the value, and an existing command', async () => {
     const { stdout } = await validate({
       'steps.yaml': `name: words
 cluster: { plugins: [zookeeper], hosts: [m1, m2, m3] }
@@ -119,7 +119,7 @@ timeline:
     }
   });
 
-  it('sees all users that one line exports', async () => {
+  it('`validate` recognizes several user variables exported on one line', async () => {
     const { stdout } = await validate({
       'cluster.yaml':
         'plugins: [zookeeper, hdfs-ha]\nhosts: [m1]\nconf: { core-site.xml: { fs.defaultFS: "hdfs://m1:9000" }, hadoop-env.sh: ./hadoop-env.sh }\n',

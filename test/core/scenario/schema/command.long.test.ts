@@ -28,7 +28,7 @@ export default definePlugin({
 `;
 
 describe('quorate schema', () => {
-  test('prints the schema that the package holds, without the definition of a steps file', async () => {
+  test('`quorate schema` prints the packaged schema, without the steps file definition', async () => {
     const { code, stdout, stderr } = await quorate(['schema', 'scenario'], {}, folder);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     const { definitions, ...root } = JSON.parse(stdout);
@@ -38,7 +38,7 @@ describe('quorate schema', () => {
     expect([...named(definitions), 'steps-file'].sort()).toEqual(named(packaged.definitions));
   });
 
-  test('knows the plugins of the cluster that it is given', async () => {
+  test("`quorate schema` includes the given cluster's plugins", async () => {
     writeFileSync(join(folder, 'clerk.ts'), PLUGIN);
     writeFileSync(join(folder, 'cluster.yaml'), 'hosts: [m1]\nplugins: [./clerk.ts]\n');
     const { code, stdout } = await quorate(['schema', 'scenario', folder]);
@@ -51,7 +51,7 @@ describe('quorate schema', () => {
     expect(validate(scenario({ fault: 'expire-session' }))).toBe(false);
   });
 
-  test('writes the schemas into a folder, which it creates', async () => {
+  test('`quorate schema` creates the output directory and writes the schemas to it', async () => {
     const out = join(folder, 'for', 'editors');
     const { code, stdout } = await quorate(['schema', 'clusters/zk-ensemble', '--out', out]);
     expect(code).toBe(0);
@@ -74,10 +74,13 @@ describe('quorate schema', () => {
       'there is no plugin `zokeeper`',
     ],
   };
-  test.each(Object.keys(wrong))('exits with 2 and gives a hint for %s', async (name) => {
-    const [parameters, text] = wrong[name]!;
-    const { code, stdout, stderr } = await quorate(['schema', ...parameters]);
-    expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
-    expect(stderr).toContain(text);
-  });
+  test.each(Object.keys(wrong))(
+    '`quorate schema` exits with status 2 and gives a hint for %s',
+    async (name) => {
+      const [parameters, text] = wrong[name]!;
+      const { code, stdout, stderr } = await quorate(['schema', ...parameters]);
+      expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
+      expect(stderr).toContain(text);
+    },
+  );
 });

@@ -22,7 +22,7 @@ async function problems(kind: string, text: string): Promise<Pick<Mark, 'marked'
 }
 
 describe('completion', () => {
-  test('offers the verbs in a step, and what each means', async () => {
+  test('completion offers the verbs in a step, with their descriptions', async () => {
     const items = await editor.complete('scenario', `${HEAD}  - |`);
     const labels = items.map(({ label }) => label);
     expect(labels.slice(0, 3)).toEqual(['run', 'type', 'transcript']);
@@ -32,7 +32,7 @@ describe('completion', () => {
     expect(JSON.stringify(run?.documentation)).toContain('Types command lines');
   });
 
-  test('offers the modifiers of the verb and no others, and no second verb', async () => {
+  test("completion offers only the current verb's modifiers, and no second verb", async () => {
     const labels = await offered('scenario', `${HEAD}  - run: jps\n    |`);
     expect(labels).toEqual(expect.arrayContaining(['host', 'expect', 'within', 'exit', 'as']));
     for (const other of ['run', 'wait', 'content', 'for', 'repeat']) {
@@ -40,7 +40,7 @@ describe('completion', () => {
     }
   });
 
-  test('offers the faults, and the options of the one that is named', async () => {
+  test("completion offers the faults, and the selected fault's options", async () => {
     const faults = await offered('scenario', `${HEAD}  - fault: |`);
     expect(faults).toEqual(expect.arrayContaining(['kill', 'partition', 'disk', 'expire-session']));
     const options = await offered('scenario', `${HEAD}  - fault: disk\n    |`);
@@ -54,7 +54,7 @@ describe('completion', () => {
     ]);
   });
 
-  test('offers checks, the options of one, and the fields of an event', async () => {
+  test("completion offers checks, the selected check's options, and an event's fields", async () => {
     const checks = await offered('scenario', `${HEAD}  - expect:\n      |`);
     expect(checks).toEqual(expect.arrayContaining(['znode', 'count', 'role', 'event', 'not']));
     const znode = await offered('scenario', `${HEAD}  - expect:\n      - znode: /a\n        |`);
@@ -65,13 +65,13 @@ describe('completion', () => {
     );
   });
 
-  test('offers roles with their states for a selector, and no booleans', async () => {
+  test('completion offers roles with their states for a selector, and no booleans', async () => {
     const labels = await offered('scenario', `${HEAD}  - run: jps\n    host: |`);
     expect(labels).toEqual(expect.arrayContaining(['all', 'leader QuorumPeerMain']));
     expect(await offered('scenario', `${HEAD}  - run: jps\n    note: |`)).toEqual([]);
   });
 
-  test('offers the keys of zoo.cfg with their defaults', async () => {
+  test('completion offers the zoo.cfg properties with their defaults', async () => {
     const items = await editor.complete('cluster', 'hosts: [m1]\nconf:\n  zoo.cfg:\n    |');
     const inserted = new Map(items.map(({ label, insertText }) => [label, insertText]));
     expect([...inserted.keys()]).toEqual(expect.arrayContaining(['tickTime', 'dataDir']));
@@ -80,7 +80,7 @@ describe('completion', () => {
 });
 
 describe('hover', () => {
-  test('shows the description of a keyword, and an example', async () => {
+  test("hover shows a keyword's description and an example", async () => {
     const shown = await editor.hover(
       'scenario',
       `${HEAD}  - host: m1\n    wi|thin: 5s\n    run: jps`,
@@ -90,7 +90,7 @@ describe('hover', () => {
     expect(shown).toContain('```yaml\nwithin: 1s..6s\n```');
   });
 
-  test('shows unit and default of a configuration key', async () => {
+  test("hover shows a configuration property's unit and default", async () => {
     const shown = await editor.hover(
       'cluster',
       'hosts: [m1]\nconf:\n  zoo.cfg:\n    tick|Time: 2000',
@@ -100,7 +100,7 @@ describe('hover', () => {
     expect(shown).toContain('In milliseconds. Default: `3000`.');
   });
 
-  test('shows what a fault does, and what an option is for', async () => {
+  test('hover shows what a fault does, and what an option is for', async () => {
     const fault = await editor.hover('scenario', `${HEAD}  - fault: k|ill\n    process: x`);
     expect(fault).toContain('* `kill`: Kills a process with SIGKILL.');
     const option = `${HEAD}  - { fault: delay, b|y: 5ms, between: [m1, rest] }`;
@@ -109,21 +109,21 @@ describe('hover', () => {
     );
   });
 
-  test('shows the sentence of an event in reports', async () => {
+  test('hover shows how an event is worded in reports', async () => {
     const event = `${HEAD}  - expect: { event: zookeeper/el|ected, leader: 1 }`;
     expect(await editor.hover('scenario', event)).toContain('elected server <leader>');
   });
 });
 
 describe('problems', () => {
-  test('a valid file has none', async () => {
+  test('the editor reports no problems in a valid file', async () => {
     const text = `${HEAD}  - { host: m1, run: jps, expect: 0 }\n  - { wait: "\${{ params.x }}" }\n`;
     expect(await problems('scenario', text)).toEqual([]);
     const cluster = 'hosts: { m1: , m2: {} }\nconf: { zoo.cfg: { tickTime: 2000 } }\n';
     expect(await problems('cluster', cluster)).toEqual([]);
   });
 
-  test('a misspelt modifier is marked, with the allowed ones', async () => {
+  test('the editor marks a misspelt modifier, and lists the allowed ones', async () => {
     expect(await problems('scenario', `${HEAD}  - { host: m1, run: jps, whitin: 5s }`)).toEqual([
       {
         marked: 'whitin',
@@ -132,7 +132,7 @@ describe('problems', () => {
     ]);
   });
 
-  test('a modifier of another verb says what to do instead', async () => {
+  test("the editor explains what to use instead of another verb's modifier", async () => {
     const text = `${HEAD}  - { expect: { znode: /a, exists: true }, host: m1 }`;
     expect(await problems('scenario', text)).toEqual([
       {
@@ -142,13 +142,13 @@ describe('problems', () => {
     ]);
   });
 
-  test('a misspelt verb is marked', async () => {
+  test('the editor marks a misspelt verb', async () => {
     expect(await problems('scenario', `${HEAD}  - { host: m1, rnu: jps }`)).toEqual([
       { marked: 'rnu', message: expect.stringContaining('A step has one verb: `run`') },
     ]);
   });
 
-  test('of two verbs the second is marked', async () => {
+  test('the editor marks the second of two verbs', async () => {
     expect(await problems('scenario', `${HEAD}  - { host: m1, run: jps, wait: 5s }`)).toEqual([
       {
         marked: 'wait',
@@ -157,39 +157,39 @@ describe('problems', () => {
     ]);
   });
 
-  test('an invalid choice lists the valid ones', async () => {
+  test('the editor lists the valid values for an invalid choice', async () => {
     expect(await problems('scenario', `${HEAD}  - { fault: disk, host: m1, is: hugn }`)).toEqual([
       { marked: 'hugn', message: expect.stringMatching(/"full", "slow", "hung", "failing"/) },
     ]);
   });
 
-  test('a duration without a unit shows the format', async () => {
+  test('the editor shows the format for a duration without a unit', async () => {
     expect(await problems('cluster', 'hosts: [m1]\nnetwork: { latency: 5 }')).toEqual([
       { marked: '5', message: expect.stringContaining('A duration with its unit: `500us`') },
     ]);
   });
 
-  test('an invalid option of a check is marked', async () => {
+  test('the editor marks an invalid check option', async () => {
     const text = `${HEAD}  - expect: { znode: /a, exist: true }`;
     expect(await problems('scenario', text)).toEqual([
       { marked: 'exist', message: expect.stringContaining('`znode` takes `exists`') },
     ]);
   });
 
-  test('an invalid field of an event is marked', async () => {
+  test('the editor marks an invalid event field', async () => {
     const text = `${HEAD}  - expect: { event: zookeeper/elected, ledaer: 1 }`;
     expect(await problems('scenario', text)).toEqual([
       { marked: 'ledaer', message: expect.stringContaining('takes `leader`, `round`') },
     ]);
   });
 
-  test('an invalid value of a configuration key is marked', async () => {
+  test('the editor marks an invalid property value', async () => {
     expect(await problems('cluster', 'hosts: [m1]\nconf: { zoo.cfg: { tickTime: fast } }')).toEqual(
       [{ marked: 'fast', message: 'An integer.' }],
     );
   });
 
-  test('a cluster key in a scenario says where it belongs', async () => {
+  test('the editor says where a cluster key belongs if it appears in a scenario', async () => {
     expect(await problems('scenario', `hosts: [m1]\n${HEAD}  - wait: 1s`)).toEqual([
       { marked: 'hosts', message: expect.stringContaining('`cluster: { extends: …, … }`') },
     ]);

@@ -110,32 +110,46 @@ const STEPS: Readonly<Record<string, readonly string[]>> = {
 };
 
 describe('keys of a scenario', () => {
-  test.each(entries(SCENARIO_KEYWORDS, SCENARIO_KEYS))('%s', async (name, { example }) => {
-    await isRight(scenario(WITH[name] ?? [example], STEPS[name] ?? []));
-  });
+  test.each(entries(SCENARIO_KEYWORDS, SCENARIO_KEYS))(
+    'the example for the scenario key %s is valid',
+    async (name, { example }) => {
+      await isRight(scenario(WITH[name] ?? [example], STEPS[name] ?? []));
+    },
+  );
 });
 
 describe('keys of a cluster', () => {
-  test.each(entries(CLUSTER_KEYWORDS, CLUSTER_KEYS))('%s', async (name, { example }) => {
-    const own = ['hosts', 'extends', 'source'].includes(name) ? [] : ['hosts: { m1: {}, m2: {} }'];
-    if (name === 'programs') own.push('plugins: node');
-    const text = example.replace('../zk-ensemble/cluster.yaml', './cluster.yaml');
-    await isRight([...own, text.replace(', ./scheduler.ts', '')].join('\n'));
-  });
-  test.each(entries(HOST_KEYWORDS))('of a host: %s', async (_, { example }) => {
-    await isRight(`hosts: { "m[1:2]": {}, m2: { ${example} } }\n`);
-  });
+  test.each(entries(CLUSTER_KEYWORDS, CLUSTER_KEYS))(
+    'the example for the cluster key %s is valid',
+    async (name, { example }) => {
+      const own = ['hosts', 'extends', 'source'].includes(name)
+        ? []
+        : ['hosts: { m1: {}, m2: {} }'];
+      if (name === 'programs') own.push('plugins: node');
+      const text = example.replace('../zk-ensemble/cluster.yaml', './cluster.yaml');
+      await isRight([...own, text.replace(', ./scheduler.ts', '')].join('\n'));
+    },
+  );
+  test.each(entries(HOST_KEYWORDS))(
+    'the example for the host key %s is valid',
+    async (_, { example }) => {
+      await isRight(`hosts: { "m[1:2]": {}, m2: { ${example} } }\n`);
+    },
+  );
 });
 
 describe('keys of a file of steps', () => {
-  test.each(entries(STEPS_FILE_KEYWORDS))('%s', async (name, { example }) => {
-    const own = name === 'steps' ? 'params: { pause: 5s }' : 'steps: [{ wait: 1s }]';
-    await isRight(`${own}\n${example}\n`);
-  });
+  test.each(entries(STEPS_FILE_KEYWORDS))(
+    'the example for the steps file key %s is valid',
+    async (name, { example }) => {
+      const own = name === 'steps' ? 'params: { pause: 5s }' : 'steps: [{ wait: 1s }]';
+      await isRight(`${own}\n${example}\n`);
+    },
+  );
 });
 
 describe('keys of a step', () => {
-  test.each(entries(VERBS))('%s', async (_, { example }) => {
+  test.each(entries(VERBS))('the example for the verb %s is valid', async (_, { example }) => {
     await isRight(scenario([], [example]));
   });
 
@@ -144,9 +158,12 @@ describe('keys of a step', () => {
       ([name, word]) => [`${name} beside ${verb}`, name, word, verb] as const,
     ),
   );
-  test.each(modifiers)('%s', async (_title, name, { example }, verb) => {
-    await isRight(scenario([], [beside(verb, name, example)]));
-  });
+  test.each(modifiers)(
+    'the example for the modifier %s is valid',
+    async (_title, name, { example }, verb) => {
+      await isRight(scenario([], [beside(verb, name, example)]));
+    },
+  );
 });
 
 /** The minimal step of each verb, and the other keys that a modifier needs. */
@@ -180,32 +197,41 @@ function beside(verb: Verb, name: string, example: string): string {
 }
 
 describe('keys inside values', () => {
-  test.each(entries(MATCHER_KEYWORDS))('matcher: %s', async (_, { example }) => {
-    await isRight(scenario([], [`{ host: m1, run: jps, expect: { ${example} } }`]));
-  });
-  test.each(entries(RESULT_KEYWORDS))('result: %s', async (_, { example }) => {
-    await isRight(scenario([], [`{ host: m1, run: jps, expect: { ${example} } }`]));
-  });
-  test.each(entries(COMBINATOR_KEYWORDS))('check: %s', async (_, { example }) => {
-    await isRight(scenario([], [`{ expect: { ${example} } }`]));
-  });
+  test.each(entries(MATCHER_KEYWORDS))(
+    'the example for the matcher %s is valid',
+    async (_, { example }) => {
+      await isRight(scenario([], [`{ host: m1, run: jps, expect: { ${example} } }`]));
+    },
+  );
+  test.each(entries(RESULT_KEYWORDS))(
+    'the example for the result key %s is valid',
+    async (_, { example }) => {
+      await isRight(scenario([], [`{ host: m1, run: jps, expect: { ${example} } }`]));
+    },
+  );
+  test.each(entries(COMBINATOR_KEYWORDS))(
+    'the example for the check key %s is valid',
+    async (_, { example }) => {
+      await isRight(scenario([], [`{ expect: { ${example} } }`]));
+    },
+  );
 });
 
-describe('definitions of the plugins', () => {
+describe('plugin definitions', () => {
   const faults = [...registry.faults].map(([name, { definition }]) => [name, definition] as const);
-  test.each(faults)('fault %s', async (_, { example }) => {
+  test.each(faults)('the example for the fault %s is valid', async (_, { example }) => {
     await isRight(scenario([], [toFlowYaml(example)]));
   });
   const workloads = [...registry.workloads].map(
     ([name, piece]) => [name, piece.definition] as const,
   );
-  test.each(workloads)('workload %s', async (_, { example }) => {
+  test.each(workloads)('the example for the workload %s is valid', async (_, { example }) => {
     await isRight(scenario([`workloads: { own: ${toFlowYaml(example)} }`], []));
   });
   const checks = [...registry.expectations].map(
     ([name, piece]) => [name, piece.definition] as const,
   );
-  test.each(checks)('expectation %s', async (_, { example }) => {
+  test.each(checks)('the example for the check %s is valid', async (_, { example }) => {
     await isRight(scenario([], [`{ expect: ${toFlowYaml(example)} }`]));
   });
 });

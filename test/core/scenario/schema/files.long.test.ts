@@ -94,7 +94,7 @@ const CONFIG = '**/quorate.config.yaml';
 
 describe('valid files are accepted', () => {
   test.each(globSync('clusters/**/*.yaml', { ignore: [CONFIG] }).sort())(
-    '%s, by the schema it names',
+    '%s is accepted by the schema that it references',
     (file) => {
       const validate = namedSchema(file);
       expect(validate(readValue(file)), said(validate.errors).join('\n')).toBe(true);
@@ -105,19 +105,22 @@ describe('valid files are accepted', () => {
     'test/fixtures/scenarios/*.yaml',
     'test/fixtures/expand/**/*.yaml',
   ]).sort();
-  test.each(others)('%s', (file) => {
+  test.each(others)('%s is accepted by the packaged schema', (file) => {
     const value = readValue(file);
     const validate = packagedValidator(`${kindOf(value)}.json`);
     expect(validate(value), said(validate.errors).join('\n')).toBe(true);
   });
-  test.each(globSync('test/core/scenario/validate/good/*.yaml').sort())('%s', (file) => {
-    const value = readValue(file);
-    const validate = small[kindOf(value)];
-    expect(validate(value), said(validate.errors).join('\n')).toBe(true);
-  });
+  test.each(globSync('test/core/scenario/validate/good/*.yaml').sort())(
+    'the fixture %s is accepted by its schema',
+    (file) => {
+      const value = readValue(file);
+      const validate = small[kindOf(value)];
+      expect(validate(value), said(validate.errors).join('\n')).toBe(true);
+    },
+  );
 });
 
-test('every file below clusters/ begins with the line by which an editor finds its schema', () => {
+test('every file under clusters/ starts with a schema comment for editors', () => {
   // The configuration of a role has a schema of its own.
   const roles = ['clusters/custom-role/orders.yaml'];
   const wrong = globSync('clusters/**/*.yaml', { ignore: [...roles, CONFIG] }).filter((file) => {
@@ -132,14 +135,14 @@ test('every file below clusters/ begins with the line by which an editor finds i
 
 describe('invalid files are rejected', () => {
   const files = readdirSync(GOLDEN).filter((name) => name.endsWith('.yaml'));
-  test.each(files)('%s', (file) => {
+  test.each(files)('%s is rejected by its schema, unless it is a listed exception', (file) => {
     const value = readValue(new URL(file, GOLDEN));
     if (value === undefined) return;
     const accepted = small[kindOf(value)](value);
     const why = BEYOND_A_SCHEMA[file];
     expect(accepted, why ?? 'a schema should refuse it').toBe(why !== undefined);
   });
-  test('and the list of exceptions names no other files', () => {
+  test('the exception list contains only existing files', () => {
     expect(Object.keys(BEYOND_A_SCHEMA).filter((file) => !files.includes(file))).toEqual([]);
   });
 });

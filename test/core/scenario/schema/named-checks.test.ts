@@ -15,7 +15,7 @@ test.each([
   [{ cluster: 'whole' }, { clutser: 'whole' }],
   [{ not: { znode: '/a' } }, { not: { znod: '/a' } }],
   [{ event: 'zookeeper/established' }, { event: 'zookeeper/establishd' }],
-])('with a name, %j is valid and %j is not', (right, wrong) => {
+])('a named check %j is valid, and %j is not', (right, wrong) => {
   expect(isValid({ eventually: { name: 'a', ...right } })).toBe(true);
   expect(isValid({ eventually: [{ ...right, as: 'a' }] })).toBe(true);
   expect(isValid({ eventually: { name: 'a', ...wrong } })).toBe(false);

@@ -43,7 +43,7 @@ const words = Object.entries(TABLES).flatMap(([table, entries]) =>
 
 const registry = await builtInRegistry();
 
-test('the value type of every keyword has a definition in the schemas', () => {
+test("every keyword's value type is defined in the schemas", () => {
   const shapes = words.flatMap(({ takes }) => (typeof takes === 'string' ? [takes] : []));
   expect(shapesWithoutDefinition(registry, shapes)).toEqual([]);
 });
@@ -56,30 +56,30 @@ test('every keyword has one sentence without a full stop, and an example that us
   expect(poor).toEqual([]);
 });
 
-describe('every option has a description', () => {
+describe('option descriptions', () => {
   const silent = (owner: string, options: Readonly<Record<string, Type<unknown>>>) =>
     Object.entries(options)
       .filter(([, { about }]) => about.length < 3 || about.endsWith('.'))
       .map(([name]) => `${owner}: ${name}`);
 
-  test('of faults, expectations and workloads', () => {
+  test('every fault, check and workload option has a description', () => {
     const pieces = [...registry.faults, ...registry.expectations, ...registry.workloads];
     expect(pieces.flatMap(([name, { definition }]) => silent(name, definition.options))).toEqual(
       [],
     );
   });
 
-  test('of events, with every field', () => {
+  test('every event field has a description', () => {
     const events = [...registry.events];
     expect(events.flatMap(([kind, { definition }]) => silent(kind, definition.fields))).toEqual([]);
   });
 
-  test('of configuration files, with every key', () => {
+  test('every configuration file key has a description', () => {
     const files = [...registry.configurationFiles];
     expect(files.flatMap(([name, { definition }]) => silent(name, definition.keys))).toEqual([]);
   });
 
-  test('of the sections of a cluster', () => {
+  test('every option in a cluster section has a description', () => {
     const sections = { network: NETWORK_OPTIONS, disk: DISK_OPTIONS, limits: LIMITS_OPTIONS };
     expect(Object.entries(sections).flatMap(([name, one]) => silent(name, one))).toEqual([]);
   });

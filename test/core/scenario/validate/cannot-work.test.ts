@@ -40,11 +40,14 @@ test.each([
   ],
   ['hdfs-ha/rack-depths', racks('rack: /r2'), racks('rack: /west/r2')],
   ['hdfs-ha/rack-depths', racks(''), racks('rack: /east/r1')],
-])('%s (%#)', async (code, wrong, right) => {
-  const countIn = async (text: string) => {
-    const { problems, warnings } = await load(text);
-    expect(problems).toEqual([]);
-    return warnings.filter((warning) => warning.code === code).length;
-  };
-  expect([await countIn(wrong), await countIn(right)]).toEqual([1, 0]);
-});
+])(
+  'the warning %s is given for a broken cluster but not for its valid twin (case %#)',
+  async (code, wrong, right) => {
+    const countIn = async (text: string) => {
+      const { problems, warnings } = await load(text);
+      expect(problems).toEqual([]);
+      return warnings.filter((warning) => warning.code === code).length;
+    };
+    expect([await countIn(wrong), await countIn(right)]).toEqual([1, 0]);
+  },
+);

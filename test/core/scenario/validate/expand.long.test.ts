@@ -38,8 +38,8 @@ function titles(steps: readonly Step[]): string[] {
 
 const HEAD = 'cluster: { hosts: [m1, m2, m3] }\nstart: bare\n';
 
-describe('placeholders work in any value', () => {
-  test('in a duration, a number, a selector, a text, a key, and as a whole', async () => {
+describe('placeholders', () => {
+  test('placeholders work in a duration, a number, a selector, a string, a key, and as a whole value', async () => {
     const [model] = await scenarios(
       `${HEAD}params:
   pause: { type: duration, default: 90s }
@@ -62,7 +62,7 @@ timeline:
     });
   });
 
-  test('in the path of the cluster, and in the overrides of a scenario', async () => {
+  test("placeholders work in the cluster path and in a scenario's overrides", async () => {
     const more = { 'small.yaml': 'hosts: [m1]\n', 'large.yaml': 'hosts: [m1, m2]\n' };
     const found = await scenarios(
       `matrix: { size: [small, large], tick: [500] }
@@ -76,7 +76,7 @@ timeline: [{ wait: 1s }]
     expect(found[0]?.cluster.hosts[0]?.conf['zoo.cfg']?.keys.tickTime).toBe('500');
   });
 
-  test('cells with the same cluster share it', async () => {
+  test('matrix cells with the same cluster share it', async () => {
     const [first, second] = await scenarios(
       `${HEAD}matrix: { n: [1, 2] }\ntimeline: [{ wait: "\${{ matrix.n }}s" }]\n`,
     );
@@ -84,8 +84,8 @@ timeline: [{ wait: 1s }]
   });
 });
 
-describe('a matrix', () => {
-  test('yields every combination, varies the last name fastest, and may use parameters', async () => {
+describe('matrices', () => {
+  test('a matrix yields every combination, varies the last name fastest, and may use parameters', async () => {
     const found = await scenarios(
       `${HEAD}name: t
 params: { most: 9 }
@@ -102,14 +102,14 @@ timeline: [{ wait: "\${{ matrix.a }}s" }]
     expect(found[2]?.cell).toEqual({ a: '9', b: 'x' });
   });
 
-  test('adds to the title the values that it does not already mention', async () => {
+  test('a matrix appends values to the title unless it already mentions them', async () => {
     const found = await scenarios(
       `${HEAD}name: "with \${{ matrix.a }}"\nmatrix: { a: [1], b: [2] }\ntimeline: [{ wait: 1s }]\n`,
     );
     expect(found.map(({ name }) => name)).toEqual(['with 1 [b: 2]']);
   });
 
-  test('names a step by the argument of its verb, and gives each value a unique name', async () => {
+  test("a matrix names a step by its verb's argument, and gives each value a unique name", async () => {
     const found = await scenarios(
       `${HEAD}name: t
 matrix:
@@ -127,7 +127,7 @@ timeline: [{ wait: 1s }]
     ]);
   });
 
-  test('can hold lists of steps, and maps whose fields are used', async () => {
+  test('a matrix can hold lists of steps, and maps whose fields are used', async () => {
     const [model] = await scenarios(
       `${HEAD}matrix:
   case: [{ name: one, first: [{ wait: 1s }, { wait: 2s }], second: { wait: 3s }, host: m2 }]
@@ -141,8 +141,8 @@ timeline:
   });
 });
 
-describe('a loop', () => {
-  test('yields every combination; a value is used in braces, by its fields, or bare as a host', async () => {
+describe('loops', () => {
+  test('a loop yields every combination, and its values work in braces, by field, or bare as a host', async () => {
     const [model] = await scenarios(
       `${HEAD}timeline:
   - each: { pair: [{ n: 3, host: m1 }, { n: 4, host: m2 }], h: [m1, m3] }
@@ -164,7 +164,7 @@ describe('a loop', () => {
     expect(loop?.verb === 'steps' && loop.steps.map(({ at }) => at.line)).toEqual([5, 5, 5, 5]);
   });
 
-  test('takes its count from a parameter', async () => {
+  test('a loop takes its count from a parameter', async () => {
     const text = `${HEAD}params: { often: { type: int, default: 2 } }
 timeline: [{ steps: [{ wait: 1s }], repeat: "\${{ params.often }}" }]
 `;
@@ -175,8 +175,8 @@ timeline: [{ steps: [{ wait: 1s }], repeat: "\${{ params.often }}" }]
   });
 });
 
-describe('a used file', () => {
-  test('is resolved relative to the file with `use`, and sees the names that `with` mentions', async () => {
+describe('included step files', () => {
+  test('a step file is resolved relative to the file that uses it, and sees the names passed in `with`', async () => {
     const more = {
       'steps/outer.yaml':
         'params: { who: { type: selector } }\nsteps: [{ use: ./inner.yaml, with: { host: "${{ params.who }}", said: "on ${{ params.who }}" } }]\n',
@@ -199,7 +199,7 @@ describe('a used file', () => {
   });
 });
 
-describe('a step survives a round trip through YAML', () => {
+describe('YAML round trips', () => {
   const bare = (node: SourceNode): unknown =>
     node.kind === 'scalar'
       ? node.text
@@ -207,12 +207,15 @@ describe('a step survives a round trip through YAML', () => {
         ? node.items.map(bare)
         : node.entries.map(({ key, value }) => [key, bare(value)]);
 
-  test.each([80, 30, 0])('every step of clusters/, in %i columns', async (width) => {
-    const { loaded } = await loadScenarios(globSync('clusters/zk-*/*.yaml'));
-    const maps = loaded.flatMap((one) => [...one.written.values()]);
-    expect(maps.length).toBeGreaterThan(200);
-    for (const map of maps) expect(readBack(map, width)).toEqual([bare(map)]);
-  });
+  test.each([80, 30, 0])(
+    'every step in clusters/ round-trips through YAML at %i columns',
+    async (width) => {
+      const { loaded } = await loadScenarios(globSync('clusters/zk-*/*.yaml'));
+      const maps = loaded.flatMap((one) => [...one.written.values()]);
+      expect(maps.length).toBeGreaterThan(200);
+      for (const map of maps) expect(readBack(map, width)).toEqual([bare(map)]);
+    },
+  );
 
   test.each([
     'a # b',
@@ -237,7 +240,7 @@ describe('a step survives a round trip through YAML', () => {
     'a \nb',
     '文',
     '\u0007',
-  ])('the text %j', (text) => {
+  ])('the string %j round-trips through YAML', (text) => {
     const at = { file: 'a', line: 1, column: 1, length: 1 };
     const value: SourceNode = { kind: 'scalar', text, at };
     const map: MapNode = { kind: 'map', entries: [{ key: 'run', keyAt: at, value }], at };

@@ -22,6 +22,6 @@ test.each([
   ['rpc.vendor.scheduler.impl', undefined],
   ['yarn.scheduler.fair.some.long.vendor.name.size', undefined],
   ['hadoop.security.dms.vendor.url', undefined],
-])('for %s, it suggests %s', (key, meant) => {
+])('the misspelt property %s gets the suggestion %s', (key, meant) => {
   expect(NAMES.suggest(key)).toBe(meant);
 });

@@ -7,7 +7,7 @@ import { play } from '../../../../features/test-api/index.ts';
 
 const load = (text: string) => loadScenarios(['s.yaml'], { texts: new Map([['s.yaml', text]]) });
 
-describe('a wrong indent', () => {
+describe('indentation errors', () => {
   const LINES = `name: a test
 cluster:
   extends: quorate/zookeeper
@@ -40,7 +40,7 @@ timeline:
     ['one blank too few', (line: string) => line.replace(/^ /, ''), '\r\n'],
     ['a tab', (line: string) => line.replace(/^ +/, '\t'), '\n'],
     ['a tab after blanks', (line: string) => line.replace(/ {2}(?=\S)/, '\t'), '\n'],
-  ])('%s is named with its line and the right indent', (_, spoil, end) => {
+  ])('%s is reported with its line and the correct indentation', (_, spoil, end) => {
     const found = LINES.map((line, at) => ({
       wanted: [expect.stringMatching(`^${at + 1}: .*by ${line.search(/\S/)} spaces`)],
       got: said(LINES.with(at, spoil(line)), end),
@@ -51,7 +51,7 @@ timeline:
     expect(refused.map(({ got }) => got)).toEqual(refused.map(({ wanted }) => wanted));
   });
 
-  test('items that are out of line are named once each, with the line to follow', () => {
+  test('misaligned items are reported once each, with the line to align them to', () => {
     const lines = LINES.map((line, at) => (at >= 13 && at <= 17 ? `  ${line}` : line));
     expect(said(lines.with(3, '   conf:'))).toEqual([
       '4: indent it by 2 spaces to line up with line 3',
@@ -59,12 +59,12 @@ timeline:
     ]);
   });
 
-  test('is not blamed for another mistake of the line', () => {
+  test('indentation is not blamed for a different mistake on the line', () => {
     const lines = ['- run: |', '    a: b', '  name: this: that'];
     expect(said(lines)).toEqual(["3: write `name: 'this: that'`"]);
   });
 
-  test('a key that is empty because the next line is not indented says so', () => {
+  test('a key that is empty because the next line is not indented gets a matching hint', () => {
     expect(said(['cluster:', 'hosts: [m1]'])).toEqual([expect.stringContaining('indent them')]);
   });
 });
@@ -76,14 +76,14 @@ test.each([
   ['my.key: 1', '`conf: { FILE: { my.key: … } }`'],
   ['hdfs-sit.xml: { a: b }', 'did you mean `hdfs-site.xml`?'],
   ['yarn-site.xml: ./yarn-site.xml', /Load the plugin|did you mean/],
-])('`%s` straight under `conf` gets the hint %s', async (entry, hint) => {
+])('`%s` directly under `conf` gets the hint %s', async (entry, hint) => {
   const { problems } = await load(`extends: quorate/hdfs-ha\nconf: { ${entry} }`);
   expect(problems.map((problem) => problem.hint)).toEqual([expect.stringMatching(/./)]);
   expect(problems[0]!.hint).toMatch(hint);
 });
 
 test.each(['orders.yaml: ./orders.yaml', 'orders: { limit: 3 }'])(
-  '`%s` under `conf` is not taken for a key',
+  '`%s` under `conf` is not mistaken for a property',
   async (entry) => {
     const { problems } = await load(`hosts: [m1]\nconf: { ${entry} }`);
     expect(problems.map(({ hint }) => hint)).toEqual([expect.stringContaining('Load the plugin')]);
@@ -105,7 +105,7 @@ timeline:
     ['{ host: m1, run: ssh {{ old.host }} jps }', '`"${{ old.host }}"`'],
     ['host: m1\n    run: jps\n    expect: {{ asked.stdout }}', '`"${{ asked.stdout }}"`'],
     ['wait: "{{ params.pause }}"', 'write `${{ params.pause }}`'],
-  ])('is refused in %j, with the fix', async (step, hint) => {
+  ])('`{{ x }}` without `$` is rejected in %j, with the fix', async (step, hint) => {
     const { problems } = await load(withStep(step));
     expect(problems.map((problem) => problem.hint)).toEqual([expect.stringContaining(hint)]);
   });
@@ -117,7 +117,7 @@ timeline:
     ['{ each: { n: [1] }, steps: [{ host: m1, run: "echo {{ n }}" }] }', ['${{ n }}']],
     ['{ host: m1, run: "echo {{ .Name }} {{ user }} {{ old | upper }} ${{ old.host }}" }', []],
     ['{ host: m1, write: /tmp/a.j2, content: "leader={{ old }}" }', []],
-  ])('stays text in %j, with notes for %j', async (step, meant) => {
+  ])('`{{ x }}` without `$` stays literal in %j, with notes for %j', async (step, meant) => {
     const { problems, scenarios } = await load(withStep(step));
     expect(problems).toEqual([]);
     const notes = (scenarios[0]!.notes ?? [])
@@ -130,7 +130,7 @@ timeline:
     [{ run: "echo '{{ old }}'", expect: '{{ old }}' }, true],
     [{ run: "echo a | grep '{{ old }}'", exit: 1 }, true],
     [{ run: 'ls {{ old }}', exit: 'nonzero' }, false],
-  ])('with `--strict`, %j passes: %s', async (step, passes) => {
+  ])('with `--strict`, missing `$` in %j passes: %s', async (step, passes) => {
     const run = await play(
       {
         cluster: { plugins: [], hosts: ['m1'] },
@@ -143,7 +143,7 @@ timeline:
   });
 });
 
-test('a server that fails to start is located at the cluster of the scenario', async () => {
+test("a server that fails to start is reported at the scenario's `cluster` line", async () => {
   const run = await play({
     name: 'no start',
     cluster: { hosts: ['m1'], conf: { 'zoo.cfg': { clientPortAddress: '10.9.9.9' } } },

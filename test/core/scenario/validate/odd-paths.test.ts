@@ -19,7 +19,7 @@ async function expectNoSuchFile(path: string): Promise<void> {
 test.skipIf(NO_LINKS).each([
   ['a link to itself', 'circle', 'circle'],
   ['a link that leads nowhere', 'link.yaml', 'nowhere.yaml'],
-])('%s', (_, path, target) => {
+])('%s is reported as a missing file', (_, path, target) => {
   symlinkSync(target, join(folder, path));
   return expectNoSuchFile(path);
 });
@@ -27,4 +27,4 @@ test.skipIf(NO_LINKS).each([
 test.each([
   ['a path through a file', resolve('package.json', 'x.yaml')],
   ['a name that is too long', 'x'.repeat(5_000)],
-])('%s', (_, path) => expectNoSuchFile(path));
+])('%s is reported as a missing file', (_, path) => expectNoSuchFile(path));

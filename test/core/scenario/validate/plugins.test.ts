@@ -13,7 +13,7 @@ import {
 import { linux, scheduler, zookeeper } from './plugins.ts';
 
 describe('the registry', () => {
-  test('built-in definitions have bare names; those of users, and all events, have a prefix', () => {
+  test('built-in definitions have bare names, while user definitions and all events have a prefix', () => {
     const registry = makeRegistry([linux, zookeeper, scheduler]);
     expect([...registry.faults.keys()]).toContain('kill');
     expect([...registry.faults.keys()]).toContain('scheduler/forget-token');
@@ -94,7 +94,7 @@ describe('the registry', () => {
         },
       }),
     ],
-  ])('%s', (code, wrong) => {
+  ])('the registry rejects a plugin with the error %s', (code, wrong) => {
     expect(() => makeRegistry([linux, zookeeper, wrong])).toThrow(
       expect.objectContaining({ code }),
     );
@@ -128,21 +128,21 @@ describe('the loader', () => {
 
   const load = (name: string) => importPlugin(resolveSpecifier(name, folder));
 
-  test('a path is relative to the file that contains it', async () => {
+  test('a plugin path is relative to the file that contains it', async () => {
     expect(resolveSpecifier('./good.mjs', folder)).toBe(join(folder, 'good.mjs'));
     expect((await load('./good.mjs')).name).toBe('mine');
   });
 
-  test('TypeScript is loaded directly, and `quorate/plugin` is this package', async () => {
+  test('TypeScript plugins load directly, and `quorate/plugin` resolves to this package', async () => {
     const typed = await load('./typed.ts');
     expect(typed.events?.ran?.sentence({ job: 7 } as never)).toBe('runs 7');
   });
 
-  test('built-in names resolve to themselves', () => {
+  test('built-in plugin names resolve to themselves', () => {
     expect(resolveSpecifier('zookeeper', folder)).toBe('zookeeper');
   });
 
-  test('an unknown name suggests the nearest', () => {
+  test('an unknown plugin name gets the nearest name as a suggestion', () => {
     const unknown = expect.objectContaining({
       code: 'plugin/unknown',
       detail: 'did you mean `zookeeper`?',
@@ -171,7 +171,7 @@ describe('the loader', () => {
     ['imports.ts', "\nimport './mistyped.ts';", /mistyped.ts:3:\d+, reached from .*imports.ts:2:/],
     ['syntax.ts', 'const a = 1;\nconst = ;', /syntax.ts:2:\d+/],
     ['missing.ts', "\n\nimport './absent.ts';", /missing.ts:3:\d+/],
-  ])('the error while %s loads names its line', async (file, source, place) => {
+  ])('an error while loading %s is reported with its line', async (file, source, place) => {
     writeFileSync(join(folder, file), source);
     await expect(load(`./${file}`)).rejects.toMatchObject({ hint: expect.stringMatching(place) });
   });

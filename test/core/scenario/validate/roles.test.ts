@@ -10,14 +10,17 @@ import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { CLUSTER_NAMES } from '../../../../core/scenario/named-clusters.ts';
 import { byRoles, load } from './by-roles.ts';
 
-describe('a named cluster', () => {
-  test.each(CLUSTER_NAMES)('%s has no warning, and a client without daemons', async (name) => {
-    const { problems, warnings, clusters } = await loadScenarios([name]);
-    expect([...problems, ...warnings]).toEqual([]);
-    expect(clusters[0]!.hosts.at(-1)).toMatchObject({ name: 'c1', roles: [] });
-  });
+describe('named clusters', () => {
+  test.each(CLUSTER_NAMES)(
+    'the named cluster %s has no warnings, and has a client host without daemons',
+    async (name) => {
+      const { problems, warnings, clusters } = await loadScenarios([name]);
+      expect([...problems, ...warnings]).toEqual([]);
+      expect(clusters[0]!.hosts.at(-1)).toMatchObject({ name: 'c1', roles: [] });
+    },
+  );
 
-  test('takes hosts as clients, and more daemons by their roles', async () => {
+  test('a named cluster accepts extra hosts as clients, and extra daemons by role', async () => {
     const { told, hostsOf, file } = await load(
       'extends: quorate/hbase\nhosts: { c2: {}, w: { roles: [DataNode] } }',
     );
@@ -27,7 +30,7 @@ describe('a named cluster', () => {
     expect(file('hbase-site.xml', 'c2').keys['hbase.rootdir']).toBe('hdfs://main/hbase');
   });
 
-  test.each(['quorate/hdfs', 'hdfs-ha'])('is suggested for %s', async (name) => {
+  test.each(['quorate/hdfs', 'hdfs-ha'])('a named cluster is suggested for %s', async (name) => {
     const { problems } = await load(`cluster: ${name}\ntimeline: []`);
     expect(problems.map(({ hint }) => hint)).toEqual(['did you mean `quorate/hdfs-ha`?']);
   });
@@ -39,8 +42,8 @@ describe('a named cluster', () => {
   });
 });
 
-describe('a cluster by roles', () => {
-  test('runs each worker only where it is named, although HDFS and YARN share `workers`', async () => {
+describe('clusters defined by roles', () => {
+  test('each worker role runs only where it is listed, although HDFS and YARN share `workers`', async () => {
     const { told, hostsOf, file } = await load(
       `${byRoles('NameNode, ResourceManager', 'DataNode', 'NodeManager')}conf: { yarn-site.xml: { yarn.scheduler.minimum-allocation-mb: 512 } }`,
     );
@@ -50,7 +53,7 @@ describe('a cluster by roles', () => {
     expect(file('hdfs-site.xml').keys['dfs.replication']).toBe('1');
   });
 
-  test('has `conf` on top, also as a file, under an old name, or for one host', async () => {
+  test('`conf` overrides generated properties, also as a file, under an old name, or for one host', async () => {
     const site = (key: string, value: string) =>
       `<property><name>${key}</name><value>${value}</value></property>`;
     const { problems, file, loaded } = await load(
@@ -88,13 +91,13 @@ conf: { hdfs-site.xml: ./own.xml, zoo.cfg: { clientPort: 2182 } }`,
     [[HA, HA, 'JournalNode'], /^cluster\/role-advised:.*Controller`.*manual/],
     [['ResourceManager', 'ResourceManager'], /^cluster\/role-needed:.*`QuorumPeerMain`/],
     [['HMaster, HRegionServer, QuorumPeerMain'], /^cluster\/role-needed:.*`NameNode`/],
-  ])('with %j is told what is missing', async (hosts, expected) => {
+  ])('a cluster with the roles %j is told what is missing', async (hosts, expected) => {
     const { told, problems } = await load(byRoles(...hosts));
     expect(told[0]).toMatch(expected);
     expect(problems.length).toBeLessThan(2);
   });
 
-  test("is wired by a user's plugin too", async () => {
+  test("a user's plugin can generate wiring too", async () => {
     const store: PluginDefinition = {
       name: 'store',
       summary: 'a store',
@@ -116,7 +119,7 @@ conf: { hdfs-site.xml: ./own.xml, zoo.cfg: { clientPort: 2182 } }`,
   });
 });
 
-describe('a cluster that is not the one that was meant', () => {
+describe('probably unintended clusters', () => {
   const BASE = { 'base.yaml': 'hosts: [m1, m2, m3]' };
   const notesOf = async (cluster: string, start = 'running') => {
     const { scenarios } = await load(`cluster: ${cluster}\nstart: ${start}\ntimeline: []`, BASE);
@@ -130,11 +133,11 @@ describe('a cluster that is not the one that was meant', () => {
     },
   );
 
-  test('unless the timeline sets the daemons up', async () => {
+  test('a cluster without daemons gets no note if the timeline sets them up', async () => {
     expect(await notesOf('{ plugins: [hdfs-ha], hosts: [m1] }', 'bare')).toEqual([]);
   });
 
-  test('a voter that an extension adds gets one, unless the file says so', async () => {
+  test('a voter added by `extends` gets a note, unless the file declares it', async () => {
     const extended = (more: string) => notesOf(`{ extends: ./base.yaml, ${more} }`);
     expect(await extended('hosts: { c1: {} }')).toEqual(['cluster/added-voter']);
     expect(await extended('hosts: { m1: { ip: 10.0.0.1 } }')).toEqual([]);

@@ -49,7 +49,7 @@ test('a file that uses every feature becomes a model of plain data', async () =>
 });
 
 describe('hosts', () => {
-  test('get addresses from 192.168.0.2 on, in file order, skipping explicit ones', async () => {
+  test('hosts get addresses from 192.168.0.2 upwards in file order, skipping explicit ones', async () => {
     const { hosts } = await clusterOf('hosts: { m1: {}, m2: { ip: 192.168.0.2 }, m3: , m4: {} }\n');
     expect(hosts.map((host) => [host.name, host.index, host.address])).toEqual([
       ['m1', 1, '192.168.0.3'],
@@ -70,7 +70,7 @@ describe('hosts', () => {
 describe('configuration files', () => {
   const zooCfg = (cluster: ClusterModel, host = 0) => cluster.hosts[host]?.conf['zoo.cfg'];
 
-  test("the host's keys override the cluster's, which override the plugin's", async () => {
+  test("a host's properties override the cluster's, which override the plugin's", async () => {
     const cluster = await clusterOf(
       [
         'hosts:',
@@ -101,7 +101,7 @@ describe('configuration files', () => {
     expect(zooCfg(cluster, 1)?.keys).toEqual({ tickTime: '500', dataDir: '/data' });
   });
 
-  test('a text replaces all lower layers', async () => {
+  test('inline text replaces all lower layers', async () => {
     const cluster = await clusterOf(
       [
         'hosts: { m1: {}, m2: { conf: { zoo.cfg: ./other.cfg } } }',
@@ -126,7 +126,7 @@ describe('configuration files', () => {
     expect(zooCfg(cluster)?.keys).toMatchObject({ 'a.b': 'c:\\d', 'x y': ' z' });
   });
 
-  test('single keys override the default file; listing the members replaces the generated ones', async () => {
+  test('individual keys override the default file, and listing the members replaces the generated ones', async () => {
     const members = await clusterOf('hosts: [m1, m2]\nconf: { zoo.cfg: { syncLimit: 2 } }\n');
     expect(zooCfg(members)?.keys).toMatchObject({ syncLimit: '2', 'server.2': 'm2:2888:3888' });
     const own = await clusterOf('hosts: [m1, m2]\nconf: { zoo.cfg: { server.1: m1:1:2 } }\n');
@@ -134,7 +134,7 @@ describe('configuration files', () => {
     expect(own.hosts.map((host) => host.roles.length)).toEqual([1, 0]);
   });
 
-  test('without any, the plugin generates the default from `roles`', async () => {
+  test('without any configuration, the plugin generates the default from `roles`', async () => {
     const claimed = await clusterOf(
       'hosts: { m1: { roles: [zookeeper] }, m2: { roles: QuorumPeerMain }, c1: {} }\n',
     );
@@ -154,7 +154,7 @@ describe('configuration files', () => {
 });
 
 describe('extends', () => {
-  test('each file of the chain resolves paths from its own folder', async () => {
+  test('each file in an `extends` chain resolves paths from its own directory', async () => {
     const scenario = await scenarioOf(
       [
         'cluster:',
@@ -182,7 +182,7 @@ describe('extends', () => {
 });
 
 describe('names', () => {
-  test('names bound in parallel branches are visible after them', async () => {
+  test('names bound in parallel branches are visible afterwards', async () => {
     const scenario = await scenarioOf(
       [
         'cluster: { hosts: [m1, m2] }',
@@ -198,7 +198,7 @@ describe('names', () => {
     expect(scenario.timeline.map((step) => step.verb)).toEqual(['parallel', 'wait', 'run']);
   });
 
-  test('`let` may rebind its own name, as a text or as a selector', async () => {
+  test('`let` can rebind its own name, as a string or as a selector', async () => {
     const text = 'let: { a: /x }\ntimeline:\n  - { let: { a: leader QuorumPeerMain } }\n';
     const scenario = await scenarioOf(
       `cluster: { hosts: [m1] }\n${text}  - { host: a, run: jps }\n`,
@@ -222,19 +222,19 @@ describe('file discovery', () => {
   };
   const names = (loaded: Awaited<ReturnType<typeof load>>) => loaded.scenarios.map((s) => s.file);
 
-  test('without arguments, loads all scenarios below this folder and checks its clusters', async () => {
+  test('without arguments, all scenarios under the current directory are loaded, and its clusters are validated', async () => {
     const loaded = await load(files);
     expect(loaded.problems).toEqual([]);
     expect(names(loaded)).toEqual(['a/one.yaml', 'a/two.yml', 'b/c/three.yaml']);
     expect(loaded.clusters.map((model) => model.name)).toEqual(['a', 'b']);
   });
 
-  test('folders, globs and files, each file once, in the order of the arguments', async () => {
+  test('directories, globs and files are loaded once each, in argument order', async () => {
     const loaded = await load(files, 'b', 'a/two.yml', 'a/*.{yaml,yml}');
     expect(names(loaded)).toEqual(['b/c/three.yaml', 'a/two.yml', 'a/one.yaml']);
   });
 
-  test('reports a missing file, a glob without matches, and a folder without scenarios', async () => {
+  test('a missing file, a glob without matches, and a directory without scenarios are reported', async () => {
     const missing = await load(files, 'a/onn.yaml', 'x/*.yaml');
     expect(missing.problems).toMatchObject([
       { code: 'input/no-such-file', hint: 'did you mean `a/one.yaml`?' },
@@ -244,12 +244,12 @@ describe('file discovery', () => {
     expect(none.problems.map((problem) => problem.code)).toEqual(['input/nothing-matched']);
   });
 
-  test('a foreign file is an error if named, and ignored if found in a folder', async () => {
+  test('an unrelated file is an error if named, and ignored if found in a directory', async () => {
     const named = await load(files, 'docker-compose.yaml');
     expect(named.problems.map((problem) => problem.code)).toContain('language/unknown-key');
   });
 
-  test('a problem of a shared cluster is reported once, and other files still load', async () => {
+  test('a problem in a shared cluster is reported once, and other files still load', async () => {
     const loaded = await load({ ...files, 'a/cluster.yaml': 'hosts: [m1]\nhots: 1\n' });
     expect(loaded.problems.map((problem) => `${problem.at.file}:${problem.at.line}`)).toEqual([
       'a/cluster.yaml:2',

@@ -51,14 +51,14 @@ test.each([
     'hosts: [z1]\nconf: { zoo.cfg: { dynamicConfigFile: /z.dyn }, /z.dyn: ./zoo.cfg }',
     'cluster/too-many-servers c.yaml:2',
   ],
-])('too many by %s are refused once', async (_, text, wanted) => {
+])('exceeding a size limit through %s is reported once', async (_, text, wanted) => {
   const texts = new Map(
     Object.entries({ 'c.yaml': text, 'full.yaml': FULL, 'zoo.cfg': serverLines }),
   );
   expect((await loadScenarios(['c.yaml'], { texts })).problems.map(placed)).toEqual([wanted]);
 });
 
-test('the limits themselves are allowed', async () => {
+test('sizes exactly at the limits are accepted', async () => {
   const { root } = readYaml('c.yaml', FULL);
   expect(root?.kind === 'map' && new HostLayers({ problem() {} }).add(root)).toBe(true);
   const texts = new Map([
@@ -68,7 +68,7 @@ test('the limits themselves are allowed', async () => {
   expect((await loadScenarios(['c.yaml'], { texts })).problems).toEqual([]);
 });
 
-test('hosts without roles are no ensemble in a scenario that starts bare', async () => {
+test('hosts without roles do not form an ensemble in a scenario that starts bare', async () => {
   const text = `cluster: { hosts: ["h[1:${SERVERS + 1}]"] }\nstart: bare\ntimeline: [{ wait: 1s }]`;
   const texts = new Map([['c.yaml', text]]);
   expect((await loadScenarios(['c.yaml'], { texts })).problems).toEqual([]);
@@ -101,7 +101,7 @@ test.each([
     /^import\/too-many-hosts compose.yaml:3$/,
   ],
   ['servers', { 'zoo.cfg': serverLines }, /^cluster\/too-many-servers zoo.cfg:\d{3}$/],
-])('an import with too many %s is refused once', async (name, files, wanted) => {
+])('an import with too many %s is rejected once', async (name, files, wanted) => {
   mkdirSync(join(folder, name));
   for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, name, file), text);
   const imported = await importCluster(join(folder, name));
@@ -110,7 +110,7 @@ test.each([
   ]);
 });
 
-test('hosts with files of their own do not count as servers of an ensemble', async () => {
+test('hosts with their own files do not count as servers in an ensemble', async () => {
   const quorum = '<property><name>ha.zookeeper.quorum</name><value>w1:2181</value></property>';
   for (let id = 1; id <= SERVERS + 1; id++) {
     const own = `<property><name>hadoop.tmp.dir</name><value>/data/${id}</value></property>`;

@@ -16,35 +16,38 @@ async function load(text: string, others: Record<string, string> = {}) {
   return { hosts, found, codes: found.map(({ code }) => code), network: clusters[0]?.network };
 }
 
-describe('a range', () => {
-  test.skipIf(NO_BASH)('has the names of the same sequence in bash', () => {
-    const ends = (max: number) =>
-      fc.tuple(fc.nat(max), fc.nat(max)).map((pair) => pair.sort((a, b) => a - b));
-    const bounds = fc.oneof(
-      ends(30).map((pair) => pair.map(String)),
-      ends(30).map((pair) => pair.map((end) => String(end).padStart(3, '0'))),
-      ends(25).map((pair) => pair.map((end) => String.fromCharCode(97 + end))),
-    );
-    const range = fc
-      .tuple(bounds, fc.constantFrom('', ':2', ':7'))
-      .map(([pair, step]) => `[${pair.join(':')}${step}]`);
-    const patterns = fc
-      .sample(fc.tuple(range, range), { seed: 1, numRuns: 60 })
-      .map(([a, b]) => `r${a}-n${b}.x`);
-    const script = patterns
-      .map((text) => `echo ${text}`)
-      .join('\n')
-      .replaceAll('[', '{')
-      .replaceAll(']', '}')
-      .replaceAll(':', '..');
-    const at = { file: '', line: 1, column: 1, length: 1 };
-    const ours = patterns.map((text) => expandRanges(text, at, { problem() {} })?.join(' '));
-    expect(ours).toEqual(
-      execFileSync('bash', ['-c', script], { encoding: 'utf8' }).trim().split('\n'),
-    );
-  });
+describe('host ranges', () => {
+  test.skipIf(NO_BASH)(
+    'a host range expands to the same names as the equivalent bash sequence',
+    () => {
+      const ends = (max: number) =>
+        fc.tuple(fc.nat(max), fc.nat(max)).map((pair) => pair.sort((a, b) => a - b));
+      const bounds = fc.oneof(
+        ends(30).map((pair) => pair.map(String)),
+        ends(30).map((pair) => pair.map((end) => String(end).padStart(3, '0'))),
+        ends(25).map((pair) => pair.map((end) => String.fromCharCode(97 + end))),
+      );
+      const range = fc
+        .tuple(bounds, fc.constantFrom('', ':2', ':7'))
+        .map(([pair, step]) => `[${pair.join(':')}${step}]`);
+      const patterns = fc
+        .sample(fc.tuple(range, range), { seed: 1, numRuns: 60 })
+        .map(([a, b]) => `r${a}-n${b}.x`);
+      const script = patterns
+        .map((text) => `echo ${text}`)
+        .join('\n')
+        .replaceAll('[', '{')
+        .replaceAll(']', '}')
+        .replaceAll(':', '..');
+      const at = { file: '', line: 1, column: 1, length: 1 };
+      const ours = patterns.map((text) => expandRanges(text, at, { problem() {} })?.join(' '));
+      expect(ours).toEqual(
+        execFileSync('bash', ['-c', script], { encoding: 'utf8' }).trim().split('\n'),
+      );
+    },
+  );
 
-  test('gives each host its address, and later entries change or remove single hosts', async () => {
+  test('a host range gives each host an address, and later entries can change or remove individual hosts', async () => {
     const { hosts, codes } = await load(`hosts:
   "z[1:4]": { ip: "10.0.0.[11:14]", roles: QuorumPeerMain, rack: r1 }
   z2: removed
@@ -93,18 +96,18 @@ test.each([
   ],
   [withStep('{ each: { h: each Quorum }, steps: [{ wait: 1s }] }'), 'language/unknown-role'],
   [withStep('{ each: { h: rest }, steps: [{ wait: 1s }] }'), 'language/loop-over-rest'],
-])('%j is refused once, as %s', async (text, code) => {
+])('the host range %j is rejected once, as %s', async (text, code) => {
   expect((await load(text)).codes).toEqual([code]);
 });
 
 test.each(['hosts: { w[1:3].x: {} }', 'hosts: [a, w[1:3].x]'])(
-  '%s is told to quote its range',
+  'the error for %s suggests quoting the range',
   async (text) => {
     expect((await load(text)).found[0]!.hint).toBe('write `"w[1:3].x"`');
   },
 );
 
-test('a rehearsal covers a longer range, but not another site for its hosts', async () => {
+test('a rehearsal supports extending a range, but not moving its hosts to another site', async () => {
   const hostsOf = async (last: number, site: string) =>
     Object.values((await load(`hosts: { "w[1:${last}]": { site: ${site} } }`)).hosts);
   const old = await hostsOf(3, 'east');
@@ -112,12 +115,12 @@ test('a rehearsal covers a longer range, but not another site for its hosts', as
   expect(isRangeFieldCovered('site', old, await hostsOf(5, 'west'))).toBe(false);
 });
 
-test('the hint for a selector in a matrix does not make one value of it', async () => {
+test('the hint for a selector in a matrix suggests `each` instead of a single value', async () => {
   const { found } = await load(`${withStep('{ wait: 1s }')}\nmatrix: { h: each QuorumPeerMain }`);
   expect(found[0]!.hint).toContain('each: { h: each QuorumPeerMain }');
 });
 
-test('a pair of sites has its latency in both directions', async () => {
+test("a site pair's latency applies in both directions", async () => {
   const { network } = await load(
     `${SITES}network: { site-latency: 30ms, site-pairs: { east: { west: 2ms } } }`,
   );
@@ -127,7 +130,7 @@ test('a pair of sites has its latency in both directions', async () => {
 describe('with extends', () => {
   const extended = (hosts: string) => `extends: quorate/hdfs-ha\nhosts: { ${hosts} }`;
 
-  test('add-roles keeps the daemons of a host through several files, and doubles none', async () => {
+  test("add-roles keeps a host's daemons across several files, without duplicates", async () => {
     const { hosts, codes } = await load(
       'extends: ./base.yaml\nhosts: { m3: { add-roles: [DFSZKFailoverController, datanode] } }',
       { 'base.yaml': extended('m3: { add-roles: NameNode }') },
@@ -136,13 +139,13 @@ describe('with extends', () => {
     expect(hosts.m3!.roles).toEqual(hosts.m1!.roles);
   });
 
-  test('roles replaces, and names the daemons that it drops', async () => {
+  test('`roles` replaces inherited roles, and reports the daemons that it drops', async () => {
     const { found } = await load(extended('m3: { roles: [QuorumPeerMain, JournalNode] }'));
     expect(found).toMatchObject([{ code: 'cluster/roles-replaced', at: { file: 'c.yaml' } }]);
     expect(found[0]!.message).toContain('takes `DataNode` away from `m3`');
   });
 
-  test('the first role of a cluster names the default daemons that it ends', async () => {
+  test("assigning a cluster's first role reports the default daemons that it disables", async () => {
     const { found } = await load(
       'extends: ./base.yaml\nhosts: { a: { add-roles: [NameNode, DataNode] } }',
       { 'base.yaml': 'hosts: [a, b, c]' },
@@ -152,7 +155,7 @@ describe('with extends', () => {
     );
   });
 
-  test('only the word removes a host', async () => {
+  test('only the word `removed` removes an inherited host', async () => {
     expect((await load(extended('m4: '))).hosts.m4!.roles).toEqual(['DataNode']);
     const { hosts } = await load(extended('m4: removed'));
     expect(Object.keys(hosts)).toEqual(['m1', 'm2', 'm3', 'c1']);
@@ -160,25 +163,25 @@ describe('with extends', () => {
   });
 });
 
-describe('the racks of Hadoop', () => {
+describe('Hadoop racks', () => {
   const RACKED = 'hosts:\n  nn: { roles: NameNode }\n  "w[1:3]": { roles: DataNode, rack: /r1 }\n';
   const TABLE = 'net.topology.table.file.name';
 
-  test('come from a table of addresses', async () => {
+  test('racks are passed to Hadoop as a table of addresses', async () => {
     const { hosts, codes } = await load(RACKED);
     const { conf } = hosts.nn!;
     expect(codes).toEqual([]);
     expect(conf[conf['core-site.xml']!.keys[TABLE]!]!.text).toContain(`${hosts.w3!.address} /r1\n`);
   });
 
-  test('are left to a script of the user', async () => {
+  test("a user's topology script takes precedence over generated racks", async () => {
     const { hosts } = await load(
       `${RACKED}conf: { core-site.xml: { net.topology.script.file.name: /s } }`,
     );
     expect(hosts.nn!.conf['core-site.xml']!.keys[TABLE]).toBeUndefined();
   });
 
-  test('are not added to a real file, which gets a warning', async () => {
+  test('racks are not added to a real configuration file, which gets a warning', async () => {
     const xml =
       '<configuration><property><name>fs.defaultFS</name><value>hdfs://nn</value></property></configuration>';
     const { hosts, codes } = await load(
@@ -189,7 +192,7 @@ describe('the racks of Hadoop', () => {
     expect(codes).toContain('hadoop-common/unknown-racks');
   });
 
-  test('get a warning if a DataNode has none', async () => {
+  test('a DataNode without a rack causes a warning if others have one', async () => {
     expect((await load(`${RACKED}  w4: { roles: DataNode }`)).codes).toEqual([
       'hadoop-common/unknown-racks',
     ]);

@@ -39,7 +39,9 @@ describe('a matrix key', () => {
     [`matrix: { n: [1] }\nname: with \${{ matrix.n }}\n${run('echo')}`, ''],
     [`matrix: { n: [1] }\n${run('echo')}`, '(unused-matrix)'],
     [`matrix: { n: [{ a: 1 }, { a: 2 }] }\n${run('echo ${{ matrix.n.a }}')}`, ''],
-  ])('%s', async (text, notes) => expect(await notesOf(text)).toBe(notes));
+  ])('a matrix key gets a note only if it is unused: %s', async (text, notes) =>
+    expect(await notesOf(text)).toBe(notes),
+  );
 });
 
 describe('a parameter', () => {
@@ -61,7 +63,9 @@ describe('a parameter', () => {
     [uses(', with: { n: 2 }'), { shared: shared('echo') }, 'unused-param'],
     [uses(', with: { n: 2 }'), { shared: shared('echo ${{ params.n }}') }, ''],
     [uses(''), { shared: shared('echo ${n}') }, '(unused-param) single-braces'],
-  ])('%s %j', async (text, input, notes) => expect(await notesOf(text, input)).toBe(notes));
+  ])('a parameter gets a note only if it is unused: %s with %j', async (text, input, notes) =>
+    expect(await notesOf(text, input)).toBe(notes),
+  );
 });
 
 describe('single braces', () => {
@@ -91,9 +95,11 @@ describe('single braces', () => {
     [withConf('my.dir: "${data}/name"'), 'single-braces'],
     [withConf('my.dir: "${data}/name", data: /d'), ''],
     [withConf('my.dir: "${hadoop.tmp.dir}/name"'), ''],
-  ])('%s', async (text, notes) => expect(await notesOf(text)).toBe(notes));
+  ])('single braces get a note only if they look like a placeholder: %s', async (text, notes) =>
+    expect(await notesOf(text)).toBe(notes),
+  );
 
-  test('the notes point at the braces and at the key, and say what to write', async () => {
+  test('the notes point at the braces and at the key, and say what to write instead', async () => {
     const notes = await load(
       'matrix: { size: [1, 2] }\ntimeline:\n  - { host: m1, run: "echo ${size}" }',
     );

@@ -34,7 +34,7 @@ test.each([
   ['one host', byRoles('NameNode, DataNode, ResourceManager, NodeManager, JobHistoryServer')],
   ['two nameservices', FOUR + hdfs('dfs.nameservices: "a,b"')],
   ['an observer', `extends: quorate/zookeeper\nhosts: { m2: { ${zoo('peerType: observer')} } }`],
-])('copying any of the computed keys into `conf` changes nothing, with %s', async (_, base) => {
+])('copying any generated property into `conf` changes nothing, with %s', async (_, base) => {
   const expected = await wired(base);
   const files = Object.values((await load(base)).hosts[0]!.conf);
   const layers = files.flatMap(({ name, keys }) =>
@@ -47,7 +47,7 @@ test.each([
   await fc.assert(property, { numRuns: 8, examples: [[layers]] });
 });
 
-describe('the keys that are not set follow from those that are', () => {
+describe('derived properties', () => {
   const RPC = 'dfs.namenode.rpc-address';
   const EDITS = 'dfs.namenode.shared.edits.dir';
   const RM = 'yarn.resourcemanager';
@@ -105,7 +105,7 @@ describe('the keys that are not set follow from those that are', () => {
       'server.3',
       'c:2888:3888:observer',
     ],
-  ])('%s', async (own, base, key, value) => {
+  ])('unset properties are derived from %s', async (own, base, key, value) => {
     const hosts = await wired(`extends: ./base.yaml\n${own}`, { 'base.yaml': base });
     expect(hosts.map(({ keys }) => keys[key])).toEqual(hosts.map(() => value));
     expect(hosts.map(({ roles }) => roles)).toEqual((await wired(base)).map(({ roles }) => roles));
@@ -135,29 +135,29 @@ describe('the keys that are not set follow from those that are', () => {
     [onMasters(hdfs(`${EDITS}: "${JOURNALS}"`)), FULL, EDITS, JOURNALS],
     [onMasters(hbase('hbase.rootdir: "hdfs://main/x"')), FULL, 'hbase.rootdir', 'hdfs://main/x'],
     [on('m1', hbase('hbase.rootdir: "hdfs://main/x"')), FULL, 'hbase.rootdir', 'hdfs://main/hbase'],
-  ])('on the other hosts, with %s', async (own, base, key, value) => {
+  ])('other hosts derive their properties from %s', async (own, base, key, value) => {
     const hosts = await wired(`extends: ./base.yaml\n${own}`, { 'base.yaml': base });
     expect(hosts.at(-1)!.keys[key]).toBe(value);
   });
 
-  test('for HDFS, if only a file of HBase has the key', async () => {
+  test('HDFS properties are derived even if only an HBase file sets the source property', async () => {
     const provider = 'dfs.client.failover.proxy.provider.prod';
     const { file } = await load(FULL + hbase(`fs.defaultFS: "hdfs://prod", ${provider}: Own`));
     expect(file('core-site.xml').keys['fs.defaultFS']).toBe('hdfs://prod');
     expect(file('hdfs-site.xml').keys[provider]).toMatch(/ConfiguredFailoverProxyProvider$/);
   });
 
-  test('not in a second file, if all daemons see the key in the first', async () => {
+  test('a property is not repeated in a second file if all daemons see it in the first', async () => {
     const { file } = await load(SMALL + hdfs('fs.defaultFS: "hdfs://h1:8020"'));
     expect(file('core-site.xml')?.keys['fs.defaultFS']).toBeUndefined();
   });
 
-  test("not over the user's shared edits, with several nameservices", async () => {
+  test("the user's shared edits setting is not overridden with several nameservices", async () => {
     const [host] = await wired(FOUR + hdfs(`dfs.nameservices: "a,b", ${EDITS}: "qjournal://h5/j"`));
     expect(Object.keys(host!.keys).filter((key) => key.startsWith(EDITS))).toEqual([EDITS]);
   });
 
-  test('under the names of the release', async () => {
+  test("generated properties use the selected release's names", async () => {
     const { file, told } = await load(`${FULL}software: { hadoop: 2.7.7 }`);
     expect(file('yarn-site.xml').text).toContain('<name>yarn.resourcemanager.zk-address<');
     expect(file('yarn-site.xml').text).not.toContain('hadoop.zk.address');
@@ -185,11 +185,11 @@ test.each([
   expect(problems).toMatchObject([{ code: `cluster/${code}`, at: { file: 'c.yaml', line: 2 } }]);
 });
 
-describe("the user's own configuration", () => {
+describe('user-supplied configuration', () => {
   const ONE = byRoles('NameNode, DataNode, ResourceManager, NodeManager');
   const HOSTNAME = 'yarn.resourcemanager.hostname';
 
-  test('gets no key if its files place the daemons', async () => {
+  test("no properties are generated if the user's files place the daemons", async () => {
     const [host] = await wired(
       `${ONE}conf: { core-site.xml: ./c.xml, hdfs-site.xml: {}, yarn-site.xml: ./y.xml }`,
       {
@@ -200,33 +200,33 @@ describe("the user's own configuration", () => {
     expect(Object.keys(host!.keys)).toEqual(['fs.defaultFS', HOSTNAME]);
   });
 
-  test('keeps a file as it is beside keys that place the daemons', async () => {
+  test("a user's file is left unchanged alongside properties that place the daemons", async () => {
     const text = `${ONE}conf: { yarn-site.xml: { ${HOSTNAME}: h1 }, mapred-site.xml: ./m.xml }`;
     const own = xml('mapreduce.task.timeout', '1000');
     expect((await load(text, { 'm.xml': own })).file('mapred-site.xml').text).toBe(own);
   });
 
-  test('gets a warning if a file only adds keys to the roles', async () => {
+  test("a user's file that only adds properties to the roles causes a warning", async () => {
     const own = { 'm.xml': xml('mapreduce.task.timeout', '1000') };
     const { told } = await load(`${ONE}conf: { mapred-site.xml: ./m.xml }`, own);
     expect(told).toEqual([expect.stringMatching(/file-as-keys.*mapreduce.framework.name/)]);
   });
 
-  test("keeps Hadoop's folders if it is complete, but its jobs run on YARN", async () => {
+  test("a complete configuration keeps Hadoop's default directories, but runs jobs on YARN", async () => {
     const conf = `{ core-site.xml: { fs.defaultFS: "hdfs://h1:8020" }, yarn-site.xml: { ${HOSTNAME}: h1 }, hdfs-site.xml: {}, workers: "h1\\n" }`;
     const [host] = await wired(`${ONE}conf: ${conf}`);
     expect(host!.keys['dfs.namenode.name.dir']).toBeUndefined();
     expect(host!.keys['mapreduce.framework.name']).toBe('yarn');
   });
 
-  test('sends jobs to YARN if it is complete and has no HDFS', async () => {
+  test('a complete configuration without HDFS sends jobs to YARN', async () => {
     const conf = `{ yarn-site.xml: { ${HOSTNAME}: h1 }, workers: "h2\\n" }`;
     const [host] = await wired(`${byRoles('ResourceManager', 'NodeManager')}conf: ${conf}`);
     expect(host!.keys['mapreduce.framework.name']).toBe('yarn');
   });
 });
 
-test('a selector with a nameservice has only its hosts, and refuses an unknown one', async () => {
+test('a selector with a nameservice matches only its hosts, and rejects an unknown nameservice', async () => {
   const others = { 'base.yaml': FOUR + hdfs('dfs.nameservices: "a,b"') };
   const killing = (name: string) =>
     load(

@@ -25,7 +25,7 @@ function at(node: SourceNode, ...path: readonly (string | number)[]): SourceNode
 const scalarAt = (node: SourceNode, ...path: readonly (string | number)[]) =>
   at(node, ...path) as ScalarNode;
 
-describe('scalars keep their source text', () => {
+describe('scalars', () => {
   test.each([
     ['022', '022'],
     ['1.10', '1.10'],
@@ -42,11 +42,11 @@ describe('scalars keep their source text', () => {
     ['"a\\tb"', 'a\tb'],
     ["''", ''],
     ['<pid> Jps', '<pid> Jps'],
-  ])('%s', (written, text) => {
+  ])('the scalar %s keeps its source text', (written, text) => {
     expect(scalarAt(read(`a: ${written}\n`), 'a').text).toBe(text);
   });
 
-  test('keys are source text too', () => {
+  test('keys keep their source text', () => {
     const map = read('on: a\n022: b\ntrue: c\n');
     expect(map.kind === 'map' && map.entries.map((entry) => entry.key)).toEqual([
       'on',
@@ -56,35 +56,35 @@ describe('scalars keep their source text', () => {
   });
 });
 
-describe('every node has a location', () => {
+describe('node locations', () => {
   const text = ['a:', '  - one', '  - { b: "two" }', 'c: |', '', '  first', '  second', ''];
   const root = read(text.join('\n'));
 
-  test('scalars, quoted ones with their quotes', () => {
+  test("a scalar's location includes its quotes", () => {
     expect(at(root, 'a', 0).at).toEqual({ file: 'a.yaml', line: 2, column: 5, length: 3 });
     expect(at(root, 'a', 1, 'b').at).toEqual({ file: 'a.yaml', line: 3, column: 10, length: 5 });
   });
 
-  test('a block points at its first line of text', () => {
+  test("a block scalar's location is its first line of text", () => {
     const block = scalarAt(root, 'c');
     expect(block).toMatchObject({ block: true, text: '\nfirst\nsecond\n' });
     expect(block.at).toEqual({ file: 'a.yaml', line: 6, column: 3, length: 5 });
   });
 
-  test('a part of a string has its own location, also in a block', () => {
+  test('a substring has its own location, also in a block scalar', () => {
     const block = scalarAt(root, 'c');
     const offset = block.text.indexOf('second');
     expect(substringSpan(block, offset + 1, 2)).toMatchObject({ line: 7, column: 4, length: 2 });
     expect(substringSpan(scalarAt(root, 'a', 1, 'b'), 1, 1)).toMatchObject({ line: 3, column: 12 });
   });
 
-  test('a part of a string with escapes has the location of the whole', () => {
+  test("a substring of a string with escapes has the whole string's location", () => {
     const folded = scalarAt(read('a: >-\n  one\n  two\n'), 'a');
     expect(folded.text).toBe('one two');
     expect(substringSpan(folded, 4, 3)).toEqual(folded.at);
   });
 
-  test('Windows line ends and a byte order mark do not shift locations', () => {
+  test('Windows line endings and a byte order mark do not shift locations', () => {
     const windows = read('\uFEFFa: one\r\nb: |\r\n  two\r\n');
     expect(scalarAt(windows, 'a').text).toBe('one');
     expect(scalarAt(windows, 'b').text).toBe('two\n');
@@ -98,7 +98,7 @@ describe('anchors, aliases and merge keys', () => {
     expect(at(root, 'c')).toEqual(at(root, 'a'));
   });
 
-  test('own keys win over merged ones, and the first merged map over later ones', () => {
+  test('explicit keys override merged ones, and the first merged map overrides later ones', () => {
     const root = read('a: &a { x: 1, y: 1 }\nb: &b { y: 2, z: 2 }\nc: { <<: [*a, *b], x: 3 }\n');
     const texts = ['x', 'y', 'z'].map((key) => scalarAt(root, 'c', key).text);
     expect(texts).toEqual(['3', '1', '2']);
@@ -114,8 +114,8 @@ describe('anchors, aliases and merge keys', () => {
   });
 });
 
-describe('a host may have an empty value', () => {
-  test('in a list of hosts, in a cluster and in a scenario', () => {
+describe('empty values', () => {
+  test('a host may have an empty value in a host list, a cluster and a scenario', () => {
     const empty = { kind: 'map', entries: [] };
     expect(at(read('hosts: { m1: , m2 }\n'), 'hosts', 'm1')).toMatchObject(empty);
     expect(at(read('hosts: { m1: , m2 }\n'), 'hosts', 'm2')).toMatchObject(empty);

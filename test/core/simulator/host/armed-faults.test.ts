@@ -16,7 +16,7 @@ const CALLS: Record<string, (sys: System) => unknown> = {
   exit: (sys) => sys.exit(0),
 };
 
-test.each(Object.entries(CALLS))('a fault fires after `%s`', async (call, make) => {
+test.each(Object.entries(CALLS))('an armed fault fires after a `%s` call', async (call, make) => {
   const app = definePlugin({
     name: 'app',
     summary: 'Makes one call',

@@ -5,7 +5,7 @@ import { simulate } from '../../../support/simulate.ts';
 
 const M1 = 1;
 
-test('a process killed while it waits never resumes, and its death is an event', async () => {
+test('a process killed while waiting never resumes, and its exit is traced', async () => {
   const sleeper = program('sleeper', async (sys) => {
     sys.state('asleep');
     await sys.sleep(1_000);
@@ -26,7 +26,7 @@ test('a process killed while it waits never resumes, and its death is an event',
   expect(exit?.data).toEqual({ program: 'sleeper', code: 137, signal: 'KILL' });
 });
 
-test('a stopped process handles its overdue events, in order, once it is continued', async () => {
+test('a paused process handles its overdue events in order once it resumes', async () => {
   const ticker = program('ticker', (sys) => {
     for (const at of [100, 200, 300]) sys.timer(at, () => sys.observe('test/tick', { at }));
     return sys.forever();
@@ -47,7 +47,7 @@ test('a stopped process handles its overdue events, in order, once it is continu
   });
 });
 
-test('a hook of a program is enabled in its running and future processes', async () => {
+test("enabling a program's hook affects its running and future processes", async () => {
   const asker = program('asker', async (sys) => {
     for (;;) {
       sys.observe('test/asked', { open: sys.hook('door') });
@@ -114,7 +114,7 @@ const wrong: Record<string, (sys: System) => Promise<void>> = {
 };
 
 for (const [what, main] of Object.entries(wrong)) {
-  test(`a program that ${what} ends the run, and is named`, async () => {
+  test(`a program that ${what} ends the run, and is named in the error`, async () => {
     const busy = program('busy', async (sys) => {
       for (;;) await sys.sleep(1);
     });
@@ -150,7 +150,7 @@ test('a program that throws ends the run, and is named with its error', async ()
   expect(run.failure?.message).toBe('thrower (pid 1000) on m1 threw TypeError: oops');
 });
 
-test('a program that never lets the clock move is stopped and named', async () => {
+test('a program that never lets the clock advance is stopped and named', async () => {
   const run = await simulate({
     hosts: ['m1'],
     instantLimit: 1_000,
@@ -167,7 +167,7 @@ test('a program that never lets the clock move is stopped and named', async () =
   expect(run.failure?.message).toMatch(/spinner \(pid 1000\) on m1 stops virtual time/);
 });
 
-test('a sleep below the resolution of the clock still advances time', async () => {
+test('a sleep shorter than the clock resolution still advances time', async () => {
   const waiter = program('waiter', async (sys) => {
     const until = sys.clock.monotonic() + 1e-9;
     while (sys.clock.monotonic() < until) await sys.sleep(until - sys.clock.monotonic());
@@ -184,7 +184,7 @@ test('a sleep below the resolution of the clock still advances time', async () =
   expect(run.trace.map(({ kind }) => kind)).toContain('test/waited');
 });
 
-test('tasks of one thread never overlap, and a fair lock admits waiters in order', async () => {
+test('tasks on one thread never overlap, and a fair lock admits waiters in order', async () => {
   const worker = program('worker', async (sys) => {
     const thread = sys.thread('main-EventThread');
     const lock = sys.lock('elector');
@@ -219,7 +219,7 @@ test('tasks of one thread never overlap, and a fair lock admits waiters in order
   expect(did).toEqual(['a begins', 'a ends', 'b begins', 'b ends', 'first', 'second', 'third']);
 });
 
-test('a time-out is traced with its label, its key, and the event that armed it as its cause', async () => {
+test('a timeout is traced with its label, its key, and the event that armed it as its cause', async () => {
   const waiter = program('waiter', (sys) => {
     sys.observe('test/armed', {});
     sys.timer(30, () => sys.observe('test/over', {}), { label: 'no reply', key: 'syncLimit' });

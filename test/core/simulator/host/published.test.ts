@@ -23,7 +23,7 @@ async function membersPublishedBy(main: (sys: System) => void): Promise<unknown[
   return heard;
 }
 
-test('the same name is published again once it stands for another host', async () => {
+test('a name is republished once it resolves to a different host', async () => {
   const heard = await membersPublishedBy((sys) => {
     sys.publish({ members: ['peer'] });
     sys.publish({ members: ['peer'] });
@@ -33,7 +33,7 @@ test('the same name is published again once it stands for another host', async (
   expect(heard).toEqual([['m2'], ['m3']]);
 });
 
-test('the same object is published again once the program has changed it', async () => {
+test('an object is republished once the program has changed it', async () => {
   const heard = await membersPublishedBy((sys) => {
     const values = { members: ['peer'] };
     sys.publish(values);
@@ -43,7 +43,7 @@ test('the same object is published again once the program has changed it', async
   expect(heard).toEqual([['m2'], ['m2', 'm3']]);
 });
 
-test('an undefined value withdraws the earlier one', async () => {
+test('publishing undefined withdraws the earlier value', async () => {
   const heard = await membersPublishedBy((sys) => {
     sys.publish({ members: ['peer'] });
     sys.publish({ id: 1 });

@@ -19,7 +19,7 @@ function watch(read: () => PlainValue): () => PlainValue[] {
   };
 }
 
-test('an answer that a view changes in place is sent again, and an equal one is not', () => {
+test("a view's answer is resent if it was changed in place, but not if it is equal", () => {
   const answer = { nodes: [{ name: 'a' }], data: new Uint8Array(2) };
   const sent = watch(() => answer);
   expect([sent().length, sent().length]).toEqual([1, 0]);
@@ -37,7 +37,7 @@ test('an answer that a view changes in place is sent again, and an equal one is 
 test.each<[string, (list: string[]) => PlainValue & object]>([
   ['a list', (list) => list],
   ['a field', (nodes) => ({ serving: true, nodes })],
-])('once much was sent, only the changed part of %s is', (_, answerOf) => {
+])('after a large volume of answers, only the changed part of %s is sent', (_, answerOf) => {
   const long = 'x'.repeat(4_100_000);
   let answer = immutable(answerOf([long, 'a', 'b', 'a']));
   const sent = watch(() => answer);

@@ -50,7 +50,7 @@ const run = (windows: 'reach' | 'heap' | number) =>
     },
   });
 
-test('an echo gives the same trace with any window size, and without windows', async () => {
+test('an echo program gives the same trace with any window size, and without windows', async () => {
   const first = await run('reach');
   expect(first.failure).toBeUndefined();
   expect(first.trace.find((r) => r.kind === 'test/echoed')?.data.echoed).toBe('hello');

@@ -8,7 +8,7 @@ import { TraceLog } from '../../../../core/simulator/kernel/trace-log.ts';
 
 const LANES = 9;
 
-test('the lane heap gives the two earliest times and the due lanes after any update', () => {
+test('the lane heap returns the two earliest times and the due lanes after any update', () => {
   const change = fc.tuple(fc.nat(LANES - 1), fc.oneof(fc.nat(20), fc.constant(Infinity)));
   fc.assert(
     fc.property(fc.array(change, { maxLength: 60 }), (changes) => {

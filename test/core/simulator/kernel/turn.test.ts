@@ -23,7 +23,7 @@ test('all woken code has finished after each turn', async () => {
   }
 });
 
-test('outside microtasks, woken code finishes at once, and cannot drain in its turn', async () => {
+test('outside microtasks, woken code finishes immediately and cannot drain the queue itself', async () => {
   const seen: unknown[] = [];
   const woken = async () => {
     for (let hop = 0; hop < 20; hop++) await new Promise((resolve) => process.nextTick(resolve));

@@ -58,12 +58,15 @@ test('a response without a length or chunks ends with its connection', () => {
   );
 });
 
-test.each(['100 Continue', '204 No Content', '304 Not Modified'])('%s has no body', (status) => {
-  const reader = new MessageReader({ readsResponses: true });
-  expect(reader.push(text(`HTTP/1.1 ${status}\r\n\r\n`))?.body).toHaveLength(0);
-});
+test.each(['100 Continue', '204 No Content', '304 Not Modified'])(
+  'an HTTP %s has no body',
+  (status) => {
+    const reader = new MessageReader({ readsResponses: true });
+    expect(reader.push(text(`HTTP/1.1 ${status}\r\n\r\n`))?.body).toHaveLength(0);
+  },
+);
 
-test('the end of the connection does not complete a response that lacks declared bytes', () => {
+test('closing the connection does not complete a response that is missing declared bytes', () => {
   const reader = new MessageReader({ readsResponses: true });
   reader.push(text('HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nab'));
   expect(reader.end()).toBeUndefined();

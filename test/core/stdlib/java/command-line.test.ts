@@ -57,7 +57,7 @@ it.each([
   expect(parsed(parser, text)).toBe(expected);
 });
 
-it('names options that are missing or that exclude each other', () => {
+it('the parser reports missing and mutually exclusive options', () => {
   expect(parsed('default', '-s', { required: ['l', 's', 'v'] })).toBe(
     'Missing required options: l, v',
   );
@@ -66,7 +66,7 @@ it('names options that are missing or that exclude each other', () => {
   expect(parsed('default', 'a', choice)).toBe('Missing required option: [-s one, -w two]');
 });
 
-it('returns a command line or a parse error for any input', () => {
+it('the parser returns a command line or a parse error for any input', () => {
   const word = fc.string({ unit: fc.constantFrom(...'--=sv le,"\n'), maxLength: 6 });
   const parser = fc.constantFrom('basic', 'gnu', 'default');
   const isAnswered = fc.property(parser, fc.array(word), (kind, words) => {
@@ -75,7 +75,7 @@ it('returns a command line or a parse error for any input', () => {
   fc.assert(isAnswered, { seed: 1, numRuns: 500 });
 });
 
-it('lists options by name, in two columns', () => {
+it('the help lists options by name, in two columns', () => {
   expect(optionHelp({ '-b <x>': 'second', '--all': 'first' })).toBe(
     ' --all    first\n -b <x>   second\n',
   );

@@ -29,7 +29,7 @@ test.each([
   ['-xmx1g', 'Unrecognized option: -xmx1g'],
   ['-XX:G1NewSizePercent=5 -XX:+UnlockExperimentalVMOptions', 'is experimental'],
   ['-XX:+UnlockExperimentalVMOptions -XX:G1NewSizePercent=5', undefined],
-])('Java answers `%s` with %s', (options, words) => {
+])('starting Java with `%s` gives the error %s', (options, words) => {
   expect(javaStartError(options)).toEqual(words && expect.stringContaining(words));
   const real = spawnSync('java', [...options.split(' '), '-version']);
   if (!real.error) expect(real.status === 0).toBe(words === undefined);
@@ -41,7 +41,7 @@ test.each([
   '-UseSplitVerifier',
   'ParallelCMSThreads=4',
   '+ZGenerational',
-])('-XX:%s is taken, since some release starts with it', (flag) =>
+])('-XX:%s is accepted, because some Java release supports it', (flag) =>
   expect(javaStartError(`-XX:${flag}`)).toBeUndefined(),
 );
 

@@ -22,7 +22,7 @@ test.each([
   ['nested branches', { parallel: [{ parallel: [sleep, sleep] }, { parallel: [sleep, sleep] }] }],
   ['rounds of a batch', { each: { n: [1, 2, 3] }, batch: 3, steps: [sleep] }],
   ['transcripts', { parallel: [pasted, pasted] }],
-])('%s on one host take as long as one', async (_, step) => {
+])('%s on one host take no longer than a single command', async (_, step) => {
   const { steps } = await passing(step);
   const { startMs, endMs } = steps.at(-1)!;
   expect((endMs - startMs) / 1_000).toBeCloseTo(10, 0);
@@ -47,7 +47,7 @@ test.each([
   ['N+=(${{ n }})', '0 1 2 3'],
   ['N=("${N[@]}" $(echo x))', '0 x x x'],
   ['N=$((N + 1)); sleep $((4 - ${{ n }})); exit 0', '3'],
-])('rounds of `%s` lose no update', async (update, result) => {
+])('parallel rounds of `%s` lose no updates', async (update, result) => {
   const { steps } = await passing(on('N=0'), inBatch(update), on('echo ${N[@]}', result));
   expect(steps.at(-1)!.startMs - steps[0]!.endMs).toBeLessThan(3_500);
 });
@@ -67,13 +67,13 @@ test.each([
   await passing(setUp, inBatch(text, '${{ n }}'), on('echo $V', '0'));
 });
 
-test('`env`, `dir` and `set -e` apply to one command', async () => {
+test('`env`, `dir` and `set -e` apply to one command only', async () => {
   const own = { ...on('set -e; sleep 2; cd /etc; false'), env: { V: '1' }, dir: '/tmp', exit: 1 };
   const other = () => on('false; echo $V $PWD $(pwd)', '0 /root /root');
   await passing(on('V=0'), { parallel: [own, later(other())] }, other());
 });
 
-test('a branch sees the changes of another, also while both commands run', async () => {
+test("a branch sees another branch's changes, even while both commands are running", async () => {
   const change = 'cd /etc; V=1; L=(x y); f() { echo $$; }';
   const sees = 'test "$PWD $(pwd) $V ${L[1]} $(f)" = "/etc /etc 1 y $P" && test $$ = $P';
   const branches = [on(`sleep 0.5; ${change}; sleep 5`), on(`sleep 1; ${sees}`), later(on(sees))];
@@ -84,7 +84,7 @@ test('branches that are the first to use a host share one login', async () => {
   await passing(inBatch('N=$((N + 1)); P=$P$$'), on('test $P = $$$$$$ && echo $N', '3'));
 });
 
-test('killing the shell ends all its commands', async () => {
+test('killing the shell terminates all its commands', async () => {
   const killed = (run: string) => ({ ...on(run), exit: 137 });
   const branches = [
     killed('sleep 100'),
@@ -103,14 +103,14 @@ test('later steps see what each branch has changed', async () => {
   );
 });
 
-test.each([1, 5])('a later step can wait for the %i s job of any branch', async (seconds) => {
+test.each([1, 5])('a later step can wait for a %i s job from any branch', async (seconds) => {
   await passing(
     { parallel: [on('sleep 2'), on(`(sleep ${seconds}; touch /done; exit 7) &`)] },
     on('wait $! || echo $? /don*', '7 /done'),
   );
 });
 
-test('any branch can wait for an earlier job, whose end is not announced again', async () => {
+test('any branch can wait for an earlier job, whose completion is not announced again', async () => {
   await passing(
     on('(sleep 5; touch /done) &'),
     { parallel: [on('true'), on('wait; test -e /done'), on('sleep 6; echo x', 'x')] },
@@ -122,7 +122,7 @@ test('a branch that has a host to itself changes the shell for later steps', asy
   await passing({ parallel: [on('V=1'), { host: 'b', run: 'V=2' }] }, on('echo $V', '1'));
 });
 
-test('background jobs outlive the step, and the processes of its commands do not', async () => {
+test('background jobs outlive the step, but foreground processes do not', async () => {
   await passing(
     on('sleep 100 &'),
     { parallel: [on('true'), on('(sleep 2; touch /tmp/done) &')] },
@@ -131,7 +131,7 @@ test('background jobs outlive the step, and the processes of its commands do not
   );
 });
 
-test('the state of a shell does not survive a power cut in a branch', async () => {
+test('shell state does not survive a power failure in a branch', async () => {
   const cut = later(
     { fault: 'power-off', host: 'a', for: '1s' },
     { wait: '5s' },
@@ -143,7 +143,7 @@ test('the state of a shell does not survive a power cut in a branch', async () =
 test.each([
   [1, undefined],
   [3, 'always'],
-])('a restart over ssh in batches of %i fails by: %s', async (batch, kind) => {
+])('a restart over ssh in batches of %i fails with: %s', async (batch, kind) => {
   const steps = [
     { host: 'c1', run: 'ssh ${{ h }} systemctl restart zookeeper' },
     { expect: { cluster: 'whole' }, within: '1m' },

@@ -13,8 +13,8 @@ const run = async (...lines: string[]) => (await play(await model(lines), 1)).re
 const ASKS = 'printf "name? " && read name && echo hello $name';
 const OPEN = `- { terminal: alice, host: m1, run: '${ASKS}' }`;
 
-describe('a named terminal', () => {
-  test('keeps directory and variables, and shares nothing with the other terminals', async () => {
+describe('named terminals', () => {
+  test('a named terminal keeps its directory and variables, and shares nothing with other terminals', async () => {
     const result = await run(
       '- { terminal: alice, host: m1, run: cd /tmp && export X=1 }',
       '- { terminal: alice, run: pwd; echo $X, expect: "/tmp\\n1" }',
@@ -24,7 +24,7 @@ describe('a named terminal', () => {
     expect(result.failure).toBeUndefined();
   });
 
-  test('runs a line that is typed at the shell prompt as a command', async () => {
+  test('a named terminal runs a line typed at the shell prompt as a command', async () => {
     const result = await run(
       '- { terminal: alice, host: m1, type: cd /tmp }',
       '- { terminal: alice, type: pwd; ls /nowhere, expect: { output: "/tmp\\nls: <...>", exit: 2 } }',
@@ -35,8 +35,8 @@ describe('a named terminal', () => {
   });
 });
 
-describe('a program that waits for the keyboard', () => {
-  test('ends the step, and the next line goes to it', async () => {
+describe('programs waiting for input', () => {
+  test('a program that waits for input ends the step, and receives the next line', async () => {
     const result = await run(OPEN, '- { terminal: alice, type: bob, expect: hello bob }');
     expect(result.failure).toBeUndefined();
     const [opened, typed] = result.steps.flatMap(({ commands }) => commands);
@@ -47,7 +47,7 @@ describe('a program that waits for the keyboard', () => {
     ]);
   });
 
-  test('does not receive the command of a `run`', async () => {
+  test('a program that waits for input does not receive a `run` command', async () => {
     const result = await run(OPEN, '- { terminal: alice, run: ls }');
     expect(result.failure).toMatchObject({
       kind: 'terminal',
@@ -57,12 +57,12 @@ describe('a program that waits for the keyboard', () => {
     });
   });
 
-  test('has no exit code yet', async () => {
+  test('a program that waits for input has no exit code yet', async () => {
     const result = await run(`- { terminal: alice, host: m1, run: '${ASKS}', exit: 0 }`);
     expect(result.failure?.message).toContain('has not ended');
   });
 
-  test('is interrupted by Ctrl-C, and gets end of input from Ctrl-D', async () => {
+  test('a program that waits for input is interrupted by Ctrl-C, and gets end of input from Ctrl-D', async () => {
     const result = await run(
       '- { terminal: alice, host: m1, run: cat }',
       '- { terminal: alice, type: one }',
@@ -83,7 +83,7 @@ describe('a program that waits for the keyboard', () => {
     expect(result.failure?.message).toContain('nothing runs in the terminal `alice`');
   });
 
-  test('fails the step at once in the default terminal', async () => {
+  test('a program that waits for input fails the step immediately in the default terminal', async () => {
     const result = await run('- { host: m1, run: cat, within: 1h }');
     expect(result.failure).toMatchObject({
       kind: 'terminal',
@@ -93,10 +93,10 @@ describe('a program that waits for the keyboard', () => {
   });
 });
 
-describe('asynchronous output of a terminal', () => {
+describe('asynchronous terminal output', () => {
   const LATER = '(sleep 3; echo later; sleep 2; echo last >&2) &';
 
-  test('is read without typing, since the last step in it', async () => {
+  test("a terminal's output since its last step can be read without typing", async () => {
     const result = await run(
       `- { terminal: alice, host: m1, run: '${LATER}', as: began }`,
       '- { terminal: alice, expect: "" }',
@@ -106,7 +106,7 @@ describe('asynchronous output of a terminal', () => {
     expect(result.failure).toBeUndefined();
   });
 
-  test('must not come sooner or later than `within` says', async () => {
+  test('asynchronous output must arrive inside the `within` range', async () => {
     const soon = await run(
       `- { terminal: alice, host: m1, run: '${LATER}' }`,
       '- { terminal: alice, expect: later, within: 4s..9s }',
@@ -119,7 +119,7 @@ describe('asynchronous output of a terminal', () => {
     expect(late.failure).toMatchObject({ expected: 'later', actual: '' });
   });
 
-  test('counts for the `within` of a typed line, which is not typed again', async () => {
+  test("asynchronous output counts toward a typed line's `within`, and the line is not retyped", async () => {
     const result = await run(
       `- { terminal: alice, host: m1, run: bash }`,
       `- { terminal: alice, type: '${LATER}', expect: "[1] <pid>\\nlater", within: 4s }`,
@@ -129,7 +129,7 @@ describe('asynchronous output of a terminal', () => {
   });
 });
 
-test('the trace is the same in every execution mode', async () => {
+test('the trace with terminals is the same in every execution mode', async () => {
   const scenario = await model([
     OPEN,
     '- { terminal: bob, host: m2, run: "sleep 1 && read x; echo $x" }',

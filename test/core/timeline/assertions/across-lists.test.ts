@@ -40,7 +40,7 @@ test.each([
     `{ repeat: 1, steps: [{ let: { it: HOST } }, { use: ./fault.yaml }, ${check('it')}] }`,
     2,
   ],
-])('a check %s is noted only if the fault leaves it true', async (_, steps, level) => {
+])('a check %s gets a note only if the fault leaves it true', async (_, steps, level) => {
   expect(await notesOf(steps.replace('HOST', 'm2'))).toEqual([['check/held-before-fault', level]]);
   expect(await notesOf(steps.replace('HOST', 'm1'))).toEqual([]);
 });
@@ -50,9 +50,12 @@ test.each([
   `${FAULT}, ${COMMAND}, { steps: [${VACUOUS}] }`,
   `{ steps: [${COMMAND}], as: hit }, ${check('m2', ', since: hit')}`,
   `${FAULT}, { steps: [${check('m2', ', for: 1s')}] }`,
-])('the note only informs after a command, or with `for`: %s', async (steps) => {
-  expect(await notesOf(steps)).toEqual([['check/held-before-fault', Number.POSITIVE_INFINITY]]);
-});
+])(
+  'the held-before-fault note is only informational after a command, or with `for`: %s',
+  async (steps) => {
+    expect(await notesOf(steps)).toEqual([['check/held-before-fault', Number.POSITIVE_INFINITY]]);
+  },
+);
 
 /** A loop that has a round for every host, of which only the second runs. */
 const oneRound = (steps: string) => `{ let: { one: m2 } }, { each: { h: one }, steps: [${steps}] }`;
@@ -61,6 +64,6 @@ test.each([
   [`${FAULT}, ${oneRound(`${VACUOUS}, ${COMMAND}`)}`, 'check/held-before-fault'],
   [`${oneRound(`${FAULT}, { wait: 1ms }`)}, ${VACUOUS}`, 'check/held-before-fault'],
   [oneRound(`${FAULT}, { expect: { process: sshd, host: m2 } }`), 'check/too-soon'],
-])('rounds that do not run hide nothing: %s', async (steps, code) => {
+])('loop rounds that do not run do not hide a vacuous check: %s', async (steps, code) => {
   expect(await notesOf(steps)).toEqual([[code, 2]]);
 });

@@ -36,7 +36,7 @@ test.each([
   `{ expect: { file: /etc/hosts, host: m1 } }
 eventually: { name: known, file: /missing, host: m1 }
 fails: { by: known }`,
-])('a job does harm if it makes this false: %s', async (last) => {
+])('a background job counts as harmful if it makes this check false: %s', async (last) => {
   expect(await verdictsByLevel(scenario('(sleep 9; rm /etc/hosts) &', last))).toEqual([
     'passed',
     NOTE,
@@ -51,12 +51,12 @@ test.each([
   ['sleep 100000 &', BOTH_RUN],
   ['(sleep 9; reboot) & kill $!', '{ wait: 1s }'],
   ['(sleep 9; pkill -f Agent) &', '{ wait: 10s }'],
-])('`%s` leaves nothing pending after %s', async (command, last) => {
+])('`%s` leaves no pending job after %s', async (command, last) => {
   const { vacuous } = await resultAt(1, scenario(command, last));
   expect(vacuous.filter(({ code }) => code)).toEqual([]);
 });
 
-test('level 1 prints a note, and level 2 reports the same run', async () => {
+test('for a harmful background job, level 1 prints a note, and level 2 reports the same run', async () => {
   const text = scenario('(sleep 9; reboot) &');
   const [first, second] = [await resultAt(1, text), await resultAt(2, text)];
   expect(first.passed).toBe(true);
@@ -65,11 +65,11 @@ test('level 1 prints a note, and level 2 reports the same run', async () => {
   expect(second.failure?.message).toContain('m1 shuts down');
 });
 
-test('a job that sleeps for too long to be observed is not taken for harmless', async () => {
+test('a job that sleeps too long to be observed is not assumed to be harmless', async () => {
   expect(await verdictsByLevel(scenario('(sleep 30d; reboot) &'))).toEqual(['passed', NOTE]);
 });
 
-test('a cluster can accept pending harm', async () => {
+test('a cluster can suppress the pending-harm note', async () => {
   const without = [{ warning: NOTE, because: 'it is a safety net' }];
   expect((await resultAt(2, scenario('(sleep 9; reboot) &'), { without })).passed).toBe(true);
 });
@@ -85,7 +85,7 @@ test.each([
   expect(await verdictsByLevel(scenario(command))).toEqual(['passed', verdict]);
 });
 
-test('a client may end after the checks that rely on it, but not go on to do harm', async () => {
+test('a background client may exit after the checks that rely on it, but must not do harm afterwards', async () => {
   const last = '{ wait: 1s }\neventually: { file: /root/out, host: m1 }';
   const client = '(echo held; sleep 60) | cat >out; rm out';
   expect((await resultAt(2, scenario(`(${client}) &`, last))).failure).toBeUndefined();

@@ -40,13 +40,13 @@ async function watch(wait: string, readsClock = true) {
   return { result, readings };
 }
 
-test('`always` fails when a lease expires on a quiet host', async () => {
+test('`always` fails when a lease expires on an idle host', async () => {
   const { result } = await watch('1m');
   expect(result.failure).toMatchObject({ by: 'always' });
   expect(result.failure!.atMs).toBeLessThan(LEASE_MS + 1_100);
 });
 
-test('a view of the clock whose answer stays the same leaves the trace as it is', async () => {
+test('a view that reads the clock does not change the trace while its answer stays the same', async () => {
   const [polled, plain] = [await watch('3s'), await watch('3s', false)];
   expect(polled.result).toMatchObject({ passed: true, traceHash: plain.result.traceHash });
 });

@@ -86,7 +86,7 @@ test.each<[Partial<ExpectedResult>, Partial<TypedCommand>, string[]]>([
   [{ output: text('out 1') }, {}, ['output does not match', 'out 1', 'out 1\nerr 2']],
   [{ took: seconds(4, 9) }, {}, ['the command took 3 s; expected 4s..9s', '4s..9s', '3.000 s']],
   [{ took: seconds(1, 2) }, {}, ['the command took 3 s; the limit is 2 s', '1s..2s', '3.000 s']],
-])('a mismatch with %j says what was expected and what was seen', (result, more, said) => {
+])('a mismatch with %j reports the expected and actual values', (result, more, said) => {
   expect(compare(result, more)).toEqual(said);
 });
 
@@ -102,11 +102,14 @@ test('captures are bound only if the whole result matches', () => {
   expect(compareResult(command(), wrong, names)).toMatchObject({ at: AT });
 });
 
-test.each([undefined, 'any'] as const)('a program that still runs satisfies `exit: %s`', (exit) => {
-  expect(compare({ exit }, { exit: undefined })).toEqual({});
-});
+test.each([undefined, 'any'] as const)(
+  'a program that is still running satisfies `exit: %s`',
+  (exit) => {
+    expect(compare({ exit }, { exit: undefined })).toEqual({});
+  },
+);
 
-describe('a host without power', () => {
+describe('powered-off hosts', () => {
   const cut = { lostPower: true, exit: 255, output: [] };
 
   test.each<Partial<ExpectedResult>>([
@@ -114,7 +117,7 @@ describe('a host without power', () => {
     { exit: 'any', stdout: text('') },
     { exit: 'any', stderr: text('') },
     { exit: 'any', output: text('') },
-  ])('does not satisfy %j', (result) => {
+  ])('a powered-off host does not satisfy %j', (result) => {
     expect(compare(result, cut)).toEqual([
       'm1 has no power, so nobody can tell what the command would do',
       'an answer of m1',
@@ -122,13 +125,13 @@ describe('a host without power', () => {
     ]);
   });
 
-  test('satisfies `exit: any`, and a matcher of what it printed before', () => {
+  test('a powered-off host satisfies `exit: any`, and a matcher on its earlier output', () => {
     expect(compare({ exit: 'any' }, cut)).toEqual({});
     expect(compare({ exit: 'any', stdout: text('out 1') }, { ...cut, output: OUTPUT })).toEqual({});
   });
 });
 
-describe('a command that is not modelled', () => {
+describe('unmodelled commands', () => {
   const WORDS = 'it is not modelled';
   const refused = (exit: number) => ({
     exit,
@@ -152,13 +155,16 @@ describe('a command that is not modelled', () => {
     lines(undefined, ['<...>']),
     { kind: 'every', matchers: [ANY] },
     { kind: 'not', matcher: text('not modelled') },
-  ])('is not the failure that a step expects with %j', (stdout) => {
-    expect(compare({ exit: 'nonzero', stdout }, refused(1))).toEqual([
-      'a, b is not modelled, so the exit code proves nothing',
-      'a failure that the real software has too',
-      `exit 1\n${WORDS}`,
-    ]);
-  });
+  ])(
+    'an unmodelled command does not count as the failure that a step expects with %j',
+    (stdout) => {
+      expect(compare({ exit: 'nonzero', stdout }, refused(1))).toEqual([
+        'a, b is not modelled, so the exit code proves nothing',
+        'a failure that the real software has too',
+        `exit 1\n${WORDS}`,
+      ]);
+    },
+  );
 
   test.each<Matcher>([
     text(WORDS),
@@ -167,17 +173,17 @@ describe('a command that is not modelled', () => {
     lines([WORDS], []),
     lines(undefined, [WORDS]),
     { kind: 'every', matchers: [ANY, text(WORDS)] },
-  ])('can be expected with %j', (output) => {
+  ])('an unmodelled command can be expected with %j', (output) => {
     expect(compare({ exit: [1], output }, refused(1))).toEqual({});
   });
 
-  test('does not matter if no failure is expected', () => {
+  test('an unmodelled command is ignored if no failure is expected', () => {
     expect(compare({ exit: 'any' }, refused(1))).toEqual({});
     expect(compare({ exit: [0, 1] }, refused(0))).toEqual({});
     expect(compare({}, { ...refused(0), exit: undefined })).toEqual({});
   });
 
-  test('marks its failure, so that `fails` cannot accept it', () => {
+  test('an unmodelled command marks its failure, so that `fails` cannot accept it', () => {
     const mismatch = { message: 'wrong', expected: 'a', actual: 'b' };
     expect(mismatchFailure(command(refused(1)), 1, mismatch).draft.by).toBe('not-modelled');
     const draft = { expected: 'a', actual: 'b', comparable: true, attempts: 2, about: ENDED };
@@ -195,7 +201,7 @@ test.each<[Miss, number, string]>([
   [{ kind: 'unobserved', before: 8e6 }, 7e6, 'it was not observed in the first 7.000 s'],
   [{ kind: 'unobserved', before: 8e6 }, 6e6, 'it came too late'],
   [{ kind: 'late', at: 8e6 }, 7e6, 'it came too late'],
-])('a result outside its window, %j, of a command typed at %i', (miss, startedAt, message) => {
+])('the missed window %j is described for a command typed at %i', (miss, startedAt, message) => {
   const failure = missedWindowFailure(command({ startedAt }), 1, miss, WINDOW);
   expect(failure.message).toContain(message);
   const { expected = '', actual, hint = '', about } = failure.draft;
@@ -212,11 +218,14 @@ test.each<[Miss, number, string]>([
   [{ kind: 'late', at: 8e6 }, 6e6, 'it held only after 7.000 s, later than 5.000 s'],
   [{ kind: 'late', at: undefined }, 6e6, 'the check failed to hold within 5 s'],
   [{ kind: 'late', at: undefined }, 1e6, 'the check failed'],
-])('the miss %j of a check with the deadline %i is described', (miss, deadline, message) => {
-  expect(english(describeMiss(miss, { ...WINDOW, deadline }))).toBe(message);
-});
+])(
+  'the missed window %j is described for a check with the deadline %i',
+  (miss, deadline, message) => {
+    expect(english(describeMiss(miss, { ...WINDOW, deadline }))).toBe(message);
+  },
+);
 
-test('the handle of a command has its streams, and -1 while it runs', () => {
+test("a command's handle exposes its streams, and exit code -1 while it is running", () => {
   expect(commandHandle(command({ exit: 3 }))).toMatchObject({
     endedAt: 5e6,
     command: { stdout: 'out 1\n', stderr: 'err 2\n', output: 'out 1\nerr 2\n', exit: 3 },
@@ -228,7 +237,7 @@ test.each([
   ['aaa', true],
   ['aba', false],
   ['aab', false],
-])('attempts with the results %s were all the same: %s', (results, same) => {
+])('attempts with the results %s are reported as identical: %s', (results, same) => {
   const attempts = new Attempts('typed');
   for (const [at, result] of [...results].entries())
     attempts.record(2_000 * (at + 1), () => result);

@@ -17,7 +17,7 @@ test.each([
   ['ssh m2 ssh c1 python3 fence.py', 'python3'],
   ['timeout 5 sensors', 'sensors'],
   ["echo '#!/usr/bin/ruby' >/tmp/a; chmod +x /tmp/a; /tmp/a", '/usr/bin/ruby'],
-])('level 2 fails a run whose daemon ran: %s', async (script, program) => {
+])("level 2 fails a run in which a daemon's script was incomplete: %s", async (script, program) => {
   expect(await verdictsByLevel(withHook(script))).toEqual(['passed', NOTE]);
   const { vacuous } = await resultAt(1, withHook(script));
   expect(vacuous.filter(({ code }) => code === NOTE)).toMatchObject([
@@ -31,11 +31,11 @@ test.each([
   withHook('if false; then smartctl -H /dev/sda; fi; exit 127'),
   'timeline: [{ host: m1, run: "smartctl; python3; true" }]',
   'timeline: [{ wait: 1s }, { host: c1, run: ssh m1 smartctl, exit: 127 }]',
-])('level 2 passes if no daemon lacked a program: %s', async (text) => {
+])("level 2 passes if no daemon's script lacked a program: %s", async (text) => {
   expect(await verdictsByLevel(text)).toEqual(['passed', 'passed']);
 });
 
-test('a cluster can accept the gap', async () => {
+test('a cluster can suppress the incomplete-script note', async () => {
   const without = [{ warning: NOTE, because: 'the real hosts lack it too' }];
   expect(await verdictsByLevel(withHook('sensors'), { without })).toEqual(['passed', 'passed']);
 });

@@ -19,14 +19,14 @@ describe('`fails`', () => {
     ['the handle of the step', 'fails: { by: look }'],
     ['the name of the step', 'fails: { by: the look }'],
     ['a kind of failure at a step', 'fails: { by: expectation, at: look }'],
-  ])('passes with the expected failure, by %s', async (_, fails) => {
+  ])('`fails` passes when the expected failure is caused by %s', async (_, fails) => {
     const result = await resultOf(`${WRONG}${fails}\n`);
     expect(result).toMatchObject({ passed: true, failure: undefined });
     expect(result.expectedFailure).toMatchObject({ kind: 'expectation', expected: 'b', step: '1' });
     expect(result.brokeAsTold).toEqual(result.expectedFailure);
   });
 
-  test('passes with the failure of a continuous check', async () => {
+  test('`fails` passes when a continuous check fails as expected', async () => {
     const lines = `  - { host: m1, run: server leader 1 & }
   - { name: a while, steps: [{ wait: 3s }], never: { count: leader Server, is: 1 } }
 fails: { by: never, at: a while }
@@ -34,7 +34,7 @@ fails: { by: never, at: a while }
     expect(await resultOf(lines)).toMatchObject({ passed: true, expectedFailure: { by: 'never' } });
   });
 
-  test('fails if nothing else fails', async () => {
+  test('`fails` fails the scenario if nothing else fails', async () => {
     const result = await resultOf('  - { wait: 1s }\nfails: { by: expectation }\n');
     expect(result).toMatchObject({ passed: false, expectedFailure: undefined });
     expect(result.failure).toMatchObject({
@@ -45,7 +45,7 @@ fails: { by: never, at: a while }
     });
   });
 
-  test('fails and shows both if something else fails', async () => {
+  test('`fails` fails the scenario and shows both failures if something else fails', async () => {
     const lines = `${WRONG}  - { wait: 1s, as: later }\nfails: { by: fault, at: later }\n`;
     const { failure } = await resultOf(lines);
     expect(failure?.message).toBe(
@@ -55,7 +55,7 @@ fails: { by: never, at: a while }
     expect(failure?.actual).toBe('failed by expectation, at `look`, `the look`\nexpected b\nsaw a');
   });
 
-  test('fails if the expected failure occurs at the wrong step', async () => {
+  test('`fails` fails the scenario if the expected failure occurs at the wrong step', async () => {
     const lines = `${WRONG}  - { wait: 1s, as: later }\nfails: { by: expectation, at: later }\n`;
     expect(await resultOf(lines)).toMatchObject({ passed: false });
   });
@@ -64,7 +64,7 @@ fails: { by: never, at: a while }
 describe('`sometimes`', () => {
   const SEEN = 'sometimes: { count: leader Server, is: 1 }\n';
 
-  test('holds when it held once, however briefly', async () => {
+  test('`sometimes` passes if its check held once, however briefly', async () => {
     const lines = `  - { host: m1, run: server leader 1 & }
   - { wait: 2s }
   - { fault: kill, process: Server, host: m1 }
@@ -74,7 +74,7 @@ ${SEEN}`;
     expect(result.sightings[0]?.seenMs).toBeGreaterThan(0);
   });
 
-  test('fails a single run in which it never held, but not a run of a sweep', async () => {
+  test('`sometimes` fails a single run in which it never held, but not a run in a sweep', async () => {
     const scenario = await scenarioOf(`  - { host: m1, run: server follower 1 & }
   - { wait: 2s }
 ${SEEN}`);
@@ -89,7 +89,7 @@ ${SEEN}`);
   });
 });
 
-test('the sender in an event can be matched by a bound name', async () => {
+test("an event's sender can be matched by a bound name", async () => {
   const lines = (other: string) => `  - { host: m1, run: server leader 1 & }
   - { wait: 2s }
   - let: { old: leader Server }
@@ -109,8 +109,8 @@ test('a disabled invariant appears in the report with its reason', async () => {
   expect(without).toEqual([{ invariant: 'rules/silence', because: 'it is broken on purpose' }]);
 });
 
-describe('a check whose subject never existed', () => {
-  test('is reported with its location and reason, and does not fail the run', async () => {
+describe('checks without a subject', () => {
+  test('a check whose subject never existed is reported with its location and reason, but passes', async () => {
     const lines = `  - { wait: 1s }
 never: { count: leader Server, is: 2 }
 always: { not: { event: process/exited, host: m1 } }
@@ -127,7 +127,7 @@ always: { not: { event: process/exited, host: m1 } }
     ]);
   });
 
-  test('is not reported once its subject has existed', async () => {
+  test('a check is not reported as vacuous once its subject has existed', async () => {
     const lines = `  - { host: m1, run: server follower 1 & }
   - { wait: 2s }
   - { fault: kill, process: Server, host: m1 }

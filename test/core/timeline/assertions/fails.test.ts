@@ -37,7 +37,7 @@ test.each<[string, string | undefined, Partial<Failure>, boolean]>([
   },
 );
 
-test('a run without a failure says which one is missing', () => {
+test('a run that does not fail reports which expected failure is missing', () => {
   expect(judge('fault', 'cut', undefined).failure).toMatchObject({
     kind: 'fails',
     by: 'fails',
@@ -48,7 +48,7 @@ test('a run without a failure says which one is missing', () => {
   });
 });
 
-test('another failure is shown beside the expected one, and an internal error keeps its kind', () => {
+test('an unexpected failure is shown alongside the expected one, and an internal error keeps its kind', () => {
   expect(judge('fault', undefined, failure({ comparable: true }), []).failure).toMatchObject({
     kind: 'fails',
     actual: 'failed by expectation',

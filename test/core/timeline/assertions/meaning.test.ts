@@ -22,15 +22,18 @@ const LIMIT = '{ measure: zookeeper.without-leader, is: at most 15s }';
 type Twin = readonly [kind: string, timeline: string, wrong: string, right: string];
 
 function testTwins(twins: readonly Twin[], head = NAMES, cluster: object = ENSEMBLE): void {
-  test.each(twins)('fails by %s: %s, with %s', async (kind, timeline, wrong, right) => {
-    const failureWith = async (value: string) =>
-      (await resultOf(`${head}\ntimeline: ${timeline.replace('X', value)}`, cluster)).failure;
-    expect((await failureWith(wrong))?.kind).toBe(kind);
-    expect((await failureWith(right))?.message).toBeUndefined();
-  });
+  test.each(twins)(
+    'the run fails with %s for %s, given %s',
+    async (kind, timeline, wrong, right) => {
+      const failureWith = async (value: string) =>
+        (await resultOf(`${head}\ntimeline: ${timeline.replace('X', value)}`, cluster)).failure;
+      expect((await failureWith(wrong))?.kind).toBe(kind);
+      expect((await failureWith(right))?.message).toBeUndefined();
+    },
+  );
 }
 
-describe('a paused server answers no check', () => {
+describe('checks on a paused server', () => {
   testTwins([
     [
       'expectation',
@@ -80,7 +83,7 @@ describe('the end of a timeline', () => {
     ['always', `[{ wait: 1s }]\n${COUNTERS}\nalways: { measure: w.lost, is: X }`, '1', '0'],
   ]);
 
-  test('a step begins after all events of the handler that ended the step before', async () => {
+  test('a step starts after all events from the handler that ended the previous step', async () => {
     const boss = definePlugin({
       name: 'boss',
       summary: 'Reports two events at once',
@@ -146,7 +149,7 @@ describe('a selector in a check', () => {
     ],
   ]);
 
-  test('does not take what a follower did for what the later leader did', async () => {
+  test("a selector does not attribute a follower's events to the leader that it later becomes", async () => {
     const { failure, vacuous } = await resultOf(
       `${NAMES}\ntimeline: [{ host: each follower ${Q}, run: uname }, ${kill('old')}, { wait: 5s }]
 whenever: { when: { event: process/started, program: uname, host: leader ${Q} }, then: { not: ${LED} }, within: 1s }`,
@@ -218,25 +221,25 @@ describe('`fails` with the name of a step', () => {
   ]);
 });
 
-describe('a check of a plugin', () => {
+describe('plugin checks', () => {
   test.each([
     ['listed', 'plugin/bad-verdict'],
     ['vague', 'plugin/bad-verdict'],
     ['curious', 'plugin/unrecorded-event'],
-  ])('that is %s ends the run with %s and a hint', async (state, kind) => {
+  ])('a plugin check that is %s ends the run with %s and a hint', async (state, kind) => {
     const other = 'sometimes: { event: host/powered-off }';
     const failure = await failureOf([turning(state), '{ wait: 1s }'], `never: ${LIT}\n${other}`);
     expect(failure).toMatchObject({ kind, exit: 3, cure: expect.any(String) });
   });
 
-  test('that reads the clock is evaluated between events', async () => {
+  test('a plugin check that reads the clock is evaluated between events', async () => {
     const group = `{ always: ${LIT}, steps: [{ wait: 3s }, { host: m1, run: turn on }] }`;
     const failure = await failureOf(['{ host: m1, run: turn fading }', group]);
     expect(failure?.atMs).toBeLessThan(1_500);
   });
 });
 
-describe('a host that loses power in the first step has been seen before', () => {
+describe('a host that loses power in the first step', () => {
   const timeline =
     '[{ fault: power-off, host: m1 }]\nnever: { file: /etc/hosts, any-host: all, contains: X }';
   testTwins(

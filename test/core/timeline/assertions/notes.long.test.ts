@@ -133,7 +133,7 @@ const TWINS = [
 
 const scenario = (timeline: string) => `let: { old: leader QuorumPeerMain }\ntimeline: ${timeline}`;
 
-test.each(TWINS)('%s: %s, with %s', async (code, text, noted, proper) => {
+test.each(TWINS)('the note %s is added for %s, given %s', async (code, text, noted, proper) => {
   expect(await verdictOf(scenario(text.replace('X', noted)), ENSEMBLE)).toBe(
     `passed check/${code}`,
   );
@@ -142,7 +142,7 @@ test.each(TWINS)('%s: %s, with %s', async (code, text, noted, proper) => {
 
 const IDLE = scenario(`\n  - ${KILL}\n  - { expect: { ${LEADER} }, within: 5s }\n`);
 
-test('`play` with `strict` fails at the line of the note', async () => {
+test("`play` with `strict` fails at the note's line", async () => {
   const run = await play(IDLE, { cluster: ENSEMBLE, strict: true });
   expect(run.expectFailed('strict')).toMatchObject({
     by: 'check/held-before-fault',
@@ -168,7 +168,7 @@ describe('the command line', () => {
   const file = join(folder, 's.yaml');
 
   test.each(['pretty', 'dot', 'tap', 'junit', 'github-actions', 'json', 'pretty --seeds 1..2'])(
-    'shows the note, its line and a better check with --reporter %s',
+    '--reporter %s shows the note, its line and a better check',
     async (reporter) => {
       const { code, stdout } = await quorate(['run', file, '--reporter', ...reporter.split(' ')]);
       expect(code).toBe(0);
@@ -182,11 +182,11 @@ describe('the command line', () => {
     [['--strict'], 1],
     [['--config', join(folder, 'strict.json')], 1],
     [['--config', join(folder, 'strict.json'), '--no-strict'], 0],
-  ])('%j ends with %i', async (flags, code) => {
+  ])('a vacuous scenario run with %j exits with %i', async (flags, code) => {
     expect((await quorate(['run', file, ...flags])).code).toBe(code);
   });
 
-  test('`validate` warns of a filter that cannot match', async () => {
+  test('`validate` warns about a filter that cannot match', async () => {
     const text = `cluster: { hosts: [m1] }\ntimeline: []\nnever: { event: process/exited, signal: SIGKILL }\n`;
     const { stdout, stderr } = await quorate(['validate', project({ 's.yaml': text })]);
     expect(stdout + stderr).toMatch(/`signal: SIGKILL` can never match[\s\S]*`KILL`/);
@@ -199,7 +199,7 @@ describe('the command line', () => {
     ],
     ['on one line', '--- { cluster: { hosts: [m1] }, timeline: [{ host: m1, run: "false" }] }\n'],
     ['indented', '  cluster: { hosts: [m1] }\n  timeline: [{ host: m1, run: "false" }]\n'],
-  ])('a run of a folder includes a scenario that is written %s', async (_, text) => {
+  ])('running a directory includes a scenario that is written %s', async (_, text) => {
     const files = { 'bad.yaml': text, 'other.yaml': 'chart:\n  timeline: !tag x\n' };
     const { code, stdout } = await quorate(['run', project(files)]);
     expect([code, stdout]).toEqual([1, expect.stringContaining('false exited with status 1')]);

@@ -27,11 +27,11 @@ test.each([
     'stop',
     'eventually: { any: [{ process: Agent, host: m1, is: stopped }, { process: Agent, host: m1, is: gone }] }',
   ],
-])('after %s, %s passes', async (fault, watch) => {
+])('after the fault %s, %s passes at level 2', async (fault, watch) => {
   expect((await resultAt(2, scenario(fault, watch))).failure).toBeUndefined();
 });
 
-test('the note does not hide one that fails level 1', async () => {
+test('the stopped-means-paused note does not hide a note that fails level 1', async () => {
   const watched = `never: { process: each Agent, is: stopped }
 timeline: [{ fault: kill, process: Agent, host: m1 }, { fault: pause, process: Agent, host: m2 }]`;
   expect((await resultAt(1, watched)).failure?.by).toBe('check/some-hosts');

@@ -19,7 +19,7 @@ describe('`expect`', () => {
     ['dim', `{ any: [${OTHER}, { all: [${LIT}] }] }`, NOTED],
     ['dim', `{ any: [${LIT}, { not: ${OTHER} }] }`, 'passed'],
     ['dark', `{ not: ${LIT} }`, NOTED],
-  ])('of a lamp that is %s: %s', async (state, check, verdict) => {
+  ])('`expect` evaluates a lamp that is %s with %s', async (state, check, verdict) => {
     expect(await verdictOf([`{ host: m1, run: turn ${state} }`, `{ expect: ${check} }`])).toBe(
       verdict,
     );
@@ -33,7 +33,7 @@ describe('`expect`', () => {
     ['hidden hidden on', 'within: 1s..3s', 'passed check/unknown'],
     ['on dim on', 'for: 2s', NOTED],
     ['dark on', 'within: 2s', 'passed'],
-  ])('of a lamp that is %s, with %s', async (states, limits, verdict) => {
+  ])('`expect` evaluates a lamp that is %s over the window %s', async (states, limits, verdict) => {
     const steps = [turning(states), '{ wait: 10ms }', `{ expect: ${LIT}, ${limits} }`];
     expect(await verdictOf(steps)).toBe(verdict);
   });
@@ -43,10 +43,13 @@ describe('`expect`', () => {
     ['off on off', '2s', 'passed'],
     ['off on dim', '2s', 'passed'],
     ['off dim on', '2s', NOTED],
-  ])('that begins after the lamp was %s, within %s', async (states, limit, verdict) => {
-    const late = `{ expect: ${LIT}, within: ${limit}, since: start }`;
-    expect(await verdictOf([turning(states), WAIT, late])).toBe(verdict);
-  });
+  ])(
+    '`expect` with `since` evaluates a lamp that was %s earlier, within %s',
+    async (states, limit, verdict) => {
+      const late = `{ expect: ${LIT}, within: ${limit}, since: start }`;
+      expect(await verdictOf([turning(states), WAIT, late])).toBe(verdict);
+    },
+  );
 
   test.each([
     ['on off off on', 'passed'],
@@ -54,13 +57,13 @@ describe('`expect`', () => {
     ['on on on off on', 'it held after 0 s'],
     ['on hidden hidden on', 'it held after 0 s'],
     ['on off', 'the check failed to hold within 5 s'],
-  ])('with a range, after a lamp that was on from before: %s', async (states, verdict) => {
+  ])('`expect` with a range evaluates a lamp that was already on: %s', async (states, verdict) => {
     const late = `{ expect: ${LIT}, within: 2500ms..5s, since: start }`;
     const steps = ['{ host: m1, run: turn on }', turning(states), '{ wait: 1500ms }', late];
     expect(await verdictOf(steps)).toMatch(verdict);
   });
 
-  test('that held before it began waits until it holds again', async () => {
+  test('an `expect` that held only before its step began waits until it holds again', async () => {
     const { steps } = await resultOf([
       turning('off on off on'),
       WAIT,
@@ -70,7 +73,7 @@ describe('`expect`', () => {
     expect(steps.at(-1)!.endMs - steps[0]!.endMs).toBeCloseTo(3_000, -2);
   });
 
-  test('says what it saw, how often it looked, which check failed, and why', async () => {
+  test('a failed `expect` reports the observed value, the number of evaluations, the failed check and the reason', async () => {
     const step = `expect:\n      - { not: ${OTHER} }\n      - ${LIT}\n    within: 2s`;
     const failure = await failureOf([turning('hidden off'), step]);
     expect(failure).toMatchObject({
@@ -84,7 +87,7 @@ describe('`expect`', () => {
     expect(JSON.stringify(failure?.causes[0])).toContain('turns the lamp off');
   });
 
-  test('shows all that it saw under `any`, and counts no looks without `within`', async () => {
+  test('a failed `any` shows every observed value, and no evaluation count without `within`', async () => {
     const steps = ['{ host: m1, run: turn hidden }', `{ expect: { any: [${LIT}, ${OTHER}] } }`];
     expect(await failureOf(steps)).toMatchObject({ actual: 'hidden; off', looks: undefined });
   });
@@ -92,30 +95,33 @@ describe('`expect`', () => {
   test.each([
     ['on', true],
     ['off on', false],
-  ])('that is early with a lamp that is %s advises `for`: %s', async (states, isAdvised) => {
-    const failure = await failureOf([
-      turning(states),
-      '{ wait: 10ms }',
-      `{ expect: ${LIT}, within: 2s..3s }`,
-    ]);
-    expect(failure!.cure?.includes('add `for`') ?? false).toBe(isAdvised);
-  });
+  ])(
+    'an `expect` that holds too early, for a lamp that is %s, suggests `for`: %s',
+    async (states, isAdvised) => {
+      const failure = await failureOf([
+        turning(states),
+        '{ wait: 10ms }',
+        `{ expect: ${LIT}, within: 2s..3s }`,
+      ]);
+      expect(failure!.cure?.includes('add `for`') ?? false).toBe(isAdvised);
+    },
+  );
 
-  test('reports a check that throws, also before its step has begun', async () => {
+  test('`expect` reports a check that throws, even before its step has begun', async () => {
     for (const wait of ['{ wait: 1ms }', WAIT]) {
       const steps = [turning('off broken'), wait, `{ expect: ${LIT}, within: 5s, since: start }`];
       expect(await verdictOf(steps)).toContain('the check is broken');
     }
   });
 
-  test('binds what it captures', async () => {
+  test('`expect` binds its captures', async () => {
     const capture = '{ expect: { event: lamp/turned, to: <... as state> } }';
     const echo = `{ host: m1, run: "echo \${{ state }}", expect: dim }`;
     expect(await verdictOf(['{ host: m1, run: turn dim }', capture, echo])).toBe('passed');
   });
 });
 
-describe('a check with `since`', () => {
+describe('checks with `since`', () => {
   const late = (check: string) => `{ expect: ${check}, within: 2s, since: start }`;
 
   test.each([
@@ -123,12 +129,12 @@ describe('a check with `since`', () => {
     ['in a branch', [WAIT, `{ parallel: [${late(LIT)}] }`]],
     ['with a name that is bound in time', ['{ let: { a: m1 } }', WAIT, late('{ lamp/lit: a }')]],
     ['with a name that a group binds', ['{ steps: [{ let: { b: m2 } }] }', WAIT, late(LIT)]],
-  ])('is recorded %s', async (_, steps) => {
+  ])('a check with `since` is recorded %s', async (_, steps) => {
     expect(await verdictOf([turning('off on off'), ...steps])).toBe('passed');
   });
 
   test.each(['{ lamp/lit: a }', `{ file: "/\${{ a.host }}", host: m1, exists: false }`])(
-    'is not observed before the name in %s is bound',
+    'a check with `since` is not observed before the name in %s is bound',
     async (check) => {
       const failure = await failureOf([turning('on'), WAIT, '{ let: { a: m1 } }', late(check)]);
       expect(failure?.message).toMatch(/^it was not observed in the first 2\.5/);
@@ -137,7 +143,7 @@ describe('a check with `since`', () => {
   );
 });
 
-describe('a check that held before a fault', () => {
+describe('checks that held before a fault', () => {
   const waiting = `{ expect: ${LIT}, within: 3s }`;
   const since = `{ expect: ${LIT}, within: 3s, since: knock }`;
   const COMMAND = '{ host: m2, run: "true" }';
@@ -188,7 +194,7 @@ describe('a check that held before a fault', () => {
     ['with `for`', 'on', [KNOCK, `{ expect: ${LIT}, within: 1s, for: 1s }`], true],
     ['if it failed in between', 'on hidden on', [KNOCK, WAIT, waiting], false],
     ['if it did not', 'off on', [KNOCK, WAIT, waiting], false],
-  ])('gets a note %s', async (_, states, steps, isNoted) => {
+  ])('a check that held before a fault gets a note %s', async (_, states, steps, isNoted) => {
     const verdict = await verdictOf([turning(states), '{ wait: 10ms }', ...steps]);
     expect(verdict).toBe(isNoted ? 'passed check/held-before-fault' : 'passed');
   });
@@ -209,7 +215,7 @@ describe('a check that held before a fault', () => {
     ['passes in another group', [KNOCK, `{ name: g, steps: [${waiting}] }`], '', true],
     ['passes with `for`', [KNOCK, `{ expect: ${LIT}, within: 1s, for: 1s }`], '', true],
     ['passes as a `then`', [KNOCK, '{ host: m2, run: turn on }', WAIT], WHENEVER, true],
-  ])('with --strict, it %s', async (_, steps, more, passes) => {
+  ])('with --strict, a check that held before a fault %s', async (_, steps, more, passes) => {
     const result = await resultOf([turning('on'), '{ wait: 10ms }', ...steps], more);
     expect(result.vacuous.map(({ code }) => code)).toContain('check/held-before-fault');
     expect(applyStrict(result).passed).toBe(passes);
@@ -229,14 +235,14 @@ describe('`always`, `never` and `sometimes`', () => {
     ['always', 'on hidden', 'from 1 s until the end, nobody could tell whether lamp/lit: m1'],
     ['never', 'off dark', NOTED],
     ['never', 'hidden', 'from 0 s until the end, nobody could tell whether lamp/lit: m1'],
-  ])('`%s` of a lamp that is %s', async (rule, states, verdict) => {
+  ])('`%s` evaluates a lamp that is %s', async (rule, states, verdict) => {
     expect(await verdictOf(during(states, rule))).toBe(verdict);
   });
 
   test.each([
     ['always', 'on off on', 'an `always` check became false: lamp/lit: m1', 'off'],
     ['never', 'off on off', 'a `never` check became true: lamp/lit: m1', 'on'],
-  ])('`%s` ends the run at the event that breaks it', async (kind, states, message, actual) => {
+  ])('`%s` ends the run at the event that violates it', async (kind, states, message, actual) => {
     const failure = await failureOf(during(states, kind));
     expect(failure).toMatchObject({
       kind,
@@ -249,13 +255,13 @@ describe('`always`, `never` and `sometimes`', () => {
     expect(JSON.stringify(failure!.causes[0])).toContain(`turns the lamp ${actual}`);
   });
 
-  test('a note says how long which check was unknown', async () => {
+  test('a note reports which check was unknown, and for how long', async () => {
     const { vacuous } = await resultOf(during('off hidden off', 'never'));
     const why = 'for 1.000 s, nobody could tell whether it held';
     expect(vacuous).toMatchObject([{ check: 'never: lamp/lit: m1', at: { line: 4 }, why }]);
   });
 
-  test('a group watches nothing after its end', async () => {
+  test("a group's checks stop being watched when the group ends", async () => {
     expect(await verdictOf([...during('on on on off', 'always'), WAIT])).toBe('passed');
   });
 
@@ -268,11 +274,14 @@ describe('`always`, `never` and `sometimes`', () => {
   test.each([
     ['off dim on', NOTED],
     ['off on dim', 'passed'],
-  ])('`sometimes` judges the first time of %s', async (states, verdict) => {
-    expect(await verdictOf([turning(states), WAIT], `sometimes: ${LIT}`)).toBe(verdict);
-  });
+  ])(
+    '`sometimes` uses the first time that it holds, for a lamp that is %s',
+    async (states, verdict) => {
+      expect(await verdictOf([turning(states), WAIT], `sometimes: ${LIT}`)).toBe(verdict);
+    },
+  );
 
-  test('`sometimes` reports when each check held, or what it saw last', async () => {
+  test('`sometimes` reports when each check held, or its last observed value', async () => {
     const more = `sometimes: [${LIT}, ${OTHER}]\nnever: ${OTHER}`;
     const { sightings, failure, steps } = await resultOf([turning('off on off'), WAIT], more);
     expect(sightings).toMatchObject([{ saw: 'on' }, { saw: 'off', seenMs: undefined }]);
@@ -308,11 +317,16 @@ describe('`whenever`', () => {
       LIT,
       '`event: lamp/turned, to: off` became true at 2 s, and then: the check failed to hold within 1.5 s',
     ],
-  ])('with a lamp that is %s: when %s, then %s', async (states, when, then, verdict) => {
-    expect(await verdictOf([turning(states), '{ wait: 3500ms }'], rule(when, then))).toBe(verdict);
-  });
+  ])(
+    '`whenever` evaluates a lamp that is %s, with `when` %s and `then` %s',
+    async (states, when, then, verdict) => {
+      expect(await verdictOf([turning(states), '{ wait: 3500ms }'], rule(when, then))).toBe(
+        verdict,
+      );
+    },
+  );
 
-  test('says which answer is missing, and why', async () => {
+  test('a failed `whenever` reports which `then` is missing, and why', async () => {
     const more = `whenever:\n  when: ${turned('hidden')}\n  then:\n    - { not: ${OTHER} }\n    - ${LIT}\n  within: 2s`;
     const failure = await failureOf([turning('hidden off'), '{ wait: 10ms }'], more);
     expect(failure).toMatchObject({
@@ -327,7 +341,7 @@ describe('`whenever`', () => {
   test.each([
     [LIT, OTHER],
     [turned('off'), LIT],
-  ])('fails if a check throws: when %s, then %s', async (when, then) => {
+  ])('`whenever` fails if a check throws, with `when` %s and `then` %s', async (when, then) => {
     expect(await failureOf([turning('off broken'), WAIT], rule(when, then))).toMatchObject({
       kind: 'machine/program-threw',
       message: 'the timeline threw Error: the check is broken',
@@ -337,7 +351,7 @@ describe('`whenever`', () => {
   });
 });
 
-test('a broken invariant says what must hold and what happened, unless it is switched off', async () => {
+test('a violated invariant reports its condition and what happened, unless it is disabled', async () => {
   const steps = ['{ host: m1, run: turn burning }'];
   expect(await failureOf(steps)).toMatchObject({
     kind: 'invariant',
@@ -351,7 +365,7 @@ test('a broken invariant says what must hold and what happened, unless it is swi
   );
 });
 
-test('`eventually` is checked after the timeline, in a terminal of its own', async () => {
+test('`eventually` is checked after the timeline, in its own terminal', async () => {
   const goals = `eventually: [{ host: m1, run: pwd, expect: /root }, ${LIT}]`;
   const { failure, steps } = await resultOf(['{ host: m1, run: cd /tmp }'], goals);
   expect(failure).toMatchObject({ step: 'end', expected: 'lamp/lit: m1' });

@@ -13,7 +13,7 @@ test.each([
   '{ host: EACH, write: /root/f, content: x }',
   '{ let: { agents: EACH } }, { host: agents, run: uname }',
   '{ fault: power-off, host: EACH }',
-])('level 2 fails %s only if it skips a member without saying so', async (steps) => {
+])('level 2 fails %s only if it skips a member implicitly', async (steps) => {
   const verdicts = (first: string, selector: string) =>
     verdictsByLevel(after(first, steps.replace('EACH', selector)));
   expect(await verdicts(KILL, 'each Agent')).toEqual(['passed', 'check/skipped-member']);
@@ -26,7 +26,7 @@ test.each([
   '{ fault: kill, process: Agent, host: each Agent }',
   '{ host: each up Agent, run: uname }',
   '{ host: [m1, each Agent], run: uname }',
-])('%s skips nobody by surprise', async (step) => {
+])('%s gets no skipped-member note', async (step) => {
   expect(await verdictsByLevel(after(KILL, step))).toEqual(['passed', 'passed']);
 });
 
@@ -35,7 +35,7 @@ test.each([
   ['{ host: each running Agent, run: uname }', ['m2']],
   ['{ each: { h: each member of Agent }, steps: [{ host: h, run: uname }] }', ['m1', 'm2']],
   ['{ each: { h: each running Agent }, steps: [{ host: h, run: uname }] }', ['m2']],
-])('%s runs on %j', async (step, hosts) => {
+])('with one member dead, %s runs on %j', async (step, hosts) => {
   const { steps, failure } = await resultAt(2, `timeline: [${KILL}, ${step}]`);
   expect(failure).toBeUndefined();
   const typed = steps.flatMap(({ commands }) => commands).filter(({ text }) => text === 'uname');
@@ -52,7 +52,7 @@ test.each(['process: EACH', 'process: Agent, host: EACH', 'process: EACH, host: 
   },
 );
 
-test('below its level, the note names the host and both selectors', async () => {
+test('below its strict level, the skipped-member note names the host and both selectors', async () => {
   const { vacuous } = await resultAt(1, after(KILL, '{ host: each Agent, run: uname }'));
   const note = vacuous.find(({ code }) => code === 'check/skipped-member');
   expect(note?.why).toContain('skipped m1');

@@ -15,7 +15,7 @@ const WITH_CLIENT = {
 };
 const NAMES = 'let: { old: leader QuorumPeerMain, other: any follower QuorumPeerMain }';
 
-describe('a host without power', () => {
+describe('powered-off hosts', () => {
   const withoutPower = (step: string) =>
     verdictOf(`timeline:
   - { host: m1, run: "touch /f; sync" }
@@ -27,26 +27,30 @@ describe('a host without power', () => {
     'expect: { not: { file: /f, host: m1 } }',
     'expect: { not: { any: [{ file: /f, host: m1 }, { file: /f, host: m2 }] } }',
     'expect: { file: /f, host: m1, exists: false }, within: 10s',
-  ])('does not satisfy `%s`', async (step) => expect(await withoutPower(step)).toMatch(FAILS));
+  ])('a powered-off host does not satisfy `%s`', async (step) =>
+    expect(await withoutPower(step)).toMatch(FAILS),
+  );
 
   test.each([
     'expect: { not: [{ file: /f, host: m1 }, { file: /f, host: m2 }] }',
     'expect: { any: [{ file: /f, host: m1 }, { file: /etc/hosts, host: m2 }] }',
     'host: m1, run: test -f /f, exit: any',
-  ])('does not matter to `%s`', async (step) => expect(await withoutPower(step)).toBe('passed'));
+  ])('a powered-off host does not affect `%s`', async (step) =>
+    expect(await withoutPower(step)).toBe('passed'),
+  );
 
   test.each(['exit: nonzero', 'exit: any, expect: { not: { contains: f } }'])(
-    'gives no result that satisfies `%s`',
+    'a powered-off host gives no result that satisfies `%s`',
     async (result) =>
       expect(await withoutPower(`host: m1, run: ls /f, ${result}`)).toMatch(/^m1 has no power/),
   );
 
-  test('shows no empty screen to a transcript', async () => {
+  test('a powered-off host does not match an empty screen in a transcript', async () => {
     expect(await withoutPower('transcript: "root@m1:~# rm /f\\n"')).toMatch(/^m1 has no power/);
     expect(await withoutPower('transcript: "root@m2:~# rm -f /f\\n"')).toBe('passed');
   });
 
-  test('gives no exit code to a command that it interrupts', async () => {
+  test('a command interrupted by a power loss has no exit code', async () => {
     const text = (cut: string) => `timeline:
   - parallel: [{ host: m1, run: "sleep 2; false", exit: nonzero }, { at: ${cut}, fault: power-off, host: m1 }]`;
     expect(await verdictOf(text('1s'))).toMatch(/^m1 has no power/);
@@ -54,7 +58,7 @@ describe('a host without power', () => {
   });
 });
 
-test('a znode is not gone while no server serves', async () => {
+test('a znode does not count as absent while no server is serving', async () => {
   const text = (step: string, watch = '') => `timeline:
   - { host: m1, run: zkCli.sh create /lock }
   - steps: [{ fault: kill, process: leader QuorumPeerMain }, { ${step} }]
@@ -67,7 +71,7 @@ test('a znode is not gone while no server serves', async () => {
   expect(await verdictOf(text('wait: 5s', allowed), ENSEMBLE)).toBe('passed');
 });
 
-test('data that was not verified is neither lost nor safe', async () => {
+test('unverified data counts as neither lost nor safe', async () => {
   const text = (check: string) => `workloads: { w: { workload: zookeeper/counters, host: c1 } }
 timeline: [{ wait: 2s }, { fault: kill, process: w }]
 eventually: ${check}`;
@@ -79,7 +83,7 @@ eventually: ${check}`;
 });
 
 describe('always, never and for', () => {
-  test('see the first moment, and the last step', async () => {
+  test('`always`, `never` and `for` observe the first moment and the last step', async () => {
     const text = (before: string, last: string) => `timeline:
   - { host: m1, run: ${before} /f }
   - { steps: [{ host: m1, run: rm -f /f }, { write: ${last}, host: m1, content: x }], never: { file: /f, host: m1 } }`;
@@ -88,14 +92,14 @@ describe('always, never and for', () => {
     expect(await verdictOf(text('rm -f', '/g'))).toBe('passed');
   });
 
-  test('see a process that is paused from the start', async () => {
+  test('`always`, `never` and `for` observe a process that is paused from the start', async () => {
     const text = `timeline:
   - { fault: pause, process: any follower QuorumPeerMain, for: 1s }
   - { steps: [{ wait: 2s }], always: { process: QuorumPeerMain, is: running } }`;
     expect(await verdictOf(text, ENSEMBLE)).toMatch(/^an `always` check became false/);
   });
 
-  test('see a measure that grows without an event', async () => {
+  test('`always`, `never` and `for` observe a measure that grows without an event', async () => {
     const text = (
       time: string,
     ) => `workloads: { w: { workload: zookeeper/counters, host: c1, every: 200ms } }
@@ -108,7 +112,7 @@ timeline:
     expect(await verdictOf(text('1s'), WITH_CLIENT)).toBe('passed');
   });
 
-  test('resolve their selectors when they begin', async () => {
+  test('`always`, `never` and `for` resolve their selectors when they begin', async () => {
     const text = (
       host: string,
     ) => `timeline: [{ fault: kill, process: any follower QuorumPeerMain }, { wait: 1s }]
@@ -122,7 +126,7 @@ never: { event: process/exited, program: QuorumPeerMain, host: ${host} }`;
   });
 });
 
-describe('a leader', () => {
+describe('leaders', () => {
   test.each([
     ['is cut off', '{ fault: partition, between: [old, rest], for: 2s }', false],
     ['reaches only a client', '{ fault: partition, between: [[old, c1], rest], for: 2s }', false],
@@ -139,7 +143,7 @@ describe('a leader', () => {
       '{ fault: partition, between: [old, rest], before: { call: fsync, nth: 99 }, if possible: true }',
       true,
     ],
-  ])('that %s', async (_, fault, leads) => {
+  ])('`cluster: led` evaluates a leader that %s', async (_, fault, leads) => {
     const text = `${NAMES}\ntimeline: [${fault}, { wait: 3s }]`;
     const { measures } = await resultOf(text, WITH_CLIENT);
     expect(measures['zookeeper.without-leader']?.value).toBeCloseTo(leads ? 0 : 2e6, -4);
@@ -147,7 +151,7 @@ describe('a leader', () => {
     expect(verdict).toMatch(leads ? /^passed$/ : /^an `always` check became false/);
   });
 
-  test('needs more than half of the weight', async () => {
+  test('a leader needs more than half of the weight', async () => {
     const servers = Object.fromEntries([1, 2, 3].map((id) => [`server.${id}`, `m${id}:2888:3888`]));
     const cluster = {
       ...ENSEMBLE,
@@ -165,12 +169,12 @@ describe('a leader', () => {
     expect(await verdictOf(text('[m2, m3]'), cluster)).toMatch(led ? /^passed$/ : FAILS);
   });
 
-  test('of a standalone server always leads', async () => {
+  test('a standalone server always counts as a leader', async () => {
     const { measures } = await resultOf('timeline: [{ wait: 5s }]', { ...ENSEMBLE, hosts: ['m1'] });
     expect(measures['zookeeper.without-leader']).toMatchObject({ value: 0 });
   });
 
-  test('on another host takes over only after the time-out', async () => {
+  test('a leader on another host takes over only after the timeout', async () => {
     const text = (limit: string) => `${NAMES}
 timeline:
   - { fault: partition, between: [old, rest], as: cut }
@@ -181,7 +185,7 @@ timeline:
   });
 });
 
-describe('every key of a check', () => {
+describe('check keys', () => {
   const text = (check: string) => `${NAMES}
 timeline:
   - { host: m1, run: "echo abc > /f" }
@@ -208,7 +212,7 @@ timeline:
     ],
     ['{ file: /f, any-host: [m2, m3] }', '{ file: /f, any-host: all }'],
     ['{ znode: /a, is: v, seen-from: [old, other] }', '{ znode: /a, is: v, seen-from: old }'],
-  ])('counts: %s', async (wrong, right) => {
+  ])('every key in a check affects the result: %s', async (wrong, right) => {
     expect(await verdictOf(text(wrong), ENSEMBLE)).toMatch(/^the check failed|finds nothing/);
     expect(await verdictOf(text(right), ENSEMBLE)).toBe('passed');
   });
@@ -220,17 +224,17 @@ timeline:
     ['{ count: majority of QuorumPeerMain, is: 3 }', 'it counts all that match'],
     ['{ file: /f, host: m1, any-host: m2 }', 'either `host` or `any-host`'],
     ['{ file: /f }', 'add `host` or `any-host`'],
-  ])('is refused if it cannot count: %s', async (check, message) => {
+  ])('a check key that cannot affect the result is rejected: %s', async (check, message) => {
     await expect(verdictOf(text(check), ENSEMBLE)).rejects.toThrow(message);
   });
 
-  test('of a terminal is refused if it cannot count', async () => {
+  test('a terminal check key that cannot affect the result is rejected', async () => {
     const took =
       'timeline: [{ host: m1, terminal: t, run: ls }, { terminal: t, expect: { took: 1s } }]';
     await expect(verdictOf(took, LINUX)).rejects.toThrow('`took` cannot be used');
   });
 
-  test('with `any-host: all` leaves out hosts that never had the daemon', async () => {
+  test('`any-host: all` omits hosts that never ran the daemon', async () => {
     const never = 'never: { process: QuorumPeerMain, any-host: all, is: gone }';
     expect(await verdictOf(`timeline: [{ wait: 1s }]\n${never}`, WITH_CLIENT)).toBe('passed');
     const kill = 'timeline: [{ fault: kill, process: any follower QuorumPeerMain }]';
@@ -244,7 +248,7 @@ test.each([
   ['cut', /had no effect/],
   ['all', /had no effect/],
   ['everything', /^passed check\/fault-never-fired$/],
-])('`heal: %s` of a fault whose trigger has not fired', async (what, verdict) => {
+])('`heal: %s` reports a fault whose trigger has not fired', async (what, verdict) => {
   const text = `timeline:
   - { fault: partition, between: [m1, rest], before: { call: fsync, nth: 500 }, as: cut }
   - { heal: ${what} }`;

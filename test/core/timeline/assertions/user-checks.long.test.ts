@@ -82,7 +82,7 @@ async function watch(checks: readonly string[], kind = 'beat') {
   return { failure, evaluations: tracker.evaluations };
 }
 
-test('a tracked check whose reads stay the same is evaluated for few of the events', async () => {
+test('a tracked check whose inputs do not change is evaluated for only a few events', async () => {
   const { failure, evaluations } = await watch(['quiet']);
   expect(failure).toBeUndefined();
   expect(evaluations).toBeLessThan(15);
@@ -100,12 +100,12 @@ test.each([
   ['reads the time', ['timed']],
   ['reads a member that the view does not declare', ['unforeseen']],
   ['reads what another check writes', ['looking', 'told']],
-])('`never` sees the one moment of a check that %s', async (_, checks, kind?: string) => {
+])('`never` catches a momentary value of a check that %s', async (_, checks, kind?: string) => {
   const { failure } = await watch(checks, kind);
   expect(failure?.message).toContain(`a \`never\` check became true: own/${checks.at(-1)}`);
 });
 
-test('a tracked measure is not called for a fault that changes nothing that it reads', async () => {
+test('a tracked measure is not called for a fault that changes none of its inputs', async () => {
   const callsOf = async (tracked: boolean) => {
     let calls = 0;
     const counted = definePlugin({
@@ -137,7 +137,7 @@ test('a tracked measure is not called for a fault that changes nothing that it r
   expect(await callsOf(false)).toBeGreaterThan(4);
 });
 
-test('a plugin that is given as an object may share state between a program and a check', async () => {
+test('a plugin passed as an object can share state between a program and a check', async () => {
   const seen = { beats: 0 };
   const shared = definePlugin({
     name: 'shared',

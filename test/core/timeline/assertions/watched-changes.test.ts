@@ -66,7 +66,7 @@ const CHECKS = {
 };
 
 for (const [word, watch] of Object.entries(WATCHES)) {
-  test.each(Object.entries(CHECKS))(`\`${word}\` follows %s`, async (_, check) => {
+  test.each(Object.entries(CHECKS))(`\`${word}\` detects a change in %s`, async (_, check) => {
     const cluster = { hosts: { m1: { roles: ['Broker'] } } };
     const runFor = (wait: string) =>
       play({ cluster, ...watch(check, wait) }, { plugins: [broker] });
@@ -79,7 +79,7 @@ test.each([
   { measure: 'zookeeper.without-leader', is: 'at least 10s' },
   { measure: 'app.longest-outage', is: 'at least 10s' },
   { measure: 'app.longest-gap', is: 'at least 10s' },
-])('$measure is seen to pass its limit while nothing happens', async (check) => {
+])('$measure is detected exceeding its limit while no events occur', async (check) => {
   const run = await play({
     cluster: 'quorate/zookeeper',
     workloads: { app: { workload: 'zookeeper/counters', host: 'c1', clients: 1, every: '100ms' } },

@@ -12,7 +12,7 @@ test('configure fails on a file that it cannot parse', async () => {
   expect(code).toBe(1);
 });
 
-test('configure is checked at load, with the nearest spelling', async () => {
+test('configure is validated at load time, and suggests the nearest spelling', async () => {
   const { code, stdout, stderr } = await quorate([
     'validate',
     'test/fixtures/configure/typos.yaml',
@@ -23,7 +23,7 @@ test('configure is checked at load, with the nearest spelling', async () => {
   expect(code).toBe(2);
 });
 
-test('configure warns of misspelt keys', async () => {
+test('configure warns about misspelt properties', async () => {
   const { stdout, stderr } = await quorate(['validate', 'test/fixtures/configure/misspelt.yaml']);
   expect(stdout + stderr).toContain('did you mean `dfs.replication`?');
   expect(stdout + stderr).toContain('did you mean `syncLimit`?');

@@ -24,7 +24,7 @@ const mine = definePlugin({
   },
 });
 
-test('an armed fault finds the events of its plugin without their prefix', async () => {
+test("an armed fault matches its plugin's events without their prefix", async () => {
   const timeline = [
     { host: 'm1', run: 'hi' },
     { host: 'm2', run: '(sleep 1; hi) &' },

@@ -9,7 +9,7 @@ async function typed(step: object) {
   (await play({ cluster, timeline }, { executor: 'inline' })).expectPassed();
 }
 
-test('a typed line that neither ends nor asks for input fails after an hour, with a hint', async () => {
+test('a typed line that neither finishes nor prompts for input fails after an hour, with a hint', async () => {
   await expect(typed({ type: 'sleep 7200' })).rejects.toThrow('End the line with `&`');
   await typed({ type: 'sleep 7200', within: '3h' });
   await typed({ type: 'sleep 3000' });
@@ -23,7 +23,7 @@ test.each([
   { host: 'm1', terminal: 'a', run: 'sleep 7200' },
   { transcript: 'root@m1:~# sleep 7200\n' },
 ])(
-  'a command that hangs fails its step, and names the word that allows more time: %j',
+  'a hung command fails its step, and names the keyword that allows more time: %j',
   async (step) => {
     expect(await failureOf({ hosts: ['m1'] }, step)).toMatchObject({
       exit: 1,
@@ -38,13 +38,13 @@ test.each([
   { within: '3h' },
   { expect: { took: 'at least 2h' } },
   { expect: { took: 'at most 3h' } },
-])('%j allows more time', async (more) => {
+])('%j lets a command run for more than an hour', async (more) => {
   expect(
     await failureOf({ hosts: ['m1'] }, { host: 'm1', run: 'sleep 7201', ...more }),
   ).toBeUndefined();
 });
 
-test('a command that waits for a server names it', async () => {
+test('a command that is waiting for a server is reported with that server', async () => {
   const failure = await failureOf(
     { hosts: { z: { roles: ['QuorumPeerMain'] }, c: {} } },
     { fault: 'pause', process: 'QuorumPeerMain' },

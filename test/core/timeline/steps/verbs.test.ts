@@ -26,7 +26,7 @@ describe('`configure`', () => {
   const values = (path: string) =>
     `grep -o '<name>[^<]*\\|<value>[^<]*' ${path} | cut -d '>' -f 2 | xargs`;
 
-  test('writes secrets to the file, but not to the title', async () => {
+  test('`configure` writes secrets to the file, but not to the title', async () => {
     const { failure, steps } = await resultOf([
       '{ configure: lamp.cfg, host: m1, set: { a: 1, ssl.password: Zq1, url: "x://u:Zq2@h" } }',
       prints('grep -c Zq /etc/lamp.cfg', '2'),
@@ -35,7 +35,7 @@ describe('`configure`', () => {
     expect(steps[0]!.title).toBe('configure: lamp.cfg, set a: 1, ssl.password: …, url: …');
   });
 
-  test('sets and removes keys on each host, and creates a missing file', async () => {
+  test('`configure` sets and removes keys on each host, and creates a missing file', async () => {
     const { failure, steps } = await resultOf([
       write('/etc/lamp.cfg', '# ä\na=1\nm1=2\n'),
       '{ let: { x: m1 } }',
@@ -52,7 +52,7 @@ describe('`configure`', () => {
     [xml({ new: 1, a: 2 }), 'set: { old: 3 }', 'new 3 a 2'],
     [xml({ old: 1, new: 1, other: 2 }), 'unset: new', 'other 2'],
     [' \n', 'set: { a: 1 }', 'a 1'],
-  ])('knows the older names of a key: %s, %s', async (before, change, after) => {
+  ])("`configure` recognizes a property's older names: %s, %s", async (before, change, after) => {
     const configure = `{ configure: lamp.xml, host: m1, ${change} }`;
     expect(
       await verdictOf([
@@ -63,7 +63,7 @@ describe('`configure`', () => {
     ).toBe('passed');
   });
 
-  test('fails for broken XML, and on a host without power even if nothing changes', async () => {
+  test('`configure` fails on malformed XML, and on a powered-off host even if nothing changes', async () => {
     const unset = (file: string) => `{ configure: ${file}, host: m1, unset: a }`;
     expect(await verdictOf([write('/etc/lamp.xml', '<a'), unset('lamp.xml')])).toMatch(
       /^\/etc\/lamp.xml on m1 is not valid XML: \w/,
@@ -75,7 +75,7 @@ describe('`configure`', () => {
 });
 
 describe('`write`', () => {
-  test('replaces or extends a file, with the values of names', async () => {
+  test('`write` replaces or appends to a file, and expands placeholders', async () => {
     const { failure, steps } = await resultOf([
       '{ let: { x: m2 } }',
       '{ write: /m2, host: m1, content: old }',
@@ -87,18 +87,21 @@ describe('`write`', () => {
     expect(steps[1]!.hosts).toEqual(['m1']);
   });
 
-  test.each(['lamp.cfg', '/etc/lamp.cfg'])('restores %s from the configuration', async (file) => {
-    const steps = [
-      '{ host: m1, run: rm /etc/lamp.cfg }',
-      `{ write: ${file}, host: m1, from: conf }`,
-    ];
-    const conf = { 'lamp.xml': { b: 2 }, 'lamp.cfg': { a: 1 } };
-    expect(await verdictOf([...steps, prints('cat /etc/lamp.cfg', 'a=1')], '', conf)).toBe(
-      'passed',
-    );
-  });
+  test.each(['lamp.cfg', '/etc/lamp.cfg'])(
+    '`write` restores %s from the configuration',
+    async (file) => {
+      const steps = [
+        '{ host: m1, run: rm /etc/lamp.cfg }',
+        `{ write: ${file}, host: m1, from: conf }`,
+      ];
+      const conf = { 'lamp.xml': { b: 2 }, 'lamp.cfg': { a: 1 } };
+      expect(await verdictOf([...steps, prints('cat /etc/lamp.cfg', 'a=1')], '', conf)).toBe(
+        'passed',
+      );
+    },
+  );
 
-  test('calls a file that the configuration lacks a mistake of the scenario', async () => {
+  test('`write` reports a file that is not in the configuration as a scenario error', async () => {
     const steps = ['{ let: { x: m2 } }', `{ write: "/${name('x.host')}", host: m1, from: conf }`];
     expect(await failureOf(steps)).toMatchObject({
       message: "the cluster's conf has no /m2 for m1",
@@ -108,7 +111,7 @@ describe('`write`', () => {
 });
 
 describe('`run`', () => {
-  test('fills in names, and passes on input, variables and the directory', async () => {
+  test('`run` expands placeholders, and passes on stdin, variables and the directory', async () => {
     const options = `stdin: "${name('x.host')} ", env: { A: "${name('x.host')}" }, dir: /tmp, as: first`;
     const steps = [
       '{ let: { x: m2 } }',
@@ -122,12 +125,12 @@ describe('`run`', () => {
     expect(result.steps[1]!.commands).toMatchObject([{ text: 'cat; printenv A; pwd' }]);
   });
 
-  test('goes from host to host, unless `at once`', async () => {
+  test('`run` visits hosts one at a time, unless `at once` is set', async () => {
     const steps = ['{ host: all, run: sleep 1 }', '{ host: all, run: sleep 1, at once: true }'];
     expect(await secondsOf(steps)).toEqual([2, 1]);
   });
 
-  test('with `since` reports when its last host was done', async () => {
+  test('`run` with `since` reports when its last host finished', async () => {
     const { steps } = await resultOf([
       '{ wait: 1s, as: a }',
       '{ host: all, run: sleep 1, within: 5s, since: a }',
@@ -136,7 +139,7 @@ describe('`run`', () => {
     expect(steps[0]).not.toHaveProperty('heldAfterMs');
   });
 
-  test('that fails keeps the last attempt of each host, and counts the attempts', async () => {
+  test("a failed `run` keeps each host's last attempt, and counts the attempts", async () => {
     const { failure, steps } = await resultOf([
       '{ host: all, run: hostname, expect: m1, within: 2500ms }',
     ]);
@@ -151,18 +154,18 @@ describe('`run`', () => {
     ]);
   });
 
-  test('with an earliest time observes all hosts from the start', async () => {
+  test('`run` with an earliest time observes all hosts from the start', async () => {
     const soon = '{ host: all, run: "(sleep 2; touch /f) &" }';
     expect(await verdictOf([soon, '{ host: all, run: ls /f, within: 1s..4s }'])).toBe('passed');
   });
 
-  test('tries once more so that all hosts are done before the deadline', async () => {
+  test('`run` makes a final attempt so that all hosts finish before the deadline', async () => {
     const soon = '{ host: all, run: "(sleep 3; touch /f) &" }';
     const step = '{ host: all, run: "sleep 1; ls /f", within: 5s, every: 10s }';
     expect(await verdictOf([soon, step])).toBe('passed');
   });
 
-  test('that does not end is shown with what it printed, ten minutes after its deadline', async () => {
+  test('a `run` that never finishes is shown with its output ten minutes after its deadline', async () => {
     const failure = await failureOf([
       '{ wait: 5s }',
       '{ host: m1, run: "echo \' a\'; sleep 700\\nls", within: 2s }',
@@ -174,7 +177,7 @@ describe('`run`', () => {
     expect(failure!.atMs).toBeCloseTo(607_000, -3);
   });
 
-  test('cannot wait for the keyboard', async () => {
+  test('`run` cannot wait for keyboard input', async () => {
     expect(await failureOf(['{ host: m1, run: "echo \' a\'; cat" }'])).toMatchObject({
       kind: 'terminal',
       message: '`cat` waits for the keyboard, and nobody types',
@@ -183,7 +186,7 @@ describe('`run`', () => {
     });
   });
 
-  test('is kept out of the history only in an exercise', async () => {
+  test('`run` is kept out of the shell history only in an exercise', async () => {
     const steps = ['{ host: m1, run: printenv HISTSIZE, exit: any, as: fix }'];
     const printed = async (more: string) =>
       JSON.stringify((await resultOf(steps, more)).steps[0]!.commands[0]!.output);
@@ -192,7 +195,7 @@ describe('`run`', () => {
   });
 });
 
-describe('a named terminal', () => {
+describe('named terminals', () => {
   const run = (command: string, more = '') =>
     `{ host: m1, terminal: t, run: ${JSON.stringify(command)}${more} }`;
   const type = (line: string, more = '') =>
@@ -250,11 +253,11 @@ describe('a named terminal', () => {
       [LATE, '{ wait: 3s, as: a }', '{ wait: 5s }', screen(', within: 1s, since: a')],
       'passed',
     ],
-  ])('%s', async (_, steps, verdict) => {
+  ])('a named terminal %s', async (_, steps, verdict) => {
     expect(await verdictOf(steps)).toBe(verdict);
   });
 
-  test('refuses a command while a program waits, and says what to do', async () => {
+  test('a named terminal rejects a command while a program is waiting, and says what to do', async () => {
     expect(await failureOf([run('cat'), run('ls')])).toMatchObject({
       kind: 'terminal',
       message: '`cat` waits for the keyboard in the terminal `t`, so the command would go to it',
@@ -262,7 +265,7 @@ describe('a named terminal', () => {
     });
   });
 
-  test('shows the command of a step that fails', async () => {
+  test('a named terminal shows the command of a failed step', async () => {
     for (const steps of [[run('echo a', ', expect: b')], [run('echo a'), screen('')]])
       expect((await resultOf(steps)).steps.at(-1)).toMatchObject({
         passed: false,
@@ -270,7 +273,7 @@ describe('a named terminal', () => {
       });
   });
 
-  test('ends a step with the output that it waited for', async () => {
+  test('a named terminal ends a step with the output that it waited for', async () => {
     const waiting = screen(', within: 5s, since: start, as: seen');
     const { steps } = await resultOf([
       LATE,
@@ -295,20 +298,23 @@ describe('`transcript`', () => {
     ['/root/a', '~', false],
     ['/root/a', '/a', false],
     ['/root/a', 'root', false],
-  ])('in %s may have the prompt %s: %s', async (directory, prompt, isRight) => {
-    const go = `{ host: m1, run: "mkdir a; cd ${directory}" }`;
-    const failure = await failureOf([go, pasted(`[root@m1 ${prompt}]# true`)]);
-    const wrong = {
-      expected: prompt,
-      actual: '~/a',
-      cure: `Go there first, with \`cd ${prompt}\`.`,
-    };
-    expect(
-      failure && { expected: failure.expected, actual: failure.actual, cure: failure.cure },
-    ).toEqual(isRight ? undefined : wrong);
-  });
+  ])(
+    '`transcript` in the directory %s accepts the prompt %s: %s',
+    async (directory, prompt, isRight) => {
+      const go = `{ host: m1, run: "mkdir a; cd ${directory}" }`;
+      const failure = await failureOf([go, pasted(`[root@m1 ${prompt}]# true`)]);
+      const wrong = {
+        expected: prompt,
+        actual: '~/a',
+        cure: `Go there first, with \`cd ${prompt}\`.`,
+      };
+      expect(
+        failure && { expected: failure.expected, actual: failure.actual, cure: failure.cure },
+      ).toEqual(isRight ? undefined : wrong);
+    },
+  );
 
-  test('compares what a program prints before its prompt, and types the values of names', async () => {
+  test("`transcript` compares a program's output before its prompt, and expands placeholders in input", async () => {
     const lines = (first: string) => [
       '{ let: { x: m2 } }',
       pasted(
@@ -322,7 +328,7 @@ describe('`transcript`', () => {
     expect(await failureOf(lines('b'))).toMatchObject({ at: { line: 5 }, expected: 'b' });
   });
 
-  test('says which screen differs, and keeps the commands so far', async () => {
+  test('`transcript` reports which screen differs, and keeps the earlier commands', async () => {
     const { failure, steps } = await resultOf([
       pasted('root@m1:~# true', "root@m1:~# echo ' a' \\", '> b', ' c', 'd', '', 'root@m1:~#'),
     ]);
@@ -335,12 +341,12 @@ describe('`transcript`', () => {
     expect(steps[0]!.commands).toHaveLength(2);
   });
 
-  test('in quotes cannot be updated', async () => {
+  test('a quoted `transcript` cannot be updated', async () => {
     const failure = await failureOf(['{ transcript: "root@m1:~# echo a\\nb" }']);
     expect(failure?.cure).toMatch(/^Change the text; below `\|`/);
   });
 
-  test('cannot type to a program without a prompt', async () => {
+  test('`transcript` cannot type to a program without a prompt', async () => {
     expect(await failureOf([pasted("root@m1:~# echo ' a'; cat", ' a', 'b')])).toMatchObject({
       kind: 'terminal',
       message: '`cat` waits for the keyboard, and nothing is typed',
@@ -358,18 +364,18 @@ describe('`wait`', () => {
     [`wait: ${EVENT}, within: 1s`, 'event: lamp/turned, to: on did not happen within 1 s'],
     [`wait: ${EVENT}, within: 3s..4s`, 'it came after 2 s, too soon'],
     [`wait: ${EVENT}, within: 3s..4s, if possible: true`, 'it came after 2 s, too soon'],
-  ])('%s', async (step, verdict) => {
+  ])('`{ %s }` gives the expected verdict', async (step, verdict) => {
     expect(await verdictOf([TURN, turning('off off on'), `{ ${step} }`])).toBe(verdict);
   });
 
-  test('ends with its event or fault, and binds what it captures', async () => {
+  test('`wait` ends with its event or fault, and binds its captures', async () => {
     const capture = '{ wait: { event: lamp/turned, to: <on|dim as state> } }';
     const steps = [turning('off dim'), capture, prints(`echo ${name('state')}`, 'dim')];
     const fault = ['{ fault: power-off, host: m1, for: 3s, as: cut }', '{ wait: cut }', TURN];
     expect(await secondsOf([...steps, ...fault])).toEqual([0, 1, 0, 0, 3, 0]);
   });
 
-  test('with `if possible` says why it was skipped', async () => {
+  test('`wait` with `if possible` says why it was skipped', async () => {
     const { steps } = await resultOf([OFF, '{ wait: cut, within: 1s, if possible: true }']);
     expect(steps[1]).toMatchObject({ passed: true, skipped: '`cut` has not ended within 1.000 s' });
   });
@@ -467,7 +473,7 @@ describe('`fault` and `heal`', () => {
     [[draught(), '{ wait: 1s }'], '1'],
     [[armed(ON_TURN), '{ wait: 1s }'], '1'],
     [[OFF, '{ heal: all }', '{ heal: cut }'], '3'],
-  ])('%j is a failure of the kind `fault`', async (steps, step) => {
+  ])('%j fails with the kind `fault`', async (steps, step) => {
     expect(await failureOf(steps)).toMatchObject({
       kind: 'fault',
       step,
@@ -475,14 +481,14 @@ describe('`fault` and `heal`', () => {
     });
   });
 
-  test('a fault that waits strikes its first host at once, and then the others', async () => {
+  test('an armed fault hits its first host immediately, and then the others', async () => {
     const both = `{ fault: power-off, host: all, ${ON_TURN} }`;
     const off = '{ expect: { event: host/powered-off, times: 2 }, within: 1s }';
     const { failure } = await resultOf([both, '{ host: m2, run: turn on }', TRY, off]);
     expect(failure).toBeUndefined();
   });
 
-  test('the trace has each fault that began, was healed or was skipped', async () => {
+  test('the trace records each fault that began, was healed or was skipped', async () => {
     const run = await runSteps([
       OFF,
       '{ fault: power-off, host: m1, if possible: true }',
@@ -508,7 +514,7 @@ describe('`fault` and `heal`', () => {
 });
 
 describe('groups', () => {
-  test('number their steps, and `parallel` lasts as long as its longest branch', async () => {
+  test('groups number their steps, and `parallel` lasts as long as its longest branch', async () => {
     const steps = ['{ parallel: [{ wait: 2s }, { steps: [{ wait: 1s }, { wait: 2s }] }] }'];
     const result = await resultOf(steps);
     expect(result.steps.map(({ path, depth }) => `${path} at ${depth}`).sort()).toEqual([
@@ -521,7 +527,7 @@ describe('groups', () => {
     expect(result.steps.at(-1)!.endMs).toBe(3_000);
   });
 
-  test('`choose` keeps the order, and each group chooses for itself', async () => {
+  test('`choose` keeps the step order, and each group chooses independently', async () => {
     const group = `{ steps: [${[1, 2, 3, 4, 5, 6].map((n) => `{ wait: ${n}s }`)}], choose: 3 }`;
     const seconds = await secondsOf([group, group]);
     const [first, second] = [seconds.slice(0, 3), seconds.slice(4, -1)];
@@ -530,7 +536,7 @@ describe('groups', () => {
     expect(first).not.toEqual(second);
   });
 
-  test('the names of a branch are bound after `parallel`, and those of a round only in it', async () => {
+  test("a branch's names stay bound after `parallel`, but a round's names are local to it", async () => {
     const bind = '{ parallel: [{ let: { x: m2 } }, { wait: 1s }] }';
     const loop = `{ steps: [{ let: { x: m1 } }, ${prints(`echo ${name('x.host')}`, 'm1')}], repeat: 2 }`;
     expect(await verdictOf([bind, prints(`echo ${name('x.host')}`, 'm2'), loop])).toBe('passed');
@@ -542,7 +548,7 @@ test.each([
   ['for: 2s', 'for 2s'],
   ['within: 1s..2s, for: 3s', 'within 1s..2s, for 3s'],
   ['within: 1s, since: a', 'within 1s since `a` (at 1.000 s)'],
-])('a failure repeats the limit `%s`', async (limit, remark) => {
+])('a failure message includes the limit `%s`', async (limit, remark) => {
   expect(await failureOf(['{ wait: 1s, as: a }', `{ expect: ${LIT}, ${limit} }`])).toMatchObject({
     remark,
   });

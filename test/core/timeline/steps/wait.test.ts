@@ -23,7 +23,7 @@ test.each([
   [`wait: ${EXIT}, within: 2s, since: cut`, /did not happen within 2\.000 s/],
   [`wait: ${EXIT}, within: 7s..9s, since: cut`, /^passed$/],
   [`wait: ${EXIT}, within: 9s..10s, since: cut`, /too soon/],
-])('%s', async (step, outcome) => {
+])('waiting for a fault with `%s` gives the expected outcome', async (step, outcome) => {
   const { result } = await play(await scenarioOf(`${BEFORE}  - { ${step} }\n`), 1);
   expect(result.failure?.message ?? 'passed').toMatch(outcome);
 });

@@ -14,8 +14,8 @@ async function run(timeline: string) {
   return play(await scenarioOf(timeline), 1, undefined, true);
 }
 
-describe('a command under `within`', () => {
-  test('is retried every virtual second until it matches', async () => {
+describe('commands with `within`', () => {
+  test('a command with `within` is retried every virtual second until it matches', async () => {
     const { result, trace } = await run('  - { host: m1, run: attempt 4 10, within: 10s }\n');
     expect(result.failure).toBeUndefined();
     const times = started(trace, 'attempt').map(({ time }) => time);
@@ -27,7 +27,7 @@ describe('a command under `within`', () => {
     expect(result.steps[0]?.commands[0]).toMatchObject({ exit: 0, attempts: 3 });
   });
 
-  test('is not retried before the previous attempt has ended', async () => {
+  test('a command with `within` is not retried before the previous attempt has ended', async () => {
     const { result, trace } = await run('  - { host: m1, run: attempt 3 2500, within: 20s }\n');
     expect(result.failure).toBeUndefined();
     const begins = started(trace, 'attempt').map(({ time }) => time);
@@ -39,13 +39,13 @@ describe('a command under `within`', () => {
     }
   });
 
-  test('is retried at the interval of `every`', async () => {
+  test('a command with `within` is retried at the `every` interval', async () => {
     const line = '  - { host: m1, run: attempt 3 10, within: 30s, every: 5s }\n';
     const times = started((await run(line)).trace, 'attempt').map(({ time }) => time);
     expect(Math.round((times[2]! - times[1]!) / 1_000_000)).toBe(5);
   });
 
-  test('fails if it begins in time but ends too late', async () => {
+  test('a command with `within` fails if it begins in time but ends too late', async () => {
     const { result } = await run('  - { host: m1, run: attempt 2 1500, within: 2s }\n');
     expect(result.failure).toMatchObject({ kind: 'expectation', step: '1' });
     expect((await run('  - { host: m1, run: attempt 2 1500, within: 4s }\n')).result.passed).toBe(
@@ -53,7 +53,7 @@ describe('a command under `within`', () => {
     );
   });
 
-  test('fails if it ends too late in a named terminal', async () => {
+  test('a command with `within` fails if it ends too late in a named terminal', async () => {
     const step = (limit: string) =>
       `  - { host: m1, terminal: a, run: sleep 3, within: ${limit} }\n`;
     expect((await run(step('2s'))).result.failure).toMatchObject({
@@ -63,7 +63,7 @@ describe('a command under `within`', () => {
     expect((await run(step('4s'))).result.failure).toBeUndefined();
   });
 
-  test('fails if it matches before the lower bound', async () => {
+  test('a command with `within` fails if it matches before the lower bound', async () => {
     const { result } = await run('  - { host: m1, run: attempt 1 100, within: 1s..2s }\n');
     expect(result.failure?.message).toMatch(/sooner than 1\.000 s/);
   });
@@ -83,7 +83,7 @@ test('an expectation on state starts no process, however long it waits', async (
   expect(programs).toEqual([]);
 });
 
-test('start-up times depend on the seed, and only on it', async () => {
+test('startup times depend only on the seed', async () => {
   const scenario = await scenarioOf('  - { host: m1, run: server leader 1 & }\n  - wait: 2s\n');
   const delay = async (seed: number) => {
     const { trace } = await play(scenario, seed, undefined, true);

@@ -8,7 +8,7 @@ import { play } from '../../../support/ways.ts';
 test.each([
   [true, 1],
   [false, 2],
-])('with `at once: %s`, two hosts save at %i different times', async (atOnce, count) => {
+])('with `at once: %s`, two hosts write the file at %i distinct times', async (atOnce, count) => {
   const step = `  - { write: /etc/motd, host: all, content: hi, at once: ${atOnce} }\n`;
   const { result, trace } = await play(await scenarioOf(step), 1, undefined, true);
   expect(result.failure).toBeUndefined();

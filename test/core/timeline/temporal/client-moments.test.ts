@@ -12,14 +12,17 @@ test.each([
   ['a long period', 20, true, [], [0, 10, 20]],
   ['a period that the servers end', 20, false, [], [0, 10]],
   ['a period with actions', 8, true, [3, 3.5, 9], [0, 3, 3.5, 8]],
-])('the moments of %s', (_, seconds, includesEnd, actions, expected) => {
-  expect(secondsOfMoments(seconds, includesEnd, actions, [])).toEqual(expected);
-});
+])(
+  'the moments for client probes are chosen for %s',
+  (_, seconds, includesEnd, actions, expected) => {
+    expect(secondsOfMoments(seconds, includesEnd, actions, [])).toEqual(expected);
+  },
+);
 
 test.each([
   ['two long pauses', [20, 21, 22, 82], [0, 23, 50, 83, 100]],
   ['short commands only', [9, 18, 27, 36, 45, 54, 63, 72, 81, 90, 99], [0, 50, 100]],
-])('the moments of a script with %s', (_, commands, expected) => {
+])('the moments for client probes are chosen for a script with %s', (_, commands, expected) => {
   expect(secondsOfMoments(100, true, [], commands)).toEqual(expected);
 });
 
@@ -36,7 +39,7 @@ function secondsOfMoments(
 }
 
 test.each([0, 1, 37 * SECOND, 60 * SECOND])(
-  'a change at %d µs is located to a second, never too early',
+  'a change at %d µs is located to within a second, and never too early',
   async (changedUs) => {
     const foundUs = await timeOfChange(
       { sinceUs: 0, atUs: 60 * SECOND },
@@ -55,7 +58,7 @@ const claims = Array.from({ length: 100 }, (_, atUs) => ({
   servers: true as const,
 }));
 
-test('a large run tries a few moments, including the last, and says so', async () => {
+test('a large run probes only a few moments, including the last, and reports this', async () => {
   const tried: number[] = [];
   const confirmation = new Confirmation(async ({ atUs }) => {
     tried.push(atUs);
@@ -66,14 +69,14 @@ test('a large run tries a few moments, including the last, and says so', async (
   expect(confirmation.unconfirmed).toHaveLength(1);
 });
 
-test('a moment at which the servers cannot tell is never skipped', async () => {
+test("a moment at which the servers' state is unknown is never skipped", async () => {
   const doubtful = claims.with(50, { ...claims[50]!, servers: 'unknown' as never });
   const confirmation = new Confirmation(async ({ atUs }) => ({ holds: atUs !== 50, why: 'cut' }));
   expect(await confirmation.confirms(doubtful, 4)).toBe(false);
   expect(confirmation.changes).toEqual([{ atUs: 50, holds: false, why: 'cut' }]);
 });
 
-test('erratic clients end the corrections with a failure', async () => {
+test('inconsistent client results end the corrections with a failure', async () => {
   const confirmation = new Confirmation(async ({ atUs }) => ({
     holds: atUs % 2 === 0,
     why: 'odd',

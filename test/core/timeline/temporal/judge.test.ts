@@ -66,11 +66,14 @@ describe('within', () => {
     ['TFTTFTTT', 0, 0, 3, 2, { kind: 'broken', heldUs: 2 }],
     ['TFFTTT', 0, 2, 4, 2, held(3)],
     ['FTTT', 0, 2, 4, 2, { kind: 'early', at: 1 }],
-  ])('%s from %i, within %i..%i, for %i', (ticks, start, min, max, lasts, decision) => {
-    expect(within(signal(ticks), windowFrom(start, { min, max }, lasts))).toEqual(decision);
-  });
+  ])(
+    '`within` evaluates the signal %s from %i, with the range %i..%i and `for` %i',
+    (ticks, start, min, max, lasts, decision) => {
+      expect(within(signal(ticks), windowFrom(start, { min, max }, lasts))).toEqual(decision);
+    },
+  );
 
-  test('a value that lasts no time counts, but not for `for`', () => {
+  test('a momentary value counts, except under `for`', () => {
     const samples = [false, true, false].map((truth, at) => ({ time: Math.min(at, 1), truth }));
     const limits = { min: 0, max: 2 };
     expect(within({ samples, until: 5 }, windowFrom(0, limits))).toEqual(held(1));
@@ -88,10 +91,13 @@ test.each([
   ['T???T', 3, { kind: 'early', at: 0 }],
   ['TFFFFF', 2, late()],
   ['TFF', 2, undecided(5)],
-])('%s is within 3..5 for a step that began at %i', (ticks, stepBegan, decision) => {
-  const window = { ...windowFrom(0, { min: 3, max: 5 }), stepBegan };
-  expect(within(signal(ticks), window)).toEqual(decision);
-});
+])(
+  '`within` 3..5 evaluates the signal %s for a step that began at %i',
+  (ticks, stepBegan, decision) => {
+    const window = { ...windowFrom(0, { min: 3, max: 5 }), stepBegan };
+    expect(within(signal(ticks), window)).toEqual(decision);
+  },
+);
 
 test.each([
   ['T??T', true],
@@ -100,20 +106,20 @@ test.each([
   ['TTTTT????T', true],
   ['FFF??', true],
   ['FF???', false],
-])('%s, in steps of 10 s, is briefly unknown: %s', (ticks, isBrief) => {
+])('the signal %s, in steps of 10 s, is briefly unknown: %s', (ticks, isBrief) => {
   const { samples, until } = signal(ticks);
   const slow = samples.map(({ time, truth }) => ({ time: time * 10e6, truth }));
   expect(isBrieflyUnknown({ samples: slow, until: until * 10e6 })).toBe(isBrief);
 });
 
-test('a signal is true until a time only if it began so and had no break', () => {
+test('a signal is true until a given time only if it started true and never changed', () => {
   const verdicts = ['TTT', 'TTF', 'TFT', 'T?T', 'FTT', '...'].map((ticks) =>
     isTrueUntil(signal(ticks), 1),
   );
   expect(verdicts).toEqual([true, true, false, false, false, false]);
 });
 
-test('stretches join equal samples, and begin at the start of the window', () => {
+test('intervals merge equal samples, and start at the beginning of the window', () => {
   expect(stretches(signal('TFF?TT'), 2)).toEqual([
     { truth: false, from: 2, to: 3, isLast: false },
     { truth: 'unknown', from: 3, to: 4, isLast: false },
@@ -131,24 +137,24 @@ test.each([
   ['F??', { kind: 'broken', at: 0 }, { kind: 'held', unknownUs: 1 }, undefined],
   ['???', { kind: 'unobserved', since: 0 }, { kind: 'unobserved', since: 0 }, undefined],
   ['...', { kind: 'unobserved', since: 2 }, { kind: 'unobserved', since: 2 }, undefined],
-])('always, never and sometimes of %s', (ticks, ...decisions) => {
+])('`always`, `never` and `sometimes` evaluate the signal %s', (ticks, ...decisions) => {
   expect([always, never, sometimes].map((judge) => judge(signal(ticks)))).toEqual(decisions);
 });
 
-describe('a command', () => {
+describe('commands', () => {
   const window = windowFrom(0, { min: 40, max: 100 });
   const judge = (...attempts: [number, number, boolean][]) => {
     const all = attempts.map(([startedAt, endedAt, matched]) => ({ startedAt, endedAt, matched }));
     return within(signalOf(all, window), window).kind;
   };
 
-  test('counts when it ends', () => {
+  test("a command's result counts at the time when it finishes", () => {
     expect(judge([0, 39, true])).toBe('early');
     expect(judge([0, 40, true])).toBe('held');
     expect(judge([0, 101, true])).toBe('late');
   });
 
-  test('that begins at or after the earliest time proves nothing about it, unless it fails first', () => {
+  test('a command that starts at or after the earliest time cannot prove that bound, unless it fails first', () => {
     expect(judge([40, 50, true])).toBe('unobserved');
     expect(judge([40, 50, false], [60, 70, true])).toBe('held');
   });
@@ -163,11 +169,11 @@ describe('a command', () => {
     [80, 100, 95],
     [96, 100, undefined],
     [100, 90, undefined],
-  ])('at %i, when it is due at %i, is typed again at %s', (now, regular, next) => {
+  ])('at %i, a command whose retry is due at %i is retried at %s', (now, regular, next) => {
     expect(nextAttemptAt(window, { now, regular, neededUs: 5 })).toBe(next);
   });
 
-  test('gets no extra attempt at the start of a window without an earliest time', () => {
+  test('a command gets no extra attempt at the start of a window without an earliest time', () => {
     const later = windowFrom(50, { min: 0, max: 100 });
     expect(nextAttemptAt(later, { now: 10, regular: 60, neededUs: 5 })).toBe(60);
   });

@@ -8,7 +8,7 @@ function stage() {
   return { tracker, power: tracker.part('power'), reads: tracker.reads() };
 }
 
-test('only a change of what was read ends it', () => {
+test('a computation is invalidated only by a change to something that it read', () => {
   const { power, reads } = stage();
   expect(reads.areCurrent).toBe(false);
   reads.track(() => power.read('m1'));
@@ -19,7 +19,7 @@ test('only a change of what was read ends it', () => {
   expect(reads.areCurrent).toBe(false);
 });
 
-test('what an earlier evaluation has read still counts, since it may have been kept', () => {
+test('reads from an earlier evaluation still count, because they may have been cached', () => {
   const { power, reads } = stage();
   reads.track(() => power.read('m1'));
   reads.track(() => {});
@@ -27,7 +27,7 @@ test('what an earlier evaluation has read still counts, since it may have been k
   expect(reads.areCurrent).toBe(false);
 });
 
-test('a compared value ends it by being another one', () => {
+test('a computation is invalidated when a compared value changes', () => {
   const { tracker, reads } = stage();
   let value = 1;
   reads.track(() => tracker.compared(() => value));
@@ -53,13 +53,13 @@ test.each<[string, (parts: ReturnType<typeof stage>) => void]>([
       for (let value = 0; value < 100; value++) tracker.compared(() => value);
     },
   ],
-])('a computation that %s is not current', (_, compute) => {
+])('a computation that %s is never up to date', (_, compute) => {
   const parts = stage();
   parts.reads.track(() => compute(parts));
   expect(parts.reads.areCurrent).toBe(false);
 });
 
-test('a computation that throws is not current, and later reads are not its own', () => {
+test('a computation that throws is not up to date, and later reads are not attributed to it', () => {
   const { tracker, reads } = stage();
   expect(() => reads.track(() => JSON.parse('{'))).toThrow();
   expect([reads.areCurrent, tracker.current]).toEqual([false, undefined]);

@@ -19,7 +19,7 @@ const folder = mkdtempSync(join(tmpdir(), 'quorate-tracking-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test.each([2, 4])(
-  'combination %i has the same result, but not if processes are untracked',
+  'combination %i gives the same result with tracking, but not if processes are untracked',
   async (index) => {
     const { name, scenario } = drawWatched(SEED, index);
     const path = writeInto(folder, `${name}.yaml`, scenario);
@@ -54,7 +54,7 @@ const CHANGES = {
 };
 
 test.each(Object.entries(CHANGES))(
-  'a change of %s is seen, and would be missed untracked',
+  'a change to %s is detected, and would be missed without tracking',
   async (part, { fault, ...watch }) => {
     const scenario = {
       cluster: ZOOKEEPER,
@@ -69,7 +69,7 @@ test.each(Object.entries(CHANGES))(
   },
 );
 
-test('the heartbeats of an idle cluster cause no evaluation', async () => {
+test('heartbeats in an idle cluster trigger no evaluations', async () => {
   const always = [
     ...['led', 'whole', 'serving'].map((cluster) => ({ cluster })),
     { count: 'DataNode', is: 4 },
@@ -86,7 +86,7 @@ test('the heartbeats of an idle cluster cause no evaluation', async () => {
   expect(await evaluationsIn('2m')).toBe(await evaluationsIn('20s'));
 });
 
-test('a failure is explained by the last heartbeat, which came after the last evaluation', async () => {
+test('a failure is explained by the last heartbeat, even if it came after the last evaluation', async () => {
   const wrong = [
     { count: 'DataNode', is: 1 },
     { process: 'DataNode', host: 'w1', is: 'gone' },

@@ -40,11 +40,11 @@ test.each([
   ['{ measure: w.errors, is: at most 2 }', 'expectation'],
   ['{ measure: w.failed, is: 1 }', 'passed check/unknown-operations'],
   ['[{ measure: w.failed, is: 1 }, { measure: w.unknown, is: 2 }]', 'passed'],
-])('beside refused and unanswered operations, %s gives "%s"', async (check, verdict) => {
+])('with rejected and unanswered operations, %s gives "%s"', async (check, verdict) => {
   expect(await strictRun('', `eventually: ${check}`)).toBe(verdict);
 });
 
-test("a workload's own measure `errors` keeps its meaning", async () => {
+test("a workload's custom `errors` measure keeps its meaning", async () => {
   const check = 'eventually: { measure: w.errors, is: 7 }';
   expect(await strictRun('', check, 'test/own, host: m1')).toBe('passed');
 });
@@ -59,7 +59,7 @@ test.each([
   [`${OFF}, { expect: { measure: w.longest-outage, is: at most 1s } }`, ''],
   [OFF, 'always: { measure: w.errors, is: at most 3 }'],
   [OFF, 'never: { measure: w.errors, is: at least 4 }'],
-])('a dead client proves no limit: %s %s', async (steps, checks) => {
+])('a dead client does not satisfy a limit: %s %s', async (steps, checks) => {
   expect(await strictRun(steps, checks)).toBe('strict check/dead-client');
 });
 
@@ -68,6 +68,6 @@ test.each([
   ['eventually: { measure: w.errors, is: at least 1 }', 'm1'],
   ['eventually: { measure: w.errors, is: at most 3, outside: off }', 'm1'],
   ['eventually: { measure: w.errors, is: at most 6 }', 'all'],
-])('%s does not depend on the dead one of the clients on %s', async (checks, hosts) => {
+])('%s passes although one of the clients on %s is dead', async (checks, hosts) => {
   expect(await strictRun(OFF, checks, `test/rotating, host: ${hosts}`)).toBe('passed');
 });

@@ -16,12 +16,12 @@ function suffixesOf(definition: Definition, second: { workload?: string; table?:
   ].flatMap((model) => ['c1', 'c2'].map((host) => suffixes.assign(model, definition, host)));
 }
 
-test('each process of a kind gets a suffix of its own, and the first none', () => {
+test('each process of a workload kind gets its own key suffix, except the first', () => {
   expect(suffixesOf({})).toEqual(['', '_2', '_3', '_4']);
   expect(suffixesOf({}, { workload: 'p/other' })).toEqual(['', '_2', '', '_2']);
 });
 
-test('processes in different places need no suffix', () => {
+test('processes that keep their keys in different places get no suffix', () => {
   const byTable: Definition = { placeOfKeys: ({ table }) => String(table) };
   expect(suffixesOf(byTable, { table: 'u' })).toEqual(['', '_2', '', '_2']);
   expect(suffixesOf({ placeOfKeys: (_, host) => host })).toEqual(['', '', '_2', '_2']);

@@ -65,7 +65,7 @@ test.each([
   `eventually: ${LIMIT}`,
   `always: ${LIMIT}`,
   'never: { measure: ask.longest-outage, is: more than 30s }',
-])('an outage that outlasts the timeline is judged by its whole length: %s', async (check) => {
+])('an outage that outlasts the timeline is judged by its full length: %s', async (check) => {
   const short = await run({ downSeconds: 25, check });
   expect(short.failure).toBeUndefined();
   expect(short.measures['longest-outage']!.value).toBeGreaterThan(23e6);
@@ -75,12 +75,12 @@ test.each([
   expect(long.virtualTimeMs).toBeLessThan(50_000);
 });
 
-test('without a limit, the clients stop with the timeline', async () => {
+test('without an outage limit, the clients stop with the timeline', async () => {
   expect((await run({ downSeconds: 25, check: '' })).virtualTimeMs).toBeLessThan(21_000);
 });
 
 test.each(['same subject', 'history'] as const)(
-  'the client of a dead server neither causes nor hides an outage: %s',
+  'a client pinned to a dead server neither causes nor hides an outage: %s',
   async (stays) => {
     for (let seed = 1; seed <= 8; seed++) {
       expect((await run({ stays, seed })).failure).toBeUndefined();
@@ -89,7 +89,7 @@ test.each(['same subject', 'history'] as const)(
   },
 );
 
-test('an operation for the history counts in no measure', async () => {
+test('a history-only operation does not count toward any measure', async () => {
   const { measures } = await run({ stays: 'history' });
   expect(measures.ops!.value).toBe(measures.acknowledged!.value);
 });

@@ -14,8 +14,8 @@ async function resultOf(timeline: string) {
   return (await play(await scenarioOf(timeline, ['m1', 'm2']), 1)).result;
 }
 
-describe('a workload', () => {
-  test('is started before the first step, stopped after the last, and verified before the end', async () => {
+describe('workloads', () => {
+  test('a workload is started before the first step, stopped after the last, and verified before the end', async () => {
     const result = await resultOf(`  - { wait: 10s }
 ${tally()}eventually:
   - { measure: writer.lost, is: 0 }
@@ -30,7 +30,7 @@ ${tally()}eventually:
     expect(result.workloads[0]?.measures.max?.text).toBe('10 ms');
   });
 
-  test('that lost data fails a check on `lost`', async () => {
+  test('a workload that lost data fails a check on `lost`', async () => {
     const { failure } = await resultOf(`  - { wait: 1s }
 ${tally(', lost: 2')}eventually: { measure: writer.lost, is: 0 }
 `);
@@ -38,7 +38,7 @@ ${tally(', lost: 2')}eventually: { measure: writer.lost, is: 0 }
     expect(failure?.actual).toBe('writer.lost is 2 (expected 0)');
   });
 
-  test('that is killed is reported, and its `lost` is unknown', async () => {
+  test('a workload that is killed is reported, and its `lost` is unknown', async () => {
     const result = await resultOf(`  - { wait: 1s }
   - { fault: kill, process: writer }
   - { expect: { measure: writer.acknowledged, is: at least 5 } }
@@ -51,14 +51,14 @@ ${tally()}eventually: { measure: writer.lost, is: 0 }
     );
   });
 
-  test('that ends by itself can be waited for', async () => {
+  test('a workload that exits by itself can be awaited', async () => {
     const result = await resultOf(`  - { wait: writer, within: 2s }
   - { expect: { measure: writer.counted, is: 5 } }
 ${tally(', stops: 5')}`);
     expect(result.failure).toBeUndefined();
   });
 
-  test('runs on all of its hosts, which its name selects', async () => {
+  test('a workload runs on all of its hosts, and its name selects them', async () => {
     const result = await resultOf(`  - { wait: 1s }
   - { fault: power-off, host: m2, for: 1s, as: dark }
   - { wait: 2s }
@@ -72,13 +72,13 @@ never: { event: host/powered-off, host: m1 }
   });
 });
 
-describe('a measure', () => {
+describe('measures', () => {
   const PAUSED = `  - { wait: 2s }
   - { fault: pause, process: writer, for: 3s, as: hit }
   - { wait: 6s }
 `;
 
-  test('can be taken during and outside a fault', async () => {
+  test('a measure can be taken during and outside a fault', async () => {
     const result = await resultOf(`${PAUSED}${tally()}eventually:
   - { measure: writer.longest-gap, is: at least 2900ms }
   - { measure: writer.longest-gap, is: at least 2900ms, during: hit }
@@ -89,7 +89,7 @@ describe('a measure', () => {
     expect(result.failure).toBeUndefined();
   });
 
-  test('can be checked continuously', async () => {
+  test('a measure can be checked continuously', async () => {
     const { failure } = await resultOf(`${PAUSED}${tally()}always:
   not: { measure: writer.ops, is: at least 30 }
 `);

@@ -64,7 +64,7 @@ ${body}`;
 };
 
 describe('the admin server', () => {
-  it('rejects a head of more than 8 KiB with 414 or 431', async () => {
+  it('the admin server rejects a request head of more than 8 KiB with 414 or 431', async () => {
     await play(['m1'], COMMON, async (at) => {
       await start(at, 'm1');
       const path = 'a'.repeat(9_000);
@@ -79,7 +79,7 @@ describe('the admin server', () => {
     });
   });
 
-  it('answers as Jetty does: pages, methods, codes, and JSON as Jackson indents it', async () => {
+  it("the admin server matches Jetty's pages, methods and status codes, and Jackson's JSON indentation", async () => {
     await play(['m1'], COMMON, async (at) => {
       await start(at, 'm1');
       expect(masked(await curl(at, '-i localhost:8080/commands/ruok'))).toBe(`HTTP/1.1 200 OK
@@ -138,7 +138,7 @@ Server: Jetty(9.4.57.v20241219)
     });
   });
 
-  it('reports the state of a standalone server', async () => {
+  it('the admin server reports the state of a standalone server', async () => {
     await play(['m1'], COMMON, async (at) => {
       await start(at, 'm1');
       const data = `${HOME}/data/version-2`;
@@ -187,7 +187,7 @@ Server: Jetty(9.4.57.v20241219)
     });
   });
 
-  it('reports the leader and the members of an ensemble', async () => {
+  it('the admin server reports the leader and the members of an ensemble', async () => {
     await play(HOSTS, COMMON + MEMBERS, async (at) => {
       await start(at, ...HOSTS);
       await at.sleep(3_000);
@@ -226,7 +226,7 @@ Server: Jetty(9.4.57.v20241219)
     });
   });
 
-  it('reports little without a leader, and fails on monitor as the real one does', async () => {
+  it('the admin server reports little without a leader, and fails on `monitor` as the real one does', async () => {
     await play(HOSTS, COMMON + MEMBERS, async (at) => {
       await start(at, 'm1');
       const error = 'This ZooKeeper instance is not currently serving requests';
@@ -239,7 +239,7 @@ Server: Jetty(9.4.57.v20241219)
     });
   });
 
-  it('ends a standalone server if its port is in use; a member only warns', async () => {
+  it('a standalone server exits if the admin port is in use, while an ensemble member only warns', async () => {
     await play(HOSTS, `${COMMON}${MEMBERS}admin.serverPort=2181\n`, async (at) => {
       await start(at, ...HOSTS);
       const problem =
@@ -262,7 +262,7 @@ Server: Jetty(9.4.57.v20241219)
     });
   });
 
-  it('can be disabled, and moved to another address', async () => {
+  it('the admin server can be disabled, or moved to another address', async () => {
     await play(['m1'], `${COMMON}admin.enableServer=false\n`, async (at) => {
       await start(at, 'm1');
       const ran = await at.type('m1', 'curl -sS localhost:8080/commands');

@@ -12,8 +12,8 @@ import {
 } from '../../../../core/zookeeper/client/index.ts';
 import { type Body, kill, leaderOf, play, QUORUM, SERVERS, said, says } from '../client-stage.ts';
 
-describe('a session', () => {
-  it('survives the leader, with its ephemeral node and its watch', async () => {
+describe('sessions', () => {
+  it('a session survives the loss of the leader, along with its ephemeral znode and its watch', async () => {
     const holder: Body = async (_sys, zk, say) => {
       await zk.create('/e', 'mine', { mode: 'ephemeral' });
       await zk.getData('/e', true);
@@ -38,7 +38,7 @@ describe('a session', () => {
     expect(said(stage).some((line) => line.includes('Expired'))).toBe(false);
   });
 
-  it('gets a missed watch event from the next server', async () => {
+  it('a session gets a missed watch event from the next server', async () => {
     const watching: Body = async (sys, zk, say) => {
       await zk.create('/w', 'old');
       await zk.getData('/w', true);
@@ -66,7 +66,7 @@ describe('a session', () => {
     expect(changes).toEqual(['1 state:SyncConnected type:NodeDataChanged path:/w']);
   });
 
-  it('expires when its client is cut off, which the client learns on its return', async () => {
+  it('a session expires when its client is partitioned, and the client finds out on reconnecting', async () => {
     const holder: Body = async (sys, zk, say) => {
       await zk.create('/e', null, { mode: 'ephemeral' });
       say('holds');
@@ -106,7 +106,7 @@ describe('a session', () => {
     ]);
   });
 
-  it('ends at once when it is closed', async () => {
+  it('a session ends immediately when it is closed', async () => {
     const closing: Body = async (sys, zk, say) => {
       await zk.create('/e', null, { mode: 'ephemeral' });
       await sys.sleep(3_000);
@@ -130,8 +130,8 @@ describe('a session', () => {
   });
 });
 
-describe('the operations', () => {
-  it('create, read, update and delete znodes', async () => {
+describe('operations', () => {
+  it('client operations create, read, update and delete znodes', async () => {
     const all: Body = async (_sys, zk, say) => {
       say(await zk.create('/a', 'one'));
       say(await zk.create('/a/s-', null, { mode: 'persistentSequential' }));
@@ -179,7 +179,7 @@ describe('the operations', () => {
     );
   });
 
-  it('stay inside a chroot', async () => {
+  it('client operations stay inside a chroot', async () => {
     const inside: Body = async (sys, zk, say) => {
       await zk.ensure('/app');
       const app = await connect(sys, `${QUORUM.join(',')}/app`, { timeout: 4000 });
@@ -199,7 +199,7 @@ describe('the operations', () => {
     expect(said(stage).slice(1)).toEqual(['1 /x', '1 in', '1 true /x']);
   });
 
-  it('stay inside a chroot that has yet to be created', async () => {
+  it('client operations stay inside a chroot that does not exist yet', async () => {
     const inside: Body = async (sys, zk, say) => {
       const app = await connect(sys, `${QUORUM.join(',')}/deep/app`, { timeout: 4000 });
       say(await app.create('/x', 'in').catch((error: Error) => error.message));
@@ -218,7 +218,7 @@ describe('the operations', () => {
     ]);
   });
 
-  it('of 3.8 are all supported', async () => {
+  it('all ZooKeeper 3.8 client operations are supported', async () => {
     const all: Body = async (_sys, zk, say) => {
       const failed = (error: Error) => say(error.message);
       await zk.create('/c', null, { mode: 'container' });
@@ -271,8 +271,8 @@ describe('the operations', () => {
   });
 });
 
-describe('the helpers', () => {
-  it('hand over a lock, and give each job a unique number', async () => {
+describe('helpers', () => {
+  it('the client helpers hand over a lock, and give each job a unique number', async () => {
     const worker: Body = async (sys, zk, say) => {
       await zk.ensure('/jobs/deep');
       for (;;) {
@@ -309,7 +309,7 @@ describe('the helpers', () => {
     expect(said(stage).some((line) => line.includes('lost: the session is in doubt'))).toBe(true);
   });
 
-  it('report a lock that another client deleted', async () => {
+  it('the client helpers report a lock that another client deleted', async () => {
     const holder: Body = async (_sys, zk, say) => {
       await zk.tryCreate('/lock', null, { mode: 'ephemeral' });
       say(await zk.lost('/lock'));
@@ -322,7 +322,7 @@ describe('the helpers', () => {
     await play([holder, vandal], (s) => says(s, '1 /lock is gone').then());
   });
 
-  it('stop retrying once the client is closed', async () => {
+  it('the client helpers stop retrying once the client is closed', async () => {
     const closing: Body = async (_sys, zk, say) => {
       await zk.close();
       const create = zk.create2.bind(zk);
@@ -338,7 +338,7 @@ describe('the helpers', () => {
     expect(said(stage)).toContain('1 attempts 1, expired true');
   });
 
-  it('create an ephemeral node once even when the answer is lost', async () => {
+  it('the client helpers create an ephemeral znode once, even if the response is lost', async () => {
     for (let seed = 1; seed <= 6; seed++) {
       const creating: Body = async (sys, zk, say) => {
         await sys.sleep(2_000 + sys.random('when').int(0, 300));

@@ -22,7 +22,7 @@ async function playWith(use: (zk: Client, sys: System) => Promise<unknown>) {
 beforeAll(() => void vi.spyOn(process, 'emitWarning').mockImplementation(() => {}));
 afterAll(() => void vi.restoreAllMocks());
 
-test('each method names what it ignores, with the nearest spelling', async () => {
+test('each client method reports the options that it ignores, with the nearest spelling', async () => {
   const run = await playWith(async (zk, sys) => {
     const calls = [
       () => connect(sys, 'z1:2181', any({ sessionTimeout: 6_000 })),
@@ -69,12 +69,12 @@ test('each method names what it ignores, with the nearest spelling', async () =>
   expect(notes.filter(({ isMinor }) => isMinor)).toEqual([]);
 });
 
-test('a run that ends for an unknown mode of a watch names it', async () => {
+test('a run that fails on an unknown watch mode names that mode', async () => {
   const run = await playWith((zk) => zk.addWatch('/', any('persistant')));
   expect(run.warnings[0]?.hint).toBe('did you mean `persistent`?');
 });
 
-test('an option that resembles none is named, and passes `strict`; right options get no note', async () => {
+test('an unrecognizable option is reported but passes `strict`, and valid options get no note', async () => {
   const run = await playWith(async (zk, sys) => {
     await connect(sys, 'z1:2181', any({ timeoutMs: 6_000, renew: true, waitMs: 1_000 }));
     await zk.create('/a', null, any({ mode: 'ephemeral', note: 'mine', mdoe: undefined }));
@@ -88,7 +88,7 @@ test('an option that resembles none is named, and passes `strict`; right options
   ]);
 });
 
-test('the spare fields of a record that is passed as options pass `strict`', async () => {
+test('extra fields in a record that is passed as options pass `strict`', async () => {
   const run = await playWith(async (zk) => {
     const records = [
       { path: '/a', data: 'x', version: 3, children: [] },

@@ -32,7 +32,7 @@ function expectedOf({ name, steps }: Case, others: readonly Case[]): Played[] {
   }));
 }
 
-it.each(FILES)('%s, through a follower', async (path) => {
+it.each(FILES)('%s matches the recording when replayed through a follower', async (path) => {
   const file = read(path);
   const other = path.replace(/^cases/, 'follower');
   const others = existsSync(here(other)) ? read(other).cases : [];

@@ -66,7 +66,7 @@ describe.each(FILES)('%s', (path) => {
     });
   }
 
-  it('differs only where a reason is declared', () => {
+  it('the replay differs from the recording only where a reason is declared', () => {
     const marked = (one: Case) => one.steps.some(({ ours }) => ours.length > 0);
     const odd = file.cases.filter(
       (candidate) => marked(candidate) !== (candidate.differs !== undefined),
@@ -79,7 +79,7 @@ describe.each(FILES)('%s', (path) => {
   });
 });
 
-it('has every pending case among the recorded ones', () => {
+it('every pending case is among the recorded ones', () => {
   const names = FILES.flatMap((path) =>
     parseCases(readFileSync(here(path), 'utf8')).cases.map(
       ({ name }) => `${basename(path, '.txt')}: ${name}`,

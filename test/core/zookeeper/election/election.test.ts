@@ -94,26 +94,29 @@ async function elect(
   expect(result.failure).toBeUndefined();
 }
 
-describe('an election', () => {
-  it.each([1, 2, 3, 4, 5, 6, 7])('of %i equal servers ends with one leader', async (count) => {
-    for (let seed = 1; seed <= 5; seed++) {
-      await elect(
-        count,
-        async (stage, start) => {
-          for (let sid = 1; sid <= count; sid++) start(sid);
-          await stage.until(() => founds(stage).length >= count || undefined);
-          const leaders = founds(stage).filter((f) => f.state === 'LEADING');
-          expect(leaders).toHaveLength(1);
-          expect(leaders[0]?.host).toBe(leaders[0]?.leader);
-          expect(new Set(founds(stage).map((f) => f.leader)).size).toBe(1);
-          expect(founds(stage).filter((f) => f.state === 'FOLLOWING')).toHaveLength(count - 1);
-        },
-        { seed },
-      );
-    }
-  });
+describe('elections', () => {
+  it.each([1, 2, 3, 4, 5, 6, 7])(
+    'an election among %i equal servers ends with one leader',
+    async (count) => {
+      for (let seed = 1; seed <= 5; seed++) {
+        await elect(
+          count,
+          async (stage, start) => {
+            for (let sid = 1; sid <= count; sid++) start(sid);
+            await stage.until(() => founds(stage).length >= count || undefined);
+            const leaders = founds(stage).filter((f) => f.state === 'LEADING');
+            expect(leaders).toHaveLength(1);
+            expect(leaders[0]?.host).toBe(leaders[0]?.leader);
+            expect(new Set(founds(stage).map((f) => f.leader)).size).toBe(1);
+            expect(founds(stage).filter((f) => f.state === 'FOLLOWING')).toHaveLength(count - 1);
+          },
+          { seed },
+        );
+      }
+    },
+  );
 
-  it('goes to the server with the newest log, whatever its id', async () => {
+  it('an election is won by the server with the newest log, regardless of its ID', async () => {
     await elect(3, async (stage, start) => {
       start(1, 9, 2);
       start(2, 7, 2);
@@ -123,7 +126,7 @@ describe('an election', () => {
     });
   });
 
-  it('waits for a quorum, and ends soon after there is one', async () => {
+  it('an election waits for a quorum, and ends soon after there is one', async () => {
     await elect(5, async (stage, start) => {
       start(1);
       start(4);
@@ -135,7 +138,7 @@ describe('an election', () => {
     });
   });
 
-  it('lets a late server join without disturbing the followers', async () => {
+  it('an election lets a late server join without disturbing the followers', async () => {
     await elect(3, async (stage, start) => {
       start(1);
       start(2);
@@ -148,7 +151,7 @@ describe('an election', () => {
     });
   });
 
-  it('is repeated in a later round when the leader is gone', async () => {
+  it('an election is repeated in a later round when the leader is gone', async () => {
     await elect(3, async (stage, start) => {
       for (const sid of [1, 2, 3]) start(sid);
       await stage.until(() => founds(stage).length >= 3 || undefined);
@@ -166,7 +169,7 @@ describe('an election', () => {
     });
   });
 
-  it('lets observers find the leader, but neither vote nor win', async () => {
+  it('observers find the leader, but neither vote nor win', async () => {
     await elect(
       5,
       async (stage, start) => {
@@ -185,7 +188,7 @@ describe('an election', () => {
     );
   });
 
-  it('is not slowed down by a server without power', async () => {
+  it('an election is not slowed down by a powered-off server', async () => {
     await elect(3, async (stage, start) => {
       for (const sid of [1, 2, 3]) start(sid);
       await stage.until(() => founds(stage).length >= 3 || undefined);
@@ -206,7 +209,7 @@ describe('an election', () => {
     });
   });
 
-  it('survives a connection that never sends its handshake', async () => {
+  it('an election survives a connection that never sends its handshake', async () => {
     const mute: Program = {
       name: 'mute',
       kind: 'command',
@@ -233,7 +236,7 @@ describe('an election', () => {
     expect(failure).toBeUndefined();
   });
 
-  it('is over within half a second of the last server of a quorum', async () => {
+  it('an election finishes within half a second of a quorum becoming available', async () => {
     await elect(3, async (stage, start) => {
       for (const sid of [1, 2, 3]) start(sid);
       await stage.until(() => founds(stage).length >= 3 || undefined);

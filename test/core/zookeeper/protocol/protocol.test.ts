@@ -45,7 +45,7 @@ function* pieces(stream: Uint8Array, cuts: readonly number[]): Generator<Uint8Ar
 }
 
 describe('Jute', () => {
-  it('round-trips values, and distinguishes null from empty', () => {
+  it('Jute round-trips values, and distinguishes null from empty', () => {
     const field = fc.record({
       flag: fc.boolean(),
       int: fc.integer(),
@@ -78,7 +78,7 @@ describe('Jute', () => {
     );
   });
 
-  it('rejects invalid lengths, and reports missing bytes', () => {
+  it('Jute rejects invalid lengths, and reports missing bytes', () => {
     expect(() => new JuteReader(bytes('fffffffe')).buffer()).toThrow(JuteError);
     expect(() => new JuteReader(bytes('7fffffff')).buffer()).toThrow('Unreasonable length');
     expect(() => new JuteReader(bytes('0000000561')).buffer()).toThrow(JuteUnderflow);
@@ -86,7 +86,7 @@ describe('Jute', () => {
 });
 
 describe('frames', () => {
-  it('are reassembled however TCP splits them', () => {
+  it('frames are reassembled however TCP splits them', () => {
     const frames = fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 8 });
     fc.assert(
       fc.property(frames, fc.array(fc.nat(400)), (sent, cuts) => {
@@ -107,7 +107,7 @@ describe('frames', () => {
     );
   });
 
-  it('end at a length above the limit or below zero', () => {
+  it('a frame length above the limit or below zero is rejected', () => {
     for (const length of ['00100000', 'ffffffff']) {
       const got: number[] = [];
       const handlers = { frame: () => got.push(0), badLength: (bad: number) => got.push(bad) };
@@ -120,7 +120,7 @@ describe('frames', () => {
 });
 
 describe('quorum packets', () => {
-  it('are read from a stream without lengths, and written to the same bytes', () => {
+  it('quorum packets are read from a stream without length prefixes, and re-encoded to the same bytes', () => {
     const stream = bytes([...PROPOSALS, REQUEST].join(''));
     fc.assert(
       fc.property(fc.array(fc.nat(stream.length)), (cuts) => {
@@ -136,7 +136,7 @@ describe('quorum packets', () => {
     );
   });
 
-  it('wait while the reader is held, and holds nest', () => {
+  it('quorum packets are buffered while the reader is held, and holds can nest', () => {
     const got: bigint[] = [];
     const reader = new QuorumPacketReader((packet) => got.push(packet.zxid));
     reader.hold();
@@ -152,7 +152,7 @@ describe('quorum packets', () => {
 describe('transactions', () => {
   const entries = PROPOSALS.map((packet) => bytes(packet).subarray(16, -4));
 
-  it('decodes recorded ones, and encodes them to the same bytes', () => {
+  it('recorded transactions are decoded, and re-encoded to the same bytes', () => {
     for (const recorded of entries) {
       const output = new JuteWriter();
       writeTxnEntry(output, readTxnEntry(recorded));
@@ -160,7 +160,7 @@ describe('transactions', () => {
     }
   });
 
-  it("yield the real leader's digests when applied to a fresh tree", () => {
+  it("recorded transactions yield the real leader's digests when applied to a fresh tree", () => {
     const tree = DataTree.fresh();
     for (const recorded of entries) {
       const { header, txn, digest } = readTxnEntry(recorded);

@@ -33,8 +33,8 @@ function masterOf(e: Ensemble, name: string): string {
 
 const text = (data: Uint8Array | null): string => Buffer.from(data ?? []).toString();
 
-describe('an observer with observerMasterPort', () => {
-  it('synchronizes with a follower, never with the leader, which does not listen on that port', async () => {
+describe('observerMasterPort', () => {
+  it('an observer with observerMasterPort synchronizes with a follower, never with the leader, which does not listen on that port', async () => {
     await holds({
       script: async (e) => {
         await e.startAll();
@@ -49,7 +49,7 @@ describe('an observer with observerMasterPort', () => {
     });
   });
 
-  it('serves its clients normally: writes, watches, sync, and sessions that move', async () => {
+  it('an observer with observerMasterPort serves its clients normally: writes, watches, sync, and sessions that move', async () => {
     await holds({
       script: async (e) => {
         await e.startAll();
@@ -77,7 +77,7 @@ describe('an observer with observerMasterPort', () => {
     });
   });
 
-  it('moves to another follower when its own dies, and keeps its sessions', async () => {
+  it('an observer with observerMasterPort moves to another follower when its own dies, and keeps its sessions', async () => {
     await holds({
       script: async (e) => {
         await e.startAll();
@@ -103,7 +103,7 @@ describe('an observer with observerMasterPort', () => {
     });
   });
 
-  it('is brought up to date by its follower, while writes go on', async () => {
+  it('an observer with observerMasterPort is brought up to date by its follower while writes continue', async () => {
     await holds({
       script: async (e) => {
         await e.startAll();
@@ -131,7 +131,7 @@ describe('an observer with observerMasterPort', () => {
     });
   });
 
-  it('receives a membership that its follower activates', async () => {
+  it('an observer with observerMasterPort receives a membership that its follower activates', async () => {
     await holds({
       cfg: 'reconfigEnabled=true\nskipACL=yes',
       script: async (e) => {
@@ -147,8 +147,8 @@ describe('an observer with observerMasterPort', () => {
   });
 });
 
-describe('a follower that serves observers', () => {
-  it('closes the connection of a server that is not an observer', async () => {
+describe('followers that serve observers', () => {
+  it('a follower that serves observers disconnects a server that is not an observer', async () => {
     await holds({
       script: async (e) => {
         await e.startAll();
@@ -165,8 +165,8 @@ describe('a follower that serves observers', () => {
   });
 });
 
-describe('a follower whose observerMasterPort is in use', () => {
-  it('looks for a leader again, and never reports that it serves', async () => {
+describe('port conflicts', () => {
+  it('a follower whose observerMasterPort is in use returns to leader election, and never reports that it is serving', async () => {
     const run = await ensemble({
       voters: 3,
       cfg: 'observerMasterPort=2181\n',

@@ -18,12 +18,12 @@ const plan = (peer: bigint, older?: readonly ReturnType<typeof entry>[]) => {
   return { method, at, entries: entries.map((sent) => sent.zxid) };
 };
 
-describe('a learner', () => {
-  it('that has everything gets an empty DIFF', () => {
+describe('learner sync', () => {
+  it('a learner that is up to date gets an empty DIFF', () => {
     expect(plan(zxid(2, 2))).toEqual({ method: 'DIFF', at: zxid(2, 2), entries: [] });
   });
 
-  it('that lacks some gets a DIFF with them', () => {
+  it('a learner that is missing transactions gets them in a DIFF', () => {
     expect(plan(zxid(1, 9))).toEqual({
       method: 'DIFF',
       at: zxid(2, 2),
@@ -31,22 +31,22 @@ describe('a learner', () => {
     });
   });
 
-  it('with uncommitted transactions gets a TRUNC', () => {
+  it('a learner with uncommitted transactions gets a TRUNC', () => {
     expect(plan(zxid(2, 7))).toEqual({ method: 'TRUNC', at: zxid(2, 2), entries: [] });
   });
 
-  it('with transactions of an earlier epoch that nobody else has gets a snapshot', () => {
+  it('a learner with earlier-epoch transactions that no other server has gets a snapshot', () => {
     expect(plan(zxid(1, 12)).method).toBe('SNAP');
   });
 
-  it('at the start of an epoch has no transaction to find, and gets a DIFF', () => {
+  it('a learner at the start of an epoch has no transaction to find, and gets a DIFF', () => {
     expect(plan(zxid(2, 0))).toMatchObject({
       method: 'DIFF',
       entries: [zxid(2, 1), zxid(2, 2)],
     });
   });
 
-  it('older than memory is served from the log on disk, or gets a snapshot', () => {
+  it('a learner that is behind the in-memory log is served from the log on disk, or gets a snapshot', () => {
     const older = [entry(1, 6), entry(1, 7), entry(1, 8)];
     expect(plan(zxid(1, 6), older)).toEqual({
       method: 'DIFF',
@@ -58,7 +58,7 @@ describe('a learner', () => {
     expect(plan(zxid(1, 6), [entry(1, 6), entry(1, 7)]).method).toBe('SNAP');
   });
 
-  it('of a leader without any committed transaction is compared with its last zxid', () => {
+  it("a learner is compared with the leader's last zxid if the leader has no committed transactions", () => {
     const bare = { lastProcessed: zxid(1, 5), committed: [], fromLog: () => [] };
     expect(planSync(bare, zxid(1, 5)).method).toBe('DIFF');
     expect(planSync(bare, zxid(1, 6))).toMatchObject({ method: 'TRUNC', zxid: zxid(1, 5) });

@@ -24,7 +24,7 @@ const PROOF = 'rspauth=4964d9a716b1e8d13ab0c7686e7c18ea';
 
 const token = (text: string) => parseDirectives(new TextEncoder().encode(text));
 
-test('DIGEST-MD5 has the tokens of the real client and server', () => {
+test('DIGEST-MD5 produces the same tokens as the real client and server', () => {
   expect(digestChallenge(NONCE)).toBe(CHALLENGE);
   const bob = { username: 'bob', password: 'bobsecret' };
   expect(digestResponse(bob, token(CHALLENGE), CNONCE)).toBe(RESPONSE);
@@ -52,14 +52,14 @@ const BROKEN: readonly (readonly [file: string, problem: string])[] = [
   ['C {\n m required\n a="bob" b="x;\n};', 'Line 4: expected [option key]'],
 ];
 
-test('an invalid JAAS file has the messages of Java', () => {
+test('an invalid JAAS file gives the same messages as Java', () => {
   for (const [file, problem] of BROKEN) {
     const parse = () => parseJaas(file, new Map());
     expect(parse, file).toThrow(new JaasError(`Configuration Error:\n\t${problem}`));
   }
 });
 
-test('a JAAS file is read with its blanks, comments, quotes and properties', () => {
+test('a JAAS file is parsed with its whitespace, comments, quotes and properties', () => {
   const name = fc.stringMatching(/^[A-Za-z_]\w{0,8}$/);
   const blank = fc.constantFrom(' ', '\r\n', ' // a "comment;\n', ' /* }; */ ', '\t\n\n');
   const value = fc.string({ unit: fc.constantFrom('a', '=', ' ', ';', '{', '"', '\\', 'é', '/') });
@@ -80,7 +80,7 @@ test('a JAAS file is read with its blanks, comments, quotes and properties', () 
   expect(read.get('C')?.options.get('a')).toBe('ann');
 });
 
-test('principals become ids by the settings of the server', () => {
+test("principals are mapped to IDs according to the server's settings", () => {
   const removes = (...parts: string[]) =>
     new Map(parts.map((part) => [`zookeeper.kerberos.remove${part}FromPrincipal`, 'true']));
   const id = (name: string, ...parts: string[]) => authorizedId(name, 'LAB', removes(...parts));
@@ -99,7 +99,7 @@ Client {
 };
 `;
 
-test('a server with a JAAS file needs a usable login, and can require one of clients', async () => {
+test('a server with a JAAS file needs a usable login, and can require clients to log in', async () => {
   const refusal = "No JAAS configuration section named 'Server' was found in '/jaas.conf'.";
   const start = { host: 'm1', run: 'zkServer.sh start' };
   const played = await play({

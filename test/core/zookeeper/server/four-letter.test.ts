@@ -82,8 +82,8 @@ async function withClient(
 const SRVR =
   'Zookeeper version: 3.8.4-9316c2a7a97e1666d8f4593f34dd6fc36ecc436c, built on 2024-02-12 22:16 UTC\n';
 
-describe('four-letter words of a standalone server', () => {
-  it('are answered as recorded', async () => {
+describe('four-letter words on a standalone server', () => {
+  it('a standalone server answers four-letter words as recorded', async () => {
     const words = 'ruok srvr stat conf cons dump wchs wchc wchp isro dirs gtmk hash crst srst';
     const answers = await withClient(1, () => 'm1', words.split(' '));
     const status = (received: number, sent: number) => `Latency min/avg/max: 0/N/N
@@ -151,7 +151,7 @@ Connections Sets (1)/(2):
     });
   });
 
-  it('set the trace mask from the next eight bytes, and close if they are missing', async () => {
+  it('a four-letter word sets the trace mask from the next eight bytes, and closes if they are missing', async () => {
     await ensemble({
       voters: 1,
       cfg: ALL,
@@ -177,7 +177,7 @@ Connections Sets (1)/(2):
     });
   });
 
-  it('are refused unless white-listed; srvr always is', async () => {
+  it('four-letter words are rejected unless whitelisted, except srvr', async () => {
     await ensemble({
       voters: 1,
       cfg: '4lw.commands.whitelist=ruok, wchs',
@@ -202,8 +202,8 @@ Connections Sets (1)/(2):
   });
 });
 
-describe('four-letter words of an ensemble', () => {
-  it('distinguish a follower from a leader', async () => {
+describe('four-letter words in an ensemble', () => {
+  it('four-letter words distinguish a follower from a leader', async () => {
     const words = ['dump', 'srvr', 'mntr', 'conf'];
     const follower = await withClient(3, (stage) => stage.followers()[0] ?? '', words);
     expect(follower.dump).toContain('SessionTracker dump:\nGlobal Sessions(1):\nSID\t10000ms\n');
@@ -245,7 +245,7 @@ describe('four-letter words of an ensemble', () => {
     ]);
   });
 
-  it('report that the server is not serving without a leader, except those that always answer', async () => {
+  it('four-letter words report that a server without a leader is not serving, except those that always respond', async () => {
     await ensemble({
       voters: 3,
       cfg: ALL,

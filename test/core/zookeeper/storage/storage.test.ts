@@ -83,8 +83,8 @@ function reloaded(sys: System): Database {
 
 const at = (counter: number) => (1n << 32n) | BigInt(counter);
 
-describe('a database', () => {
-  it('is the same after a restart, from the log and from a snapshot', async () => {
+describe('the database', () => {
+  it('the database is the same after a restart, from the log and from a snapshot', async () => {
     await onHost(async (sys) => {
       const db = await filled(sys, 1, 30, 12);
       const fromLog = reloaded(sys);
@@ -104,7 +104,7 @@ describe('a database', () => {
     });
   });
 
-  it('keeps the last `commitLogCount` transactions in memory', async () => {
+  it('the database keeps the last `commitLogCount` transactions in memory', async () => {
     await onHost(async (sys) => {
       const db = new Database(sys, { ...OPTIONS, commitLogCount: 3 });
       const applied: TxnLogEntry[] = [];
@@ -118,7 +118,7 @@ describe('a database', () => {
     });
   });
 
-  it('stops at a torn record, and goes on in a new file', async () => {
+  it('the database stops reading at a torn record, and continues in a new file', async () => {
     await onHost(async (sys) => {
       await filled(sys, 1, 10);
       const path = `${DIRECTORY}/log.100000001`;
@@ -130,7 +130,7 @@ describe('a database', () => {
     });
   });
 
-  it('refuses a log whose checksum is wrong', async () => {
+  it('the database rejects a log whose checksum is wrong', async () => {
     await onHost(async (sys) => {
       await filled(sys, 1, 5);
       const path = `${DIRECTORY}/log.100000001`;
@@ -141,7 +141,7 @@ describe('a database', () => {
     });
   });
 
-  it('falls back to an older snapshot when the newest is damaged', async () => {
+  it('the database falls back to an older snapshot when the newest is damaged', async () => {
     await onHost(async (sys) => {
       const db = await filled(sys, 1, 8);
       await snapshot(sys, db);
@@ -152,7 +152,7 @@ describe('a database', () => {
     });
   });
 
-  it('refuses a log without any snapshot, unless told to trust it', async () => {
+  it('the database rejects a log without any snapshot, unless told to trust it', async () => {
     await onHost(async (sys) => {
       await filled(sys, 1, 3);
       sys.disk.remove(`${DIRECTORY}/snapshot.0`);
@@ -162,7 +162,7 @@ describe('a database', () => {
     });
   });
 
-  it('truncates in all log files and snapshots', async () => {
+  it('the database truncates across all log files and snapshots', async () => {
     await onHost(async (sys) => {
       const db = await filled(sys, 1, 20, 10);
       await snapshot(sys, db);
@@ -176,12 +176,12 @@ describe('a database', () => {
   });
 });
 
-describe('the epochs', () => {
+describe('epochs', () => {
   const epochs = (sys: System) => new Epochs(sys.disk, DIRECTORY);
   const done = (sys: System, start: (done: () => void) => void) =>
     sys.promise<void>((resolve) => start(() => resolve()));
 
-  it('are persisted, and derived from the log when they are missing', async () => {
+  it('epochs are persisted, and derived from the log when they are missing', async () => {
     await onHost(async (sys) => {
       sys.disk.mkdir(DIRECTORY, { parents: true });
       const first = epochs(sys);
@@ -197,7 +197,7 @@ describe('the epochs', () => {
     });
   });
 
-  it('refuse a log that is ahead, unless the crash came in the middle of a change', async () => {
+  it('a log that is ahead of the epoch is rejected, unless a crash interrupted an epoch change', async () => {
     await onHost(async (sys) => {
       sys.disk.mkdir(DIRECTORY, { parents: true });
       const first = epochs(sys);
@@ -213,7 +213,7 @@ describe('the epochs', () => {
     });
   });
 
-  it('refuse a current epoch above the accepted one', async () => {
+  it('a current epoch above the accepted one is rejected', async () => {
     await onHost(async (sys) => {
       sys.disk.mkdir(DIRECTORY, { parents: true });
       sys.disk.write(`${DIRECTORY}/acceptedEpoch`, '1');

@@ -57,7 +57,7 @@ test.each([
   ['expired', [OLD], [CA], 'CertificateExpiredException: NotAfter: Tue Dec 31 23:59:59 UTC 2024'],
   ['expired, and itself trusted', [OLD], [OLD], undefined],
   ['not yet valid', [EARLY], [CA], 'CertificateNotYetValidException: NotBefore: Wed Jan 01'],
-])('%s', (_, chain, trusted, why) => {
+])('a certificate chain is validated: %s', (_, chain, trusted, why) => {
   const refusal = refusalOf(chain, trusted, YEAR_2025);
   if (why === undefined) expect(refusal).toBeUndefined();
   else expect([refusal?.message, ...(refusal?.causes ?? [])].join('\n')).toContain(why);
@@ -73,7 +73,7 @@ test.each([
   ['a.b.example.com', '10.0.0.9', NAMES, false],
   ['m1', '10.0.0.9', NAMES, false],
   ['m1', '10.0.0.9', [], true],
-])('a certificate for %s at %s', (host, address, names, isRight) => {
+])('hostname verification checks a certificate for %s at %s', (host, address, names, isRight) => {
   const refusal = verifyHostName(certificate('CN=m1,O=Lab', { names }), { host, address });
   expect(refusal === undefined).toBe(isRight);
 });
@@ -126,7 +126,7 @@ test('openssl prints a certificate as the real one does', () => {
   `);
 });
 
-test('every key store can be read again, and only with its password', () => {
+test('every key store can be read back, but only with its password', () => {
   const word = fc.string({ unit: 'binary', minLength: 1, maxLength: 12 });
   const aliases = fc.uniqueArray(word, { maxLength: 4 });
   const property = fc.property(aliases, word, fc.boolean(), (names, password, hasKeys) => {
@@ -141,7 +141,7 @@ test('every key store can be read again, and only with its password', () => {
   fc.assert(property, { numRuns: 30 });
 });
 
-test('damaged certificates and messages are refused, never misread', () => {
+test('corrupt certificates and messages are rejected, never misread', () => {
   const property = fc.property(fc.nat(SIGNED.der.length - 1), fc.nat(255), (at, byte) => {
     const damaged = SIGNED.der.slice();
     damaged[at] = byte;
@@ -165,7 +165,7 @@ describe('a server', () => {
       { secureClientPort: 2281, serverCnxnFactory: NETTY, 'ssl.authProvider': 'foo' },
       "No auth provider configured for the SSL authentication scheme 'foo'.",
     ],
-  ])('with %o ends', async (keys, message) => {
+  ])('a server with %o exits at startup', async (keys, message) => {
     const run = await play({
       cluster: { hosts: { m1: {} }, conf: { 'zoo.cfg': keys } },
       start: 'configured',
@@ -178,7 +178,7 @@ describe('a server', () => {
   });
 });
 
-test('generated key stores open with the configured passwords; a silent client is disconnected', async () => {
+test('generated key stores open with the configured passwords, and an idle client is disconnected', async () => {
   const flags = `-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.client.secure=true -Dzookeeper.ssl.keyStore.location=$ZK_HOME/client.jks -Dzookeeper.ssl.keyStore.password=ab -Dzookeeper.ssl.trustStore.location=trust.pem`;
   const run = await play({
     cluster: {

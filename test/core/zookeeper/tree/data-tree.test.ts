@@ -42,8 +42,8 @@ class Tree {
   }
 }
 
-describe('a set of names', () => {
-  it('is listed in the order of a Java hash set', () => {
+describe('name sets', () => {
+  it('a set of names is listed in the order of a Java hash set', () => {
     const set = new JavaStringSet(8);
     for (const name of ['a', 'e', 's-0000000002', 's-0000000003', 'n', 'c', 'ttl']) set.add(name);
     // As a real server listed them.
@@ -54,11 +54,11 @@ describe('a set of names', () => {
 });
 
 describe('the data tree', () => {
-  it('begins with five nodes, the root counted twice', () => {
+  it('the data tree starts with five nodes, counting the root twice', () => {
     expect(DataTree.fresh().nodeCount).toBe(5);
   });
 
-  it('shows creations and deletions in cversion', () => {
+  it('the data tree counts creations and deletions in cversion', () => {
     const t = new Tree();
     t.create('/p');
     for (const name of ['a', 'b', 'c']) t.create(`/p/${name}`);
@@ -71,7 +71,7 @@ describe('the data tree', () => {
     });
   });
 
-  it('deletes the ephemerals of a session in one transaction, and returns to its digest', () => {
+  it("the data tree deletes a session's ephemeral znodes in one transaction, and returns to its earlier digest", () => {
     const t = new Tree();
     t.create('/p');
     const before = { nodes: t.tree.nodeCount, paths: t.tree.ephemeralsOf(SESSION).list() };
@@ -88,7 +88,7 @@ describe('the data tree', () => {
     expect(t.tree.digest).toBe(sum);
   });
 
-  it('fires one-shot watches once, the node before its parent', () => {
+  it('the data tree fires one-shot watches once, on the node before its parent', () => {
     const t = new Tree();
     const seen = new Seen();
     t.create('/p');
@@ -102,7 +102,7 @@ describe('the data tree', () => {
     ]);
   });
 
-  it('notifies a watcher of both data and children once of a deletion', () => {
+  it('the data tree sends one deletion event to a watcher of both data and children', () => {
     const t = new Tree();
     const seen = new Seen();
     t.create('/p');
@@ -113,7 +113,7 @@ describe('the data tree', () => {
     expect(t.tree.dataWatches.size + t.tree.childWatches.size).toBe(0);
   });
 
-  it('keeps persistent watches, and fires recursive ones for the whole subtree', () => {
+  it('the data tree keeps persistent watches, and fires recursive ones for the whole subtree', () => {
     const t = new Tree();
     const seen = new Seen();
     t.create('/p');
@@ -128,7 +128,7 @@ describe('the data tree', () => {
     expect(seen.events.length).toBe(3);
   });
 
-  it('applies nothing of a multi in which one operation failed', () => {
+  it('the data tree applies no part of a multi in which one operation failed', () => {
     const t = new Tree();
     const data = new Uint8Array(0);
     const create = { type: Op.create, path: '/m', data, acl: OPEN_ACL, ephemeral: false } as const;
@@ -155,21 +155,21 @@ describe('a path', () => {
     ['/a/..', 'Invalid path string "/a/.." caused by relative paths not allowed @4'],
     ['/a\u0001', 'Invalid path string "/a\u0001" caused by invalid character @2'],
     ['/a\u{1f600}', 'Invalid path string "/a\u{1f600}" caused by invalid character @2'],
-  ])('%j is refused: %s', (path, problem) => {
+  ])('the path %j is rejected: %s', (path, problem) => {
     expect(pathProblem(path)).toBe(problem);
   });
 
-  it.each(['/', '/a', '/.a', '/a/...', '/ä', '/a b'])('%j is allowed', (path) => {
+  it.each(['/', '/a', '/.a', '/a/...', '/ä', '/a b'])('the path %j is accepted', (path) => {
     expect(pathProblem(path)).toBeUndefined();
   });
 });
 
-describe('an access list', () => {
+describe('access control lists', () => {
   const auth = authProviders(new Map());
   const bob = authenticate('digest', new TextEncoder().encode('bob:pw'), auth) ?? [];
   const own = [{ perms: 31, scheme: 'auth', id: '' }];
 
-  it('computes the same user digests as the real server', () => {
+  it('user digests match those of the real server', () => {
     expect(bob).toEqual([{ scheme: 'digest', id: 'bob:ikIaKsbtGweaHnb/jKn7OHqbunM=' }]);
     const trusted = { ...auth, superDigest: 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=' };
     const ids = authenticate('digest', new TextEncoder().encode('super:test'), trusted);
@@ -184,12 +184,12 @@ describe('an access list', () => {
     ['SHA512/224', 'sha512-224'],
     ['SHA3-256', 'sha3-256'],
     ['SHA3_256', undefined],
-  ])('knows the hash %s by the names that Java has for it', (digestAlg, digest) => {
+  ])('the hash %s is recognized by its Java names', (digestAlg, digest) => {
     const key = 'zookeeper.DigestAuthenticationProvider.digestAlg';
     expect(authProviders(new Map([[key, digestAlg]]))).toMatchObject({ digest });
   });
 
-  it('replaces auth with the authenticated users, and rejects it if there are none', () => {
+  it('the `auth` scheme expands to the authenticated users, and is rejected if there are none', () => {
     const stored = normalizeAcl(bob, own, auth);
     expect(stored).toEqual([{ perms: 31, ...bob[0] }]);
     expect(normalizeAcl([{ scheme: 'ip', id: '10.0.0.1' }], own, auth)).toBeUndefined();
@@ -201,7 +201,7 @@ describe('an access list', () => {
     expect(masked[0]?.id).toBe('bob:x');
   });
 
-  it('matches addresses by their leading bits', () => {
+  it('the `ip` scheme matches addresses by their leading bits', () => {
     const acl = [{ perms: 1, scheme: 'ip', id: '192.168.0.0/16' }];
     expect(isAllowed(acl, 1, [{ scheme: 'ip', id: '192.168.7.9' }], auth)).toBe(true);
     expect(isAllowed(acl, 1, [{ scheme: 'ip', id: '192.169.7.9' }], auth)).toBe(false);

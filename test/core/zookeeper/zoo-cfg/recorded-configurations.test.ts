@@ -27,7 +27,7 @@ function said(cfg: string): string {
 }
 
 describe('zoo.cfg is accepted or rejected as recorded', () => {
-  it.each(cases)('$name', ({ cfg, result }) => {
+  it.each(cases)('zoo.cfg is accepted or rejected as recorded: $name', ({ cfg, result }) => {
     expect(said(cfg)).toBe(result);
   });
 });

@@ -36,8 +36,8 @@ function refused(text: string, files?: Record<string, string>) {
   return result.error;
 }
 
-describe('a valid zoo.cfg', () => {
-  it('gives the ensemble of the lab', () => {
+describe('valid zoo.cfg files', () => {
+  it("the lab's zoo.cfg is parsed into its ensemble", () => {
     const config = accepted(LAB);
     expect(config).toMatchObject({
       tickTimeMs: 2000,
@@ -64,14 +64,14 @@ describe('a valid zoo.cfg', () => {
     expect(config.fourLetterWords).toEqual(new Set(['srvr']));
   });
 
-  it('runs standalone without servers, and needs neither myid nor limits', () => {
+  it('a zoo.cfg without servers runs standalone, and needs neither myid nor limits', () => {
     const config = accepted('dataDir=/d\nclientPort=2181\n', {});
     expect(config.standalone).toBe(true);
     expect(config.myid).toBeUndefined();
     expect(config.tickTimeMs).toBe(3000);
   });
 
-  it('may be the sample file', () => {
+  it('the sample zoo.cfg is accepted', () => {
     expect(accepted(ZOO_SAMPLE_CFG, {})).toMatchObject({
       tickTimeMs: 2000,
       initLimit: 10,
@@ -82,7 +82,7 @@ describe('a valid zoo.cfg', () => {
     });
   });
 
-  it('is standalone with one server line, and logs an error', () => {
+  it('a zoo.cfg with one server line runs standalone, and logs an error', () => {
     const result = read(LAB.replace(/server\.[23].*\n/g, ''));
     expect(result).toMatchObject({ ok: true, config: { standalone: true } });
     expect(result.log).toContainEqual({
@@ -91,17 +91,17 @@ describe('a valid zoo.cfg', () => {
     });
   });
 
-  it('keeps the role of the servers list over peerType', () => {
+  it('the role in a server line takes precedence over peerType', () => {
     const result = read(LAB.replace('server.1=m1:2888:3888', 'server.1=m1:2888:3888:observer'));
     expect(result).toMatchObject({ ok: true, config: { peerType: 'observer' } });
     expect(result.log.some((line) => line.text.includes("doesn't match peerType"))).toBe(true);
   });
 
-  it('takes the last of two equal keys, as java.util.Properties does', () => {
+  it('the last of two duplicate keys wins, as in java.util.Properties', () => {
     expect(accepted(`${LAB}tickTime = 500\n`).tickTimeMs).toBe(500);
   });
 
-  it('reads continuation lines, colons and escapes', () => {
+  it('continuation lines, colons and escapes are parsed', () => {
     const text = LAB.replace('tickTime=2000', 'tickTime : 20\\\n   00').replace(
       '=/root',
       ':/ro\\u006ft',
@@ -111,7 +111,7 @@ describe('a valid zoo.cfg', () => {
     expect(config.dataDir).toBe('/root/zookeeper-3.8.4/data');
   });
 
-  it('passes unknown keys on as JVM properties, where an invalid value is ignored', () => {
+  it('unknown keys become JVM properties, whose invalid values are ignored', () => {
     const config = accepted(`${LAB}snapCount=junk\nmy.key=x\ncnxTimeout=700\n`);
     expect(config.snapCount).toBe(100000);
     expect(config.cnxTimeoutMs).toBe(700);
@@ -119,7 +119,7 @@ describe('a valid zoo.cfg', () => {
     expect(config.jvmProperties.has('zookeeper.tickTime')).toBe(false);
   });
 
-  it('does not take jute.maxbuffer from the file, only from the JVM', () => {
+  it('jute.maxbuffer is read only from the JVM, not from zoo.cfg', () => {
     expect(accepted(`${LAB}jute.maxbuffer=99\n`).maxBufferBytes).toBe(1048575);
     const result = parseZooCfg(LAB, {
       path: 'zoo.cfg',
@@ -129,7 +129,7 @@ describe('a valid zoo.cfg', () => {
     expect(result).toMatchObject({ ok: true, config: { maxBufferBytes: 99 } });
   });
 
-  it('reads a client address in the server line', () => {
+  it('a client address in a server line is parsed', () => {
     const config = accepted(
       LAB.replace('clientPort=2181\n', '').replace(
         'server.1=m1:2888:3888',
@@ -139,13 +139,13 @@ describe('a valid zoo.cfg', () => {
     expect(config.clientPort).toBe(2182);
   });
 
-  it('reads groups and weights', () => {
+  it('groups and weights are parsed', () => {
     const config = accepted(`${LAB}group.1=1:2:3\nweight.2=3\n`);
     expect(config.groups).toEqual(new Map([[1, [1, 2, 3]]]));
     expect(config.weights).toEqual(new Map([[2, 3]]));
   });
 
-  it('takes the members from a dynamic file', () => {
+  it('members are read from a dynamic configuration file', () => {
     const files = {
       '/d/myid': '2',
       '/conf/dyn': 'server.1=a:1:2;2181\nserver.2=b:1:2;2181\nserver.3=c:1:2;2181\n',
@@ -157,7 +157,7 @@ describe('a valid zoo.cfg', () => {
   it.each([
     [2, 'No server failure will be tolerated. You need at least 3 servers.'],
     [4, 'Non-optimal configuration, consider an odd number of servers.'],
-  ])('warns of %i servers', (count, text) => {
+  ])('a zoo.cfg with %i servers causes a warning', (count, text) => {
     const lines = Array.from({ length: count }, (_, i) => `server.${i + 1}=m${i + 1}:2888:3888`);
     const result = read(`${LAB.replace(/server.*\n/g, '')}${lines.join('\n')}\n`);
     expect(result.ok).toBe(true);
@@ -165,7 +165,7 @@ describe('a valid zoo.cfg', () => {
   });
 });
 
-describe('an invalid zoo.cfg', () => {
+describe('invalid zoo.cfg files', () => {
   const wrapped = 'Error processing /conf/zoo.cfg';
   it.each<[string, string, string | undefined]>([
     [LAB.replace(/dataDir.*\n/, ''), wrapped, 'dataDir is not set'],
@@ -220,13 +220,16 @@ describe('an invalid zoo.cfg', () => {
       wrapped,
       'Observers w/o participants is an invalid configuration',
     ],
-  ])('%#: is rejected with the message of the real server', (text, message, cause) => {
-    const error = refused(text);
-    expect(error.message).toBe(message);
-    expect(error.cause).toBe(cause);
-  });
+  ])(
+    "an invalid zoo.cfg is rejected with the real server's message (case %#)",
+    (text, message, cause) => {
+      const error = refused(text);
+      expect(error.message).toBe(message);
+      expect(error.cause).toBe(cause);
+    },
+  );
 
-  it('is rejected for a malformed server line', () => {
+  it('a zoo.cfg with a malformed server line is rejected', () => {
     expect(refused(`${LAB}server.4=m4:2888`).message).toBe(
       'm4:2888 does not have the form server_config or server_config;client_config where ' +
         'server_config is the pipe separated list of host:port:port or host:port:port:type and ' +
@@ -234,14 +237,14 @@ describe('an invalid zoo.cfg', () => {
     );
   });
 
-  it('reports the line of the invalid key', () => {
+  it('an invalid key is reported with its line', () => {
     expect(refused(`${LAB}# a comment\npeerType=leader`)).toMatchObject({
       key: 'peerType',
       line: 10,
     });
   });
 
-  it('is rejected if myid is missing or not a number', () => {
+  it('a zoo.cfg is rejected if myid is missing or not a number', () => {
     expect(refused(LAB, {}).cause).toBe('myid file is missing');
     const path = '/root/zookeeper-3.8.4/data/myid';
     expect(refused(LAB, { [path]: 'one\n' }).cause).toBe('serverid one is not a number');
@@ -249,7 +252,7 @@ describe('an invalid zoo.cfg', () => {
     expect(refused(LAB, { [path]: '1 \n' }).cause).toBe('serverid 1  is not a number');
   });
 
-  it('is rejected if its dynamic file is missing', () => {
+  it('a zoo.cfg is rejected if its dynamic file is missing', () => {
     expect(refused('dataDir=/d\ndynamicConfigFile=/nope\n')).toMatchObject({
       message: 'Error processing /nope',
       cause: '/nope (No such file or directory)',

@@ -38,14 +38,14 @@ async function writtenThen(seed: number, script: (at: Stage) => Promise<void>): 
 const WHOLE = 7 + 50 * 600;
 
 describe('unsynced data', () => {
-  test('survives kill -9, because it is in the page cache', async () => {
+  test('unsynced data survives kill -9, because it is in the page cache', async () => {
     const size = await writtenThen(1, async (at) => {
       at.control('m1', { verb: 'signal', pid: at.pid(M1, 'logger')!, signal: 'KILL' });
     });
     expect(size).toBe(WHOLE);
   });
 
-  test('survives power loss as a seeded prefix, never less than what was synced', async () => {
+  test('unsynced data survives a power loss as a seeded prefix, never shorter than what was synced', async () => {
     const sizes = new Set<number>();
     for (let seed = 1; seed <= 20; seed++) {
       const size = await writtenThen(seed, async (at) => {
@@ -88,8 +88,8 @@ function syncing(script: (at: Stage) => Promise<void>) {
   });
 }
 
-describe('a disk that is', () => {
-  test('slow multiplies the time of fsync by its factor', async () => {
+describe('faulty disks', () => {
+  test('a slow disk multiplies the fsync time by its factor', async () => {
     await syncing(async (at) => {
       at.control('m1', { verb: 'disk', fault: { kind: 'slow', factor: 100 } });
       await at.sleep(1_000);
@@ -97,7 +97,7 @@ describe('a disk that is', () => {
     });
   });
 
-  test('hung never returns from fsync, until it is healed', async () => {
+  test('a hung disk blocks fsync until it is healed', async () => {
     await syncing(async (at) => {
       at.control('m1', { verb: 'disk', fault: { kind: 'hung' } });
       await at.sleep(50);
@@ -110,7 +110,7 @@ describe('a disk that is', () => {
     });
   });
 
-  test('failing refuses fsync and loses its dirty data for good', async () => {
+  test('a failing disk fails fsync and permanently loses its dirty data', async () => {
     await syncing(async (at) => {
       at.control('m1', { verb: 'disk', fault: { kind: 'failing' } });
       const refused = await at.until(() => at.events('test/refused')[0]);
@@ -131,7 +131,7 @@ describe('a disk that is', () => {
     });
   });
 
-  test('full refuses to write more', async () => {
+  test('a full disk rejects further writes', async () => {
     await syncing(async (at) => {
       at.control('m1', { verb: 'disk', fault: { kind: 'full', freeBytes: 0 } });
       const refused = await at.until(() => at.events('test/refused')[0]);
@@ -140,7 +140,7 @@ describe('a disk that is', () => {
   });
 });
 
-describe('the clocks of a host', () => {
+describe('host clocks', () => {
   const clockwatcher = program('clockwatcher', async (sys) => {
     for (;;) {
       sys.observe('test/time', { wall: sys.clock.wall(), monotonic: sys.clock.monotonic() });
@@ -158,7 +158,7 @@ describe('the clocks of a host', () => {
       },
     });
 
-  test('an offset changes dates, but not timers', async () => {
+  test('a clock offset changes dates, but not timers', async () => {
     await watch(async (at) => {
       at.control('m1', { verb: 'clock', offsetMs: 3_600_000, ratePpm: null });
       await at.sleep(2_000);
@@ -168,7 +168,7 @@ describe('the clocks of a host', () => {
     });
   });
 
-  test('a rate changes timers, including pending ones', async () => {
+  test('a clock rate changes timers, including pending ones', async () => {
     await watch(async (at) => {
       at.control('m1', { verb: 'clock', offsetMs: null, ratePpm: 100_000 });
       await at.sleep(5_000);

@@ -55,7 +55,7 @@ const isSame = (a: Uint8Array, b: Uint8Array) => Buffer.compare(a, b) === 0;
 test.each([
   { unit: 1, numRuns: 500 },
   { unit: 16_384, numRuns: 40 },
-])('the cache has all writes, and the disk has the synced ones: $unit', ({ unit, numRuns }) => {
+])('the cache holds all writes, and the disk holds the synced ones: $unit', ({ unit, numRuns }) => {
   const widened = (bytes: Uint8Array) =>
     Buffer.concat([...bytes].map((byte) => Buffer.alloc(unit, byte % 2 === 0 ? 0 : byte)));
   fc.assert(

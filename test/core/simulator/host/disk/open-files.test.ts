@@ -53,7 +53,7 @@ async function passes(scenario: Record<string, unknown>): Promise<void> {
   (await play(scenario, { executor: 'inline' })).expectPassed();
 }
 
-test('redirected output follows its file, whose space is free when the process ends', () =>
+test('redirected output follows its file, whose space is freed when the process exits', () =>
   passes({
     cluster: { hosts: { m1: { roles: [] } } },
     timeline: [
@@ -70,7 +70,7 @@ const ENSEMBLE = { 'server.1': 'm1:2888:3888', 'server.2': 'm2:2888:3888' };
 test.each([
   ['an ensemble', ['m1', 'm2'], ENSEMBLE],
   ['a single server', { m1: { roles: ['QuorumPeerMain'] } }, {}],
-])('%s writes on after chown, and autopurge cures its full disk', (_, hosts, servers) => {
+])('%s keeps writing after chown, and autopurge frees its full disk', (_, hosts, servers) => {
   const asService = (verb: string) => `sudo -u zookeeper zkServer.sh ${verb}`;
   const writes = `big=$(head -c 5000 /dev/zero | tr '\\0' x); for i in $(seq 1 60); do echo set /a $big; done`;
   return passes({

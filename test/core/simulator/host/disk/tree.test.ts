@@ -16,7 +16,7 @@ const CHANGES: readonly ((tree: DirectoryTree, one: string, other: string) => un
   (tree, one, other) => tree.place(one, tree.directory(other)),
 ];
 
-test('cached and uncached look-ups of a path agree', () => {
+test('cached and uncached path lookups agree', () => {
   const path = fc.constantFrom(...PATHS);
   const changes = fc.array(fc.tuple(fc.constantFrom(...CHANGES), path, path), { minLength: 12 });
   const property = fc.property(changes, (all) => {

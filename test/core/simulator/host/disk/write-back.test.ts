@@ -24,7 +24,7 @@ async function keepsAll(steps: string, disk?: string, head?: string): Promise<bo
   return !failure;
 }
 
-describe('a power loss', () => {
+describe('power loss', () => {
   const fault = (options: string) => `{ fault: disk, host: m1, ${options} }`;
   const [later, healed] = ['{ wait: 1m }', '{ heal: all }, { wait: 1m }'];
 
@@ -38,31 +38,31 @@ describe('a power loss', () => {
     ['have waited for a hung disk', `${fault('is: hung')}, ${later}, ${healed}`, true],
     ['were due while the disk failed', `${fault('is: failing')}, ${later}, ${healed}`, false],
     ['were due after the disk failed', `${fault('is: failing')}, { wait: 9s }, ${healed}`, true],
-  ])('and writes that %s', async (_title, steps, isKept) => {
+  ])('a power loss keeps or drops writes that %s', async (_title, steps, isKept) => {
     expect(await keepsAll(`${WRITE}, ${steps}, ${cut()}`)).toBe(isKept);
   });
 
-  test('follows the setting of the cluster', async () => {
+  test("a power loss follows the cluster's write-back setting", async () => {
     expect(await keepsAll(`${WRITE}, { wait: 1h }, ${cut()}`, 'write-back: never')).toBe(false);
     expect(await keepsAll(`${WRITE}, { wait: 6s }, ${cut()}`, 'write-back: 5s')).toBe(true);
   });
 
-  test('tears no old write', async () => {
+  test('a power loss does not tear old writes', async () => {
     expect(await keepsAll(`${WRITE}, ${later}, ${cut('torn: true')}`)).toBe(true);
   });
 
-  test('loses nothing with `synced`', async () => {
+  test('a power loss with `synced` loses nothing', async () => {
     expect(await keepsAll(`${WRITE}, ${cut('synced: true')}`, 'write-back: never')).toBe(true);
   });
 
-  test('keeps what a step has saved', async () => {
+  test('a power loss keeps files that a step has saved', async () => {
     const paths = Array.from({ length: FILES }, (_, n) => `/d/${n}`);
     const save = `{ host: m1, write: [${paths}], content: "x\\n" }`;
     const steps = `{ host: m1, run: mkdir /d }, ${save}, ${cut()}`;
     expect(await keepsAll(steps, 'write-back: never')).toBe(true);
   });
 
-  test('in a saved finding that names no write-back, also takes old data', async () => {
+  test('a power loss also drops old data in a saved finding that does not set write-back', async () => {
     const head = '# Found by `quorate explore`, in storm 3.\n';
     const steps = `${WRITE}, ${later}, ${cut()}`;
     expect(await keepsAll(steps, '', head)).toBe(false);

@@ -33,7 +33,7 @@ test.each([
   ['is not stale if the name still resolves', '', '10.0.0.1', '10.0.0.1', []],
   ['is not stale if the name never resolved', '', undefined, undefined, []],
   ['is not stale if it never expires', '-Dsun.net.inetaddr.ttl=-1', '10.0.0.1', undefined, []],
-])('a cache hit %s', (_, options, before, after, staleHits) => {
+])('a DNS cache hit %s', (_, options, before, after, staleHits) => {
   const { cache, world } = primedCache(options, '/jdk', before);
   world.address = after;
   expect(cache.lookUp('m1')).toBe(before);

@@ -42,7 +42,7 @@ async function talk(at: Stage, chatter?: string): Promise<void> {
   await at.until(() => heard(at, M2).find((what) => what.startsWith('data')));
 }
 
-test('port 0 gives each listener a free port, below the end of the range of Linux', async () => {
+test("port 0 gives each listener a free port within Linux's ephemeral range", async () => {
   const ports: number[] = [];
   const opener = program('opener', (sys) => {
     sys.net.listen(32_769, () => {});
@@ -56,8 +56,8 @@ test('port 0 gives each listener a free port, below the end of the range of Linu
   expect(ports).toEqual([32_768, 32_770, 32_771]);
 });
 
-describe('a connection to a process that dies', () => {
-  test('receives the data written before a kill, then the end of the stream', async () => {
+describe('connections to a dying process', () => {
+  test('a peer receives the data written before a kill, then the end of the stream', async () => {
     await stage(async (at) => {
       await talk(at);
       at.control('m1', { verb: 'signal', pid: at.pid(M1, 'greeter')!, signal: 'KILL' });
@@ -66,7 +66,7 @@ describe('a connection to a process that dies', () => {
     });
   });
 
-  test('is reset when the dead process had left data unread', async () => {
+  test('a connection is reset if the dead process left data unread', async () => {
     await stage(async (at) => {
       await talk(at, 'x');
       const pid = at.pid(M1, 'greeter')!;
@@ -77,7 +77,7 @@ describe('a connection to a process that dies', () => {
     });
   });
 
-  test('receives nothing after a power loss, and a reset once the host is back', async () => {
+  test('a peer receives nothing after a power loss, and a reset once the host is back', async () => {
     await stage(async (at) => {
       await talk(at, 'x');
       at.control('m1', { verb: 'power', on: false });
@@ -88,7 +88,7 @@ describe('a connection to a process that dies', () => {
     });
   });
 
-  test('gives up about fifteen minutes after its peer has lost power', async () => {
+  test('a connection times out about fifteen minutes after its peer loses power', async () => {
     await stage(async (at) => {
       await talk(at, 'x');
       at.control('m1', { verb: 'power', on: false });
@@ -100,7 +100,7 @@ describe('a connection to a process that dies', () => {
 });
 
 describe('connecting', () => {
-  test('to a closed port is refused within a round trip', async () => {
+  test('connecting to a closed port is refused within a round trip', async () => {
     await stage(async (at) => {
       at.start('m2', 'caller', 'm1');
       await at.until(() => heard(at, M2).find((what) => what === 'error ECONNREFUSED'));
@@ -108,14 +108,14 @@ describe('connecting', () => {
     });
   });
 
-  test('to an unknown host fails with ENOTFOUND', async () => {
+  test('connecting to an unknown host fails with ENOTFOUND', async () => {
     await stage(async (at) => {
       at.start('m2', 'caller', 'm9');
       await at.until(() => heard(at, M2).find((what) => what === 'error ENOTFOUND'));
     });
   });
 
-  test('to a stopped process succeeds, and it answers once it continues', async () => {
+  test('connecting to a paused process succeeds, and the process responds once it resumes', async () => {
     await stage(async (at) => {
       at.start('m1', 'greeter');
       await at.sleep(10);
@@ -129,7 +129,7 @@ describe('connecting', () => {
     });
   });
 
-  test('through a cut link is tried again after 1, 3 and 7 seconds', async () => {
+  test('connecting across a partition is retried after 1, 3 and 7 seconds', async () => {
     await stage(async (at) => {
       at.start('m1', 'greeter');
       link(at, cut('m2', 'm1'));
@@ -143,7 +143,7 @@ describe('connecting', () => {
     });
   });
 
-  test('to a host without power is silent for 127 seconds, or has no route after 3', async () => {
+  test('connecting to a powered-off host times out after 127 seconds, or fails with no route after 3', async () => {
     for (const [unreachable, code, least, most] of [
       ['silent', 'ETIMEDOUT', 126_000, 128_000],
       ['neighbour', 'EHOSTUNREACH', 2_900, 3_100],
@@ -163,8 +163,8 @@ describe('connecting', () => {
   });
 });
 
-describe('a stream', () => {
-  test('through a partition is delayed, but has no gaps', async () => {
+describe('streams', () => {
+  test('a stream through a partition is delayed, but has no gaps', async () => {
     await stage(async (at) => {
       await talk(at, '.');
       link(at, cut('m2', 'm1'));
@@ -181,7 +181,7 @@ describe('a stream', () => {
     });
   });
 
-  test('sends at most one window while its acknowledgements are cut', async () => {
+  test('a stream sends at most one window while its acknowledgements are blocked', async () => {
     const flooder = program('flooder', (sys) => {
       const connection = sys.net.connect('m1', 80);
       connection.onOpen = () => {
@@ -209,7 +209,7 @@ describe('a stream', () => {
     expect(await pendingWhen(false)).toBe(100 * 4_096 - 65_536);
   });
 
-  test('stalls while the receiver does not read, and then resumes', async () => {
+  test('a stream stalls while the receiver does not read, and then resumes', async () => {
     const flooder = program('flooder', (sys) => {
       const connection = sys.net.connect('m1', 80);
       const more = () => {
@@ -242,7 +242,7 @@ describe('a stream', () => {
     );
   });
 
-  test('with loss arrives whole and in order', async () => {
+  test('a stream with packet loss arrives complete and in order', async () => {
     const counter = program('counter', (sys) => {
       const connection = sys.net.connect('m1', 80);
       let count = 0;
