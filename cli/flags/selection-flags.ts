@@ -46,7 +46,7 @@ export function softwareOption(): Option {
 
 /** Creates `--jobs`. `what` completes the help text, as in "how many storms run at the same time". */
 export function jobsOption(what: string): Option {
-  const about = `how many ${what} at the same time (default: one per core)`;
+  const about = `how many ${what} at the same time (default: one per core; fewer with limited memory)`;
   return new Option('-j, --jobs <n>', about).argParser(readJobs);
 }
 

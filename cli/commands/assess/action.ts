@@ -1,14 +1,15 @@
 /** Implements `quorate assess`: reads the input, runs the assessment, and writes the requested outputs. */
 
-import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { checkOutputDirectory, writeOutputDirectory } from '../../../core/base/output/directory.ts';
 import { openOutput } from '../../../core/base/output/outputs.ts';
+import { compact } from '../../../core/base/util/lists.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import { SIGNAL_EXIT } from '../../../core/report/exit-code.ts';
 import { pluralize } from '../../../core/report/units.ts';
+import { defaultJobs, inlineSize } from '../../../core/runner/pool/default-jobs.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { TRIAL_UPTIME } from '../../../core/scenario/uptime.ts';
 import { assess } from '../../../features/assess/assess.ts';
@@ -101,7 +102,8 @@ export async function assessCommand(
   const root = resolve(flags.out ?? 'assessment');
   const output = ignoreConfiguredReporters(command, flags);
   const hasJson = output.reporter?.some(({ name }) => name === 'json') ?? false;
-  const jobs = flags.jobs ?? Math.min(MAX_JOBS, availableParallelism());
+  const sizes = compact([target, oldFiles]).map(({ cluster }) => inlineSize(cluster.model));
+  const jobs = flags.jobs ?? defaultJobs({ sizes, maxJobs: MAX_JOBS });
   const waitMs = waitBeyond(limits, flags.wait === undefined ? defaultWaitMs : flags.wait / 1_000);
   // Both sides must wait alike, and an old report may be from before a risk was accepted.
   const keepsWait = oldReport && waitBeyond(oldReport, oldReport.waitMs) === waitMs;

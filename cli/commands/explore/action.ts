@@ -1,13 +1,13 @@
 /** Implements `quorate explore`: reads the file, explores it, and writes findings and reports. */
 
 import { statSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { displayPath } from '../../../core/base/util/paths.ts';
 import { maskOfFiles } from '../../../core/redaction/secret-mask.ts';
 import { redactSources } from '../../../core/redaction/sources.ts';
 import { SIGNAL_EXIT } from '../../../core/report/exit-code.ts';
+import { defaultJobs, inlineSize } from '../../../core/runner/pool/default-jobs.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
 import { rejectCommands } from '../../../core/scenario/real-members.ts';
@@ -66,7 +66,9 @@ export async function exploreCommand(
     shard,
     runs = flags.for === undefined ? defaultRuns(loaded) : Infinity,
   } = flags;
-  const jobs = Math.min(MAX_STORMS_IN_FLIGHT, flags.jobs ?? availableParallelism());
+  const sizes = [...loaded.registries.keys()].map(inlineSize);
+  const maxJobs = MAX_STORMS_IN_FLIGHT;
+  const jobs = Math.min(maxJobs, flags.jobs ?? defaultJobs({ sizes, maxJobs }));
   const pool = new RunPool(jobs, 'inline');
   const interruption = new SignalHandler(() => pool.stopAll());
   const options = {

@@ -1,7 +1,6 @@
 /** Implements `quorate grade`: finds the answers, grades each, and writes the results. */
 
 import { lstatSync, readdirSync, statSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { basename, resolve, sep } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { registerInputFile } from '../../../core/base/output/inputs.ts';
@@ -12,6 +11,7 @@ import { USAGE_EXIT } from '../../../core/report/exit-code.ts';
 import type { Style } from '../../../core/report/style.ts';
 import { pluralize } from '../../../core/report/units.ts';
 import type { GradedAnswer } from '../../../core/report/web/embedded.ts';
+import { defaultJobs, inlineSize } from '../../../core/runner/pool/default-jobs.ts';
 import { OrderedScheduler } from '../../../core/runner/pool/ordered-scheduler.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { exerciseName } from '../../../features/interactive/exercise/answer.ts';
@@ -59,7 +59,9 @@ export async function gradeCommand(
   for (const { path } of files) registerInputFile(path);
   const writeCsv = flags.csv === undefined ? undefined : openOutput(flags.csv);
   const writePage = flags.html === undefined ? undefined : openOutput(flags.html);
-  const jobs = Math.min(flags.jobs ?? availableParallelism(), files.length);
+  const sizes = exercises.map(({ scenario }) => inlineSize(scenario.cluster));
+  const maxJobs = files.length;
+  const jobs = Math.min(maxJobs, flags.jobs ?? defaultJobs({ sizes, maxJobs }));
   const timeoutMs = flags.timeout === undefined ? GRADING_CPU_LIMIT_MS : flags.timeout / 1_000;
   const pool = new RunPool(jobs, 'inline');
   const graded: GradedAnswer[] = [];

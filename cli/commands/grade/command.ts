@@ -27,7 +27,7 @@ export const addGrade: AddCommand = (program, lazy) =>
     .option('--html <file>', 'write an HTML report with the scores and a link to each run')
     .option(
       '-j, --jobs <n>',
-      'how many submissions to grade in parallel (default: one per core)',
+      'how many submissions to grade in parallel (default: one per core; fewer with limited memory)',
       readJobs,
     )
     .option(

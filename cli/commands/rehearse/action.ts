@@ -1,13 +1,14 @@
 /** Implements `quorate rehearse`: reads both clusters and the plan, rehearses, and writes the outputs. */
 
-import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { checkOutputDirectory, writeOutputDirectory } from '../../../core/base/output/directory.ts';
+import { compact } from '../../../core/base/util/lists.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import { renderMarkdown } from '../../../core/report/document/markdown.ts';
 import { SIGNAL_EXIT } from '../../../core/report/exit-code.ts';
 import { pluralize } from '../../../core/report/units.ts';
+import { defaultJobs, inlineSize } from '../../../core/runner/pool/default-jobs.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { DEFAULT_OUTAGE_LIMIT_MS } from '../../../features/assess/comparison/policy.ts';
 import { listRolloutChanges } from '../../../features/changes/changes.ts';
@@ -97,7 +98,8 @@ export async function rehearseCommand(
   const startTimes = resolveStartTimes(old.cluster.model, flags.startup ?? {});
   if (flags.out !== undefined) checkOutputDirectory(flags.out);
   const root = resolve(flags.out ?? 'rehearsal');
-  const jobs = flags.jobs ?? Math.min(MAX_JOBS, availableParallelism());
+  const sizes = compact([old, next]).map(({ cluster }) => inlineSize(cluster.model));
+  const jobs = flags.jobs ?? defaultJobs({ sizes, maxJobs: MAX_JOBS });
   const pool = new RunPool(jobs, 'inline');
   const interruption = new SignalHandler(() => pool.stopAll());
   try {

@@ -56,7 +56,7 @@ export async function executeRuns(
     let report = judged.failure?.replay ? judged : withCommands(judged, planned, session);
     if (experiments?.isDue(planned, report)) {
       if (!failed) await reporter.emit('onScenarioRepeat', report);
-      report = await experiments.explain(planned, report);
+      report = await experiments.explain(planned, report, jobs);
     }
     reports.push(report);
     await reporter.emit('onScenarioEnd', report, executed.chart);

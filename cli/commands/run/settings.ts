@@ -98,7 +98,7 @@ export function jobsFor(runs: readonly PlannedRun[], settings: RunSettings): num
     hosts: scenario.cluster.hosts.length,
     hasHostThreads: settings.verifyDeterminism || executorOf(scenario, settings) === 'threads',
   });
-  return settings.jobs ?? defaultJobs(runs.map(sizeOf));
+  return settings.jobs ?? defaultJobs({ sizes: runs.map(sizeOf), maxJobs: runs.length });
 }
 
 function checkConflicts(flags: RunFlags, command: Command): void {

@@ -1,7 +1,7 @@
 /** `--why`: runs the experiment for the first failure of each scenario, and adds its result to the report. */
 
-import { availableParallelism } from 'node:os';
 import type { ScenarioReport } from '../../../core/report/reporter.ts';
+import { defaultJobs, inlineSize } from '../../../core/runner/pool/default-jobs.ts';
 import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { suitsExperiment } from '../../../core/scenario/experiment-result.ts';
@@ -32,11 +32,17 @@ export class Experiments {
     return suitsExperiment(failure) && !this.explained.has(scenario);
   }
 
-  async explain({ scenario }: PlannedRun, result: ScenarioReport): Promise<ScenarioReport> {
+  /** @param otherJobs the jobs that run the scenarios themselves */
+  async explain(
+    { scenario }: PlannedRun,
+    result: ScenarioReport,
+    otherJobs: number,
+  ): Promise<ScenarioReport> {
     const { failure } = result;
     if (!failure || this.isStopped) return result;
     this.explained.add(scenario);
-    const jobs = this.flags.jobs ?? Math.min(availableParallelism(), MAX_DEFAULT_JOBS);
+    const demand = { sizes: [inlineSize(scenario.cluster)], maxJobs: MAX_DEFAULT_JOBS, otherJobs };
+    const jobs = this.flags.jobs ?? defaultJobs(demand);
     this.pool ??= new RunPool(jobs, 'inline');
     const { pool, loaded, timeoutMs } = this;
     const progress = new ProgressBar(pool);

@@ -1,16 +1,21 @@
-/** How many scenarios run at once if the user has not set `--jobs`. */
+/** How many runs a command makes at once if the user has not set `--jobs`. */
 
-import { availableParallelism, totalmem } from 'node:os';
+import type { ClusterPlan } from '../../plugin/cluster-plan.ts';
 import { MAX_HOST_THREADS } from '../../workers/default-executor.ts';
-
-export interface MachineResources {
-  readonly cores: number;
-  readonly memoryMb: number;
-}
+import { type MachineResources, machineResources } from './machine-resources.ts';
 
 export interface RunSize {
   readonly hosts: number;
   readonly hasHostThreads: boolean;
+}
+
+export interface JobDemand {
+  /** Any job may get any of these runs, so the most demanding one decides. */
+  readonly sizes: readonly RunSize[];
+  /** How many jobs the command can keep busy. */
+  readonly maxJobs: number;
+  /** The jobs of another pool of the command, which keep their memory meanwhile. */
+  readonly otherJobs?: number;
 }
 
 /** Generous estimates, from the peak memory in docs/evidence/performance.md. */
@@ -19,29 +24,26 @@ const USABLE_MEMORY_SHARE = 0.75;
 /** Host threads mostly take turns, but each compiles its own code in the background. */
 const CORES_PER_THREADED_JOB = 2;
 
-/** Any job may get any run, so the most demanding run decides. */
 export function defaultJobs(
-  runs: readonly RunSize[],
-  machine: MachineResources = thisMachine(),
+  { sizes, maxJobs, otherJobs = 0 }: JobDemand,
+  { cores, memoryMb }: MachineResources = machineResources(),
 ): number {
-  return runs.reduce(
-    (jobs, run) => Math.min(jobs, jobsThatFit(run, machine)),
-    Math.max(1, runs.length),
+  const fitting = sizes.reduce(
+    (jobs, size) => {
+      const byCores = size.hasHostThreads ? cores / CORES_PER_THREADED_JOB : cores;
+      const byMemory = (memoryMb * USABLE_MEMORY_SHARE) / jobMemoryMb(size) - otherJobs;
+      return Math.min(jobs, byCores, byMemory);
+    },
+    Math.min(maxJobs, cores),
   );
+  return Math.max(1, Math.floor(fitting));
 }
 
-function jobsThatFit(
-  { hosts, hasHostThreads }: RunSize,
-  { cores, memoryMb }: MachineResources,
-): number {
+export function inlineSize({ hosts }: ClusterPlan): RunSize {
+  return { hosts: hosts.length, hasHostThreads: false };
+}
+
+function jobMemoryMb({ hosts, hasHostThreads }: RunSize): number {
   const threads = hasHostThreads ? Math.min(hosts, MAX_HOST_THREADS) : 0;
-  const jobMb = MEMORY_MB.job + hosts * MEMORY_MB.host + threads * MEMORY_MB.hostThread;
-  const byCores = hasHostThreads ? cores / CORES_PER_THREADED_JOB : cores;
-  return Math.max(1, Math.floor(Math.min(byCores, (memoryMb * USABLE_MEMORY_SHARE) / jobMb)));
-}
-
-function thisMachine(): MachineResources {
-  // In a container, `totalmem` is the memory of the whole node.
-  const bytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
-  return { cores: availableParallelism(), memoryMb: bytes / 2 ** 20 };
+  return MEMORY_MB.job + hosts * MEMORY_MB.host + threads * MEMORY_MB.hostThread;
 }

@@ -13,5 +13,20 @@ test.each([
   ['fewer with one large cluster', [...runs(20), ...runs(1, { hosts: 2_000 })], 8_000, 2],
   ['one even if it does not fit', runs(20), 256, 1],
 ])('the default job count on eight cores is %s', (_, sizes, memoryMb, jobs) => {
-  expect(defaultJobs(sizes, { cores: 8, memoryMb })).toBe(jobs);
+  expect(defaultJobs({ sizes, maxJobs: sizes.length }, { cores: 8, memoryMb })).toBe(jobs);
+});
+
+test.each([
+  [0.5, 1],
+  [2.5, 2],
+])('a quota of %d cores gives %i jobs', (cores, jobs) => {
+  expect(defaultJobs({ sizes: runs(1), maxJobs: 8 }, { cores, memoryMb: 64_000 })).toBe(jobs);
+});
+
+test.each([
+  [64_000, 8],
+  [4_096, 3],
+])('beside four other jobs, %i MB leave room for %i', (memoryMb, jobs) => {
+  const demand = { sizes: runs(1), maxJobs: 8, otherJobs: 4 };
+  expect(defaultJobs(demand, { cores: 8, memoryMb })).toBe(jobs);
 });
