@@ -6,6 +6,7 @@
 import { groupBy } from '../base/util/lists.ts';
 import type { Problem } from '../plugin/values/source.ts';
 import { drawFailure, type FailureOptions } from './failure.ts';
+import { type JunitCase, type JunitOutcome, type JunitSuite, junitDocument } from './junit-xml.ts';
 import {
   formatRunFacts,
   outcomeOf,
@@ -28,13 +29,9 @@ import { plainFormat } from './style.ts';
 import { transcript } from './transcript.ts';
 import { pluralize } from './units.ts';
 import { prepareWidths } from './width.ts';
-import { element, type XmlElement, xmlDocument } from './xml.ts';
 
-interface Case {
+interface CaseOfFile extends Omit<JunitCase, 'classname'> {
   readonly file: string;
-  readonly kind: 'passed' | 'failure' | 'error' | 'skipped';
-  readonly seconds: number;
-  readonly element: XmlElement;
 }
 
 export function junitReporter(options: ReporterOptions): Reporter {
@@ -45,99 +42,71 @@ export function junitReporter(options: ReporterOptions): Reporter {
     },
     async onRunEnd(summary) {
       await prepareWidths(JSON.stringify(summary.scenarios));
-      options.write(xmlDocument(document(summary, info, plainFormat(options.readFile))));
+      const cases = listCases(summary, info, plainFormat(options.readFile));
+      const suites = groupBy(cases, ({ file }) => file).map(suiteOfFile);
+      options.write(junitDocument('quorate', suites, summary.wallTimeMs / 1_000));
     },
   };
 }
 
-function document(
+function listCases(
   summary: RunSummary,
   info: RunInfo | undefined,
   format: FailureOptions,
-): XmlElement {
+): CaseOfFile[] {
   const checkedOnly = info?.mode === 'validate' ? info.scenarios : [];
   const message = summary.interrupted ? `not run: ${summary.interrupted}` : 'not run';
-  const notRun = element('skipped', { message });
-  const cases = [
+  const notRun = { kind: 'skipped', message } as const;
+  return [
     ...groupBy(summary.problems, ({ at }) => at.file).map((group) => problemCase(group, format)),
-    ...checkedOnly.map(({ name, file }) => testCase(file, name, 'passed', 0)),
+    ...checkedOnly.map(({ name, file }) => ({ file, name })),
     ...summary.scenarios.flatMap(toTestCases).map((scenario) => scenarioCase(scenario, format)),
-    ...summary.notRun.map(({ name, file }) => testCase(file, name, 'skipped', 0, notRun)),
+    ...summary.notRun.map((run) => ({ file: run.file, name: testCaseName(run), outcome: notRun })),
     ...summary.errors.map(errorCase),
   ];
-  const attributes = { name: 'quorate', ...sums(cases), time: seconds(summary.wallTimeMs / 1_000) };
-  return element('testsuites', attributes, ...groupBy(cases, ({ file }) => file).map(suite));
 }
 
-function suite(cases: readonly Case[]): XmlElement {
-  const time = cases.reduce((sum, item) => sum + item.seconds, 0);
-  const attributes = { name: cases[0]!.file, ...sums(cases), time: seconds(time) };
-  // A sweep can have more cases than a call can have arguments.
-  return { ...element('testsuite', attributes), children: cases.map((item) => item.element) };
+function suiteOfFile(ofFile: readonly CaseOfFile[]): JunitSuite {
+  const { file } = ofFile[0]!;
+  // Replace slashes with dots, which CI servers display as a folder hierarchy.
+  const classname = file.replace(/\.ya?ml$/, '').replaceAll('/', '.');
+  const cases = ofFile.map((one) => ({ ...one, classname, seconds: one.seconds ?? 0 }));
+  const seconds = cases.reduce((sum, one) => sum + one.seconds, 0);
+  return { name: file, seconds, cases };
 }
 
-function sums(cases: readonly Case[]) {
-  const number = (kind: Case['kind']) =>
-    cases.filter((candidate) => candidate.kind === kind).length;
+function scenarioCase(scenario: ScenarioReport, format: FailureOptions): CaseOfFile {
+  const { file, skipped, wallTimeMs } = scenario;
+  const run = { file, name: testCaseName(scenario), seconds: wallTimeMs / 1_000 };
+  if (skipped !== undefined) return { ...run, outcome: { kind: 'skipped', message: skipped } };
+  const lines = [...formatRunFacts(scenario), ...runNotes(scenario).map(placedText)];
+  if (outcomeOf(scenario) === 'passed') return { ...run, output: lines.join('\n') };
+  lines.push('', ...transcript(scenario, format));
+  // Omit the last seed's transcript if the failure applies to the whole sweep.
+  const output = scenario.failureOfSeeds ? '' : lines.join('\n');
+  return { ...run, outcome: badOutcome(scenario, format), output };
+}
+
+function badOutcome(scenario: ScenarioReport, format: FailureOptions): JunitOutcome {
+  const { failure } = scenario;
+  if (!failure) return { kind: 'error', message: 'interrupted', type: 'interrupted' };
   return {
-    tests: cases.length,
-    failures: number('failure'),
-    errors: number('error'),
-    skipped: number('skipped'),
+    kind: outcomeOf(scenario) === 'failed' ? 'failure' : 'error',
+    message: summarizeFailure(failure),
+    type: failure.kind,
+    details: drawFailure(scenario, format).join('\n'),
   };
 }
 
-function testCase(
-  file: string,
-  name: string,
-  kind: Case['kind'],
-  time: number,
-  ...inside: XmlElement[]
-): Case {
-  // Replace slashes with dots, which CI servers display as a folder hierarchy.
-  const classname = file.replace(/\.ya?ml$/, '').replaceAll('/', '.');
-  const attributes = { name, classname, file, time: seconds(time) };
-  return { file, kind, seconds: time, element: element('testcase', attributes, ...inside) };
-}
-
-function scenarioCase(scenario: ScenarioReport, format: FailureOptions): Case {
-  const { file, failure, wallTimeMs } = scenario;
-  const outcome = outcomeOf(scenario);
-  const name = testCaseName(scenario);
-  const time = wallTimeMs / 1_000;
-  if (scenario.skipped !== undefined) {
-    return testCase(file, name, 'skipped', time, element('skipped', { message: scenario.skipped }));
-  }
-  const lines = [...formatRunFacts(scenario), ...runNotes(scenario).map(placedText)];
-  if (outcome === 'passed') {
-    return testCase(file, name, 'passed', time, element('system-out', {}, lines.join('\n')));
-  }
-  lines.push('', ...transcript(scenario, format));
-  // Omit the last seed's transcript if the failure applies to the whole sweep.
-  const out = element('system-out', {}, scenario.failureOfSeeds ? '' : lines.join('\n'));
-  if (!failure) {
-    const stopped = element('error', { message: 'interrupted', type: 'interrupted' });
-    return testCase(file, name, 'error', time, stopped, out);
-  }
-  const kind = outcome === 'failed' ? 'failure' : 'error';
-  const formatted = drawFailure(scenario, format);
-  const attributes = { message: summarizeFailure(failure), type: failure.kind };
-  return testCase(file, name, kind, time, element(kind, attributes, formatted.join('\n')), out);
-}
-
-function problemCase(problems: readonly Problem[], format: FailureOptions): Case {
+function problemCase(problems: readonly Problem[], format: FailureOptions): CaseOfFile {
   const { at, code, message: first } = problems[0]!;
   const message = problems.length === 1 ? first : pluralize(problems.length, 'problem');
-  const text = formatProblems(problems, format).join('\n').trimEnd();
-  const error = element('error', { message, type: code }, text);
-  return testCase(at.file, 'the file is valid', 'error', 0, error);
+  const details = formatProblems(problems, format).join('\n').trimEnd();
+  const outcome = { kind: 'error', message, type: code, details } as const;
+  return { file: at.file, name: 'the file is valid', outcome };
 }
 
-function errorCase({ code, message, cure, detail }: ReportedError): Case {
-  const text = [message, cure, detail].filter(Boolean).join('\n');
-  return testCase('quorate', code, 'error', 0, element('error', { message, type: code }, text));
-}
-
-function seconds(value: number): string {
-  return value.toFixed(3);
+function errorCase({ code, message, cure, detail }: ReportedError): CaseOfFile {
+  const details = [message, cure, detail].filter(Boolean).join('\n');
+  return { file: 'quorate', name: code, outcome: { kind: 'error', message, type: code, details } };
 }

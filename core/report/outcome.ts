@@ -35,7 +35,11 @@ export function outcomeBadge(outcome: RunStatus, style: Style): string {
 }
 
 /** Returns a name that is unique within a sweep: the scenario's name, plus the seed if it is not the default. */
-export function testCaseName({ name, seed, failureOfSeeds }: ScenarioReport): string {
+export function testCaseName({
+  name,
+  seed,
+  failureOfSeeds,
+}: Pick<ScenarioReport, 'name' | 'seed' | 'failureOfSeeds'>): string {
   if (failureOfSeeds !== undefined) return `${name} (all ${failureOfSeeds} seeds)`;
   return seed === 1 ? name : `${name} (seed ${seed})`;
 }

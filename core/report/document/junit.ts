@@ -1,26 +1,25 @@
 /** Renders a document as JUnit XML: a test case for each check, and the whole text as output. */
 
-import { element, type XmlElement, xmlDocument } from '../xml.ts';
+import { type JunitOutcome, junitDocument } from '../junit-xml.ts';
 import type { DocumentCheck, ReportDocument } from './document.ts';
 import { renderPlainText } from './terminal.ts';
 
 export function renderJunit(document: ReportDocument): string {
   const { command, path, checks, verdict, scope, sections } = document;
-  const failures = checks.filter(({ failure }) => failure).length;
-  const sums = { tests: checks.length, failures, errors: 0 };
   const panels = sections.map(({ title, blocks }) => ({ heading: title, blocks }));
-  const text = renderPlainText([{ text: verdict }, { text: scope }, ...panels]);
-  const output = element('system-out', {}, text);
-  const cases = checks.map((check) => testCase(check, command));
-  const suite = element('testsuite', { name: path, ...sums }, ...cases, output);
-  return xmlDocument(element('testsuites', { name: `quorate ${command}`, ...sums }, suite));
+  const output = renderPlainText([{ text: verdict }, { text: scope }, ...panels]);
+  const cases = checks.map((check) => ({
+    name: check.name,
+    classname: command,
+    outcome: outcomeOf(check, command),
+  }));
+  return junitDocument(`quorate ${command}`, [{ name: path, cases, output }]);
 }
 
-function testCase({ name, failure, skipped }: DocumentCheck, command: string): XmlElement {
-  const children: XmlElement[] = [];
+function outcomeOf({ failure, skipped }: DocumentCheck, command: string): JunitOutcome | undefined {
   if (failure) {
-    const attributes = { message: failure.message, type: command };
-    children.push(element('failure', attributes, renderPlainText(failure.blocks)));
-  } else if (skipped !== undefined) children.push(element('skipped', { message: skipped }));
-  return element('testcase', { name, classname: command }, ...children);
+    const details = renderPlainText(failure.blocks);
+    return { kind: 'failure', message: failure.message, type: command, details };
+  }
+  return skipped === undefined ? undefined : { kind: 'skipped', message: skipped };
 }

@@ -85,16 +85,25 @@ describe('junit', () => {
       'quorate',
     ]);
     for (const node of [root, ...suites]) {
-      const { tests, failures, errors, skipped } = node.attributes;
+      const { tests, failures, errors } = node.attributes;
       expect(Number(tests)).toBe(all(node, 'testcase').length);
       expect(Number(failures)).toBe(all(node, 'failure').length);
       expect(Number(errors)).toBe(all(node, 'error').length);
-      expect(Number(skipped)).toBe(all(node, 'skipped').length);
     }
-    expect(root.attributes).toMatchObject({ tests: '7', failures: '1', errors: '3', skipped: '1' });
+    expect(suites.map(({ attributes }) => attributes.skipped)).toEqual(['0', '0', '1', '0']);
+    expect(root.attributes).toMatchObject({ tests: '7', failures: '1', errors: '3' });
     expect(suites[1]!.attributes.time).toBe('0.840');
     const names = all(suites[1]!, 'testcase').map(({ attributes }) => attributes.name);
-    expect(names).toEqual(['the lab', `${CLEAN} (seed 7)`, 'broken', 'the lab']);
+    expect(names).toEqual(['the lab', `${CLEAN} (seed 7)`, 'broken', 'the lab (2)']);
+  });
+
+  test("elements have only attributes that the schema of Jenkins' xUnit plugin allows", async () => {
+    const root = parseXml(await reporterOutput(junitReporter, ALL, {}, summary));
+    const namesIn = (nodes: XmlNode[]) =>
+      [...new Set(nodes.flatMap(({ attributes }) => Object.keys(attributes)))].join(' ');
+    expect(namesIn([root])).toBe('name tests failures errors time');
+    expect(namesIn(all(root, 'testsuite'))).toBe('name tests failures errors skipped time');
+    expect(namesIn(all(root, 'testcase'))).toBe('name classname time');
   });
 
   test('a JUnit failure contains the text report, without characters that XML forbids', async () => {
@@ -118,7 +127,10 @@ describe('junit', () => {
       notRun: [{ name: 'b', file: 'b.yaml', seed: 1 }],
     } as const;
     const root = parseXml(await reporterOutput(junitReporter, [stopped], {}, more));
-    expect(all(root, 'error')[0]!.attributes.type).toBe('interrupted');
+    expect(all(root, 'error')[0]).toMatchObject({
+      attributes: { type: 'interrupted' },
+      text: 'interrupted',
+    });
     expect(all(root, 'skipped')[0]!.attributes.message).toBe('not run: SIGINT');
   });
 

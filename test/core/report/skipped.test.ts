@@ -15,8 +15,8 @@ const BOTH = [scenario({}), SKIPPED];
 
 test('the junit reporter marks and counts a skipped scenario', async () => {
   const root = parseXml(await reporterOutput(junitReporter, BOTH));
-  expect(root.attributes).toMatchObject({ tests: '2', failures: '0', errors: '0', skipped: '1' });
   const [suite] = root.children;
+  expect(suite!.attributes).toMatchObject({ tests: '2', failures: '0', errors: '0', skipped: '1' });
   const later = suite!.children.find(({ attributes }) => attributes.name === 'later');
   expect(later!.children.map(({ name, attributes }) => [name, attributes.message])).toEqual([
     ['skipped', WHY],
