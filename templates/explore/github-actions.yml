@@ -22,7 +22,7 @@ jobs:
       - run: npx quorate explore cluster.yaml --for 20m --seed ${{ github.run_number }} --shard ${{ matrix.shard }}/8 --reporter json=reports/${{ matrix.shard }}.json
       - uses: actions/upload-artifact@v7
         if: always()
-        with: { name: "report-${{ matrix.shard }}", path: reports }
+        with: { name: "report-${{ matrix.shard }}", path: reports, overwrite: true }
 
   report:
     needs: run
@@ -39,4 +39,4 @@ jobs:
       - run: npx quorate merge-reports reports --reporter pretty --reporter html=findings/report.html
       - uses: actions/upload-artifact@v7
         if: always()
-        with: { name: findings, path: findings }
+        with: { name: findings, path: findings, overwrite: true }

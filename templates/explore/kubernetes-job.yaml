@@ -1,9 +1,9 @@
 # Explores a cluster in eight pods. Each pod writes its report to the volume `reports`.
 # Build the image with ../kubernetes/Dockerfile, and create the volume with ../kubernetes/reports-volume.yaml.
-#   kubectl delete --ignore-not-found job/quorate-explore job/quorate-findings
+#   kubectl delete --ignore-not-found --cascade=foreground job/quorate-explore
 #   kubectl apply -f kubernetes-job.yaml
 #   kubectl wait --for=condition=complete --timeout=1h job/quorate-explore
-#   kubectl apply -f kubernetes-merge.yaml && kubectl logs -f job/quorate-findings
+# Once it is complete, follow the instructions in kubernetes-merge.yaml.
 apiVersion: batch/v1
 kind: Job
 metadata: { name: quorate-explore }
@@ -23,8 +23,9 @@ spec:
             - sh
             - -c
             - >-
+              report=/reports/explore/$(cat /build-id)/$JOB_COMPLETION_INDEX.json;
               npx quorate explore cluster.yaml --runs 8000 --jobs 1 --shard $((JOB_COMPLETION_INDEX + 1))/8
-              --reporter json=/reports/explored/$JOB_COMPLETION_INDEX.json; test $? -lt 2
+              --reporter json=$report; test $? -lt 2 && test -s $report
           resources: { requests: { cpu: "1", memory: 2Gi } }
           volumeMounts: [{ name: reports, mountPath: /reports }]
       volumes:

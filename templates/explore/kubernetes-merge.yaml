@@ -1,22 +1,28 @@
 # Merges the findings from kubernetes-job.yaml. The job fails if there are any; findings.html replays them.
+# It leaves the reports in place, so you can run it again. The loop waits for the pod, which has no log until it starts.
+#   kubectl delete --ignore-not-found --cascade=foreground job/quorate-findings
+#   kubectl apply -f kubernetes-merge.yaml
+#   until kubectl get job/quorate-findings -o jsonpath='{.status.conditions[*].type}' | grep -qE 'Complete|Failed'; do sleep 5; done
+#   kubectl logs job/quorate-findings
 apiVersion: batch/v1
 kind: Job
 metadata: { name: quorate-findings }
 spec:
   backoffLimit: 0
+  # Fails the job if its pod cannot start.
+  activeDeadlineSeconds: 1800
   template:
     spec:
       restartPolicy: Never
       containers:
         - name: quorate
           image: registry.example.com/my-clusters:1
-          # The reports are moved away first, so that the next exploration starts with an empty directory.
+          # Each build of the image has its own directory, so reports on older code are never merged.
           command:
             - sh
             - -c
             - >-
-              rm -rf /reports/merged && mv /reports/explored /reports/merged
-              && npx quorate merge-reports /reports/merged
+              npx quorate merge-reports /reports/explore/$(cat /build-id)
               --reporter pretty --reporter html=/reports/findings.html
           volumeMounts: [{ name: reports, mountPath: /reports }]
       volumes:

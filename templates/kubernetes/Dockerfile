@@ -6,3 +6,5 @@ FROM node:lts
 WORKDIR /project
 COPY . .
 RUN npm ci
+# The Jobs keep the reports of each build in a directory with this name.
+RUN date +%Y%m%d-%H%M%S > /build-id

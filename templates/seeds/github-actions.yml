@@ -22,7 +22,7 @@ jobs:
           npx quorate run --seeds "$((last - 799))..$last" --uptime 1m..10m --shard ${{ matrix.shard }}/8 --reporter blob=reports/${{ matrix.shard }}.json
       - uses: actions/upload-artifact@v7
         if: always()
-        with: { name: "report-${{ matrix.shard }}", path: reports }
+        with: { name: "report-${{ matrix.shard }}", path: reports, overwrite: true }
 
   report:
     needs: run

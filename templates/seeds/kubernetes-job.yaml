@@ -1,9 +1,9 @@
 # Runs scenarios with many seeds in eight pods. Each pod writes its report to the volume `reports`.
 # Build the image with ../kubernetes/Dockerfile, and create the volume with ../kubernetes/reports-volume.yaml.
-#   kubectl delete --ignore-not-found job/quorate-seeds job/quorate-report
+#   kubectl delete --ignore-not-found --cascade=foreground job/quorate-seeds
 #   kubectl apply -f kubernetes-job.yaml
 #   kubectl wait --for=condition=complete --timeout=1h job/quorate-seeds
-#   kubectl apply -f kubernetes-merge.yaml && kubectl logs -f job/quorate-report
+# Once it is complete, follow the instructions in kubernetes-merge.yaml.
 apiVersion: batch/v1
 kind: Job
 metadata: { name: quorate-seeds }
@@ -23,8 +23,9 @@ spec:
             - sh
             - -c
             - >-
+              report=/reports/seeds/$(cat /build-id)/$JOB_COMPLETION_INDEX.json;
               npx quorate run --seeds 1..800 --uptime 1m..10m --jobs 1 --shard $((JOB_COMPLETION_INDEX + 1))/8
-              --reporter blob=/reports/new/$JOB_COMPLETION_INDEX.json; test $? -lt 2
+              --reporter blob=$report; test $? -lt 2 && test -s $report
           resources: { requests: { cpu: "1", memory: 2Gi } }
           volumeMounts: [{ name: reports, mountPath: /reports }]
       volumes:

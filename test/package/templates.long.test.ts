@@ -9,8 +9,10 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { tempProject } from '../support/temp-project.ts';
 
+/** The commands run after their script, so `test -s` cannot see a report yet. */
 const STAND_INS = `
 npm() { :; }
+test() { [ $1 = -s ] || builtin test "$@"; }
 npx() { shift; echo "$*" >>commands.log; }
 sbatch() {
   local script=$(cat) first=1 last=1
@@ -21,7 +23,11 @@ sbatch() {
 
 interface WorkflowJob {
   readonly strategy?: { readonly matrix: { readonly shard: readonly number[] } };
-  readonly steps: readonly { readonly run?: string }[];
+  readonly steps: readonly {
+    readonly run?: string;
+    readonly uses?: string;
+    readonly with?: { readonly overwrite?: boolean };
+  }[];
 }
 
 const template = (path: string) => readFileSync(`templates/${path}`, 'utf8');
@@ -45,14 +51,20 @@ function jobScripts(path: string): string[] {
   expect(pod.spec.volumes[0].persistentVolumeClaim.claimName).toBe(
     parse(template('kubernetes/reports-volume.yaml')).metadata.name,
   );
-  const script = command.at(-1).replaceAll(`${volumeMounts[0].mountPath}/`, 'volume/');
+  expect(template('kubernetes/Dockerfile')).toContain('> /build-id');
+  const script = command
+    .at(-1)
+    .replaceAll(`${volumeMounts[0].mountPath}/`, 'volume/')
+    .replace('/build-id', 'build-id');
   return Array.from({ length: completions }, (_, at) => `JOB_COMPLETION_INDEX=${at}\n${script}`);
 }
 
 function scriptsOf(path: string): string[] {
   if (path.endsWith('.sh')) return [template(path)];
   if (path.endsWith('.yml')) return workflowScripts(path);
-  return [path, path.replace('job', 'merge')].flatMap(jobScripts);
+  // A merge that runs again must still find the reports.
+  const merge = path.replace('job', 'merge');
+  return [path, merge, merge].flatMap(jobScripts);
 }
 
 /** Keeps the first and the last of the eight shards, with one seed or storm each. */
@@ -75,6 +87,7 @@ test.each([
   const { root, run, read, write } = tempProject();
   await run('init');
   write(path.endsWith('.yml') ? '.github/workflows/copy.yml' : path, template(path));
+  write('build-id', '1\n');
   let output = '';
   for (const script of scriptsOf(path)) {
     write('commands.log', '');
@@ -87,3 +100,13 @@ test.each([
   }
   expect(output).toMatch(expected);
 });
+
+test.each(['seeds', 'explore'])(
+  'a retried job of the %s workflow replaces its artifact',
+  (name) => {
+    const uploads = Object.values<WorkflowJob>(parse(template(`${name}/github-actions.yml`)).jobs)
+      .flatMap(({ steps }) => steps)
+      .filter(({ uses }) => uses?.startsWith('actions/upload-artifact'));
+    expect(new Set(uploads.map((step) => step.with?.overwrite))).toEqual(new Set([true]));
+  },
+);
