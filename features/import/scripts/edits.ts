@@ -1,8 +1,9 @@
-/** Finds the commands of a script that write configuration, beyond filling in placeholders and copying files. */
+/** Finds the commands of a script that write configuration, beyond filling in placeholders, and copying or mounting files. */
 
 import { posix } from 'node:path';
 import { fileGeneratedFromTemplate, onlyFillsPlaceholders, plainScript } from '../placeholders.ts';
 import type { PluginCatalog } from '../systems.ts';
+import { asPlainCommands } from './container-runs.ts';
 
 const PREFIXES =
   /^(?:(?:if|elif|then|else|do|while|until|!|\{|\(|RUN|sudo|exec|export|local|readonly|(?:\S*\/)?(?:ba)?sh(?: +-\w+)*)\s+["']?)+/;
@@ -15,7 +16,7 @@ const MENTIONS = /^((log|print)(_\w+)?|info|warn|error|die|kubectl .*create (con
 /** Commands that change no text of a file that they are given. */
 const READERS =
   /^(\[\[?|test|cat|echo|printf|grep|egrep|awk|cut|head|tailf?|less|more|cmp|md5sum|sha256sum|wc|ls|stat|diff|for|case|chown|chmod|chgrp|touch|mkdir|rm|dos2unix|dirname|java|ENV|ARG|CMD|ENTRYPOINT|VOLUME|WORKDIR)$/;
-const COPIERS = /^(cp|mv|ln|scp|rsync|install|COPY|ADD)$/;
+const COPIERS = /^(cp|mv|ln|mount|scp|rsync|install|COPY|ADD)$/;
 const REDIRECT = /(?<![<&\d])\d?>>?\s*("[^"]*"|[^\s;&|]+)/g;
 /** Commands that set one key, which is captured: `echo KEY=… >>`, `addProperty FILE KEY …`, and `sed s/KEY=…/KEY=…/`. */
 const SETS_KEY = [
@@ -64,9 +65,12 @@ export function editedFile(
 /** Splits at the shell's operators. Quotes protect only those of `sed`, since other quoted text may be a script. */
 function splitCommands(script: string): string[] {
   const commands = script.match(/(?:\bsed\b(?:"[^"\n]*"|'[^'\n]*'|[^;&|\n])*|[^;&|\n])+/g) ?? [];
-  return commands.map((command) =>
-    command.trim().replace(PREFIXES, '').replace(ELSEWHERE, '').replace(PREFIXES, ''),
-  );
+  return commands
+    .map((command) =>
+      command.trim().replace(PREFIXES, '').replace(ELSEWHERE, '').replace(PREFIXES, ''),
+    )
+    .flatMap(asPlainCommands)
+    .map((command) => command.replace(PREFIXES, ''));
 }
 
 function isEdit(
