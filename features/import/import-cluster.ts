@@ -117,7 +117,8 @@ async function clusterOf(
   const texts = new TrackedTexts(readSmallFiles(input, reading));
   const plain = sourceOf(texts, reading);
   const found = findReleases(systems.plugins, reading, plain.texts);
-  const sourceWithReleases = { ...plain, releases: versionsByProduct(found) };
+  const simulated = { ...versionsByProduct(found), ...corrections.software };
+  const sourceWithReleases = { ...plain, releases: simulated };
   const choice = choosePlugins(input.path, systems, reading, sourceWithReleases);
   const { loaded } = choice;
   const hosts = hostsOf(reading, systems, sourceWithReleases);

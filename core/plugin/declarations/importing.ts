@@ -48,7 +48,7 @@ export interface ImportSource {
   readonly texts: ReadonlyMap<string, string>;
   /** Images and distributions: `apache/hadoop:3.3.6`, `HDP-2.6`. */
   readonly software: readonly string[];
-  /** Product -> version, as detected from images, distributions or paths. */
+  /** Product -> version, as the user names it, or else as detected from images, distributions or paths. */
   readonly releases?: Readonly<Record<string, string>>;
   /** Whether the source lists the hosts itself, as Docker Compose does. */
   readonly listsHosts: boolean;

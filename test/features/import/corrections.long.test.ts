@@ -31,6 +31,21 @@ async function read(folder: string, path: string, otherSide?: string): Promise<U
   return found;
 }
 
+test.each([
+  ['', ['Hadoop 3 with Hadoop 2 files']],
+  ['software: { hadoop: 2.7.7 }', ['Hadoop 2 start scripts']],
+  ['software: { hadoop: 3.4.2 }', []],
+])('the import of Hadoop 2 files follows the release that %j names', async (software, expected) => {
+  const folder = folderWith({
+    'etc/core-site.xml': site({ 'fs.defaultFS': 'hdfs://ash:8020' }),
+    'etc/slaves': 'elm\n',
+    'cluster.yaml': `source: ./etc\n${software}`,
+  });
+  const { assumed } = await read(folder, 'cluster.yaml');
+  const summaries = assumed.flatMap(({ summary }) => summary ?? []);
+  expect(summaries.filter((summary) => summary.startsWith('Hadoop'))).toEqual(expected);
+});
+
 test('each load reads the source as it is now', async () => {
   const cwd = folderWith({
     'etc/zoo.cfg': ZOO,
