@@ -21,7 +21,7 @@ import type { CommandOutput } from './output/command-output.ts';
 const BOOT_FILE = 'first-boot.yaml';
 const BOOT_SCENARIO = `cluster: ./${CLUSTER_FILE}\ntimeline: [{ wait: 1s }]\n`;
 /** A larger cluster can take minutes to boot. */
-const MAX_HOSTS = 300;
+export const MAX_HOSTS = 300;
 const PROGRESS_EVERY_MS = 200;
 const MAX_ERROR_LINES = 5;
 const MAX_ERROR_COLUMNS = 300;
@@ -38,10 +38,7 @@ export async function bootOnce(imported: ImportedCluster, page: CommandOutput): 
   if (imported.hosts.length > MAX_HOSTS)
     return page.print([`  boot  skipped, because the cluster has more than ${MAX_HOSTS} hosts`]);
   page.print(['  boot  starting the simulated cluster']);
-  const texts = new Map([...imported.files, [BOOT_FILE, BOOT_SCENARIO]]);
-  const files = await loadProject([BOOT_FILE, CLUSTER_FILE], { cwd: imported.into, texts });
-  const [scenario] = files.scenarios;
-  const cluster = files.loaded.find((one) => 'origins' in one);
+  const { files, scenario, cluster } = await loadInMemory(imported, BOOT_SCENARIO);
   const result = scenario && (await boot(scenario));
   if (result?.passed) {
     const time = humanDuration(result.virtualTimeMs);
@@ -62,8 +59,15 @@ export async function bootOnce(imported: ImportedCluster, page: CommandOutput): 
   ]);
 }
 
+export async function loadInMemory(imported: ImportedCluster, scenarioText: string) {
+  const texts = new Map([...imported.files, [BOOT_FILE, scenarioText]]);
+  const files = await loadProject([BOOT_FILE, CLUSTER_FILE], { cwd: imported.into, texts });
+  const cluster = files.loaded.find((one) => 'origins' in one);
+  return { files, scenario: files.scenarios[0], cluster };
+}
+
 /** On a terminal, one line shows the current step. */
-async function boot(scenario: ScenarioModel): Promise<ScenarioResult> {
+export async function boot(scenario: ScenarioModel): Promise<ScenarioResult> {
   const { stderr } = process;
   const show = (text: string) =>
     stderr.isTTY && stderr.write(`\r\x1b[K${truncate(text, (stderr.columns || 80) - 1)}`);
@@ -107,7 +111,7 @@ function explainFailure(
   };
 }
 
-function describeWarning({ message, hint = '', at }: ClusterWarning): string {
+export function describeWarning({ message, hint = '', at }: ClusterWarning): string {
   return `${at ? `${at.file}:${at.line}` : 'As simulated'}: ${message}. ${hint}`;
 }
 

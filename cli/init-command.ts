@@ -22,7 +22,7 @@ import {
   isUrl,
 } from '../features/import/index.ts';
 import { loadProject } from '../features/import/load-project.ts';
-import { STARTER_SCENARIO_FILE, starterScenario } from '../features/trials/starter-scenario.ts';
+import { STARTER_SCENARIO_FILE, starterScenarios } from '../features/trials/starter-scenario.ts';
 import { assessWorkflow, validatingWorkflow, WORKFLOW_FILE } from './assess-workflow.ts';
 import type { SharedFlags } from './commands/command.ts';
 import { throwConflict } from './flags/conflict.ts';
@@ -88,20 +88,25 @@ export async function initCommand(
   if (imported && 'problems' in imported) {
     return page.rejectFiles(imported, { hidesValues: true });
   }
+  let leftOut: string[] = [];
   if (imported) {
     printSaveCommands(imported);
     files.delete('first.yaml');
     // No later command may depend on a running cluster, so its files are saved.
     if (isUrl(imported.path)) for (const [path, text] of imported.files) files.set(path, text);
     else files.set(CLUSTER_FILE, formatProjectFile(imported));
-    files.set(STARTER_SCENARIO_FILE, starterScenario(imported));
-    files.set('.github/workflows/quorate.yml', validatingWorkflow());
-    const workflow = assessWorkflow(imported);
-    if (workflow) files.set(WORKFLOW_FILE, workflow);
-    const { warnings } = await loadProject([CLUSTER_FILE], {
+    const { warnings, loaded } = await loadProject([CLUSTER_FILE], {
       cwd: resolve(into),
       texts: imported.files,
     });
+    const cluster = loaded.find((one) => 'origins' in one);
+    const { findRuledOutClients, describeRuledOutClients } = await import('./ruled-out-clients.ts');
+    const ruledOut = cluster && (await findRuledOutClients(imported, cluster));
+    if (ruledOut) leftOut = describeRuledOutClients(ruledOut);
+    for (const [path, text] of starterScenarios(imported, ruledOut)) files.set(path, text);
+    files.set('.github/workflows/quorate.yml', validatingWorkflow());
+    const workflow = assessWorkflow(imported);
+    if (workflow) files.set(WORKFLOW_FILE, workflow);
     const ignored = ignoredKeysText(warnings);
     if (ignored) files.set(IGNORED_KEYS_FILE, ignored);
   }
@@ -126,6 +131,9 @@ export async function initCommand(
   if (imported) {
     page.print(describeImport(imported, files.has(WORKFLOW_FILE), page.style));
     await (await import('./first-boot.ts')).bootOnce(imported, page);
+    page.print(
+      leftOut.map((line, at) => `${at === 0 ? page.style.yellow(' note ') : '      '}  ${line}`),
+    );
   }
   const lines = ['', `  next  ${[...go, ...commands, run].join(' && ')}`];
   const ofSchemas = plugin === undefined && !schemas.isInstalled ? [schemaNote(schemas)] : [];

@@ -52,7 +52,7 @@ const NOT_CONFIGURATION =
   /(^|\/)(README|LICENSE|NOTICE|CHANGELOG|\.git|\.DS_Store)[^/]*$|(\.(md|rst|log|out|bak|orig|rej|swp|example|cmd)|~|\.before-\w+-\d+)$/i;
 /** What `init` puts beside a source that is the top of its repository. */
 const OF_PROJECT =
-  /^(\.github\/|\.yamllint$|package(-lock)?\.json$|quorate\.config\.|ignored-keys\.txt$|(any-host|reboot-masters)\.yaml$)/;
+  /^(\.github\/|\.yamllint$|package(-lock)?\.json$|quorate\.config\.|ignored-keys\.txt$|(any-host|reboot-masters(-all-clients)?)\.yaml$)/;
 /** What Kubernetes records about an object, and the blocks of Compose that count only where they are used. */
 const BOOKKEEPING =
   /^(\w+\/\S* (status|metadata (uid|resourceVersion|generation|creationTimestamp|managedFields))\b|x-)/;

@@ -1,5 +1,7 @@
 /** The scenario that `quorate init --conf` generates: routine maintenance, which a sound cluster passes. */
 
+import { unique } from '../../core/base/util/lists.ts';
+import type { ClusterWarning } from '../../core/scenario/result.ts';
 import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
 import { CLUSTER_FILE, type ImportedCluster } from '../import/index.ts';
 import {
@@ -8,10 +10,31 @@ import {
   clientsWorkStep,
   listServices,
   nothingLostChecks,
+  type TestedService,
 } from './services.ts';
 import { formatYaml } from './yaml-text.ts';
 
 export const STARTER_SCENARIO_FILE = 'reboot-masters.yaml';
+/** Written only if the starter scenario leaves out some clients. */
+const ALL_CLIENTS_FILE = 'reboot-masters-all-clients.yaml';
+
+/** Clients that fail even without a fault. */
+export interface RuledOutClients {
+  readonly services: readonly string[];
+  /** The fatal warnings that predicted it. */
+  readonly warnings: readonly ClusterWarning[];
+}
+
+/** What sets one form of the scenario apart. */
+interface StarterForm {
+  readonly services: readonly TestedService[];
+  /** Follows the name. */
+  readonly scope?: string;
+  readonly note?: string;
+  readonly skip?: string;
+}
+
+export const RESTORE_CLIENTS = `After the fix, remove \`skip\` from ${ALL_CLIENTS_FILE}, and delete ${STARTER_SCENARIO_FILE}.`;
 
 const TARGET = '${{ target }}';
 const RECOVERY_LIMIT = '15m';
@@ -22,8 +45,40 @@ This checks that clients recover and lose no data, but not how long they wait.
 \`systemd\` starts the daemons at boot. If yours also restarts crashed daemons, set \`restart: on-failure\`.
 To test power loss, hangs and partitions against an outage limit, run \`npx quorate assess .\``;
 
-export function starterScenario({ plugins, plan, client }: ImportedCluster): string {
-  const services = listServices(plugins, plan);
+/** Returns the text of each file. Clients that are ruled out stay in a skipped scenario, so that every run reports them. */
+export function starterScenarios(
+  imported: ImportedCluster,
+  ruledOut: RuledOutClients | undefined,
+): Map<string, string> {
+  const services = listServices(imported.plugins, imported.plan);
+  if (!ruledOut) return new Map([[STARTER_SCENARIO_FILE, rebootScenario(imported, { services })]]);
+  const clients = describeClients(ruledOut);
+  const codes = unique(ruledOut.warnings.map(({ code }) => code)).join(', ');
+  const why = `${clients} failed even without a fault (warning ${codes}).`;
+  const working = rebootScenario(imported, {
+    services: services.filter(({ name }) => !ruledOut.services.includes(name)),
+    scope: `; ${clients} are NOT tested`,
+    note: `${why}\n${RESTORE_CLIENTS}`,
+  });
+  const all = rebootScenario(imported, {
+    services,
+    scope: `, with ${clients}`,
+    skip: `${why} ${RESTORE_CLIENTS}`,
+  });
+  return new Map([
+    [STARTER_SCENARIO_FILE, working],
+    [ALL_CLIENTS_FILE, all],
+  ]);
+}
+
+export function describeClients({ services }: RuledOutClients): string {
+  return `${services.join(' and ')} clients`;
+}
+
+function rebootScenario(
+  { plugins, plan, client }: ImportedCluster,
+  { services, scope = '', note, skip }: StarterForm,
+): string {
   const masterRoles = masterRoleQuorums(plugins);
   const isMaster = (role: string) => masterRoles.has(role);
   const masters = plan.hosts.filter(({ roles }) => roles.some(isMaster));
@@ -42,11 +97,12 @@ export function starterScenario({ plugins, plan, client }: ImportedCluster): str
         };
   const nothingLost = nothingLostChecks(services);
   return formatYaml(COMMENT, {
-    name: `the masters ${verb} in turn (for hard failures, run \`quorate assess .\`)`,
+    name: `the masters ${verb} in turn${scope} (for hard failures, run \`quorate assess .\`)`,
+    ...(skip && { skip }),
     cluster: { extends: `./${CLUSTER_FILE}`, systemd: { restart: 'no' } },
     workloads: buildWorkloadEntries(services, client),
     timeline: [
-      clientsWorkStep(services),
+      { ...clientsWorkStep(services), ...(note && { note }) },
       {
         name: `the cluster recovers from each ${verb}`,
         each: { target: targets },

@@ -139,9 +139,16 @@ export function hasFatalMistake(
   plugin: PluginDefinition | undefined,
   cluster: LoadedCluster,
 ): boolean {
-  return stoppingWarnings(plugin, cluster).some(
-    ({ code, at }) =>
-      !cluster.registry.advice.get(code)?.definition.needsLog && !cluster.imported?.isComposed(at),
+  return fatalWarnings(plugin, cluster).some(({ at }) => !cluster.imported?.isComposed(at));
+}
+
+/** The warnings about mistakes with which this plugin's service never works. */
+export function fatalWarnings(
+  plugin: PluginDefinition | undefined,
+  cluster: LoadedCluster,
+): Problem[] {
+  return stoppingWarnings(plugin, cluster).filter(
+    ({ code }) => !cluster.registry.advice.get(code)?.definition.needsLog,
   );
 }
 

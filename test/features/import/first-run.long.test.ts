@@ -80,6 +80,56 @@ test('`init` names a mistake in the failed service even if the error does not qu
   expect(stdout).toMatch(/does not start.*Name the nameservice.*hbase\.rootdir: VALUE/s);
 });
 
+const NO_SHUFFLE = {
+  'etc/core-site.xml': site({ 'fs.defaultFS': 'hdfs://localhost:8020' }),
+  'etc/hdfs-site.xml': site({ 'dfs.replication': '1' }),
+  'etc/yarn-site.xml': site({ 'yarn.resourcemanager.hostname': 'localhost' }),
+  'etc/mapred-site.xml': site({
+    'mapreduce.framework.name': 'yarn',
+    'mapreduce.application.classpath': '/opt/mapreduce/*',
+  }),
+};
+
+test('jobs that a fatal warning rules out move to a skipped scenario, and the other says so', async () => {
+  const { cli, folder } = project(NO_SHUFFLE);
+  const { stdout } = await cli('init', '--conf', 'etc');
+  expect(stdout).toMatch(/does not test YARN clients.*mapreduce_shuffle.*remove `skip`/s);
+  const [first, all] = ['reboot-masters.yaml', 'reboot-masters-all-clients.yaml'].map((file) =>
+    parse(readFileSync(join(folder, file), 'utf8')),
+  );
+  expect([first, all].map(({ workloads }) => Object.keys(workloads))).toEqual([
+    ['append'],
+    ['append', 'jobs'],
+  ]);
+  expect(first.name).toContain('YARN clients are NOT tested');
+  expect(all.skip).toContain('yarn-ha/no-shuffle');
+  expect((await cli('validate')).code).toBe(0);
+});
+
+test('jobs stay in the scenario if they work in spite of a fatal warning', async () => {
+  const yarn = { 'yarn.resourcemanager.hostname': 'ash' };
+  const shared = {
+    'core-site.xml': site({ 'fs.defaultFS': 'hdfs://ash:8020' }),
+    'hdfs-site.xml': NO_SHUFFLE['etc/hdfs-site.xml'],
+    'mapred-site.xml': NO_SHUFFLE['etc/mapred-site.xml'],
+    workers: 'elm\n',
+  };
+  const filesOf = (host: string, keys: Texts) =>
+    Object.entries({ ...shared, 'yarn-site.xml': site(keys) }).map(([name, text]) => [
+      `etc/${host}/${name}`,
+      text,
+    ]);
+  const { cli, folder } = project(
+    Object.fromEntries([
+      ...filesOf('ash', yarn),
+      ...filesOf('elm', { ...yarn, 'yarn.nodemanager.aux-services': 'mapreduce_shuffle' }),
+    ]),
+  );
+  const { stderr } = await cli('init', '--conf', 'etc');
+  expect(stderr).toContain('trying the clients');
+  expect(readFileSync(join(folder, 'reboot-masters.yaml'), 'utf8')).toContain('yarn-ha/jobs');
+});
+
 const VIEW_OVER_TWO = {
   'etc/core-site.xml': site({
     'fs.defaultFS': 'viewfs://all',

@@ -1,0 +1,76 @@
+/** Finds the clients that `quorate init --conf` leaves out of its first scenario, so that the run gets to the reboots. */
+
+import { uniqueBy } from '../core/base/util/lists.ts';
+import { SecretMask } from '../core/redaction/secret-mask.ts';
+import { sanitizeLine } from '../core/report/clean.ts';
+import type { LoadedCluster } from '../core/scenario/cluster-loader.ts';
+import type { ClusterWarning } from '../core/scenario/result.ts';
+import { CLUSTER_FILE, type ImportedCluster } from '../features/import/index.ts';
+import {
+  buildWorkloadEntries,
+  clientsWorkStep,
+  listServices,
+  servicesWithFailedClients,
+  type TestedService,
+} from '../features/trials/services.ts';
+import {
+  describeClients,
+  RESTORE_CLIENTS,
+  type RuledOutClients,
+  STARTER_SCENARIO_FILE,
+} from '../features/trials/starter-scenario.ts';
+import { fatalWarnings } from '../features/trials/user-keys.ts';
+import { yamlLines } from '../features/trials/yaml-text.ts';
+import { boot, describeWarning, loadInMemory, MAX_HOSTS } from './first-boot.ts';
+import { printProgress } from './source-argument.ts';
+
+/**
+ * A fatal warning only makes clients suspect, since it may concern a host that they do not need. A run decides.
+ * Returns undefined if no clients would remain, because such a scenario would pass on an unusable cluster.
+ */
+export async function findRuledOutClients(
+  imported: ImportedCluster,
+  cluster: LoadedCluster,
+): Promise<RuledOutClients | undefined> {
+  const services = listServices(imported.plugins, imported.plan);
+  const suspects = services.filter((service) => warningsAgainst(service, cluster).length > 0);
+  if (suspects.length === 0 || services.length === 1 || imported.hosts.length > MAX_HOSTS)
+    return undefined;
+  printProgress('trying the clients that a warning concerns');
+  const { files, scenario } = await loadInMemory(imported, clientsScenario(suspects, imported));
+  const failure = scenario && (await boot(scenario)).failure;
+  const failed = failure ? servicesWithFailedClients(suspects, failure) : [];
+  if (failed.length === 0 || failed.length === services.length) return undefined;
+  const warnings = failed
+    .flatMap((service) => warningsAgainst(service, cluster))
+    .map(({ code, message, hint, at }): ClusterWarning => {
+      return { code, message, hint, at: imported.placeInSource(at) };
+    });
+  return {
+    services: failed.map(({ name }) => name),
+    warnings: new SecretMask(files.sources).inData(uniqueBy(warnings, ({ code }) => code)),
+  };
+}
+
+export function describeRuledOutClients(ruledOut: RuledOutClients): string[] {
+  return [
+    `${STARTER_SCENARIO_FILE} does not test ${describeClients(ruledOut)}, which fail even without a fault.`,
+    ...ruledOut.warnings.map((warning) => sanitizeLine(describeWarning(warning))),
+    RESTORE_CLIENTS,
+  ];
+}
+
+/** The fatal warnings about a service, and about those that it needs. */
+function warningsAgainst({ plugin }: TestedService, cluster: LoadedCluster) {
+  return cluster.registry.plugins
+    .filter(({ name }) => name === plugin.name || plugin.requires?.[name])
+    .flatMap((definition) => fatalWarnings(definition, cluster));
+}
+
+function clientsScenario(services: readonly TestedService[], { client }: ImportedCluster): string {
+  return yamlLines({
+    cluster: `./${CLUSTER_FILE}`,
+    workloads: buildWorkloadEntries(services, client),
+    timeline: [clientsWorkStep(services)],
+  }).join('\n');
+}
