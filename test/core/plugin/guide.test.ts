@@ -61,6 +61,12 @@ describe('plugins from the guide', () => {
     (await play(scenario, { folder })).expectPassed();
   });
 
+  test("the guide's measure counts events during a fault and outside it", async () => {
+    const guide = readFileSync(GUIDES[0]!, 'utf8');
+    const scenario = parse(/^```yaml ticker.yaml\n([\s\S]*?)^```/m.exec(guide)![1]!);
+    (await play(scenario, { folder })).expectPassed();
+  });
+
   test("the guide's HTTP and RPC workload detects data that a server loses", async () => {
     const hosts = { m1: { roles: 'NoteServer' }, m2: { roles: 'NoteServer' }, m3: {} };
     const run = await play(
