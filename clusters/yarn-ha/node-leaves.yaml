@@ -28,7 +28,7 @@ timeline:
     host: m1
     run: yarn rmadmin -refreshNodes -g 120 -client
     expect: { contains: ["are still decommissioning.", "Graceful decommissioning completed in"] }
-  - { expect: { role: NodeManager, host: m2, is: gone }, within: 5s }
+  - { expect: { role: NodeManager, host: m2, is: gone }, within: 20s } # it waits 17 s for the logs of its applications
   - host: m1
     run: yarn node -list -states DECOMMISSIONED
     expect: { stdout: { contains: m2 } }

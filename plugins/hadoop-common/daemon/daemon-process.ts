@@ -18,6 +18,8 @@ export class DaemonProcess extends HadoopProcess {
   readonly args: readonly string[];
   private readonly hooks: (() => void)[] = [];
   private readonly slowHooks: (() => Promise<void>)[] = [];
+  /** Set once the shutdown has begun. A further signal does not shorten it. */
+  private slowHooksDone: Promise<void> | undefined;
 
   /** @param name `NameNode`, without its package. @param logger `namenode.NameNode` */
   constructor(
@@ -66,8 +68,13 @@ export class DaemonProcess extends HadoopProcess {
 
   /** Exits cleanly after running all shutdown hooks, including the asynchronous hooks. */
   async shutDown(code: number): Promise<void> {
-    for (const hook of this.slowHooks.splice(0)) await hook();
+    this.slowHooksDone ??= this.runSlowHooks();
+    await this.slowHooksDone;
     this.exit(code);
+  }
+
+  private async runSlowHooks(): Promise<void> {
+    for (const hook of this.slowHooks) await hook();
   }
 
   /** Runs the shutdown hooks, then prints SHUTDOWN_MSG. */

@@ -14,6 +14,7 @@ import {
   ms,
   NO_DAEMON,
   rule,
+  seconds,
   text,
 } from '../../hadoop-common/api.ts';
 
@@ -84,6 +85,16 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
     250,
     'time between SIGTERM and SIGKILL when a container is stopped',
     { onChange: rule.untried },
+  ),
+  'yarn.nodemanager.process-kill-wait.ms': ms(
+    5_000,
+    'part of the time for which a stopping NodeManager waits for its applications',
+    { onChange: rule.untried },
+  ),
+  'yarn.nodemanager.log.retain-seconds': seconds(
+    10_800,
+    'without log aggregation, how long an application that has ended still delays a stop of the NodeManager',
+    { onChange: [rule.allowsMore, rule.tighterLimit()] },
   ),
   'yarn.nodemanager.recovery.enabled': bool(
     false,

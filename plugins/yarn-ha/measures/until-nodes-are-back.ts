@@ -22,14 +22,13 @@ export const untilNodesAreBack = defineMeasure<Nodes>({
         for (const node of nodes.all) nodes.missing.add(node);
       }
       if (data.role !== 'NodeManager') return;
+      if (data.state === 'stopping') return forget(nodes, host);
       nodes.all.add(host);
       if (data.state !== 'registered') nodes.missing.add(host);
       else if (nodes.missing.delete(host)) nodes.waits.push({ from: nodes.since, to: time });
     },
     'process/exited'(nodes, { host, data }) {
-      if (data.program !== 'NodeManager') return;
-      nodes.all.delete(host);
-      nodes.missing.delete(host);
+      if (data.program === 'NodeManager') forget(nodes, host);
     },
   },
   value({ waits, missing, since }, periods, now) {
@@ -47,3 +46,8 @@ export const untilNodesAreBack = defineMeasure<Nodes>({
     return open > ended ? { atLeast: open } : ended;
   },
 });
+
+function forget(nodes: Nodes, host: string): void {
+  nodes.all.delete(host);
+  nodes.missing.delete(host);
+}

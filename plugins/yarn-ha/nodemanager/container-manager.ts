@@ -12,9 +12,13 @@ import { EXIT, type RegisteredContainer } from '../records/container.ts';
 import { resourceText } from '../records/resource.ts';
 import { type ContainerContext, NodeContainer } from './container.ts';
 import { Localizer } from './localizer.ts';
-import type { LogUploader } from './log-aggregation.ts';
+import type { LogHandler } from './log-handler.ts';
 
 const LOGGER = 'containermanager.ContainerManagerImpl';
+const STOP_POLL_MS = 1_000;
+/** Added to the time that containers may need to end. */
+const STOP_MARGIN_MS = 1_000;
+
 type Protocol = RpcImplementation<ContainerManagementProtocol>;
 
 export class ContainerManager implements Protocol {
@@ -26,15 +30,21 @@ export class ContainerManager implements Protocol {
   /** Application id -> its user. */
   private readonly applications = new Map<string, string>();
   private readonly localizer: Localizer;
+  private readonly stopLimitMs: number;
+  private isStopping = false;
   /** Counts of containers since the NodeManager started. */
   readonly counts = { launched: 0, completed: 0, failed: 0, killed: 0 };
 
   constructor(
     private readonly process: HadoopProcess,
     private readonly places: ContainerContext,
-    private readonly uploadLogs: LogUploader | undefined,
+    private readonly logs: LogHandler,
   ) {
     this.localizer = new Localizer(process);
+    this.stopLimitMs =
+      process.conf.read(yarnKeys['yarn.nodemanager.sleep-delay-before-sigkill.ms']) +
+      process.conf.read(yarnKeys['yarn.nodemanager.process-kill-wait.ms']) +
+      STOP_MARGIN_MS;
   }
 
   startContainer: Protocol['startContainer'] = ({ container, launch, user }) => {
@@ -58,6 +68,11 @@ export class ContainerManager implements Protocol {
       throw new JavaException(
         YARN_EXCEPTIONS.invalidService,
         `The auxService:${missing} does not exist`,
+      );
+    }
+    if (this.isStopping) {
+      throw yarnException(
+        'Container start failed as the NodeManager is in the process of shutting down',
       );
     }
     const text = `Start request for ${containerId} by user ${user} with resource ${resourceText(resource)}`;
@@ -148,16 +163,36 @@ export class ContainerManager implements Protocol {
       );
       const stopped = own.map((container) => container.stop());
       if (user === undefined) continue;
-      void Promise.all(stopped).then(() => this.uploadLogs?.(applicationId, user));
+      void Promise.all(stopped).then(() => this.logs.applicationEnded(applicationId, user));
     }
   }
 
   /** Stops all containers, and waits for them. */
-  async stopAll(why: 'resync' | 'shutdown' = 'shutdown'): Promise<void> {
-    const { log } = this.process;
-    if (this.applications.size === 0) return;
-    log.info(LOGGER, `Applications still running : [${this.runningApplications.join(', ')}]`);
-    log.info(LOGGER, 'Waiting for Applications to be Finished');
+  async stopAll(why: 'resync' | 'shutdown'): Promise<void> {
     await Promise.all([...this.containers.values()].map((container) => container.stop(why)));
+  }
+
+  /** The applications that a stop must wait for: those that run here, and those whose logs are pending. */
+  get unfinishedApplications(): readonly string[] {
+    return [...this.applications.keys(), ...this.logs.pending];
+  }
+
+  /**
+   * `cleanUpApplicationsOnNMShutDown`: ends all applications on this node, and waits until their logs are handled.
+   * Without log aggregation that takes hours, so the wait lasts until its limit.
+   */
+  async endApplications(): Promise<void> {
+    const { log, sys } = this.process;
+    const unfinished = () => `[${this.unfinishedApplications.join(', ')}]`;
+    const isDone = () => this.unfinishedApplications.length === 0;
+    this.isStopping = true;
+    if (isDone()) return;
+    log.info(LOGGER, `Applications still running : ${unfinished()}`);
+    log.info(LOGGER, 'Waiting for Applications to be Finished');
+    void this.stopAll('shutdown').then(() => this.clean([], this.runningApplications));
+    for (let waitedMs = 0; !isDone() && waitedMs < this.stopLimitMs; waitedMs += STOP_POLL_MS)
+      await sys.sleep(STOP_POLL_MS);
+    const late = `Done waiting for Applications to be Finished. Still alive: ${unfinished()}`;
+    log.info(LOGGER, isDone() ? 'All applications in FINISHED state' : late);
   }
 }

@@ -33,6 +33,8 @@ export class NodeStatusUpdater {
   private readonly tracker: Remote<ResourceTracker>;
   private readonly loop: DaemonLoop;
   private state = 'connecting';
+  /** Whether the ResourceManager has told this node to shut down. */
+  isDecommissioned = false;
 
   constructor(
     private readonly process: DaemonProcess,
@@ -113,8 +115,8 @@ export class NodeStatusUpdater {
     return healthReport === '' ? {} : { healthReport };
   }
 
-  private enter(state: 'connecting' | 'registered'): void {
-    if (state === this.state) return;
+  enter(state: 'connecting' | 'registered' | 'stopping'): void {
+    if (state === this.state || this.state === 'stopping') return;
     this.state = state;
     this.process.sys.state(state);
   }
@@ -132,7 +134,7 @@ export class NodeStatusUpdater {
     }
     if (isMutantOn(sys, 'kill-on-resync')) await this.containers.stopAll('resync');
     // The trace shows each registration, also if the node has never lost its connection.
-    this.state = 'connecting';
+    if (this.state !== 'stopping') this.state = 'connecting';
     await this.register();
   }
 
@@ -150,7 +152,13 @@ export class NodeStatusUpdater {
       'Received SHUTDOWN signal from Resourcemanager as part of heartbeat, hence shutting down.';
     log.warn(LOGGER, text);
     log.warn(LOGGER, `Message from ResourceManager: ${message}`);
+    this.isDecommissioned = true;
     return this.process.shutDown(0);
+  }
+
+  /** Ends the heartbeats, and leaves the node registered. */
+  stop(): void {
+    this.loop.stop();
   }
 
   /** Unregisters the node with a short time-out, because there may be no active ResourceManager. */

@@ -24,6 +24,7 @@ import { ContainerManager } from './container-manager.ts';
 import { DiskHealth } from './disk-health.ts';
 import { HealthScript } from './health-script.ts';
 import { logUploader } from './log-aggregation.ts';
+import { LogHandler } from './log-handler.ts';
 import { membership } from './membership.ts';
 import { type NodeIdentity, NodeStatusUpdater } from './node-status-updater.ts';
 import { startShuffleHandler } from './shuffle-handler.ts';
@@ -61,8 +62,9 @@ export const nodeManager = daemon({
   numbers: NUMBERS,
   logsPauses: true,
   summary: 'starts and watches the containers of its host, and reports them to the ResourceManager',
-  states: ['connecting', 'registered'],
-  standing: { connecting: 'seeks' },
+  states: ['connecting', 'registered', 'stopping'],
+  next: { connecting: ['registered', 'stopping'], registered: ['connecting', 'stopping'] },
+  standing: { connecting: 'seeks', stopping: 'seeks' },
   startup: { minMs: 900, maxMs: 1_500 },
   hooks: { 'mutant:kill-on-resync': MUTANTS['kill-on-resync'] },
   runsOn: (host) => host.conf['yarn-site.xml'] !== undefined && (isWorker(host) ?? true),
@@ -105,19 +107,27 @@ async function startNodeManager(process: DaemonProcess): Promise<object> {
     NM_HTTP_PORT: String(web.port),
   };
   const places = { disks, store, environment };
-  const containers = new ContainerManager(process, places, logUploader(process, nodeId, logs));
+  const logHandler = new LogHandler(process, logUploader(process, nodeId, logs));
+  const containers = new ContainerManager(process, places, logHandler);
   server.serve<ContainerManagementProtocol>(CONTAINER_MANAGEMENT_PROTOCOL, containers);
   const node: NodeIdentity = { nodeId, httpPort: web.port, resource: sizeOf(process) };
   const { resource } = node;
   const hostName = sys.host.name;
   const beans = nodeManagerBeans({ hostName, resource, containers, server, localizer });
-  startNodeWeb(process, { ...node, logs, beans, disks, script });
+  const webServer = startNodeWeb(process, { ...node, logs, beans, disks, script });
   const updater = new NodeStatusUpdater(process, node, containers, disks, script);
   const isSupervised = conf.read(yarnKeys['yarn.nodemanager.recovery.supervised']);
   process.beforeExit(async () => {
-    if (store && isSupervised) return;
-    await updater.unregister();
-    await containers.stopAll();
+    const isRecoverable = store !== undefined && isSupervised && !updater.isDecommissioned;
+    // Without applications, the process is gone before anyone could see this state.
+    if (containers.unfinishedApplications.length > 0) updater.enter('stopping');
+    if (isRecoverable) updater.stop();
+    else await updater.unregister();
+    webServer.stop();
+    if (!isRecoverable) await containers.endApplications();
+    server.stop();
+    // After a restart, the next process takes over the uploads, but this one still waits for its deletions.
+    if (!isRecoverable || !logHandler.aggregates) await logHandler.stop();
   });
   containers.recover();
   process.log.info('nodemanager.NodeStatusUpdaterImpl', `Node ID assigned is : ${nodeId}`);

@@ -1,0 +1,61 @@
+/** `LogHandler`: a node holds on to an application that has ended until its logs are uploaded, or due for deletion. */
+
+import { type HadoopProcess, SHUTDOWN_TIMEOUT_MS } from '../../hadoop-common/api.ts';
+import { yarnKeys } from '../keys/index.ts';
+import type { LogUploader } from './log-aggregation.ts';
+
+/** How long `NonAggregatingLogHandler` waits at a stop for the deletions that it has scheduled. */
+const DELETION_WAIT_MS = 10_000;
+
+export class LogHandler {
+  private readonly retainMs: number;
+  /** Application id -> its upload, while that runs. */
+  private readonly uploads = new Map<string, Promise<void>>();
+  /** Application id -> the monotonic time at which its logs expire. */
+  private readonly expiries = new Map<string, number>();
+
+  /** @param upload undefined without log aggregation */
+  constructor(
+    private readonly process: HadoopProcess,
+    private readonly upload: LogUploader | undefined,
+  ) {
+    this.retainMs = process.conf.read(yarnKeys['yarn.nodemanager.log.retain-seconds']) * 1_000;
+  }
+
+  get aggregates(): boolean {
+    return this.upload !== undefined;
+  }
+
+  applicationEnded(applicationId: string, user: string): void {
+    if (!this.upload) {
+      this.expiries.set(applicationId, this.nowMs + this.retainMs);
+      return;
+    }
+    const done = this.upload(applicationId, user).then(() => {
+      this.uploads.delete(applicationId);
+    });
+    this.uploads.set(applicationId, done);
+  }
+
+  /** The applications whose logs are still to be uploaded or deleted. */
+  get pending(): readonly string[] {
+    const retained = [...this.expiries].filter(([, expiryMs]) => expiryMs > this.nowMs);
+    return [...this.uploads.keys(), ...retained.map(([applicationId]) => applicationId)];
+  }
+
+  /** Waits for the uploads that run, or for the deletions that are scheduled. */
+  async stop(): Promise<void> {
+    const { sys } = this.process;
+    if (this.pending.length === 0) return;
+    if (this.upload) {
+      const uploaded = Promise.all(this.uploads.values()).then(() => {});
+      return sys.sleep(SHUTDOWN_TIMEOUT_MS, uploaded);
+    }
+    const lastExpiryMs = Math.max(...this.expiries.values());
+    await sys.sleep(Math.min(DELETION_WAIT_MS, lastExpiryMs - this.nowMs));
+  }
+
+  private get nowMs(): number {
+    return this.process.sys.clock.monotonic();
+  }
+}
