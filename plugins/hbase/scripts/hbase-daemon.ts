@@ -11,6 +11,7 @@ const USAGE =
 const POLL_MS = 1_000;
 /** `HBASE_RESTART_SLEEP` */
 const RESTART_MS = 3_000;
+const DEFAULT_STOP_TIMEOUT_S = 1_200;
 const PROGRAMS: Readonly<Record<string, string>> = {
   master: 'HMaster',
   regionserver: 'HRegionServer',
@@ -140,14 +141,26 @@ async function stop(daemon: Daemon): Promise<number> {
   } else {
     sys.stdout.write(`stopping ${command}`);
     sys.kill(pid, 'TERM');
-    while (livingPid(daemon) === pid) {
-      sys.stdout.write('.');
-      await sys.sleep(POLL_MS);
-    }
-    sys.print('');
+    await awaitEnd(daemon, pid);
   }
   if (sys.disk.exists(file)) sys.disk.remove(file);
   return 0;
+}
+
+/** `waitForProcessEnd`: kills a daemon that outlasts `HBASE_STOP_TIMEOUT`. */
+async function awaitEnd(daemon: Daemon, pid: number): Promise<void> {
+  const { sys, variables } = daemon.script;
+  const limitMs = Number(variables.get('HBASE_STOP_TIMEOUT') || DEFAULT_STOP_TIMEOUT_S) * 1_000;
+  for (let waitedMs = 0; livingPid(daemon) === pid; waitedMs += POLL_MS) {
+    if (waitedMs > limitMs) {
+      sys.stdout.write(`force stopping ${daemon.command} with kill -9 ${pid}`);
+      sys.kill(pid, 'KILL');
+      break;
+    }
+    sys.stdout.write('.');
+    await sys.sleep(POLL_MS);
+  }
+  sys.print('');
 }
 
 function livingPid({ script: { sys }, pid }: Daemon): number | undefined {
