@@ -55,7 +55,7 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   },
   'graceful_stop.sh moves the regions away and back, over a lossy link': {
     at: ['3 output'],
-    why: 'the real master gives no region to a RegionServer before its first report, so the first move back failed and RegionMover said so',
+    why: 'on both sides the first move back is stuck for a minute. The real RegionMover also prints its threads, the full name of the region and a stack trace',
   },
   'a follower that was briefly down catches up with a DIFF': {
     at: ['3 output'],

@@ -176,12 +176,25 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   'hbase.regionserver.msginterval': intMs(3_000, 'time between two reports to the master', {
     readBy: HBASE_SERVERS,
   }),
-  'hbase.balancer.period': intMs(300_000, 'time between two runs of the balancer', {
-    readBy: ['HMaster'],
-  }),
+  'hbase.balancer.period': intMs(
+    300_000,
+    'time between two runs of the balancer, and the limit of one run',
+    {
+      readBy: ['HMaster'],
+    },
+  ),
   'hbase.regions.slop': float(
     0.2,
     'deviation from the mean region count that the balancer tolerates',
+    {
+      onChange: rule.untried,
+      readBy: ['HMaster'],
+      reloadedBy: { HMaster: ANY_RELEASE },
+    },
+  ),
+  'hbase.master.balancer.stochastic.minCostNeedBalance': float(
+    0.025,
+    'weighted imbalance from which the balancer runs although all servers are within the slop',
     {
       onChange: rule.untried,
       readBy: ['HMaster'],

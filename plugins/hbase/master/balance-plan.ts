@@ -1,6 +1,11 @@
-/** Decides whether the balancer has work, and which regions it moves. Only region counts matter. */
+/** Decides whether the balancer has work, and which regions it moves. Only region counts matter, in total and by table. */
 
 import type { ServerName, TableName } from '../protocols/regions.ts';
+
+/** The default multipliers of `StochasticLoadBalancer`. */
+const WEIGHTS = { regionCount: 500, tableSkew: 35 };
+/** The sum of all its multipliers. Those of moves, locality, requests and sizes count with a cost of 0 here. */
+const ALL_WEIGHTS = 602;
 
 interface Region {
   readonly info: { readonly tableName: TableName };
@@ -18,9 +23,40 @@ export function imbalanceOf(
 ): 'idle' | 'sloppy' | undefined {
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
   if (least === 0 && most > 1) return 'idle';
-  const mean = counts.reduce((sum, count) => sum + count, 0) / counts.length;
+  const mean = sum(counts) / counts.length;
   const deviates = most > Math.ceil(mean * (1 + slop)) || least < Math.floor(mean * (1 - slop));
   return slop >= 0 && deviates ? 'sloppy' : undefined;
+}
+
+/** The weighted average imbalance, which `needsBalance` compares with `minCostNeedBalance`. */
+export function imbalanceCost(servers: readonly ServerLoad<Region>[]): number {
+  const byTable = new Map<TableName, number[]>();
+  for (const [at, { regions }] of servers.entries()) {
+    for (const { info } of regions) {
+      const counts = byTable.get(info.tableName) ?? servers.map(() => 0);
+      counts[at]! += 1;
+      byTable.set(info.tableName, counts);
+    }
+  }
+  const ofCounts = skewOf(servers.map(({ regions }) => regions.length));
+  const ofTables = sum([...byTable.values()].map(skewOf));
+  return (WEIGHTS.regionCount * ofCounts + WEIGHTS.tableSkew * ofTables) / ALL_WEIGHTS;
+}
+
+/** Rates a distribution from 0, for the most even one, to 1, for all regions on one server. */
+function skewOf(counts: readonly number[]): number {
+  const total = sum(counts);
+  if (total < 2 || counts.length < 2) return 0;
+  const mean = total / counts.length;
+  const spread = (values: readonly number[]) =>
+    Math.sqrt(sum(values.map((value) => (value - mean) * (value - mean))));
+  const best = spread(counts.map((_, at) => Math.floor((total + at) / counts.length)));
+  const worst = spread(counts.map((_, at) => (at === 0 ? total : 0)));
+  return Math.max(0, (spread(counts) - best) / (worst - best));
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
 }
 
 /** Moves regions from the fullest server to the emptiest, until their counts differ by at most one. */

@@ -19,6 +19,8 @@ const RETRY_MS = 1_000;
 export class ServerManager {
   dead: readonly ServerName[] = [];
   private readonly loads = new Map<ServerName, ServerLoad>();
+  /** The servers that have sent this master a report. The others may still be initializing. */
+  private readonly reported = new Set<ServerName>();
   /** All servers that this master has declared dead. */
   private readonly expired = new Set<ServerName>();
   /** The last load report of each dead server, kept until its WALs are split. */
@@ -53,8 +55,13 @@ export class ServerManager {
     return this.names;
   }
 
-  /** Returns the servers that regions may be assigned to: online and not decommissioned. */
+  /** `createDestinationServersList`: the servers that regions may be assigned to. */
   destinations(): readonly ServerName[] {
+    return this.inService().filter((name) => this.reported.has(name));
+  }
+
+  /** Returns the servers that are online and not decommissioned. */
+  inService(): readonly ServerName[] {
     const all = this.online();
     const draining = this.draining.list();
     return draining.length === 0 ? all : all.filter((name) => !draining.includes(name));
@@ -163,6 +170,7 @@ export class ServerManager {
     this.register(server);
     if (!this.isOnline(server)) return;
     if (load) this.setLoad(server, load);
+    this.reported.add(server);
     this.server.sys.observe('report-accepted', { server });
   }
 

@@ -139,7 +139,6 @@ export class HRegionServer {
         `Serving as ${serverName}, RpcServer on ${sys.host.name}/${sys.host.address}:${this.server.port}, ${session}`,
       );
       this.isOnline = true;
-      sys.state('online');
       void this.flushOldEdits();
       void this.quotas?.refresh();
       await this.heartbeat();
@@ -235,12 +234,19 @@ export class HRegionServer {
     server.serverName = given;
   }
 
-  /** Reports to the master periodically. Without a master, the server goes on serving while ZooKeeper answers. */
+  /**
+   * Reports to the master after each interval. The master assigns no region before the first report, so only then is
+   * the server ready. Without a master, the server goes on serving while ZooKeeper answers.
+   */
   private async heartbeat(): Promise<void> {
     const { sys, stopped } = this.server;
     const intervalMs = this.server.read('hbase.regionserver.msginterval');
+    let isReady = false;
+    await sys.sleep(intervalMs, stopped);
     while (!this.server.isStopping) {
       if (!(await this.report(intervalMs))) await this.askForMaster();
+      if (!isReady) sys.state('online');
+      isReady = true;
       await sys.sleep(intervalMs, stopped);
     }
   }

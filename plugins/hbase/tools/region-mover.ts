@@ -20,6 +20,16 @@ const LOG = 'util.RegionMover';
 /** `hbase.serverstart.wait.max` */
 const SERVER_WAIT_MS = 180_000;
 const POLL_MS = 500;
+const ACK_LOG = 'util.MoveWithAck';
+/** `hbase.move.wait.max` */
+const MOVE_WAIT_MS = 60_000;
+
+interface Move {
+  /** The encoded name. */
+  readonly region: string;
+  readonly from: ServerName;
+  readonly to: ServerName;
+}
 
 export const regionMover = defineTool({
   summary: 'Moves all regions off a RegionServer of HBase, or back to it',
@@ -94,9 +104,9 @@ class Mover {
     const plan = `Moving ${regions.length} regions from ${source} to ${targets.length} servers using 1 threads .Ack Mode: true`;
     log.info(LOG, regions.length === 0 ? 'No Regions to move....Quitting now' : plan);
     sys.disk.write(this.file, regions.map((name) => `${name}\n`).join(''));
-    for (const [at, region] of regions.entries())
-      await this.move(region, targets[at % targets.length]!);
-    return undefined;
+    return this.moveAll(
+      regions.map((region, at) => ({ region, from: source, to: targets[at % targets.length]! })),
+    );
   }
 
   async load(): Promise<string | undefined> {
@@ -111,8 +121,10 @@ class Mover {
           LOG,
           `Moving ${regions.length} regions to ${target} using 1 threads.Ack mode:true`,
         );
-        for (const region of regions) await this.move(region, target);
-        return undefined;
+        const meta = regions.filter((region) => region === META_REGION.encodedName);
+        const others = regions.filter((region) => region !== META_REGION.encodedName);
+        const problem = await this.moveAll(await this.movesTo(target, meta));
+        return problem ?? this.moveAll(await this.movesTo(target, others));
       }
       log.warn(LOG, `Server ${this.address} is not up yet, waiting`);
       await sys.sleep(POLL_MS);
@@ -141,15 +153,58 @@ class Mover {
       : hostsIn(readTextIfExists(sys, resolvePath(sys.cwd, path)) ?? '');
   }
 
-  /** Skips a region that has been split or deleted since its name was written to the file. */
-  private async move(region: string, destServerName: ServerName): Promise<void> {
+  /** Goes on after a region that is stuck, and fails at the end. */
+  private async moveAll(moves: readonly Move[]): Promise<string | undefined> {
     const { log } = this.tool;
-    try {
-      await this.connection.admin.ask((master) => master.moveRegion({ region, destServerName }));
-      log.info('util.MoveWithAck', `Moved Region ${region} to ${destServerName}`);
-    } catch (error) {
-      if (!isJava(error, HBASE_EXCEPTION.unknownRegion)) throw error;
-      log.warn(LOG, `Could not get server for Region:${region} moving on`);
+    let hasFailed = false;
+    for (const move of moves) {
+      try {
+        // The tool allows one wait for each region, so a single region has no time left for a retry.
+        if (!(await this.moveWithAck(move, moves.length > 1))) hasFailed = true;
+      } catch (error) {
+        if (!isJava(error, HBASE_EXCEPTION.unknownRegion)) throw error;
+        log.warn(LOG, `Could not get server for Region:${move.region} moving on`);
+      }
     }
+    if (!hasFailed) return undefined;
+    log.error(LOG, 'Was Not able to move region....Exiting Now');
+    return 'Could not move region Exception';
+  }
+
+  /** `MoveWithAck`: a move counts if the region has left its server, wherever the master has put it. */
+  private async moveWithAck({ region, from, to }: Move, mayRetry: boolean): Promise<boolean> {
+    const { sys, log } = this.tool;
+    const request = () =>
+      this.connection.admin.ask((master) => master.moveRegion({ region, destServerName: to }));
+    await request();
+    if ((await this.serverOf(region)) !== from) {
+      log.info(ACK_LOG, `Moved Region ${region} to ${to}`);
+      return true;
+    }
+    await sys.sleep(MOVE_WAIT_MS);
+    // Even if the retry succeeds, the real tool has no time left to notice.
+    if (mayRetry) await request();
+    const seconds = MOVE_WAIT_MS / 1_000;
+    log.error(ACK_LOG, `Region: ${region} stuck on ${from} for ${seconds} sec , newServer=${to}`);
+    return false;
+  }
+
+  /** Skips regions that are already there, or have been split or deleted since their names were written to the file. */
+  private async movesTo(to: ServerName, regions: readonly string[]): Promise<readonly Move[]> {
+    const { log } = this.tool;
+    const moves: Move[] = [];
+    for (const region of regions) {
+      const from = await this.serverOf(region);
+      if (from === undefined) log.warn(LOG, `Could not get server for Region:${region} moving on`);
+      else if (from === to) log.info(LOG, `Region ${region} is already on target server=${to}`);
+      else moves.push({ region, from, to });
+    }
+    return moves;
+  }
+
+  private async serverOf(region: string): Promise<ServerName | undefined> {
+    const { registry, locator } = this.connection;
+    if (region === META_REGION.encodedName) return registry.metaLocation();
+    return (await locator.byName(region))?.serverName;
   }
 }

@@ -21,14 +21,16 @@ import { type RegionNode, RegionStates } from './region-states.ts';
 import { RemoteTasks } from './remote-tasks.ts';
 
 /** The retry interval while no RegionServer is available for a region. */
-const NO_SERVER_MS = 1_000;
+const NO_SERVER_MS = 250;
+const RETRIES_PER_WARNING = 4;
 
 export class AssignmentManager {
   readonly states = new RegionStates();
   readonly metaRegion: RegionNode;
   readonly meta: RegionTable;
   readonly tasks: RemoteTasks;
-  private turn = 0;
+  /** The round-robin goes on after this server, also if servers have come or gone. */
+  private lastChosen: ServerName = '';
   private lastMetaServer: ServerName | undefined;
   /** Caches each region's encoded `info:regioninfo`, because every state change rewrites that column. */
   private readonly contents = new WeakMap<RegionInfo, Bytes>();
@@ -45,17 +47,29 @@ export class AssignmentManager {
 
   /** Picks a server for a region: its previous server, or else round-robin. Picks `from` only as a last resort. */
   async candidate(node: RegionNode, from?: ServerName): Promise<ServerName> {
-    const { sys, log } = this.server;
     for (;;) {
+      const servers = await this.awaitDestinations();
       const last = node.lastServer;
-      const servers = this.servers.destinations();
       if (last !== undefined && last !== from && servers.includes(last)) return last;
-      this.turn += 1;
-      const chosen = servers[this.turn % servers.length];
-      if (chosen !== undefined && (chosen !== from || servers.length === 1)) return chosen;
-      if (chosen !== undefined) continue;
+      const chosen = servers.find((name) => name > this.lastChosen) ?? servers[0]!;
+      this.lastChosen = chosen;
+      if (chosen !== from || servers.length === 1) return chosen;
+    }
+  }
+
+  /** Returns `target` if it may get regions. Otherwise any server can be drawn, even the one that the region has left. */
+  async targetOrRandom(target: ServerName): Promise<ServerName> {
+    const servers = await this.awaitDestinations();
+    return servers.includes(target) ? target : this.server.sys.random('assignment').pick(servers);
+  }
+
+  private async awaitDestinations(): Promise<readonly ServerName[]> {
+    const { sys, log } = this.server;
+    for (let retries = 0; ; retries++) {
+      const servers = this.servers.destinations();
+      if (servers.length > 0) return servers;
       const text = 'No servers available; cannot place 1 unassigned regions.';
-      log.warn('assignment.AssignmentManager', text);
+      if (retries % RETRIES_PER_WARNING === 0) log.warn('assignment.AssignmentManager', text);
       await sys.sleep(NO_SERVER_MS);
     }
   }

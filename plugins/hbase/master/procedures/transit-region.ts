@@ -136,6 +136,6 @@ function chooseServer(
 ): Promise<ServerName> | ServerName {
   const { state, server } = node;
   if (state === 'OPENING' && server !== undefined && servers.isOnline(server)) return server;
-  if (target !== undefined && servers.isOnline(target)) return target;
+  if (target !== undefined && servers.isOnline(target)) return assignment.targetOrRandom(target);
   return assignment.candidate(node, from);
 }
