@@ -79,7 +79,12 @@ export function findSinglePoints(
       needs === 'one'
         ? msg`[add-second] Add a second ${role}`
         : msg`[run-three-since] Run three ${role}s, since a majority must be left`;
-    const add = lost.length > 1 ? msg`[place-them-apart] Place them apart` : more;
+    // Several hosts are lost together only if they share a rack or a site.
+    const spread =
+      where.length > 1
+        ? msg`[spread-over-racks] Spread them over more racks or sites`
+        : msg`[place-them-apart] Place them on different hosts`;
+    const add = lost.length > 1 ? spread : more;
     return [render({ role, advice: msg`[so-no-key] ${what}, so no key helps. ${add}.` })];
   });
 }

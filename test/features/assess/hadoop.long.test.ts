@@ -142,7 +142,7 @@ conf: [./etc, { /etc/racks.txt: ./racks.txt }]
       '--no-advice',
     );
     expect(rows[0]?.singlePoints).toContain(
-      'elm and oak have 2 of the 3 JournalNodes, so no key helps. Place them apart.',
+      'elm and oak have 2 of the 3 JournalNodes, so no key helps. Spread them over more racks or sites.',
     );
   });
 

@@ -105,3 +105,11 @@ test.each([
   const names = pickRepresentativeHosts(hosts, (name) => name[0]).map(({ name }) => name);
   expect(names.join(' ')).toBe(picked);
 });
+
+test('daemons that already have their own hosts are to be spread over racks', () => {
+  const cluster = { name: 'three', hosts: ensemble(3, {}) } as Parameters<
+    typeof findSinglePoints
+  >[0];
+  const [point] = findSinglePoints(cluster, registry, (host) => host !== 'z3');
+  expect(point?.advice).toContain('Spread them over more racks or sites');
+});
