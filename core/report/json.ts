@@ -9,7 +9,8 @@ import type { Reporter, ReporterOptions, RunInfo, RunSummary, ScenarioReport } f
 
 export const JSON_SCHEMA_VERSION = 2;
 
-export interface JsonScenario extends Omit<ScenarioReport, 'failure' | 'earlyChecks' | 'watch'> {
+export interface JsonScenario
+  extends Omit<ScenarioReport, 'failure' | 'earlyChecks' | 'unvariedRestarts' | 'watch'> {
   readonly failure: (Failure & Pick<Failure['at'], 'file' | 'line' | 'column'>) | undefined;
 }
 

@@ -11,6 +11,9 @@ import type { SiteLatencies } from '../simulator/host/network/peers.ts';
 import type { RunAssumption } from './result.ts';
 import type { RESTART_POLICY_OPTIONS, SYSTEMD_OPTIONS } from './validate/sections.ts';
 
+/** For `restart-times`. A JVM starts in about 1 s on an idle machine, and took up to 8 s on a busy one. */
+export const REALISTIC_RESTART_TIME = '1s..10s';
+
 /** Microseconds of virtual time. */
 export type Micros = number;
 

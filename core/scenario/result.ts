@@ -50,6 +50,8 @@ export interface ScenarioResult {
   readonly exercised?: readonly string[];
   /** Only between a strict run and its verdict: the checks that a replay must watch. */
   readonly earlyChecks?: readonly EarlyCheck[];
+  /** Only between a run of a sweep and its verdict: the roles that restart in about the same time with every seed. */
+  readonly unvariedRestarts?: readonly string[];
   /** Only in a replay that watches early checks. */
   readonly watch?: WatchOutcome;
   /** Points at which the real software may behave differently, earliest first. Absent if none. */

@@ -79,6 +79,7 @@ export const STRICT_RULES = {
   'check/job-running': 'informs',
   'check/loss-excused': 'informs',
   'check/old-line': 'informs',
+  'check/same-restart-times': 'informs',
   'check/unknown-operations': 'informs',
 } as const satisfies Record<Extract<WarningCode, `check/${string}`>, RuleLevel> &
   Partial<Record<WarningCode | `${WarningCode}:${string}`, RuleLevel>>;

@@ -6,13 +6,14 @@ import type { Problem } from '../plugin/values/source.ts';
 import type { VacuousCheck } from './result.ts';
 import { failingLevel } from './strict-levels.ts';
 
-/** The notes that one round, cell or seed refutes for all others. */
-const EMPTY_CHECK_CODES: readonly string[] = [
+/** The notes that are given once for all rounds, cells and seeds, unless one of these refutes them. */
+const ALL_RUNS_CODES: readonly string[] = [
   'check/held-before-fault',
   'check/too-soon',
   'check/never-triggered',
   'check/nothing-to-check',
   'check/fault-never-fired',
+  'check/same-restart-times',
 ] satisfies WarningCode[];
 
 /** The notes about a check that may have come before a fault took effect. An excuse for one also covers the last. */
@@ -23,7 +24,7 @@ export const EARLY_CHECK_CODES = [
 ] as const satisfies WarningCode[];
 
 export function isAboutAllRuns(code: string | undefined): boolean {
-  return code !== undefined && EMPTY_CHECK_CODES.includes(code);
+  return code !== undefined && ALL_RUNS_CODES.includes(code);
 }
 
 export function noteKey({ code, at }: Pick<VacuousCheck, 'code' | 'at'>): string {

@@ -234,6 +234,11 @@ export const WARNINGS = {
       'it resolved {name} only from the DNS cache of its JVM, so the result may depend on the uptime',
     hint: 'Try other cache ages with `--seeds 1..10 --uptime 1m..10m`.',
   },
+  'check/same-restart-times': {
+    message:
+      'every seed restarted {roles} in about the same time, so a wait that is too short may go unnoticed',
+    hint: 'Give the cluster a range: `{setting}`.',
+  },
   'check/loss-excused': {
     message: 'it accepts a loss that the scenario asks for: {why}',
     hint: 'Check that the data you need still exists.',

@@ -12,6 +12,9 @@ import { collectMistakes } from '../annotations/mistakes.ts';
 import type { Execution } from './execute.ts';
 import type { PreparedRun } from './prepare.ts';
 
+/** A plugin's narrower range is only jitter. */
+const MIN_STARTUP_SPREAD_MS = 1_000;
+
 export function summarize(
   { scenario, options, runner, names, invariantNotes, startedAtMs }: PreparedRun,
   { outcome, evidence, histories, annotations }: Execution,
@@ -21,6 +24,7 @@ export function summarize(
   const { exercised } = runner.notes;
   const checkedMeasures = measures.checked;
   const hasOtherRuns = evidence.isSweep || Object.keys(scenario.cell).length > 0;
+  const unvariedRestarts = evidence.isSweep ? findUnvariedRestarts(scenario, runner) : [];
   return {
     ...blankResult(scenario, options),
     interrupted: evidence.wasInterrupted,
@@ -31,6 +35,7 @@ export function summarize(
     ],
     ...(hasOtherRuns && exercised.length > 0 && { exercised }),
     ...(runner.earlyChecks && { earlyChecks: runner.earlyChecks.found }),
+    ...(unvariedRestarts.length > 0 && { unvariedRestarts }),
     ...(runner.watch && { watch: runner.watch.outcome }),
     workloads: runner.workloads.results.map((result) => histories.addTo(result)),
     ...collectCappedTimes(annotations, registry, scenario),
@@ -47,6 +52,20 @@ export function summarize(
     virtualTimeMs: outcome.end / 1_000,
     wallTimeMs: performance.now() - startedAtMs,
   };
+}
+
+/** The restarted roles whose start-up time hardly depends on the seed. */
+function findUnvariedRestarts(
+  { cluster, cell }: ScenarioModel,
+  { supervisor, registry }: PreparedRun['runner'],
+): string[] {
+  return [...supervisor.restartedRoles].filter((role) => {
+    const given = cluster.restartTimes?.[role] ?? cluster.startup[role];
+    // A matrix may vary a fixed time.
+    if (given) return given.minMs === given.maxMs && Object.keys(cell).length === 0;
+    const own = registry.roles.get(role)?.definition.startup;
+    return !own || own.maxMs - own.minMs < MIN_STARTUP_SPREAD_MS;
+  });
 }
 
 function collectAssumptions({ cluster }: ScenarioModel): Pick<ScenarioResult, 'assumptions'> {

@@ -1,15 +1,22 @@
 /** The notes that depend on how a scenario is run, and not on what happened in the run. */
 
-import { warning } from '../../plugin/values/problem.ts';
+import { formatList, warning } from '../../plugin/values/problem.ts';
+import { REALISTIC_RESTART_TIME } from '../../scenario/cluster-model.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 import { monitoredChecks } from '../../scenario/monitors.ts';
 import type { ScenarioResult } from '../../scenario/result.ts';
 import { toNote } from '../../scenario/strict.ts';
 
+interface InvocationFacts {
+  readonly isSweep: boolean;
+  readonly isStrict: boolean;
+  readonly unvariedRestarts: readonly string[];
+}
+
 export function withNotesOfInvocation<R extends ScenarioResult>(
   result: R,
   scenario: ScenarioModel,
-  { isSweep, isStrict }: { readonly isSweep: boolean; readonly isStrict: boolean },
+  { isSweep, isStrict, unvariedRestarts }: InvocationFacts,
 ): R {
   const [limit] = isSweep ? [] : scenario.seedLimits;
   const notes = [
@@ -17,8 +24,15 @@ export function withNotesOfInvocation<R extends ScenarioResult>(
     ...(isStrict && checksNothing(scenario)
       ? [toNote('timeline', warning('check/no-checks', {}, scenario.at))]
       : []),
+    ...(isSweep && unvariedRestarts.length > 0 ? [restartNote(unvariedRestarts, scenario)] : []),
   ].filter(({ code }) => !scenario.silencedNotes?.includes(code!));
   return { ...result, vacuous: [...result.vacuous, ...notes] };
+}
+
+function restartNote(roles: readonly string[], { at }: ScenarioModel) {
+  const ranges = roles.map((role) => `${role}: ${REALISTIC_RESTART_TIME}`).join(', ');
+  const facts = { roles: formatList(roles), setting: `restart-times: { ${ranges} }` };
+  return toNote('restart-times', warning('check/same-restart-times', facts, at));
 }
 
 /** Whether the timeline has steps, but nothing is checked from its first fault on. */

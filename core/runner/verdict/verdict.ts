@@ -116,7 +116,7 @@ export async function settleNotes(
 ): Promise<ScenarioResult> {
   const isStrict = strictLevel !== undefined;
   const applies = (rule: StrictRule) => isStrict && failingLevel({ rule }) <= strictLevel;
-  let { earlyChecks = [], ...result } = executed;
+  let { earlyChecks = [], unvariedRestarts = [], ...result } = executed;
   if (isStrict && result.passed && needsReplay(result, earlyChecks)) {
     if (result.realProcesses) result = withRealProcesses(result, earlyChecks, scenario);
     else if (mayReplay?.() === false) result = withoutReplay(result, earlyChecks, scenario);
@@ -133,7 +133,11 @@ export async function settleNotes(
   }
   // Below this level, the caveat says the same.
   if (applies(KNOWN_BUG)) result = withKnownBugsNoted(result, scenario);
-  return withNotesOfInvocation(result, scenario, { isSweep, isStrict: isStrict && !isPartial });
+  return withNotesOfInvocation(result, scenario, {
+    isSweep,
+    isStrict: isStrict && !isPartial,
+    unvariedRestarts,
+  });
 }
 
 export interface RunPlace {

@@ -12,6 +12,7 @@ import type { Members } from '../view/members.ts';
 import type { ViewSources } from '../view/step-view.ts';
 import { type Commands, PATIENCE_US, type TypedCommand, untilExitOrPrompt } from './commands.ts';
 import { ContainerRestarts, restartPolicyOf } from './container-restarts.ts';
+import { watchRestartedRoles } from './restarted-roles.ts';
 import { type Shutdowns, STOP_TIMEOUT_US } from './shutdowns.ts';
 import { hasUnit } from './systemd-units.ts';
 
@@ -53,6 +54,8 @@ export class Supervisor {
   private readonly enabled = new Map<string, boolean>();
   /** By `m1 NameNode`. */
   private readonly containers = new Map<string, ContainerRestarts>();
+  /** The roles that have started again. Empty if the run cannot set how long that takes. */
+  restartedRoles: ReadonlySet<string> = new Set();
   private isHealing = false;
   private systemd: Systemd | undefined;
 
@@ -73,6 +76,7 @@ export class Supervisor {
       for (const { name } of scenario.cluster.hosts)
         timeline.send(name, { verb: 'startup', program, ...time });
     }
+    if (mode.appliesRestartTimes) this.restartedRoles = watchRestartedRoles(this.context);
     timeline.on(EVENT_KIND.exited, (record) => this.ended(record));
     this.members.onReturn = (host, role) => {
       if (this.isHealing) this.start(host, (name) => name === role);

@@ -691,6 +691,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '它仅靠 JVM 的 DNS 缓存才解析出 {name}，因此结果可能取决于集群已运行的时长',
     '请用 `--seeds 1..10 --uptime 1m..10m` 尝试不同的缓存时间点。',
   ],
+  'check/same-restart-times': [
+    '每个种子重启 {roles} 的耗时都差不多，因此过短的等待可能不会被发现',
+    '请给集群设置一个范围：`{setting}`。',
+  ],
   'check/loss-excused': ['它接受了场景自己要求的丢失：{why}', '请检查所需的数据是否还在。'],
   'check/no-operations': [
     '`{measure}` 为 0，只是因为 `{workload}` 没有可计入的操作',
