@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { parse } from 'yaml';
 import { QuorateError } from '../core/base/errors/quorate-error.ts';
 import { unique } from '../core/base/util/lists.ts';
 import { BUILT_IN_PLUGINS } from '../core/plugin/loading/registry.ts';
@@ -16,10 +17,13 @@ import {
   describeAssumption,
   formatHostTable,
   formatProjectFile,
+  formatRestartTimes,
   type ImportedCluster,
   importCluster,
   isStandIn,
   isUrl,
+  unmeasuredRoles,
+  withRestartTimes,
 } from '../features/import/index.ts';
 import { loadProject } from '../features/import/load-project.ts';
 import { STARTER_SCENARIO_FILE, starterScenarios } from '../features/trials/starter-scenario.ts';
@@ -93,8 +97,13 @@ export async function initCommand(
     printSaveCommands(imported);
     files.delete('first.yaml');
     // No later command may depend on a running cluster, so its files are saved.
-    if (isUrl(imported.path)) for (const [path, text] of imported.files) files.set(path, text);
-    else files.set(CLUSTER_FILE, formatProjectFile(imported));
+    if (isUrl(imported.path)) {
+      for (const [path, text] of imported.files) files.set(path, text);
+      files.set(
+        CLUSTER_FILE,
+        withRestartTimes(files.get(CLUSTER_FILE)!, unmeasuredRoles(imported)),
+      );
+    } else files.set(CLUSTER_FILE, formatProjectFile(imported));
     const { warnings, loaded } = await loadProject([CLUSTER_FILE], {
       cwd: resolve(into),
       texts: imported.files,
@@ -185,7 +194,10 @@ function clusterName(text = 'zookeeper'): string {
 
 function projectFiles(cluster: string, words: readonly Replacement[]): Map<string, string> {
   const files = templateFiles('project', words);
-  files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + namedClusterText(NAME_PREFIX + cluster));
+  const named = namedClusterText(NAME_PREFIX + cluster)!;
+  const hosts: Record<string, { roles?: string[] }> = parse(named).hosts;
+  const roles = unique(Object.values(hosts).flatMap(({ roles = [] }) => roles));
+  files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + named + formatRestartTimes(roles));
   const first = templateFiles('first', words).get(`${cluster}.yaml`);
   files.set('first.yaml', files.get('first.yaml') + first!);
   return files;

@@ -9,6 +9,7 @@ import type { Versions } from '../../core/plugin/declarations/releases.ts';
 import type { RestartPolicy } from '../../core/scenario/cluster-model.ts';
 import { CLUSTER_FILE, type ImportedCluster } from './imported.ts';
 import type { ConfLayer } from './layers.ts';
+import { formatRestartTimes, unmeasuredRoles } from './restart-times.ts';
 
 const NO_WRAPPING = { lineWidth: 0, aliasDuplicateObjects: false };
 
@@ -52,7 +53,8 @@ ${indented(hosts.map(hostText).join(''))}${confText(conf)}${without.length > 0 ?
 }
 
 /** The empty entries of the hosts and the comments show what can be corrected. */
-export function formatProjectFile({ path, into, hosts, assumed }: ImportedCluster): string {
+export function formatProjectFile(imported: ImportedCluster): string {
+  const { path, into, hosts, assumed } = imported;
   const entries = hosts.map(({ name, daemons }) => {
     const guessed = daemons.flatMap(({ role, isGuessed }) => (isGuessed ? role : []));
     const remark = guessed.length > 0 ? `guessed: ${guessed.join(', ')}` : undefined;
@@ -70,7 +72,7 @@ ${settled.join('')}`;
 # Every command reimports the source and then applies the corrections in this file.
 # \`npx quorate explain ${CLUSTER_FILE}\` shows the result.
 source: ${flow(relativeReference(into, resolve(path)))}
-# A host takes \`rack\`, \`site\`, \`ip\` and \`daemons\`, or is \`removed\`. An empty entry changes nothing.
+${formatRestartTimes(unmeasuredRoles(imported))}# A host takes \`rack\`, \`site\`, \`ip\` and \`daemons\`, or is \`removed\`. An empty entry changes nothing.
 hosts:
 ${indented(entries.join(''))}${open.length > 0 ? doubts : ''}`;
 }
@@ -88,7 +90,7 @@ function restartTimesText({ startTimes = {} }: ClusterEntries): string {
   const times = Object.entries(startTimes).map(([role, ms]) => [role, `${ms}ms`]);
   if (times.length === 0) return '';
   return (
-    comment('How long the most recent startup took.') +
+    comment('A single value is how long the most recent startup took.') +
     stringify({ 'restart-times': Object.fromEntries(times) })
   );
 }

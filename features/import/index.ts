@@ -35,5 +35,6 @@ export {
   type ScriptRacks,
   unrackedDaemons,
 } from './racks.ts';
+export { formatRestartTimes, unmeasuredRoles, withRestartTimes } from './restart-times.ts';
 export { interpolate } from './sources/env-file.ts';
 export { assumedNames, isStandIn, servicesOf, standInsNamedIn, standInsOf } from './stand-ins.ts';

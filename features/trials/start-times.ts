@@ -1,10 +1,13 @@
 /** Restart times of daemons. The user supplies them, since they depend on the amount of data. */
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { groupBy } from '../../core/base/util/lists.ts';
 import { formatDuration } from '../../core/plugin/values/duration.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import { roundDuration } from '../../core/report/document/wording.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
+
+const ROLE_LIST = new Intl.ListFormat('en-GB');
 
 /** Each role's restart time, in milliseconds. */
 export type StartTimes = Readonly<Record<string, number>>;
@@ -32,7 +35,9 @@ export function formatStartTimes(times: StartTimes): Readonly<Record<string, str
 
 /** Describes the assumed restart times. `remark` is added if any time was given. */
 export function describeStartTimes(times: StartTimes, remark = ''): string {
-  const given = Object.entries(times).map(([role, ms]) => `${roundDuration(ms)} for ${role}`);
+  const given = groupBy(Object.entries(times), ([, ms]) => String(ms)).map(
+    (same) => `${roundDuration(same[0]![1])} for ${ROLE_LIST.format(same.map(([role]) => role))}`,
+  );
   if (given.length === 0)
     return 'Daemons start in seconds, as with little data. `--startup ROLE=10m` sets a longer time.';
   return `A restart takes ${given.join(', ')}, and seconds for other daemons.${remark}`;

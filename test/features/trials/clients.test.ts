@@ -323,6 +323,7 @@ test("start times of the command line win over the cluster's, and must name a ro
     'A restart takes 60 s for Desk, 2 s for Store, and seconds for other daemons. More.',
   );
   expect(describeStartTimes(times)).toMatch(/daemons\.$/);
+  expect(describeStartTimes({ Desk: 2_000, Store: 2_000 })).toContain('2 s for Desk and Store,');
   expect(describeStartTimes({})).toMatch(/^Daemons start in seconds/);
   expect(() => resolveStartTimes(model, { Dusk: 1 })).toThrow(/Dusk/);
 });
