@@ -15,7 +15,7 @@ const USAGE = `Usage: Master [opts] start|stop|clear
  clear  remove the znode that a dead master has left`;
 
 const NO_SHUTDOWN =
-  'To shutdown the master run hbase-daemon.sh stop master or send a kill signal to the HMaster pid, and to shutdown HBase Cluster run stop-hbase.sh or hbase master stop --shutDownCluster';
+  'To shutdown the master run hbase-daemon.sh stop master or send a kill signal to the HMaster pid, and to stop HBase Cluster run "stop-hbase.sh" or "hbase master stop --shutDownCluster"';
 
 const POLL_MS = 1_000;
 
