@@ -85,7 +85,7 @@ stop_daemon() {
 }
 
 getconf() {
-  "${JAVA[@]}" -Dhadoop.root.logger=OFF,console org.apache.hadoop.hdfs.tools.GetConf "$@" 2>/dev/null
+  "${JAVA[@]}" -Dproc_getconf -Dhadoop.root.logger=OFF,console org.apache.hadoop.hdfs.tools.GetConf "$@" 2>/dev/null
 }
 
 workers() { sed 's/#.*//' "$HADOOP_CONF_DIR/workers"; }

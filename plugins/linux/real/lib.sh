@@ -17,10 +17,10 @@ use_software() {
 
 # detach OUTPUT COMMAND...: starts a daemon and prints its pid. Its exit code is left for the agent.
 detach() {
-  local output=$1
-  shift
-  setsid bash -c '"$@" >>"$0" 2>&1 & echo $!; exec >/dev/null; wait $!; echo $? >/quorate/run/exits/$!' \
-    "$output" "$@" </dev/null 2>/dev/null &
+  # The command is passed in a variable, or `pgrep -f` would find the waiting shell beside the daemon.
+  DETACHED=${*@Q} setsid bash -c 'eval "set -- $DETACHED"; unset DETACHED; output=$1; shift
+    "$@" >>"$output" 2>&1 & echo $!; exec >/dev/null; wait $!; echo $? >/quorate/run/exits/$!' \
+    </dev/null 2>/dev/null &
 }
 
 # spare FILE...: keeps new logs off a disk that may fill up, since the states of daemons are read from them.
