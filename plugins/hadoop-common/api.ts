@@ -107,6 +107,7 @@ export { runEnvFile } from './scripts/env-files.ts';
 export { deprecatedScript } from './scripts/former-script.ts';
 export { type HadoopScript, runChild } from './scripts/hadoop-config.ts';
 export { hadoopScript } from './scripts/hadoop-script.ts';
+export { javaVariables } from './scripts/java-variables.ts';
 export { ScriptVariables } from './scripts/script-variables.ts';
 export * from './scripts/start-script.ts';
 export * from './scripts/subcommands.ts';

@@ -62,6 +62,7 @@ export interface ShellTerminal {
 
 export interface StartOptions {
   readonly java?: readonly string[] | undefined;
+  readonly mainClass?: string | undefined;
   readonly ppid: number;
   /** Default: `root`. */
   readonly user?: string;

@@ -364,6 +364,11 @@ export class ProcessSystem implements System {
     if (!this.process.alive) throw PROCESS_ENDED;
   }
 
+  setJavaCommand(java: readonly string[]): void {
+    this.guard('setJavaCommand');
+    this.process.java ??= java;
+  }
+
   processes(): ProcessInfo[] {
     this.guard('processes');
     return this.machine.table.list();
@@ -430,6 +435,7 @@ export class ProcessSystem implements System {
       env: options.env ?? this.env,
       cwd: options.cwd ?? this.cwd,
       java: options.java,
+      mainClass: options.mainClass,
       streams: childStreams(machine, process, this.streams, options),
     });
     child.missing = options.missing ?? process.missing;

@@ -47,6 +47,8 @@ export class ProcessTable implements HostProcesses {
     const { ppid, user = ROOT } = options;
     const process = new Process(this.nextPid++, ppid, program, argv, user);
     process.java = options.java;
+    process.mainClass = options.mainClass;
+    process.startedMicros = machine.lane.now;
     for (const hook of this.hooks.get(name) ?? []) process.setHook(hook, true);
     this.living.set(process.pid, process);
     const { jvm, kind } = program;
@@ -172,9 +174,11 @@ export class ProcessTable implements HostProcesses {
 
   list(): ProcessInfo[] {
     return [...this.living.values()].map((process) => {
-      const { pid, ppid, program, argv, java, stopped, user } = process;
+      const { pid, ppid, program, argv, java, mainClass, stopped, user } = process;
       const { name, jvm } = program;
-      return { pid, ppid, program: name, jvm, argv, stopped, user, ...(java && { java }) };
+      const elapsedMs = (this.machine.lane.now - process.startedMicros) / 1_000;
+      const ofJava = { ...(java && { java }), ...(mainClass && { mainClass }) };
+      return { pid, ppid, program: name, jvm, argv, elapsedMs, stopped, user, ...ofJava };
     });
   }
 

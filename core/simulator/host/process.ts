@@ -50,6 +50,8 @@ export interface HeldSocket {
 
 export class Process {
   java: readonly string[] | undefined;
+  mainClass: string | undefined;
+  startedMicros = 0;
   dnsCache: JavaDnsCache | undefined;
   /** Name in reports: `QuorumPeerMain (pid 1203)`. */
   readonly title: string;

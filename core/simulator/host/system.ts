@@ -413,6 +413,10 @@ export interface ProcessInfo {
   readonly argv: readonly string[];
   /** `java` and its options, if the process was started with them. */
   readonly java?: readonly string[];
+  /** The class that follows `java`, if it is not `argv[0]`. */
+  readonly mainClass?: string;
+  /** The time since the process was started. */
+  readonly elapsedMs: number;
   /** True while the process is suspended by SIGSTOP. */
   readonly stopped: boolean;
   /** The user that the process runs as. */
@@ -482,6 +486,8 @@ export interface SpawnOptions {
    * for some system properties.
    */
   readonly java?: readonly string[];
+  /** With `java`: the class that `ps` and `jps` show in place of `argv[0]`. */
+  readonly mainClass?: string;
   /** The child survives its parent and its terminal (`nohup … &`, setsid). */
   readonly detached?: boolean;
   /** While the child lives, it gets all signals for its parent, also SIGKILL, as after `exec`. */
@@ -639,6 +645,8 @@ export interface System {
   pipe(): Pipe;
   /** @throws SystemError ESRCH */
   kill(pid: number, signal: Signal): void;
+  /** For a program that stands for both a script and its JVM: sets {@link SpawnOptions.java}, unless its parent has. */
+  setJavaCommand(java: readonly string[]): void;
   /** The processes of this host. */
   processes(): ProcessInfo[];
 }

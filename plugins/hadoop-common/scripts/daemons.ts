@@ -73,12 +73,15 @@ async function start(call: JavaCall, files: DaemonFiles): Promise<number> {
   const { sys } = call.script;
   await rotate(sys, files.out);
   succeeds(() => sys.disk.append(files.out, ''));
-  const child = launch(call, {
-    stdin: 'null',
-    stdout: { file: files.log, append: true },
-    stderr: 'stdout',
-    detached: true,
-  });
+  const child = launch(
+    { ...call, logFile: files.log },
+    {
+      stdin: 'null',
+      stdout: { file: files.log, append: true },
+      stderr: 'stdout',
+      detached: true,
+    },
+  );
   if (!child) return NOT_MODELLED;
   await sys.sleep(FORK_PAUSE_MS);
   writePid(call, files.pid, child);

@@ -69,8 +69,10 @@ async function run(sys: System, spec: ScriptSpec): Promise<number> {
     complain(sys, `ERROR: ${name} is not COMMAND nor fully qualified CLASSNAME.`);
     return usage(1);
   }
-  const call = { script, name, javaClass, args: chosen?.passesName ? [name, ...args] : args };
-  return chosen?.daemon ? handleDaemon(call) : runJava(call);
+  const isDaemon = chosen?.daemon === true;
+  const ofClass = chosen?.passesName ? [name, ...args] : args;
+  const call = { script, name, javaClass, args: ofClass, isDaemon };
+  return isDaemon ? handleDaemon(call) : runJava(call);
 }
 
 async function runReplacement(

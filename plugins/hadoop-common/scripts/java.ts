@@ -2,7 +2,9 @@
 
 import { type Child, type SpawnOptions, SystemError } from '../../../core/plugin/index.ts';
 import { recordRefusal } from '../../../core/plugin/internal.ts';
+import { launchOptions } from '../../../core/stdlib/java/index.ts';
 import { complain, type HadoopScript } from './hadoop-config.ts';
+import { javaVariables } from './java-variables.ts';
 import { programOf } from './subcommands.ts';
 
 export interface JavaCall {
@@ -11,6 +13,10 @@ export interface JavaCall {
   readonly javaClass: string;
   /** The arguments after the subcommand: `-format`. */
   readonly args: readonly string[];
+  /** Whether the subcommand supports `--daemon`. The others are clients. */
+  readonly isDaemon: boolean;
+  /** The log of a daemon in the background. */
+  readonly logFile?: string;
 }
 
 /** Spawns the simulated program for a Java class. If there is none, prints an error and returns undefined. */
@@ -18,7 +24,7 @@ export function launch(call: JavaCall, options: SpawnOptions): Child | undefined
   const { script, name, javaClass, args } = call;
   const env = script.variables.environment();
   try {
-    const java = ['java', `-Dproc_${name}`, '-Djava.net.preferIPv4Stack=true', ...ownOptions(call)];
+    const java = javaCommand(call);
     const argv = [javaClass, ...args];
     return script.sys.spawnProgram(programOf(javaClass), argv, { ...options, env, java });
   } catch (error) {
@@ -29,14 +35,29 @@ export function launch(call: JavaCall, options: SpawnOptions): Child | undefined
   }
 }
 
-/** Returns the JVM options that `ps -ef` shows: Hadoop's defaults plus `*_OPTS` (`hadoop_subcommand_opts`). */
-function ownOptions({ script, name }: JavaCall): readonly string[] {
-  const own = [script.name, 'hadoop'].map((program) => `${program}_${name}_OPTS`.toUpperCase());
-  const given = ['HADOOP_OPTS', ...own].flatMap(
-    (name) => script.variables.get(name).match(/\S+/g) ?? [],
-  );
-  const usual = [`home.dir=${script.home}`, 'id.str=root', 'policy.file=hadoop-policy.xml'];
-  return [...given, ...usual.map((property) => `-Dhadoop.${property}`)];
+/** The command line up to the main class (`hadoop_finalize`, `hadoop_java_exec`). */
+function javaCommand({ script, name, isDaemon, logFile }: JavaCall): readonly string[] {
+  const { variables } = script;
+  const { options, ...heap } = javaVariables(`${script.name} ${name}`);
+  const ofClient = isDaemon ? [] : [['HADOOP_CLIENT_OPTS']];
+  const { words } = launchOptions({ ...heap, options: [...options, ...ofClient] }, variables);
+  const usual = Object.entries({
+    'hadoop.log.dir': variables.get('HADOOP_LOG_DIR'),
+    'hadoop.log.file': logFile?.split('/').at(-1) ?? variables.get('HADOOP_LOGFILE'),
+    'hadoop.home.dir': script.home,
+    'hadoop.id.str': variables.get('HADOOP_IDENT_STRING'),
+    'hadoop.root.logger': logFile
+      ? `${variables.get('HADOOP_LOGLEVEL')},RFA`
+      : variables.get('HADOOP_ROOT_LOGGER'),
+    'hadoop.policy.file': 'hadoop-policy.xml',
+  }).filter(([property]) => !words.some((word) => word.includes(property)));
+  return [
+    `${variables.get('JAVA_HOME')}/bin/java`,
+    `-Dproc_${name}`,
+    '-Djava.net.preferIPv4Stack=true',
+    ...words,
+    ...usual.map(([property, value]) => `-D${property}=${value}`),
+  ];
 }
 
 /** Exit code for commands that work in real Hadoop but are not modelled. */

@@ -5,6 +5,7 @@
 
 import { refuse } from '../../../core/plugin/internal.ts';
 import { type HBaseScriptContext, hbaseScript, readTextIfExists } from './environment.ts';
+import { javaOf } from './java.ts';
 
 const USAGE =
   'Usage: hbase-daemon.sh [--config <conf-dir>] (start|stop|restart|foreground_start) <hbase-command> <args...>';
@@ -95,7 +96,9 @@ async function foreground(daemon: Daemon): Promise<number> {
   const env = variables.environment();
   env.set('HBASE_ZNODE_FILE', znode);
   const program = PROGRAMS[command] ?? '';
-  const child = sys.spawnProgram(program, [program, ...args, 'start'], {
+  const call = { command, args: [...args, 'start'], logFile: log };
+  const child = sys.spawnProgram(program, [program, ...call.args], {
+    ...javaOf(daemon.script, call, program),
     env,
     stdout: { file: log, append: true },
     stderr: 'stdout',
@@ -111,14 +114,17 @@ async function foreground(daemon: Daemon): Promise<number> {
 
 /** Deletes the pid file, and the znode of the daemon if it has left one. */
 async function cleanAfterRun(
-  { script: { sys }, command, pid, znode }: Daemon,
+  { script, command, pid, znode }: Daemon,
   env: ReadonlyMap<string, string>,
 ): Promise<void> {
+  const { sys } = script;
   if (sys.disk.exists(pid)) sys.disk.remove(pid);
   const path = readTextIfExists(sys, znode);
   if (path === undefined) return;
   const args = command === 'master' ? ['clear'] : ['delete', path];
-  const child = sys.spawnProgram('HMasterCommandLine', ['HMasterCommandLine', ...args], {
+  const program = 'HMasterCommandLine';
+  const child = sys.spawnProgram(program, [program, ...args], {
+    ...javaOf(script, { command: command === 'master' ? command : 'zkcli', args }, program),
     env,
     stdout: 'null',
     stderr: 'null',

@@ -7,6 +7,7 @@ import { tools } from '../tools/index.ts';
 import { quorumOf } from '../zookeeper/zk-watcher.ts';
 import { VERSION_INFO } from '../zookeeper/znode-contents.ts';
 import { type HBaseScriptContext, hbaseScript, loadScriptConfiguration } from './environment.ts';
+import { javaOf } from './java.ts';
 
 interface Command {
   readonly about: string;
@@ -116,13 +117,17 @@ function snapshotTool(script: HBaseScriptContext, [name = '', ...args]: readonly
 
 /** Runs the program as a child that takes the script's signals, as after the real script's `exec`. */
 async function runProgram(
-  { sys, variables }: HBaseScriptContext,
+  script: HBaseScriptContext,
   program: string,
   args: readonly string[],
 ): Promise<number> {
+  const { sys, variables } = script;
   try {
-    const env = variables.environment();
-    const child = sys.spawnProgram(program, [program, ...args], { env, takesSignals: true });
+    const child = sys.spawnProgram(program, [program, ...args], {
+      ...javaOf(script, { command: script.args[0]!, args }, program),
+      env: variables.environment(),
+      takesSignals: true,
+    });
     return (await child.exited).code;
   } catch (error) {
     if (!(error instanceof SystemError) || error.code !== 'ENOEXEC') throw error;

@@ -3,7 +3,10 @@
 import type { ProcessInfo } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
-import { MAIN_CLASSES, sortedProcesses } from '../lib/process-table.ts';
+import { isJava, type JavaCommand, javaCommandOf, sortedProcesses } from '../lib/process-table.ts';
+
+const JPS_CLASS = 'jdk.jcmd/sun.tools.jps.Jps';
+const CLASS_PATH_OPTIONS = ['-cp', '-classpath'];
 
 export const jps = command({
   name: 'jps',
@@ -14,44 +17,38 @@ export const jps = command({
   options: { flags: 'qmlv' },
   main(sys, options) {
     if (options.operands.length > 0) throw new NotModelled('another host');
-    const processes = sortedProcesses(sys).filter(({ jvm, user }) => {
-      return jvm && (user === sys.user || sys.user === 'root');
-    });
+    const processes = sortedProcesses(sys).filter(
+      (info) => isJava(info) && (info.user === sys.user || sys.user === 'root'),
+    );
     for (const process of processes) {
       const { pid } = process;
-      const call = readCall(process, pid === sys.pid);
+      const { java, mainClass, args } = javaCommandOf(process) ?? commandInArguments(process);
+      const className = pid === sys.pid ? JPS_CLASS : mainClass;
       const words = [String(pid)];
       if (!options.has('q')) {
-        words.push(options.has('l') ? call.className : call.name);
-        if (options.has('m')) words.push(...call.arguments);
-        if (options.has('v')) words.push(...call.javaOptions);
+        words.push(options.has('l') ? className : className.slice(className.lastIndexOf('.') + 1));
+        if (options.has('m')) words.push(...args);
+        if (options.has('v')) words.push(...optionsOfJvm(java));
       }
       sys.print(words.join(' '));
     }
   },
 });
 
-interface JavaCall {
-  /** The class name without its package. */
-  readonly name: string;
-  readonly className: string;
-  readonly arguments: readonly string[];
-  readonly javaOptions: readonly string[];
-}
-
-/** Finds the main class in a command line such as `java -Xmx… org.example.Main args…`. */
-function readCall({ program, argv }: ProcessInfo, isSelf: boolean): JavaCall {
-  const known = isSelf ? 'jdk.jcmd/sun.tools.jps.Jps' : MAIN_CLASSES[program];
-  if (known) {
-    const name = known.slice(known.lastIndexOf('.') + 1);
-    return { name, className: known, arguments: argv.slice(1), javaOptions: [] };
-  }
+/** For a user's role: finds the main class in arguments such as `Main -Xmx… org.example.Main args…`. */
+function commandInArguments({ program, argv }: ProcessInfo): JavaCommand {
   const named = argv.findIndex((word) => word.endsWith(`.${program}`));
   const main = named < 0 ? argv.indexOf(program) : named;
+  const options = argv.slice(1, Math.max(1, main)).filter((word) => word.startsWith('-'));
   return {
-    name: program,
-    className: argv[main] ?? program,
-    arguments: argv.slice(Math.max(0, main) + 1),
-    javaOptions: argv.slice(1, Math.max(1, main)).filter((word) => word.startsWith('-')),
+    java: ['java', ...options],
+    mainClass: argv[main] ?? program,
+    args: argv.slice(Math.max(0, main) + 1),
   };
+}
+
+/** The launcher keeps the class path to itself. */
+function optionsOfJvm([, ...words]: readonly string[]): string[] {
+  const isClassPathOption = (word = '') => CLASS_PATH_OPTIONS.includes(word);
+  return words.filter((word, at) => !isClassPathOption(word) && !isClassPathOption(words[at - 1]));
 }

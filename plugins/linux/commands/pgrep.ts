@@ -1,39 +1,69 @@
 /** pgrep and pkill: list or signal processes by name, or with -f by their command line. */
 
 import type { ProcessInfo, System } from '../../../core/plugin/index.ts';
+import { accountOf } from '../lib/accounts.ts';
 import { command, rawCommand } from '../lib/command.ts';
 import { CommandError, NotModelled } from '../lib/errors.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 import { translateRegex } from '../lib/posix-regex.ts';
-import { commandLines, commandName, sortedProcesses } from '../lib/process-table.ts';
+import {
+  commandLine,
+  commandLines,
+  commandName,
+  listedItems,
+  sortedProcesses,
+} from '../lib/process-table.ts';
 import { parseSignal, SIGNAL_OPTION } from '../lib/signals.ts';
+
+const USAGE_CODE = 2;
+
+/** The options with which both commands select processes. */
+const SELECTION = {
+  flags: 'fxino',
+  values: 'uUP',
+  long: { full: 'f', exact: 'x', 'ignore-case': 'i', newest: 'n', oldest: 'o', parent: 'P' },
+  usageCode: USAGE_CODE,
+};
 
 export const pgrep = command({
   name: 'pgrep',
-  summary: 'Finds processes by name',
-  usage: 'pgrep [-fxlc] PATTERN',
-  options: { flags: 'fxlc', usageCode: 2 },
+  summary: 'Finds processes by name, command line or user',
+  usage: 'pgrep [-fxino] [-alc] [-d TEXT] [-u USER] [-P PID] [PATTERN]',
+  options: {
+    ...SELECTION,
+    flags: `${SELECTION.flags}alc`,
+    values: `${SELECTION.values}d`,
+    long: { ...SELECTION.long, 'list-full': 'a', 'list-name': 'l', count: 'c', delimiter: 'd' },
+  },
   main(sys, options) {
     const found = searchProcesses(sys, 'pgrep', options);
+    const entries = found.map((info) => entryOf(info, options));
     if (options.has('c')) sys.print(String(found.length));
-    else {
-      for (const info of found)
-        sys.print(`${info.pid}${options.has('l') ? ` ${commandName(info)}` : ''}`);
-    }
+    else if (found.length > 0) sys.print(entries.join(options.value('d') ?? '\n'));
     return found.length > 0 ? 0 : 1;
   },
 });
 
+function entryOf(info: ProcessInfo, options: Options): string {
+  if (options.has('a')) return `${info.pid} ${commandLine(info)}`;
+  return options.has('l') ? `${info.pid} ${commandName(info)}` : String(info.pid);
+}
+
 export const pkill = rawCommand({
   name: 'pkill',
-  summary: 'Signals processes by name',
-  usage: 'pkill [-SIGNAL] [-fx] PATTERN',
+  summary: 'Signals processes by name, command line or user',
+  usage: 'pkill [-SIGNAL] [-fxino] [-u USER] [-P PID] [PATTERN]',
   main(sys, args) {
-    const [first = '', ...rest] = args;
-    const hasSignal = SIGNAL_OPTION.test(first);
-    const choice = parseSignal(hasSignal ? first.slice(1) : 'TERM');
+    // The signal may stand anywhere, as in `pkill -f -9 NAME`.
+    const signalAt = args.findIndex((arg) => SIGNAL_OPTION.test(arg));
+    const options = parseOptions(
+      args.filter((_, at) => at !== signalAt),
+      { ...SELECTION, longValues: 'S', long: { ...SELECTION.long, signal: 'S' } },
+    );
+    const name = args[signalAt]?.slice(1) ?? options.value('S') ?? 'TERM';
+    const choice = parseSignal(name);
+    if ('unknown' in choice) throw new CommandError(`Unknown signal "${name}".`, USAGE_CODE);
     if ('notModelled' in choice) throw new NotModelled(`signal ${choice.notModelled}`);
-    const options = parseOptions(hasSignal ? rest : args, { flags: 'fx', usageCode: 2 });
     const found = searchProcesses(sys, 'pkill', options);
     if ('signal' in choice) for (const { pid } of found) sys.kill(pid, choice.signal);
     return found.length > 0 ? 0 : 1;
@@ -42,13 +72,35 @@ export const pkill = rawCommand({
 
 function searchProcesses(sys: System, name: string, options: Options): ProcessInfo[] {
   const [pattern, extra] = options.operands;
-  const hint = `Try \`${name} --help' for more information.`;
-  if (pattern === undefined) throw new CommandError(`no matching criteria specified\n${hint}`, 2);
-  if (extra !== undefined) throw new CommandError(`only one pattern can be provided\n${hint}`, 2);
-  const source = translateRegex(pattern, 'extended');
-  const matcher = new RegExp(options.has('x') ? `^(?:${source})$` : source, 'u');
-  const textsOf = options.has('f') ? commandLines : (info: ProcessInfo) => [commandName(info)];
-  return sortedProcesses(sys).filter(
-    (info) => info.pid !== sys.pid && textsOf(info).some((text) => matcher.test(text)),
+  const users = listedItems([...options.all('u'), ...options.all('U')]).map((user) =>
+    userNamed(sys, user),
   );
+  const parents = listedItems(options.all('P')).map(Number);
+  const hint = `Try \`${name} --help' for more information.`;
+  if (pattern === undefined && users.length + parents.length === 0 && !options.has('n', 'o'))
+    throw new CommandError(`no matching criteria specified\n${hint}`, USAGE_CODE);
+  if (extra !== undefined)
+    throw new CommandError(`only one pattern can be provided\n${hint}`, USAGE_CODE);
+  const found = sortedProcesses(sys)
+    .filter(({ pid }) => pid !== sys.pid)
+    .filter(({ user }) => users.length === 0 || users.includes(user))
+    .filter(({ ppid }) => parents.length === 0 || parents.includes(ppid))
+    .filter(matching(pattern, options));
+  if (options.has('n')) return found.slice(-1);
+  return options.has('o') ? found.slice(0, 1) : found;
+}
+
+function matching(pattern: string | undefined, options: Options): (info: ProcessInfo) => boolean {
+  if (pattern === undefined) return () => true;
+  const source = translateRegex(pattern, 'extended');
+  const flags = options.has('i') ? 'iu' : 'u';
+  const matcher = new RegExp(options.has('x') ? `^(?:${source})$` : source, flags);
+  const textsOf = options.has('f') ? commandLines : (info: ProcessInfo) => [commandName(info)];
+  return (info) => textsOf(info).some((text) => matcher.test(text));
+}
+
+function userNamed(sys: System, nameOrId: string): string {
+  const account = accountOf(sys, nameOrId);
+  if (!account) throw new CommandError(`invalid user name: ${nameOrId}`, USAGE_CODE);
+  return account.name;
 }

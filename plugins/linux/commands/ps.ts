@@ -1,46 +1,95 @@
-/** ps: the processes of this host. Times and sizes are not modelled and show as `-`. */
+/** ps: the processes of this host. CPU time and memory are not modelled and show as `-`. */
 
-import type { ProcessInfo } from '../../../core/plugin/index.ts';
+import type { ProcessInfo, System } from '../../../core/plugin/index.ts';
+import { msg } from '../../../core/plugin/internal.ts';
+import { accountOf } from '../lib/accounts.ts';
 import { rawCommand } from '../lib/command.ts';
-import { NotModelled } from '../lib/errors.ts';
-import { commandLine, commandName, sortedProcesses } from '../lib/process-table.ts';
+import { BareError, NotModelled } from '../lib/errors.ts';
+import { type OptionSpec, type Options, parseOptions } from '../lib/options.ts';
+import { formatRow, type ProcessColumn, parseColumn } from '../lib/process-columns.ts';
+import { commandName, listedItems, sortedProcesses } from '../lib/process-table.ts';
 
-type Layout = readonly [header: string, formatRow: (info: ProcessInfo) => string];
+const LONG = { pid: 'p', ppid: 'P', user: 'U', format: 'o', 'no-headers': 'h', 'no-heading': 'h' };
+/** procps has two syntaxes. `-u` takes a user, while `u` selects a format. */
+const UNIX_SYNTAX: OptionSpec = { flags: 'eAfw', values: 'opuUC', longValues: 'P', long: LONG };
+const BSD_SYNTAX: OptionSpec = { flags: 'axuwh', values: 'opU', longValues: 'P', long: LONG };
 
-const SHORT: Layout = [
-  '    PID TTY          TIME CMD',
-  (info) => `${pidText(info.pid)} ?               - ${commandName(info)}`,
-];
-
-const LAYOUTS: Readonly<Record<string, Layout>> = {
-  '-e': SHORT,
-  '-A': SHORT,
-  '-ef': [
-    'UID          PID    PPID  C STIME TTY          TIME CMD',
-    (info) =>
-      `${info.user.padEnd(8)} ${pidText(info.pid)} ${pidText(info.ppid)}  -     - ?               - ${commandLine(info)}`,
-  ],
-  aux: [
-    'USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND',
-    (info) =>
-      `${info.user.padEnd(8)} ${pidText(info.pid)}    -    -      -     - ?        ${(info.stopped ? 'T' : 'S').padEnd(4)}     -      - ${commandLine(info)}`,
-  ],
+const FORMATS = {
+  short: 'pid,tname,time,ucmd',
+  full: 'user=UID,pid,ppid,c,stime,tname,time,cmd',
+  bsd: 'pid,tname,stat,bsdtime,args',
+  bsdUser: 'user,pid,%cpu,%mem,vsz,rss,tname,stat,start_time,bsdtime,args',
 };
 
 export const ps = rawCommand({
   name: 'ps',
   summary: 'Lists the processes of this host',
-  usage: 'ps [-e | -ef | aux]',
-  main(sys, args) {
-    const [option = '-e', extra] = args;
-    if (extra !== undefined) throw new NotModelled(`option ${extra}`);
-    if (!Object.hasOwn(LAYOUTS, option)) throw new NotModelled(`option ${option}`);
-    const [header, formatRow] = LAYOUTS[option]!;
-    sys.print(header);
-    for (const info of sortedProcesses(sys)) sys.print(formatRow(info));
+  usage: 'ps [-e | aux | -p PID | -u USER | -C NAME] [-f | -o COLUMN,...] [--no-headers]',
+  main(sys, [first, ...rest]) {
+    // `-aux` and `-ax` are read as if they had no dash.
+    const isBsd = first !== undefined && /^([^-]|-[auw]*x)/.test(first);
+    const args = first === undefined ? [] : [first.replace(/^(?=[a-z])/i, '-'), ...rest];
+    const options = parseOptions(args, isBsd ? BSD_SYNTAX : UNIX_SYNTAX);
+    const columns = chosenColumns(sys, options) ?? columnsOf([usualFormat(options, isBsd)]);
+    const found = selectedProcesses(sys, options);
+    const headers = columns.map(({ header }) => header);
+    if (!options.has('h') && headers.some((header) => header !== ''))
+      sys.print(formatRow(columns, headers));
+    for (const info of found) {
+      const cells = columns.map(({ cell }) => String(cell?.(info, sys) ?? '-'));
+      sys.print(formatRow(columns, cells));
+    }
+    return found.length > 0 ? 0 : 1;
   },
 });
 
-function pidText(pid: number): string {
-  return String(pid).padStart(7);
+function usualFormat(options: Options, isBsd: boolean): string {
+  if (isBsd) return options.has('u') ? FORMATS.bsdUser : FORMATS.bsd;
+  return options.has('f') ? FORMATS.full : FORMATS.short;
+}
+
+function columnsOf(formats: readonly string[]): ProcessColumn[] {
+  return listedItems(formats).map(parseColumn);
+}
+
+/** The columns of `-o`. A script that asks for a number and gets `-` may go another way, so the run notes it. */
+function chosenColumns(sys: System, options: Options): ProcessColumn[] | undefined {
+  const columns = columnsOf(options.all('o'));
+  if (columns.some(({ cell }) => !cell)) {
+    sys.caveat({
+      notModelled: msg`[ps-usage-columns] The CPU time and memory of a process`,
+      what: msg`[ps-prints-dash] \`ps\` prints \`-\` for them`,
+    });
+  }
+  return columns.length > 0 ? columns : undefined;
+}
+
+/** Each option adds processes. Without one, all are listed, since processes have no terminal here. */
+function selectedProcesses(sys: System, options: Options): ProcessInfo[] {
+  const pids = listedItems([...options.all('p'), ...options.operands]).map(parsePid);
+  const parents = listedItems(options.all('P')).map(parsePid);
+  const names = listedItems(options.all('C')).map((name) => name.slice(0, 15));
+  const users = listedItems([...options.all('u'), ...options.all('U')]).map((name) => {
+    const account = accountOf(sys, name);
+    if (!account) throw new BareError('error: user name does not exist');
+    return account.name;
+  });
+  if (options.has('x')) users.push(sys.user);
+  const isListed = options.values.some(({ letter }) => letter !== 'o') || pids.length > 0;
+  if (isListed && [pids, parents, names, users].every(({ length }) => length === 0))
+    throw new BareError('error: improper list');
+  if (options.has('a') && !options.has('x')) throw new NotModelled('selection by terminal');
+  if (options.has('e', 'A', 'a') || (!isListed && !options.has('x'))) return sortedProcesses(sys);
+  return sortedProcesses(sys).filter(
+    (info) =>
+      pids.includes(info.pid) ||
+      parents.includes(info.ppid) ||
+      names.includes(commandName(info)) ||
+      users.includes(info.user),
+  );
+}
+
+function parsePid(text: string): number {
+  if (!/^\d+$/.test(text)) throw new BareError('error: process ID list syntax error');
+  return Number(text);
 }

@@ -1,29 +1,42 @@
-/** Processes as listed by `ps`, `pgrep` and `pkill`. */
+/** Processes as listed by `ps`, `pgrep`, `pkill` and `jps`. */
 
 import type { ProcessInfo, System } from '../../../core/plugin/index.ts';
 
-/** The name of the executable, as in the kernel: `java` for all Java programs. */
-export function commandName({ program, jvm }: ProcessInfo): string {
-  return (jvm ? 'java' : program).slice(0, 15);
+/** Programs that stand for both a script and the JVM that it starts, with the main class of that JVM. */
+const SCRIPTS_WITH_JVM = new Map([['zkCli.sh', 'org.apache.zookeeper.ZooKeeperMain']]);
+
+export interface JavaCommand {
+  /** The executable and its options. */
+  readonly java: readonly string[];
+  readonly mainClass: string;
+  readonly args: readonly string[];
 }
 
-/** The main classes of the Java programs that are simulated without a `java` command line. */
-export const MAIN_CLASSES: Readonly<Record<string, string>> = {
-  'zkCli.sh': 'org.apache.zookeeper.ZooKeeperMain',
-  TxnLogToolkit: 'org.apache.zookeeper.server.persistence.TxnLogToolkit',
-  SnapshotComparer: 'org.apache.zookeeper.server.SnapshotComparer',
-  HMaster: 'org.apache.hadoop.hbase.master.HMaster',
-  HRegionServer: 'org.apache.hadoop.hbase.regionserver.HRegionServer',
-  HBaseFsck: 'org.apache.hadoop.hbase.util.HBaseFsck',
-  HBaseShell: 'org.jruby.JarBootstrapMain',
-};
+export function isJava({ jvm, java }: ProcessInfo): boolean {
+  return jvm || java !== undefined;
+}
+
+/** The name of the executable, as in the kernel: `java` for all Java programs. */
+export function commandName(info: ProcessInfo): string {
+  return (isJava(info) ? 'java' : info.program).slice(0, 15);
+}
+
+/** Undefined for a program that no `java` command has started, such as a user's role. */
+export function javaCommandOf(info: ProcessInfo): JavaCommand | undefined {
+  const [first = '', ...args] = info.argv;
+  const ofScript = SCRIPTS_WITH_JVM.get(info.program);
+  if (info.java === undefined && ofScript === undefined) return undefined;
+  return { java: info.java ?? ['java'], mainClass: info.mainClass ?? ofScript ?? first, args };
+}
 
 /** A process that stands for a script and for the JVM that it starts has the lines of both. */
-export function commandLines({ program, argv, java = [] }: ProcessInfo): readonly string[] {
-  const own = [...java, ...argv].join(' ');
-  if (!Object.hasOwn(MAIN_CLASSES, program)) return [own];
-  const ofJvm = ['java', MAIN_CLASSES[program], ...argv.slice(1)].join(' ');
-  return program.endsWith('.sh') ? [own, ofJvm] : [ofJvm];
+export function commandLines(info: ProcessInfo): readonly string[] {
+  const own = info.argv.join(' ');
+  const command = javaCommandOf(info);
+  if (!command) return [own];
+  const ofJvm = [...command.java, command.mainClass, ...command.args].join(' ');
+  const isScript = SCRIPTS_WITH_JVM.has(info.program) && info.mainClass === undefined;
+  return isScript ? [own, ofJvm] : [ofJvm];
 }
 
 export function commandLine(info: ProcessInfo): string {
@@ -32,4 +45,9 @@ export function commandLine(info: ProcessInfo): string {
 
 export function sortedProcesses(sys: System): ProcessInfo[] {
   return sys.processes().toSorted((a, b) => a.pid - b.pid);
+}
+
+/** Splits the arguments of an option such as `-u hdfs,yarn` or `-p "1 2"`. */
+export function listedItems(lists: readonly string[]): string[] {
+  return lists.flatMap((list) => list.match(/[^\s,]+/g) ?? []);
 }

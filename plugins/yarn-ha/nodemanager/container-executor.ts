@@ -7,6 +7,9 @@ import { type CommandDefinition, SystemError } from '../../../core/plugin/index.
 
 export const CONTAINER_EXECUTOR = 'DefaultContainerExecutor';
 
+/** The variable that holds the command line of a container's JVM, up to its main class. */
+export const JAVA_COMMAND = '_CONTAINER_JAVA';
+
 /** Its arguments: the file for the exit code, the program, and the command line of the program. */
 export const containerExecutor: CommandDefinition = {
   summary: 'Runs the program of a container',
@@ -18,7 +21,9 @@ export const containerExecutor: CommandDefinition = {
 
     async function run(): Promise<number> {
       try {
-        const child = sys.spawnProgram(program, argv);
+        const java = sys.env.get(JAVA_COMMAND)?.split(' ');
+        sys.env.delete(JAVA_COMMAND);
+        const child = sys.spawnProgram(program, argv, java && { java });
         sys.onSignal('TERM', () => sys.kill(child.pid, 'TERM'));
         return (await child.exited).code;
       } catch (error) {

@@ -9,7 +9,7 @@ import type { LaunchContext } from '../records/application.ts';
 import { type Container, EXIT, type RegisteredContainer } from '../records/container.ts';
 import { applicationIdText, parseContainerId } from '../records/ids.ts';
 import { classPathAdvice } from './class-path-advice.ts';
-import { CONTAINER_EXECUTOR } from './container-executor.ts';
+import { CONTAINER_EXECUTOR, JAVA_COMMAND } from './container-executor.ts';
 import type { DiskHealth } from './disk-health.ts';
 import { type ContainerProgram, parseLaunchCommand } from './launch-command.ts';
 import type { Localizer } from './localizer.ts';
@@ -250,7 +250,7 @@ export class NodeContainer {
   /** Starts the process. Undefined if it has no folders, or its JVM does not start and says why in `stderr`. */
   private start(): Child | undefined {
     const { sys } = this.process;
-    const { program, argv } = this.program();
+    const { program, argv, java, env } = this.program();
     const missing = [this.folder, this.logFolder].find((folder) => !tryMakeFolder(sys, folder));
     if (missing !== undefined) {
       this.addDiagnostics(`mkdir of ${missing} failed`);
@@ -267,7 +267,8 @@ export class NodeContainer {
     try {
       return sys.spawnProgram(program, argv, {
         cwd: this.folder,
-        env: this.environment(),
+        env,
+        ...(java && { java }),
         stdin: 'null',
         stdout: { file: `${this.logFolder}/stdout`, append: true },
         stderr: { file: stderr, append: true },
@@ -280,11 +281,14 @@ export class NodeContainer {
     }
   }
 
-  private program(): ContainerProgram {
-    const { program, argv } = parseLaunchCommand(this.launch.command);
+  private program(): ContainerProgram & { readonly env: ReadonlyMap<string, string> } {
+    const env = this.environment();
+    const own = parseLaunchCommand(this.launch.command, env);
     const file = this.places.store?.exitCodeFile(this.container.containerId);
-    if (file === undefined) return { program, argv };
-    return { program: CONTAINER_EXECUTOR, argv: [CONTAINER_EXECUTOR, file, program, ...argv] };
+    if (file === undefined) return { ...own, env };
+    if (own.java) env.set(JAVA_COMMAND, own.java.join(' '));
+    const argv = [CONTAINER_EXECUTOR, file, own.program, ...own.argv];
+    return { program: CONTAINER_EXECUTOR, argv, env };
   }
 
   private environment(): Map<string, string> {

@@ -5,6 +5,7 @@ import { JAVA_VERSION } from '../../../core/stdlib/java/index.ts';
 import { resolvePath } from '../../linux/api.ts';
 import type { System } from '../platform.ts';
 import { type Command, fileName } from './java-tool.ts';
+import { MAIN_CLASSES } from './zk-java.ts';
 
 const UPDATE = JAVA_VERSION.split('_')[1];
 const PACKAGE = `${JAVA_VERSION}-8u${UPDATE}-ga-1~22.04-b08`;
@@ -25,18 +26,6 @@ const ANSWERS: Readonly<Record<string, readonly [code: number, ...lines: string[
     'Error: A fatal exception has occurred. Program will exit.',
   ],
 };
-
-/** Each is simulated by the program with its simple name. */
-const MAIN_CLASSES = [
-  'client.FourLetterWordMain',
-  'server.auth.DigestAuthenticationProvider',
-  'server.persistence.TxnLogToolkit',
-  'server.PurgeTxnLog',
-  'server.quorum.QuorumPeerMain',
-  'server.SnapshotComparer',
-  'server.SnapshotFormatter',
-  'version.VersionInfoMain',
-].map((name) => `org.apache.zookeeper.${name}`);
 
 const NEEDED_JARS = [/^zookeeper-\d.*\.jar$/, /^zookeeper-jute-.*\.jar$/];
 /** Only the scripts read these variables. */

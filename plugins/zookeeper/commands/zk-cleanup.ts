@@ -1,5 +1,7 @@
 /** `zkCleanup.sh`: deletes the old logs and snapshots of this host's server. */
+
 import { shellScript } from './zk-env.ts';
+import { mainClassOf, toolJava } from './zk-java.ts';
 import { grepValues } from './zk-server-script.ts';
 
 export const zkCleanup = shellScript({
@@ -11,6 +13,7 @@ export const zkCleanup = shellScript({
     const dataLogDir = grepValues(sys, env.cfg, /^\s*dataLogDir=/);
     const directories = dataLogDir === '' ? [dataDir] : [dataLogDir, dataDir];
     const argv = ['PurgeTxnLog', ...directories, ...env.args];
-    return (await sys.spawnProgram('PurgeTxnLog', argv).exited).code;
+    const options = { java: toolJava(sys, env), mainClass: mainClassOf('PurgeTxnLog') };
+    return (await sys.spawnProgram('PurgeTxnLog', argv, options).exited).code;
   },
 });

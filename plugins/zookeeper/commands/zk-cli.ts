@@ -12,7 +12,8 @@ import { CLI_COMMANDS, SESSION_COMMANDS } from '../cli/commands.ts';
 import { CliSession } from '../cli/session.ts';
 import { KeeperState, Logger, lastOfEach, readProperties, type System } from '../platform.ts';
 import { EXIT_INVALID_INVOCATION, javaProgram, runJavaTool } from './java-tool.ts';
-import { jvmFlags, readEnvironment } from './zk-env.ts';
+import { javaPlaces, jvmFlags, readEnvironment } from './zk-env.ts';
+import { clientJava } from './zk-java.ts';
 
 const JAVA_VARIABLES = ['CLIENT_JVMFLAGS', 'JVMFLAGS'];
 const DEFAULT_SERVER = 'localhost:2181';
@@ -50,8 +51,10 @@ export const zkCli = javaProgram({
 
 async function run(sys: System, invocation: Invocation): Promise<number> {
   const { server, command } = invocation;
-  const ended = await readEnvironment(sys, resolvePath(sys.cwd, dirname(sys.argv[0] ?? '')));
-  if (typeof ended === 'number') return ended;
+  const binDir = resolvePath(sys.cwd, dirname(sys.argv[0] ?? ''));
+  const cfgDir = await readEnvironment(sys, binDir);
+  if (typeof cfgDir === 'number') return cfgDir;
+  sys.setJavaCommand(clientJava(sys, javaPlaces(sys, binDir, cfgDir), 'cli'));
   const flags = JAVA_VARIABLES.map((name) => sys.env.get(name) ?? '').join(' ');
   const refusal = javaStartError(
     `-Xmx${sys.env.get('ZK_CLIENT_HEAP') || 256}m ${flags}`,

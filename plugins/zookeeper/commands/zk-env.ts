@@ -49,8 +49,17 @@ async function zkEnv(sys: System): Promise<ZkEnv | number> {
   const cfgDir = await readEnvironment(sys, binDir, configured ? given[1] : undefined);
   if (typeof cfgDir === 'number') return cfgDir;
   const cfg = `${cfgDir}/${sys.env.get('ZOOCFG') || 'zoo.cfg'}`;
-  const logDir = sys.env.get('ZOO_LOG_DIR') || `${binDir}/../logs`;
-  return { script, binDir, cfgDir, cfg, logDir, java: findJava(sys), args };
+  printJavaOfPath(sys);
+  return { script, ...javaPlaces(sys, binDir, cfgDir), cfg, args };
+}
+
+/** What the command line of a JVM is made from. */
+export type JavaPlaces = Pick<ZkEnv, 'java' | 'binDir' | 'cfgDir' | 'logDir'>;
+
+export function javaPlaces({ env }: System, binDir: string, cfgDir: string): JavaPlaces {
+  const home = env.get('JAVA_HOME');
+  const logDir = env.get('ZOO_LOG_DIR') || `${binDir}/../logs`;
+  return { java: home ? `${home}/bin/java` : 'java', binDir, cfgDir, logDir };
 }
 
 /**
@@ -98,24 +107,24 @@ async function source(sys: System, path: string): Promise<number | undefined> {
 }
 
 /**
- * `$JAVA_HOME/bin/java`, or the `java` of the PATH, whose location `type -p` prints. Simulated
+ * Without `JAVA_HOME`, `type -p` prints the location of the `java` of the PATH. Simulated
  * hosts always have a JDK, even without a file for it.
  */
-function findJava(sys: System): string {
-  const home = sys.env.get('JAVA_HOME');
-  if (home) return `${home}/bin/java`;
+function printJavaOfPath(sys: System): void {
+  if (sys.env.get('JAVA_HOME')) return;
   const found = (sys.env.get('PATH') ?? '')
     .split(':')
     .map((directory) => `${directory}/java`)
     .find((path) => path.startsWith('/') && sys.disk.exists(path));
   // The simulated JDK counts as found through `JAVA_HOME`, which prints nothing.
   if (found && !parseProgramHeader(sys.disk.readText(found))) sys.stdout.write(`${found}\n`);
-  return 'java';
 }
 
 /** The CLASSPATH of `zkEnv.sh`. Patterns without a match stay unchanged. */
-export function classPath(sys: System, env: ZkEnv): string {
-  const { binDir, cfgDir } = env;
+export function classPath(
+  sys: System,
+  { binDir, cfgDir }: Pick<ZkEnv, 'binDir' | 'cfgDir'>,
+): string {
   const jars = (directory: string, pattern: RegExp, text: string): string[] => {
     const path = resolvePath(sys.cwd, directory);
     const names = sys.disk.exists(path) ? sys.disk.list(path).filter((n) => pattern.test(n)) : [];

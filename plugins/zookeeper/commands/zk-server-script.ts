@@ -7,13 +7,13 @@ export interface ServerScript extends ZkEnv {
   readonly verb: string | undefined;
   readonly dataDir: string;
   readonly pidFile: string;
-  /** Everything between `java` and the class, as printed by print-cmd. */
-  readonly mainClass: string;
+  /** The options for JMX, which come last before the class. */
+  readonly jmx: readonly string[];
 }
 
 /** Runs the script up to its `case` statement: prints two lines to stderr, and sets up the data and log directories. */
 export function prepareServerScript(sys: System, env: ZkEnv): ServerScript | number {
-  const mainClass = jmx(sys);
+  const jmx = jmxOptions(sys);
   const [verb, name = ''] = env.args;
   let cfg = name === '' ? env.cfg : `${env.cfgDir}/${name}`;
   if (dirname(cfg) !== env.cfgDir) cfg = name;
@@ -35,7 +35,7 @@ export function prepareServerScript(sys: System, env: ZkEnv): ServerScript | num
   if (given !== '') mkdirs(sys, dirname(given));
   else if (!isDirectory(sys, dataDir)) mkdirs(sys, dataDir);
   if (!sys.disk.exists(resolvePath(sys.cwd, env.logDir))) mkdirs(sys, env.logDir);
-  return { ...env, cfg, verb, dataDir, pidFile, mainClass };
+  return { ...env, cfg, verb, dataDir, pidFile, jmx };
 }
 
 export const MAIN_CLASS = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
@@ -51,20 +51,19 @@ const REMOTE_JMX = [
   ['JMXHOSTNAME', '', 'Hostname', '-Djava.rmi.server.hostname'],
 ] as const;
 
-/** Prints the JMX settings. @returns the JMX flags and the main class */
-function jmx({ env, stderr }: System): string {
+/** Prints the JMX settings. @returns the JMX flags */
+function jmxOptions({ env, stderr }: System): string[] {
   const isOn = (env.get('JMXDISABLE') || 'false') === 'false';
   stderr.write(isOn ? 'ZooKeeper JMX enabled by default\n' : 'JMX disabled by user request\n');
-  if (!isOn) return MAIN_CLASS;
-  if (!env.get('JMXPORT'))
-    return `${JMX} ${JMX}.local.only=${env.get('JMXLOCALONLY') || 'false'} ${MAIN_CLASS}`;
+  if (!isOn) return [];
+  if (!env.get('JMXPORT')) return [JMX, `${JMX}.local.only=${env.get('JMXLOCALONLY') || 'false'}`];
   const flags = REMOTE_JMX.flatMap(([variable, usual, name, flag]) => {
     const value = env.get(variable) || usual;
     if (value) stderr.write(`ZooKeeper remote JMX ${name} set to ${value}\n`);
     return value ? [`${flag}=${value}`] : [];
   });
   // The host name is printed last, but is the first flag.
-  return [JMX, ...flags.slice(4), ...flags.slice(0, 4), MAIN_CLASS].join(' ');
+  return [JMX, ...flags.slice(4), ...flags.slice(0, 4)];
 }
 
 /** `grep pattern file | sed -e 's/.*=//'`, including grep's error message. */

@@ -3,8 +3,10 @@
  * the server's own line in zoo.cfg or in the dynamic file, any `clientPort`, `secureClientPort`.
  * The script prints a message for each of these sources that has no port.
  */
+
 import { resolvePath } from '../../linux/api.ts';
 import type { System } from '../platform.ts';
+import { clientJava } from './zk-java.ts';
 import { grepValues, type ServerScript } from './zk-server-script.ts';
 
 interface Target {
@@ -23,7 +25,7 @@ export async function serverStatus(sys: System, script: ServerScript): Promise<n
   }
   const { port, address, ssl } = target;
   sys.stdout.write(`Client port found: ${port}. Client address: ${address}. Client SSL: ${ssl}.\n`);
-  const mode = await askMode(sys, target);
+  const mode = await askMode(sys, script, target);
   if (mode !== '') {
     sys.stdout.write(`${mode}\n`);
     return 0;
@@ -38,7 +40,11 @@ const sslNote = (port: string): string =>
   'For TLS, status needs the key stores and the other settings of a client in CLIENT_JVMFLAGS.\n';
 
 /** `FourLetterWordMain … srvr | grep Mode`, with lines joined as by an unquoted echo. */
-async function askMode(sys: System, { address, port, ssl }: Target): Promise<string> {
+async function askMode(
+  sys: System,
+  script: ServerScript,
+  { address, port, ssl }: Target,
+): Promise<string> {
   let output = '';
   const decoder = new TextDecoder();
   const main = 'org.apache.zookeeper.client.FourLetterWordMain';
@@ -46,8 +52,11 @@ async function askMode(sys: System, { address, port, ssl }: Target): Promise<str
   const collect = (bytes: Uint8Array) => {
     output += decoder.decode(bytes, { stream: true });
   };
-  await sys.spawnProgram('FourLetterWordMain', argv, { stderr: 'null', stdout: { collect } })
-    .exited;
+  await sys.spawnProgram('FourLetterWordMain', argv, {
+    stderr: 'null',
+    stdout: { collect },
+    java: clientJava(sys, script, 'server'),
+  }).exited;
   const lines = output.split('\n').filter((line) => line.includes('Mode'));
   return lines.join(' ').split(/\s+/).filter(Boolean).join(' ');
 }

@@ -7,6 +7,7 @@ import { resolvePath } from '../../linux/api.ts';
 import { ERRNO_TEXT, type System, SystemError } from '../platform.ts';
 import { readTextIfExists } from './java-tool.ts';
 import { classPath, shellScript, type ZkEnv } from './zk-env.ts';
+import { logName, mainClassOf, serverJava, toolJava } from './zk-java.ts';
 import { MAIN_CLASS, prepareServerScript, type ServerScript } from './zk-server-script.ts';
 import { serverStatus } from './zk-server-status.ts';
 
@@ -39,7 +40,7 @@ async function run(sys: System, env: ZkEnv): Promise<number> {
     case 'status':
       return serverStatus(sys, script);
     case 'version':
-      return version(sys);
+      return version(sys, script);
     case 'print-cmd':
       sys.stdout.write(`${printedCommand(sys, script)}\n`);
       return 0;
@@ -61,14 +62,14 @@ async function start(sys: System, script: ServerScript): Promise<number> {
     sys.stdout.write(`already running as process ${old.trim()}.\n`);
     return 1;
   }
-  const out = `${script.logDir}/${logName(sys)}.out`;
+  const out = `${script.logDir}/${logName(sys, 'server')}.out`;
   const child = sys.spawnProgram('QuorumPeerMain', [MAIN_CLASS, script.cfg], {
     stdin: 'null',
     stdout: { file: resolvePath(sys.cwd, out), append: false },
     stderr: 'stdout',
     detached: true,
     env: serverEnvironment(sys, script),
-    java: javaOf(sys, script),
+    java: serverJava(sys, script, script.jmx),
   });
   try {
     sys.disk.write(resolvePath(sys.cwd, script.pidFile), String(child.pid));
@@ -87,7 +88,7 @@ async function start(sys: System, script: ServerScript): Promise<number> {
 /** Runs Java as a child that takes the script's signals, as after the real script's `exec`. */
 async function startForeground(sys: System, script: ServerScript): Promise<number> {
   const env = serverEnvironment(sys, script);
-  const java = javaOf(sys, script);
+  const java = serverJava(sys, script, script.jmx);
   const child = sys.spawnProgram('QuorumPeerMain', [MAIN_CLASS, script.cfg], {
     env,
     java,
@@ -99,22 +100,6 @@ async function startForeground(sys: System, script: ServerScript): Promise<numbe
 /** The JVM's environment. Adds `CLASSPATH`, so that simulated code can read the value of `-cp`. */
 function serverEnvironment(sys: System, script: ServerScript): ReadonlyMap<string, string> {
   return new Map([...sys.env, ['CLASSPATH', classPath(sys, script)]]);
-}
-
-/** The Java command line, as `ps -ef` shows it. */
-function javaOf(sys: System, script: ServerScript): readonly string[] {
-  return [
-    script.java,
-    `-Dzookeeper.log.dir=${script.logDir}`,
-    `-Dzookeeper.log.file=${logName(sys)}.log`,
-    '-XX:+HeapDumpOnOutOfMemoryError',
-    '-XX:OnOutOfMemoryError=kill -9 %p',
-    '-cp',
-    classPath(sys, script),
-    '-Xmx1000m',
-    '-Dcom.sun.management.jmxremote',
-    '-Dcom.sun.management.jmxremote.local.only=false',
-  ];
 }
 
 async function stop(sys: System, script: ServerScript): Promise<number> {
@@ -153,13 +138,17 @@ async function restart(sys: System, env: ZkEnv): Promise<number> {
   return (await again('start')).code;
 }
 
-async function version(sys: System): Promise<number> {
-  const child = sys.spawnProgram('VersionInfoMain', ['VersionInfoMain'], { stderr: 'null' });
+async function version(sys: System, script: ServerScript): Promise<number> {
+  const child = sys.spawnProgram('VersionInfoMain', ['VersionInfoMain'], {
+    stderr: 'null',
+    java: toolJava(sys, script),
+    mainClass: mainClassOf('VersionInfoMain'),
+  });
   return (await child.exited).code;
 }
 
 function printedCommand(sys: System, script: ServerScript): string {
-  const name = logName(sys);
+  const name = logName(sys, 'server');
   const server = sys.env.get('SERVER_JVMFLAGS') ?? '';
   const flags = `-Xmx${sys.env.get('ZK_SERVER_HEAP') || '1000'}m ${server} ${sys.env.get('JVMFLAGS') ?? ''}`;
   const create = sys.env.get('ZOO_DATADIR_AUTOCREATE_DISABLE')
@@ -169,16 +158,12 @@ function printedCommand(sys: System, script: ServerScript): string {
     `"${script.java}" ${create} -Dzookeeper.log.dir="${script.logDir}"     ` +
     `-Dzookeeper.log.file="${sys.env.get('ZOO_LOG_FILE') || `${name}.log`}"     ` +
     `-XX:+HeapDumpOnOutOfMemoryError -XX:OnOutOfMemoryError='kill -9 %p'     ` +
-    `-cp "${classPath(sys, script)}" ${flags} ${script.mainClass} "${script.cfg}" ` +
+    `-cp "${classPath(sys, script)}" ${flags} ${[...script.jmx, MAIN_CLASS].join(' ')} "${script.cfg}" ` +
     `> "${script.logDir}/${name}.out" 2>&1 < /dev/null`
   );
 }
 
 // --- pieces of bash --------------------------------------------------------------------------
-
-function logName({ env, host }: System): string {
-  return `zookeeper-${env.get('USER') ?? 'root'}-server-${host.name}`;
-}
 
 function isAlive(sys: System, pid: string): boolean {
   return /^\s*\d+\s*$/.test(pid) && sys.processes().some((process) => process.pid === Number(pid));

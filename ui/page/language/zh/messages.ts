@@ -89,6 +89,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'limits-directly-below': '直接位于 /zookeeper/quota 下的限额会使服务器退出',
   'location-names': '请使用字母、数字、`-`、`_` 和点，如 `site: east` 和 `rack: /east/r1`。',
   'log-level': '日志级别 {1}',
+  'ps-usage-columns': '进程的 CPU 时间和内存',
+  'ps-prints-dash': '`ps` 在这些列中输出 `-`',
   'format-zk-hangs': '命令删除已有的 znode 之后挂起',
   'logs-lines-info': '日志只有 INFO 级别的内容',
   'logs-request-servers': '请求被写入日志，而服务器无法再读出这条记录',
