@@ -1,7 +1,7 @@
 /** Reads nameservices and NameNode addresses from a `Configuration` or from a host's planned configuration. */
 
 import { type HostPlan, isNamed, type System } from '../../core/plugin/index.ts';
-import { hadoopIllegalArgument, illegalArgument } from '../../core/stdlib/java/index.ts';
+import { hadoopIllegalArgument, illegalArgument, splitUri } from '../../core/stdlib/java/index.ts';
 import {
   addressOf,
   type HadoopKey,
@@ -101,8 +101,8 @@ export function nameNodeAddress(
 
 /** The authority of an `hdfs://` URI. */
 export function fileSystemAddress(uri: string | undefined): NetAddress | undefined {
-  const match = /^hdfs:\/\/([^/]+)/.exec(uri ?? '');
-  return match ? parseAddress(match[1]!, NAMENODE_RPC_PORT) : undefined;
+  const { scheme, authority } = splitUri(uri ?? '');
+  return scheme === 'hdfs' && authority ? parseAddress(authority, NAMENODE_RPC_PORT) : undefined;
 }
 
 /** The NameNode's service RPC address, used by DataNodes, failover controllers and administrators. */

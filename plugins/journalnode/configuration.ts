@@ -2,7 +2,7 @@
 
 import { type HostPlan, isNamed } from '../../core/plugin/index.ts';
 import { plannedKeys, plannedPort } from '../hadoop-common/api.ts';
-import { JOURNALNODE_RPC_PORT } from './client/journal-uri.ts';
+import { JOURNALNODE_RPC_PORT, journalServersIn } from './client/journal-uri.ts';
 import { JOURNALNODE_FILES, journalKeys } from './keys.ts';
 
 const SHARED_EDITS = 'dfs.namenode.shared.edits.dir';
@@ -14,7 +14,7 @@ export function runsJournalNode(host: Host): boolean {
   return Object.keys(host.conf['hdfs-site.xml']?.keys ?? {}).some(
     (name) =>
       (name === SHARED_EDITS || name.startsWith(`${SHARED_EDITS}.`)) &&
-      hostsOf(keys.get(name) ?? '').some((candidate) => isNamed(host, candidate)),
+      journalServersIn(keys.get(name)).some((server) => isNamed(host, server.split(':')[0]!)),
   );
 }
 
@@ -23,9 +23,4 @@ export function journalNodePort(host: Host): number {
     plannedPort(host, journalKeys['dfs.journalnode.rpc-address'], JOURNALNODE_FILES) ??
     JOURNALNODE_RPC_PORT
   );
-}
-
-function hostsOf(uri: string): readonly string[] {
-  const authority = /^qjournal:\/\/([^/]*)/.exec(uri.trim())?.[1] ?? '';
-  return authority.split(';').map((address) => address.trim().split(':')[0] ?? '');
 }

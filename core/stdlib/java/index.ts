@@ -14,5 +14,6 @@ export * from './launch-options.ts';
 export * from './numbers.ts';
 export * from './options.ts';
 export * from './pauses.ts';
+export * from './uri.ts';
 export { isJavaProperty, logDirectoryOf } from './usual-options.ts';
 export * from './version.ts';

@@ -1,7 +1,13 @@
 /** `org.apache.hadoop.net.NetUtils`: network errors with Hadoop's messages. */
 
 import { ERRNO_TEXT, type System, SystemError } from '../../../core/plugin/index.ts';
-import { illegalArgument, JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
+import {
+  illegalArgument,
+  JAVA,
+  JavaException,
+  serverAuthority,
+  splitUri,
+} from '../../../core/stdlib/java/index.ts';
 import type { NetAddress } from './types.ts';
 
 /** Returns this host as `m3/192.168.0.4`, with the address from `/etc/hosts` (`NetUtils.getHostname`). */
@@ -41,24 +47,16 @@ export function addressOf(sys: System, host: string): string | undefined {
   }
 }
 
-const BYTE = '(?:25[0-5]|2[0-4]\\d|1?\\d?\\d)';
-const LABEL = '[a-z\\d](?:[a-z\\d-]*[a-z\\d])?';
-/** Matches a URI authority as `java.net.URI` does: the last label of a dotted name must not start with a digit. */
-const AUTHORITY = new RegExp(
-  `^(?:[^@]*@)?((?:${BYTE}\\.){3}${BYTE}|${LABEL}\\.?|(?:${LABEL}\\.)+(?!\\d)${LABEL}\\.?)(?::(\\d*))?$`,
-  'i',
-);
-const LARGEST_INT = 2 ** 31 - 1;
 const HIGHEST_PORT = 65_535;
 
 /** Parses `host:port` like `NetUtils.createSocketAddr`. @throws JavaException for an invalid address */
 export function parseAddress(text: string, defaultPort = -1): NetAddress {
   const target = text.trim();
+  const hasScheme = target.includes('://');
+  const { authority = '', rest } = splitUri(hasScheme ? target : `//${target}`);
+  const { host, port = defaultPort } = serverAuthority(authority) ?? {};
   // A path is allowed only after a scheme.
-  const [, behindScheme] = /^[a-z][a-z\d+.-]*:\/\/([^/?#]*)/i.exec(target) ?? [];
-  const [, host, digits = ''] = AUTHORITY.exec(behindScheme ?? target.split(/[?#]/)[0]!) ?? [];
-  const port = digits === '' ? defaultPort : Number(digits);
-  if (host === undefined || port < 0 || port > LARGEST_INT) {
+  if (host === undefined || port < 0 || (!hasScheme && rest.startsWith('/'))) {
     throw illegalArgument(`Does not contain a valid host:port authority: ${target}`);
   }
   if (port <= HIGHEST_PORT) return { host, port };

@@ -1,6 +1,7 @@
 /** HBase's root directory in HDFS, with the file operations that masters and RegionServers need. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { splitUri } from '../../../core/stdlib/java/index.ts';
 import {
   type Configuration,
   isJava,
@@ -54,10 +55,10 @@ export class HBaseFileSystem {
   /** Opens `hbase.rootdir`, on `fs.defaultFS` if it has no authority. @throws JavaException for an unknown host */
   static open(sys: System, conf: Configuration, log: Logger): HBaseFileSystem {
     const uri = conf.read(hbaseKeys['hbase.rootdir']) ?? '';
-    const [, scheme = 'hdfs:', authority, path = ''] = /^(\w+:)?(?:\/\/([^/]*))?(.*)/.exec(uri)!;
+    const { scheme = 'hdfs', authority, rest: path } = splitUri(uri);
     const base = authority ? `hdfs://${authority}` : (conf.get('fs.defaultFS') ?? '');
-    refuseViewFs(sys, (scheme === 'hdfs:' ? base : scheme).split(':')[0]);
-    if (scheme !== 'hdfs:' || !base.startsWith('hdfs://') || !path.startsWith('/'))
+    refuseViewFs(sys, scheme === 'hdfs' ? splitUri(base).scheme : scheme);
+    if (scheme !== 'hdfs' || !base.startsWith('hdfs://') || !path.startsWith('/'))
       return new HBaseFileSystem(sys, log, undefined, uri, conf);
     const hdfs = DistributedFileSystem.of(sys, conf, base);
     return new HBaseFileSystem(sys, log, hdfs, path.replace(/\/+$/, ''), conf);

@@ -5,6 +5,7 @@ import { HDFS_FILES } from '../keys/index.ts';
 import { fencingScript } from '../user-scripts.ts';
 import { fencingDoesNothing, noFencing, onlySshfence, unknownFencing } from './fencing.ts';
 import { daemonUser, envElsewhere, overriddenByDefault, workersFile } from './files.ts';
+import { invalidHost } from './invalid-hosts.ts';
 import { noKdc, zookeeperLogin } from './logins.ts';
 import { defaultFileSystem, nameserviceSpelling, proxyProvider, viewFs } from './nameservices.ts';
 import { noStateIds } from './observers.ts';
@@ -33,6 +34,7 @@ export const advice = {
   'hadoop-common/proxy-provider': proxyProvider,
   'hadoop-common/default-filesystem': defaultFileSystem,
   'hadoop-common/nameservice-spelling': nameserviceSpelling,
+  'hadoop-common/invalid-host': invalidHost,
   'hadoop-common/unknown-host': unknownHost,
   'hadoop-common/workers-file': workersFile,
   'hadoop-common/rack-script': rackScript,

@@ -15,6 +15,7 @@ import {
   plannedHosts,
   writtenHosts,
 } from '../../hadoop-common/api.ts';
+import { journalServersIn } from '../../journalnode/api.ts';
 import { HDFS_FILES, hdfsKeys } from '../keys/index.ts';
 import { nameservicesByHost } from '../placement.ts';
 
@@ -39,10 +40,8 @@ function journalsOf(cluster: ClusterPlan): { nodes: readonly string[]; at: Advic
       },
     );
     return [[], ...suffixed].flatMap((suffixes) => {
-      const nodes = /^qjournal:\/\/([^/]+)/
-        .exec(planned.get(key, ...suffixes) ?? '')?.[1]
-        ?.split(';');
-      return nodes ? [{ nodes, at: planned.at(key, ...suffixes) }] : [];
+      const nodes = journalServersIn(planned.get(key, ...suffixes));
+      return nodes.length > 0 ? [{ nodes, at: planned.at(key, ...suffixes) }] : [];
     });
   });
 }

@@ -9,6 +9,7 @@ import {
   RpcClient,
 } from '../../hadoop-common/api.ts';
 import type { ClientProtocol, LocatedBlocks } from '../protocols/client-protocol.ts';
+import { checkHasHost } from './hdfs-uri.ts';
 import { createProxy } from './namenode-proxies.ts';
 import { LeaseRenewer } from './streams/lease-renewer.ts';
 import { noteMountTable } from './view-fs.ts';
@@ -32,6 +33,7 @@ export class DFSClient {
     /** False if a URI named the authority, which bypasses any mount table. */
     isDefaultFs = false,
   ) {
+    checkHasHost(authority);
     this.log = loggerOf(sys);
     const number = sys.random('DFSClient').int(-(2 ** 31), 2 ** 31 - 1);
     this.clientName = `DFSClient_NONMAPREDUCE_${number}_1`;

@@ -18,6 +18,7 @@ import {
   type NetAddress,
   parseAddress,
 } from '../../hadoop-common/api.ts';
+import { journalServersIn } from '../../journalnode/api.ts';
 import { HDFS_SITE } from '../keys/index.ts';
 import {
   nameNodeIds,
@@ -172,9 +173,9 @@ function journalNodeHosts(conf: Configuration, sys: System): string[] {
   const uris = whole === undefined ? nameserviceIds(conf).flatMap(urisOf) : [whole];
   const hosts: string[] = [];
   for (const uri of uris) {
-    const quorum = /^qjournal:\/\/([^/]+)/.exec(uri ?? '')?.[1];
-    if (quorum === undefined) break;
-    for (const text of quorum.split(';')) hosts.push(hostOfJournal(sys, text, uri ?? ''));
+    const servers = journalServersIn(uri);
+    if (servers.length === 0) break;
+    for (const text of servers) hosts.push(hostOfJournal(sys, text, uri ?? ''));
   }
   return hosts;
 }

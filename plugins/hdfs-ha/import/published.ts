@@ -18,6 +18,7 @@ import {
   webAddress,
   writtenKeys,
 } from '../../hadoop-common/api.ts';
+import { journalServersIn } from '../../journalnode/api.ts';
 import { nameNodeAddress, nameNodeIds, ownNameserviceIds } from '../nameservices.ts';
 
 const POLICY = 'dfs.http.policy';
@@ -75,8 +76,7 @@ function journalNodes(plan: HostPlan, uri = ''): Member[] {
     (scheme) => [`dfs.journalnode.${scheme}-address`],
     JOURNAL_PORTS,
   );
-  const servers = /^\s*qjournal:\/\/([^/]+)/.exec(uri)?.[1]?.split(';') ?? [];
-  return servers.map((server) => ({ role: 'JournalNode', host: hostOf(server), at }));
+  return journalServersIn(uri).map((server) => ({ role: 'JournalNode', host: hostOf(server), at }));
 }
 
 function secondary(plan: HostPlan): Member[] {

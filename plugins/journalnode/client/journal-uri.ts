@@ -1,6 +1,11 @@
 /** `qjournal://m1:8485;m2:8485;m3:8485/mycluster`: the JournalNodes and the journal id. */
 
-import { illegalArgument, ioError } from '../../../core/stdlib/java/index.ts';
+import {
+  illegalArgument,
+  ioError,
+  isLegalAuthority,
+  splitUri,
+} from '../../../core/stdlib/java/index.ts';
 import { type NetAddress, parseAddress } from '../../hadoop-common/api.ts';
 
 /** `DFS_JOURNALNODE_RPC_PORT_DEFAULT` */
@@ -13,14 +18,24 @@ export interface JournalUri {
 
 /** @throws JavaException */
 export function parseJournalUri(text: string): JournalUri {
-  const [, authority = '', path = ''] = /^qjournal:\/\/([^/]*)(.*)$/.exec(text.trim()) ?? [];
-  if (authority === '') throw ioError(`URI has no authority: ${text}`);
+  const { scheme, authority, rest: path } = splitUri(text.trim());
+  if (scheme !== 'qjournal' || !authority) throw ioError(`URI has no authority: ${text}`);
+  // The real NameNode logs this and takes the text for a local path, so its edits never reach a JournalNode.
+  if (!isLegalAuthority(authority))
+    throw ioError(`Syntax error in URI ${text}. Please check hdfs configuration.`);
   if (path === '')
     throw illegalArgument(`Bad URI '${text}': must identify journal in path component`);
   const journalId = path.slice(1);
   checkJournalId(journalId);
-  const parts = authority.split(';').filter((part) => part.trim() !== '');
-  return { addresses: parts.map((part) => parseAddress(part, JOURNALNODE_RPC_PORT)), journalId };
+  const addresses = journalServersIn(text).map((part) => parseAddress(part, JOURNALNODE_RPC_PORT));
+  return { addresses, journalId };
+}
+
+/** The `host:port` parts of a `qjournal://` URI, unchecked. None for any other text. */
+export function journalServersIn(uri: string | undefined): string[] {
+  const { scheme, authority = '' } = splitUri(uri?.trim() ?? '');
+  const parts = scheme === 'qjournal' ? authority.split(';') : [];
+  return parts.map((part) => part.trim()).filter((part) => part !== '');
 }
 
 /** @throws JavaException */

@@ -2,8 +2,8 @@
 
 import type { System } from '../../../../core/plugin/index.ts';
 import { recordRefusal } from '../../../../core/plugin/internal.ts';
-import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
+import { checkHasHost } from '../../client/hdfs-uri.ts';
 import { refuseViewFs } from '../../client/view-fs.ts';
 import type { FileSystem } from './file-system.ts';
 import type { Path } from './path.ts';
@@ -38,9 +38,8 @@ export class FileSystems {
           : `No FileSystem for scheme "${scheme}"`,
       );
     }
-    if (authority === undefined) {
-      throw ioError(`Incomplete HDFS URI, no host: hdfs://${path.path}`);
-    }
+    const isOfDefault = authority !== undefined && path.authority === undefined;
+    checkHasHost(authority, isOfDefault ? '' : path.path);
     const isView = this.hasView && path.authority === undefined;
     const name = isView ? 'viewfs:' : authority;
     const known = this.opened.get(name) ?? this.openHdfs(authority, isView);

@@ -1,0 +1,74 @@
+/** Advice about URIs and addresses in which `java.net.URI` finds no host. */
+
+import type { Advice, AdviceDefinition, HostPlan } from '../../../core/plugin/index.ts';
+import { isLegalAuthority, serverAuthority, splitUri } from '../../../core/stdlib/java/index.ts';
+import { writtenKeys } from '../../hadoop-common/api.ts';
+import { journalServersIn } from '../../journalnode/api.ts';
+
+const FILE_SYSTEMS = ['fs.defaultFS', 'fs.default.name', 'hbase.rootdir'];
+const SHARED_EDITS = /^dfs\.namenode\.shared\.edits\.dir(\.|$)/;
+/** The addresses of masters. Hadoop parses each as the authority of a URI. */
+const ADDRESSES =
+  /^(dfs\.namenode\.[\w.]*(rpc|http)-address|yarn\.resourcemanager\.(hostname|([\w-]+\.)?address)|mapreduce\.jobhistory\.address)(\.|$)/;
+/** A variable or the placeholder of a template, whose value is not known. */
+const PLACEHOLDER = /[${<%]/;
+
+const RULE =
+  'Use only letters, digits and `-` in the name, and start its part after the last dot with a letter.';
+
+export const invalidHost: AdviceDefinition = {
+  summary: 'Java finds no host in a URI or an address, as with an underscore in a nameservice',
+  stopsService: true,
+  needsLog: true,
+  symptoms: ['Incomplete HDFS URI', 'valid host:port authority', 'Syntax error in URI'],
+  *check({ hosts }): Iterable<Advice> {
+    // Hosts with equal files share their `conf`.
+    const distinct = new Map(hosts.toReversed().map((host) => [host.conf, host]));
+    for (const host of hosts.filter((one) => distinct.get(one.conf) === one)) yield* ofHost(host);
+  },
+};
+
+function* ofHost(host: HostPlan): Iterable<Advice> {
+  const values = writtenKeys(host);
+  for (const [file, { keys }] of Object.entries(host.conf)) {
+    for (const key of Object.keys(keys).filter(namesHost)) {
+      const value = values.get(key)?.trim() ?? '';
+      const problem = value === '' || PLACEHOLDER.test(value) ? undefined : problemOf(key, value);
+      if (problem) yield { ...problem, at: { host: host.name, file, key } };
+    }
+  }
+}
+
+function namesHost(key: string): boolean {
+  return FILE_SYSTEMS.includes(key) || SHARED_EDITS.test(key) || ADDRESSES.test(key);
+}
+
+function problemOf(key: string, value: string): Advice | undefined {
+  const { scheme, authority = '' } = splitUri(value);
+  if (ADDRESSES.test(key)) return addressProblem(authority || value);
+  if (scheme === 'qjournal' && !isLegalAuthority(authority)) {
+    return {
+      reason: 'Java cannot parse this URI, so the edits never reach a JournalNode',
+      fix: 'Separate the servers with `;` alone, without spaces or line breaks.',
+    };
+  }
+  if (scheme === 'qjournal') return journalServersIn(value).map(addressProblem).find(Boolean);
+  if (scheme !== 'hdfs' || authority === '' || serverAuthority(authority)) return undefined;
+  return {
+    reason: `Java finds no host in \`${authority}\`: its clients end with "Incomplete HDFS URI, no host"`,
+    fix: fixFor(authority),
+  };
+}
+
+function addressProblem(address: string): Advice | undefined {
+  if (serverAuthority(address)) return undefined;
+  return {
+    reason: `Java finds no host in \`${address}\`: programs end with "Does not contain a valid host:port authority"`,
+    fix: fixFor(address),
+  };
+}
+
+function fixFor(authority: string): string {
+  const isNameValid = serverAuthority(authority.split(':')[0]!) !== undefined;
+  return isNameValid ? 'Write `HOST:PORT`, with a number as the port.' : RULE;
+}
