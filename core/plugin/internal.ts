@@ -39,6 +39,13 @@ export { propertyInt } from '../zookeeper/protocol/jute-limits.ts';
 export { publishedMembership } from '../zookeeper/quorum/published-membership.ts';
 export { isNotedProperty } from '../zookeeper/unmodelled-properties.ts';
 export { BEHAVIOURS } from '../zookeeper/version.ts';
+export type { ZooKeyName } from '../zookeeper/zoo-cfg/keys.ts';
+export {
+  isSwitchOn,
+  misreadSwitch,
+  strictBoolean,
+  switchWords,
+} from '../zookeeper/zoo-cfg/switches.ts';
 export { findNamed, hostPlan, isNamed, namesOf } from './cluster-plan.ts';
 export { type Assumption, equivalent, stated, weighedAsGuess } from './declarations/assumption.ts';
 export type { KeyInRelease } from './declarations/configuration-file.ts';

@@ -19,8 +19,7 @@ export function withAcceptedValues(
       const usual = systems.defaultInsteadOf(copy.name, key, value);
       if (usual === undefined) continue;
       text = systems.withKey(copy.name, text, key, usual);
-      const words = /yes|no/.test(usual) ? '`yes` nor `no`' : '`true` nor `false`';
-      const why = `\`${key}\` is neither ${words}. The daemons take its default, \`${usual}\`.`;
+      const why = `\`${key}\` is neither \`true\` nor \`false\`. The daemons take its default, \`${usual}\`.`;
       assumptions.push(stated(why));
     }
     return withText(input, copy, text);

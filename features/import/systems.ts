@@ -195,9 +195,6 @@ export class PluginCatalog {
   /** Returns the default of a key, if daemons take it instead of this value, which is no valid one. */
   defaultInsteadOf(file: string, key: string, value: string): string | undefined {
     const [type] = this.#declared(file, key);
-    // A daemon compares such a value only with the word that is not the default.
-    if (type?.kind === 'choice' && /^(yes|no)$/.test(type.default ?? ''))
-      return /^(yes|no)$/.test(value.trim()) ? undefined : type.default;
     if (this.files.get(file)?.format !== 'hadoop-xml') return undefined;
     const isBoolean = type?.kind === 'choice' && /^(true|false)$/.test(type.default ?? '');
     return isBoolean && !/^\s*(true|false)\s*$|\$\{/i.test(value) ? type.default : undefined;

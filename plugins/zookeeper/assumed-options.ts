@@ -4,6 +4,7 @@
  */
 
 import type { HostPlan } from '../../core/plugin/index.ts';
+import { javaBoolean } from '../../core/stdlib/java/index.ts';
 import { NETTY_FACTORY } from './platform.ts';
 
 export const OPTIONS_SCRIPT = '/etc/profile.d/zookeeper-tls.sh';
@@ -39,7 +40,7 @@ export function assumedOptions({ conf }: HostPlan): readonly AssumedOption[] {
   const keys = conf['zoo.cfg']?.keys ?? {};
   const lacks = (text: string) => !Object.values(conf).some((file) => file.text.includes(text));
   const hasPort = Number(keys.secureClientPort ?? 0) > 0;
-  const hasTls = keys.sslQuorum?.trim().toLowerCase() === 'true';
+  const hasTls = javaBoolean(keys.sslQuorum?.trim());
   return [
     ...(hasPort && lacks('serverCnxnFactory') ? [FACTORY] : []),
     ...(hasTls && lacks('ssl.quorum.keyStore.location') ? [STORES] : []),

@@ -14,6 +14,7 @@ import {
   unknownIf,
 } from '../../core/plugin/internal.ts';
 import type { ZooKey } from '../../core/plugin/zookeeper.ts';
+import { javaBoolean } from '../../core/stdlib/java/index.ts';
 
 const PROMETHEUS = 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider';
 const TRY_CLIENTS = 'connect each kind of client to a test server that has the new value';
@@ -97,9 +98,10 @@ const RULES: Readonly<Record<NonNullable<ZooKey['onChange']>, ChangeRule>> = {
     'this provider ships with ZooKeeper; check that its port is free',
   ),
   quorumSasl({ after, host }) {
-    const sendsSasl =
-      host.conf['zoo.cfg']?.keys['quorum.auth.learnerRequireSasl']?.trim() === 'true';
-    if (after?.trim() !== 'true' || sendsSasl) return undefined;
+    const sendsSasl = javaBoolean(
+      host.conf['zoo.cfg']?.keys['quorum.auth.learnerRequireSasl']?.trim(),
+    );
+    if (!javaBoolean(after?.trim()) || sendsSasl) return undefined;
     const why =
       'a server that requires SASL refuses peers that do not log in. Roll out `enableSasl`, `learnerRequireSasl` and `serverRequireSasl` one after another';
     return { is: 'must-agree', why, roles: ['QuorumPeerMain'] };

@@ -20,6 +20,7 @@ import {
   clientPort,
   dataDirOf,
   environmentFiles,
+  isOn,
   isStandalone,
   ROLE,
   serverHosts,
@@ -153,7 +154,7 @@ function needs(old: ClusterPlan, next: ClusterPlan): Prerequisite[] {
 }
 
 function skipsAcls(host: HostPlan): boolean {
-  return zooCfgKeys(host).skipACL?.trim() === 'yes';
+  return isOn(host, 'skipACL');
 }
 
 /** Adds one server at a time, so that every old majority overlaps every new majority. */
@@ -254,7 +255,7 @@ function peersOf(host: HostPlan, rollout: Rollout): HostPlan[] {
 }
 
 function isDynamic(host: HostPlan): boolean {
-  return zooCfgKeys(host).reconfigEnabled?.trim() === 'true';
+  return isOn(host, 'reconfigEnabled');
 }
 
 function serverKeys(host: HostPlan): string[] {

@@ -3,7 +3,7 @@
  * rejected as in the real server, with the same message on stderr and exit code 2.
  */
 
-import { javaStartError, reportSmallHeap } from '../../core/stdlib/java/index.ts';
+import { javaBoolean, javaStartError, reportSmallHeap } from '../../core/stdlib/java/index.ts';
 import { hasPermission, resolvePath } from '../linux/api.ts';
 import type { Command } from './commands/java-tool.ts';
 import { EXIT_INVALID_INVOCATION, readTextIfExists } from './commands/java-tool.ts';
@@ -166,7 +166,7 @@ function directoryProblem(sys: System, config: QuorumConfig): string | undefined
   );
   const mayCreate =
     !sys.env.get('ZOO_DATADIR_AUTOCREATE_DISABLE') &&
-    (config.jvmProperties.get('zookeeper.datadir.autocreate') ?? 'true').toLowerCase() === 'true';
+    javaBoolean(config.jvmProperties.get('zookeeper.datadir.autocreate') ?? 'true');
   for (const [kind, path] of Object.entries({ data: logs, snap: snapshots })) {
     if (!disk.exists(path) && !mayCreate) {
       const why =

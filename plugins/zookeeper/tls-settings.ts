@@ -1,6 +1,7 @@
 /** Reads the TLS settings of a server's client ports, for real clients of `quorate serve`. */
 
 import type { HostPlan, RoleTls } from '../../core/plugin/index.ts';
+import { javaBoolean } from '../../core/stdlib/java/index.ts';
 
 export function tlsSettings({ conf }: HostPlan): RoleTls {
   const keys = conf['zoo.cfg']?.keys ?? {};
@@ -15,7 +16,7 @@ export function tlsSettings({ conf }: HostPlan): RoleTls {
     password: setting(`ssl.${name}.password`),
   });
   const securePort = Number(setting('secureClientPort'));
-  const isUnified = setting('client.portUnification')?.toLowerCase() === 'true';
+  const isUnified = javaBoolean(setting('client.portUnification'));
   const hasPlainPort = Object.entries(keys).some(([key, value]) =>
     key.startsWith('server.') ? value.includes(';') : key === 'clientPort',
   );

@@ -3,6 +3,7 @@
 import type { CheckWorld, System, TraceValue, Truth, Verdict } from '../../core/plugin/index.ts';
 import { hostPlan } from '../../core/plugin/internal.ts';
 import { connect, KeeperException } from '../../core/plugin/zookeeper.ts';
+import { javaBoolean } from '../../core/stdlib/java/index.ts';
 import { CAN_WRITE, cannotWrite, mayNotWrite } from '../linux/api.ts';
 import { readTextIfExists } from './commands/java-tool.ts';
 import { jvmFlags, readEnvironment, readProfile } from './commands/zk-env.ts';
@@ -39,8 +40,9 @@ export async function attempt(sys: System, ensembles: TraceValue): Promise<Verdi
   await readProfile(sys);
   const confDir = await readEnvironment(sys, `${ZOOKEEPER_HOME_DIR}/bin`);
   const properties = jvmFlags(sys, 'CLIENT_JVMFLAGS', 'JVMFLAGS');
-  const key =
-    properties.get('zookeeper.client.secure') === 'true' ? 'secureClientPort' : 'clientPort';
+  const key = javaBoolean(properties.get('zookeeper.client.secure'))
+    ? 'secureClientPort'
+    : 'clientPort';
   // A client learns of a moved port from the file on its own host.
   const ownFile = readTextIfExists(sys, `${confDir}/zoo.cfg`) ?? '';
   const ownPort = ownFile

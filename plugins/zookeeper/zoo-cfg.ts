@@ -1,7 +1,7 @@
 /** `zoo.cfg` and `myid`: their keys, their locations, and which hosts run a server. */
 
 import { type ConfigurationFile, type HostPlan, type Type, t } from '../../core/plugin/index.ts';
-import { isNotedProperty, memoize, namesOf } from '../../core/plugin/internal.ts';
+import { isSwitchOn, misreadSwitch, strictBoolean, switchWords, type ZooKeyName, isNotedProperty, memoize, namesOf } from '../../core/plugin/internal.ts';
 import { ZOO_KEYS, type ZooKey } from '../../core/plugin/zookeeper.ts';
 import { resolvePath } from '../linux/api.ts';
 import { factsOfZooKey, SERVER_FACTS, undeclaredFacts } from './key-rules.ts';
@@ -30,18 +30,26 @@ function typeOf(key: ZooKey): Type<unknown> {
     ...(key.default !== undefined && { default: key.default }),
     ...(unit !== undefined && unit !== 'port' && { unit }),
   } as const;
+  const words = switchWords(key);
+  if (words) return switchType(key, t.oneOf(words, spec));
   switch (key.type) {
     case 'int':
       return t.int(spec);
-    case 'bool':
-      return t.oneOf(['true', 'false'], spec);
-    case 'yes-no':
-      return t.oneOf(['yes', 'no'], spec);
     case 'choice':
       return t.oneOf(key.choices ?? [], spec);
     default:
       return t.text(spec);
   }
+}
+
+/** Editors offer the usual words, but a file may have any value with which the server starts. */
+function switchType({ source }: ZooKey, usual: Type<unknown>): Type<unknown> {
+  const isAccepted = (text: string) => source !== 'file' || strictBoolean(text.trim()) !== undefined;
+  return {
+    ...usual,
+    read: (node, context) =>
+      node.kind === 'scalar' && isAccepted(node.text) ? node.text : usual.read(node, context),
+  };
 }
 
 /** Properties that the server or its clients read, without `zookeeper.`. */
@@ -86,6 +94,7 @@ export const zooCfg: ConfigurationFile = {
     clientPort: '2181',
   },
   factsOf: undeclaredFacts,
+  misread: misreadSwitch,
   bearsOnRecovery: (key) => isNotedProperty(key) || key === 'oraclePath',
   reads: (name) => isNotedProperty(name) || UNDECLARED_KEYS.test(name) || VARIABLES.test(name),
   ensemble: listedServers,
@@ -106,6 +115,11 @@ type Host = Omit<HostPlan, 'roles'>;
 /** The keys of the host's `zoo.cfg`; none if it has no such file. */
 export function zooCfgKeys({ conf }: Host): Readonly<Record<string, string>> {
   return conf['zoo.cfg']?.keys ?? {};
+}
+
+/** Whether the server takes this switch of the host's `zoo.cfg` for on. */
+export function isOn(host: Host, name: ZooKeyName): boolean {
+  return isSwitchOn(name, zooCfgKeys(host)[name]?.trim());
 }
 
 /** The `server.N` keys of the host's `zoo.cfg`, with their values. */
@@ -217,13 +231,13 @@ export function isObserver(host: Host): boolean {
 /** Whether the server runs standalone: no `server.N` lines, or just one without `standaloneEnabled=false`. */
 export function isStandalone(host: Host): boolean {
   const { length } = serverEntries(host);
-  return length === 0 || (length === 1 && zooCfgKeys(host).standaloneEnabled?.trim() !== 'false');
+  return length === 0 || (length === 1 && isOn(host, 'standaloneEnabled'));
 }
 
 /** The port of the admin server. */
 export function adminPort(host: Host): number | undefined {
   const keys = zooCfgKeys(host);
-  if (keys['admin.enableServer'] === 'false') return undefined;
+  if (!isOn(host, 'admin.enableServer')) return undefined;
   return Number(keys['admin.serverPort'] ?? ZOO_KEYS['admin.serverPort'].default);
 }
 

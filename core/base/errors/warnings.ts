@@ -51,6 +51,10 @@ export const WARNINGS = {
     message: '`{key}` does not exist in this release, and has no effect',
     hint: 'Remove the property, or set your release under `software:`.',
   },
+  'conf/misread-value': {
+    message: 'the real software reads `{key}={text}` as `{meaning}`',
+    hint: 'To change the setting, write the opposite of `{meaning}` in lower case.',
+  },
   'conf/deprecated': {
     message: '{old} is deprecated. Instead, use {current}',
     hint: 'Use the new name. Both names set the same value.',

@@ -1,5 +1,6 @@
 /** Declarations of configuration files in plugins. */
 
+import type { Release } from '../../simulator/host/release.ts';
 import type { HostPlan } from '../cluster-plan.ts';
 import type { KeyFacts } from '../keys/key-facts.ts';
 import type { Options, Type } from '../values/type.ts';
@@ -50,6 +51,8 @@ export interface ConfigurationFile {
   inRelease?(versions?: Readonly<Record<string, string>>): ReadonlyMap<string, KeyInRelease>;
   /** Returns who reads an undeclared key, and what a change of it means. */
   factsOf?(key: string): KeyFacts;
+  /** In a properties file: what the programs take a value for, if it seems to mean something else. It gets a warning. */
+  misread?(key: string, value: string, release?: Release): string | undefined;
   /** Whether an unmodelled key may affect recovery on a real cluster. Reports list such keys. `value` is given only for a key that the product has. */
   bearsOnRecovery?(key: string, value?: string): boolean;
   /**

@@ -65,10 +65,10 @@ function checkValues(
   name: string,
   file: ConfigurationFile,
   layers: readonly Layer[],
-  { reporter }: ConfContext,
+  context: ConfContext,
 ): void {
   const check = (key: string, keyAt: Span, value: ScalarNode) =>
-    checkProperty(name, file, key, keyAt, value, reporter);
+    checkProperty(name, file, key, keyAt, value, context);
   for (const layer of layers) {
     if ('keys' in layer) {
       for (const { key, keyAt, value } of layer.map?.entries ?? []) {
@@ -103,7 +103,7 @@ export function checkChangedKeys(
   }
   for (const { key, value } of literal) {
     const known = value?.text.includes('${{') ? undefined : value;
-    checkProperty(name, file, key.text, key.at, known, reporter);
+    checkProperty(name, file, key.text, key.at, known, { reporter, release });
   }
 }
 
@@ -113,10 +113,13 @@ function checkProperty(
   key: string,
   keyAt: Span,
   value: ScalarNode | undefined,
-  reporter: ConfReporter,
+  { reporter, release }: Pick<ConfContext, 'reporter' | 'release'>,
 ): void {
   const type = typeOfKey(file, key);
   if (value) type?.read(value, plainContext(reporter));
+  const text = value?.text.trim() ?? '';
+  const meaning = value && file.misread?.(key, text, release);
+  if (meaning) reporter.warning(warning('conf/misread-value', { key, text, meaning }, value.at));
   if (!type && file.closed) {
     const keys = Object.keys(file.keys);
     const hint = didYouMean(key, keys) ?? msg`[keys] its keys are ${formatList(keys)}`;

@@ -3,6 +3,7 @@
  * For core and the built-in plugins; not part of the public API.
  */
 
+export * from './booleans.ts';
 export * from './command-line.ts';
 export * from './dates.ts';
 export * from './exception.ts';

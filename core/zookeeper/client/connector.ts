@@ -2,6 +2,7 @@
 
 import { ownProperties } from '../../simulator/host/java-properties.ts';
 import type { Connection, System } from '../../simulator/host/system.ts';
+import { javaBoolean } from '../../stdlib/java/index.ts';
 import { fieldLimit, packetLimit, propertyInt } from '../protocol/jute-limits.ts';
 import { javaAddress, javaError } from '../server/logger.ts';
 import { connectSecurely } from '../tls/connect.ts';
@@ -33,7 +34,7 @@ export class Connector {
       requestTimeoutMs ?? propertyInt(properties.get('zookeeper.request.timeout')) ?? 0;
     noteUnmodelledProperties(sys, 'client', properties);
     this.#logger = logger;
-    const isTrue = (key: string) => properties.get(key)?.toLowerCase() === 'true';
+    const isTrue = (key: string) => javaBoolean(properties.get(key)?.trim());
     // The real client ignores `zookeeper.client.secure` unless it uses the Netty socket.
     const hasNetty = properties.get('zookeeper.clientCnxnSocket')?.endsWith(NETTY);
     if (!(hasNetty && isTrue('zookeeper.client.secure'))) return;

@@ -1,6 +1,7 @@
 /** The client's side of a SASL login, with DIGEST-MD5 or simulated Kerberos. */
 
 import type { System } from '../../simulator/host/system.ts';
+import { javaBoolean } from '../../stdlib/java/index.ts';
 import { encodeUtf8 } from '../protocol/jute.ts';
 import { digestResponse, newNonce, parseDirectives } from './digest-md5.ts';
 import { JAAS_KEY, LoginError, logIn, readJaas } from './login.ts';
@@ -22,7 +23,8 @@ export function clientLogin(
   properties: ReadonlyMap<string, string>,
 ): SaslClient | undefined {
   const path = properties.get(JAAS_KEY);
-  if (path === undefined || properties.get('zookeeper.sasl.client') === 'false') return undefined;
+  if (path === undefined || !javaBoolean(properties.get('zookeeper.sasl.client') ?? 'true'))
+    return undefined;
   const name = properties.get('zookeeper.sasl.clientconfig') ?? 'Client';
   const section = readJaas(sys, path, properties).get(name);
   if (!section) {

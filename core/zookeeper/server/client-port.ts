@@ -1,6 +1,7 @@
 /** The plain and the TLS port on which clients connect. They stay open when the role changes. */
 
 import type { Connection, Listener } from '../../simulator/host/system.ts';
+import { javaBoolean } from '../../stdlib/java/index.ts';
 import type { Id } from '../protocol/records.ts';
 import { ClientConnection } from './client-connection.ts';
 import { ClientTls } from './client-tls.ts';
@@ -20,7 +21,7 @@ export class ClientPort {
   constructor(private readonly clients: ConnectedClients) {
     const { config } = clients;
     const unified = config.jvmProperties.get('zookeeper.client.portUnification');
-    this.isUnified = usesNetty(config) && unified?.toLowerCase() === 'true';
+    this.isUnified = usesNetty(config) && javaBoolean(unified);
     const hasTls = config.secureClientPort !== 0 || this.isUnified;
     this.tls = hasTls ? new ClientTls(clients) : undefined;
   }

@@ -1,5 +1,6 @@
 /** The server's side of the SASL login on one connection, and the enforcement of authentication. */
 
+import { javaBoolean } from '../../stdlib/java/index.ts';
 import { Code } from '../protocol/codes.ts';
 import type { Id } from '../protocol/records.ts';
 import { SaslError } from '../sasl/mechanism.ts';
@@ -44,7 +45,7 @@ export class ConnectionLogin {
       const { auth, jvmProperties } = this.clients.config;
       this.log.loginFailed(error.message);
       if (auth.enforced.includes('sasl')) return Code.sessionClosedRequireSaslAuth;
-      const keeps = jvmProperties.get('zookeeper.allowSaslFailedClients')?.toLowerCase() === 'true';
+      const keeps = javaBoolean(jvmProperties.get('zookeeper.allowSaslFailedClients'));
       return keeps ? EMPTY_REPLY : Code.authFailed;
     }
   }

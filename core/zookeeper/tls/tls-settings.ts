@@ -4,6 +4,7 @@
  */
 
 import { type System, SystemError } from '../../simulator/host/system.ts';
+import { javaBoolean } from '../../stdlib/java/index.ts';
 import type { Certificate } from './certificate.ts';
 import { type Entry, readKeyStore, readPem, StoreError } from './key-store.ts';
 
@@ -63,7 +64,7 @@ export class TlsSettings {
   private create(): TlsContext {
     const keys = this.store('keyStore', 'KeyManager');
     const trusted = this.store('trustStore', 'TrustManager');
-    const verifies = this.text('hostnameVerification').toLowerCase() !== 'false';
+    const verifies = javaBoolean(this.text('hostnameVerification') || 'true');
     return {
       chain: keys.find(({ key }) => key !== undefined)?.chain,
       trusted: trusted.flatMap(({ chain }) => chain.slice(0, 1)),

@@ -3,6 +3,8 @@
  * `ensemble` grants no id: it only rejects clients that ask for another ensemble.
  */
 
+import { javaBoolean } from '../../stdlib/java/index.ts';
+
 const PROVIDER_KEY = 'zookeeper.authProvider.';
 const ENSEMBLE_PROVIDER = 'org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider';
 export const X509_PROVIDER = 'org.apache.zookeeper.server.auth.X509AuthenticationProvider';
@@ -44,7 +46,7 @@ export interface AuthProviders {
 
 export function authProviders(properties: ReadonlyMap<string, string>): AuthProviders {
   const digest = (key: string) => properties.get(`zookeeper.DigestAuthenticationProvider.${key}`);
-  const isEnabled = (digest('enabled') ?? 'true').toLowerCase() === 'true';
+  const isEnabled = javaBoolean(digest('enabled') ?? 'true');
   const wanted = digest('digestAlg') ?? 'SHA1';
   const hash = HASHES[wanted.toUpperCase().replace(/^SHA(?=1$|[2-5]\d\d)/, 'SHA-')];
   return {
@@ -78,7 +80,7 @@ function hasProvider(properties: ReadonlyMap<string, string>, className: string)
 }
 
 function enforcedSchemes(properties: ReadonlyMap<string, string>): readonly string[] {
-  const isTrue = (key: string) => properties.get(`zookeeper.${key}`)?.toLowerCase() === 'true';
+  const isTrue = (key: string) => javaBoolean(properties.get(`zookeeper.${key}`));
   if (isTrue('sessionRequireClientSASLAuth')) return ['sasl'];
   if (!isTrue('enforce.auth.enabled')) return [];
   const schemes = properties.get('zookeeper.enforce.auth.schemes') ?? '';

@@ -1,5 +1,6 @@
 /** Access to the keys of a `zoo.cfg` with the conversions and messages of `QuorumPeerConfig`. */
 
+import { strictBoolean } from './switches.ts';
 import type { Property } from '../../stdlib/formats/properties.ts';
 import { javaInt, notANumber } from '../../stdlib/java/index.ts';
 import { ConfigError, NUMBER_FORMAT, type WrappedException } from './config-error.ts';
@@ -21,8 +22,8 @@ export class ConfigKeys {
 
   bool(key: ZooKeyName): boolean {
     const text = this.text(key) ?? ZOO_KEYS[key].default ?? 'false';
-    const lower = text.toLowerCase();
-    if (lower === 'true' || lower === 'false') return lower === 'true';
+    const value = strictBoolean(text);
+    if (value !== undefined) return value;
     throw this.errorAt(key, `Invalid option ${text} for ${key}. Choose 'true' or 'false.'`);
   }
 

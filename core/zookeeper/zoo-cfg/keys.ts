@@ -14,6 +14,8 @@ export interface ZooKey {
   readonly about: string;
   /** `file`: a plain `zoo.cfg` key. `property`: a system property that `zoo.cfg` may set. `jvm`: set only by `-D`. */
   readonly source: 'file' | 'property' | 'jvm';
+  /** For a switch that the server compares with one word, in that letter case. Any other value means the opposite. */
+  readonly exactWord?: string;
   /** The server opens this folder at its start, and ends if it cannot. */
   readonly isFolder?: true;
   /** Accepted, but without effect in the simulated server. */
@@ -53,7 +55,9 @@ const declare =
   });
 const int = declare('int');
 const bool = declare('bool');
-const yesNo = declare('yes-no');
+const exactly = (exactWord: string, key: Declared): Declared => ({ ...key, exactWord });
+const yesNo = (about: string, usual: 'yes' | 'no'): Declared =>
+  exactly(usual === 'yes' ? 'no' : 'yes', declare('yes-no')(about, usual));
 const path = declare('path');
 const text = declare('text');
 const csv = declare('csv');
@@ -280,11 +284,11 @@ const PROPERTY_KEYS = from('property', {
   'enforce.auth.schemes': judged('clients', text('Schemes, separated by commas')),
   'kerberos.removeHostFromPrincipal': judged(
     'clients',
-    bool('Ids without the host: `nn`, not `nn/m1`', false),
+    exactly('true', bool('Ids without the host: `nn`, not `nn/m1`', false)),
   ),
   'kerberos.removeRealmFromPrincipal': judged(
     'clients',
-    bool('Ids without the realm: `nn`, not `nn@LAB`', false),
+    exactly('true', bool('Ids without the realm: `nn`, not `nn@LAB`', false)),
   ),
   jaasLoginRenew: inert(int('Time after which the server logs in again', undefined, 'ms')),
   ensembleAuthName: judged(
@@ -296,7 +300,10 @@ const PROPERTY_KEYS = from('property', {
     10_000,
     'ms',
   ),
-  'admin.enableServer': bool('Start the admin server, which answers commands over HTTP', true),
+  'admin.enableServer': exactly(
+    'false',
+    bool('Start the admin server, which answers commands over HTTP', true),
+  ),
   'admin.serverPort': int('Port of the admin server', 8080, 'port'),
   'admin.serverAddress': text('Address of the admin server; 0.0.0.0 is all', '0.0.0.0'),
   'admin.commandURL': text('Path of the commands on the admin server', '/commands'),

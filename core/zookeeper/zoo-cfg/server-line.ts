@@ -3,7 +3,7 @@
  * in `QuorumPeer.QuorumServer`.
  */
 
-import { javaInt } from '../../stdlib/java/index.ts';
+import { javaBoolean, javaInt } from '../../stdlib/java/index.ts';
 import { ConfigError, ILLEGAL_ARGUMENT } from './config-error.ts';
 import type { LearnerType, ServerSpec } from './quorum-config.ts';
 
@@ -14,7 +14,7 @@ const FORM =
 
 /** Whether a server may have several addresses. Only the first is simulated, and the run has a note. */
 export function allowsSeveralAddresses(properties: ReadonlyMap<string, string>): boolean {
-  return properties.get('zookeeper.multiAddress.enabled')?.toLowerCase() === 'true';
+  return javaBoolean(properties.get('zookeeper.multiAddress.enabled'));
 }
 
 /** @throws ConfigError with the message of the real `ConfigException` */

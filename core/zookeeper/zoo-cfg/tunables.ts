@@ -1,5 +1,6 @@
 /** JVM system properties. Invalid values fall back to the default, as in `Integer.getInteger`. */
 
+import { isSwitchOn } from './switches.ts';
 import { fieldLimit, propertyInt } from '../protocol/jute-limits.ts';
 import { authProviders } from './auth-providers.ts';
 import { ZOO_KEYS, type ZooKeyName } from './keys.ts';
@@ -13,11 +14,11 @@ export function readSystemProperties(
     ZOO_KEYS[key].source === 'jvm' ? flags.get(key) : properties.get(`zookeeper.${key}`);
   const fallback = (key: ZooKeyName): string => ZOO_KEYS[key].default ?? '';
   const int = (key: ZooKeyName): number => propertyInt(text(key)) ?? Number(fallback(key));
-  const bool = (key: ZooKeyName): boolean => (text(key) ?? fallback(key)).toLowerCase() === 'true';
+  const bool = (key: ZooKeyName): boolean => isSwitchOn(key, text(key));
   return {
     fourLetterWords: whitelist(text('4lw.commands.whitelist'), bool('readonlymode.enabled')),
     readOnlyMode: bool('readonlymode.enabled'),
-    ...(text('admin.enableServer') !== 'false' && {
+    ...(bool('admin.enableServer') && {
       admin: {
         port: int('admin.serverPort'),
         address: text('admin.serverAddress') ?? fallback('admin.serverAddress'),
@@ -35,11 +36,10 @@ export function readSystemProperties(
     trustEmptySnapshot: bool('snapshot.trust.empty'),
     listsEphemerals: bool('closeSessionTxn.enabled'),
     commitLogCount: Math.max(500, int('commitLogCount')),
-    // As in the real server, forceSync and leaderServes are true unless "no"; skipACL is false unless "yes".
-    forceSync: text('forceSync') !== 'no',
-    leaderServes: text('leaderServes') !== 'no',
+    forceSync: bool('forceSync'),
+    leaderServes: bool('leaderServes'),
     initialZxid: text('testingonly.initialZxid'),
-    skipACL: text('skipACL') === 'yes',
+    skipACL: bool('skipACL'),
     cnxTimeoutMs: int('cnxTimeout'),
     quorumCnxnTimeoutMs: int('quorumCnxnTimeoutMs'),
     electionPortBindRetry: int('electionPortBindRetry'),

@@ -4,6 +4,7 @@
  */
 
 import { msg } from '../../../core/plugin/internal.ts';
+import { javaBoolean } from '../../../core/stdlib/java/index.ts';
 import { type Connection, connectSecurely, type System, TlsSettings } from '../platform.ts';
 import { javaProgram } from './java-tool.ts';
 import { jvmFlags } from './zk-env.ts';
@@ -41,7 +42,7 @@ function connect(
   secure: string | undefined,
 ): Connection {
   const limit = { timeoutMs: SOCKET_TIMEOUT_MS };
-  if (secure !== 'true') return sys.net.connect(server.host, server.port, limit);
+  if (!javaBoolean(secure)) return sys.net.connect(server.host, server.port, limit);
   const properties = jvmFlags(sys, 'CLIENT_JVMFLAGS', 'JVMFLAGS');
   return connectSecurely(sys, new TlsSettings(sys, properties, 'zookeeper.ssl.'), server, limit);
 }

@@ -1,6 +1,7 @@
 /** What the ZooKeeper launchers in `bin/` accept. */
 
 import type { LauncherCall, LauncherSupport } from '../../../core/plugin/real.ts';
+import { javaBoolean } from '../../../core/stdlib/java/index.ts';
 import { isKeyStore } from '../platform.ts';
 
 export const ZK_SERVER: LauncherSupport = {
@@ -12,7 +13,7 @@ export const ZK_SERVER: LauncherSupport = {
     const keys = call.conf('zoo.cfg')?.keys ?? {};
     if (keys['metricsProvider.className']?.endsWith('.PrometheusMetricsProvider'))
       return '`PrometheusMetricsProvider`';
-    if (keys.sslQuorum !== 'true') return undefined;
+    if (!javaBoolean(keys.sslQuorum?.trim())) return undefined;
     const stores = ['key', 'trust'].flatMap(
       (kind) => keys[`ssl.quorum.${kind}Store.location`] ?? [],
     );

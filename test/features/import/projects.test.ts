@@ -94,7 +94,7 @@ test.each([
   },
 );
 
-test('a switch of ZooKeeper that is neither `yes` nor `no` has its default', async () => {
-  const { key } = await imported({ 'zoo.cfg': 'dataDir=/d\nskipACL=true\nforceSync=no\n' });
-  expect(['skipACL', 'forceSync'].map((name) => key('m1', 'zoo.cfg', name))).toEqual(['no', 'no']);
+test('a switch of ZooKeeper that is neither `yes` nor `no` stays as it is written', async () => {
+  const { key } = await imported({ 'zoo.cfg': 'dataDir=/d\nskipACL=true\n' });
+  expect(key('m1', 'zoo.cfg', 'skipACL')).toBe('true');
 });

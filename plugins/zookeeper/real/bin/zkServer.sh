@@ -14,7 +14,7 @@ if [[ $1 == start* && $(setting metricsProvider.className) == *.PrometheusMetric
   unsupported PrometheusMetricsProvider
 fi
 
-[[ $1 == start* && $(setting sslQuorum) == true ]] && need_real_stores "$(grep '^\s*ssl\.quorum' "$cfg")"
+[[ $1 == start* && $(setting sslQuorum) == [Tt][Rr][Uu][Ee] ]] && need_real_stores "$(grep '^\s*ssl\.quorum' "$cfg")"
 
 data=$(setting dataDir)
 setting dataLogDir >/dev/null
