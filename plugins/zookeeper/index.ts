@@ -26,6 +26,7 @@ import { service } from './service.ts';
 import { serving } from './serving.ts';
 import { storms } from './storms.ts';
 import { tlsSettings } from './tls-settings.ts';
+import { unlistedServer } from './unlisted-server.ts';
 import { defaultZooCfg, wiring } from './wiring.ts';
 import { counters } from './workloads/counters.ts';
 import { idle } from './workloads/idle.ts';
@@ -92,7 +93,7 @@ export default definePlugin({
   faults: { 'expire-session': expireSession, 'tell-contents': tellContents },
   expectations: { znode },
   invariants,
-  advice: { ...advice, 'several-ensembles': severalEnsembles },
+  advice: { ...advice, 'several-ensembles': severalEnsembles, 'unlisted-server': unlistedServer },
   service,
   writes: { ...writes, attempt, target },
   redundancy,
