@@ -18,7 +18,7 @@ export { EXAMINER_TERMINAL } from '../simulator/host/control.ts';
 export { parseProgramHeader } from '../simulator/host/image.ts';
 export { DNS_CACHE_PROPERTIES } from '../simulator/host/network/java-dns-cache.ts';
 export { blocksNewConnections, isHeavyLoss } from '../simulator/host/network/links.ts';
-export { compareVersions, type Release } from '../simulator/host/release.ts';
+export { compareVersions, isVersionInRange, type Release, type VersionRange } from '../simulator/host/release.ts';
 export { joinBytes } from '../simulator/host/streams.ts';
 export { OutputError } from '../simulator/host/system.ts';
 export { immutable } from '../simulator/host/view-answers.ts';
@@ -53,12 +53,10 @@ export { recordLack } from './declarations/lacks.ts';
 export type * from './declarations/published.ts';
 export {
   distributionRange,
-  isVersionInRange,
   type Product,
   type ReleaseDifference,
   type ReleaseTable,
   releaseLine,
-  type VersionRange,
   type Versions,
 } from './declarations/releases.ts';
 export type { Membership, Quorum, QuorumWorld } from './declarations/role.ts';

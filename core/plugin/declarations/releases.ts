@@ -1,7 +1,7 @@
 /** Describes each supported software release by how it differs from the modelled release. */
 
 import { maxBy } from '../../base/util/lists.ts';
-import { compareVersions, type Release, versionNumbers } from '../../simulator/host/release.ts';
+import { isVersionInRange, type Release, type VersionRange, versionNumbers } from '../../simulator/host/release.ts';
 import { JAVA_PRODUCT } from '../../stdlib/java/version.ts';
 import type { AffectedVerdicts, Assumption } from './assumption.ts';
 
@@ -24,13 +24,6 @@ export interface Product {
   readonly distributions: Versions;
   /** The versions of other products' client libraries that this product bundles, regardless of server versions. */
   bundles?(named: Versions): Versions;
-}
-
-export interface VersionRange {
-  readonly since?: string;
-  readonly before?: string;
-  /** Releases in the range that got the change as a backport. */
-  readonly except?: readonly VersionRange[];
 }
 
 export type ReleaseDifference = VersionRange & {
@@ -151,13 +144,4 @@ function differencesIn(table: ReleaseTable | undefined, versions: Versions): Rel
   return version === undefined
     ? []
     : allDifferences(table!).filter((range) => isVersionInRange(version, range));
-}
-
-export function isVersionInRange(
-  version: string,
-  { since, before, except = [] }: VersionRange,
-): boolean {
-  if (except.some((range) => isVersionInRange(version, range))) return false;
-  if (since !== undefined && compareVersions(version, since) < 0) return false;
-  return before === undefined || compareVersions(version, before) < 0;
 }

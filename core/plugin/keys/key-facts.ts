@@ -1,9 +1,9 @@
 /** What a plugin declares about a key beside its type and default. `assess` and `rehearse` read it through the catalogue. */
 
+import type { VersionRange } from '../../simulator/host/release.ts';
 import type { HostPlan } from '../cluster-plan.ts';
 import type { KeyFloor } from '../declarations/failure-mode.ts';
 import type { ChangeJudgement } from '../declarations/procedure.ts';
-import type { VersionRange } from '../declarations/releases.ts';
 
 export interface KeyFacts {
   /** The roles that read the key, and `clients` if clients do. Default: all that load its file. */

@@ -36,3 +36,19 @@ export function compareVersions(a: string, b: string): number {
   const gaps = versionNumbers(a).map((number, at) => number - others[at]!);
   return gaps.find((gap) => gap !== 0) ?? 0;
 }
+
+export interface VersionRange {
+  readonly since?: string;
+  readonly before?: string;
+  /** Releases in the range that got the change as a backport. */
+  readonly except?: readonly VersionRange[];
+}
+
+export function isVersionInRange(
+  version: string,
+  { since, before, except = [] }: VersionRange,
+): boolean {
+  if (except.some((range) => isVersionInRange(version, range))) return false;
+  if (since !== undefined && compareVersions(version, since) < 0) return false;
+  return before === undefined || compareVersions(version, before) < 0;
+}
