@@ -13,6 +13,11 @@ export const HADOOP: Product = {
   modelled: VERSION,
   covered: ['2.7.7', '2.10.2', '3.1.4', VERSION, '3.4.3', '3.5.0'],
   oldest: '2.2',
+  minimumJava: [
+    ['3.5', 17],
+    ['3.0', 8],
+    ['2.7', 7],
+  ],
   // From the names of the vendors' jars, such as `hadoop-common-3.1.1.3.1.5.0-152.jar`, and from `bigtop.bom`.
   distributions: {
     'HDP-2.6': '2.7.3',

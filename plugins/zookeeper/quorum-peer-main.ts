@@ -42,7 +42,7 @@ export const quorumPeerMain: Command = {
   main(sys) {
     const flags = SERVER_LAUNCH.options.flat().map((name) => sys.env.get(name) ?? '');
     const javaOptions = `-Xmx${sys.env.get('ZK_SERVER_HEAP') || 1000}m ${flags.join(' ')}`;
-    const refusal = javaStartError(javaOptions, sys.release.versions.java);
+    const refusal = javaStartError(javaOptions, sys.release.versions.java, sys.release.minimumJava);
     if (refusal !== undefined) return sys.fail(EXIT_UNCAUGHT, refusal);
     reportSmallHeap(sys, javaOptions);
     const args = sys.argv.slice(1);

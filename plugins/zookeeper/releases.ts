@@ -15,6 +15,7 @@ export const ZOOKEEPER: Product = {
   modelled: VERSION,
   covered: [VERSION, '3.9.5'],
   oldest: '3.4',
+  minimumJava: [['3.10', 17], ['3.5.5', 8]],
   // From the names of the vendors' jars, such as `zookeeper-3.4.6.2.6.4.0-91.jar`, and from `bigtop.bom`.
   distributions: {
     'HDP-2.6': '3.4.6',

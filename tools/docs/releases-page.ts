@@ -30,11 +30,12 @@ const PLUGINS = [
 ] as PluginDefinition[];
 
 export function releasesPage(): string {
-  const products = declaredProducts(PLUGINS).map(({ name, modelled, covered }) => [
-    code(name),
-    modelled,
-    covered.map(releaseLine).join(', '),
-    covered.join(', '),
+  const products = declaredProducts(PLUGINS).map((product) => [
+    code(product.name),
+    product.modelled,
+    product.covered.map(releaseLine).join(', '),
+    product.covered.join(', '),
+    product.minimumJava.toReversed().map(([since, java]) => `${java} since ${since}`).join(', '),
   ]);
   const differences = PLUGINS.flatMap(({ releases }) =>
     allDifferences(releases!)
@@ -47,7 +48,7 @@ export function releasesPage(): string {
   );
   const bundles = BUNDLED_HADOOP.toReversed().map((pair) => [...pair]);
   return filledIn('docs/reference/releases.md', {
-    products: table(['Product', 'Without a release', 'Covered', 'Read from'], products),
+    products: table(['Product', 'Without a release', 'Covered', 'Read from', 'Minimum Java'], products),
     differences: table(['Releases', 'Difference', 'Source'], differences),
     bundles: table(['HBase, since', 'Client of Hadoop'], bundles),
   });

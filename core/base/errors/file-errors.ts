@@ -320,6 +320,10 @@ export const FILE_ERRORS = {
     message: 'no loaded plugin has the product `{name}`',
     hint: 'The products of this cluster are {products}.',
   },
+  'cluster/java-too-old': {
+    message: '{product} {version} needs Java {minimum} or later, and does not start on Java {java}',
+    hint: 'Name a newer Java or an older release. If your products run on different Javas, leave `java` out.',
+  },
   'cluster/bad-version': {
     message: 'this is not a version of `{name}`',
     hint: 'Write two or three numbers, such as `{example}`.',

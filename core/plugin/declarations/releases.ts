@@ -1,7 +1,12 @@
 /** Describes each supported software release by how it differs from the modelled release. */
 
 import { maxBy } from '../../base/util/lists.ts';
-import { isVersionInRange, type Release, type VersionRange, versionNumbers } from '../../simulator/host/release.ts';
+import {
+  isVersionInRange,
+  type Release,
+  type VersionRange,
+  versionNumbers,
+} from '../../simulator/host/release.ts';
 import { JAVA_PRODUCT } from '../../stdlib/java/version.ts';
 import type { AffectedVerdicts, Assumption } from './assumption.ts';
 
@@ -20,6 +25,8 @@ export interface Product {
   readonly covered: readonly string[];
   /** The oldest plausible version. An import ignores lower numbers, which are probably container image versions. */
   readonly oldest: string;
+  /** Pairs of a version and the oldest Java that it runs on from then on, by the class files of its jars. Newest first. */
+  readonly minimumJava: readonly (readonly [since: string, java: number])[];
   /** Maps a distribution (`CDH-7.1.7`, or `HDP-2.6` for any 2.6.x) to the Apache release that it ships. */
   readonly distributions: Versions;
   /** The versions of other products' client libraries that this product bundles, regardless of server versions. */
@@ -97,6 +104,11 @@ export function simulatedVersion({ covered }: Product, version: string): string 
   return maxBy(covered, (known) => -Math.abs(position(known) - position(version)))!;
 }
 
+/** Undefined for a version older than all that were read. */
+export function minimumJavaOf({ minimumJava }: Product, version: string): number | undefined {
+  return minimumJava.find(([since]) => isVersionInRange(version, { since }))?.[1];
+}
+
 /** Returns how the `named` versions differ from the modelled ones. With `plugin`, uses its bundled client versions. */
 export function releaseDifferencesFor(
   plugins: Plugins,
@@ -108,8 +120,10 @@ export function releaseDifferencesFor(
   const differences = plugins.flatMap(({ releases }) => differencesIn(releases, versions));
   const renamed = differences.filter((difference) => 'renamedKey' in difference);
   const keys = differences.filter((difference) => 'key' in difference);
+  const minimumJava = own && minimumJavaOf(own, named[own.name] ?? own.modelled);
   return {
     versions,
+    ...(minimumJava && { minimumJava }),
     defaults: Object.fromEntries(
       keys.flatMap(({ key, default: value }) => (value === undefined ? [] : [[key, value]])),
     ),

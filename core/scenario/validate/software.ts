@@ -4,6 +4,8 @@ import { msg } from '../../base/errors/message.ts';
 import {
   declaredProducts,
   fullVersion,
+  minimumJavaOf,
+  type Product,
   releaseLine,
   simulatedVersion,
   softwareNames,
@@ -13,7 +15,7 @@ import {
 import type { Registry } from '../../plugin/loading/registry.ts';
 import { didYouMean } from '../../plugin/values/names.ts';
 import { formatList, report, warning } from '../../plugin/values/problem.ts';
-import type { MapNode } from '../../plugin/values/source.ts';
+import type { MapNode, Span } from '../../plugin/values/source.ts';
 import { JAVA_PRODUCT, javaReleaseOf } from '../../stdlib/java/version.ts';
 import { syntheticSpan, toSourceNode } from '../load/plain.ts';
 import type { ConfReporter } from './conf-layers.ts';
@@ -63,5 +65,27 @@ export function readProductVersions(
       versions[name] = version;
     }
   }
+  const java = map?.entries.find(({ key }) => key === JAVA_PRODUCT);
+  if (java) checkJava(products, versions, java.value.at, reporter);
   return Object.keys(versions).length > 0 ? versions : undefined;
+}
+
+function checkJava(
+  products: readonly Product[],
+  versions: Versions,
+  at: Span,
+  reporter: ConfReporter,
+): void {
+  const java = javaReleaseOf(versions[JAVA_PRODUCT]);
+  for (const product of products) {
+    const version = versions[product.name] ?? product.modelled;
+    const minimum = minimumJavaOf(product, version);
+    if (java === undefined || minimum === undefined || java >= minimum) continue;
+    report(
+      reporter,
+      'cluster/java-too-old',
+      { product: product.title, version, java, minimum },
+      at,
+    );
+  }
 }

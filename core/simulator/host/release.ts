@@ -4,6 +4,8 @@
 export interface Release {
   /** The version of each product for which the cluster specifies a version. */
   readonly versions: Readonly<Record<string, string>>;
+  /** The oldest Java on which the program's own product runs. */
+  readonly minimumJava?: number;
   /** The defaults of keys that differ in this release. */
   readonly defaults: Readonly<Record<string, string>>;
   /** Keys that were added in a later release. They keep their default, even if a file sets them. */

@@ -72,10 +72,15 @@ export function javaStart(
 /**
  * For simulated programs, which start unless Java is known not to.
  * @param version that of `java` under `software:`
+ * @param minimum the oldest Java that the program runs on
  * @returns what Java prints if it does not start with the space-separated `options`
  */
-export function javaStartError(options: string, version?: string): string | undefined {
-  const start = javaStart(options.match(/\S+/g) ?? [], recordedJavas(version));
+export function javaStartError(
+  options: string,
+  version?: string,
+  minimum?: number,
+): string | undefined {
+  const start = javaStart(options.match(/\S+/g) ?? [], recordedJavas(version, minimum));
   return start.starts === false ? start.output : undefined;
 }
 

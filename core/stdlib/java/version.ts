@@ -15,10 +15,10 @@ export function javaReleaseOf(version = ''): number | undefined {
   return release >= 8 ? release : undefined;
 }
 
-/** The recorded releases that stand for a version: its own, or else its neighbours. All if it is not known. */
-export function recordedJavas(version: string | undefined): readonly number[] {
+/** The recorded releases that stand for a version: its own, or else its neighbours. If it is not known, all from `minimum` on. */
+export function recordedJavas(version: string | undefined, minimum = 0): readonly number[] {
   const release = javaReleaseOf(version);
-  if (release === undefined) return JAVA_RELEASES;
+  if (release === undefined) return JAVA_RELEASES.filter((known) => known >= minimum);
   const below = JAVA_RELEASES.findLast((known) => known <= release);
   const above = JAVA_RELEASES.find((known) => known >= release);
   return JAVA_RELEASES.filter((known) => known === below || known === above);

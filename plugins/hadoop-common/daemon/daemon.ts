@@ -97,7 +97,7 @@ export function daemon(spec: DaemonSpec): DaemonRole {
 
 async function run(spec: DaemonSpec, sys: System): Promise<number> {
   const javaOptions = javaOptionsOf(sys, spec.command);
-  const refusal = javaStartError(javaOptions, sys.release.versions.java);
+  const refusal = javaStartError(javaOptions, sys.release.versions.java, sys.release.minimumJava);
   if (refusal !== undefined) return sys.fail(1, refusal);
   reportSmallHeap(sys, javaOptions);
   const process = new DaemonProcess(sys, spec.name, spec.logger, spec.sites);

@@ -59,6 +59,7 @@ async function run(sys: System, invocation: Invocation): Promise<number> {
   const refusal = javaStartError(
     `-Xmx${sys.env.get('ZK_CLIENT_HEAP') || 256}m ${flags}`,
     sys.release.versions.java,
+    sys.release.minimumJava,
   );
   if (refusal !== undefined) return sys.fail(1, refusal);
   sys.stdout.write(`Connecting to ${server}\n`);

@@ -317,6 +317,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '请只保留一个文件，或用映射列出这些文件。',
   ],
   'cluster/unknown-product': ['已加载的插件中没有产品 `{name}`', '这个集群的产品有 {products}。'],
+  'cluster/java-too-old': [
+    '{product} {version} 需要 Java {minimum} 或更高版本，无法在 Java {java} 上启动',
+    '请指定更新的 Java 或更旧的发行版本。如果各产品使用不同的 Java，请省略 `java`。',
+  ],
   'cluster/bad-version': ['这不是 `{name}` 的版本号', '请写两个或三个数字，例如 `{example}`。'],
   'cluster/unknown-warning': ['没有警告 `{name}`', '请使用警告后面显示的代码。'],
   'cluster/bad-xml': [
