@@ -35,6 +35,7 @@ export { ZOOKEEPER_METHODS } from '../zookeeper/client/calls.ts';
 export type { ClientLogger } from '../zookeeper/client/client-log.ts';
 export { parseConnectString } from '../zookeeper/client/paths.ts';
 export { RealClientRelay } from '../zookeeper/client/real-client-relay.ts';
+export { KNOWN_BUGS } from '../zookeeper/known-bugs.ts';
 export { propertyInt } from '../zookeeper/protocol/jute-limits.ts';
 export { publishedMembership } from '../zookeeper/quorum/published-membership.ts';
 export { isNotedProperty } from '../zookeeper/unmodelled-properties.ts';

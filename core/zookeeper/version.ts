@@ -9,5 +9,4 @@ export const FULL_VERSION = `${VERSION}-9316c2a7a97e1666d8f4593f34dd6fc36ecc436c
 export const BEHAVIOURS = {
   existsWithoutPermission: 'ZOOKEEPER-2590',
   clientExpiresSession: 'ZOOKEEPER-4508',
-  losesDataInSync: 'ZOOKEEPER-4925',
 } as const;

@@ -1,6 +1,6 @@
 /** The releases of ZooKeeper, and how they differ from the modelled one. */
 
-import {
+import { isVersionInRange, KNOWN_BUGS,
   BEHAVIOURS,
   distributionRange,
   type Product,
@@ -36,6 +36,11 @@ const OPEN_EXISTS = {
   source: '`FinalRequestProcessor` of 3.4.6, 3.7.2, 3.8.3, 3.8.4, 3.9.1 and 3.9.2',
 };
 
+/** For `assess`, which judges the risk of a bug without meeting it. */
+const FIXED_BUGS = Object.values(KNOWN_BUGS).flatMap(({ bug, affects, source }) =>
+  source && isVersionInRange(VERSION, affects) ? { except: [affects], fixedBug: bug, source } : [],
+);
+
 export const releases: ReleaseTable = {
   product: ZOOKEEPER,
   differences: [
@@ -46,13 +51,6 @@ export const releases: ReleaseTable = {
       behaviour: BEHAVIOURS.clientExpiresSession,
       about: 'a client that hears no server for 4/3 of its timeout takes its session for expired',
       source: '`ClientCnxn` of 3.9.2 and 3.9.3',
-    },
-    {
-      since: '3.9.3',
-      before: '3.9.4',
-      behaviour: BEHAVIOURS.losesDataInSync,
-      about: 'a follower can lose writes after it has caught up; runs only note that',
-      source: '`Learner` of 3.9.2, 3.9.3 and 3.9.4',
     },
     {
       before: '3.6.1',
@@ -67,5 +65,6 @@ export const releases: ReleaseTable = {
       affects: { verdicts: 'replacements', roles: [ROLE] },
       source: '`QuorumPeer` of 3.4.6 and 3.4.7',
     },
+    ...FIXED_BUGS,
   ],
 };

@@ -1,5 +1,6 @@
 /** docs/reference/releases.md: the covered releases, and what differs in each, from the tables of the plugins. */
 
+import { english } from '../../core/base/errors/message.ts';
 import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import {
   allDifferences,
@@ -8,6 +9,7 @@ import {
   releaseLine,
 } from '../../core/plugin/declarations/releases.ts';
 import { asSentence } from '../../core/scenario/schema/words.ts';
+import { KNOWN_BUGS } from '../../core/zookeeper/known-bugs.ts';
 import { RECORDED } from '../../plugins/hadoop-common/conf/key-differences.ts';
 import hadoopCommon from '../../plugins/hadoop-common/index.ts';
 import hbase from '../../plugins/hbase/index.ts';
@@ -35,7 +37,10 @@ export function releasesPage(): string {
     product.modelled,
     product.covered.map(releaseLine).join(', '),
     product.covered.join(', '),
-    product.minimumJava.toReversed().map(([since, java]) => `${java} since ${since}`).join(', '),
+    product.minimumJava
+      .toReversed()
+      .map(([since, java]) => `${java} since ${since}`)
+      .join(', '),
   ]);
   const differences = PLUGINS.flatMap(({ releases }) =>
     allDifferences(releases!)
@@ -46,16 +51,28 @@ export function releasesPage(): string {
         difference.source,
       ]),
   );
+  const bugs = Object.values(KNOWN_BUGS).map(({ bug, affects, what, source = '' }) => [
+    code(bug),
+    rangeOf(affects) || 'all',
+    asSentence(english(what)),
+    source,
+  ]);
   const bundles = BUNDLED_HADOOP.toReversed().map((pair) => [...pair]);
   return filledIn('docs/reference/releases.md', {
-    products: table(['Product', 'Without a release', 'Covered', 'Read from', 'Minimum Java'], products),
+    products: table(
+      ['Product', 'Without a release', 'Covered', 'Read from', 'Minimum Java'],
+      products,
+    ),
     differences: table(['Releases', 'Difference', 'Source'], differences),
+    bugs: table(['Bug', 'Releases', 'The real server', 'Source'], bugs),
     bundles: table(['HBase, since', 'Client of Hadoop'], bundles),
   });
 }
 
-/** A run already warns about a property that its release lacks. */
+/** A run already warns about a property that its release lacks, and ZooKeeper's bugs have their own table. */
 function isWorthListing(difference: ReleaseDifference): boolean {
+  if ('fixedBug' in difference)
+    return !Object.values(KNOWN_BUGS).some(({ bug }) => bug === difference.fixedBug);
   if (difference.source !== RECORDED || !('key' in difference)) return true;
   return Boolean(difference.default) && !difference.isMissing;
 }

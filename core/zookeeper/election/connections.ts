@@ -45,13 +45,17 @@ export class ElectionConnections {
   private isStopped = false;
   private readonly logger: Logger;
 
-  /** @param receive gets all payloads, including those that this server sends to itself */
+  /**
+   * @param receive gets all payloads, including those that this server sends to itself
+   * @param onWildcard is told of each server that asks to be called back at a wildcard address
+   */
   constructor(
     private readonly sys: System,
     private readonly config: QuorumConfig,
     private readonly members: QuorumMembership,
     private readonly net: PeerNetwork,
     private readonly receive: (sid: number, payload: Uint8Array) => void,
+    private readonly onWildcard: (sid: number) => void = () => {},
   ) {
     this.logger = new Logger(sys);
     this.logger.thread = `QuorumConnectionThread-[myid=${members.sid}]-1`;
@@ -208,6 +212,7 @@ export class ElectionConnections {
         if (pending.isOver) channel.disconnect(connection);
       } else {
         channel.advertisedAddress = addresses[0];
+        if (addresses[0]?.startsWith('0.0.0.0:')) this.onWildcard(sid);
         channel.disconnect();
         connection.close();
         this.connectTo(sid, true);

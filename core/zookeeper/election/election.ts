@@ -10,6 +10,8 @@
 import { msg } from '../../base/errors/message.ts';
 import type { System, Timer } from '../../simulator/host/system.ts';
 import { assert } from '../../simulator/kernel/assert.ts';
+import { KNOWN_BUGS, noteBug } from '../known-bugs.ts';
+import { hasAllQuorums } from '../quorum/ack-set.ts';
 import type { QuorumMembership } from '../quorum/membership.ts';
 import type { PeerNetwork } from '../quorum/peer-network.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
@@ -58,8 +60,13 @@ export class LeaderElection {
       state: 'LOOKING',
       ...self.initialVote(),
     };
-    this.connections = new ElectionConnections(sys, config, members, self.net, (sid, payload) =>
-      this.receive(sid, payload),
+    this.connections = new ElectionConnections(
+      sys,
+      config,
+      members,
+      self.net,
+      (sid, payload) => this.receive(sid, payload),
+      (sid) => this.noteLostCallBack(sid),
     );
   }
 
@@ -139,6 +146,18 @@ export class LeaderElection {
     if (state !== 'LOOKING' || !this.members.isVoter(sid)) return;
     if (this.search && this.found) this.count(this.search, received);
     else this.earlyVotes.push(received);
+  }
+
+  /**
+   * Where call-backs are lost, a server hears only from peers with lower ids, since those that have a leader send
+   * nothing unasked. It joins only if they are a quorum that includes the leader.
+   */
+  private noteLostCallBack(sid: number): void {
+    const { leader } = this.currentVote;
+    if (this.self.peerState() === 'LOOKING' || leader === sid) return;
+    const heard = new Set(this.members.voters.filter((voter) => voter < sid));
+    const canJoin = leader < sid && hasAllQuorums({ among: this.members.verifiers, acks: heard });
+    if (!canJoin) noteBug(this.sys, KNOWN_BUGS.wildcardCallBack);
   }
 
   private show({ sid, leader, state }: ReceivedVote): void {

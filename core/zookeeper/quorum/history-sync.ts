@@ -1,7 +1,7 @@
 /** The first step of a learner's synchronization: handles the leader's DIFF, TRUNC or SNAP. */
 
 import { Exit } from '../exit-codes.ts';
-import { KNOWN_BUGS } from '../known-bugs.ts';
+import { KNOWN_BUGS, noteBug } from '../known-bugs.ts';
 import { mutant } from '../mutants.ts';
 import {
   PacketType,
@@ -9,7 +9,6 @@ import {
   type QuorumPacketReader,
 } from '../protocol/quorum-packet.ts';
 import type { Snapshot } from '../storage/snapshot.ts';
-import { BEHAVIOURS } from '../version.ts';
 import type { BlockingDiskStep, PeerContext } from './role.ts';
 import { receiveSnapshot } from './snapshot-receiver.ts';
 
@@ -52,8 +51,7 @@ export class HistorySync {
     this.parts.logger.info('Learner', `Getting a ${method} from the leader 0x${zxid.toString(16)}`);
     const { sys } = this.parts;
     sys.observe('zookeeper/synced', { method, zxid });
-    if (sys.release.behaviours.includes(BEHAVIOURS.losesDataInSync))
-      sys.caveat(KNOWN_BUGS.holeAfterSync);
+    noteBug(sys, KNOWN_BUGS.holeAfterSync);
   }
 
   private truncate(zxid: bigint): void {

@@ -5,7 +5,7 @@ import { startMemberWebServers } from '../admin/start.ts';
 import { LeaderElection } from '../election/election.ts';
 import type { ElectionVote, PeerState } from '../election/vote.ts';
 import { Exit } from '../exit-codes.ts';
-import { KNOWN_BUGS } from '../known-bugs.ts';
+import { KNOWN_BUGS, noteBug } from '../known-bugs.ts';
 import { serverMetrics } from '../metrics/server-metrics.ts';
 import { encodeUtf8 } from '../protocol/jute.ts';
 import { ClientPort } from '../server/client-port.ts';
@@ -119,7 +119,7 @@ export class QuorumPeer {
   private loadDatabase(): number {
     try {
       const count = this.db.load();
-      if (this.epochs.wasChanging) this.sys.caveat(KNOWN_BUGS.epochBeforeLog);
+      if (this.epochs.wasChanging) noteBug(this.sys, KNOWN_BUGS.epochBeforeLog);
       this.epochs.load(this.db.lastZxid);
       return count;
     } catch (error) {

@@ -6,7 +6,7 @@
 import { type System, SystemError } from '../../simulator/host/system.ts';
 import { assert } from '../../simulator/kernel/assert.ts';
 import { Exit } from '../exit-codes.ts';
-import { KNOWN_BUGS } from '../known-bugs.ts';
+import { KNOWN_BUGS, noteBug } from '../known-bugs.ts';
 import { mutant } from '../mutants.ts';
 import type { Database } from '../storage/database.ts';
 import type { TxnLogEntry } from '../storage/txn-log.ts';
@@ -104,7 +104,7 @@ export class LogWriter {
     }
     this.db.log.sync((error) => {
       if (error !== undefined) {
-        if (this.onWriteError) this.sys.caveat(KNOWN_BUGS.failedFsync);
+        if (this.onWriteError) noteBug(this.sys, KNOWN_BUGS.failedFsync);
         this.fail(error);
       }
       this.measureFsync(Math.floor(this.sys.clock.monotonic() - batch.flushedMs));
@@ -217,7 +217,7 @@ export class LogWriter {
     const { onWriteError } = this;
     if (onWriteError === undefined) this.fail(error);
     this.logCause(error);
-    this.sys.caveat(KNOWN_BUGS.tornRecord);
+    noteBug(this.sys, KNOWN_BUGS.tornRecord);
     this.hasFailed = true;
     this.queue = [];
     this.queuedMs = [];

@@ -1,11 +1,13 @@
 /** The state of one write while it is validated, and the checks that its operations share. */
 
+import { hasBug, KNOWN_BUGS } from '../known-bugs.ts';
 import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
 import type { Acl } from '../protocol/records.ts';
 import type { TxnHeader } from '../protocol/txn.ts';
 import { isAllowed, normalizeAcl } from '../tree/acl.ts';
 import { pathProblem } from '../tree/path.ts';
+import { isValidQuota, parseQuotaPath } from '../tree/quota.ts';
 import type { Draft, PendingNode } from './pending-tree.ts';
 import type { QuotaCheck } from './quota-check.ts';
 import { KeeperError, type Request } from './request.ts';
@@ -35,6 +37,13 @@ export class PrepContext {
   /** Checks that the quota allows the subtree to grow by `bytes` bytes and `count` nodes. */
   checkQuota(path: string, bytes: number, count: number): void {
     if (!mutant(this.parts.sys, 'ignore-quota')) this.quotas?.(path, { bytes, count });
+  }
+
+  /** Releases without the bugs of quota nodes refuse the writes that cause them. */
+  checkQuotaNode(path: string, data: Uint8Array | null): void {
+    const quota = parseQuotaPath(path);
+    if (!quota || hasBug(this.parts.sys, KNOWN_BUGS.quotaCounts)) return;
+    if (quota.of === '' || !isValidQuota(data)) throw new KeeperError(Code.badArguments, path);
   }
 
   checkPath(path: string): void {

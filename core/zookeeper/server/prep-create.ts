@@ -1,6 +1,6 @@
 /** Validates create requests. The order of the checks decides which error a client gets. */
 
-import { KNOWN_BUGS } from '../known-bugs.ts';
+import { KNOWN_BUGS, noteBug } from '../known-bugs.ts';
 import { Code } from '../protocol/codes.ts';
 import type { MultiOperation } from '../protocol/multi.ts';
 import { CreateMode, Op, Perm } from '../protocol/opcodes.ts';
@@ -40,6 +40,7 @@ export function prepareCreate(context: PrepContext, operation: Create): SingleTx
   if (ownerKind(parent.stat.ephemeralOwner) === 'session') {
     throw new KeeperError(Code.noChildrenForEphemerals, path);
   }
+  context.checkQuotaNode(path, data);
   context.checkQuota(path, data?.length ?? 0, 1);
   const stat = newStat(header.zxid, header.time, ownerOf(mode, header.clientId, ttlMs));
   const parentCVersion = draft.create(path, { stat, acl, data });
@@ -77,7 +78,7 @@ function ownerOf(mode: Mode, session: bigint, ttlMs: bigint | undefined): bigint
  */
 function checkTtl(context: PrepContext, mode: Mode, path: string, ttlMs: bigint | undefined): void {
   if (!mode.ttl) {
-    if (ttlMs !== undefined && ttlMs < 0n) context.parts.sys.caveat(KNOWN_BUGS.negativeTtl);
+    if (ttlMs !== undefined && ttlMs < 0n) noteBug(context.parts.sys, KNOWN_BUGS.negativeTtl);
     if (ttlMs !== undefined) throw new KeeperError(Code.badArguments, path);
     return;
   }

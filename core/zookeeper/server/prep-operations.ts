@@ -93,6 +93,7 @@ function prepareSetData(context: PrepContext, request: SetDataRequest): SingleTx
   context.checkPath(path);
   const node = context.requireNode(path);
   context.requirePermission(node.acl, Perm.write, path);
+  context.checkQuotaNode(path, data);
   context.checkQuota(path, (data?.length ?? 0) - (node.data?.length ?? 0), 0);
   const version = nextVersion(node.stat.version, request.version, path);
   const { zxid, time } = context.header;

@@ -6,7 +6,7 @@
 import type { System } from '../../simulator/host/system.ts';
 import { hexId } from '../../stdlib/java/index.ts';
 import { EPHEMERAL_PREFIX } from '../events.ts';
-import { KNOWN_BUGS } from '../known-bugs.ts';
+import { KNOWN_BUGS, noteBug } from '../known-bugs.ts';
 import { addLatency } from '../metrics/latency.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
 import { mutant } from '../mutants.ts';
@@ -131,7 +131,7 @@ export abstract class ZooKeeperServer {
     // The real server closes the session's old connection before it checks the password.
     if (!isSessionPassword(session, password)) {
       log.wrongPassword(session);
-      if (this.clients.isConnected(session)) this.sys.caveat(KNOWN_BUGS.wrongPassword);
+      if (this.clients.isConnected(session)) noteBug(this.sys, KNOWN_BUGS.wrongPassword);
       return connection.established(false);
     }
     this.clients.closeSession(session);
@@ -167,7 +167,7 @@ export abstract class ZooKeeperServer {
     // Drop the request if the leader has expired the session: the connection is about to be closed.
     if (!this.sessions.touch(request.session, connection.timeoutMs)) return;
     if (!OP_NAMES.has(request.type) || REJECTED_OPS.has(request.type)) {
-      if (request.type === Op.check) this.sys.caveat(KNOWN_BUGS.loneCheck);
+      if (request.type === Op.check) noteBug(this.sys, KNOWN_BUGS.loneCheck);
       const text = `Received packet at server of unknown type ${request.type}`;
       this.logger.warn('ZooKeeperServer', text);
       connection.reply(request.cxid, -1n, Code.unimplemented);

@@ -4,7 +4,7 @@
  */
 
 import type { System, SystemError } from '../../simulator/host/system.ts';
-import { KNOWN_BUGS } from '../known-bugs.ts';
+import { hasBug, KNOWN_BUGS, noteBug } from '../known-bugs.ts';
 import { type ServerMetrics, serverMetrics } from '../metrics/server-metrics.ts';
 import { TreeMetrics } from '../metrics/tree-metrics.ts';
 import { mutant } from '../mutants.ts';
@@ -84,7 +84,10 @@ export class Database {
     }
     this.log = new TxnLog(sys.disk, this.logDirectory, {
       maxFieldBytes: options.maxFieldBytes,
-      skipped: () => sys.caveat(KNOWN_BUGS.emptyLog),
+      skipped() {
+        noteBug(sys, KNOWN_BUGS.emptyLog);
+        noteBug(sys, KNOWN_BUGS.tornLogHeader);
+      },
     });
   }
 
@@ -107,6 +110,7 @@ export class Database {
    * @returns how many transactions were replayed @throws StorageError
    */
   load(): number {
+    if (!hasBug(this.sys, KNOWN_BUGS.emptyLog)) this.removeEmptyLastLog();
     const snapshot = this.newestSnapshot();
     const isEmptyTrusted = this.consumeInitializeFile() || this.options.autoCreateDb;
     if (snapshot === undefined && this.snapshots().some(({ path }) => this.isComplete(path))) {
@@ -134,6 +138,13 @@ export class Database {
     const replayed = this.fastForward();
     this.metrics.dbinittime.add(0);
     return replayed;
+  }
+
+  private removeEmptyLastLog(): void {
+    const name = this.log.removeEmptyLast()?.split('/').at(-1);
+    if (name === undefined) return;
+    const text = `Delete empty tail log file to recover from corruption file: ${name}`;
+    this.logger?.warn('FileTxnLog', text);
   }
 
   /**
@@ -289,7 +300,7 @@ export class Database {
         return decodeSnapshotFile(this.sys.disk.read(path), zxid, this.options.maxFieldBytes);
       } catch (error) {
         if (!(error instanceof JuteError)) throw error;
-        if (error.message === NO_ROOT_MESSAGE) this.sys.caveat(KNOWN_BUGS.rootlessSnapshot);
+        if (error.message === NO_ROOT_MESSAGE) noteBug(this.sys, KNOWN_BUGS.rootlessSnapshot);
         else if (this.isComplete(path)) {
           const cause = `java.io.IOException: ${error.message}`;
           this.logger?.warn('FileSnap', `problem reading snap file ${path}`, cause);

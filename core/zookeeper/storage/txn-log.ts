@@ -119,6 +119,14 @@ export class TxnLog {
     return this.files().length === 0;
   }
 
+  /** Removes the last file if it is empty. @returns its path */
+  removeEmptyLast(): string | undefined {
+    const path = this.files().at(-1)?.path;
+    if (path === undefined || this.disk.stat(path).size > 0) return undefined;
+    this.disk.remove(path);
+    return path;
+  }
+
   /**
    * Removes everything after `zxid`. Later files are removed first, so that a crash leaves no gap.
    * Durable when `done` runs.

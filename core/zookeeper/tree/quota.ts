@@ -64,6 +64,14 @@ export function parseQuota(data: Uint8Array | null): QuotaNumbers | undefined {
   };
 }
 
+/** Whether a server that checks the data of quota nodes takes it. Unlike the parser, it needs a name and a value in each pair. */
+export function isValidQuota(data: Uint8Array | null): boolean {
+  if (data === null || parseQuota(data) === undefined) return false;
+  return !decodeUtf8(data)
+    .split(/[,;]/)
+    .some((pair) => /^=|^[^=]*=+$/.test(pair));
+}
+
 /** Formats the data of a stats node. */
 function encodeCounts(count: number, bytes: number): Uint8Array {
   return encodeUtf8(`count=${count},bytes=${bytes}`);

@@ -187,7 +187,7 @@ describe('caveats', () => {
     ];
     expect(threads.result.caveats).toEqual(inline.result.caveats);
     expect(inline.report()).toMatch(
-      /ZooKeeper 3.8 would fail here \(ZOOKEEPER-2332\): .* QuorumPeerMain on c, b, at/,
+      /ZooKeeper 3.8.4 would fail here \(ZOOKEEPER-2332\): .* QuorumPeerMain on c, b, at/,
     );
   });
 });

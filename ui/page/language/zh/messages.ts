@@ -62,6 +62,9 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'answer-without': '响应与不加它时相同',
   'calls-not-checked': '不按 hadoop-policy.xml 检查调用',
   'can-fail': '{1} 在这里可能出错（{2}）：{3}',
+  'header-not-repaired': '无法加载数据库，因为缺少文件头的日志只有在是最后一个且为空时才会被修复',
+  'wildcard-call-back':
+    '把自己写成 0.0.0.0 的服务器无法加入正在运行的集群，因为 id 更大的服务器会回连这个地址',
   'cannot-load-database': '日志文件的文件头不完整，因此无法加载数据库',
   'checksums-verified': '仍会检查校验和',
   'client-wrong-password': '密码错误的客户端会断开会话所有者的连接',
