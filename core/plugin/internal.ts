@@ -18,7 +18,12 @@ export { EXAMINER_TERMINAL } from '../simulator/host/control.ts';
 export { parseProgramHeader } from '../simulator/host/image.ts';
 export { DNS_CACHE_PROPERTIES } from '../simulator/host/network/java-dns-cache.ts';
 export { blocksNewConnections, isHeavyLoss } from '../simulator/host/network/links.ts';
-export { compareVersions, isVersionInRange, type Release, type VersionRange } from '../simulator/host/release.ts';
+export {
+  compareVersions,
+  isVersionInRange,
+  type Release,
+  type VersionRange,
+} from '../simulator/host/release.ts';
 export { joinBytes } from '../simulator/host/streams.ts';
 export { OutputError } from '../simulator/host/system.ts';
 export { immutable } from '../simulator/host/view-answers.ts';
@@ -40,6 +45,7 @@ export { propertyInt } from '../zookeeper/protocol/jute-limits.ts';
 export { publishedMembership } from '../zookeeper/quorum/published-membership.ts';
 export { isNotedProperty } from '../zookeeper/unmodelled-properties.ts';
 export { BEHAVIOURS } from '../zookeeper/version.ts';
+export { hoursOfInterval } from '../zookeeper/zoo-cfg/key-reader.ts';
 export type { ZooKeyName } from '../zookeeper/zoo-cfg/keys.ts';
 export {
   isSwitchOn,

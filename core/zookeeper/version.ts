@@ -9,4 +9,7 @@ export const FULL_VERSION = `${VERSION}-9316c2a7a97e1666d8f4593f34dd6fc36ecc436c
 export const BEHAVIOURS = {
   existsWithoutPermission: 'ZOOKEEPER-2590',
   clientExpiresSession: 'ZOOKEEPER-4508',
+  limitsMultiRead: 'multi-read-limit',
+  adminServerOnRequest: 'ZOOKEEPER-5050',
+  purgeIntervalWithUnit: 'ZOOKEEPER-4829',
 } as const;

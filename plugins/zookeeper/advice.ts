@@ -52,6 +52,7 @@ const serverRefuses: AdviceDefinition = {
         path,
         readFile: (file) => files.get(resolveFromRootHome(file)),
         jvmProperties,
+        release: host.release,
       });
       const problem = read.ok ? factoryProblem(read.config) : undefined;
       if (problem !== undefined) {

@@ -76,7 +76,7 @@ function fromFile(sys: System, path: string): QuorumConfig | undefined {
     return refuse(sys, { message: `Error processing ${path}`, cause });
   }
   const jvmProperties = jvmFlags(sys, 'SERVER_JVMFLAGS', 'JVMFLAGS');
-  const result = parseZooCfg(text, { path, readFile, jvmProperties });
+  const result = parseZooCfg(text, { path, readFile, jvmProperties, release: sys.release });
   for (const { level, text } of result.log) new Logger(sys).log(level, PEER_CONFIG, text);
   if (!result.ok) return refuse(sys, result.error);
   const unknown = unknownName(sys, result.config);
@@ -140,7 +140,11 @@ function fromArguments(sys: System, args: readonly string[]): QuorumConfig | und
   }
   const keys = { clientPort, dataDir, tickTime, maxClientCnxns };
   const text = Object.entries(keys).map(([key, value]) => `${key}=${value}`);
-  const result = parseZooCfg(text.join('\n'), { path: '', readFile: () => undefined });
+  const result = parseZooCfg(text.join('\n'), {
+    path: '',
+    readFile: () => undefined,
+    release: sys.release,
+  });
   return result.ok ? absolute(sys, result.config) : refuse(sys, result.error);
 }
 

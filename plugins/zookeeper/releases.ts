@@ -1,8 +1,10 @@
 /** The releases of ZooKeeper, and how they differ from the modelled one. */
 
-import { isVersionInRange, KNOWN_BUGS,
+import {
   BEHAVIOURS,
   distributionRange,
+  isVersionInRange,
+  KNOWN_BUGS,
   type Product,
   type ReleaseTable,
 } from '../../core/plugin/internal.ts';
@@ -13,9 +15,12 @@ export const ZOOKEEPER: Product = {
   name: 'zookeeper',
   title: 'ZooKeeper',
   modelled: VERSION,
-  covered: [VERSION, '3.9.5'],
+  covered: [VERSION, '3.9.5', '3.10.0'],
   oldest: '3.4',
-  minimumJava: [['3.10', 17], ['3.5.5', 8]],
+  minimumJava: [
+    ['3.10', 17],
+    ['3.5.5', 8],
+  ],
   // From the names of the vendors' jars, such as `zookeeper-3.4.6.2.6.4.0-91.jar`, and from `bigtop.bom`.
   distributions: {
     'HDP-2.6': '3.4.6',
@@ -36,6 +41,8 @@ const OPEN_EXISTS = {
   source: '`FinalRequestProcessor` of 3.4.6, 3.7.2, 3.8.3, 3.8.4, 3.9.1 and 3.9.2',
 };
 
+const ADMIN_SERVER = '`AdminServerFactory` of 3.9.7 and 3.10.0';
+
 /** For `assess`, which judges the risk of a bug without meeting it. */
 const FIXED_BUGS = Object.values(KNOWN_BUGS).flatMap(({ bug, affects, source }) =>
   source && isVersionInRange(VERSION, affects) ? { except: [affects], fixedBug: bug, source } : [],
@@ -51,6 +58,32 @@ export const releases: ReleaseTable = {
       behaviour: BEHAVIOURS.clientExpiresSession,
       about: 'a client that hears no server for 4/3 of its timeout takes its session for expired',
       source: '`ClientCnxn` of 3.9.2 and 3.9.3',
+    },
+    {
+      since: '3.9.7',
+      behaviour: BEHAVIOURS.limitsMultiRead,
+      about:
+        'a server refuses a `multiRead` of more than `multiRead.maxOps` operations, by default 1000',
+      source: '`FinalRequestProcessor` of 3.8.7, 3.9.6 and 3.9.7',
+    },
+    { since: '3.10', key: 'admin.enableServer', default: 'false', source: ADMIN_SERVER },
+    {
+      since: '3.10',
+      behaviour: BEHAVIOURS.adminServerOnRequest,
+      about: 'only `true`, in any letter case, starts the admin server',
+      source: ADMIN_SERVER,
+    },
+    {
+      since: '3.10',
+      key: 'znode.container.maxNeverUsedIntervalMs',
+      default: '300000',
+      source: '`ContainerManager` of 3.9.7 and 3.10.0',
+    },
+    {
+      since: '3.10',
+      behaviour: BEHAVIOURS.purgeIntervalWithUnit,
+      about: '`autopurge.purgeInterval` may have one of the units `ms`, `s`, `m`, `h` and `d`',
+      source: '`QuorumPeerConfig` of 3.9.7 and 3.10.0',
     },
     {
       before: '3.6.1',

@@ -1,7 +1,17 @@
 /** `zoo.cfg` and `myid`: their keys, their locations, and which hosts run a server. */
 
 import { type ConfigurationFile, type HostPlan, type Type, t } from '../../core/plugin/index.ts';
-import { isSwitchOn, misreadSwitch, strictBoolean, switchWords, type ZooKeyName, isNotedProperty, memoize, namesOf } from '../../core/plugin/internal.ts';
+import {
+  hoursOfInterval,
+  isNotedProperty,
+  isSwitchOn,
+  memoize,
+  misreadSwitch,
+  namesOf,
+  strictBoolean,
+  switchWords,
+  type ZooKeyName,
+} from '../../core/plugin/internal.ts';
 import { ZOO_KEYS, type ZooKey } from '../../core/plugin/zookeeper.ts';
 import { resolvePath } from '../linux/api.ts';
 import { factsOfZooKey, SERVER_FACTS, undeclaredFacts } from './key-rules.ts';
@@ -31,7 +41,13 @@ function typeOf(key: ZooKey): Type<unknown> {
     ...(unit !== undefined && unit !== 'port' && { unit }),
   } as const;
   const words = switchWords(key);
-  if (words) return switchType(key, t.oneOf(words, spec));
+  if (words) {
+    const isRefused = (text: string) => key.source === 'file' && strictBoolean(text) === undefined;
+    return alsoAccepting(t.oneOf(words, spec), (text) => !isRefused(text));
+  }
+  // Whether the release takes a unit is left to the advice `server-refuses`, and to the server.
+  if (key === ZOO_KEYS['autopurge.purgeInterval'])
+    return alsoAccepting(t.int(spec), (text) => hoursOfInterval(text) !== undefined);
   switch (key.type) {
     case 'int':
       return t.int(spec);
@@ -42,19 +58,18 @@ function typeOf(key: ZooKey): Type<unknown> {
   }
 }
 
-/** Editors offer the usual words, but a file may have any value with which the server starts. */
-function switchType({ source }: ZooKey, usual: Type<unknown>): Type<unknown> {
-  const isAccepted = (text: string) => source !== 'file' || strictBoolean(text.trim()) !== undefined;
+/** Editors offer the usual values, but a file may have any with which a server starts. */
+function alsoAccepting(usual: Type<unknown>, accepts: (text: string) => boolean): Type<unknown> {
   return {
     ...usual,
     read: (node, context) =>
-      node.kind === 'scalar' && isAccepted(node.text) ? node.text : usual.read(node, context),
+      node.kind === 'scalar' && accepts(node.text.trim()) ? node.text : usual.read(node, context),
   };
 }
 
 /** Properties that the server or its clients read, without `zookeeper.`. */
 const UNDECLARED_KEYS =
-  /^(authProvider\..*|metricsProvider\.http(Port|Host)|datadir\.autocreate|client\.secure|sasl\.client|sasl\.(client|server)config|quorum\.auth\.\w+\.saslLoginContext|X509AuthenticationProvider\.superUser|watchManagerName|clientCnxnSocket|nio\.numSelectorThreads|multiAddress\.reachabilityCheckTimeoutMs|jute\.maxbuffer\.extrasize|request\.timeout|version)$/;
+  /^(authProvider\..*|metricsProvider\.http(Port|Host)|datadir\.autocreate|client\.secure|sasl\.client|sasl\.(client|server)config|quorum\.auth\.\w+\.saslLoginContext|X509AuthenticationProvider\.superUser|watchManagerName|clientCnxnSocket|nio\.numSelectorThreads|multiAddress\.reachabilityCheckTimeoutMs|jute\.maxbuffer\.extrasize|multiRead\.maxOps|request\.timeout|version)$/;
 /** Variables that `zkEnv.sh` and `zkServer.sh` read. */
 const VARIABLES =
   /^((SERVER_|CLIENT_)?JVMFLAGS|JMX(DISABLE|LOCALONLY|PORT)|ZK_(SERVER|CLIENT)_HEAP|ZOO(CFG|CFGDIR|PIDFILE|_LOG_DIR|_LOG_FILE|_DATADIR_AUTOCREATE_DISABLE))$/;
@@ -119,7 +134,7 @@ export function zooCfgKeys({ conf }: Host): Readonly<Record<string, string>> {
 
 /** Whether the server takes this switch of the host's `zoo.cfg` for on. */
 export function isOn(host: Host, name: ZooKeyName): boolean {
-  return isSwitchOn(name, zooCfgKeys(host)[name]?.trim());
+  return isSwitchOn(name, zooCfgKeys(host)[name]?.trim(), host.release);
 }
 
 /** The `server.N` keys of the host's `zoo.cfg`, with their values. */

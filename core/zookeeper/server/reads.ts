@@ -3,6 +3,7 @@
 import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
 import { JuteError, JuteReader, type JuteWriter } from '../protocol/jute.ts';
+import { propertyInt } from '../protocol/jute-limits.ts';
 import {
   isReadOperation,
   type MultiOperation,
@@ -30,6 +31,8 @@ import { KeeperError, type Request } from './request.ts';
 import type { ResponseCache } from './response-cache.ts';
 import type { ServerContext } from './server-context.ts';
 import { addWatch, checkWatches, removeWatches, setWatches, setWatches2 } from './watch-reads.ts';
+
+const MAX_MULTI_READS = 1_000;
 
 /** A marshalling error whose reply still has a body. */
 export class ErrorWithBody extends JuteError {}
@@ -177,6 +180,7 @@ export class ReadReply {
   /** Each failed read returns its own error. A write among the operations fails the request. */
   private multiRead(): void {
     const operations = MultiRequest.read(this.input);
+    this.checkMultiReadSize(operations.length);
     if (operations.some((operation) => !isReadOperation(operation))) {
       MultiResponse.write(this.output, []);
       throw new ErrorWithBody('Invalid type of readOp');
@@ -190,6 +194,14 @@ export class ReadReply {
       }
     });
     MultiResponse.write(this.output, results);
+  }
+
+  private checkMultiReadSize(count: number): void {
+    const { sys, config } = this.server;
+    if (!sys.release.behaviours.includes(BEHAVIOURS.limitsMultiRead)) return;
+    const max =
+      propertyInt(config.jvmProperties.get('zookeeper.multiRead.maxOps')) ?? MAX_MULTI_READS;
+    if (max > 0 && count > max) throw new KeeperError(Code.badArguments);
   }
 
   /** Executes one operation of a multiRead, without setting a watch. */

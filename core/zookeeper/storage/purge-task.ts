@@ -51,7 +51,7 @@ export function schedulePurges(
       logger.error('DatadirCleanupManager', `Error occurred while purging. ${error.message}`);
     }
     logInfo('Purge task completed.');
-    sys.timer(hours * HOUR_MS, purge);
+    sys.timer(Math.round(hours * HOUR_MS), purge);
   };
   sys.soon(purge);
 }

@@ -58,7 +58,8 @@ function checkTypes(keys: ConfigKeys): void {
     }
     const key = name as ZooKeyName;
     if (!Object.hasOwn(ZOO_KEYS, name) || ZOO_KEYS[key].source !== 'file') continue;
-    if (ZOO_KEYS[key].type === 'int') keys.int(key);
+    if (key === 'autopurge.purgeInterval') keys.purgeHours();
+    else if (ZOO_KEYS[key].type === 'int') keys.int(key);
     if (ZOO_KEYS[key].type === 'bool') keys.bool(key);
     if (key === 'peerType') withPosition(property, () => learnerType(property.value.trim()));
     if (key === 'electionAlg' && keys.int(key) !== 3) {

@@ -1,13 +1,32 @@
 /** Access to the keys of a `zoo.cfg` with the conversions and messages of `QuorumPeerConfig`. */
 
-import { strictBoolean } from './switches.ts';
+import type { Release } from '../../simulator/host/release.ts';
 import type { Property } from '../../stdlib/formats/properties.ts';
 import { javaInt, notANumber } from '../../stdlib/java/index.ts';
+import { BEHAVIOURS } from '../version.ts';
 import { ConfigError, NUMBER_FORMAT, type WrappedException } from './config-error.ts';
 import { ZOO_KEYS, type ZooKeyName } from './keys.ts';
+import { strictBoolean } from './switches.ts';
+
+const UNITS_PER_HOUR: Readonly<Record<string, number>> = {
+  ms: 3_600_000,
+  s: 3_600,
+  m: 60,
+  h: 1,
+  d: 1 / 24,
+};
+
+/** The hours of an interval such as `30m`. Undefined for a bare number, and for anything else. */
+export function hoursOfInterval(text: string): number | undefined {
+  const [, amount, unit = ''] = /^([+-]?\d+)(ms|MS|[smhdSMHD])$/.exec(text) ?? [];
+  return amount === undefined ? undefined : Number(amount) / UNITS_PER_HOUR[unit.toLowerCase()]!;
+}
 
 export class ConfigKeys {
-  constructor(readonly table: ReadonlyMap<string, Property>) {}
+  constructor(
+    readonly table: ReadonlyMap<string, Property>,
+    private readonly release?: Release,
+  ) {}
 
   text(key: ZooKeyName): string | undefined {
     return this.table.get(key)?.value.trim();
@@ -18,6 +37,12 @@ export class ConfigKeys {
     const value = javaInt(text);
     if (value === undefined) throw this.errorAt(key, notANumber(text), NUMBER_FORMAT);
     return value;
+  }
+
+  purgeHours(): number {
+    const key = 'autopurge.purgeInterval';
+    const takesUnit = this.release?.behaviours.includes(BEHAVIOURS.purgeIntervalWithUnit);
+    return (takesUnit ? hoursOfInterval(this.text(key) ?? '') : undefined) ?? this.int(key);
   }
 
   bool(key: ZooKeyName): boolean {

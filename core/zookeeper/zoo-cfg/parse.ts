@@ -3,6 +3,7 @@
  * order, the same error messages and the same log output.
  */
 
+import type { Release } from '../../simulator/host/release.ts';
 import { lastOfEach, type Property, readProperties } from '../../stdlib/formats/properties.ts';
 import { javaInt, javaLong, notANumber } from '../../stdlib/java/index.ts';
 import { X509_PROVIDER } from './auth-providers.ts';
@@ -27,6 +28,8 @@ export interface ZooCfgOptions {
   readonly readFile: (path: string) => string | undefined;
   /** The JVM's `-D` flags. A key in `zoo.cfg` overrides the flag for the same system property. */
   readonly jvmProperties?: ReadonlyMap<string, string>;
+  /** Default: the modelled release. */
+  readonly release?: Release | undefined;
 }
 
 export interface ConfigFailure {
@@ -50,7 +53,7 @@ export function parseZooCfg(text: string, options: ZooCfgOptions): ZooCfgResult 
   let processing = options.path;
   try {
     const table = lastOfEach(readProperties(text));
-    const keys = new ConfigKeys(table);
+    const keys = new ConfigKeys(table, options.release);
     const basics = readBasicConfig(keys, log);
     const dynamicFile = keys.text('dynamicConfigFile');
     let source: ReadonlyMap<string, Property> = table;
@@ -135,7 +138,7 @@ function assemble(
     if (myid === undefined) throw new ConfigError('myid file is missing', ILLEGAL_ARGUMENT);
   }
   const properties = jvmProperties(keys, options);
-  const tuned = readSystemProperties(properties, options.jvmProperties);
+  const tuned = readSystemProperties(properties, options.jvmProperties, options.release);
   // `Object.assign` is a hundred times faster than spreading this many properties.
   return Object.assign(tuned, basics, members, {
     ...client,
@@ -161,7 +164,7 @@ function assemble(
     ...(options.path !== '' && { configPath: options.path }),
     syncEnabled: keys.bool('syncEnabled'),
     ...metricsEndpoint(keys),
-    autopurgePurgeInterval: keys.int('autopurge.purgeInterval'),
+    autopurgePurgeInterval: keys.purgeHours(),
     quorumListenOnAllIPs: keys.bool('quorumListenOnAllIPs'),
     pauseLimits: keys.bool('jvm.pause.monitor')
       ? {

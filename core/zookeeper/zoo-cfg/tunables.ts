@@ -1,20 +1,23 @@
 /** JVM system properties. Invalid values fall back to the default, as in `Integer.getInteger`. */
 
-import { isSwitchOn } from './switches.ts';
+import { MODELLED_RELEASE, type Release } from '../../simulator/host/release.ts';
 import { fieldLimit, propertyInt } from '../protocol/jute-limits.ts';
 import { authProviders } from './auth-providers.ts';
 import { ZOO_KEYS, type ZooKeyName } from './keys.ts';
+import { isSwitchOn } from './switches.ts';
 
 /** @param flags only the `-D` flags, for keys that `zoo.cfg` cannot set */
 export function readSystemProperties(
   properties: ReadonlyMap<string, string>,
   flags: ReadonlyMap<string, string> = new Map(),
+  release: Release = MODELLED_RELEASE,
 ) {
   const text = (key: ZooKeyName): string | undefined =>
     ZOO_KEYS[key].source === 'jvm' ? flags.get(key) : properties.get(`zookeeper.${key}`);
-  const fallback = (key: ZooKeyName): string => ZOO_KEYS[key].default ?? '';
+  const fallback = (key: ZooKeyName): string =>
+    release.defaults[key] ?? ZOO_KEYS[key].default ?? '';
   const int = (key: ZooKeyName): number => propertyInt(text(key)) ?? Number(fallback(key));
-  const bool = (key: ZooKeyName): boolean => isSwitchOn(key, text(key));
+  const bool = (key: ZooKeyName): boolean => isSwitchOn(key, text(key), release);
   return {
     fourLetterWords: whitelist(text('4lw.commands.whitelist'), bool('readonlymode.enabled')),
     readOnlyMode: bool('readonlymode.enabled'),
