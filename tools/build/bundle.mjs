@@ -12,6 +12,7 @@ import { rolldown } from 'rolldown';
 import { globSync } from 'tinyglobby';
 import { fastSpreads } from './fast-spreads.mjs';
 import { licencesIn } from './licences.mjs';
+import { plainExports } from './plain-exports.mjs';
 import { RELEASED_PATHS } from './released-paths.mjs';
 
 const folder = process.argv[2] ?? 'dist';
@@ -61,7 +62,7 @@ const EXTERNAL = ['ajv', 'chokidar', 'cosmiconfig', 'jiti', 'piscina', 'string-w
 const bundle = await rolldown({
   input: Object.fromEntries(ENTRIES.map((file) => [file.replace(/\.ts$/, ''), file])),
   platform: 'node',
-  plugins: [fastSpreads],
+  plugins: [fastSpreads, plainExports],
   external: new RegExp(`^(node:|(${EXTERNAL.join('|')})(/|$))`),
 });
 const { output } = await bundle.write({

@@ -93,7 +93,7 @@ export class Lane {
   private eventsAtSameTime = 0;
   private limit = 0;
   private resolved = false;
-  private violationBeforeEvent = lastViolation;
+  private violationBeforeEvent = lastViolation();
   private readonly held: Promise<unknown>[] = [];
 
   constructor(options: LaneOptions) {
@@ -288,7 +288,7 @@ export class Lane {
     const event = this.queue.pop()!;
     this.advanceTo(event);
     this.cause = event.cause;
-    this.violationBeforeEvent = lastViolation;
+    this.violationBeforeEvent = lastViolation();
     try {
       const { action } = event;
       if (typeof action === 'function') action();
@@ -301,8 +301,9 @@ export class Lane {
 
   private finish(): void {
     // Fail the lane if an assertion failed during this event. The timeline (lane 0) reports its errors itself.
-    if (lastViolation && lastViolation !== this.violationBeforeEvent && this.index !== 0) {
-      this.fail(lastViolation.code, lastViolation.parameters, lastViolation.detail);
+    const violation = lastViolation();
+    if (violation && violation !== this.violationBeforeEvent && this.index !== 0) {
+      this.fail(violation.code, violation.parameters, violation.detail);
     }
     this.switchTo(undefined);
     this.afterEvent?.();
