@@ -11,7 +11,7 @@ export {
   term,
 } from '../base/errors/message.ts';
 export { groupBy } from '../base/util/lists.ts';
-export { memoize, setOf } from '../base/util/maps.ts';
+export { getOrCreate, memoize, setOf } from '../base/util/maps.ts';
 export { every, some } from '../base/util/truth.ts';
 export { recordRefusal, refuse } from '../simulator/host/caveat.ts';
 export { EXAMINER_TERMINAL } from '../simulator/host/control.ts';
@@ -27,6 +27,7 @@ export {
 export { joinBytes } from '../simulator/host/streams.ts';
 export { OutputError } from '../simulator/host/system.ts';
 export { immutable } from '../simulator/host/view-answers.ts';
+export { allocateBytes } from '../simulator/kernel/byte-pool.ts';
 export { encodeUtf8 } from '../simulator/kernel/utf8.ts';
 export { immutableCopy, isZeros } from '../simulator/kernel/zeros.ts';
 export { elementsNamed, readXmlRoot } from '../stdlib/formats/hadoop-xml.ts';

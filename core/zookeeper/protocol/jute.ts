@@ -3,6 +3,8 @@
  * `BinaryInputArchive`). Avoids allocation: a writer extends one array, a reader returns views.
  */
 
+import { allocateBytes } from '../../simulator/kernel/byte-pool.ts';
+
 const ENCODER = new TextEncoder();
 const DECODER = new TextDecoder('utf-8', { ignoreBOM: true });
 
@@ -139,6 +141,14 @@ export class JuteWriter {
   /** Returns a copy and clears the writer for reuse. */
   take(): Uint8Array {
     const result = this.finish();
+    this.end = 0;
+    return result;
+  }
+
+  /** Like {@link take}, for bytes that stay among the servers: see `allocateBytes`. */
+  takePooled(): Uint8Array {
+    const result = allocateBytes(this.end);
+    result.set(this.written());
     this.end = 0;
     return result;
   }

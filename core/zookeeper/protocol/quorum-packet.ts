@@ -4,6 +4,7 @@
  */
 
 import { concatBytes } from '../../simulator/host/streams.ts';
+import { allocateBytes } from '../../simulator/kernel/byte-pool.ts';
 import { encodeUtf8, JuteReader, JuteUnderflow, JuteWriter } from './jute.ts';
 import { buffer, type DecodedValue, int, long, nullableList, record } from './record.ts';
 import { Id } from './records.ts';
@@ -43,6 +44,9 @@ export const QuorumPacket = record({
 });
 export type QuorumPacket = DecodedValue<typeof QuorumPacket>;
 
+/** Shared by all packets, because creating a writer costs more than filling it. */
+const SCRATCH = new JuteWriter();
+
 /** Encodes a packet. The bytes may be shared between several learners. */
 export function encodePacket(
   type: number,
@@ -51,9 +55,9 @@ export function encodePacket(
   authInfo: readonly Id[] | null = null,
 ): Uint8Array {
   if (authInfo === null) return encodePlain(type, zxid, data);
-  const output = new JuteWriter(64 + (data?.length ?? 0) + authInfo.length * 64);
-  QuorumPacket.write(output, { type, zxid, data, authInfo });
-  return output.finish();
+  SCRATCH.clear();
+  QuorumPacket.write(SCRATCH, { type, zxid, data, authInfo });
+  return SCRATCH.takePooled();
 }
 
 /** A shared header buffer: creating a DataView per packet would dominate the cost. */
@@ -63,7 +67,7 @@ const HEAD_VIEW = new DataView(HEAD.buffer);
 /** Fast path for the common packet without ids, whose length is known in advance. */
 function encodePlain(type: number, zxid: bigint, data: Uint8Array | null): Uint8Array {
   const length = data?.length ?? 0;
-  const bytes = new Uint8Array(20 + length);
+  const bytes = allocateBytes(20 + length);
   HEAD_VIEW.setInt32(0, type);
   HEAD_VIEW.setBigInt64(4, zxid);
   HEAD_VIEW.setInt32(12, data === null ? -1 : length);

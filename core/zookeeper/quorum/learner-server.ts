@@ -26,6 +26,7 @@ interface PendingSync {
 
 export class LearnerServer extends ZooKeeperServer {
   /** Proposed but not committed, oldest first. */
+  private readonly forwarded = new JuteWriter();
   private readonly proposals: Request[] = [];
   private readonly syncs: PendingSync[] = [];
   /** Set on a follower that serves observers. */
@@ -186,13 +187,14 @@ export class LearnerServer extends ZooKeeperServer {
   }
 
   private forward(request: Request): void {
-    const data = new JuteWriter(16 + request.body.length);
+    const data = this.forwarded;
+    data.clear();
     data.long(request.session);
     data.int(request.cxid);
     data.int(request.type);
     data.raw(request.body);
     // Send no auth ids with a createSession, since the client has not authenticated yet.
     const ids = request.type === Op.createSession ? null : request.ids;
-    this.send(encodePacket(PacketType.request, -1n, data.finish(), ids));
+    this.send(encodePacket(PacketType.request, -1n, data.written(), ids));
   }
 }

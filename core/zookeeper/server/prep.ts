@@ -165,7 +165,7 @@ export class WritePreparer {
     request.header = header;
     request.txn = txn;
     request.digest = digest;
-    request.entry = { zxid: header.zxid, bytes: this.output.take() };
+    request.entry = { zxid: header.zxid, bytes: this.output.takePooled() };
   }
 }
 

@@ -68,7 +68,7 @@ export class TxnLog {
       writeLogHeader(output, { magic: LOG_MAGIC, version: LOG_VERSION, dbid: 0n });
     }
     for (const entry of entries) writeRecord(output, entry.bytes);
-    const bytes = output.take();
+    const bytes = output.takePooled();
     this.current.append(bytes);
     this.size += bytes.length;
   }

@@ -5,7 +5,13 @@
 
 import type { Connection, System, SystemError } from '../../../core/plugin/index.ts';
 import { ERRNO_TEXT } from '../../../core/plugin/index.ts';
-import { encodeUtf8, isZeros, msg } from '../../../core/plugin/internal.ts';
+import {
+  allocateBytes,
+  encodeUtf8,
+  isZeros,
+  msg,
+  type Text,
+} from '../../../core/plugin/internal.ts';
 import { JAVA, JavaException, joinBytes } from '../../hadoop-common/api.ts';
 
 /** A timeout and the configuration key that sets it. */
@@ -46,12 +52,14 @@ export class DataChannel {
   private failure: JavaException | undefined;
   private drained: (() => void) | undefined;
   readonly remote: string;
+  private readonly readLabel: Text;
 
   constructor(
     private readonly sys: System,
     private readonly connection: Connection,
   ) {
     this.remote = `/${connection.remote.address}:${connection.remote.port}`;
+    this.readLabel = msg`[nothing-from] nothing from ${this.remote}`;
     connection.onData = (bytes) => this.take(bytes);
     connection.onEnd = () => this.fail(new JavaException(JAVA.eof, UNEXPECTED_EOF));
     connection.onError = (error) => this.fail(exceptionOf(error));
@@ -81,7 +89,7 @@ export class DataChannel {
 
   send(header: object, data: Uint8Array = NOTHING): void {
     const head = encodeUtf8(JSON.stringify(header));
-    const frame = new Uint8Array(PREFIX_BYTES + head.length + data.length);
+    const frame = allocateBytes(PREFIX_BYTES + head.length + data.length);
     LENGTHS.setUint32(0, head.length + data.length);
     LENGTHS.setUint16(4, head.length);
     frame.set(PREFIX);
@@ -123,7 +131,7 @@ export class DataChannel {
       const timer =
         patience &&
         this.sys.timer(patience.ms, () => this.waiting?.reject(this.timedOut(patience, 'read')), {
-          label: msg`[nothing-from] nothing from ${this.remote}`,
+          label: this.readLabel,
           awaits: this.connection,
           key: patience.key,
         });
@@ -171,8 +179,9 @@ export class DataChannel {
       const body = PREFIX_BYTES + LENGTHS.getUint16(4);
       const text = fromUtf8.decode(rest.subarray(PREFIX_BYTES, body));
       const frame = rest.length === end ? rest : rest.subarray(0, end);
-      const message = { header: JSON.parse(text), data: frame.subarray(body), frame };
-      rest = rest.subarray(end);
+      const data = body === end ? NOTHING : frame.subarray(body);
+      const message = { header: JSON.parse(text), data, frame };
+      rest = rest.length === end ? NOTHING : rest.subarray(end);
       if (this.waiting) this.waiting.resolve(message);
       else this.messages.push(message);
     }

@@ -1,6 +1,6 @@
 /** CRC32C (`DataChecksum.Type.CRC32C`) of packets and of replica chunks in `.meta` files. */
 
-import { isZeros } from '../../../core/plugin/internal.ts';
+import { allocateBytes, isZeros } from '../../../core/plugin/internal.ts';
 
 const POLYNOMIAL = 0x82f63b78;
 
@@ -61,9 +61,9 @@ export function metaBytes(bytes: number): number {
 
 export function encodeChecksums(data: Uint8Array): Uint8Array {
   const chunks = Math.ceil(data.length / BYTES_PER_CHECKSUM);
-  const meta = new Uint8Array(metaBytes(data.length));
+  const meta = allocateBytes(metaBytes(data.length));
   meta.set(HEADER);
-  const view = new DataView(meta.buffer);
+  const view = new DataView(meta.buffer, meta.byteOffset, meta.length);
   const sumOf = chunkSums(data);
   for (let at = 0; at < chunks; at++) view.setUint32(HEADER.length + 4 * at, sumOf(at));
   return meta;
