@@ -27,6 +27,18 @@ export function compareCells(a: StoredCell, b: StoredCell): number {
   return b.timestamp - a.timestamp || TYPE_ORDER[a.type] - TYPE_ORDER[b.type] || b.seq - a.seq;
 }
 
+/** Binary search: the index of the first item that `isPast`, or the length. All later items must be past too. */
+export function firstWhere<T>(items: readonly T[], isPast: (item: T) => boolean, from = 0): number {
+  let low = from;
+  let high = items.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (isPast(items[middle]!)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
 type Order = (a: Bytes, b: Bytes) => number;
 
 export class RowTable {
@@ -41,8 +53,10 @@ export class RowTable {
     const present = this.rows.get(row);
     if (!present) this.added.push(row);
     const all = present ?? [];
-    all.push(...cells);
-    all.sort(compareCells);
+    for (const cell of cells) {
+      const place = firstWhere(all, (other) => compareCells(other, cell) > 0);
+      all.splice(place, 0, cell);
+    }
     this.rows.set(row, all);
   }
 
@@ -58,17 +72,9 @@ export class RowTable {
     return this.sorted;
   }
 
-  /** Binary search: the index of the first key that is not below `row`. */
+  /** The index of the first key that is not below `row`. */
   indexOf(row: Bytes): number {
-    const keys = this.keys();
-    let low = 0;
-    let high = keys.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.order(keys[middle] as Bytes, row) < 0) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return firstWhere(this.keys(), (key) => this.order(key, row) >= 0);
   }
 
   /** Replaces the cells of all rows, as a compaction does. */

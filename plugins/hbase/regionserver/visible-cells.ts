@@ -6,7 +6,7 @@
 import type { Bytes } from '../protocols/bytes.ts';
 import type { Cell, Column, Query } from '../protocols/cells.ts';
 import type { ColumnFamilyDescriptor } from '../protocols/tables.ts';
-import type { StoredCell } from './row-table.ts';
+import { firstWhere, type StoredCell } from './row-table.ts';
 
 export type Families = ReadonlyMap<Bytes, ColumnFamilyDescriptor>;
 
@@ -29,28 +29,55 @@ export function visibleCells(
 ): StoredCell[] {
   const { columns, maxVersions, timeRange: [from, to] = [-Infinity, Infinity] } = query;
   const isInRange = ({ timestamp }: StoredCell): boolean => from <= timestamp && timestamp < to;
-  const chosen = cells.filter(
-    (cell) => columns.length === 0 || columns.some((column) => isIn(column, cell)),
-  );
-  const markers = chosen.filter(({ type }) => type !== 'Put');
-  const values = chosen.filter((cell) => cell.type === 'Put' && isInRange(cell));
-  if (query.raw) return newestVersions(chosen.filter(isInRange), maxVersions);
-  return byColumn(values).flatMap((versions) => {
-    const family = families.get(versions[0]!.family);
+  const isChosen = (cell: StoredCell): boolean =>
+    columns.length === 0 || columns.some((column) => isIn(column, cell));
+  if (query.raw) return newestVersions(cells.filter(isChosen).filter(isInRange), maxVersions);
+  // A marker sorts before all values that it covers, so the older versions of a column need not be read.
+  const markers: StoredCell[] = [];
+  const isDeleted = (cell: StoredCell): boolean => markers.some((marker) => covers(marker, cell));
+  return columnRanges(cells).flatMap(({ start, end }) => {
+    const { family: name, qualifier } = cells[start]!;
+    const family = families.get(name);
     if (!family) return [];
     const { VERSIONS = 1, MIN_VERSIONS = 0, TTL = Infinity } = family.values;
-    // With `KEEP_DELETED_CELLS`, a delete marker applies only if it is older than the end of the time range.
-    const inForce = keepsDeleted(family)
-      ? markers.filter(({ timestamp }) => timestamp < to)
-      : markers;
+    const count = Math.min(maxVersions, Number(VERSIONS));
+    const hasFamilyMarkers = qualifier === '';
+    const versions: StoredCell[] = [];
+    for (let at = start; at < end && (versions.length < count || hasFamilyMarkers); at++) {
+      const cell = cells[at]!;
+      if (cell.type !== 'Put') {
+        // With `KEEP_DELETED_CELLS`, a delete marker applies only if it is older than the end of the time range.
+        if (!keepsDeleted(family) || cell.timestamp < to) markers.push(cell);
+      } else if (isChosen(cell) && isInRange(cell)) {
+        if (!replaces(cells[at - 1], cell) && !isDeleted(cell)) versions.push(cell);
+      }
+    }
     return versions
-      .filter((cell, at) => cell.timestamp !== versions[at - 1]?.timestamp)
-      .filter((cell) => !inForce.some((marker) => covers(marker, cell)))
       .filter(
         (cell, at) => at < Number(MIN_VERSIONS) || cell.timestamp + Number(TTL) * 1_000 > nowMs,
       )
-      .slice(0, Math.min(maxVersions, Number(VERSIONS)));
+      .slice(0, count);
   });
+}
+
+/** Where each column begins and ends in sorted `cells`. A row that is often written has thousands of versions. */
+function columnRanges(cells: readonly Cell[]): { start: number; end: number }[] {
+  const ranges = [];
+  for (let start = 0; start < cells.length; ) {
+    const first = cells[start]!;
+    const end = firstWhere(cells, (cell) => !isSameColumn(first, cell), start);
+    ranges.push({ start, end });
+    start = end;
+  }
+  return ranges;
+}
+
+function isSameColumn(a: Cell, b: Cell): boolean {
+  return a.family === b.family && a.qualifier === b.qualifier;
+}
+
+function replaces(later: Cell | undefined, cell: Cell): boolean {
+  return later?.type === 'Put' && later.timestamp === cell.timestamp && isSameColumn(later, cell);
 }
 
 /** Keeps the newest `count` values of each column, and all delete markers. */

@@ -37,6 +37,7 @@ test.each([
   ['a1 a2 a3 b2 DeleteFamily:2', 'a3'],
   ['a1 a2 a3 b2 DeleteFamilyVersion:2', 'a3 a1'],
   ['DeleteColumn:a2 a1', ''],
+  ['5 6 7 8 DeleteFamily:2 a1 a3', '8 7 6 a3'],
 ])('of %s, a query sees "%s"', (written, visible) => {
   expect(seen(written)).toBe(visible);
 });
@@ -51,4 +52,22 @@ test('versions are counted inside the range of time, and a raw query sees marker
   expect(seen('a1 a2 DeleteColumn:a2', {}, { raw: true, maxVersions: 1 })).toBe(
     'DeleteColumn:a2 a2',
   );
+});
+
+test('a query does not read the old versions of a row', () => {
+  let reads = 0;
+  const versions = Array.from({ length: 10_000 }, (_, at) => {
+    const timestamp = 10_000 - at;
+    return { family: 'f', qualifier: 'a', type: 'Put', timestamp, value: '', seq: 0 } as const;
+  });
+  const counted = new Proxy(versions, {
+    get(target, key) {
+      reads++;
+      return Reflect.get(target, key);
+    },
+  });
+  const families = new Map([['f', familyDescriptor('f', {})]]);
+  const visible = visibleCells(counted, families, { columns: [], maxVersions: 1 }, 0);
+  expect(visible).toEqual([versions[0]]);
+  expect(reads).toBeLessThan(100);
 });
