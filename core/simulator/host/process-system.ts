@@ -410,8 +410,12 @@ export class ProcessSystem implements System {
   }
 
   private checkTraps(when: 'before' | 'after', subject: string, data?: TraceData): void {
+    if (this.machine.control.armed.hasTraps) this.passCheckpoint(when, subject, data);
+  }
+
+  /** Apart from its check, since V8 allocates what a closure captures as soon as the function is entered. */
+  private passCheckpoint(when: 'before' | 'after', subject: string, data?: TraceData): void {
     const { armed } = this.machine.control;
-    if (!armed.hasTraps) return;
     // A paused process has not really come this far.
     this.process.whenRunning(() => armed.onCheckpoint(this.process, when, subject, data));
     if (!this.process.alive) throw PROCESS_ENDED;

@@ -4,6 +4,8 @@ import { type PlainValue, TYPE_TAG } from './plain-value.ts';
 import { decodeUtf8 } from './utf8.ts';
 
 const NO_BYTES = new Uint8Array(0);
+/** Shared by all decoders, because creating a `DataView` for each zxid is slow. */
+const WORD = new DataView(new ArrayBuffer(8));
 
 export class Decoder {
   protected bytes: Uint8Array = NO_BYTES;
@@ -33,10 +35,10 @@ export class Decoder {
     return (low | (this.byte() << 16) | (this.byte() << 24)) >>> 0;
   }
 
-  /** Consumes the next eight bytes and returns them as a `DataView`. The view is rarely needed, so it is not cached. */
+  /** Consumes the next eight bytes and returns them as a `DataView`. The next call overwrites it. */
   private nextWord(): DataView {
-    this.at += 8;
-    return new DataView(this.bytes.buffer, this.bytes.byteOffset + this.at - 8, 8);
+    for (let at = 0; at < 8; at++) WORD.setUint8(at, this.byte());
+    return WORD;
   }
 
   byte(): number {

@@ -8,6 +8,7 @@ import {
   render,
   type Text,
 } from '../../base/errors/message.ts';
+import { getOrCreate } from '../../base/util/maps.ts';
 import { isRecord, mapValues } from '../../base/util/records.ts';
 import type { ProcessView } from '../../plugin/declarations/define.ts';
 import {
@@ -428,10 +429,13 @@ export class Workloads {
       const dueAt = record.time + 1_500 * (Number(model.options.every) || 0);
       log.started(sourceOf(worker), dueAt, record);
     });
+    // Every operation repeats the message that names its subject.
+    const subjects = new Map<string, Text>();
     this.onWorkerEvent(WORKLOAD_KIND.begun, (record, worker, { log }) => {
       if (record.awaits[0] === HISTORY_ONLY) return;
       const name = record.awaits[0]?.slice(SUBJECT_PREFIX.length) ?? '';
-      log.began(sourceOf(worker), messageFromNotes(record.awaits, name), record);
+      const subject = getOrCreate(subjects, name, () => messageFromNotes(record.awaits, name));
+      log.began(sourceOf(worker), subject, record);
     });
     this.onWorkerEvent(WORKLOAD_KIND.ended, (record, worker, { log }) => {
       worker.endless = undefined;

@@ -1,6 +1,7 @@
 /** `AbstractRpcClient`: calls to masters and RegionServers. An unreachable server is skipped for a while. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { getOrCreate } from '../../../core/plugin/internal.ts';
 import {
   type Configuration,
   ConnectionPool,
@@ -57,6 +58,8 @@ export class Servers {
   private readonly options: ProxyOptions;
   /** Maps a failed server's `host:port` to the monotonic time at which it may be tried again. */
   private readonly failed = new Map<string, number>();
+  /** By protocol and server. They hold no state, but creating one reads the configuration. */
+  private readonly proxies = new Map<string, unknown>();
 
   constructor(
     private readonly sys: System,
@@ -88,6 +91,11 @@ export class Servers {
   }
 
   private proxy<P>(protocol: string, server: ServerName): Remote<P> {
+    const create = () => this.createProxy<P>(protocol, server);
+    return getOrCreate(this.proxies, `${protocol} ${server}`, create) as Remote<P>;
+  }
+
+  private createProxy<P>(protocol: string, server: ServerName): Remote<P> {
     const address = serverAddress(server);
     const remote = this.rpc.proxy<Record<string, (params: unknown) => unknown>>(
       protocol,

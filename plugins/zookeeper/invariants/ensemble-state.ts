@@ -84,6 +84,11 @@ export class EnsembleState {
   }
 
   check(handler: Handler, event: TraceEvent, fail: FailWithHint): void {
+    if (this.fresh || this.lastDeletion) this.checkAfterDeletion(handler, event, fail);
+    else handler(this.state, event, fail);
+  }
+
+  private checkAfterDeletion(handler: Handler, event: TraceEvent, fail: FailWithHint): void {
     const { fresh } = this;
     if (fresh?.violation) return handler(fresh.state, event, fail);
     handler(this.state, event, (why) => {

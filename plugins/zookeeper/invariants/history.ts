@@ -15,14 +15,24 @@ export type Fail = (why: Text) => void;
 const EPOCH = 2 ** 32;
 /** Server ids are lower than this. */
 const MAX_SERVER_IDS = 256;
+/** Host indexes are lower than this. */
+const MAX_HOSTS = 2 ** 15;
 
-export const zxidOf = (event: TraceEvent): number => Number(event.data.zxid as bigint);
+/** Every invariant asks for the zxid of the same event, and converting a `bigint` is slow. */
+let converted = { zxid: 0n, number: 0 };
+
+export function zxidOf(event: TraceEvent): number {
+  const zxid = event.data.zxid as bigint;
+  if (zxid !== converted.zxid) converted = { zxid, number: Number(zxid) };
+  return converted.number;
+}
+
 export const epochOf = (zxid: number): number => Math.floor(zxid / EPOCH);
 export const counterOf = (zxid: number): number => zxid % EPOCH;
 export const hex = (zxid: number): string => `0x${zxid.toString(16)}`;
 
-/** Identifies a server process. After a restart, its first event is `recovered`. */
-export const processKey = (event: TraceEvent): number => event.hostIndex * EPOCH + event.pid;
+/** Identifies a server process by a small integer, which is fast as a key. After a restart, its first event is `recovered`. */
+export const processKey = (event: TraceEvent): number => event.pid * MAX_HOSTS + event.hostIndex;
 
 /** Identifies servers across restarts. A host may have several. */
 export class ServerIds {

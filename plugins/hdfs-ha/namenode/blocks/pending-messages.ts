@@ -1,6 +1,7 @@
 /** `PendingDataNodeMessages`: reports about blocks that are not in a standby's edits yet. */
 
 import type { System } from '../../../../core/plugin/index.ts';
+import { getOrCreate } from '../../../../core/plugin/internal.ts';
 import { isMutantOn } from '../../mutants.ts';
 import type { Block, ReplicaState } from '../../protocols/blocks.ts';
 import type { DatanodeDescriptor, StorageInfo } from './block-info.ts';
@@ -12,7 +13,7 @@ export interface ReportedReplica {
   readonly state: ReplicaState | null;
 }
 
-type Queues = Map<number, readonly ReportedReplica[]>;
+type Queues = Map<number, ReportedReplica[]>;
 
 export class PendingDatanodeMessages {
   /** Ids of blocks for which Hadoop 3.3.6 would still have an outdated report in its queue. */
@@ -34,7 +35,7 @@ export class PendingDatanodeMessages {
     if (dropped.length === 0) return;
     const isOutdated = (old: ReportedReplica) => old.state !== null && old.block.stamp < knownStamp;
     if (dropped.some(isOutdated)) this.outdated.add(block.id);
-    this.superseded.set(block.id, [...(this.superseded.get(block.id) ?? []), ...dropped]);
+    getOrCreate(this.superseded, block.id, () => []).push(...dropped);
   }
 
   /** Stops counting the superseded reports of a block that the edits have caught up with. */
