@@ -9,6 +9,7 @@ import { join, resolve } from 'node:path';
 import { BUILD } from './places.ts';
 import { CLUSTERS, fileOf } from './play.ts';
 import {
+  busy,
   ensembleOf,
   failover,
   fullStackRackLost,
@@ -87,6 +88,17 @@ const LARGEST_RACK = { ...large('rack lost: 2000 DataNodes', rackLost(2_000)), i
 const STACK = large('full stack: 60 workers', fullStackRackLost());
 const STACK_BY_DEFAULT = large('full stack: 60 workers', fullStackRackLost(), DEFAULT);
 
+/** Each small cluster with a client at work, and the same for ten times as long. */
+const BUSY = [
+  { cluster: 'hdfs-ha', workload: 'append', minutes: 4 },
+  { cluster: 'hbase', workload: 'rows', minutes: 10 },
+  { cluster: 'zookeeper', workload: 'counters', minutes: 8 },
+].map(({ cluster, workload, minutes }) => {
+  const lasting = (length: number) =>
+    large(`busy: ${cluster}, ${length} min`, busy(cluster, workload, length));
+  return { short: lasting(minutes), long: { ...lasting(10 * minutes), isOwnOnly: true } };
+});
+
 /** Commands of this build whose CPU times are compared with each other. */
 const PAIRS = [
   [LARGEST_MERGE, MERGE],
@@ -94,6 +106,7 @@ const PAIRS = [
   [LARGEST_RACK, RACK],
   [RACK_BY_DEFAULT, RACK],
   [STACK_BY_DEFAULT, STACK],
+  ...BUSY.map(({ short, long }) => [long, short] as const),
 ] as const;
 
 const LABS = ['zk-ensemble', 'ha-hdfs', 'yarn-ha', 'full-stack'].flatMap((folder) =>
@@ -122,6 +135,7 @@ export const SHOWN_COMMANDS: readonly Command[] = [
   LARGEST_RACK,
   STACK,
   STACK_BY_DEFAULT,
+  ...BUSY.flatMap(({ short, long }) => [short, long]),
 ];
 
 const COMMANDS: readonly (Command | CustomCommand)[] = [

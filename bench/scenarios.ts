@@ -188,6 +188,18 @@ timeline:
 `;
 }
 
+/** A named cluster, such as `hdfs-ha`, under one workload with its default options. */
+export function busy(cluster: string, workload: string, minutes: number): string {
+  return `name: quorate/${cluster} under its default workload
+cluster: quorate/${cluster}
+workloads:
+  users: { workload: ${cluster}/${workload}, host: c1 }
+timeline:
+  - wait: ${minutes}m
+eventually: { measure: users.acknowledged, is: at least 1000 }
+`;
+}
+
 /** A large HBase loses some of its RegionServers. In the end each region is open once. */
 export function hbaseAtScale(servers: number, regions: number, dying: number): string {
   const names = Array.from({ length: servers }, (_, at) => `r${at + 1}`);
