@@ -3,6 +3,7 @@
 import { rackPath } from '../../core/plugin/cluster-plan.ts';
 import { type Assumption, outside, stated } from '../../core/plugin/declarations/assumption.ts';
 import type { Corrections } from '../../core/scenario/source.ts';
+import { inCurrentWording } from './former-phrases.ts';
 import type { HostRegistry } from './hosts.ts';
 import type { Guess } from './imported.ts';
 
@@ -31,7 +32,9 @@ export function placedHosts({ hosts }: Corrections): Set<string> {
 
 /** An entry has whole sentences, so that it no longer matches once the assumption is about other hosts or files. */
 function settles(entry: string, { why }: Assumption): boolean {
-  return entry.endsWith('.') && `${why} `.startsWith(`${entry} `);
+  return (
+    entry.endsWith('.') && inCurrentWording(`${why} `).startsWith(inCurrentWording(`${entry} `))
+  );
 }
 
 export function isSettled(assumption: Assumption, { settled }: Corrections): boolean {

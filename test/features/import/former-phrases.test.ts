@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { isSettled, NO_CORRECTIONS } from '../../../features/import/corrections.ts';
+
+const why = 'The state store in LevelDB is not modelled. One in HDFS is used instead.';
+
+test.each([
+  ['the current wording', why, true],
+  [
+    'a former wording',
+    'The state store in LevelDB is not modelled. One in HDFS stands in for it.',
+    true,
+  ],
+  [
+    'a former wording of other facts',
+    'The state store in LevelDB is not modelled. One in memory stands in for it.',
+    false,
+  ],
+])('an entry of `settled` in %s matches only the same assumption', (_, entry, matches) => {
+  expect(isSettled({ why }, { ...NO_CORRECTIONS, settled: [entry] })).toBe(matches);
+});
