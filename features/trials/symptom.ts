@@ -65,8 +65,23 @@ function ofService(violations: readonly Violation[], phase: Phase): FailureSigna
     'two-leaders',
     'no-leader',
   );
-  const what = describe(first);
-  return inexact(slugify(what), `${what} ${WHEN[phase]}`, phase);
+  return inexact(nameOf(first), `${describe(first)} ${WHEN[phase]}`, phase);
+}
+
+/** Users list these names under `accept`, so they must not change with the wording of a title. */
+function nameOf(violation: Violation | undefined): string {
+  switch (violation?.kind) {
+    case 'daemon':
+      return slugify(`${violation.role}-stays-${violation.state}`);
+    case 'no-leader':
+      return slugify(`no-${violation.role}-is-${violation.state}`);
+    case 'two-leaders':
+      return slugify(`${violation.role}-has-two-leaders`);
+    case 'measure':
+      return slugify(`${violation.measure.split('.')[0]}-is-not-served`);
+    default:
+      return 'service-does-not-return';
+  }
 }
 
 function describe(violation: Violation | undefined): string {
