@@ -54,7 +54,7 @@ export async function bootOnce(imported: ImportedCluster, page: CommandOutput): 
     ...advice.map(sanitizeLine),
   ];
   page.print([
-    `${style.red(' error')}  it does not start: ${reason}`,
+    `${style.red(' error')}  it failed to start: ${reason}`,
     ...details.map((line) => `        ${line}`),
   ]);
 }
@@ -131,7 +131,7 @@ function settingNamedIn(
 
 function describeCorrection(setting: string | undefined): string[] {
   return [
-    `Add the failing daemon's own files to the source, or add its real ${setting ? 'value' : 'settings'} to ${CLUSTER_FILE}:`,
+    `Add the failing daemon's configuration files to the source, or add its real ${setting ? 'value' : 'settings'} to ${CLUSTER_FILE}:`,
     `  conf: { ${setting ?? 'FILE: { PROPERTY: VALUE }'} }`,
   ];
 }

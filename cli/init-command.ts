@@ -58,7 +58,7 @@ const MAX_NAME_LENGTH = 100;
 /** A project that has one of these keeps its own. */
 const USUAL_FILES = ['package.json', 'README.md', '.gitignore', '.yamllint'];
 const NO_WORKFLOW =
-  'The source is outside the project, so no pull request can change it, and no workflow assesses it.';
+  'The source is outside the project, so no workflow was created to assess pull requests.';
 
 /** Returns the exit code. @throws QuorateError command-line/bad-plugin-name, …/would-overwrite */
 export async function initCommand(
@@ -67,7 +67,12 @@ export async function initCommand(
 ): Promise<number> {
   const plugin = flags.plugin === undefined ? undefined : pluginName(flags.plugin);
   if (flags.template !== undefined && plugin === undefined)
-    throwConflict('--template', 'init', 'only a plugin has a template', 'Add `--plugin <name>`.');
+    throwConflict(
+      '--template',
+      'init',
+      '`--template` applies only to plugins',
+      'Add `--plugin <name>`.',
+    );
   const into = directory ?? (plugin === undefined ? '.' : PREFIX + plugin);
   const source = installSpecifier(resolve(into));
   // Fill in the templates' placeholders for Quorate's version and its install source.
@@ -180,7 +185,7 @@ function shortened(lines: string[], whereElse: string): string[] {
 }
 
 function schemaNote({ path }: SchemaDirectory): string {
-  return `The first line of each file points editors to ${path}. Once Quorate is installed here, ./node_modules/quorate/schemas works on every machine.`;
+  return `The first line of each file points editors to ${path}. After installing Quorate here, use ./node_modules/quorate/schemas, which works on any machine.`;
 }
 
 /** Returns `hbase` for `hbase` or `quorate/hbase`. */
@@ -236,7 +241,7 @@ function pluginName(text: string): string {
 }
 
 function nameError(name: string): string | undefined {
-  if (BUILT_IN_PLUGINS.includes(name) || name === 'quorate') return 'it is taken';
+  if (BUILT_IN_PLUGINS.includes(name) || name === 'quorate') return 'the name is already taken';
   if (name.length > MAX_NAME_LENGTH) return `it has more than ${MAX_NAME_LENGTH} characters`;
   if (/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) return undefined;
   return 'use lower-case letters, digits and single hyphens, and begin with a letter';

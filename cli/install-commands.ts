@@ -45,5 +45,5 @@ function isPackedInside(path: string): boolean {
 }
 
 function commitNote(file: string): string {
-  return `Commit ${file} so that CI can install Quorate, which is not on a registry.`;
+  return `Commit ${file} so that CI can install Quorate, which is not published to a registry.`;
 }

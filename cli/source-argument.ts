@@ -48,7 +48,7 @@ export function printProgress(step: string): void {
 export function printSaveCommands({ saveCommands }: Pick<UserCluster, 'saveCommands'>): void {
   if (saveCommands.length === 0) return;
   const intro =
-    ' Some pages could not be read. Save them where the cluster can be reached, and pass the directory `pages`:';
+    ' Some pages could not be read. Save them on a machine that can reach the cluster, and pass the directory `pages`:';
   const lines = [intro, ...saveCommands.map((command) => `   ${command}`)];
   process.stderr.write(lines.map((line) => `${sanitizeLine(line)}\n`).join(''));
 }

@@ -6,7 +6,7 @@ export function throwConflict(
   first: string,
   second: string,
   why: string,
-  fix = 'Leave one of them out.',
+  fix = 'Remove one of them.',
 ): never {
   const flags = { first: `\`${first}\``, second: `\`${second}\`` };
   throw new QuorateError('command-line/together', { ...flags, why, cure: fix });

@@ -31,5 +31,7 @@ export function addJsonFlags(command: Command): Command {
 
 function isJson(name: string): boolean {
   if (name === 'json' || name === 'pretty') return name === 'json';
-  throw new InvalidArgumentError('This command has `json` and `pretty`. Write a file with `>`.');
+  throw new InvalidArgumentError(
+    'This command supports `json` and `pretty`. Redirect with `>` to write a file.',
+  );
 }

@@ -33,7 +33,7 @@ export class ProgressBar {
     private readonly pool: { readonly finishedRuns: number },
     private readonly output: Output = process.stderr,
   ) {
-    this.phase = this.newPhase('starts the cluster', undefined);
+    this.phase = this.newPhase('starting the cluster', undefined);
   }
 
   begin(name: string, expectedRuns?: number): void {

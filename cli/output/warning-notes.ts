@@ -42,8 +42,8 @@ export function warningNotes(
   const notes = compact([
     ...unique(typos.map(({ message, hint }) => `${message}; ${hint}`)),
     ofRecovery.length > 0 &&
-      `these properties affect recovery, but have no effect here: ${list(ofRecovery)}`,
-    idle.length > 0 && `these properties have no effect here: ${list(idle)}`,
+      `these properties affect recovery, but are not simulated: ${list(ofRecovery)}`,
+    idle.length > 0 && `these properties have no effect in the simulation: ${list(idle)}`,
     ...groupBy(remaining, ({ code }) => code).map(noteOfKind),
     ...accepted.notes,
   ]);

@@ -157,7 +157,7 @@ function hasTags({ tags }: ScenarioModel, filters: readonly TagFilter[]): boolea
 }
 
 function nothingMatched(paths: readonly string[]): Problem {
-  const where = paths.length === 0 ? 'this folder' : formatList(paths);
+  const where = paths.length === 0 ? 'this directory' : formatList(paths);
   const at = { file: paths[0] ?? '.', line: 1, column: 1, length: 1 };
   return problem('input/nothing-matched', { paths: where }, at);
 }

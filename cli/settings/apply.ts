@@ -54,7 +54,7 @@ export function applyConfig(command: Command, config: LoadedConfig): AppliedConf
 function keyOf({ key, keyAt }: MapEntry, problems: Problem[]): ConfigKey | undefined {
   const names = Object.keys(CONFIG_KEYS);
   if (Object.hasOwn(CONFIG_KEYS, key)) return CONFIG_KEYS[key as keyof typeof CONFIG_KEYS];
-  const hint = didYouMean(key, names) ?? `the keys are ${formatList(names, 'and', names.length)}`;
+  const hint = didYouMean(key, names) ?? `valid keys: ${formatList(names, 'and', names.length)}`;
   problems.push(problem('config/unknown-key', { key, file: keyAt.file }, keyAt, hint));
   return undefined;
 }
@@ -63,7 +63,7 @@ const SHAPE_DESCRIPTIONS: Readonly<Record<Exclude<ConfigShape, MapShape>, string
   text: 'a string',
   texts: 'a string or a list of strings',
   number: 'a number',
-  duration: 'a duration, as `90s`',
+  duration: 'a duration, such as `90s`',
   flag: '`true` or `false`',
 };
 

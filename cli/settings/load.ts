@@ -36,7 +36,7 @@ export async function loadConfig(named: string | undefined): Promise<LoadedConfi
   const root = config as SourceNode;
   const sources = reader.texts;
   if (root.kind === 'map') return { file, root, sources };
-  const wanted = 'a map, as `seed: 7`';
+  const wanted = 'a map, such as `seed: 7`';
   const got = root.kind === 'list' ? 'a list' : 'a string';
   const parameters = { what: 'a configuration', wanted, got };
   throw new ConfigProblems([problem('language/wrong-shape', parameters, root.at)], sources);

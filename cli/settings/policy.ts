@@ -10,13 +10,13 @@ const LIMIT_KEYS = ['limit', 'reason'];
 const RISK_KEYS = ['service', 'limit', 'reason'];
 
 export function readLimits({ key, value }: MapEntry, problems: Problem[]): GivenLimit[] {
-  if (value.kind !== 'map') return refuse(key, value, 'a map, as `{ YARN: 20m }`', problems);
+  if (value.kind !== 'map') return refuse(key, value, 'a map, such as `{ YARN: 20m }`', problems);
   return value.entries.flatMap((entry) => {
     const [limit = entry.value, reason] = partsOf(entry.value, LIMIT_KEYS, problems);
     const limitMs = durationMsOf(limit);
     if (!limitMs)
       return refuse(entry.key, limit, 'a duration, or `{ limit: 20m, reason: TEXT }`', problems);
-    if (reason && !textOf(reason)) return refuse('reason', reason, 'a text', problems);
+    if (reason && !textOf(reason)) return refuse('reason', reason, 'a string', problems);
     return {
       ...(entry.key !== 'default' && { service: entry.key }),
       limitMs,
@@ -28,7 +28,7 @@ export function readLimits({ key, value }: MapEntry, problems: Problem[]): Given
 
 export function readAcceptedRisks({ key, value }: MapEntry, problems: Problem[]): AcceptedRisk[] {
   if (value.kind !== 'map')
-    return refuse(key, value, 'a map, as `{ m1 loses power: REASON }`', problems);
+    return refuse(key, value, 'a map, such as `{ m1 loses power: REASON }`', problems);
   return value.entries.flatMap((entry) => {
     const isList = entry.value.kind === 'list' && entry.value.items.length > 0;
     return (isList ? entry.value.items : [entry.value]).flatMap((node) =>
@@ -61,7 +61,7 @@ function readRisk(entry: MapEntry, node: SourceNode, problems: Problem[]): Accep
 function partsOf(node: SourceNode, keys: readonly string[], problems: Problem[]) {
   const parts = node.kind === 'map' ? node.entries : [];
   for (const { key, keyAt } of parts.filter((part) => !keys.includes(part.key))) {
-    const hint = didYouMean(key, keys) ?? `the keys are ${formatList(keys, 'and')}`;
+    const hint = didYouMean(key, keys) ?? `valid keys: ${formatList(keys, 'and')}`;
     problems.push(problem('config/unknown-key', { key, file: keyAt.file }, keyAt, hint));
   }
   return keys.map((name) => parts.find((part) => part.key === name)?.value);

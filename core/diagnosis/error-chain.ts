@@ -155,7 +155,7 @@ function describeChange({ key, value, path, action }: RecordedChange): Text {
       ? msg`[key-removed] ${key} is removed from ${baseName(path)}`
       : msg`[key-set] ${key} is set in ${baseName(path)}`;
   }
-  if (action === 'permissions') return msg`[path-permissions] ${path} gets another owner or mode`;
+  if (action === 'permissions') return msg`[path-permissions] the owner or mode of ${path} changes`;
   return action === 'removed'
     ? msg`[path-removed] ${path} is removed`
     : msg`[path-written] ${path} is written`;

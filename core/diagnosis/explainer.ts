@@ -329,15 +329,15 @@ function describeLostFiles(record: TraceRecord): Text {
   if (files.length === 0) return '';
   const more =
     files.length > MAX_FILES ? msg`[more-files]  and ${files.length - MAX_FILES} more` : '';
-  return msg`[unsynced-data] , and with it unsynced data of ${files.slice(0, MAX_FILES).join(', ')}${more}`;
+  return msg`[unsynced-data] , losing unsynced data in ${files.slice(0, MAX_FILES).join(', ')}${more}`;
 }
 
 /** Describes an unfinished operation or workload, given its start event. */
 export function describeUnfinished({ kind, data }: TraceRecord): Text | undefined {
   if (kind === WORKLOAD_KIND.started)
-    return msg`[still-prepares-checks] ${data.workload} still prepares or checks its data`;
+    return msg`[still-prepares-checks] ${data.workload} is still preparing or verifying its data`;
   return kind === WORKLOAD_KIND.begun
-    ? msg`[waits] \`${data.what}\` of ${data.workload} waits`
+    ? msg`[waits] \`${data.what}\` in workload ${data.workload} is still waiting`
     : undefined;
 }
 

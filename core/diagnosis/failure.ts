@@ -235,7 +235,7 @@ function describeFinalState({ registry, view, scenario, faultState }: TimelineRu
   });
   const faults = [...faultState.active.values()].map(
     ({ title, beganAt }) =>
-      msg`[force-since] in force since ${(beganAt / 1e6).toFixed(3)} s: ${title}`,
+      msg`[force-since] active since ${(beganAt / 1e6).toFixed(3)} s: ${title}`,
   );
   return [...lines, ...faults, ...cutLinks(faultState.rules)];
 }

@@ -85,5 +85,5 @@ function notStartedAtBootHint(
   };
   const [first] = gone;
   if (!first || scenario.cluster.systemd || !gone.every(wasLostAtBoot)) return undefined;
-  return msg`[daemon-stays-down] ${first.role} on ${first.host} is down, and does not start by itself. \`heal: daemons\` starts it.`;
+  return msg`[daemon-stays-down] ${first.role} on ${first.host} is down and does not restart automatically. Use \`heal: daemons\` to start it.`;
 }

@@ -30,5 +30,5 @@ export function startOrderHint(
   const names = formatList(later.map(({ name }) => name));
   const ranges = later.map(({ name, version = '1' }) => `'${name}': '^${version.split('.')[0]}'`);
   const requires = `requires: { ${ranges.join(', ')} }`;
-  return msg`[starts-before] The plugin \`${failed.name}\` starts its roles before those of ${names}. If it needs them, add \`${requires}\` to it.`;
+  return msg`[starts-before] The plugin \`${failed.name}\` starts its roles before those of ${names}. If it depends on them, add \`${requires}\` to it.`;
 }

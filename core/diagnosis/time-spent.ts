@@ -74,7 +74,7 @@ function waitsOfServers(
     if (!stops(plugin) || limitMs * 1_000 < periodLength(outage)) return [];
     const { what, key } = describeTimeout(record, history);
     const { from, to } = outage;
-    return { from, to, rank: RANK.stillRunning, limitMs, key, what: `${what}, and it still waits` };
+    return { from, to, rank: RANK.stillRunning, limitMs, key, what: `${what} (still waiting)` };
   });
 }
 
@@ -185,7 +185,7 @@ export function describeTimeout(record: TraceRecord, history: TraceIndex) {
   const holder = held && history.programOf(held);
   const owner = plugins.find(({ name }) => name === roles.get(holder ?? '')?.plugin);
   const key = owner?.service?.sessionKey;
-  if (key) return { what: `${holder}: its session expires`, key };
+  if (key) return { what: `${holder}: waiting for its session to expire`, key };
   const what = `${history.programOf(record)}: ${record.data.label}`;
   return { what, key: String(record.data.key) || undefined };
 }

@@ -28,10 +28,10 @@ export function deriveOwnAddress(
       .filter((host) => nameOf(host) !== named)
       .map(
         (host): MissingConf => ({
-          why: `\`${key}\` names \`${named}\` for every ${role}, as in files from one host. Each gets its own name here.`,
+          why: `\`${key}\` names \`${named}\` for every ${role}, as in files from one host. Each uses its own host name in the simulation.`,
           summary: "each host's own addresses",
           affects: { verdicts: 'losses', roles: [role] },
-          supply: `a folder for each host, or the files without \`${key}\``,
+          supply: `a directory for each host, or the files without \`${key}\``,
           host: host.name,
           conf: { [file]: { [key]: written.replace(named, nameOf(host)) } },
         }),

@@ -77,7 +77,7 @@ export function formatOutcome({ outcome, error, sentMs, hasCallerEnded }: Logged
       return error?.includes('refused') ? error : concat`${msg`[call-not-sent] not sent`}${why}`;
     case 'lost':
       return hasCallerEnded
-        ? msg`[call-caller-ended] the caller ended first`
+        ? msg`[call-caller-ended] the caller exited first`
         : concat`${msg`[call-lost] lost`}${why}`;
     case 'timed-out':
       return sentMs === undefined

@@ -12,5 +12,5 @@ export function describeCapped(capped: CappedResult): Text {
   const source = key === undefined ? '' : ` (\`${key}\`)`;
   // The JSON report keeps the released spelling.
   const name = term(what.replace('time-out', 'timeout'));
-  return msg`[capped] ${programs.join(', ')} asked for a ${name} of ${asked}${source} and got ${granted}, the limit of \`${limitKey}\``;
+  return msg`[capped] ${programs.join(', ')} requested a ${name} of ${asked}${source} but got ${granted}, the limit set by \`${limitKey}\``;
 }

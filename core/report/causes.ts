@@ -29,7 +29,7 @@ function remarks({ key, times = 1, between = 0, place }: CauseLink, style: Style
   const parts = [
     key === undefined ? '' : style.yellow(key),
     times > 1 ? styled(style.dim, msg`[shell-times] (${times} times)`) : '',
-    between > 0 ? styled(style.dim, msg`[after-more] (after ${between} more)`) : '',
+    between > 0 ? styled(style.dim, msg`[after-more] (${between} not shown)`) : '',
     place ? style.dim(`${place.file}:${place.line}`) : '',
   ];
   return joinTexts(parts.map((part) => (part === '' ? '' : concat`   ${part}`)));

@@ -210,7 +210,7 @@ class ChartBuilder {
       const x = this.scale.at(outage.fromMs);
       const width = this.scale.at(outage.toMs) - x;
       this.shapes.push(box({ x, y: top, width, height }, 'dark'));
-      if (width > 60) this.text({ x: x + 5, y: top + 12 }, 'no power', 'onDark');
+      if (width > 60) this.text({ x: x + 5, y: top + 12 }, 'powered off', 'onDark');
     }
   }
 

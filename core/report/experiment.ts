@@ -52,21 +52,21 @@ function doubtParts(experiment: ExperimentResult, hasFound: boolean, isBrief: bo
       msg`[why-unconfirmed] not confirmed`,
       unconfirmed.map(lineOfLeftOut),
       most,
-      msg`[why-may-be-timing] without each of these it passes with this seed, which may be due to timing alone`,
+      msg`[why-may-be-timing] it passes with this seed if any one of these is removed, but that may be due to timing alone`,
     ),
     !hasFound &&
       listPart(
         msg`[why-check-value] check the value`,
         failsDifferently.filter(hasKey).map(lineOfLeftOut),
         most,
-        msg`[why-fails-differently] without each of these the check fails differently, so it may need a different value`,
+        msg`[why-fails-differently] removing any one of these makes the check fail differently, so it may need a different value`,
       ),
     !hasFound &&
       listPart(
         msg`[why-no-evidence] no evidence`,
         stepsFirst.map(lineOfLeftOut),
         Math.min(most, MAX_WITHOUT_EVIDENCE),
-        msg`[why-not-reached] without each of these the run is invalid, or fails elsewhere`,
+        msg`[why-not-reached] removing any one of these makes the run invalid, or makes it fail elsewhere`,
       ),
   ]);
 }
@@ -97,17 +97,19 @@ function lineOfLimit({ text, conf, was }: RaisedLimit): ExperimentLine {
 function summary(experiment: ExperimentResult, hasFound: boolean, isBrief: boolean): Text[] {
   const { end, runs, candidates, untried, unconfirmed, ranOut = [] } = experiment;
   if (end === 'not-repeated')
-    return [msg`[why-not-repeated] the check did not fail again, so nothing was left out`];
+    return [msg`[why-not-repeated] the failure did not reproduce, so nothing was removed`];
   const isInVain = end === 'done' && !hasFound && unconfirmed.length === 0;
   const counts = compact([
     untried > 0
-      ? msg`[why-counts-untried] runs: ${runs}; steps and keys: ${candidates}; not left out alone: ${untried}`
-      : msg`[why-counts] runs: ${runs}; steps and keys: ${candidates}`,
-    !isBrief && ranOut.length > 0 && msg`[why-ran-out] limits that ran out: ${ranOut.join(', ')}`,
+      ? msg`[why-counts-untried] runs: ${runs}; steps and properties: ${candidates}; not tested individually: ${untried}`
+      : msg`[why-counts] runs: ${runs}; steps and properties: ${candidates}`,
+    !isBrief &&
+      ranOut.length > 0 &&
+      msg`[why-ran-out] limits that were reached: ${ranOut.join(', ')}`,
   ]);
   return compact([
     isInVain &&
-      msg`[why-nothing-single] no single step, key or limit was found that decides the check`,
+      msg`[why-nothing-single] no single step, property or limit was found to cause the failure`,
     end === 'interrupted' && msg`[why-interrupted] the search was interrupted`,
     end === 'budget' && msg`[why-budget] the run budget is exhausted; raise it with --why-runs`,
     aboutSeeds(experiment, hasFound),
@@ -119,10 +121,10 @@ function aboutSeeds(experiment: ExperimentResult, hasFound: boolean): Text | und
   const { failingSeeds, passingSeeds } = experiment;
   const judged = failingSeeds.length + passingSeeds.length;
   if (passingSeeds.length > 0)
-    return msg`[why-depends-on-seed] the failure depends on the seed: the check holds with ${passingSeeds.length} of ${judged} other seeds`;
+    return msg`[why-depends-on-seed] the failure depends on the seed: the check passes with ${passingSeeds.length} of ${judged} other seeds`;
   if (failingSeeds.length === 0) return undefined;
   const seeds = failingSeeds.join(', ');
   return hasFound
     ? msg`[why-confirmed] confirmed with other seeds: ${seeds}`
-    : msg`[why-fails-too] it fails with other seeds too: ${seeds}`;
+    : msg`[why-fails-too] it also fails with other seeds: ${seeds}`;
 }

@@ -32,16 +32,15 @@ export function formatExplanation(explanation: Explanation, options: Explanation
   page.steps(explanation.timeline);
   const { workloads, selectors, faults, checks, invariants } = explanation;
   const tables = {
-    'WORKLOADS, beside the timeline': workloads.map(({ name, workload, hosts, summary }) => [
-      name,
-      `${workload} on ${hosts}: ${summary}`,
-    ]),
+    'WORKLOADS, running alongside the timeline': workloads.map(
+      ({ name, workload, hosts, summary }) => [name, `${workload} on ${hosts}: ${summary}`],
+    ),
     SELECTORS: selectors.map(({ text, meaning }) => [text, meaning]),
     FAULTS: faults.map(({ name, summary }) => [name, summary]),
     CHECKS: checks.map(({ when, check }) => [when, check]),
-    'INVARIANTS, at every event': invariants.map(({ name, summary, on, because }) => [
+    'INVARIANTS, checked at every event': invariants.map(({ name, summary, on, because }) => [
       name,
-      on ? summary : `switched off: ${because}`,
+      on ? summary : `disabled: ${because}`,
     ]),
   };
   for (const [heading, rows] of Object.entries(tables)) page.table(heading, rows);
@@ -208,7 +207,7 @@ class TextBuilder {
     const shown = isMany ? file.keys.filter(({ kind }) => kind !== 'unwritten') : file.keys;
     this.rows(shown.map((key) => this.key(key)));
     if (!isMany) return;
-    const rest = `and ${unwritten.length} keys at their defaults, which --host ${hosts[0]} shows`;
+    const rest = `and ${unwritten.length} properties at their defaults; use --host ${hosts[0]} to show them`;
     this.plain(this.style.dim(rest));
   }
 

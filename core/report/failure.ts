@@ -181,15 +181,17 @@ export function laterLines({ later }: Failure): string[] {
   if (!later) return [];
   const { heldAfterMs, limitMs, hadLimit, wasStopped, timesTyped } = later;
   if (wasStopped)
-    return [`it had not held after ${humanDuration(limitMs)}, when the second run was stopped`];
+    return [
+      `it still had not passed after ${humanDuration(limitMs)}, when the second run was stopped`,
+    ];
   if (heldAfterMs === undefined)
-    return [`it would not have held within ${humanDuration(limitMs)} either`];
-  const held = `it would have held after ${humanDuration(heldAfterMs)}`;
+    return [`it would not have passed within ${humanDuration(limitMs)} either`];
+  const held = `it would have passed after ${humanDuration(heldAfterMs)}`;
   if (hadLimit) return [held];
   if (timesTyped === undefined) return [`${held}; add \`within\` to wait for it`];
   // The repetition itself may have brought the expected output, as with a counter.
   return [
-    `${held}, when typed ${timesTyped} times; add \`within\` only if the command changes nothing`,
+    `${held}, on attempt ${timesTyped}; add \`within\` only if the command has no side effects`,
   ];
 }
 
@@ -229,10 +231,10 @@ function attemptSummary({ attempts, atMs, looks }: Failure): string[] {
     return attempts > 1 ? [`checked ${attempts} times, last at ${formatTimestamp(atMs)} s`] : [];
   if (looks.times < 2) return [];
   const { how, times, firstMs, lastMs, same } = looks;
-  const whether = same ? 'always the same' : 'not always the same';
+  const whether = same ? 'always with the same result' : 'with varying results';
   const verb = how === 'typed' ? 'typed' : 'checked';
   return [
-    `${verb} ${times} times, ${formatTimestamp(firstMs)} s to ${formatTimestamp(lastMs)} s, ${whether}`,
+    `${verb} ${times} times from ${formatTimestamp(firstMs)} s to ${formatTimestamp(lastMs)} s, ${whether}`,
   ];
 }
 
@@ -241,7 +243,7 @@ function unchanged({ causes, looks }: Failure, style: Style): string[] {
   const [last] = causes;
   if (!looks || !last || looks.times < 2 || last.timeMs >= looks.firstMs) return [];
   const first = looks.how === 'typed' ? 'attempt' : 'check';
-  return [style.dim(`(older than the first ${first}: nothing has changed since)`)];
+  return [style.dim(`(this predates the first ${first}; nothing has changed since)`)];
 }
 
 function eventLines(events: readonly CauseLink[], style: Style): string[] {
@@ -278,7 +280,10 @@ function isUnexplained({ kind, causes, comparable, outages, calls, awaits }: Fai
 
 function logLines({ log }: Failure, style: Style): string[] {
   if (!log) return [];
-  return [style.dim(`${log.host} ${log.process} warned last:`), ...log.lines.map(sanitizeLine)];
+  return [
+    style.dim(`last warnings from ${log.process} on ${log.host}:`),
+    ...log.lines.map(sanitizeLine),
+  ];
 }
 
 function lastEvents(failure: Failure): CauseLink[] {

@@ -73,7 +73,7 @@ export function describeFindings(
   const seeds = Math.min(...cells.map((cell) => cell.seeds));
   if (seeds === 1)
     return [
-      msg`[matrix-one-seed] With one seed, a difference may be chance. Compare ranges with \`--seeds 1..10\`.`,
+      msg`[matrix-one-seed] With only one seed, a difference may be due to chance. Compare ranges with \`--seeds 1..10\`.`,
     ];
   const findings = measures.flatMap((measure) => findDifferences(cells, measure));
   const alike = groupBy(findings, ({ measure: _, ...finding }) => JSON.stringify(finding));
@@ -83,7 +83,7 @@ export function describeFindings(
   return [
     ...alike.map(describeFinding),
     ...(mayBeChance
-      ? [msg`[matrix-few-seeds] With only ${seeds} seeds, ranges can separate by chance.`]
+      ? [msg`[matrix-few-seeds] With only ${seeds} seeds, the ranges may differ by chance.`]
       : []),
   ];
 }
@@ -120,6 +120,6 @@ function describeFinding(alike: readonly MatrixFinding[]): Text {
     return msg`[matrix-lower] ${subject}: lower with ${variable} ${lowest} than with ${higher.join(', ')}.`;
   }
   return difference.is === 'none'
-    ? msg`[matrix-same] ${subject}: no difference by ${variable}; the ranges overlap.`
-    : msg`[matrix-unknown] ${subject}: not known whether ${variable} matters; some runs have no final value.`;
+    ? msg`[matrix-same] ${subject}: ${variable} makes no clear difference; the ranges overlap.`
+    : msg`[matrix-unknown] ${subject}: the effect of ${variable} is unknown, because some runs have no final value.`;
 }

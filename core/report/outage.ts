@@ -21,7 +21,7 @@ export function formatOutage(outage: OutageResult): string[] {
 }
 
 export function describeWait({ subject, fromMs, toMs, isOpen }: OutageResult): string {
-  return `${subject} waited ${humanDuration(toMs - fromMs)}${isOpen ? ', and still waits' : ''}`;
+  return `${subject} waited ${humanDuration(toMs - fromMs)}${isOpen ? ', and is still waiting' : ''}`;
 }
 
 /** Returns the parts of an outage, each as its duration and what the client waited for. */
@@ -39,12 +39,12 @@ export function limitRemark({ key, limitMs }: Pick<TimeSpent, 'key' | 'limitMs'>
   // Word the limit as "from" the key, since the time-out may differ from its value: HDFS adds 5 s per DataNode.
   return limitMs === 0
     ? `; \`${key}\` sets no limit`
-    : `; timeout ${humanDuration(limitMs)}, from \`${key}\``;
+    : `; timeout ${humanDuration(limitMs)}, set by \`${key}\``;
 }
 
 /** Returns the part of an outage that no time-out explains, unless it is negligible. */
 export function outageRemainder({ fromMs, toMs, spent }: OutageResult) {
   const ms = spent.reduce((rest, part) => rest - part.ms, toMs - fromMs);
   if (spent.length === 0 || ms < MIN_REMAINDER_MS) return undefined;
-  return { ms, what: 'pauses between retries, and the work itself' };
+  return { ms, what: 'retry delays and processing time' };
 }

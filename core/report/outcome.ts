@@ -68,7 +68,7 @@ export function formatRunFacts(scenario: ScenarioReport): string[] {
     describeSeed(scenario),
     traceHash === '' ? 'no trace' : `trace ${traceHash.slice(0, SHORT_HASH_LENGTH)}`,
   ];
-  if (determinism?.same) facts.push(`the same in ${determinism.variants.length} ways`);
+  if (determinism?.same) facts.push(`identical in ${determinism.variants.length} variants`);
   return facts;
 }
 
@@ -109,18 +109,20 @@ export function runNotes(scenario: ScenarioReport, isWhole = true): Note[] {
   for (const capped of scenario.capped ?? [])
     if (isWhole || !capped.isDefault) addNote(english(describeCapped(capped)));
   if (scenario.real) {
-    const slack = `time limits have a slack of ${humanDuration(scenario.real.slackMs)}`;
+    const slack = `time limits are extended by ${humanDuration(scenario.real.slackMs)}`;
     addNote(
-      `a real run has no invariants and no causes; a power-off loses no unsynced data; ${slack}`,
+      `real runs do not check invariants or trace causes; a power-off loses no unsynced data; ${slack}`,
     );
   }
   if (cut) {
-    const left = `skipped ${pluralize(cut.notPlayed, 'step')} after it and the checks at the end`;
+    const left = `skipped ${pluralize(cut.notPlayed, 'step')} after it and the final checks`;
     addNote(`ran up to line ${cut.line}; ${left}`);
   }
   const byHand = scenario.steps.filter((step) => step.byHand).length;
   if (byHand > 0) {
-    addNote(`includes ${pluralize(byHand, 'step')} typed by hand, so it differs from the file`);
+    addNote(
+      `includes ${pluralize(byHand, 'step')} entered interactively, so it differs from the file`,
+    );
   }
   for (const same of groupBy(without, ({ because }) => because)) {
     const names = same.map(({ invariant }) => invariant);
@@ -130,7 +132,7 @@ export function runNotes(scenario: ScenarioReport, isWhole = true): Note[] {
   }
   for (const { name, early, gapHides } of workloads) {
     if (gapHides)
-      addNote(`${name}.longest-gap hides that ${gapHides}: check ${name}.longest-outage`);
+      addNote(`${name}.longest-gap does not show that ${gapHides}; check ${name}.longest-outage`);
     for (const same of groupBy(early, ({ how }) => how)) {
       const { how, atMs } = same[0]!;
       const hosts = same.map(({ host }) => host).join(', ');

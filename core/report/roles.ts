@@ -36,7 +36,10 @@ export function formatRoles(
 /** Says that a pass on a named cluster is no pass on the defaults, and how to get those. */
 export function formatTuning(name: string, style: Style): string {
   const defaults = `cluster: ${untunedName(name)}`;
-  return INDENT + style.dim(`${name} is tuned; \`${defaults}\` has the defaults`);
+  return (
+    INDENT +
+    style.dim(`${name} uses shorter timeouts than Hadoop; for the defaults, use \`${defaults}\``)
+  );
 }
 
 /** `m1, m2, m3`, `w1 to w40`, or `a, b, c and 9 more`. */

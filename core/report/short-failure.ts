@@ -121,7 +121,7 @@ export function drawShortEnd(failure: Failure, style: Style): string[] {
   const waitedFor = timeout ? [clip(`it waited for ${timeout.key}`, 2)] : [];
   const findsCause = failure.exit === 1 && whyCommand !== undefined;
   const next = findsCause
-    ? [whyCommand, style.dim('finds the cause by experiment; -v shows the full report')]
+    ? [whyCommand, style.dim('reruns the scenario to find the cause; -v shows the full report')]
     : compact([replay && `${replay} -v`]);
   return [
     ...labelled([['pending', pendingLines(failure, style)]], style),

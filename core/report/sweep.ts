@@ -16,10 +16,10 @@ import { describeSeed } from './uptime.ts';
 const MAX_NAMED = 12;
 
 function describeSweepFailure(kind: string, seedCount: string): string {
-  if (kind === 'strict') return `has a check that proves nothing with any of ${seedCount}`;
+  if (kind === 'strict') return `has a check that is vacuous with all ${seedCount}`;
   return kind === 'sometimes'
-    ? `never meets a \`sometimes\` check with ${seedCount}`
-    : `violates a limit over ${seedCount}`;
+    ? `never satisfies a \`sometimes\` check in ${seedCount}`
+    : `exceeds a limit across ${seedCount}`;
 }
 
 export class SweepSummary {

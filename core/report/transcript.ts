@@ -200,7 +200,7 @@ class TranscriptBuilder {
       );
     const remarks: string[] = [];
     if (exit !== undefined && exit !== 0) remarks.push(`exit ${exit}`);
-    if (attempts > 0) remarks.push(`typed ${attempts + 1} times`);
+    if (attempts > 0) remarks.push(`${attempts + 1} attempts`);
     if (remarks.length > 0) this.row(BLANK, `[${remarks.join(', ')}]`, style.dim);
   }
 

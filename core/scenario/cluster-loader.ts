@@ -371,7 +371,7 @@ function clusterNameHint(path: string, packaged: readonly string[]): Text | unde
 }
 
 function suggestCluster(name: string, known: readonly string[]): Text {
-  const names = msg`[cluster-names] the clusters with names are ${formatList(known)}`;
+  const names = msg`[cluster-names] built-in clusters: ${formatList(known)}`;
   return didYouMean(name, known) ?? names;
 }
 

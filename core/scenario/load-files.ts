@@ -123,7 +123,7 @@ export async function loadFiles(
   if (found + unread.length === 0) {
     const where =
       paths.length === 0
-        ? msg`[folder] this folder`
+        ? msg`[folder] this directory`
         : paths.map((path) => `\`${path}\``).join(', ');
     problems.push(
       problem('input/nothing-matched', { paths: where }, syntheticSpan(paths[0] ?? '.')),
@@ -180,9 +180,9 @@ function unknownParams(
   declared: readonly DeclaredParam[],
 ): Problem[] {
   const names = unique(declared.map(({ name }) => name));
-  const none = msg`[none-them-declares] none of them declares any under \`params:\``;
+  const none = msg`[none-them-declares] none of them declares \`params:\``;
   const known =
-    names.length === 0 ? none : msg`[parameters] the parameters are ${formatList(names)}`;
+    names.length === 0 ? none : msg`[parameters] available parameters: ${formatList(names)}`;
   return [...given.keys()].flatMap((name) => {
     if (names.includes(name)) return [];
     const hint = didYouMean(name, names) ?? known;
@@ -203,7 +203,7 @@ async function loadFile(
   const failed = (...problems: Problem[]) => ({ params: [], scenarios: [], problems });
   const read = context.sources.read(name);
   if (!read || 'why' in read) {
-    const why = read?.why ?? msg`[gone] it is gone`;
+    const why = read?.why ?? msg`[gone] it no longer exists`;
     return failed(problem('input/unreadable', { path: name, why }, syntheticSpan(name)));
   }
   const { text } = read;

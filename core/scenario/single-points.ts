@@ -67,7 +67,7 @@ export function findSinglePoints(
     const where = unique(lost);
     if (all.some(({ group }) => group !== undefined)) {
       const hosts = joinTexts(where, concat` ${term('and')} `);
-      const advice = msg`[weights-leave-no-quorum] Without ${hosts}, the groups and weights of ${role} leave no quorum. Spread the weight over more hosts.`;
+      const advice = msg`[weights-leave-no-quorum] Without ${hosts}, the groups and weights of ${role} leave no quorum. Spread the weight across more hosts.`;
       return [render({ role, advice })];
     }
     const share =
@@ -78,13 +78,13 @@ export function findSinglePoints(
     const more =
       needs === 'one'
         ? msg`[add-second] Add a second ${role}`
-        : msg`[run-three-since] Run three ${role}s, since a majority must be left`;
+        : msg`[run-three-since] Run three ${role}s, so that a majority survives`;
     // Several hosts are lost together only if they share a rack or a site.
     const spread =
       where.length > 1
         ? msg`[spread-over-racks] Spread them over more racks or sites`
-        : msg`[place-them-apart] Place them on different hosts`;
+        : msg`[place-them-apart] Put them on separate hosts`;
     const add = lost.length > 1 ? spread : more;
-    return [render({ role, advice: msg`[so-no-key] ${what}, so no key helps. ${add}.` })];
+    return [render({ role, advice: msg`[so-no-key] ${what}, so no configuration change helps. ${add}.` })];
   });
 }

@@ -440,7 +440,7 @@ export class TimelineRunner implements StepContext {
       message: msg`[timeline-threw] the timeline threw ${thrown.name}: ${thrown.message}`,
       at: this.scenario.at,
       exit: 3,
-      hint: msg`[defect-quorate-plugin] This is a defect of Quorate, or of a plugin whose check or fault it is.`,
+      hint: msg`[defect-quorate-plugin] This is a bug in Quorate, or in the plugin that defines this check or fault.`,
       detail: thrown.stack,
     });
   }

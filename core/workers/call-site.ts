@@ -37,7 +37,7 @@ export function describeCallSites(sites: readonly CallSite[]): string {
   return [
     `at ${placeOf(first)}, in the package \`${first.packageName}\``,
     ...(own ? [`reached from ${placeOf(own)}`] : []),
-    'Hand the package a replacement from `sys`, if it has an option for one.',
+    'Pass the package a replacement from `sys`, if it has an option for that.',
     'Otherwise run the code as a Node program (docs/node.md), whose clock and randomness are simulated.',
   ].join('\n');
 }

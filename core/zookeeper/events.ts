@@ -77,7 +77,7 @@ export const ZOOKEEPER_EVENTS = {
   /** A quorum has joined the leader's epoch, which is not established yet. */
   'zookeeper/leading': {
     fields: { epoch: 'integer' },
-    sentence: (d) => `starts to lead, in epoch ${d.epoch}`,
+    sentence: (d) => `starts leading in epoch ${d.epoch}`,
   },
   'zookeeper/following': {
     teaches: 'little',
@@ -121,7 +121,7 @@ export const ZOOKEEPER_EVENTS = {
   'zookeeper/synced': {
     teaches: 'little',
     fields: { method: 'text', zxid: 'long' },
-    sentence: (d) => `is synchronized by ${d.method} at ${hex(d.zxid)}`,
+    sentence: (d) => `is synchronized via ${d.method} at ${hex(d.zxid)}`,
   },
   'zookeeper/truncated': {
     teaches: 'little',

@@ -56,7 +56,7 @@ export const KNOWN_BUGS = {
   ),
   epochBeforeLog: bug(
     'ZOOKEEPER-4643',
-    msg`[server-ends-while] a server that ends while it takes over a leader's history can keep the new epoch without that history, win an election and lose committed writes`,
+    msg`[server-ends-while] a server that crashes while syncing a leader's history can keep the new epoch without that history, win an election and lose committed writes`,
     {
       ...POSSIBLE,
       affects: beforeFixes('3.8.5', '3.9.2'),
@@ -65,7 +65,7 @@ export const KNOWN_BUGS = {
   ),
   holeAfterSync: bug(
     'ZOOKEEPER-4925',
-    msg`[follower-catches-up] a follower that catches up can miss transactions, and pass the gap on when it leads`,
+    msg`[follower-catches-up] a follower that is catching up can miss transactions, and propagate the gap when it becomes leader`,
     {
       ...POSSIBLE,
       affects: { since: '3.9.3', before: '3.9.4' },
@@ -74,12 +74,12 @@ export const KNOWN_BUGS = {
   ),
   failedFsync: bug(
     'failed-fsync',
-    msg`[after-failed-fsync] after a failed fsync it goes on with data that may never reach the disk`,
+    msg`[after-failed-fsync] after a failed fsync it continues with data that may never reach the disk`,
     POSSIBLE,
   ),
   tornRecord: bug(
     'torn-record',
-    msg`[after-failed-write] after a failed write it appends behind the torn record, and what follows is lost at the next start`,
+    msg`[after-failed-write] after a failed write it appends after the torn record, and what follows is lost at the next start`,
     POSSIBLE,
   ),
   loneCheck: bug(
@@ -92,24 +92,24 @@ export const KNOWN_BUGS = {
   ),
   wrongPassword: bug(
     'wrong-session-password',
-    msg`[client-wrong-password] a client with a wrong password ends the connection of the session's owner`,
+    msg`[client-wrong-password] a client with a wrong password closes the session owner's connection`,
   ),
   rootlessSnapshot: bug(
     'snapshot-without-root',
-    msg`[ends-nullpointerexception-tries] it ends with a NullPointerException and tries no older snapshot`,
+    msg`[ends-nullpointerexception-tries] it exits with a NullPointerException without trying an older snapshot`,
   ),
   negativeTtl: bug(
     'negative-ttl',
-    msg`[accepts-request-ends] it accepts the request, and ends when it applies it`,
+    msg`[accepts-request-ends] it accepts the request, and crashes when applying it`,
   ),
   quotaOfRoot: bug(
     'quota-of-root',
-    msg`[limits-directly-below] limits directly below /zookeeper/quota end the server`,
+    msg`[limits-directly-below] limits directly below /zookeeper/quota crash the server`,
     QUOTA_UNCHECKED,
   ),
   quotaCounts: bug(
     'quota-counts',
-    msg`[counts-quota-no] counts of a quota that are no numbers end the server at the next write below it`,
+    msg`[counts-quota-no] non-numeric quota counts crash the server at the next write under that path`,
     QUOTA_UNCHECKED,
   ),
 } as const;

@@ -55,12 +55,12 @@ export function startupError(sys: System, config: QuorumConfig): string | undefi
   for (const name of unmodelledProviders(config.jvmProperties))
     sys.caveat({
       notModelled: name,
-      what: msg`[setting-ignored] the run ignores this setting, and the real software does not`,
+      what: msg`[setting-ignored] the simulation ignores this setting, but the real software does not`,
     });
   if (config.hasOracle)
     sys.caveat({
       notModelled: 'oraclePath',
-      what: msg`[one-two-servers] one of two servers never goes on alone`,
+      what: msg`[one-two-servers] one of two servers never continues alone`,
     });
   if (!property('serverCnxnFactory')?.includes('Netty')) {
     if (config.sessionlessTimeoutMs === 0) return 'java.lang.ArithmeticException: / by zero';

@@ -103,7 +103,7 @@ export function noteUnmodelledProperties(
     if (value === undefined || value.toLowerCase() === modelled?.toLowerCase()) continue;
     const what = name.endsWith('.class')
       ? msg`[real-server-does] the real server does not start unless that class is on its class path`
-      : msg`[setting-ignored] the run ignores this setting, and the real software does not`;
+      : msg`[setting-ignored] the simulation ignores this setting, but the real software does not`;
     sys.caveat({ notModelled: name, what });
   }
 }

@@ -25,37 +25,37 @@ export function accountOf(
     !groups.includes('site') && {
       kind: 'site',
       what: 'the loss of a site',
-      why: 'the files name no two sites',
+      why: 'the files define fewer than two sites',
     },
     pods.size > 1 && {
       kind: 'machine',
       what: 'the loss of a machine with several containers',
-      why: 'each container is a host of its own here',
+      why: 'each container is simulated as a separate host',
     },
     [...pods.values()].some(({ workload }) => workload.probes.length > 0) && {
       kind: 'probe',
       what: 'a kill by a liveness probe',
-      why: 'probes are not run, so a daemon that hangs is not restarted',
+      why: 'probes are not simulated, so a hung daemon is not restarted',
     },
     everyHost.some(({ name, roles }) => name === client && roles.length > 0) && {
       kind: 'host',
       what: `the loss of ${client}`,
-      why: 'the clients run there',
+      why: 'the clients run on that host',
     },
     workers.length > 0 && {
       kind: 'worker',
-      what: `a kill or pause of one ${workers.join(' or ')}`,
-      why: 'it fails only with its host',
+      what: `killing or pausing a single ${workers.join(' or ')}`,
+      why: 'it is only tested by failing its whole host',
     },
     only !== undefined && {
       kind: 'unselected',
-      what: 'rows with other names',
-      why: `\`--only ${only}\` leaves them out`,
+      what: 'all other failures',
+      why: `excluded by \`--only ${only}\``,
     },
     {
       kind: 'other',
-      what: 'several failures at once, and slow disks or networks',
-      why: '`quorate explore` tries those',
+      what: 'simultaneous failures, and slow disks or networks',
+      why: 'use `quorate explore` to test those',
     },
   ]);
   return { files: target.sourceFiles, notTried };
@@ -64,8 +64,8 @@ export function accountOf(
 function noRack({ cluster: { model, registry } }: UserCluster): UntriedFailure {
   const topology = findTopology(registry.plugins, model.hosts);
   const failure = { kind: 'rack', what: 'the loss of a rack' } as const;
-  if (!topology) return { ...failure, why: 'the files name no two racks' };
-  const why = `\`${topology.key}\` configures racks, but no two were found. Supply ${OWN_RACKS}`;
+  if (!topology) return { ...failure, why: 'the files define fewer than two racks' };
+  const why = `\`${topology.key}\` configures racks, but fewer than two were found. Provide ${OWN_RACKS}`;
   return { ...failure, why, isNeeded: true };
 }
 
@@ -76,8 +76,8 @@ function unknownRacks({ hosts }: UserCluster): UntriedFailure | undefined {
   if (names.length === 0) return undefined;
   return {
     kind: 'rack',
-    what: `the loss of a rack with ${joinNames(names, MAX_NAMED)}`,
-    why: 'no file says which rack that is',
+    what: `the loss of the rack that contains ${joinNames(names, MAX_NAMED)}`,
+    why: 'the files do not say which rack that is',
   };
 }
 

@@ -50,7 +50,7 @@ const NO_FAULT = { name: 'no fault', alike: [], singlePoints: [] };
 /** An average, for the progress. */
 const FURTHER_RUNS_OF_FAILING_ROW = 3;
 const SYSTEMD_REMARK =
-  ' That counts in an outage only if `systemd` or a restart policy restarts them.';
+  ' This counts towards an outage only if `systemd` or a restart policy restarts them.';
 
 export interface AssessOptions
   extends Omit<BaselineOptions, 'client' | 'guesses' | 'assumed' | 'reread' | 'ignoredKeys'>,
@@ -186,7 +186,7 @@ export async function assess(
         unlessInterrupted,
       )
     : undefined);
-  if (options.measuresMargins) progress.onPhase('measures the margins');
+  if (options.measuresMargins) progress.onPhase('measuring the margins');
   const margins = await (baseline && options.measuresMargins
     ? measureMargins(baseline).catch(unlessInterrupted)
     : undefined);
@@ -277,7 +277,7 @@ async function runRows(
   { jobs }: AssessOptions,
   progress: AssessProgress,
 ): Promise<RowTrial[]> {
-  progress.onPhase('tries each failure', MIN_RUNS * trials.length);
+  progress.onPhase('testing each failure', MIN_RUNS * trials.length);
   const inFlight = new OrderedScheduler({
     count: trials.length,
     // Queue one more job than there are threads, so that no thread idles while a scenario loads.
@@ -293,7 +293,7 @@ async function runRows(
     progress.onRow(trial.row, at + 1, trials.length);
   }
   const failing = decided.filter(({ row }) => !row.holds);
-  progress.onPhase('looks for worst cases', FURTHER_RUNS_OF_FAILING_ROW * failing.length);
+  progress.onPhase('looking for worst cases', FURTHER_RUNS_OF_FAILING_ROW * failing.length);
   await Promise.all(decided.map((trial) => trial.finish().catch(unlessInterrupted)));
   return decided;
 }
@@ -302,7 +302,7 @@ async function runRows(
 function rowSoFar({ row, isFinished }: RowTrial): Row {
   if (isFinished) return row;
   const cells = row.cells.map((cell) => ({ ...cell, needsOperator: false }));
-  const note = 'It was interrupted before its end, so the outages may be longer.';
+  const note = 'This run was interrupted, so the outages may be longer.';
   return { ...row, cells, scenarios: [], notes: [...row.notes, note] };
 }
 

@@ -26,7 +26,7 @@ export function fewerHosts(
     const few = pickRepresentativeHosts(group, rackOf);
     if (few.length === group.length) return [];
     for (const host of group) if (!few.includes(host)) leftOut.add(host.name);
-    return `${few.length} of the ${group.length} hosts that are like ${few[0]!.name} are simulated (\`--all-hosts\` simulates all). What takes longer with more hosts or more data is not measured.`;
+    return `Only ${few.length} of the ${group.length} hosts similar to ${few[0]!.name} are simulated (use \`--all-hosts\` for all). Delays that grow with the number of hosts or the amount of data are not measured.`;
   });
   return { leftOut, assumptions };
 }
@@ -51,5 +51,5 @@ export function unmeasuredServiceNotes({ cluster }: UserCluster): string[] {
   const idle = pluginsWithMasters(cluster).filter((plugin) => !served.includes(plugin));
   if (idle.length === 0) return [];
   const names = formatList(idle.map(serviceNameOf));
-  return [`${names} has no workload, so only takeovers and invariants are checked.`];
+  return [`${names} has no workload, so only failovers and invariants are checked.`];
 }

@@ -22,8 +22,8 @@ import { daemonChanges, hostNamed, type RolloutClusters } from './subject.ts';
 
 const NO_READER: DifferenceAccount = {
   is: 'unknown',
-  why: 'no daemon of this cluster reads it from this file, so it will not do what you expect',
-  check: 'check that it is in the file of the daemon that you mean',
+  why: 'no daemon in this cluster reads it from this file, so it will not have the intended effect',
+  check: "check that it is in the intended daemon's file",
 };
 
 /** Returns each setting change on each host, with the roles that the host has both before and after. */

@@ -38,7 +38,7 @@ function changedCorrections(old: UserCluster, next: UserCluster): ConfigDifferen
     const change = changeOf(was.get(path), is.get(path));
     const account = {
       is: 'unknown',
-      why: 'each side is simulated with its own value, but the move from one to the other is not',
+      why: 'each side is simulated with its own value, but the transition between them is not',
       // A first correction says what was true before. The rows of `assess` show all others, except for addresses.
       isRisk: change === 'changed' && section === 'hosts' && path.endsWith(' ip'),
     } as const;
@@ -118,7 +118,7 @@ function grownDisks(old: UserCluster, next: UserCluster): ConfigDifference[] {
   const hasGrown = next.cluster.model.disk.capacityBytes > old.cluster.model.disk.capacityBytes;
   if (!hasGrown || (next.project && correctionsOf(next).has('disk capacity'))) return [];
   const why =
-    'the new keys fit only larger disks than were assumed before; give the real size in the cluster file';
+    'the new properties require larger disks than previously assumed; set the real size in the cluster file';
   return [risk('disk.capacity', next.path, why)];
 }
 

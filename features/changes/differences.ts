@@ -35,20 +35,20 @@ export const IMAGE_OF_CLIENT: DifferenceAccount = {
   why: 'the verdict covers only the cluster, which does not depend on this client; test the client yourself',
 };
 const OTHER_IMAGE = outOfScope(
-  'what is in an image is not known, and its daemon may not start or may change its data',
+  "the image's contents are unknown, and its daemon may fail to start or may modify its data",
   'start it on a copy of the data',
 );
 const OTHER_ADDRESS = outOfScope(
-  'the plan keeps the old address, and peers, firewalls and caches of names may keep it too',
-  'list who knows the host by its address, and move one host at a time',
+  'the plan keeps the old address, and peers, firewalls and DNS caches may keep it too',
+  'find everything that refers to the host by address, and move one host at a time',
 );
 const OTHER_NAMES = outOfScope(
   'it does more than add new hosts of this cluster, and real daemons may depend on its entries',
   'check which daemons and clients resolve the changed names',
 );
 const MAY_STAY_DOWN = outOfScope(
-  'a container that ends may then stay down',
-  'check what else starts it again',
+  'a container that exits may then stay down',
+  'check what else would restart it',
 );
 const OF_ROLLOUT: DifferenceAccount = {
   is: 'simulated',
@@ -257,7 +257,7 @@ class DifferenceJudge {
       return { is: 'simulated', why: 'it says where daemons run' };
     if (kind === 'field') return outOfScope();
     return this.isSameAsKey(value)
-      ? { is: 'harmless', why: 'its key has this value on both sides' }
+      ? { is: 'harmless', why: 'the property has this value on both sides' }
       : undefined;
   }
 
@@ -267,7 +267,7 @@ class DifferenceJudge {
     if (posix.basename(name) === 'hosts')
       return judgeHostsFile(value, old.cluster.model, next.cluster.model) ?? OTHER_NAMES;
     if (!isLogFile(name))
-      return outOfScope('the simulation does not read it, and real daemons may');
+      return outOfScope('the simulation does not read it, but real daemons may');
     const account = judgeLogFile(name, before, after, this.logging);
     return account.is === 'unknown' ? outOfScope(account.why, account.check) : account;
   }

@@ -97,7 +97,8 @@ function objectionsToTolerance(
       why: describeLowerTolerance(lower),
     }),
   );
-  const why = 'it no longer names a daemon that keeps running, so fewer of the others may fail';
+  const why =
+    'it no longer lists a daemon that is still running, so fewer failures can be tolerated';
   const lists = changes.filter((change) => dropsRunningMaster(change, old, next, registry));
   return [...ofRoles, ...lists.map(({ key }): Objection => ({ name: key!, weight: 'risk', why }))];
 }
@@ -210,7 +211,7 @@ export function listObjectionsToReport(
   subject: RolloutClusters,
   roles: Roles,
 ): Objection[] {
-  if (!changes) return [tooOld('its keys')];
+  if (!changes) return [tooOld('its properties')];
   const refusals = [
     ...listUpgrades(old.software ?? next.software, next.software),
     ...refusalsOfRoles(rolesOf(old), rolesOf(next)),
@@ -239,7 +240,7 @@ export function listObjectionsToReport(
   return [
     ...objections,
     ...scripts.map(({ file }) => notKept(file)),
-    tooOld('its Java options, mounts and unread keys'),
+    tooOld('its Java options, mounts and unread properties'),
   ];
 }
 
@@ -270,17 +271,17 @@ function isEditedScript({ file, before = '', after = '' }: SettingChange): boole
 
 function unseenSecrets([first]: readonly string[]): Objection[] {
   if (first === undefined) return [];
-  const why = `a report keeps no secrets, so a change of one such as \`${first}\` is not seen`;
+  const why = `reports do not store secrets, so a change to one such as \`${first}\` is not detected`;
   return [{ name: 'secrets', weight: 'note', isGeneral: true, why }];
 }
 
 function tooOld(what: string): Objection {
-  const why = `the old report lacks ${what}, so a change of these is not seen`;
+  const why = `the old report does not include ${what}, so changes to them are not detected`;
   return { name: 'report', weight: 'note', isGeneral: true, why };
 }
 
 function notKept(name: string): Objection {
-  const why = 'a report does not keep its value; pass the old files to have it judged';
+  const why = 'reports do not store its value; pass the old files to evaluate it';
   return { name, weight: 'risk', why };
 }
 

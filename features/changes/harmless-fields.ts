@@ -22,7 +22,7 @@ const NO_LIMIT = Number.POSITIVE_INFINITY;
 const DESCRIBES: DifferenceAccount = { is: 'harmless', why: 'it only describes the object' };
 const MORE: DifferenceAccount = {
   is: 'harmless',
-  why: 'it only grows; check that the nodes have that much',
+  why: 'it only increases; check that the nodes have enough capacity',
 };
 const PATIENT: DifferenceAccount = { is: 'simulated', why: 'it only gives a container more time' };
 const LOGS: DifferenceAccount = {

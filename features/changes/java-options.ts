@@ -35,8 +35,7 @@ const LIMITED_BY_DEFAULT = ['-Xss', '-XX:MaxDirectMemorySize'];
 const GC_LOGGING =
   /^-(Xlog|verbose:gc|XX:[+-]?(Print(GC|Tenuring|HeapAtGC|AdaptiveSize)|\w*GCLogFile))/;
 const TRY_JAVA = 'run `java` with these options and `-version`';
-const OF_HEAP =
-  'compare it with the heap that is in use after a full collection, and with the free memory of the hosts';
+const OF_HEAP = "compare it with the heap in use after a full GC, and with the hosts' free memory";
 
 export interface OptionContext {
   /** True for the options of one variable, to which others may add. */
@@ -129,7 +128,7 @@ function judgeFirstHeap(
   { isPartial }: OptionContext,
 ): DifferenceAccount | undefined {
   if (javaBytes(size) <= javaBytes(limit))
-    return { is: 'harmless', why: 'the first size of the heap is within its limit' };
+    return { is: 'harmless', why: 'the initial heap size is within the maximum' };
   return isPartial || javaBytes(size) <= 2 ** 30 ? undefined : UNKNOWN_HEAP;
 }
 
@@ -139,7 +138,7 @@ function judgeProtection(name: string, isAdded: boolean): DifferenceAccount {
     is: 'unknown',
     isRisk: true,
     why: 'a daemon that runs out of memory may then stay up without working, or leave no dump',
-    check: 'check what else notices such a daemon',
+    check: 'check what else would detect such a daemon',
   };
 }
 
@@ -151,15 +150,15 @@ const risk = (why: string, check: string): DifferenceAccount => ({
 });
 const DOUBTS: Readonly<Record<JavaDoubt['kind'], DifferenceAccount>> = {
   release: risk(
-    'only some releases of Java start with it; name yours, as with `--software java=11`',
+    'only some Java releases start with it; specify yours, for example with `--software java=11`',
     TRY_JAVA,
   ),
   folder: risk(
-    'a Java after 8 does not start unless it can write to the folder of its log',
+    'Java 9 and later do not start unless they can write to the log directory',
     `${TRY_JAVA} on each kind of host, as the daemon's user`,
   ),
   unusual: risk(
-    'it is not known that a daemon starts and works with it',
+    'it is unknown whether a daemon starts and works with it',
     'start one daemon with it',
   ),
 };
@@ -167,7 +166,7 @@ const LOW_LIMIT = risk(
   'memory is not simulated, and a daemon fails if it needs more than this limit',
   'check its unit, and compare it with what a running daemon uses',
 );
-const ONE_THREAD = risk('with one thread, a collection may outlast the timeouts', TRY_UNDER_LOAD);
+const ONE_THREAD = risk('with a single thread, a GC pause may exceed the timeouts', TRY_UNDER_LOAD);
 const MAY_BE_NEEDED = risk(
   'a daemon may not start or connect without it',
   'start one daemon without it',
@@ -175,24 +174,24 @@ const MAY_BE_NEEDED = risk(
 const AFTER_CRASH: DifferenceAccount = { is: 'harmless', why: 'it matters only after a crash' };
 const OTHER_OPTION: DifferenceAccount = {
   is: 'unknown',
-  why: 'the simulation has no JVM: a real one may pause for longer with it',
+  why: 'the JVM is not simulated, and a real one may pause for longer with it',
   check: TRY_UNDER_LOAD,
 };
 const OTHER_WORDS: DifferenceAccount = {
   is: 'unknown',
   isRisk: true,
-  why: 'words come or go that are no options, or whose text only the real host knows, such as those of a missing script',
+  why: 'arguments were added or removed that are not options, or whose values are known only on the real host, such as those from a missing script',
   check: 'compare them with the command line of a running daemon',
 };
 const UNKNOWN_HEAP: DifferenceAccount = {
   is: 'unknown',
   isRisk: true,
-  why: 'memory is not simulated, so whether this heap fits your data and hosts is not known',
+  why: 'memory is not simulated, so it is unknown whether this heap suits your data and hosts',
   check: OF_HEAP,
 };
 const UNREAD_PROPERTY: DifferenceAccount = {
   is: 'unknown',
-  why: 'the simulated daemons do not read this property, and the real ones may depend on it',
+  why: 'the simulated daemons do not read this property, but the real ones may depend on it',
   check: `look up what reads it, then ${TRY_UNDER_LOAD}`,
 };
 
@@ -201,7 +200,7 @@ function judgeYoung(bytes: number, oldBytes: number, heap: number): DifferenceAc
   if (bytes >= least && bytes <= YOUNG_SHARE * heap)
     return { is: 'harmless', why: 'the young generation takes at most a third of the heap' };
   const why =
-    'a young generation that is tiny, or above a third of the heap, or of a heap that is not known, can cause long pauses';
+    'a young generation can cause long pauses if it is tiny, exceeds a third of the heap, or the heap size is unknown';
   return { is: 'unknown', why, check: OF_HEAP, isRisk: bytes >= heap };
 }
 
@@ -222,9 +221,10 @@ function judgeLogging(
     .flatMap((own) => wordsOf(variables[own] ?? ''))
     .filter((word) => next.includes(word));
   if (!ofCommands.some((word) => GC_LOGGING.test(word)) || ofCommands.some(logDirectoryOf))
-    return { is: 'harmless', why: 'it changes only the log of garbage collections' };
-  const why = 'commands get it too, and print the log into the output that scripts read';
-  return { is: 'unknown', why, check: 'set it for the daemons alone' };
+    return { is: 'harmless', why: 'it changes only GC logging' };
+  const why =
+    'it also applies to commands, which then print the log into output that scripts parse';
+  return { is: 'unknown', why, check: 'set it only for the daemons' };
 }
 
 export function isDnsProperty(name: string): boolean {
@@ -247,7 +247,7 @@ export function judgeHeap(
       is: 'unknown',
       isRisk: true,
       why: "the heap leaves too little of the container's memory limit, so the container may be killed",
-      check: 'raise the limit with it',
+      check: 'raise the limit as well',
     };
   // A script that appends the unit to a bare number breaks if the value has one.
   const isSameForm = bareUnit === '' || hasUnit(before) === hasUnit(after);

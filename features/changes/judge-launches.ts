@@ -16,7 +16,7 @@ import { inherited } from './scripts.ts';
 const OTHER_COMMANDS: DifferenceAccount = {
   is: 'unknown',
   isRisk: true,
-  why: 'its commands, its line ends or what the simulated shell cannot decide change, and no daemon starts if it fails',
+  why: 'its commands, its line endings or parts that the simulated shell cannot evaluate have changed, and no daemon starts if it fails',
   check: 'run it with `bash -e` on one host',
 };
 const OVERRIDDEN: DifferenceAccount = {
@@ -27,7 +27,7 @@ const OVERRIDDEN: DifferenceAccount = {
 const LONGER_PATH: DifferenceAccount = {
   is: 'unknown',
   why: 'other programs may be found first',
-  check: 'look into the new folder',
+  check: 'check the contents of the new directory',
 };
 
 type VariableChange = Pick<LaunchChange, 'name' | 'before' | 'after'>;

@@ -26,23 +26,23 @@ const UNKNOWN = {
   part: unknown('the simulation reads only a part of it', TRY_UNDER_LOAD),
   unread: unknown(
     'it has no effect in the simulation, so the runs cannot show what real daemons do with it',
-    `read what your release says of it, then ${TRY_UNDER_LOAD}`,
+    `read your release's documentation for it, then ${TRY_UNDER_LOAD}`,
   ),
   missing: unknown(
-    'this release does not have the key, so it will not do what you expect',
+    'this release does not have the property, so it will not have the intended effect',
     'check whether your distribution has added it',
   ),
   secret: unknown(
-    'whether all who need this secret have it is not known',
+    'it is unknown whether everything that needs this secret has it',
     'list the clients and daemons that use the old one',
   ),
   class: unknown(
-    'whether the real hosts have this class is not known, and a daemon ends without it',
+    'it is unknown whether the real hosts have this class, and a daemon exits if it is missing',
     'look for its jar on the class path of each host',
   ),
   port: unknown(
     'firewalls, probes and clients with other files may still use the old port',
-    'list who connects to it, as with `ss -tn`',
+    'list what connects to it, for example with `ss -tn`',
   ),
 };
 const SEVERITY: readonly DifferenceAccount['is'][] = [
@@ -75,7 +75,7 @@ export function judgeSetting(
     sourceChanges.values.some(({ conf }) => conf === name) ||
     sourceChanges.launches.some(({ scripts }) => scripts.includes(name));
   if (isScript(name) && isSplit())
-    return { is: 'simulated', why: 'its parts are judged one by one' };
+    return { is: 'simulated', why: 'its parts are evaluated individually' };
   const [was, is] = [old, next].map(({ cluster }) =>
     hostNamed(withOldNames(cluster.model.hosts, renamed), host.name),
   );

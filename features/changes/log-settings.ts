@@ -21,7 +21,7 @@ const HARMLESS: DifferenceAccount = {
   why: 'it changes only how much is logged or kept',
 };
 const OTHER = unknown(
-  'more than a level changes, and a daemon with a wrong appender or path runs without a log',
+  'more than a log level changes, and a daemon with a wrong appender or path runs without a log',
   'restart one daemon with it, and look at its log files',
 );
 
@@ -72,7 +72,10 @@ export function judgeLogSetting(
     ? is > LEVELS.indexOf('INFO')
     : (usualRoot || /root|threshold/i.test(logger)) && is > LEVELS.indexOf('ERROR');
   return isSilenced && is > was
-    ? unknown('the audit trail or all errors are no longer logged', 'ask who reads that log')
+    ? unknown(
+        'the audit trail or all errors are no longer logged',
+        'find out who relies on that log',
+      )
     : HARMLESS;
 }
 

@@ -46,6 +46,6 @@ export function withOldNames(
 export function describeRenamedHosts([first]: readonly RenamedHost[]): string | undefined {
   return (
     first &&
-    `names such as \`${first.old}\` and \`${first.next}\` are taken for one host; check that the new ones resolve on all hosts`
+    `names such as \`${first.old}\` and \`${first.next}\` are assumed to be the same host; check that the new ones resolve on all hosts`
   );
 }

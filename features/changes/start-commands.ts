@@ -35,7 +35,7 @@ export function judgeStartCommand(
       why: 'only the comments, the layout or the messages of its script change',
     };
   if (isSame(linesOn(old, owner), linesOn(next, owner)))
-    return { is: 'simulated', why: 'the lines that its script writes are judged one by one' };
+    return { is: 'simulated', why: 'the lines that its script writes are evaluated individually' };
   return undefined;
 }
 

@@ -47,7 +47,7 @@ export function listLowerTolerances(
 }
 
 export function describeLowerTolerance({ role, before, after }: LowerTolerance): string {
-  return `the number of ${role}s that may fail at once falls from ${before} to ${after}`;
+  return `the number of simultaneous ${role} failures that can be tolerated drops from ${before} to ${after}`;
 }
 
 /** Whether a list of masters, such as a connect string, gets shorter and drops one that keeps running. */

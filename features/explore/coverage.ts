@@ -106,7 +106,7 @@ function addTrees(a: Tree, b: Tree): Tree {
 
 /** Returns why nothing was tested, or undefined if something was. */
 export function untestedReason(storms: number, { kinds }: Coverage): string | undefined {
-  if (storms === 0) return 'No storm was run to its end.';
+  if (storms === 0) return 'No storm ran to completion.';
   return Object.values(kinds).some((count) => count > 0)
     ? undefined
     : 'No fault could be injected. `-v` lists the steps that were skipped.';

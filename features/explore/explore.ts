@@ -115,7 +115,7 @@ class Explorer {
         throw new QuorateError('explore/nothing-to-strike', { path });
     }
     if (this.failed === 0) await this.runStorms();
-    else this.notes.add('No storms were run, since the run without one fails.');
+    else this.notes.add('No storms were run, because the scenario fails even without one.');
     const { storms, failed } = this;
     const known = zeros(this.guides.flatMap(({ chains }) => chains.known));
     const combinations = { ...known, ...this.coverage.combinations };
@@ -216,7 +216,7 @@ class Explorer {
     }
     if (trial.symptom && diagnoses.length === 0)
       this.notes.add(
-        `Storm ${number} failed, and its cause was not yet tested: ${trial.symptom.title}.`,
+        `Storm ${number} failed, but its cause has not been analysed yet: ${trial.symptom.title}.`,
       );
     for (const diagnosis of diagnoses) {
       const group = await this.findings.add(diagnosis, number);
@@ -234,7 +234,7 @@ class Explorer {
     const wanted = new Set(this.trials.subjects.flatMap(({ nemesis }) => nemesis.accept));
     return [...wanted].flatMap(({ cause }) => {
       const hint = didYouMean(cause, names);
-      return hint ? `\`accept\` has \`${cause}\`: ${hint}` : [];
+      return hint ? `\`accept\` lists \`${cause}\`: ${hint}` : [];
     });
   }
 }

@@ -69,7 +69,8 @@ async function observeSubject(
   if (first.result.passed || hasOwn || loaded.model.timeline.length === 0)
     return withOwnService(withPassingChecks(first), first, runner);
   const second = await runWithoutStorm(false);
-  const note = 'The timeline fails beside the usual clients, so there are none. Add `workloads:`.';
+  const note =
+    'The timeline fails when the default clients are running, so they were disabled. Add `workloads:`.';
   if (!second.result.passed) return withPassingChecks(first);
   return withOwnService(withPassingChecks(second, note), second, runner);
 }
@@ -84,7 +85,9 @@ function withPassingChecks(
     const ownMeasures = registry.workloads.get(workload)!.definition.measures;
     const all = measuresThatMustBeZero(ownMeasures);
     if (result.passed && !measures.lost)
-      notes.push(`The workload \`${name}\` does not verify its results, so losses are not seen.`);
+      notes.push(
+        `The workload \`${name}\` does not verify its results, so data loss cannot be detected.`,
+      );
     return all.flatMap((harm) => (harm in measures ? `${name}.${harm}` : []));
   });
   for (const [name, { definition }] of registry.measures) {
@@ -93,9 +96,13 @@ function withPassingChecks(
   const [whole] = result.sightings;
   const isWhole = whole?.seenMs !== undefined;
   if (result.passed && !isWhole)
-    notes.push(`Daemons are not checked after a storm, since without a fault ${whole?.saw}.`);
+    notes.push(
+      `Daemons are not checked after a storm, because even without a fault ${whole?.saw}.`,
+    );
   if (Object.keys(subject.workloads).length === 0)
-    notes.push('No workload runs, so nothing checks that clients are served or that data is kept.');
+    notes.push(
+      'No workload is running, so nothing checks that clients are served or that data is preserved.',
+    );
   const startMs = result.steps.findLast(({ setup }) => setup)?.endMs ?? 0;
   // If no workload waits for the daemons, delay the first fault until they are up.
   const isEarly = result.workloads.length === 0 && (whole?.seenMs ?? 0) > startMs;
@@ -220,7 +227,7 @@ async function buildSubject(
     notes: [
       ...(idle.length > 0 ? [idleServicesNote(idle)] : []),
       ...invalid.map(
-        (kind) => `The example of \`${kind}\` does not fit this cluster. Give it a \`draw\`.`,
+        (kind) => `The example for \`${kind}\` does not fit this cluster. Add a \`draw\` to it.`,
       ),
     ],
     baseStorm: (random) => ({
@@ -259,7 +266,7 @@ function chooseServices({
 
 function idleServicesNote(idle: readonly TestedService[]): string {
   const names = idle.map(({ name }) => name).join(', ');
-  return `Only the workload of your plugin runs. To run clients of ${names} too, list all under \`workloads:\`.`;
+  return `Only your plugin's workload runs. To also run clients for ${names}, list all workloads under \`workloads:\`.`;
 }
 
 function defaultWorkloads(

@@ -83,7 +83,7 @@ function withoutUnused(
   const isOfCall = (kind: string) => registry.faults.get(kind)?.definition.isAtCall;
   const notes = unused.map(
     (system) =>
-      `No fault aims at \`${system}\`, since your service did not connect to it. \`nemesis.targets\` overrides that.`,
+      `No faults target \`${system}\`, because your service did not connect to it. Use \`nemesis.targets\` to override this.`,
   );
   return {
     ...subject,

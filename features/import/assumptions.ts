@@ -13,10 +13,10 @@ export const GUESS_FACTOR = 3;
 const MAX_ALTERNATIVES = 7;
 
 const RUNNING_CLUSTER =
-  'the URL of the running cluster instead, such as `http://NAMENODE:9870` or `zk://HOST:2181`';
+  "the running cluster's URL instead, such as `http://NAMENODE:9870` or `zk://HOST:2181`";
 
 export const RESTART_POLICY =
-  'how daemons are restarted, as `systemd:` in the cluster file that `quorate init --conf` writes';
+  'the restart policy, as `systemd:` in the cluster file that `quorate init --conf` writes';
 
 /** What the runs showed for one service. */
 export interface ServiceFinding {
@@ -118,7 +118,7 @@ function isAffected(affects: AffectedVerdicts, finding: ServiceFinding): boolean
 
 /** Says why a verdict is unknown, and names the one thing that settles it. */
 export function describeOpenAssumption({ why, supply = RUNNING_CLUSTER }: Assumption): string {
-  return `${why} Supply ${supply}.`;
+  return `${why} To resolve this, provide ${supply}.`;
 }
 
 /** For the list that is shown before any run. One that is sure to leave verdicts unknown has its way out. */
@@ -126,5 +126,7 @@ export function describeAssumption(assumption: Assumption): string {
   const { why, affects, supply = RUNNING_CLUSTER, alternatives = [] } = assumption;
   const leaves = alternatives.length > 0 ? 'can leave' : 'leaves';
   const isSure = !affects || ['services', 'losses', 'hosts'].includes(affects.verdicts);
-  return isSure ? `${why} This ${leaves} verdicts unknown. Supply ${supply}.` : why;
+  return isSure
+    ? `${why} This ${leaves} some verdicts unknown. To resolve this, provide ${supply}.`
+    : why;
 }

@@ -46,7 +46,7 @@ export function formatClusterFile(entries: ClusterEntries): string {
   const { plugins, software = {}, hosts, conf, without = [], remarks = [] } = entries;
   return `# yaml-language-server: $schema=./schemas/cluster.json
 #
-# \`npx quorate explain ${CLUSTER_FILE}\` lists the daemons of each host, and says why they run there.
+# \`npx quorate explain ${CLUSTER_FILE}\` lists each host's daemons, and explains why they run there.
 ${remarks.map(comment).join('')}plugins: ${flow(plugins)}
 ${Object.keys(software).length > 0 ? stringify({ software }) : ''}hosts:
 ${indented(hosts.map(hostText).join(''))}${confText(conf)}${without.length > 0 ? stringify({ without }, NO_WRAPPING) : ''}${diskText(entries)}${restartPoliciesText(entries)}${restartTimesText(entries)}${unknownText(entries)}${standInsText(entries)}`;
@@ -64,7 +64,7 @@ export function formatProjectFile(imported: ImportedCluster): string {
     ({ affects }) => !['none', 'machine'].includes(affects?.verdicts ?? ''),
   );
   const settled = unique(open.map(({ why }) => `#   - ${JSON.stringify(why)}\n`));
-  const doubts = `# These assumptions can leave verdicts unknown. List one only when you have checked that it does no harm.
+  const doubts = `# These assumptions can leave verdicts unknown. List one only after you have checked that it is harmless.
 # settled:
 ${settled.join('')}`;
   return `# yaml-language-server: $schema=./schemas/cluster.json

@@ -41,10 +41,10 @@ export function addContainerOptions(
   return compact<Assumption>([
     all.length > 0 &&
       stated(
-        `The Java options that containers have in ${names(all, 'variable')} are set in ${names(all, 'script')} here.`,
+        `The Java options that the containers set in ${names(all, 'variable')} are applied through ${names(all, 'script')}.`,
       ),
     incomplete.length > 0 && {
-      why: `Options in ${names(incomplete, 'variable')} refer to other variables, and are left out.`,
+      why: `Options in ${names(incomplete, 'variable')} refer to other variables, and are omitted.`,
       affects: { verdicts: 'defaults' },
       supply: 'these options with their values',
     },

@@ -57,10 +57,12 @@ export function withoutCorrected(
       : affects?.verdicts === 'none' && known.some((guess) => guess.supply === supply);
   const kept = assumptions
     .filter((assumption) => !isReplaced(assumption))
-    .map((one) => (isSettled(one, corrections) ? stated(`${one.why} You have settled it.`) : one));
+    .map((one) =>
+      isSettled(one, corrections) ? stated(`${one.why} You have marked this as settled.`) : one,
+    );
   const unused = corrections.settled
     .filter((entry) => !assumptions.some((assumption) => settles(entry, assumption)))
-    .map((entry) => outside(`No assumption begins with this sentence of \`settled\`: ${entry}`));
+    .map((entry) => outside(`This entry in \`settled\` does not match any assumption: ${entry}`));
   return {
     assumed: [...kept, ...unused],
     guesses: guesses.filter((guess) => !known.includes(guess)),

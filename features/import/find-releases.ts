@@ -98,10 +98,10 @@ export function unknownReleases(
   return products
     .filter((product) => !found.some((release) => release.product === product))
     .map(({ name, title, modelled }) => ({
-      why: `It is not known which ${title} \`${sign}\` has. ${modelled} is simulated.`,
+      why: `It is unknown which ${title} \`${sign}\` has. ${modelled} is simulated.`,
       summary: `${title} ${modelled}`,
       affects: { verdicts: 'defaults' },
-      supply: `\`--software ${name}=VERSION\`, or the URL of the running cluster instead`,
+      supply: `\`--software ${name}=VERSION\`, or the running cluster's URL instead`,
     }));
 }
 
@@ -111,10 +111,12 @@ export function versionsByProduct(found: readonly FoundRelease[]): Versions {
 
 /** Describes which version was assumed and why, for reports and the cluster file. */
 export function describeRelease({ product, version, shownBy, conflicts }: FoundRelease): string {
-  const found = `The cluster has ${product.title} ${version}, going by ${shownBy}.`;
+  const found = `The cluster runs ${product.title} ${version}, according to ${shownBy}.`;
   if (conflicts.length === 0) return found;
-  const others = conflicts.map((other) => `${other.version} by ${other.shownBy}`).join(', and ');
-  return `${found} It is the oldest of several: there is also ${others}.`;
+  const others = conflicts
+    .map((other) => `${other.version} according to ${other.shownBy}`)
+    .join(', and ');
+  return `${found} This is the oldest of several versions found; the others are ${others}.`;
 }
 
 function baseImagesIn(text: string): string[] {

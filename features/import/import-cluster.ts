@@ -124,7 +124,7 @@ async function clusterOf(
   const hosts = hostsOf(reading, systems, sourceWithReleases);
   const tell = (step: string) =>
     hosts.all.length >= MANY_HOSTS && options.onProgress?.(`${step} ${hosts.all.length} hosts`);
-  tell('compares the files of');
+  tell('comparing the files of');
   const copies = reading.copies.filter(({ name }) => choice.files.has(name));
   const layers = new ConfLayers(input, systems, into, copies, hosts);
   const draft = new DraftLoader(input, choice, layers, into);
@@ -156,7 +156,7 @@ async function clusterOf(
   const standIns = layers.assumed.flatMap(({ affects }) =>
     affects?.verdicts === 'machine' ? affects.hosts : [],
   );
-  tell('places the daemons of');
+  tell('placing daemons on');
   const placement = new RolePlacer(loaded, hosts, source, written, files, standIns);
   checkNodeNames(hosts, files.named, placement);
   const [first, second] = placement.hosts;
@@ -221,7 +221,7 @@ async function clusterOf(
     startTimes: reading.startTimes,
     restartPolicies: restarts.policies,
   };
-  tell('writes and checks a cluster file of');
+  tell('writing and validating a cluster file for');
   const byFiles = source.listsHosts
     ? undefined
     : await loadWithImpliedRoles(draft, placed, files, choice);

@@ -77,7 +77,7 @@ export class ConfLayers {
       return rest.path ? { ...inRest, file: this.nameOf(rest.path) } : rest.locate?.(inRest, key);
     };
     const text = `${line}\n${rest?.text ?? ''}`;
-    this.add({ name, text, locate, edit: () => 'It has no keys.' }, host);
+    this.add({ name, text, locate, edit: () => 'It contains no properties.' }, host);
   }
 
   get hostsWithOwn(): readonly string[] {

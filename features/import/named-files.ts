@@ -51,15 +51,15 @@ export class NamedFiles {
   }
 
   get assumptions(): Assumption[] {
-    const placed = `These files stand where the configuration names them: ${formatList([...this.#placed])}.`;
+    const placed = `These files are placed at the paths given in the configuration: ${formatList([...this.#placed])}.`;
     const missing = [...this.#missing].map(([path, plugin]) => ({
-      ...weighedAsGuess(`The configuration names \`${path}\`, which the source does not have.`),
-      supply: `\`${posix.basename(path)}\`, beside the other files`,
+      ...weighedAsGuess(`The configuration refers to \`${path}\`, which is not in the source.`),
+      supply: `\`${posix.basename(path)}\`, next to the other files`,
       touches: servicesOf([plugin], this.plugins),
     }));
     const ambiguous = [...this.#ambiguous].map(([path, [chosen, ...others]]) => ({
-      why: `Several different files may be \`${path}\`. It is taken to be \`${chosen}\`.`,
-      supply: `the folder without ${formatList(others)}, or with a folder for each host`,
+      why: `Several different files may be \`${path}\`. It is assumed to be \`${chosen}\`.`,
+      supply: `the directory without ${formatList(others)}, or with a directory for each host`,
     }));
     const unmounted = [...this.#placed].flatMap((path) => this.#unmounted(path) ?? []);
     return [
@@ -100,7 +100,11 @@ export class NamedFiles {
     const common = this.#bestFor(path, isEverywhere && this.reading.machines ? [] : ownedBy());
     const shared = common ?? own[0] ?? (inline === undefined ? undefined : { text: inline });
     if (!shared) return false;
-    const copyOf = (found: Found) => ({ ...found, name: path, edit: () => 'It has no keys.' });
+    const copyOf = (found: Found) => ({
+      ...found,
+      name: path,
+      edit: () => 'It contains no properties.',
+    });
     layers.add(copyOf(shared));
     for (const found of own) layers.add(copyOf(found), found.host);
     return true;

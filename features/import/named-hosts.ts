@@ -55,13 +55,13 @@ export function unmatchedAddresses(hosts: HostRegistry, names: readonly string[]
   const address = unlisted.find(isBare);
   const name = unlisted.find((other) => !isIPv4(other) && !hosts.find(other)?.address);
   if (address === undefined || name === undefined) return [];
-  const why = `The files have addresses such as \`${address}\`, and names such as \`${name}\`. They are taken to be different hosts.`;
+  const why = `The files have addresses such as \`${address}\`, and names such as \`${name}\`. They are assumed to be different hosts.`;
   return [
     {
       why,
       summary: `that \`${address}\` is a separate host`,
       affects: { verdicts: 'hosts' },
-      supply: 'a copy of `/etc/hosts`, beside the other files',
+      supply: 'a copy of `/etc/hosts`, next to the other files',
     },
   ];
 }
@@ -81,7 +81,7 @@ function joinAddresses(
     const host = hosts.find(second) ?? hosts.add(fullyQualifiedName(first, names));
     for (const alias of [first, second]) hosts.addAlias(host, alias);
     return stated(
-      `One daemon has addresses on \`${first}\` and \`${second}\`, so these are taken to be one host.`,
+      `One daemon has addresses on \`${first}\` and \`${second}\`, so they are assumed to be the same host.`,
     );
   });
 }

@@ -19,7 +19,7 @@ export function buildSourcePatch(
   };
   const rejected = edits.flatMap((edit) => {
     const { file, key, value } = edit;
-    if (!systems.hasKeys(file)) return [{ edit, why: `\`${file}\` has no keys.` }];
+    if (!systems.hasKeys(file)) return [{ edit, why: `\`${file}\` has no properties.` }];
     const own = reading.copies.filter(({ name }) => name === file).map((copy) => copy.edit);
     const editors =
       own.length > 0 ? own : [reading.editNew?.(file) ?? (() => `There is no \`${file}\`.`)];

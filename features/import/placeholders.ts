@@ -105,9 +105,10 @@ export function fillInPlaceholders(
   const remarks = compact([
     templates.length > 0 &&
       stated(
-        `These templates are taken to become the files of the hosts: ${formatList(templates.map(({ name }) => name))}.`,
+        `These templates are assumed to become the hosts' files: ${formatList(templates.map(({ name }) => name))}.`,
       ),
-    filledIn.size > 0 && stated(`Start scripts are taken to fill in ${formatList([...filledIn])}.`),
+    filledIn.size > 0 &&
+      stated(`Start scripts are assumed to fill in ${formatList([...filledIn])}.`),
   ]);
   const fillsIn = (path: string) =>
     isScriptName(basename(path)) &&
@@ -202,7 +203,7 @@ function templatesOf(
   const inline = [...(reading.texts ?? [])].flatMap(([template, text]) => {
     const name = fileGeneratedFromTemplate(systems, template);
     return name
-      ? { template, copy: { name, text, edit: () => `Set the key in \`${template}\`.` } }
+      ? { template, copy: { name, text, edit: () => `Set the property in \`${template}\`.` } }
       : [];
   });
   const variables = new Set(

@@ -135,11 +135,11 @@ export class RolePlacer {
     const isIdle = (host: DiscoveredHost) => this.rolesOf(host).size === 0;
     const unlisted = 'The files name hosts that the source does not have.';
     describe(
-      (names) => outside(`These hosts run nothing that is simulated, and are left out: ${names}.`),
+      (names) => outside(`These hosts run no simulated daemons, and are omitted: ${names}.`),
       (host) => host.machine !== undefined && isIdle(host),
     );
     describe(
-      (names) => weighedAsGuess(`${unlisted} They are taken to exist elsewhere: ${names}.`),
+      (names) => weighedAsGuess(`${unlisted} They are assumed to exist elsewhere: ${names}.`),
       (host) => !host.machine && !isIdle(host),
     );
     describe(

@@ -55,7 +55,8 @@ export function choosePlugins(
   const assumptions = [...reasons.values()].flatMap((why) => why || []);
   if (listed.length === 0) {
     const why =
-      assumptions.join(' ') || 'It has no daemon that is simulated, and no file with keys of one.';
+      assumptions.join(' ') ||
+      'It contains no daemon that Quorate simulates, and no configuration file for one.';
     throw new QuorateError('import/nothing-to-play', { path, why });
   }
   const needed = new Set(listed.map(({ name }) => name));

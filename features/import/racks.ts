@@ -42,14 +42,15 @@ export const OWN_RACKS =
   'the `rack` of each host, in the cluster file that `quorate init --conf` writes';
 
 const ALL_IN_DEFAULT_RACK =
-  'The source has all hosts in the default rack, so its topology script is left out.';
-const AS_IN_SOURCE = 'A table tells the masters the racks that the source names.';
-const AS_BY_SCRIPT = 'A table tells the masters what the topology script has answered.';
+  'The source puts all hosts in the default rack, so its topology script is omitted.';
+const AS_IN_SOURCE = "The masters get the source's racks from a generated table.";
+const AS_BY_SCRIPT = "The masters get the topology script's results from a generated table.";
 /** NameNodes up to Hadoop 3.2 publish no racks. */
 const UNPUBLISHED: Assumption = {
   why: 'The NameNode knows racks, but does not publish them, so no rack fails here.',
   affects: { verdicts: 'hosts' },
-  supply: 'the URL of the active ResourceManager too, or the table of racks beside the saved pages',
+  supply:
+    'the URL of the active ResourceManager too, or the table of racks next to the saved pages',
 };
 
 interface AskedHost {
@@ -170,10 +171,10 @@ function isTableUseless(
 
 function unseenMapping({ key }: Topology): Assumption {
   return {
-    why: `What \`${key}\` names cannot be asked here. It is taken to tell the \`rack\` of each host.`,
+    why: `What \`${key}\` names cannot be asked here. It is assumed to tell the \`rack\` of each host.`,
     affects: { verdicts: 'racks' },
     supply:
-      'it as a table or a shell script, with a copy of `/etc/hosts`; or list this under `settled`',
+      'it as a table or a shell script, with a copy of `/etc/hosts`, or list this under `settled`',
   };
 }
 
@@ -198,7 +199,7 @@ function ambiguousFiles(files: TopologyScript['files'], input: ImportInput): Ass
     return {
       why: `The racks depend on \`${name}\`, and the files of that name differ: ${formatList(listed, 'and', MAX_LISTED)}.`,
       affects: { verdicts: 'racks' },
-      supply: `the folder with only the \`${name}\` that the cluster uses`,
+      supply: `the directory with only the \`${name}\` that the cluster uses`,
     };
   });
 }

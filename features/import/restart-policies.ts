@@ -47,10 +47,10 @@ function describe(known: readonly string[], doubted: readonly string[]): Assumpt
   return compact<Assumption>([
     known.length > 0 &&
       stated(
-        `A restart policy starts the daemons of ${names(known)} again when they end, except in a rehearsal.`,
+        `A restart policy restarts the daemons of ${names(known)} when they exit, except in a rehearsal.`,
       ),
     doubted.length > 0 && {
-      why: `A daemon that ends on ${names(doubted)} stays down here, since the source does not show how the restart policy brings it back.`,
+      why: `A daemon that exits on ${names(doubted)} stays down here, since the source does not show how the restart policy brings it back.`,
       affects: { verdicts: 'restarts', hosts: doubted },
       supply: '`restart-policies`, in the cluster file that `quorate init --conf` writes',
     },

@@ -163,7 +163,7 @@ async function* findings(
   options: RehearseOptions,
   progress: RehearseProgress,
 ): AsyncGenerator<Partial<Rehearsal> & { readonly claim?: ReportClaim }> {
-  progress.onPhase('runs the plan', seeds.length);
+  progress.onPhase('running the plan', seeds.length);
   const { context, trials, ways } = await runPlanWithSeeds(given, plan, seeds);
   const { subject, limitMs } = context;
   const trial =
@@ -211,7 +211,10 @@ async function* findings(
     const injected: FaultResult[] = [];
     const onFault = (fault: FaultResult) =>
       progress.onFault(fault, injected.push(fault), injections!.length);
-    progress.onPhase(injections ? 'injects failures' : 'fails over', (injections?.length ?? 0) + 1);
+    progress.onPhase(
+      injections ? 'injecting failures' : 'failing over',
+      (injections?.length ?? 0) + 1,
+    );
     try {
       [after] = await Promise.all([
         failOverMasters(context, plan),
@@ -248,7 +251,7 @@ async function* findings(
         : failsUnderLoad(other, partial);
     const passes: PlanTest = async (other, partial) =>
       !(await failsUnderLoad(other, partial)) && failsOver(other, partial);
-    progress.onPhase('looks for the cause');
+    progress.onPhase('looking for the cause');
     const [culprit, wayBack] = await Promise.all([
       known.length > 0
         ? undefined
@@ -257,7 +260,7 @@ async function* findings(
     ]);
     yield { culprit, wayBack, claim: { ...claimOf(wayBack?.problems ?? [], false), holds: true } };
   } else if (ways) {
-    progress.onPhase('runs the rollbacks');
+    progress.onPhase('running the rollbacks');
     const { failures, ...found } = await ways.runAll(
       steps.flatMap(({ outages }) => outages),
       seeds.slice(0, -1),

@@ -14,7 +14,7 @@ import type { Registry } from '../../core/plugin/loading/registry.ts';
 
 /** The caveat of each change that lowers a limit. */
 export const UNDER_LOAD =
-  'An empty cluster cannot vouch for this value. Compare it with your slowest calls and pauses.';
+  'This value was tested only on an empty cluster. Compare it with your slowest calls and longest pauses.';
 
 /** The input for matching a failure mode. The legacy `cures` and `causes` match report text, not facts. */
 export interface Evidence {
@@ -60,7 +60,7 @@ function fromCure({ when, set, price }: Cure, plugin: string): ResolvedFailureMo
   const keys = set.map(({ key }) => key);
   return {
     id: `${plugin}/${keys.join('+')}`,
-    why: 'Its plugin knows a change that helps.',
+    why: 'Its plugin suggests a change that helps.',
     fix: `Change \`${keys.join('` and `')}\`.`,
     cost: price,
     set,

@@ -32,7 +32,7 @@ export function patchCluster(
         continue;
       }
       const text = texts.get(place) ?? sources.get(place)!;
-      const why = `${place} does not have \`${edit.file}\` as a map of keys under \`conf\`.`;
+      const why = `${place} does not have \`${edit.file}\` as a map of properties under \`conf\`.`;
       const { definition } = registry.configurationFiles.get(edit.file)!;
       const changed = /\.ya?ml$/.test(place)
         ? inYaml(text, edit)

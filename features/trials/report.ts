@@ -65,13 +65,13 @@ export function describeBrokenService(broken: BrokenService): Block[] {
   const remarks = compact([
     ...blockingKeys.map(
       ({ key, file, place = file }) =>
-        `The simulation gets past this without \`${key}\` (${place}).`,
+        `The simulation gets past this error without \`${key}\` (${place}).`,
     ),
     standIn
-      ? `The cause may be a stand-in, and not your cluster: ${standIn.why}`
+      ? `The cause may be a simulated substitute rather than your cluster: ${standIn.why}`
       : isNotSimulated &&
-        'No known rule of the real software explains this, so your cluster may well work.',
-    blockingKeys.length > 0 && 'If it does, assess a copy of your files without such a key.',
+        'No known behaviour of the real software explains this, so your cluster may well work.',
+    blockingKeys.length > 0 && 'If it does, assess a copy of your files without that property.',
   ]);
   return [
     { text: `${capitalized(why)}.` },
@@ -81,25 +81,25 @@ export function describeBrokenService(broken: BrokenService): Block[] {
   ];
 }
 
-const SUBJECTS = { judged: '', old: 'In OLD, ', changed: 'With changes that were tried, ' };
+const SUBJECTS = { judged: '', old: 'In OLD, ', changed: 'With the changes that were tested, ' };
 
 export function describeOtherHarm(harm: OtherHarm): string {
   const { run, seed, subject, runs } = harm;
   const more = runs > 1 ? `, and ${pluralize(runs - 1, 'other run')}` : '';
-  return `${SUBJECTS[subject]}${describeHarm(harm)} (the run "${run}" with seed ${seed}${more})`;
+  return `${SUBJECTS[subject]}${describeHarm(harm)} (in the run "${run}" with seed ${seed}${more})`;
 }
 
 /** Lists the harm that the rest of a report does not show. */
 export function otherHarmsSection(harms: readonly OtherHarm[] = []): Section[] {
   const texts = harms.map((harm) => `${capitalized(describeOtherHarm(harm))}.`);
-  return section('Harm in other runs', list(texts));
+  return section('Damage in other runs', list(texts));
 }
 
 export function otherHarmChecks(harms: readonly OtherHarm[] = []): DocumentCheck[] {
   return harms
     .filter(({ fails }) => fails)
     .map((harm) => ({
-      name: `no harm in other runs: ${harm.of}`,
+      name: `no damage in other runs: ${harm.of}`,
       failure: { message: describeOtherHarm(harm), blocks: [] },
     }));
 }

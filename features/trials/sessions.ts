@@ -125,12 +125,12 @@ export function sessionsSection(runs: readonly SessionsOfRun[]): Section[] {
     sessions.length > 0 ? [[{ text: name }, ...sessions.map(sessionField)]] : [],
   );
   const legend =
-    'Each time is the longest that an idle client had no connection. Servers grant a timeout from `minSessionTimeout` to `maxSessionTimeout`, by default 2 to 20 ticks.';
+    'Each figure is the longest time that an idle client was disconnected. Servers grant a timeout from `minSessionTimeout` to `maxSessionTimeout`, by default 2 to 20 ticks.';
   return section('ZooKeeper sessions', [{ head: ['', ...head], rows }, { text: legend }]);
 }
 
 function sessionField({ disconnectedMs, expired }: SessionResult): Field {
   const time = disconnectedMs < 1_000 ? '< 1 s' : `${Math.ceil(disconnectedMs / 1_000)} s`;
-  if (expired === 'unknown') return { text: `${time} or more, expiry not known`, tone: 'unknown' };
+  if (expired === 'unknown') return { text: `${time} or more, expiry unknown`, tone: 'unknown' };
   return expired ? { text: `${time}, expires`, tone: 'bad' } : { text: time, tone: 'good' };
 }

@@ -39,6 +39,6 @@ export function describeStartTimes(times: StartTimes, remark = ''): string {
     (same) => `${roundDuration(same[0]![1])} for ${ROLE_LIST.format(same.map(([role]) => role))}`,
   );
   if (given.length === 0)
-    return 'Daemons start in seconds, as with little data. `--startup ROLE=10m` sets a longer time.';
-  return `A restart takes ${given.join(', ')}, and seconds for other daemons.${remark}`;
+    return 'Daemons restart within seconds, as they do with little data. Use `--startup ROLE=10m` to set a longer time.';
+  return `A restart takes ${given.join(', ')}; other daemons restart within seconds.${remark}`;
 }

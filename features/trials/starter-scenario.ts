@@ -40,7 +40,7 @@ const TARGET = '${{ target }}';
 const RECOVERY_LIMIT = '15m';
 const COMMENT = `yaml-language-server: $schema=./schemas/scenario.json
 
-The masters go down one at a time while clients work, as for a kernel patch. Each waits until the cluster is redundant again.
+The masters go down one at a time while clients work, as in a kernel upgrade. Each step waits until the cluster is redundant again.
 This checks that clients recover and lose no data, but not how long they wait.
 \`systemd\` starts the daemons at boot. If yours also restarts crashed daemons, set \`restart: on-failure\`.
 To test power loss, hangs and partitions against an outage limit, run \`npx quorate assess .\``;

@@ -20,7 +20,7 @@ export interface FailureSignature {
 const WHEN: Readonly<Record<Phase, string>> = {
   'before-faults': 'without a fault',
   'after-healing': 'after healing',
-  'during-fault': 'while a fault lasts',
+  'during-fault': 'during a fault',
 };
 
 export function isSameSymptom(a: FailureSignature | undefined, b: FailureSignature): boolean {
@@ -49,9 +49,10 @@ export function classifyFailure(
   if (step && phase) return ofService(violations, phase);
   const harm = findOnlyDataViolation(violations);
   if (harm)
-    return inexact(slugify(harm.measure), `\`${harm.measure}\` is ${harm.value} in the end`);
+    return inexact(slugify(harm.measure), `\`${harm.measure}\` is ${harm.value} at the end`);
   const [{ workload } = {}] = violationsOfKind(violations, 'stuck-workload');
-  if (workload) return inexact(`${workload}-not-verified`, `\`${workload}\` cannot check its data`);
+  if (workload)
+    return inexact(`${workload}-not-verified`, `\`${workload}\` cannot verify its data`);
   const title = step?.name ?? step?.title ?? message;
   const detail = messageSignature(actual).replace(/\b[a-z]+#/g, '#');
   return inexact(slugify(title), `\`${title}\` fails`, detail);
@@ -93,9 +94,9 @@ function describe(violation: Violation | undefined): string {
     case 'two-leaders':
       return `${violation.role} has two leaders`;
     case 'measure':
-      return `\`${violation.measure.split('.')[0]}\` is not served`;
+      return `workload \`${violation.measure.split('.')[0]}\` stalls`;
     default:
-      return 'service does not return';
+      return 'the service does not recover';
   }
 }
 

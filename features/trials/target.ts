@@ -202,7 +202,7 @@ function withCorrections(
     hosts,
     assumed: [...imported.assumed, ...added],
     assumptions: [
-      `The corrections in \`${project}\` apply.`,
+      `The corrections in \`${project}\` are applied.`,
       ...imported.assumptions,
       ...added.map(describeAssumption),
     ],

@@ -90,7 +90,7 @@ export function describeUnfinishedRuns(record: readonly RecordedRun[]): string[]
     .filter(({ unfinished, subject }) => unfinished !== undefined && subject !== 'changed')
     .map(
       ({ name, seed, unfinished }) =>
-        `The simulator ended the run "${name}" with seed ${seed}, so it shows nothing: ${unfinished}.`,
+        `The simulator aborted the run "${name}" with seed ${seed}, so it is inconclusive: ${unfinished}.`,
     )
     .sort();
   return sentences.slice(0, MAX_UNFINISHED);

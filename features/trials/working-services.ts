@@ -215,8 +215,8 @@ function describeFailure(
   missingRole: string | undefined,
 ): string {
   const because = missingRole ? `; no host runs a ${missingRole}` : '';
-  if (isAtStart) return `it does not start: ${startFailureOf(run)}${because}`;
-  return unserved ? `its clients do not succeed${because}` : run.result.failure!.message;
+  if (isAtStart) return `it fails to start: ${startFailureOf(run)}${because}`;
+  return unserved ? `its clients' requests fail${because}` : run.result.failure!.message;
 }
 
 function neededAmong(

@@ -199,7 +199,7 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
     {
       floor: {
         value: 2,
-        reason: 'A server whose queue of connections is full for a moment needs another attempt.',
+        reason: 'A server whose connection queue is briefly full needs another attempt.',
         source: HBASE_GUIDE,
       },
     },
@@ -212,7 +212,7 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
   'ipc.client.connect.timeout': intMs(20_000, 'time limit of one connection attempt', {
     floor: {
       value: 3_000,
-      reason: 'Linux sends a lost SYN again after one second, and again after three.',
+      reason: 'Linux retransmits a lost SYN after one second, and again after three.',
       source: HBASE_GUIDE,
     },
   }),
@@ -234,7 +234,7 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
     floor: {
       value: 60_000,
       reason:
-        'A NameNode that saves its image or collects garbage can take tens of seconds to answer, and the daemons read this key too.',
+        'A NameNode that is saving its image or collecting garbage can take tens of seconds to respond, and the daemons also read this property.',
       source:
         "Apache's own limit of a call without pings (`ipc.ping.interval`); the default from Hadoop 3.4 is 120 s",
     },
@@ -252,7 +252,7 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
     readBy: ['DFSZKFailoverController'],
     floor: {
       value: 10_000,
-      reason: 'A shorter session does not outlast an election of ZooKeeper.',
+      reason: 'A shorter session would expire during a ZooKeeper leader election.',
       source: "Apache's default, which was 5 s in Hadoop 2.7 and has been raised",
       pauses: ['DFSZKFailoverController'],
     },
@@ -354,7 +354,7 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
     floor: {
       value: 10_000,
       reason:
-        'An sshd that waits for a name server answers five seconds late, and must still be reached.',
+        'An sshd that is waiting for DNS responds five seconds late, and must still be reachable.',
       source: OWN_ESTIMATE,
     },
   }),

@@ -20,7 +20,7 @@ const noMaster: AdviceDefinition = {
     if (host === undefined || hostsOf(cluster, 'HMaster').length > 0) return;
     yield {
       reason: 'no host runs an HMaster, so `start: running` does not start HBase',
-      fix: 'No file of HBase names the first master. Write `roles: [HMaster]` at its host.',
+      fix: 'No HBase configuration file names the first master. Add `roles: [HMaster]` to its host.',
       at: { host, file: 'regionservers' },
     };
   },
@@ -34,7 +34,7 @@ const noRegionServer: AdviceDefinition = {
     if (host === undefined || hostsOf(cluster, 'HRegionServer').length > 0) return;
     yield {
       reason: 'no host runs an HRegionServer, so the master waits for one',
-      fix: 'List their hosts in the file `regionservers`.',
+      fix: 'List their hosts in the `regionservers` file.',
       at: { host, file: 'regionservers' },
     };
   },
@@ -54,8 +54,8 @@ const rootOnNameNode: AdviceDefinition = {
     const name = hostOf(keys?.get('hbase.rootdir') ?? '');
     if (!hostNamed({ name: '', hosts }, name)?.roles.includes('NameNode')) return;
     yield {
-      reason: `\`hbase.rootdir\` names the NameNode on \`${name}\`, so HBase works only while that one is active`,
-      fix: `Name the nameservice: \`hdfs://${nameservice}/…\`.`,
+      reason: `\`hbase.rootdir\` points to the NameNode on \`${name}\`, so HBase works only while that NameNode is active`,
+      fix: `Use the nameservice instead: \`hdfs://${nameservice}/…\`.`,
       at: { host: master.name, file: 'hbase-site.xml', key: 'hbase.rootdir' },
     };
   },
@@ -73,8 +73,8 @@ const notDistributed: AdviceDefinition = {
     );
     if (host === undefined) return;
     yield {
-      reason: `\`${key}\` is not true on \`${host.name}\`, so no server of HBase starts there`,
-      fix: 'Set it to `true`. HBase in one process is not modelled.',
+      reason: `\`${key}\` is not true on \`${host.name}\`, so no HBase server starts there`,
+      fix: 'Set it to `true`. Standalone HBase is not modelled.',
       at: { host: host.name, file: 'hbase-site.xml', key },
     };
   },

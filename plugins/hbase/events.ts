@@ -17,7 +17,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
       method: t.text({ about: 'the method, after the kind of the event' }),
       path: t.text({ about: 'the znode' }),
     },
-    (data) => `tells ${data.listener} of ${data.method} for ${data.path}`,
+    (data) => `notifies ${data.listener} of ${data.method} for ${data.path}`,
     { importance: 'low' },
   ),
   aborted: t.event(
@@ -25,20 +25,20 @@ export const events: Readonly<Record<string, EventDefinition>> = {
     (data) => `aborts: ${data.why}`,
     { importance: 'high' },
   ),
-  'master-elected': t.event({ master }, () => 'is elected as the active master'),
-  'master-active': t.event({ master }, () => 'has taken the cluster over as the active master', {
+  'master-elected': t.event({ master }, () => 'is elected active master'),
+  'master-active': t.event({ master }, () => 'has taken over as the active master', {
     importance: 'high',
   }),
   'store-opened': t.event(
     { master, procedures: t.int({ about: 'how many procedures are stored' }) },
-    (data) => `takes over the store of the masters, with ${data.procedures} procedures`,
+    (data) => `takes over the master store, with ${data.procedures} procedures`,
   ),
   'store-taken-over': t.event(
     {
       from: t.text({ about: 'the master that wrote it' }),
       entries: t.int({ about: 'how many entries its log has' }),
     },
-    (data) => `reads what ${data.from} has stored`,
+    (data) => `reads the state stored by ${data.from}`,
   ),
   'procedures-stored': t.event(
     { master, entry: t.int({ about: 'the place in the log of this master' }) },
@@ -59,11 +59,11 @@ export const events: Readonly<Record<string, EventDefinition>> = {
       id: t.int({ about: 'its id' }),
       status: t.text({ about: '`SUCCESS` or `ROLLEDBACK`' }),
     },
-    (data) => `ends ${data.procedure} ${data.id}: ${data.status}`,
+    (data) => `finishes ${data.procedure} ${data.id}: ${data.status}`,
     { importance: 'low' },
   ),
   'server-registered': t.event({ server }, (data) => `registers RegionServer ${data.server}`),
-  'report-accepted': t.event({ server }, (data) => `takes a report of ${data.server}`, {
+  'report-accepted': t.event({ server }, (data) => `accepts a report from ${data.server}`, {
     importance: 'low',
   }),
   'server-decommissioned': t.event({ server }, (data) => `decommissions ${data.server}`),
@@ -71,7 +71,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
   'server-expired': t.event({ server }, (data) => `declares ${data.server} dead`, {
     importance: 'high',
   }),
-  'server-fenced': t.event({ server }, (data) => `takes the logs of ${data.server} away`, {
+  'server-fenced': t.event({ server }, (data) => `takes over the logs of ${data.server}`, {
     importance: 'high',
   }),
   'server-recovered': t.event({ server }, (data) => `has recovered the regions of ${data.server}`),
@@ -118,12 +118,12 @@ export const events: Readonly<Record<string, EventDefinition>> = {
   ),
   'snapshot-failed': t.event(
     { snapshot, table, why: t.text({ about: 'the reason' }) },
-    (data) => `gives up the snapshot ${data.snapshot} of ${data.table}: ${data.why}`,
+    (data) => `aborts the snapshot ${data.snapshot} of ${data.table}: ${data.why}`,
     { importance: 'high' },
   ),
   'snapshot-restored': t.event(
     { snapshot, table, regions: t.list(t.text(), { about: 'the regions that begin anew' }) },
-    (data) => `gives ${data.table} the contents of the snapshot ${data.snapshot}`,
+    (data) => `restores ${data.table} from the snapshot ${data.snapshot}`,
   ),
   'edits-replicated': t.event(
     { peer: t.text({ about: 'the peer' }), edits: t.int({ about: 'how many edits' }) },
@@ -137,7 +137,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
         about: 'whether its contents or HDFS are at fault',
       }),
     },
-    (data) => `skips what it cannot read of ${data.path}`,
+    (data) => `skips the unreadable part of ${data.path}`,
     { importance: 'high' },
   ),
   'replay-gap': t.event(

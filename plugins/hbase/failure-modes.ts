@@ -22,16 +22,16 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
   'clock-steps-back': {
     matches: (facts) => losesRows(facts) || (facts.workload === ROWS && Boolean(facts.noRecovery)),
     needs: faultIs('clock'),
-    why: 'A read returns the cell with the highest time stamp. After the clock of a RegionServer has stepped back, old values hide new ones. With that of the master, `hbase:meta` keeps the old server of a region.',
-    fix: 'Let the time service slow a clock down and never set it back, or let clients set time stamps that only grow.',
+    why: "A read returns the cell with the highest timestamp. If a RegionServer's clock steps back, old values hide new ones. If the master's clock does, `hbase:meta` keeps pointing to a region's old server.",
+    fix: 'Configure the time service to slew the clock and never step it back, or have clients set monotonically increasing timestamps.',
   },
   'datanodes-excluded': {
     matches: (facts) => logsMatch(facts, /ABORTING .*IOE in log roller/),
     // The loss of a NameNode alone ends a server with the same line.
     needs: ({ role }) => role !== 'NameNode',
-    why: 'The logs of a server avoid up to three DataNodes that have failed, for six hours (HBASE-26347). When no other DataNode is left, the server aborts.',
-    fix: 'With three DataNodes or fewer, let the logs exclude none.',
-    cost: 'A log tries a slow or dead DataNode again at each roll.',
+    why: "A server's write-ahead logs avoid up to three failed DataNodes for six hours (HBASE-26347). When no other DataNode is left, the server aborts.",
+    fix: 'With three DataNodes or fewer, configure the logs not to exclude any.',
+    cost: 'The log retries a slow or dead DataNode at every roll.',
     change: (cluster) =>
       hostsOf(cluster, 'DataNode').length > 3
         ? []
@@ -43,13 +43,13 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
       facts.noRecovery === 'during-fault' &&
       logsMatch(facts, LAST_REPLICA),
     needs: ({ role, isTemporary }) => role === 'DataNode' || isTemporary,
-    why: 'While the other DataNodes are down, a RegionServer writes its log to one host, and HDFS copies no block of an open file. If that host is lost, its regions wait for it.',
+    why: 'While the other DataNodes are down, a RegionServer writes its log to a single host, and HDFS does not re-replicate the blocks of an open file. If that host is lost, the regions stay offline until it returns.',
     fix: 'When the DataNodes are back, run `wal_roll` for each RegionServer.',
   },
   'unsynced-log': {
     matches: (facts) => facts.invariant === 'hbase/acknowledged-survive' || losesRows(facts),
     needs: faultIs('power-off'),
-    why: 'HBase acknowledges an edit when the DataNodes have it in memory. It is lost if they all lose power before they have written it.',
+    why: 'HBase acknowledges an edit once the DataNodes have it in memory. The edit is lost if they all lose power before writing it to disk.',
     fix: 'Sync the write-ahead log.',
     cost: 'Each write waits for the disks.',
     change: (cluster) =>
@@ -57,23 +57,23 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
   },
   'long-session': {
     matches: delayedBy('zookeeper.session.timeout'),
-    why: 'A silent RegionServer or master is replaced only when its ZooKeeper session has expired.',
-    fix: 'Shorten the session.',
-    cost: 'A RegionServer or master that pauses for that long, as in a garbage collection, ends.',
+    why: 'An unresponsive RegionServer or master is replaced only after its ZooKeeper session expires.',
+    fix: 'Shorten the session timeout.',
+    cost: 'A RegionServer or master aborts if it pauses for that long, for example during garbage collection.',
     change: lowerLimits(HBASE_FILES, hbaseKeys['zookeeper.session.timeout']),
   },
   'slow-connect': {
     matches: delayedBy('hbase.ipc.client.socket.timeout.connect'),
-    why: 'Each attempt to connect to a silent server runs into its timeout.',
-    fix: 'Give up on a connection sooner.',
+    why: 'Each attempt to connect to an unresponsive server waits for the full timeout.',
+    fix: 'Shorten the connection timeout.',
     cost: 'Clients give up sooner on a RegionServer that is slow to accept connections.',
     change: lowerLimits(HBASE_FILES, hbaseKeys['hbase.ipc.client.socket.timeout.connect']),
   },
   'slow-calls': {
     matches: delayedBy('hbase.rpc.timeout'),
-    why: 'A call to a silent server waits for its whole timeout, also after the region has moved.',
-    fix: 'Give up on a call sooner.',
-    cost: 'A call that takes longer, such as a large scan, fails and is sent again.',
+    why: 'A call to an unresponsive server waits for the full timeout, even after the region has moved.',
+    fix: 'Shorten the call timeout.',
+    cost: 'A call that takes longer, such as a large scan, fails and is retried.',
     change: lowerLimits(HBASE_FILES, hbaseKeys['hbase.rpc.timeout']),
   },
 };

@@ -97,7 +97,7 @@ export const importing: ImportHints = {
     };
     const all = Object.entries(clusterKeys(cluster, `hdfs://${address}`));
     const site = Object.fromEntries(all.filter(([key]) => !isSet(key)));
-    return assumedConf(stated('The addresses that HBase uses follow from where the daemons run.'), {
+    return assumedConf(stated("HBase's addresses are derived from where the daemons run."), {
       [SITE]: site,
     });
   },
@@ -129,7 +129,7 @@ function distributedMode(host: HostPlan, { isManaged, listed }: ImportSource): M
   if (isManaged || hasServers) return [];
   return assumedConf(
     weighedAsGuess(
-      `\`${SITE}\` lacks \`hbase.cluster.distributed\`, as the files of clients do. That HBase is a cluster is a guess.`,
+      `\`${SITE}\` does not set \`hbase.cluster.distributed\`, as is typical of client files. HBase is assumed to be distributed.`,
     ),
     { [SITE]: unsetKeys(host, { 'hbase.cluster.distributed': 'true' }) },
   );
@@ -148,7 +148,7 @@ function rootDir(host: HostPlan): MissingConf[] {
   const assumption: Assumption = inHdfs
     ? stated(`\`${ROOT}\` is in the default file system.`)
     : {
-        why: `\`${ROOT}\` names no folder of HDFS, and HBase is modelled only there. \`/hbase\` stands in for it.`,
+        why: `\`${ROOT}\` names no directory of HDFS, and HBase is modelled only there. \`/hbase\` is used instead.`,
         affects: { verdicts: 'services', roles: ['HMaster'] },
         supply: `a copy of the files whose \`${ROOT}\` is in HDFS`,
       };
@@ -185,7 +185,7 @@ function regionServers(cluster: DraftCluster): Placement | undefined {
   const isListed = listsRegionServers(cluster.hosts[0]);
   if (isListed && hostsRunning(cluster, 'HRegionServer').length > 0) return undefined;
   const dataNodes = hostsRunning(cluster, 'DataNode');
-  return placeWorkers(cluster, 'HRegionServer', dataNodes, 'beside the DataNodes');
+  return placeWorkers(cluster, 'HRegionServer', dataNodes, 'alongside the DataNodes');
 }
 
 function masters(cluster: DraftCluster): Placement | undefined {
@@ -203,7 +203,7 @@ function masters(cluster: DraftCluster): Placement | undefined {
   return (
     first && {
       hosts: [first, ...known],
-      why: `No file names the first master of HBase. It is put on \`${first.name}\`.`,
+      why: `No file names the first HBase master. It is placed on \`${first.name}\`.`,
     }
   );
 }

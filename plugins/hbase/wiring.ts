@@ -40,9 +40,9 @@ export function wiring(cluster: ClusterPlan): Wiring | undefined {
     ...(backups.length > 0 && { 'backup-masters': hostList(backups) }),
   };
   const needed = {
-    HMaster: msg`[needs-master] HBase does not work without one`,
-    QuorumPeerMain: msg`[needs-hbase-zookeeper] the servers of HBase find each other in ZooKeeper`,
-    NameNode: msg`[needs-hbase-files] HBase keeps its tables in HDFS`,
+    HMaster: msg`[needs-master] HBase cannot run without one`,
+    QuorumPeerMain: msg`[needs-hbase-zookeeper] HBase servers discover each other through ZooKeeper`,
+    NameNode: msg`[needs-hbase-files] HBase stores its tables in HDFS`,
   };
   const missing = Object.entries(needed).flatMap(([role, why]): MissingRole[] =>
     hostsOf(cluster, role).length > 0 ? [] : [{ role, neededBy: 'HRegionServer', why }],

@@ -18,7 +18,7 @@ export const redundancy: RedundancyDefinition = {
     for (const nameNode of world.processes(NAMENODE)) {
       const view = answerOf(nameNode) as RedundancyView | null;
       if (!view) {
-        const saw = msg`[hdfs-no-answer] the NameNode on ${nameNode.host} has not answered`;
+        const saw = msg`[hdfs-no-answer] the NameNode on ${nameNode.host} has not responded`;
         return render({ holds: 'unknown' as const, saw });
       }
       const missing =
@@ -67,11 +67,11 @@ function tailingProblem(
     const missing = peers
       .filter((peer) => !isFound(peer))
       .map((peer) => `${peer.host}:${peer.port}`);
-    return msg`[hdfs-standby-finds-no-journal] the standby NameNode on ${host} reads no edits: it does not find its journal at ${missing.join(', ')}`;
+    return msg`[hdfs-standby-finds-no-journal] the standby NameNode on ${host} is not reading edits: it cannot find its journal at ${missing.join(', ')}`;
   }
   return (
     view.readsNoEdits &&
-    msg`[hdfs-standby-reads-no-edits] the standby NameNode on ${host} reads no edits; see its log`
+    msg`[hdfs-standby-reads-no-edits] the standby NameNode on ${host} is not reading edits; see its log`
   );
 }
 

@@ -58,7 +58,7 @@ export const service: ServiceDefinition = {
   handOver,
   knownBugs: {
     'HDFS-16987': {
-      what: 'the new active NameNode can take a good replica of an appended file for corrupt',
+      what: 'the new active NameNode may mark a good replica of an appended file as corrupt',
       isMetBy: (_, { leads }) => leads.includes('NameNode'),
     },
     'HDFS-17368': {

@@ -36,12 +36,12 @@ export function missingScripts(
     const runs = text !== undefined && /^#!.*sh\b/.test(text);
     if (hasFile(host, path) || (!runs && path === racks)) return [];
     const assumption: Assumption = runs
-      ? stated(`\`${path}\` is a script from the folder.`)
+      ? stated(`\`${path}\` is a script from the source directory.`)
       : {
-          why: `\`${path}\` is not in the folder, or no shell script. This one always succeeds.`,
+          why: `\`${path}\` is not in the directory, or is not a shell script. Its substitute always succeeds.`,
           summary: `that the fencing script \`${path}\` succeeds`,
           affects: { verdicts: 'losses', roles: ['NameNode', 'DFSZKFailoverController'] },
-          supply: 'it as a shell script, beside the other files',
+          supply: 'it as a shell script, next to the other files',
           alternatives: [{ condition: 'the script hangs', scripts: { [path]: HANGING } }],
         };
     return [{ ...assumption, conf: { [path]: runs ? text : STAND_IN } }];
@@ -57,8 +57,8 @@ export const fencingScript: AdviceDefinition = {
       for (const path of fencingScripts(methods)) {
         if (hasFile(planned.host, path)) continue;
         yield {
-          reason: `\`${path}\` is not on this host, so this method fails: alone, it lets no NameNode take over`,
-          fix: `Write it below \`conf\`, as \`${path}: |\`, beginning with \`#!/bin/sh\`.`,
+          reason: `\`${path}\` does not exist on this host, so this fencing method fails; if it is the only one, no NameNode can take over`,
+          fix: `Add it under \`conf\`, as \`${path}: |\`, starting with \`#!/bin/sh\`.`,
           at: planned.at(hdfsKeys[FENCING], nameservice),
         };
       }

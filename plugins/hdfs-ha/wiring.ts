@@ -227,7 +227,7 @@ function* missingRoles(
   const [first] = hostsRunning(cluster, 'NameNode');
   if (!first) {
     const neededBy = ['DataNode', CONTROLLER, 'SecondaryNameNode'].find(has)!;
-    yield { role: 'NameNode', neededBy, why: msg`[needs-namenode] HDFS does not work without one` };
+    yield { role: 'NameNode', neededBy, why: msg`[needs-namenode] HDFS cannot run without one` };
     return;
   }
   if (!has('DataNode')) {
@@ -236,17 +236,17 @@ function* missingRoles(
   }
   if (nameservices.every(({ ids }) => ids.length === 0)) {
     const neededBy = [CONTROLLER, 'JournalNode'].find(has);
-    const why = msg`[needs-standby] failover and its journal need a second one`;
+    const why = msg`[needs-standby] failover and the shared journal require a second one`;
     if (neededBy) yield { role: 'NameNode', neededBy, why };
     return;
   }
   if (!has('JournalNode')) {
-    const why = msg`[needs-journal] several NameNodes share their edits through them, usually three`;
+    const why = msg`[needs-journal] NameNodes share their edit log through them; most clusters have three`;
     yield { role: 'JournalNode', neededBy: 'NameNode', why };
   }
   if (has(CONTROLLER)) yield* missingForFailover(cluster, nameservices);
   else if (plannedKeys(first, HDFS_FILES).get(AUTOMATIC) === undefined) {
-    const why = msg`[needs-controllers] failover is manual unless each NameNode has one beside it`;
+    const why = msg`[needs-controllers] failover is manual unless each NameNode has one on its host`;
     yield { role: CONTROLLER, neededBy: 'NameNode', why, isOptional: true };
   }
 }
@@ -256,7 +256,7 @@ function* missingForFailover(
   nameservices: readonly WiredNameservice[],
 ): Iterable<MissingRole> {
   if (hostsOf(cluster, 'QuorumPeerMain').length === 0) {
-    const why = msg`[needs-election] the active one is elected in ZooKeeper`;
+    const why = msg`[needs-election] ZooKeeper is needed to elect the active one`;
     yield { role: 'QuorumPeerMain', neededBy: CONTROLLER, why };
   }
   const manual = nameservices
@@ -266,7 +266,7 @@ function* missingForFailover(
   for (const { name: host, roles } of cluster.hosts.filter((one) => !manual.includes(one))) {
     if (roles.includes('NameNode') === roles.includes(CONTROLLER)) continue;
     const neededBy = roles.includes('NameNode') ? 'NameNode' : CONTROLLER;
-    const why = msg`[needs-pair] for automatic failover, a NameNode and its controller share a host`;
+    const why = msg`[needs-pair] automatic failover requires a NameNode and its failover controller on the same host`;
     yield { role: neededBy === CONTROLLER ? 'NameNode' : CONTROLLER, neededBy, host, why };
   }
 }

@@ -49,7 +49,7 @@ function checkNameNode({ host }: ProcessView, view: WritesView, client: string, 
   });
   if (working.length < view.minReplication)
     return cannotWrite(
-      msg`[hdfs-too-few-datanodes] ${working.length} DataNodes could take a block from the NameNode on ${host}, which needs ${view.minReplication}`,
+      msg`[hdfs-too-few-datanodes] ${working.length} DataNodes are available for a new block, but the NameNode on ${host} needs ${view.minReplication}`,
     );
   return CAN_WRITE;
 }

@@ -32,7 +32,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
   ),
   'writer-rejected': t.event(
     { journal, epoch, promised, from },
-    (data) => `refuses the writer of epoch ${data.epoch}, having promised ${data.promised}`,
+    (data) => `rejects the writer of epoch ${data.epoch}, having promised ${data.promised}`,
     { importance: 'high' },
   ),
   'segment-started': t.event(
@@ -42,7 +42,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
   ),
   'edit-accepted': t.event(
     { journal, epoch, from, segment, first, last, digest },
-    (data) => `takes edits ${data.first} to ${data.last} of epoch ${data.epoch}`,
+    (data) => `accepts edits ${data.first} to ${data.last} of epoch ${data.epoch}`,
     { importance: 'low' },
   ),
   'segment-finalized': t.event(

@@ -16,8 +16,8 @@ export const kdcHost: AdviceDefinition = {
       for (const { name: named, line } of namedKdcs(host)) {
         if (findNamed(hosts, named)) continue;
         yield {
-          reason: `no host is called \`${named}\`, so clients cannot find this KDC`,
-          fix: `Call the host \`${named}\` instead of \`${kdc.name}\`, or leave \`krb5.conf\` out.`,
+          reason: `no host is named \`${named}\`, so clients cannot find this KDC`,
+          fix: `Name the host \`${named}\` instead of \`${kdc.name}\`, or remove \`krb5.conf\`.`,
           at: { host: host.name, file: 'krb5.conf', line },
         };
       }

@@ -44,7 +44,7 @@ export default definePlugin({
       daemonsInReach(world, client, 'krb5kdc').length > 0
         ? CAN_WRITE
         : mayNotWrite(
-            msg`[no-kdc-in-reach] ${client} reaches no KDC, so it depends on the tickets that it has`,
+            msg`[no-kdc-in-reach] ${client} cannot reach a KDC, so it depends on its existing tickets`,
           ),
   },
   commands: { 'start-krb5kdc': startKdc, 'kadmin.local': kadminLocal },

@@ -14,8 +14,8 @@ const scriptNotModelled: AdviceDefinition = {
         if (!refused) continue;
         const { construct, line } = refused;
         yield {
-          reason: `the simulated shell does not have this: ${construct}. Every command that reads \`${path}\` will refuse it`,
-          fix: 'Write it in another way, or leave it out here.',
+          reason: `the simulated shell does not support this: ${construct}. Every command that reads \`${path}\` will fail`,
+          fix: 'Rewrite it, or omit it for the simulation.',
           at: { host, file, line },
         };
       }

@@ -41,5 +41,5 @@ function partsOf(uri: string): string[] {
 /** The hint for an invariant that fails after a part of the data was deleted. */
 export function partialDeletionHint({ host, command }: Deletion, invariant: string): Text {
   const line = `without: { invariant: ${invariant}, because: data are deleted }`;
-  return msg`[partial-deletion] Before this, \`${command}\` ran on ${host}, but not all data were deleted. If you accept the loss, write \`${line}\`.`;
+  return msg`[partial-deletion] Before this, \`${command}\` ran on ${host}, but not all data was deleted. If you accept the loss, write \`${line}\`.`;
 }

@@ -33,8 +33,8 @@ export const events: Readonly<Record<string, EventDefinition>> = {
       }),
     },
     ({ code, signal }) => {
-      if (signal === 'POWER') return 'is gone with the power';
-      return signal ? `ends by SIG${signal}` : `ends with exit code ${code}`;
+      if (signal === 'POWER') return 'dies in the power failure';
+      return signal ? `is killed by SIG${signal}` : `exits with status ${code}`;
     },
     { importance: 'high' },
   ),
@@ -46,7 +46,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
       key: t.text({ about: 'the configuration key that sets the time' }),
       ms: t.int({ about: 'the time in milliseconds; 0 is no limit' }),
     },
-    ({ label, ms }) => (ms === 0 ? `${label}: waits without limit` : `${label}: timed out`),
+    ({ label, ms }) => (ms === 0 ? `${label}: waits indefinitely` : `${label}: timed out`),
     { importance: 'high' },
   ),
   'role/state': t.event(
@@ -63,7 +63,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
       terminal: t.text({ about: 'the terminal of the process; empty for a daemon' }),
       harm: t.text({ about: 'the command, if it would have done harm', optional: true }),
     },
-    ({ name }) => `${name} is refused, because it is not modelled`,
+    ({ name }) => `${name} is rejected because it is not modelled`,
   ),
   'file/edited': t.event(
     {
@@ -84,7 +84,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
       code: t.int({ about: 'the exit code' }),
       prompt: t.text({ about: 'the prompt that comes next' }),
     },
-    ({ code }) => `the command line ends with ${code}`,
+    ({ code }) => `the command exits with status ${code}`,
   ),
   'workload/started': t.event({ workload }, ({ workload }) => `${workload} starts`),
   'workload/begun': t.event(
@@ -109,7 +109,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
       output: t.text({ about: 'in a history: its output, as JSON', optional: true }),
     },
     ({ workload, id, end, why }) => {
-      const how = { unknown: 'has no answer', failed: 'fails' }[end] ?? `is ${end}`;
+      const how = { unknown: 'gets no response', failed: 'fails' }[end] ?? `is ${end}`;
       return `operation ${id} of ${workload} ${how}${why && `: ${why}`}`;
     },
   ),
@@ -145,7 +145,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
       ms: t.int({ about: 'the time until it begins, in milliseconds' }),
       force: t.bool({ about: 'whether the daemons are not stopped first' }),
     },
-    ({ action }) => (action === 'cancel' ? 'cancels the shutdown' : `asks for a ${action}`),
+    ({ action }) => (action === 'cancel' ? 'cancels the shutdown' : `requests a ${action}`),
     { importance: 'high' },
   ),
   'fault/fired': t.event(

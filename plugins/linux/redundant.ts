@@ -26,11 +26,11 @@ export function lastWorker(role: string, world: CheckWorld): Text | undefined {
   const inService = hosts.filter((host) => world.daemonsOn(host).includes(role));
   if (inService.length >= Math.min(2, planned.length)) return undefined;
   const out = planned.filter((host) => !inService.includes(host)).map(({ name }) => name);
-  return msg`[no-spare-worker] no ${role} is spare while those on ${out.join(', ')} are decommissioned`;
+  return msg`[no-spare-worker] no spare ${role} is available while those on ${out.join(', ')} are decommissioned`;
 }
 
 export function checkRedundant(world: CheckWorld, answerOf: AnswerOf): Verdict<Truth> {
-  if (world.systems.length === 0) return unknown(msg`[no-system] no host has a daemon`);
+  if (world.systems.length === 0) return unknown(msg`[no-system] no host runs a daemon`);
   const servers = new Set(
     world.cluster.hosts.filter((host) => world.daemonsOn(host).length > 0).map(({ name }) => name),
   );

@@ -39,7 +39,7 @@ export function isDaemonInReach(world: CheckWorld, from: string, daemon: Process
 }
 
 export function checkServing(world: CheckWorld, answerOf: AnswerOf): Verdict<Truth> {
-  if (world.systems.length === 0) return mayNotWrite(msg`[no-system] no host has a daemon`);
+  if (world.systems.length === 0) return mayNotWrite(msg`[no-system] no host runs a daemon`);
   const verdicts = world.systems.map((system) => checkSystem(system, world, answerOf));
   const saw = msg`[saw-cluster] the cluster is ${'serving'}`;
   // The first is enough, because later systems depend on earlier ones.
@@ -67,7 +67,7 @@ function checkSystem({ name, writes }: RunningSystem, world: CheckWorld, answerO
   const verdict = ofBestClient(world);
   if (verdict.holds !== true || ofBestClient(withoutDoubtful(world)).holds === true) return verdict;
   return mayNotWrite(
-    msg`[writes-need-faulty-part] writes to \`${name}\` need a disk or a link that has a fault`,
+    msg`[writes-need-faulty-part] writes to \`${name}\` depend on a disk or link that has a fault`,
   );
 }
 

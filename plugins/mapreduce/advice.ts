@@ -20,7 +20,7 @@ export const noShuffle: AdviceDefinition = {
       if (planned.get(FRAMEWORK) !== 'yarn') continue;
       if (commaSeparatedItems(planned.get(SERVICES)).includes(SHUFFLE)) continue;
       yield {
-        reason: `\`${SERVICES.name}\` lacks \`${SHUFFLE}\`: tasks of MapReduce cannot start`,
+        reason: `\`${SERVICES.name}\` does not include \`${SHUFFLE}\`, so MapReduce tasks cannot start`,
         fix: `Set it to \`${SHUFFLE}\` in \`yarn-site.xml\`.`,
         at: planned.at(planned.get(SERVICES) === undefined ? FRAMEWORK : SERVICES),
       };
@@ -40,8 +40,8 @@ export const mapredHome: AdviceDefinition = {
       if (planned.get(FRAMEWORK) !== 'yarn' || !path.includes(`$${HOME}`)) continue;
       if ([masterEnv, whitelist].some((key) => planned.get(key)?.includes(HOME))) continue;
       yield {
-        reason: `containers have no \`${HOME}\`, which the class path of jobs needs: they end with "Could not find or load main class org.apache.hadoop.mapreduce.v2.app.MRAppMaster"`,
-        fix: `Set \`${masterEnv.name}\`, \`mapreduce.map.env\` and \`mapreduce.reduce.env\` to \`${HOME}=FOLDER\`, with the folder of Hadoop on your hosts, or write that folder into \`${CLASS_PATH.name}\`.`,
+        reason: `\`${HOME}\` is not set in containers, but the job class path needs it, so they fail with "Could not find or load main class org.apache.hadoop.mapreduce.v2.app.MRAppMaster"`,
+        fix: `Set \`${masterEnv.name}\`, \`mapreduce.map.env\` and \`mapreduce.reduce.env\` to \`${HOME}=FOLDER\`, where FOLDER is the Hadoop directory on your hosts, or put that directory in \`${CLASS_PATH.name}\`.`,
         at: planned.at(planned.get(CLASS_PATH) === undefined ? FRAMEWORK : CLASS_PATH),
       };
     }
@@ -63,8 +63,8 @@ export const noWebAddress: AdviceDefinition = {
         .find((key) => keys.get(key) === undefined);
       if (lacking === undefined) continue;
       yield {
-        reason: `\`${lacking}\` is not set: the ApplicationMaster of each job ends with a NullPointerException in \`AmFilterInitializer\``,
-        fix: 'Set it for each ResourceManager, as `m1:8088`.',
+        reason: `\`${lacking}\` is not set, so every job's ApplicationMaster fails with a NullPointerException in \`AmFilterInitializer\``,
+        fix: 'Set it for each ResourceManager, for example to `m1:8088`.',
         at: planned.at(ids),
       };
     }

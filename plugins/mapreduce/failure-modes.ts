@@ -14,15 +14,15 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
       delayedBy(TASK_TIMEOUT.name)(facts) ||
       isLateAfterLosingActiveHost(facts) ||
       (jobsHang(facts) && facts.programs.includes('YarnChild')),
-    why: 'Nobody reports the end of a task whose host has started again, or was lost with the active ResourceManager. Its job waits ten minutes for a sign of life.',
-    fix: 'Give up on a silent task sooner.',
-    cost: 'A task that reports no progress for that long is killed and runs again.',
+    why: "If a task's host reboots, or is lost together with the active ResourceManager, the end of the task is never reported. Its job waits ten minutes for a heartbeat.",
+    fix: 'Shorten the task timeout.',
+    cost: 'A task that reports no progress for that long is killed and rerun.',
     change: lowerLimits(JOB_CLIENT_FILES, TASK_TIMEOUT),
   },
   'cleanup-on-lost-node': {
     matches: (facts) => delayedBy(NODE_WAIT.name)(facts) || jobsHang(facts),
     needs: faultIs('kill', 'stop', 'partition', 'power-off'),
-    why: 'Before a task of a lost node runs again, its ApplicationMaster asks that node 19 times to stop it. If the host is silent, that takes more than nine minutes.',
+    why: 'Before rerunning a task from a lost node, the ApplicationMaster tries 19 times to stop it on that node. If the host is unresponsive, this takes more than nine minutes.',
     fix: 'Give up on a NodeManager sooner.',
     cost: 'Tasks fail to start on a NodeManager that takes longer to restart.',
     change: lowerLimits(JOB_CLIENT_FILES, NODE_WAIT),

@@ -26,12 +26,12 @@ const FRAMEWORK = 'mapreduce.framework.name';
 const CLASS_PATH = 'mapreduce.application.classpath';
 const LOGINS = { 'mapreduce.jobhistory.keytab': 'mapreduce.jobhistory.principal' };
 
-const SAME_JARS = equivalent('Jobs find MapReduce where the simulated hosts have it.');
+const SAME_JARS = equivalent('Jobs use the MapReduce installation on the simulated hosts.');
 const UNKNOWN_JARS = weighedAsGuess(
-  'No key tells jobs where MapReduce is. That is taken to work, as in Hadoop 2; in Hadoop 3 they would fail.',
+  'No property tells jobs where MapReduce is installed. This is assumed to work, as in Hadoop 2; in Hadoop 3 they would fail.',
 );
 const EMPTY_HOME = weighedAsGuess(
-  '`HADOOP_MAPRED_HOME` is empty in `yarn.app.mapreduce.am.env`. That jobs still find MapReduce is a guess. With Compose, set `HADOOP_HOME` in `.env`.',
+  '`HADOOP_MAPRED_HOME` is empty in `yarn.app.mapreduce.am.env`. Jobs are assumed to find MapReduce anyway. With Compose, set `HADOOP_HOME` in `.env`.',
 );
 
 export const importing: ImportHints = {

@@ -120,7 +120,7 @@ export const mapredKeys = keysWith(USUAL_FACTS, 'mapred-site.xml', {
     floor: {
       value: 120_000,
       reason:
-        'A healthy task reports nothing while it waits for a silent DataNode, which takes over a minute by default.',
+        'A healthy task reports nothing while it waits for an unresponsive DataNode, which takes over a minute by default.',
       source: `${OWN_ESTIMATE}, from Apache's default of \`dfs.client.socket-timeout\``,
       pauses: ['YarnChild'],
     },

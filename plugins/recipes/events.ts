@@ -21,11 +21,11 @@ export const events = {
   ),
   heard: t.event(
     { message: t.int({ about: 'the number of the message' }), text: t.text({ about: 'its text' }) },
-    ({ message, text }) => `hears message ${message}: ${text}`,
+    ({ message, text }) => `receives message ${message}: ${text}`,
   ),
   'member-joined': t.event({ member, session }, ({ member }) => `joins as ${member}`, minor),
   'member-seen': t.event({ member, session }, ({ member }) => `sees ${member}`),
-  'member-missed': t.event({ member, session }, ({ member }) => `misses ${member}`),
+  'member-missed': t.event({ member, session }, ({ member }) => `no longer sees ${member}`),
   'progress-seen': t.event(
     { member, session, percent: t.int({ about: 'how much is done' }) },
     ({ member, percent }) => `sees ${member} at ${percent} %`,

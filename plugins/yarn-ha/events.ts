@@ -40,12 +40,12 @@ export const events = {
   }),
   'container-allocated': t.event(
     { container, node, memory, capacity: t.long({ about: 'memory of the node, in MB' }) },
-    (event) => `gave ${event.container} to ${event.node}`,
+    (event) => `assigned ${event.container} to ${event.node}`,
     { importance: 'low' },
   ),
   'container-recovered': t.event(
     { container, node, memory },
-    (event) => `hears that ${event.container} runs on ${event.node}`,
+    (event) => `learns that ${event.container} is running on ${event.node}`,
     { importance: 'low' },
   ),
   'container-completed': t.event(
@@ -75,10 +75,10 @@ export const events = {
     (event) => `knows ${event.applications.length} applications in epoch ${event.epoch}`,
     { importance: 'high' },
   ),
-  'lock-held': t.event({}, () => 'holds the lock of the election', { importance: 'low' }),
+  'lock-held': t.event({}, () => 'holds the election lock', { importance: 'low' }),
   'contact-lost': t.event(
     { limitMs: t.long({ about: 'how long it may stay active without ZooKeeper' }) },
-    () => 'has lost contact to ZooKeeper',
+    () => 'has lost its connection to ZooKeeper',
     { importance: 'high' },
   ),
   'write-begun': t.event({ epoch }, () => 'writes to the state store', { importance: 'low' }),

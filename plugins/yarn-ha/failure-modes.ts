@@ -12,14 +12,14 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
   'lock-kept': {
     matches: ({ leaderless }) => leaderless.includes('ResourceManager'),
     needs: faultIs('yarn-failover'),
-    why: 'A ResourceManager that is forced to standby keeps the lock of the election, so no other one takes over (YARN-11870).',
-    fix: 'To fail over by hand, stop the active ResourceManager and start it again.',
+    why: 'A ResourceManager that is forced to standby keeps the election lock, so no other one takes over (YARN-11870).',
+    fix: 'To fail over manually, restart the active ResourceManager.',
   },
   'silent-node': {
     matches: delayedBy(NODE_EXPIRY.name, MASTER_EXPIRY.name),
-    why: 'The work of a silent node runs again only when the node has expired.',
-    fix: 'Let a silent node expire sooner.',
-    cost: 'A node that is silent for that long loses its work.',
+    why: 'Work on an unresponsive node is rerun only after the node expires.',
+    fix: 'Shorten the node expiry interval.',
+    cost: 'A node that is unresponsive for that long loses its work.',
     change: lowerLimits(RESOURCEMANAGER_FILES, NODE_EXPIRY),
   },
   // No change is proposed: this limit also runs before an ApplicationMaster registers, so no floor is safe for all jobs.
@@ -27,15 +27,15 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
     matches: (facts) =>
       delayedBy(MASTER_EXPIRY.name)(facts) &&
       facts.faults.some(({ role }) => role === 'MRAppMaster'),
-    why: 'A job whose ApplicationMaster is silent runs again only when that has expired.',
-    fix: `Lower \`${MASTER_EXPIRY.name}\` no further than your slowest job takes to download its files and register, or that job fails.`,
+    why: 'A job with an unresponsive ApplicationMaster is rerun only after the ApplicationMaster expires.',
+    fix: `Lower \`${MASTER_EXPIRY.name}\`, but not below the time your slowest job needs to download its files and register, or that job will fail.`,
   },
   'slow-retries': {
     matches: ({ service, isOverLimit, untimedMs }) =>
       service === 'YARN' && isOverLimit && untimedMs >= 1_000,
-    why: 'While no ResourceManager is active, clients and nodes pause between their attempts.',
-    fix: 'Shorten that pause.',
-    cost: 'Clients and nodes ask more often while no ResourceManager is active.',
+    why: 'While no ResourceManager is active, clients and nodes wait between retries.',
+    fix: 'Shorten the retry interval.',
+    cost: 'Clients and nodes retry more often while no ResourceManager is active.',
     change: lowerLimits(
       RESOURCEMANAGER_FILES,
       yarnKeys['yarn.resourcemanager.connect.retry-interval.ms'],
@@ -43,14 +43,14 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
   },
   'long-session': {
     matches: delayedBy('hadoop.zk.timeout-ms'),
-    why: 'The standby takes over only when the ZooKeeper session of the old ResourceManager has expired.',
-    fix: 'Shorten the session.',
+    why: "The standby takes over only after the old ResourceManager's ZooKeeper session expires.",
+    fix: 'Shorten the session timeout.',
     cost: 'YARN fails over if the ResourceManager pauses for that long.',
     change: lowerLimits(RESOURCEMANAGER_FILES, yarnKeys['hadoop.zk.timeout-ms']),
   },
   'no-recovery': {
     matches: ({ service, harms }) => service === 'YARN' && harms.length > 0,
-    why: 'A ResourceManager without a store forgets all applications when it ends.',
+    why: 'A ResourceManager without a state store loses all applications when it stops.',
     fix: 'Store the applications in ZooKeeper.',
     cost: 'The ResourceManager needs ZooKeeper to accept new applications.',
     change: storeInZooKeeper,

@@ -147,20 +147,20 @@ function* missingRoles(cluster: ClusterPlan): Iterable<MissingRole> {
   const count = (role: string) => hostsOf(cluster, role).length;
   const neededBy = 'ResourceManager';
   if (count(neededBy) === 0) {
-    const why = msg`[needs-resourcemanager] YARN does not work without one`;
+    const why = msg`[needs-resourcemanager] YARN cannot run without one`;
     yield { role: 'ResourceManager', neededBy: 'NodeManager', why };
     return;
   }
   if (count(neededBy) > 1 && count('QuorumPeerMain') === 0) {
-    const why = msg`[needs-election] the active one is elected in ZooKeeper`;
+    const why = msg`[needs-election] ZooKeeper is needed to elect the active one`;
     yield { role: 'QuorumPeerMain', neededBy, why };
   }
   if (count('NodeManager') === 0) {
-    const why = msg`[needs-nodemanager] without one, no application starts`;
+    const why = msg`[needs-nodemanager] without one, no application can start`;
     yield { role: 'NodeManager', neededBy, why, isOptional: true };
   }
   if (count('NameNode') === 0) {
-    const why = msg`[needs-job-files] MapReduce jobs keep their files in HDFS`;
+    const why = msg`[needs-job-files] MapReduce jobs store their files in HDFS`;
     yield { role: 'NameNode', neededBy, why, isOptional: true };
   }
 }

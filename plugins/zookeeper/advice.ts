@@ -27,8 +27,8 @@ const dataDirElsewhere: AdviceDefinition = {
         if (line === 0) continue;
         const used = conf['zoo.cfg']?.keys.dataDir ?? '/tmp/zookeeper';
         yield {
-          reason: `\`dataDir\` in \`${path}\` is a variable of the shell; ZooKeeper keeps its data in \`${used}\`, as \`zoo.cfg\` says`,
-          fix: 'Write it into `zoo.cfg`.',
+          reason: `\`dataDir\` in \`${path}\` is only a shell variable; ZooKeeper stores its data in \`${used}\`, as set in \`zoo.cfg\``,
+          fix: 'Set it in `zoo.cfg`.',
           at: { host, file, line },
         };
       }
@@ -58,14 +58,14 @@ const serverRefuses: AdviceDefinition = {
       if (problem !== undefined) {
         yield {
           reason: `the server will not start: ${problem.split('\n')[0]}`,
-          fix: `For TLS, it is \`${NETTY_FACTORY}\`.`,
+          fix: `For TLS, use \`${NETTY_FACTORY}\`.`,
           at: { host: host.name, file: 'zoo.cfg', key: 'serverCnxnFactory' },
         };
       }
       if (read.ok) continue;
       const { message, cause, key, line } = read.error;
       const hasBlanks = /\s$/.test(conf.keys[key ?? ''] ?? '');
-      const fix = hasBlanks ? 'Remove the blanks at the end of the line.' : 'Correct the file.';
+      const fix = hasBlanks ? 'Remove the trailing whitespace.' : 'Correct the file.';
       yield {
         reason: `the server will not start: ${(cause ?? message).trimEnd()}`,
         fix,
@@ -89,8 +89,8 @@ const assumed: AdviceDefinition = {
         if (seen.has(key)) continue;
         seen.add(key);
         yield {
-          reason: `\`${key}\` needs \`${needs}\`, which no file has. Without it, a real server ${otherwise}. Here it comes from \`${OPTIONS_SCRIPT}\``,
-          fix: 'Add it to `zoo.cfg`, unless your real servers have it elsewhere.',
+          reason: `\`${key}\` requires \`${needs}\`, which is not set in any file. Without it, a real server ${otherwise}. The simulation sets it in \`${OPTIONS_SCRIPT}\``,
+          fix: 'Add it to `zoo.cfg`, unless your real servers set it elsewhere.',
           at: { host: host.name, file: 'zoo.cfg', key },
         };
       }
@@ -118,8 +118,8 @@ const unknownServer: AdviceDefinition = {
       for (const [key, name] of namedServers(plan)) {
         if (findNamed(cluster.hosts, name)) continue;
         yield {
-          reason: `\`${key}\` is on \`${name}\`, and the cluster has no such host: its vote is missing, and the other servers cannot open a channel to it`,
-          fix: 'Correct the name, or add it to the `aliases` of a host.',
+          reason: `\`${key}\` points to \`${name}\`, but the cluster has no such host, so its vote is missing and the other servers cannot connect to it`,
+          fix: "Correct the name, or add it to a host's `aliases`.",
           at: { host, file: 'zoo.cfg', key },
         };
       }
@@ -141,8 +141,8 @@ const addressTwice: AdviceDefinition = {
         const taken = addresses.find((address) => owners.has(address));
         if (taken !== undefined) {
           yield {
-            reason: `\`${key}\` and \`${owners.get(taken)}\` both have the address \`${taken}\`: only one of them can run, and the other still counts for the majority`,
-            fix: 'Give each server a host of its own, or ports of its own.',
+            reason: `\`${key}\` and \`${owners.get(taken)}\` both use the address \`${taken}\`, so only one of them can run, but the other still counts towards the quorum size`,
+            fix: 'Give each server its own host or its own ports.',
             at: { host, file: 'zoo.cfg', key },
           };
         }
@@ -161,8 +161,8 @@ const serversAlone: AdviceDefinition = {
     );
     if (alone.length < 2) return;
     yield {
-      reason: `\`zoo.cfg\` has no server lines: ${alone.length} servers run, each alone with its own data`,
-      fix: 'Add `server.1=m1:2888:3888` and so on, the same lines on every host.',
+      reason: `\`zoo.cfg\` has no server lines, so the ${alone.length} servers each run standalone with their own data`,
+      fix: 'Add `server.1=m1:2888:3888` and so on, using the same lines on every host.',
       at: { host: alone[0]!.name, file: 'zoo.cfg' },
     };
   },
@@ -180,8 +180,8 @@ const noClientPort: AdviceDefinition = {
     if (!host) return;
     yield {
       reason:
-        '`zoo.cfg` has no `clientPort`, and the line of the server has none either, so no client can connect',
-      fix: 'Add `clientPort=2181`, or `;2181` to each line. The image `zookeeper` needs the latter since 3.5.',
+        "`zoo.cfg` sets no client port, either in `clientPort` or in the server's line, so no client can connect",
+      fix: 'Add `clientPort=2181`, or append `;2181` to each server line. The `zookeeper` image has required the latter since 3.5.',
       at: { host: host.name, file: 'zoo.cfg', key: `server.${serverId(host)}` },
     };
   },

@@ -21,13 +21,13 @@ export interface AssumedOption {
 const FACTORY: AssumedOption = {
   key: 'secureClientPort',
   needs: `serverCnxnFactory=${NETTY_FACTORY}`,
-  otherwise: "ends at its start: SSL isn't supported in NIOServerCnxn",
+  otherwise: "exits at startup: SSL isn't supported in NIOServerCnxn",
   options: [`serverCnxnFactory=${NETTY_FACTORY}`],
 };
 const STORES: AssumedOption = {
   key: 'sslQuorum',
   needs: 'ssl.quorum.keyStore.location',
-  otherwise: 'finds no leader',
+  otherwise: 'cannot find a leader',
   options: [
     'ssl.quorum.keyStore.location=/etc/zookeeper/quorum.jks',
     'ssl.quorum.keyStore.password=changeit',

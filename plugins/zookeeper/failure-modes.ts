@@ -8,26 +8,26 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
   'epoch-ahead': {
     matches: (facts) =>
       isStuckIn(facts, 'looking', /Leaders epoch, \w+ is less than accepted epoch/),
-    why: 'A server has accepted the epoch of a leadership that never began. The others lead with a lower epoch, and it refuses to follow them.',
+    why: 'A server accepted the epoch of a leader that never took office. The others elect a leader with a lower epoch, which that server refuses to follow.',
     fix: 'Restart the leader, so that the next epoch is high enough.',
   },
   'epoch-behind-snapshot': {
     matches: (facts) =>
       isStuckIn(facts, 'gone', /The current epoch, \w+, is older than the last zxid/),
     needs: ({ kind }) => ['kill', 'stop', 'power-off', 'disk'].includes(kind),
-    why: 'A follower writes the snapshot of its leader before the new epoch. If it ends between the two, it refuses to start again.',
+    why: "A follower writes its leader's snapshot before it writes the new epoch. If it crashes in between, it refuses to start again.",
     fix: 'Copy `acceptedEpoch` to `currentEpoch`, or empty `version-2` on that server, and start it.',
   },
   'silent-leader': {
     matches: ({ isOverLimit, timeouts }) => isOverLimit && timeouts.includes('syncLimit'),
-    why: 'Followers wait `syncLimit` ticks for a silent leader before they elect another one.',
+    why: 'Followers wait `syncLimit` ticks for an unresponsive leader before electing a new one.',
     fix: 'Lower `syncLimit`.',
     cost: 'A leader that pauses for that long, or waits that long for its disk, is replaced.',
     change: (cluster) => lowerLimit(cluster, 'syncLimit'),
   },
   'slow-join': {
     matches: ({ isOverLimit, timeouts }) => isOverLimit && timeouts.includes('initLimit'),
-    why: 'After an election, servers wait `initLimit` ticks for a leader or follower that does not answer.',
+    why: 'After an election, servers wait `initLimit` ticks for a leader or follower that does not respond.',
     fix: 'Lower `initLimit`.',
     cost: 'A follower that needs longer to copy the data cannot join.',
     change: (cluster) => lowerLimit(cluster, 'initLimit'),

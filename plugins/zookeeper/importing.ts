@@ -273,7 +273,7 @@ function imageAssumption(container: Container): Assumption | undefined {
   const isKnown =
     OFFICIAL_NAME.test(image) || variables.has(OFFICIAL.servers) || variables.has('ZOO_MY_ID');
   if (isKnown || imageOf(container) !== OFFICIAL) return undefined;
-  const why = `The \`zoo.cfg\` of the image \`${image}\` is not in the source. It is taken to be that of the image \`zookeeper\`.`;
+  const why = `The \`zoo.cfg\` of the image \`${image}\` is not in the source. It is assumed to be that of the image \`zookeeper\`.`;
   return { why, affects: ALL_ITS_SERVICES, supply: RUNNING_SERVER };
 }
 
@@ -384,10 +384,15 @@ export function missingConf(
   const text = dynamic && texts.get(dynamic.split('/').at(-1)!);
   if (text) {
     const merged = `${host.conf[FILE]!.text.replace(/^dynamicConfigFile.*/m, '')}\n${text}`;
-    return [{ ...stated('The servers are those of the dynamic file.'), conf: { [FILE]: merged } }];
+    return [
+      {
+        ...stated('The server list comes from the dynamic configuration file.'),
+        conf: { [FILE]: merged },
+      },
+    ];
   }
   if (dynamic) {
-    const why = `The servers of ZooKeeper are in \`${dynamic}\`, which the source does not have.`;
+    const why = `The ZooKeeper servers are in \`${dynamic}\`, which the source does not have.`;
     return [{ why, affects: ALL_ITS_SERVICES, supply: 'that file, or `zk://HOST:2181`', conf: {} }];
   }
   const moved = onOwnHosts(host, source);
@@ -408,7 +413,7 @@ function onOwnHosts(host: HostPlan, { listed }: ImportSource): MissingConf[] {
   const isShared = names.some((name) => isSharedMachine(name, names));
   if (!isPublished && !isShared) return [];
   if (!isPublished && Object.keys(conf).some((name) => name.endsWith('.xml'))) {
-    const why = 'Several servers of ZooKeeper are on one host. One server stands in for them.';
+    const why = 'Several ZooKeeper servers are on one host. One server is used instead.';
     const isAlone = names.every((name) => name === names[0]);
     const alone = { [FILE]: conf[FILE]!.text.replace(/^\s*server\..*/gm, '') };
     const affects = { verdicts: isAlone ? 'losses' : 'services', roles: [ROLE] } as const;
@@ -437,7 +442,7 @@ function ownAddress(host: HostPlan, named: readonly NamedHost[]): MissingConf[] 
   const [key, value] = lines[0]!;
   const rest = named.filter(({ name }) => !others.includes(short(name)));
   const name = rest[0]?.name ?? `zookeeper${key.slice('server.'.length)}`;
-  const why = `\`${key}\` is \`0.0.0.0\`, the host of this \`zoo.cfg\`. That is taken to be \`${name}\`.`;
+  const why = `\`${key}\` is \`0.0.0.0\`, the host of this \`zoo.cfg\`. That is assumed to be \`${name}\`.`;
   return [{ ...stated(why), conf: { [FILE]: { [key]: value.replace('0.0.0.0', name) } } }];
 }
 

@@ -69,25 +69,25 @@ const RULES: Readonly<Record<NonNullable<ZooKey['onChange']>, ChangeRule>> = {
     )[0],
   // For the numbers of connections, 0 means no limit.
   limit: unknownIf(({ was, is }) => (is || Infinity) < (was || Infinity), {
-    why: 'your clients and their data may not fit the lower limit, and are then refused',
+    why: 'your clients or their data may exceed the lower limit, and would then be rejected',
     check: 'compare it with the peaks that `mntr` and `cons` show',
   }),
   durability: unknownIf(becomes('no'), ON_LOSS_OF_HOST),
   trust: unknownIf(becomes('true'), ON_LOSS_OF_HOST),
   tls: alwaysUnknown({
-    why: 'the simulation makes up the key stores and certificates, so a real handshake may fail',
+    why: 'the simulation generates its own key stores and certificates, so a real handshake may fail',
     check: TRY_CLIENTS,
   }),
   clients: alwaysUnknown({
-    why: 'the logins, ACLs and requests of your clients are not known, so some may be refused or let in',
+    why: "your clients' logins, ACLs and requests are unknown, so some may be wrongly rejected or admitted",
     check: TRY_CLIENTS,
   }),
   words: unknownIf((change) => !change.after?.includes('*') && losesItem()(change), {
-    why: 'probes and monitoring may use a word that is no longer answered',
+    why: 'probes and monitoring may use a four-letter word that is no longer allowed',
     check: "search the servers' clients and probes for it",
   }),
   unread: alwaysUnknown({
-    why: 'the simulated server does not use it, and the real one may be slower or fill its disk',
+    why: 'the simulated server does not use it, but the real one may be slower or fill its disk',
     check: TRY_UNDER_LOAD,
   }),
   logs: harmlessIf(() => true, 'it changes only what is logged'),

@@ -207,17 +207,17 @@ function unpublished(keys: readonly string[], hasMembers: boolean): Assumption[]
     found.push({
       why,
       affects: { verdicts: 'services', roles: [ROLE] },
-      supply: 'the `zoo.cfg` of a server: alone, or beside the saved pages of the other daemons',
+      supply: 'the `zoo.cfg` of a server: alone, or next to the saved pages of the other daemons',
     });
   }
   if (keys.includes('syncLimit')) {
     const why =
-      'A server of ZooKeeper does not publish `syncLimit` and `initLimit`. They are taken to be those of another server, or 5 and 10.';
+      'A ZooKeeper server does not publish `syncLimit` and `initLimit`. They are assumed to be those of another server, or 5 and 10.';
     found.push({ why, affects: { verdicts: 'silences', roles: [ROLE] }, supply: ALLOW_CONF });
   }
   if (keys.includes('tickTime')) {
     const why =
-      'ZooKeeper does not publish `tickTime`, which limits all sessions. It is taken to be 2000.';
+      'ZooKeeper does not publish `tickTime`, which limits all sessions. It is assumed to be 2000.';
     found.push({ why, affects: { verdicts: 'defaults' }, supply: ALLOW_CONF });
   }
   return found;

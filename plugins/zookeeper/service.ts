@@ -30,7 +30,7 @@ export const service: ServiceDefinition = {
   voteOf,
   knownBugs: {
     'ZOOKEEPER-2332': {
-      what: 'a log file can end inside its header, and that server then does not start until the file is deleted',
+      what: 'a log file can be truncated inside its header, and that server then fails to start until the file is deleted',
       isMetBy: ({ kind }, { roles }) =>
         roles.includes(ROLE) && ['disk', 'power-off'].includes(kind),
     },

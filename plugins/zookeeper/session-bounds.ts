@@ -23,14 +23,14 @@ export function capOfSession(askedMs: number, cluster: ClusterPlan): Cap | undef
     return {
       grantedMs: mostMs,
       reason: 'ZooKeeper grants at most `maxSessionTimeout`, by default 20 times `tickTime`',
-      fix: `Ask for ${mostMs} ms or less, or raise \`maxSessionTimeout\` in \`zoo.cfg\`. That also delays the failover of every other client that asks for more.`,
+      fix: `Request ${mostMs} ms or less, or raise \`maxSessionTimeout\` in \`zoo.cfg\`. That also delays the failover of every other client that requests more.`,
     };
   }
   if (askedMs < leastMs) {
     return {
       grantedMs: leastMs,
       reason: 'ZooKeeper grants at least `minSessionTimeout`, by default 2 times `tickTime`',
-      fix: `Ask for ${leastMs} ms or more. A shorter session may not outlast a garbage collection.`,
+      fix: `Request ${leastMs} ms or more. A shorter session may expire during a garbage collection pause.`,
     };
   }
   return undefined;

@@ -13,7 +13,7 @@ export function isSharedMachine(name: string, names: readonly string[]): boolean
 export function sharedMachines(names: readonly string[], hosts: readonly string[]): Assumption[] {
   const shared = names.filter((name) => isSharedMachine(name, names)).map(machineOf);
   return [...new Set(shared)].map((machine) => ({
-    why: `Several servers of ZooKeeper are on \`${machine}\`. Here each has a host, and these hosts also fail together.`,
+    why: `Several ZooKeeper servers are on \`${machine}\`. Each is simulated on its own host, and these hosts also fail together.`,
     affects: {
       verdicts: 'machine',
       hosts: [machine, ...hosts.filter((_, at) => machineOf(names[at]!) === machine)],

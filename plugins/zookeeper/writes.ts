@@ -23,5 +23,5 @@ function obstacle(hosts: readonly string[], client: string, world: CheckWorld): 
   if (!synced.processes(ROLE).some((server) => synced.leads(server)))
     return msg`[zookeeper-no-quorum] ZooKeeper on ${hosts.join(', ')} has no leader with a quorum`;
   if (daemonsInReach(world, client, ROLE).some(serves)) return undefined;
-  return msg`[zookeeper-out-of-reach] ${client} reaches no ZooKeeper server that has a leader`;
+  return msg`[zookeeper-out-of-reach] ${client} cannot reach any ZooKeeper server that has a leader`;
 }

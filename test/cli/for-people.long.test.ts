@@ -34,7 +34,7 @@ test('a check without `within` is traced to the fault, and told when it would ha
     );
   expect((await limited(Math.ceil(failure.later.heldAfterMs))).code).toBe(0);
   expect((await limited(Math.floor(failure.later.heldAfterMs) - 1)).stdout).toContain(
-    'it would have held after 10.',
+    'it would have passed after 10.',
   );
 });
 
@@ -46,7 +46,7 @@ test('a command that passes only when it is typed again gets a warning with the 
     '--executor',
     'inline',
   );
-  expect(stdout).toContain('when typed 3 times; add `within` only if the command changes nothing');
+  expect(stdout).toContain('on attempt 3; add `within` only if the command has no side effects');
 });
 
 test('failures name their way out, and the run ends with a list of them', async () => {
@@ -65,9 +65,9 @@ test('failures name their way out, and the run ends with a list of them', async 
     write('stays', ['{ expect: { cluster: led }, for: 1s }']),
   );
   expect(stdout).toMatch(/^ {3}m1, m2, m3: QuorumPeerMain {3}c1: no daemon\n/);
-  expect(stdout).not.toContain('would not have held');
-  expect(stdout).toContain('QuorumPeerMain on m1 is down, and does not start by itself');
-  expect(stdout).toContain('A kill or a stop is over at once');
+  expect(stdout).not.toContain('would not have passed');
+  expect(stdout).toContain('QuorumPeerMain on m1 is down and does not restart automatically');
+  expect(stdout).toContain('A kill or stop is instantaneous');
   expect(stdout).toContain('test -e /no exited with status 1');
   expect(stdout).not.toContain('   before ');
   expect(stdout).toContain(

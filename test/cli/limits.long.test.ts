@@ -19,7 +19,7 @@ describe('--timeout', () => {
       expect(scenarios[0]).toMatchObject({ passed: false, interrupted: false });
       expect(scenarios[0].failure).toMatchObject({
         kind: 'executor/timed-out',
-        message: 'the run took longer than 5.0 s of real time',
+        message: 'the run took longer than 5.0 s of wall-clock time',
         at: { file, line: 6 },
         exit: 3,
       });
@@ -38,7 +38,7 @@ describe('--max-time', () => {
     expect(code).toBe(3);
     expect(failure).toMatchObject({
       kind: 'kernel/too-long',
-      message: 'the run reached the limit of 1 s of virtual time',
+      message: 'the run reached the virtual time limit of 1 s',
       replay: `npx quorate run ${file}:9 --seed 1 --max-time 1s`,
     });
     expect(virtualTimeMs).toBe(1_000);

@@ -24,21 +24,21 @@ const PROGRAMS: Record<string, { kind: string; message: RegExp }> = {
   },
   floods: {
     kind: 'kernel/livelock',
-    message: /^flood .*on m2 stops virtual time: \d+ events at 0\.\d+ s$/,
+    message: /^flood .*on m2 prevents virtual time from advancing: \d+ events at 0\.\d+ s$/,
   },
   // The memory can also run out between two events of m2.
   leaks: {
     kind: 'executor/thread-died',
-    message: /^the thread of (m2.*|the run) ended: .*memory limit/,
+    message: /^the thread for (m2.*|the run) died: .*memory limit/,
   },
   babbles: {
     kind: 'kernel/too-long',
-    message: /^the run reached the limit of 5 s of virtual time$/,
+    message: /^the run reached the virtual time limit of 5 s$/,
   },
   throws: { kind: 'machine/program-threw', message: /^stumble .*on m2 threw TypeError: / },
   foreign: {
     kind: 'kernel/foreign-wake',
-    message: /^wander .*on m2 waited for something other than a call of `sys`/,
+    message: /^wander .*on m2 waited for something other than a `sys`/,
   },
   chances: { kind: 'machine/trapped', message: /^gamble .*on m2 used Math\.random\(\)/ },
 };

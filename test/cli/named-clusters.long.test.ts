@@ -20,7 +20,7 @@ async function outputOn(cluster: string): Promise<string> {
 test('a run on a tuned cluster shows the line that gives the defaults', async () => {
   const tuned = await outputOn('{ extends: quorate/hdfs-ha }');
   expect(tuned).toContain('10000');
-  const [, name = ''] = /is tuned; `cluster: (\S+)`/.exec(tuned) ?? [];
+  const [, name = ''] = /for the defaults, use `cluster: (\S+)`/.exec(tuned) ?? [];
   const plain = await outputOn(name);
   expect(plain).toContain('60000');
   expect(plain).not.toContain('tuned');

@@ -80,7 +80,7 @@ describe('reports of several shards', () => {
       const flags = ['--seeds', seeds, '--shard', shard, '--reporter', `json=${other}`];
       await quorate(['run', LIMITED, SOMETIMES, ...flags, '-j', '1']);
       const { code, stderr } = await quorate(['merge-reports', join(reports, '1.json'), other]);
-      expect([code, stderr]).toEqual([2, expect.stringContaining('reports of different sweeps')]);
+      expect([code, stderr]).toEqual([2, expect.stringContaining('reports from different sweeps')]);
     };
     await refuses('1,2,3,5', '2/3');
     await refuses('1..4', '2/4');
@@ -101,7 +101,7 @@ describe('reports of several shards', () => {
     rmSync(join(reports, '2.json'));
     const merged = await quorate(['merge-reports', reports]);
     expect(merged.code).toBe(2);
-    expect(merged.stdout).toContain('the reports of shards `2/3` are missing');
+    expect(merged.stdout).toContain('the reports for shards `2/3` are missing');
   });
 
   test('must come from `--reporter json`, and all invalid files are reported', async () => {

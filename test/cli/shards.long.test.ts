@@ -73,7 +73,7 @@ timeline: [{ host: m1, run: "false" }]
       );
     const [json, blob] = [await run('merge-reports json'), await run('merge-reports blob')];
     expect(json.stdout).toMatch(
-      /fails with \d of 10 seeds.*passes with 10 seeds.*violates a limit/s,
+      /fails with \d of 10 seeds.*passes with 10 seeds.*exceeds a limit/s,
     );
     expect([blob.code, steady(blob.stdout)]).toEqual([1, steady(json.stdout)]);
     expect(read('blob/1.json').length / 20).toBeLessThan(1_000);

@@ -57,8 +57,8 @@ describe('a sweep over seeds', () => {
     const unseen = scenarios.filter((_: unknown, at: number) => !seen[at]);
     const seeds = unseen.slice(0, 2).map(({ seed }: { seed: number }) => seed);
     const { stdout } = await quorate(['run', SOMETIMES, '--seeds', seeds.join(',')]);
-    expect(stdout).toContain('this held with none of 2 seeds: file: /tmp/drawn');
-    expect(stdout).toContain('never meets a `sometimes` check with 2 seeds');
+    expect(stdout).toContain('this check never passed in 2 seeds: file: /tmp/drawn');
+    expect(stdout).toContain('never satisfies a `sometimes` check in 2 seeds');
   });
 });
 

@@ -176,7 +176,7 @@ test('says so if a log has no trouble, or is missing', async () => {
   const clean = await quorate(['troubles', '-'], {}, '.', 'all is well\n');
   expect([clean.code, clean.stdout]).toEqual([
     1,
-    expect.stringContaining('No known message is in 1 line.'),
+    expect.stringContaining('No known error message was found in 1 line.'),
   ]);
   const missing = await quorate(['troubles', 'absent.log'], {}, folder);
   expect([missing.code, missing.stdout + missing.stderr]).toEqual([

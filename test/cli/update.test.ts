@@ -65,7 +65,7 @@ describe('-u', () => {
     const lab = `${HEAD}  - transcript: "root@m1:~# hostname"\n`;
     const { code, stdout, text } = await update(lab);
     expect({ code, text }).toEqual({ code: 1, text: lab });
-    expect(stdout).toContain('below `|`, `quorate run -u` writes what the screen shows');
+    expect(stdout).toContain('In a `|` block, `quorate run -u` replaces it with the actual output');
   });
 
   test('does not change a file with problems', async () => {

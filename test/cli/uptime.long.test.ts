@@ -38,7 +38,7 @@ test('a failover that passes only while DNS caches are fresh fails with an uptim
   const run = project({ 's.yaml': { cluster: 'quorate/hdfs-ha-defaults', timeline } });
   const fresh = await run('run s.yaml --seeds 1');
   expect(fresh.code).toBe(0);
-  expect(fresh.stdout).toContain('it resolved m3 only from the DNS cache');
+  expect(fresh.stdout).toContain("it resolved m3 only from its JVM's DNS cache");
   expect((await run('run s.yaml --seeds 1 --uptime 1m')).code).toBe(1);
 });
 

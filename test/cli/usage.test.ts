@@ -94,7 +94,7 @@ describe('a usage error exits with 2 and suggests a fix', () => {
 
 describe('--pass-with-no-tests', () => {
   test.each([
-    [['-t', 'nobody'], 'no scenario has the name `nobody`'],
+    [['-t', 'nobody'], 'no scenario is named `nobody`'],
     [['--tag', 'nothing'], 'no scenario has the tag `nothing`'],
   ])('%j is a note instead of an error', async (flags, note) => {
     const { code, stdout } = await quorate(['run', PASSES, ...flags, '--pass-with-no-tests']);

@@ -45,7 +45,7 @@ test('files in HDFS and rows in HBase', async () => {
 });
 
 test.each([
-  [{ row: 'b', table: 'none', exists: false }, 'no RegionServer has a region of none open'],
+  [{ row: 'b', table: 'none', exists: false }, 'no RegionServer has an open region of none'],
   [{ hdfs: '/b', exists: false }, 'no NameNode is active'],
 ])('%j neither holds nor fails while nobody serves it', async (check, seen) => {
   const played = await play({

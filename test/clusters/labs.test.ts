@@ -20,7 +20,7 @@ it('a fault that waits for a trigger fails the scenario if the trigger never com
   const { failure } = (await play(scenarios[0]!, 1)).result;
   expect(failure).toMatchObject({ kind: 'fault', exit: 1 });
   expect(failure?.message).toBe(
-    'the fault `kill` had no effect: what it waited for (before the call `fsync`, number 500) never came',
+    'the fault `kill` had no effect: its trigger (before the call `fsync`, number 500) never occurred',
   );
   expect(failure?.at.line).toBe(4);
 });

@@ -170,11 +170,11 @@ test('a replay of a lab includes its steps up to a time, and serves web pages', 
   expect(page.timeMs).toBeCloseTo(startMs + 500, 2);
   expect((await before.browse("m3:8080/commands/ruok?'; $(halt) ${{ x }}")).body).toContain('ruok');
   await expect(before.browse('m3:1')).rejects.toThrow(/Failed to connect to m3 port 1/);
-  await expect(before.browse('file:///etc/passwd')).rejects.toThrow(/an address looks like/);
+  await expect(before.browse('file:///etc/passwd')).rejects.toThrow(/use an address such as/);
   await before.close();
 
   const after = await engine.replay(lab);
-  await expect(after.browse(sites[2]!.url)).rejects.toThrow('m3 has no power');
+  await expect(after.browse(sites[2]!.url)).rejects.toThrow('m3 is powered off');
   await after.close();
 });
 

@@ -22,16 +22,16 @@ export async function browse(
   for (let redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
     const host = hosts.find((plan) => [plan.name, plan.address].includes(url.hostname));
     if (host && dark.includes(host.name))
-      throw new TranslatableError(msg`[no-power] ${host.name} has no power`);
+      throw new TranslatableError(msg`[no-power] ${host.name} is powered off`);
     // Request from the daemon's own host, so that its page also opens during a partition.
     const from = host ?? hosts.find(({ name }) => !dark.includes(name));
-    if (!from) throw new TranslatableError(msg`[no-host-power] no host has power`);
+    if (!from) throw new TranslatableError(msg`[no-host-power] all hosts are powered off`);
     const quoted = url.href.replace(/['$]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
     const command = await type(from.name, `curl -sSi -m ${TIMEOUT_SECONDS} '${quoted}'`);
     const parts = command?.output.filter(({ stream }) => stream !== 'typed') ?? [];
     const text = parts.map((part) => part.text).join('');
     if (command?.exit !== 0)
-      throw new TranslatableError(text.trim() || msg`[engine-no-answer] there was no answer`);
+      throw new TranslatableError(text.trim() || msg`[engine-no-answer] there was no response`);
     const [, head = '', body = ''] = /^(.*?)\r?\n\r?\n(.*)$/s.exec(text) ?? [];
     const header = (name: string) => new RegExp(`^${name}: *(.*?)\r?$`, 'im').exec(head)?.[1];
     const status = Number(head.split(' ')[1]);
@@ -51,5 +51,5 @@ function urlOf(text: string, base?: URL): URL {
   } catch {
     // Report a malformed address with the same error as an unsupported protocol.
   }
-  throw new TranslatableError(msg`[address-looks-like] an address looks like http://m1:9870/`);
+  throw new TranslatableError(msg`[address-looks-like] use an address such as http://m1:9870/`);
 }

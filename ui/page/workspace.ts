@@ -122,7 +122,7 @@ export class Workspace {
     if (reported.passed === result.passed && reported.virtualTimeMs === result.virtualTimeMs)
       return;
     throw new TranslatableError(
-      msg`[needs-removed-values] This run cannot be replayed here, since it needs values that were removed from the files.`,
+      msg`[needs-removed-values] This run cannot be replayed here, because it needs values that were removed from the files.`,
     );
   }
 

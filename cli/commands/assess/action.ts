@@ -127,7 +127,7 @@ export async function assessCommand(
   const notes = oldReport ? checkComparable(flags.against!, oldReport, options) : [];
   if (oldReport)
     notes.push(
-      'A report keeps only a part of its files. Pass the old files to have all differences judged, and the rollout run.',
+      'A report stores only part of its source files. Pass the old files to evaluate all differences and simulate the rollout.',
     );
   const report = openDocument(output);
   const writePatch = flags.patch === undefined ? undefined : openOutput(flags.patch);
@@ -176,7 +176,7 @@ export async function assessCommand(
   const { old, assessed, judged } = await runBoth().finally(() => {
     if (store?.hits)
       bar.print(
-        ` ${store.hits} of ${pluralize(store.hits + pool.finishedRuns, 'run')} had a stored result`,
+        ` ${store.hits} of ${pluralize(store.hits + pool.finishedRuns, 'run')} used a cached result`,
       );
     store?.trim();
     bar.close();

@@ -49,7 +49,7 @@ const ROLLOUT = { name: 'rollout', isGeneral: true };
 const UNTRIED_ROLLOUT: Objection = {
   ...ROLLOUT,
   weight: 'risk',
-  why: '`rehearse` cannot plan this rollout, so old and new daemons were not run together',
+  why: '`rehearse` cannot plan this rollout, so the old and new daemons were not tested together',
 };
 
 export async function findObjectionsToFiles(
@@ -155,7 +155,7 @@ async function objectionsToRollout(
           {
             ...ROLLOUT,
             weight: 'note',
-            why: `the rollout fails in \`rehearse\`, but so does a mere restart of the old cluster: ${first.reason}`,
+            why: `the rollout fails in \`rehearse\`, but so does a plain restart of the old cluster: ${first.reason}`,
           },
         ];
   } catch (error) {

@@ -36,7 +36,7 @@ export function readOldReport(path: string): OldReport | undefined {
     throw refusal('it is not valid JSON');
   }
   const { schema = ASSESSMENT_SCHEMA } = stored;
-  if (schema !== ASSESSMENT_SCHEMA) throw refusal('it is no report of `assess`');
+  if (schema !== ASSESSMENT_SCHEMA) throw refusal('it is not an `assess` report');
   const damage = describeDamage('assessment', stored);
   if (damage) throw refusal(`it is damaged: ${damage}`);
   const report: OldReport = JSON.parse(text, (_, value) => value ?? undefined);
@@ -73,13 +73,13 @@ export function checkComparable(
     old.only && old.only.text !== now.only?.text && `--only ${old.only.text}`,
   ]);
   if (others.length > 0) {
-    const why = `it was made with \`${others.join('` and `')}\``;
+    const why = `it was generated with \`${others.join('` and `')}\``;
     throw new QuorateError('assess/bad-old-report', { path, why });
   }
   return compact([
     !old.uptime &&
-      'The old report did not vary the uptime, so these runs do not either. Write a new one without `--against`.',
+      'The old report did not vary the uptime, so these runs do not either. Generate a new one without `--against`.',
     old.quorate !== packageVersion() &&
-      `Quorate ${old.quorate} wrote the old report, so a row can differ without a change of yours.`,
+      `The old report was written by Quorate ${old.quorate}, so a row may differ even if you changed nothing.`,
   ]);
 }

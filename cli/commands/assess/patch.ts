@@ -13,12 +13,12 @@ export async function buildPatchFile(
   const { files, rejected, mayQuote } = await checkedPatch(target, edits);
   const { folder, bytes, lacksContext } = formatDiff(files, process.cwd(), mayQuote);
   const notes = rejected.map(
-    ({ edit, why }) => `The patch lacks \`${edit.key}\` = \`${edit.value}\`: ${why}`,
+    ({ edit, why }) => `The patch does not include \`${edit.key}\` = \`${edit.value}\`: ${why}`,
   );
   if (folder !== followLinks(process.cwd())) notes.push(`Apply the patch in ${folder}`);
   if (lacksContext)
     notes.push(
-      'The patch leaves out neighbouring lines that may be secret. Apply it with `patch -p1` or `git apply --unidiff-zero`.',
+      'The patch omits context lines that may contain secrets. Apply it with `patch -p1` or `git apply --unidiff-zero`.',
     );
   if (files.length > 0)
     notes.push(

@@ -33,7 +33,9 @@ export function showProgress(
     async onTable(table) {
       bar.write(await renderSections(earlySections(table, cluster), display));
       bar.print('');
-      bar.print(' Next come the changes that may help. Ctrl-C stops, and reports what is known.');
+      bar.print(
+        ' Searching for changes that may help. Press Ctrl-C to stop and report the results so far.',
+      );
     },
   };
 }

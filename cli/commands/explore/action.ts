@@ -59,7 +59,10 @@ export async function exploreCommand(
   for (const cluster of loaded.registries.keys()) rejectCommands(cluster, '`quorate explore`');
   const folder = displayPath(process.cwd(), flags.out ?? 'findings');
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
-    throw new QuorateError('command-line/unwritable', { path: folder, why: 'it is not a folder' });
+    throw new QuorateError('command-line/unwritable', {
+      path: folder,
+      why: 'it is not a directory',
+    });
   const report = openDocument(ignoreConfiguredReporters(command, flags));
   const {
     seed = 1,

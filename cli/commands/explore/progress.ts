@@ -13,7 +13,7 @@ const REDRAWN_EVERY_MS = 1_000;
 export class Progress {
   private readonly begun = performance.now();
   private readonly timer: NodeJS.Timeout;
-  private state = 'running the cluster without a fault';
+  private state = 'running the cluster without faults';
   private shrinking = '';
 
   /** `runs` is the total number of storms, if known. */
@@ -26,8 +26,8 @@ export class Progress {
   onStorm({ storms, failed, coverage }: Parameters<ExploreListener['onStorm']>[0]): void {
     const done =
       this.runs === undefined ? pluralize(storms, 'storm') : `${storms} of ${this.runs} storms`;
-    const pairs = pluralize(Object.keys(coverage.pairs).length, 'pair');
-    this.state = `${done}, ${failed} failed, ${pairs} of fault and state`;
+    const pairs = pluralize(Object.keys(coverage.pairs).length, 'fault/state pair');
+    this.state = `${done}, ${failed} failed, ${pairs} covered`;
     this.shrinking = '';
     if (process.stderr.isTTY) this.show();
   }
@@ -49,9 +49,9 @@ export class Progress {
   }
 
   onFailure(number: number, title: string): void {
-    this.shrinking = `; storm ${number} has failed, and is being shrunk`;
+    this.shrinking = `; storm ${number} failed and is being shrunk`;
     this.wipe();
-    process.stderr.write(` storm ${number} fails, and is shrunk: ${sanitizeLine(title)}\n`);
+    process.stderr.write(` storm ${number} failed; shrinking it: ${sanitizeLine(title)}\n`);
   }
 
   end(): void {

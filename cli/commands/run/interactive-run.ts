@@ -71,7 +71,7 @@ export function openInteractiveRun(
     save: (path, overwrite, typed) => {
       if (dirname(resolve(path)) !== dirname(resolve(scenario.file))) {
         const sibling = scenario.file.replace(/(\.ya?ml)?$/, '-2.yaml');
-        const why = `the file has relative paths, so save it in the same folder, as \`${sibling}\``;
+        const why = `the file has relative paths, so save it in the same directory, as \`${sibling}\``;
         throw new QuorateError('shell/usage', { word: 'save', why, usage: ':save lab.yaml' });
       }
       writeScenario(path, overwrite, steps.textWith(typed));

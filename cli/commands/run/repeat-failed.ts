@@ -28,7 +28,7 @@ export async function repeatFailed(typed: LoadedRuns, load: Load): Promise<Loade
   // Reports that name one set of options, such as the page, take that of the latest failure.
   const latest = groups.findLast((group) => group.runs.length > 0);
   if (!latest) {
-    const note = 'none of these scenarios failed last time, so all of them run';
+    const note = 'none of these scenarios failed last time, so running all of them';
     return { ...typed, selection: { ...typed.selection, notes: [...typed.selection.notes, note] } };
   }
   const { selection } = latest;
@@ -36,7 +36,7 @@ export async function repeatFailed(typed: LoadedRuns, load: Load): Promise<Loade
     unique(some.map(({ scenario, cut }) => [scenario.file, scenario.name, cut?.line].join('\n')))
       .length;
   const all = pluralize(countOf([...selection.runs, ...runs]), 'scenario');
-  const note = `${countOf(runs)} of ${all} failed last time; only those run`;
+  const note = `${countOf(runs)} of ${all} failed last time; running only those`;
   const repeated = groups.flatMap(({ failed, runs }) =>
     failed.filter((one) => runs.some((run) => store.matches(one, run))),
   );

@@ -25,7 +25,7 @@ export async function replayCommand(
   const startedAt = performance.now();
   if (words.length > 0) {
     const why = 'the recording determines what runs';
-    const parameters = { first: '`--replay`', second: 'a path', why, cure: 'Leave out the path.' };
+    const parameters = { first: '`--replay`', second: 'a path', why, cure: 'Omit the path.' };
     throw new QuorateError('command-line/together', parameters);
   }
   const { scenario, seed, stepCount, isOwnBuild, traceHash, ...peers } = readRecording(file);
@@ -68,18 +68,18 @@ export async function replayCommand(
 function verdict(hash: string, recorded: string | undefined, isOwnBuild: boolean): string {
   if (recorded === undefined)
     return `replayed: the recording is incomplete and has no hash; ${hash}`;
-  if (hash === recorded) return `replayed: the same trace as recorded, ${hash}`;
+  if (hash === recorded) return `replayed: the trace matches the recording, ${hash}`;
   const why = isOwnBuild
     ? ''
-    : '; another build of Quorate made the recording, so times and answers can differ';
-  return `replayed: another trace than recorded, ${hash} and not ${recorded}${why}`;
+    : '; the recording was made by a different build of Quorate, so timings and responses may differ';
+  return `replayed: the trace differs from the recording, ${hash} instead of ${recorded}${why}`;
 }
 
 /** A step from outside never fails a run, and one that has not ended is missing from the report. */
 function describeSteps(steps: readonly StepResult[], recordedCount: number): string {
   const ended = steps.filter(({ byHand, depth }) => byHand && depth === 0);
   const failed = ended.filter(({ passed }) => !passed);
-  const counts = `${ended.length} of ${recordedCount} recorded steps ran to their end, and ${failed.length} failed.`;
+  const counts = `${ended.length} of ${recordedCount} recorded steps completed, and ${failed.length} failed.`;
   const isClean = ended.length === recordedCount && failed.length === 0;
-  return isClean ? counts : `${counts} The recording does not say how they ended when it was made.`;
+  return isClean ? counts : `${counts} The recording does not include their original results.`;
 }

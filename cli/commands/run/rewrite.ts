@@ -20,7 +20,7 @@ export function updateTranscripts(
   for (const rewrites of groupBy(all, ({ file }) => file)) {
     const { file } = rewrites[0]!;
     const hasProblems = problems.some(({ at }) => at.file === file);
-    const lines = hasProblems ? 'there are problems in it' : rewriteFile(file, rewrites, sources);
+    const lines = hasProblems ? 'it contains errors' : rewriteFile(file, rewrites, sources);
     const noun = lines.length === 1 ? 'line' : 'lines';
     if (typeof lines === 'string') refused += `not updated  ${file}: ${lines}\n`;
     else updated += `updated  ${file}  below ${noun} ${lines.join(', ')}\n`;

@@ -117,7 +117,12 @@ function checkConflicts(flags: RunFlags, command: Command): void {
     rejectAny('--executor real', NOT_REAL, 'real software cannot be paused or repeated exactly');
   } else if (flags.keepLogs !== undefined) {
     const simulation = `--executor ${flags.executor ?? 'threads'}`;
-    throwConflict('--keep-logs', simulation, 'it keeps real logs', 'Add `--executor real`.');
+    throwConflict(
+      '--keep-logs',
+      simulation,
+      'it saves the logs of the real software',
+      'Add `--executor real`.',
+    );
   }
   const notReplayed = flags.replay === undefined ? undefined : NOT_REPLAYED.find(typed);
   if (notReplayed) {
@@ -136,16 +141,16 @@ function checkConflicts(flags: RunFlags, command: Command): void {
   if (typed('seed') && typed('seeds')) throwConflict('--seed', '--seeds', 'both choose the seeds');
   if (trace !== undefined && typed('jobs') && jobs > 1) {
     const why = 'a trace is written one run at a time';
-    throwConflict('--trace', '--jobs', why, 'Leave out `--jobs`.');
+    throwConflict('--trace', '--jobs', why, 'Omit `--jobs`.');
   }
   if (trace !== undefined && seeds.length > 1 && !trace.includes('{seed}')) {
     const why = 'one file would hold the events of all seeds';
-    throwConflict('--trace', '--seeds', why, 'Give each seed a file: `--trace lab-{seed}.jsonl`.');
+    throwConflict('--trace', '--seeds', why, 'Use one file per seed: `--trace lab-{seed}.jsonl`.');
   }
   if (flags.watch) rejectAny('--watch', ['list', 'printConfig'], 'nothing would run');
   if (verifyDeterminism && typed('executor')) {
     const why = 'every kind of executor is tried';
-    throwConflict('--verify-determinism', '--executor', why, 'Leave out `--executor`.');
+    throwConflict('--verify-determinism', '--executor', why, 'Omit `--executor`.');
   }
 }
 

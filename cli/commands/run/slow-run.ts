@@ -18,5 +18,5 @@ export function slowRunNote(
     )
     .reduce((sum, { wallTimeMs }) => sum + wallTimeMs, 0);
   if (threadedMs < SLOW_MS) return undefined;
-  return '`--executor inline` is usually faster than a thread for each host, with the same results';
+  return '`--executor inline` is usually faster than one thread per host, and gives the same results';
 }

@@ -46,7 +46,7 @@ export class Experiments {
     this.pool ??= new RunPool(jobs, 'inline');
     const { pool, loaded, timeoutMs } = this;
     const progress = new ProgressBar(pool);
-    progress.begin('leaves out steps and keys, and raises limits');
+    progress.begin('looking for the cause');
     try {
       const limits = { jobs, timeoutMs, maxRuns: this.flags.whyRuns };
       const findings = await runExperiment({ scenario, result, loaded, pool, ...limits });

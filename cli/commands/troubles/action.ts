@@ -42,7 +42,11 @@ export async function troublesCommand(
       formatLogMatch(found, inLogs[at - 1], page, shown),
     );
     report.push(...unknown.flatMap((error) => formatUnknown(error, page)));
-    return printResults(inLogs, report, `No known message is in ${pluralize(lines, 'line')}.`);
+    return printResults(
+      inLogs,
+      report,
+      `No known error message was found in ${pluralize(lines, 'line')}.`,
+    );
   }
 
   const text = words.join(' ').trim();
@@ -54,7 +58,7 @@ export async function troublesCommand(
   }
   const found = searchTroubles(text);
   const report = found.flatMap((answer) => formatSearchResult(answer, page, shown));
-  return printResults(found, report, 'No known message matches.');
+  return printResults(found, report, 'No known error message matches.');
 }
 
 /** Searches the quoted lines word by word, since `SecretManager: some text` is no setting. */

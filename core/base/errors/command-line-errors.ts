@@ -28,11 +28,11 @@ export const COMMAND_LINE_ERRORS = {
     hint: 'Write the reports with `--reporter json=FILE` in `quorate run` or `quorate explore`.',
   },
   'command-line/other-sweep': {
-    message: '`{first}` and `{second}` are reports of different sweeps: {why}',
+    message: '`{first}` and `{second}` are reports from different sweeps: {why}',
     hint: 'Remove old reports, and run every shard with the same files and flags.',
   },
   'command-line/missing-shards': {
-    message: 'the reports of shards {shards} are missing',
+    message: 'the reports for shards {shards} are missing',
     hint: 'Check whether these machines wrote a report, and merge again.',
   },
   'command-line/bad-jobs': {
@@ -49,10 +49,10 @@ export const COMMAND_LINE_ERRORS = {
   },
   'command-line/bad-tag': {
     message: '`{text}` is not a valid tag',
-    hint: 'Use a tag from `tags:` of a scenario, or `!tag` to exclude scenarios with that tag.',
+    hint: "Use a tag from a scenario's `tags:`, or `!tag` to exclude scenarios with that tag.",
   },
   'command-line/bad-line': {
-    message: '`{line}` is not a line number of `{path}`',
+    message: '`{line}` is not a valid line number in `{path}`',
     hint: 'Use the number of a line in the timeline, such as `{path}:42`.',
   },
   'command-line/line-outside': {
@@ -76,8 +76,8 @@ export const COMMAND_LINE_ERRORS = {
     hint: 'Use a JavaScript regular expression between slashes, or plain text without slashes.',
   },
   'command-line/no-such-name': {
-    message: 'no scenario has the name {name}',
-    hint: 'The scenarios are: {names}.',
+    message: 'no scenario is named {name}',
+    hint: 'Available scenarios: {names}.',
   },
   'command-line/bad-param': {
     message: '`{text}` does not set a parameter',
@@ -85,11 +85,11 @@ export const COMMAND_LINE_ERRORS = {
   },
   'command-line/no-such-param': {
     message: 'no selected scenario has a parameter `{name}`',
-    hint: 'The parameters are {names}.',
+    hint: 'Available parameters: {names}.',
   },
   'command-line/no-such-tag': {
     message: 'no scenario has the tag {tag}',
-    hint: 'The tags are: {tags}.',
+    hint: 'Available tags: {tags}.',
   },
   'command-line/not-stored': {
     message: '`--last-failed` needs `{flags}` to repeat the failed runs',
@@ -101,11 +101,11 @@ export const COMMAND_LINE_ERRORS = {
   },
   'command-line/no-such-plugin': {
     message: 'there is no plugin or path `{name}`',
-    hint: 'The plugins are {names}. Pass a cluster file to see the plugins that it loads.',
+    hint: 'Available plugins: {names}. Pass a cluster file to see the plugins that it loads.',
   },
   'command-line/no-such-host': {
     message: 'there is no host `{host}`',
-    hint: 'The hosts are {hosts}.',
+    hint: 'Available hosts: {hosts}.',
   },
   'command-line/unwritable': {
     message: '`{path}` cannot be written: {why}',
@@ -128,12 +128,12 @@ export const COMMAND_LINE_ERRORS = {
     hint: '{cure}',
   },
   'command-line/no-conf': {
-    message: 'no host of `{path}` has a configuration file',
+    message: 'no host in `{path}` has a configuration file',
     hint: 'Pass a cluster file with `conf:`, or a scenario that uses such a cluster.',
   },
   'command-line/no-conf-files': {
-    message: 'the {kind} `{folder}` has no configuration file that Quorate knows',
-    hint: 'Copy the files of your cluster there, such as {files}.',
+    message: 'the {kind} `{folder}` contains no configuration file that Quorate recognizes',
+    hint: "Copy your cluster's files there, such as {files}.",
   },
   'command-line/no-hosts-in-conf': {
     message: 'the configuration files in `{folder}` do not assign a role to any host',
@@ -141,11 +141,11 @@ export const COMMAND_LINE_ERRORS = {
   },
   'command-line/several-clusters': {
     message: '`{path}` contains more than one cluster: {names}',
-    hint: 'Pass the file of one cluster.',
+    hint: 'Pass the file for a single cluster.',
   },
   'command-line/no-such-cluster': {
     message: 'there is no built-in cluster named `{text}`',
-    hint: 'The names are {names}.',
+    hint: 'Available clusters: {names}.',
   },
   'command-line/bad-plugin-name': {
     message: '`{text}` is not a valid plugin name: {why}',

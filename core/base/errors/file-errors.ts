@@ -9,12 +9,12 @@ export const FILE_ERRORS = {
     hint: 'Pass a scenario file, a directory of scenarios, or a glob such as `clusters/**/*.yaml`.',
   },
   'course/no-such-lesson': {
-    message: 'the course has a lesson `{path}`, but there is no such file',
+    message: 'the course lists the lesson `{path}`, but that file does not exist',
     hint: 'Write the path of a scenario, a cluster or an exercise, relative to the course file.',
   },
   'course/no-such-step': {
-    message: '`{file}` has no step with the name `{name}`',
-    hint: 'Write the `name` of a step as it is in that file.',
+    message: '`{file}` has no step named `{name}`',
+    hint: "Use the step's `name` exactly as it appears in that file.",
   },
   'input/nothing-matched': {
     message: 'no scenarios found in {paths}',
@@ -41,14 +41,14 @@ export const FILE_ERRORS = {
   'yaml/special-space': {
     message:
       'this is a no-break space or another special space (U+{code}), which YAML reads as text',
-    hint: 'Replace it with a plain space. Web pages and chat programs put such spaces into copied text.',
+    hint: 'Replace it with a plain space. Web pages and chat programs often insert these into copied text.',
   },
   'yaml/fence': {
     message: 'this line is a Markdown code fence, not YAML',
     hint: 'Remove the line, and any text outside the code block.',
   },
   'yaml/line-ends': {
-    message: 'the lines of this file end with a carriage return (CR) alone',
+    message: 'this file uses bare carriage returns (CR) as line endings',
     hint: 'Save the file with Unix (LF) or Windows (CRLF) line endings.',
   },
   'yaml/colon-in-text': {
@@ -68,11 +68,11 @@ export const FILE_ERRORS = {
     hint: 'Use single quotes, where a backslash has no special meaning.',
   },
   'yaml/braces': {
-    message: '`{{` starts a map inside a map in YAML',
+    message: '`{{` starts a nested map in YAML',
     hint: 'Quote the whole string, as in `"${{ name }}"`. A name after `host:` needs no braces.',
   },
   'yaml/text-cut': {
-    message: 'YAML reads ` #` as the start of a comment, so this string ends as `{rest}`',
+    message: 'YAML reads ` #` as the start of a comment, so this string is truncated to `{rest}`',
     hint: 'Quote the whole string, or write it as a block after `|`.',
   },
   'yaml/duplicate-key': {
@@ -103,11 +103,11 @@ export const FILE_ERRORS = {
   // --- clusters --------------------------------------------------------------------------------
   'cluster/unknown-stage': {
     message: 'there is no stage `{name}`',
-    hint: 'Use a built-in stage, or define the stage under `stages:` of the cluster.',
+    hint: "Use a built-in stage, or define the stage under the cluster's `stages:`.",
   },
   'cluster/cyclic-stages': {
     message: 'circular stages: {chain}',
-    hint: 'Change `from` of one of them.',
+    hint: 'Change `from` in one of them.',
   },
   'cluster/fixed-stage': {
     message: 'the stage `{name}` cannot have steps because every other stage starts from it',
@@ -123,15 +123,15 @@ export const FILE_ERRORS = {
   },
   'cluster/is-scenario': {
     message: '`{path}` is a scenario, not a cluster: it has a `timeline:`',
-    hint: 'Use a cluster file. It has `hosts:` and no `timeline:`.',
+    hint: 'Use a cluster file, which has `hosts:` and no `timeline:`.',
   },
   'cluster/cyclic-extends': {
     message: 'this file extends itself: {chain}',
     hint: 'Remove one of the `extends:` keys.',
   },
   'cluster/source-and-extends': {
-    message: 'a cluster starts from `source` or from `extends`, not from both',
-    hint: 'Put `source` into the file that this one extends.',
+    message: 'a cluster can have `source` or `extends`, but not both',
+    hint: 'Move `source` to the file that this one extends.',
   },
   'cluster/source-is-no-path': {
     message: '`source` must be the path of one file or directory',
@@ -147,7 +147,7 @@ export const FILE_ERRORS = {
   },
   'cluster/no-runtime': {
     message: '`programs` needs the plugin `node`',
-    hint: 'Add it to the plugins of the cluster: `plugins: [zookeeper, node]`.',
+    hint: "Add it to the cluster's plugins: `plugins: [zookeeper, node]`.",
   },
   'cluster/no-script': {
     message: 'there is no script `{path}`',
@@ -164,7 +164,7 @@ export const FILE_ERRORS = {
   },
   'cluster/http-without-port': {
     message:
-      '`http` is forwarded to the port in the placeholder `port`, which the program is not given',
+      '`http` is forwarded to the port in the placeholder `port`, but the program never receives it',
     hint: 'Pass that placeholder in `command`, `args`, `env` or `files`, and listen there. `http` itself is the port on the simulated host, such as 8080.',
   },
   'cluster/file-outside-dir': {
@@ -195,14 +195,14 @@ export const FILE_ERRORS = {
   },
   'cluster/field-not-sent': {
     message: 'the operation `{name}` does not send `{field}`',
-    hint: 'Put it into the path, the body, a header or the command.',
+    hint: 'Put it in the path, the body, a header or the command.',
   },
   'cluster/model-without-keys': {
     message: 'the operation `{name}` sends a key, but its model has none',
     hint: 'Write a fixed name in its place, or use the model `key-value`.',
   },
   'cluster/second-workload': {
-    message: 'only one program of a cluster can have a `workload`',
+    message: 'only one program in a cluster can have a `workload`',
     hint: 'Use a separate cluster file for each service, with `extends`.',
   },
   'cluster/undeclared': {
@@ -214,8 +214,8 @@ export const FILE_ERRORS = {
     hint: 'Add them: `hosts: { m1: {}, m2: {}, m3: {} }`.',
   },
   'cluster/too-many-hosts': {
-    message: 'with these hosts, the cluster has more than the limit of {limit}',
-    hint: 'Use fewer hosts. A few workers of each kind and rack usually behave like all of them.',
+    message: 'these hosts take the cluster over the limit of {limit}',
+    hint: 'Use fewer hosts. A few workers of each kind and rack are usually representative.',
   },
   'cluster/too-many-servers': {
     message: 'the ensemble has {count} servers, but the limit is {limit}',
@@ -231,26 +231,26 @@ export const FILE_ERRORS = {
   },
   'cluster/bad-range': {
     message: '`{text}` is not a range of hosts',
-    hint: 'Write `"w[1:20]"`, from the lower to the higher end. Also `[01:20]`, `[a:f]`, or with a step `[1:19:2]`.',
+    hint: 'Write `"w[1:20]"`, with the lower bound first. `[01:20]`, `[a:f]` and `[1:19:2]` (with a step) also work.',
   },
   'cluster/range-addresses': {
-    message: 'this range has {count} hosts, so `ip` needs as many addresses',
+    message: 'this range has {count} hosts, so `ip` needs the same number of addresses',
     hint: 'Write a range, such as `ip: "10.0.0.[1:{count}]"`, or omit `ip`.',
   },
   'cluster/no-such-host': {
     message: '`{word}` changes a host, but no earlier entry or extended cluster has `{host}`',
-    hint: 'Check the name. A new host takes `roles`.',
+    hint: 'Check the name. To add a new host, use `roles`.',
   },
   'cluster/rack-in-two-sites': {
-    message: 'the rack `{rack}` is in the sites `{other}` and `{site}`',
+    message: 'the rack `{rack}` is in two sites, `{other}` and `{site}`',
     hint: 'Give each rack a unique name, such as `/{site}{rack}`.',
   },
   'cluster/no-sites': {
     message: '`{key}` needs hosts in at least two sites',
-    hint: 'Give the hosts their sites, as in `site: east`.',
+    hint: 'Assign each host to a site, as in `site: east`.',
   },
   'cluster/site-latency': {
-    message: 'the latency between sites is shorter than `latency`',
+    message: 'the latency between sites is lower than `latency`',
     hint: 'Set `latency` to the latency within a site, which must be the lowest.',
   },
   'cluster/same-address': {
@@ -272,11 +272,12 @@ export const FILE_ERRORS = {
     hint: 'Change or remove `{name}`, or add `{role}` to the `roles` of {hosts}.',
   },
   'cluster/key-against-roles': {
-    message: '`{key}` does not fit `roles`, which has `{role}` on {hosts}',
+    message: '`{key}` conflicts with `roles`, which puts `{role}` on {hosts}',
     hint: 'Change the roles or the property. If you remove the property, it is derived from the roles.',
   },
   'cluster/role-twice': {
-    message: '`{role}` is listed twice for {host}, but the files of a host describe only one',
+    message:
+      "`{role}` is listed twice for {host}, but a host's configuration can describe only one",
     hint: 'Give each `{role}` its own host, or start the others in steps, with their own files.',
   },
   'cluster/role-needed': {
@@ -309,24 +310,25 @@ export const FILE_ERRORS = {
   },
 
   'cluster/conf-folder': {
-    message: 'the directory `{path}` has no configuration file of a loaded plugin',
+    message: 'the directory `{path}` contains no configuration file for any loaded plugin',
     hint: 'Use a directory such as `etc/hadoop`, or a map of file names.',
   },
   'cluster/conf-twice': {
-    message: 'the directory `{folder}` contains two different `{name}`: `{first}` and `{other}`',
+    message:
+      'the directory `{folder}` contains two different `{name}` files: `{first}` and `{other}`',
     hint: 'Keep one of the files, or list the files in a map.',
   },
   'cluster/unknown-product': {
-    message: 'no loaded plugin has the product `{name}`',
-    hint: 'The products of this cluster are {products}.',
+    message: 'no loaded plugin provides the product `{name}`',
+    hint: "This cluster's products are {products}.",
   },
   'cluster/java-too-old': {
     message: '{product} {version} needs Java {minimum} or later, and does not start on Java {java}',
     hint: 'Name a newer Java or an older release. If your products run on different Javas, leave `java` out.',
   },
   'cluster/bad-version': {
-    message: 'this is not a version of `{name}`',
-    hint: 'Write two or three numbers, such as `{example}`.',
+    message: 'this is not a valid version of `{name}`',
+    hint: 'Use a version with two or three parts, such as `{example}`.',
   },
   'cluster/unknown-warning': {
     message: 'there is no warning `{name}`',

@@ -8,7 +8,7 @@ export const IMPORT_ERRORS = {
     hint: "Pass your cluster's configuration directory.",
   },
   'import/bad-url': {
-    message: '`{url}` is not the URL of a daemon',
+    message: '`{url}` is not a daemon URL',
     hint: 'Write `http://HOST:PORT`, `https://HOST:PORT` or `zk://HOST:PORT`. In a password, write `#`, `/` and `?` as `%23`, `%2F` and `%3F`.',
   },
   'import/one-source': {
@@ -16,12 +16,12 @@ export const IMPORT_ERRORS = {
     hint: 'Pass one file or directory, or only URLs.',
   },
   'import/bad-connect-to': {
-    message: '`{text}` is not a value for `--connect-to`',
+    message: '`{text}` is not a valid value for `--connect-to`',
     hint: 'Write `HOST:PORT:OTHER-HOST:OTHER-PORT`, as in `nn1:9870:localhost:19870`. Each part may be empty.',
   },
   'import/no-answer': {
     message: '{url} {why}',
-    hint: 'Supply {supply}. Or save its pages where it answers, and pass the directory `pages`:\n{commands}',
+    hint: 'Provide {supply}. Alternatively, save its pages on a machine that can reach it, and pass the directory `pages`:\n{commands}',
   },
   'import/too-many-files': {
     message: 'the directory `{path}` has more than {most} files',
@@ -64,8 +64,8 @@ export const IMPORT_ERRORS = {
     hint: 'Import a copy of this file without it, or pass a directory with the configuration files of the running cluster.',
   },
   'import/no-network': {
-    message: 'the files of `{name}` refer to `{other}`, but the two are not on a common network',
-    hint: 'Add a common network under `networks`. In the simulation, all hosts can reach each other.',
+    message: 'the files of `{name}` refer to `{other}`, but the two do not share a network',
+    hint: 'Add a shared network under `networks`. In the simulation, all hosts can reach each other.',
   },
   'import/missing-config-map': {
     message: 'the manifests have no ConfigMap `{name}` in the namespace of this pod',
@@ -86,7 +86,7 @@ export const IMPORT_ERRORS = {
     hint: 'In a copy, set the `hostname` of each service or the `nodeName` of each pod. Or pass a directory with only the configuration files.',
   },
   'import/only-templates': {
-    message: '`{path}` has only templates, such as `{template}`',
+    message: '`{path}` contains only templates, such as `{template}`',
     hint: 'Render them, and pass their directory. Or pass the URL of the running cluster, such as `zk://HOST:2181`.',
   },
   'import/placeholder': {
@@ -94,7 +94,7 @@ export const IMPORT_ERRORS = {
     hint: 'Pass the URL of the running cluster, or a directory with only `{file}` and the other configuration files of running hosts.',
   },
   'import/nothing-to-play': {
-    message: '`{path}` describes no cluster that Quorate can simulate',
+    message: '`{path}` does not describe a cluster that Quorate can simulate',
     hint: '{why}',
   },
   'import/syntax': {
@@ -111,6 +111,6 @@ export const IMPORT_ERRORS = {
   },
   'import/unset-variable': {
     message: 'the variable `{name}` must have a value',
-    hint: 'Set it in the file `.env` next to the Compose file. Variables of your shell are not read.',
+    hint: "Set it in the file `.env` next to the Compose file. Your shell's environment variables are not read.",
   },
 } as const satisfies Readonly<Record<string, ErrorEntry>>;

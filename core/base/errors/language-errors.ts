@@ -91,8 +91,8 @@ export const LANGUAGE_ERRORS = {
     hint: 'Use `${{ name }}` or `${{ name.field }}` without anything else inside the braces.',
   },
   'language/bad-field': {
-    message: '`${{ {written} }}` has no such field',
-    hint: 'A selector has `host`; the handle of a run has `stdout`, `stderr`, `output` and `exit`.',
+    message: '`${{ {written} }}` refers to a field that does not exist',
+    hint: 'A selector has `host`; the handle of a `run` step has `stdout`, `stderr`, `output` and `exit`.',
   },
   'language/no-text': {
     message: '`{written}` is {got} and cannot be part of a string',
@@ -100,7 +100,7 @@ export const LANGUAGE_ERRORS = {
   },
   'language/unknown-value': {
     message: '`{written}` is not defined',
-    hint: 'Define it under `params:` or `matrix:` of the scenario.',
+    hint: "Define it under the scenario's `params:` or `matrix:`.",
   },
   'language/missing-param': {
     message: 'the parameter `{name}` has no value',
@@ -111,7 +111,7 @@ export const LANGUAGE_ERRORS = {
     hint: "Write `{word}` next to a host's `roles`.",
   },
   'language/loop-over-rest': {
-    message: '`rest` is the other side of a fault, so `each` cannot take its hosts',
+    message: '`rest` is the other side of a fault, so `each` cannot iterate over it',
     hint: 'Name a role, a rack or a site, or list the hosts.',
   },
   'language/too-many': {
@@ -152,7 +152,7 @@ export const LANGUAGE_ERRORS = {
     hint: 'Include the prompts, such as `{example}`.',
   },
   'language/terminal-hosts': {
-    message: 'the terminal `{name}` needs one host, but {text} can be several',
+    message: 'the terminal `{name}` needs a single host, but {text} can match several',
     hint: 'Use one host.',
   },
   'language/terminal-elsewhere': {
@@ -172,7 +172,7 @@ export const LANGUAGE_ERRORS = {
   },
   'language/unknown-host': {
     message: 'there is no host, bound name or role `{text}`',
-    hint: 'Use a host of the cluster.',
+    hint: "Use one of the cluster's hosts.",
   },
   'language/unknown-role': {
     message: 'there is no role `{role}`',
@@ -235,20 +235,20 @@ export const LANGUAGE_ERRORS = {
     hint: 'Use the form `workload.measure` or `plugin.measure`.',
   },
   'language/unknown-breaker': {
-    message: '`{name}` is not a check, a fault or a step of this scenario',
+    message: '`{name}` is not a check, a fault or a step in this scenario',
     hint: 'Use an invariant, `expectation`, `always`, `never`, `fault`, or the handle of a step.',
   },
   'language/unknown-step': {
     message: 'this scenario has no step `{name}`',
-    hint: 'Use the value of `as:` or `name:` of a step.',
+    hint: "Use the value of a step's `as:` or `name:`.",
   },
   'language/unknown-option': {
-    message: 'unknown option `{option}` of {owner}',
+    message: 'unknown option `{option}` for {owner}',
     hint: 'Remove it.',
   },
   'language/bad-options': {
-    message: 'the options of {owner} do not fit together: {why}',
-    hint: 'Every option of a check must count.',
+    message: 'invalid combination of options for {owner}: {why}',
+    hint: 'Every option in a check must have an effect.',
   },
   'language/missing-option': {
     message: '{owner} needs the option `{option}`',

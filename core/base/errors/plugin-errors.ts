@@ -16,7 +16,7 @@ export const PLUGIN_ERRORS = {
     hint: 'The default export must be the result of `definePlugin({ … })`.',
   },
   'plugin/threw': {
-    message: 'the plugin `{name}` threw while it was loaded: {why}',
+    message: 'the plugin `{name}` threw an error while loading: {why}',
     hint: 'Correct the code at {place}.',
     exit: 3,
   },
@@ -32,7 +32,7 @@ export const PLUGIN_ERRORS = {
   },
   'plugin/unrecorded-event': {
     message: 'the check `{check}` reads the event `{kind}`, which is not recorded for it',
-    hint: 'Check the spelling. An event of another plugin must be listed under `kinds` of the check, beside its own.',
+    hint: "Check the spelling. To read another plugin's event, list it in the check's `kinds`, along with its own events.",
     exit: 3,
   },
   'history/no-model': {
@@ -101,7 +101,7 @@ export const PLUGIN_ERRORS = {
   },
   'plugin/bad-schema': {
     message: 'the plugin `{plugin}`: the JSON Schema of its file `{file}` cannot be used: {why}',
-    hint: 'Correct the schema. Its path is relative to the folder of the plugin.',
+    hint: 'Correct the schema. Its path is relative to the directory of the plugin.',
   },
   'plugin/no-subject': {
     message: 'the plugin `{plugin}`: its expectation `{name}` has no option `{name}`',

@@ -5,11 +5,11 @@ import type { ErrorEntry } from './entry.ts';
 export const REAL_ERRORS = {
   'real/missing': {
     message: 'the real software cannot run on this machine, which lacks {what}',
-    hint: "Install what is missing; the names in parentheses are Debian's packages. `quorate compare --saved` needs none of it.",
+    hint: 'Install what is missing; the names in parentheses are Debian packages. `quorate compare --saved` does not need them.',
   },
   'real/cannot-play': {
     message: 'real hosts do not support {what}',
-    hint: 'Run this scenario without `--executor real`. `quorate compare` leaves out a check on which no step depends. docs/real.md lists what real hosts support.',
+    hint: 'Run this scenario without `--executor real`. `quorate compare` skips checks that no step depends on. docs/real.md lists what real hosts support.',
   },
   'real/bad-software': {
     message: '`{text}` is not of the form product=version',
@@ -17,7 +17,7 @@ export const REAL_ERRORS = {
   },
   'real/no-cache': {
     message: 'cannot write to the cache {cache}: {why}',
-    hint: 'Set `XDG_CACHE_HOME` to a folder with 2 GB of free space.',
+    hint: 'Set `XDG_CACHE_HOME` to a directory with 2 GB of free space.',
   },
   'real/fetch-failed': {
     message: 'Maven could not fetch {name}: {why}',

@@ -29,7 +29,7 @@ export const SERVE_ERRORS = {
   },
   'serve/no-such-host': {
     message: 'there is no host `{host}` with a client port',
-    hint: 'The hosts are {hosts}.',
+    hint: 'Available hosts: {hosts}.',
   },
   'serve/no-client-host': {
     message: 'there is no host `{host}` on which to place a client',
@@ -37,7 +37,7 @@ export const SERVE_ERRORS = {
   },
   'serve/no-such-door': {
     message: 'there is no host `{host}`',
-    hint: 'The hosts are {hosts}.',
+    hint: 'Available hosts: {hosts}.',
   },
   'serve/bad-neighbour': {
     message: '`{name}` is not a valid name for a neighbour',

@@ -45,7 +45,7 @@ export const SHELL_ERRORS = {
   },
   'exercise/no-answers': {
     message: 'there is no answer in {path}',
-    hint: 'Put one file for each student into the folder.',
+    hint: 'Put one file for each student into the directory.',
   },
   'exercise/no-homework': {
     message: 'the solution cannot be removed from {file}',
@@ -53,7 +53,7 @@ export const SHELL_ERRORS = {
   },
   'exercise/homework-is-a-site': {
     message: '`--homework` needs `--export`',
-    hint: 'Add `--export site`, and give the folder to the students.',
+    hint: 'Add `--export site`, and give the directory to the students.',
   },
   'shell/no-editor': {
     message: 'the editor `{editor}` cannot be started: {why}',

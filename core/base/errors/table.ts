@@ -23,8 +23,7 @@ export type { ErrorEntry } from './entry.ts';
 
 export const ERRORS = {
   'kernel/foreign-wake': {
-    message:
-      '{process} on {host} waited for something other than a call of `sys` (last call: {call})',
+    message: '{process} on {host} waited for something other than a `sys` call (last call: {call})',
     hint: 'Await only promises that `sys` returns, not real timers, files, `import()` or `crypto`.',
     exit: 3,
   },
@@ -34,7 +33,7 @@ export const ERRORS = {
     exit: 3,
   },
   'kernel/livelock': {
-    message: '{process} on {host} stops virtual time: {events} events at {time}',
+    message: '{process} on {host} prevents virtual time from advancing: {events} events at {time}',
     hint: 'Add a `sys.sleep` or a timer with a delay to the loop.',
     exit: 3,
   },
@@ -44,13 +43,13 @@ export const ERRORS = {
     exit: 3,
   },
   'kernel/too-long': {
-    message: 'the run reached the limit of {limit} of virtual time',
+    message: 'the run reached the virtual time limit of {limit}',
     hint: 'Shorten the scenario, or raise `limits.time` in the cluster file, or `--max-time`.',
     exit: 3,
   },
   'kernel/too-many-bytes': {
     message: '{host} stores {bytes} bytes, more than the limit of {limit} (last: {process})',
-    hint: 'Find the process that uses more and more memory or disk, or raise `limits.bytes` in the cluster file.',
+    hint: 'Find the process whose memory or disk usage keeps growing, or raise `limits.bytes` in the cluster file.',
     exit: 3,
   },
   'machine/no-such-directory': {
@@ -74,18 +73,18 @@ export const ERRORS = {
     exit: 3,
   },
   'executor/thread-died': {
-    message: 'the thread of {host} ended: {error}',
-    hint: 'Look for a program that uses more and more memory.',
+    message: 'the thread for {host} died: {error}',
+    hint: 'Look for a program whose memory usage keeps growing.',
     exit: 3,
   },
   'executor/timed-out': {
-    message: 'the run took longer than {limit} of real time',
-    hint: 'Raise `--timeout` (`timeoutMs` of `play`), or use `--trace` to see what happens in the run.',
+    message: 'the run took longer than {limit} of wall-clock time',
+    hint: 'Raise `--timeout` (`timeoutMs` in `play`), or use `--trace` to see what happens in the run.',
     exit: 3,
   },
   'executor/not-deterministic': {
     message: 'two runs with seed {seed} have different traces: {first} and {second}',
-    hint: 'See the first different event below. A common cause is a plugin with module-level state.',
+    hint: 'See the first differing event below. A common cause is a plugin with module-level state.',
     exit: 3,
   },
   ...COMMAND_LINE_ERRORS,

@@ -7,16 +7,16 @@ import type { ErrorEntry } from './entry.ts';
 
 export const WARNINGS = {
   'cluster/port-twice': {
-    message: '{who} need the port {port} on one host, but only the first can bind it',
+    message: '{who} both need port {port} on the same host, but only the first can bind to it',
     hint: 'Use a different port for each listener.',
   },
   'cluster/role-assumed': {
-    message: 'the files imply another {role} but not its host, so it runs on `{host}`',
+    message: 'the files imply another {role} but do not name its host, so it runs on `{host}`',
     hint: 'Add `roles: [{role}]` to its host.',
   },
   'cluster/file-as-keys': {
     message:
-      'your files do not place these daemons, so `{name}` is taken as keys on top of `roles`, which add {keys}',
+      'your files do not say where these daemons run, so `{name}` is applied on top of `roles`, which add {keys}',
     hint: 'To test the file as it is, write `daemons` instead of `roles`.',
   },
   'cluster/role-advised': {
@@ -24,28 +24,29 @@ export const WARNINGS = {
     hint: 'Add `{role}` to `roles`.',
   },
   'cluster/no-daemon': {
-    message: 'the plugin `{plugin}` has no daemon on any host, so its system does not run',
+    message: 'no host runs a daemon of the plugin `{plugin}`, so that system is not started',
     hint: 'Use a built-in cluster (`quorate/{plugin}`), assign roles (`roles: [{role}, …]`), or import your files (`conf: ./etc`).',
   },
   'cluster/unused-roles': {
-    message: 'no host has a role of the plugin `{plugin}`, so only steps can start its daemons',
-    hint: 'Give a host a role of the plugin, as in `roles: [{role}]`.',
+    message:
+      'no host has a role from the plugin `{plugin}`, so its daemons run only if a step starts them',
+    hint: "Assign one of the plugin's roles to a host, as in `roles: [{role}]`.",
   },
   'cluster/added-voter': {
-    message: '`{host}` runs a `{role}` and votes, because no host of this cluster has `roles`',
-    hint: 'For a client, extend a built-in cluster (`quorate/zookeeper`), assign roles (`roles: [{role}]` on each server), or import your files (`conf: ./etc`).',
+    message: '`{host}` runs a voting `{role}`, because no host in this cluster has `roles`',
+    hint: 'To make it a client, extend a built-in cluster (`quorate/zookeeper`), assign roles (`roles: [{role}]` on each server), or import your files (`conf: ./etc`).',
   },
   'cluster/roles-replaced': {
-    message: '`roles` replaces the earlier list, which takes {roles} away from {hosts}',
-    hint: 'Write `add-roles` to keep them. If you meant to remove them, turn this warning off under `without`.',
+    message: '`roles` replaces the earlier list, which removes {roles} from {hosts}',
+    hint: 'Use `add-roles` to keep them. If you meant to remove them, turn this warning off under `without`.',
   },
   'cluster/default-dropped': {
     message: '`{role}` no longer runs on {hosts}, where it ran only because no host had roles',
     hint: 'Give these hosts the role `{role}` to keep it.',
   },
   'cluster/nearest-release': {
-    message: '{product} {version} is not covered, so {nearest} is simulated instead',
-    hint: 'Its defaults and behaviour can differ. The covered releases are {lines}.',
+    message: '{product} {version} is not modelled, so {nearest} is simulated instead',
+    hint: 'Its defaults and behaviour may differ. The modelled releases are {lines}.',
   },
   'conf/not-in-release': {
     message: '`{key}` does not exist in this release, and has no effect',
@@ -80,55 +81,56 @@ export const WARNINGS = {
     hint: 'Change the value where it is marked `final`, or remove it here.',
   },
   'conf/unknown-file': {
-    message: '`{name}` is not a configuration file of a loaded plugin',
+    message: '`{name}` is not a configuration file of any loaded plugin',
     hint: 'The file is ignored.',
   },
   'conf/unreadable-folder': {
     message: '`{path}` cannot be read: {why}',
-    hint: 'If it has configuration files, the hosts do not get them. Repair it, or remove it.',
+    hint: 'If it contains configuration files, the hosts will not receive them. Fix it, or remove it.',
   },
   'schema/mismatch': {
     message: 'editors will flag this, because the schema says that {field} {why}',
     hint: "Correct it. If your plugin defines this keyword, run `quorate schema --out schemas` and point the file's first line at the generated schema.",
   },
   'run/unknown-command': {
-    message: 'no loaded plugin has the command `{command}`',
+    message: 'no loaded plugin provides the command `{command}`',
     hint: 'Check the spelling.',
   },
   'check/held-before-fault': {
     message:
-      'it already held before the fault or command, and ever since, so `within` proves nothing',
+      'the check was already true before the fault or command and never became false, so `within` proves nothing',
     hint: 'Check something that the fault makes false, such as `{ count: leader Role, except: old, is: 1 }`. If it must stay true, write `for` instead of `within`, or use `always`.',
   },
   'check/too-soon': {
-    message: 'it held before the fault, and is checked before the cluster could detect the fault',
+    message:
+      'the check was true before the fault, and runs before the cluster could have detected the fault',
     hint: "Add `for`, with a duration longer than the cluster's timeouts.",
   },
   'check/false-later': {
     message:
-      'the check came too soon after the fault. In a replay that waited here, it became false after {time}: {saw}',
-    hint: 'First wait for something that the fault changes. If the check only has to hold for a while, say how long with `for`.',
+      'the check ran too soon after the fault. In a replay that waited at this point, it became false after {time}: {saw}',
+    hint: 'First wait for something that the fault changes. If the check only needs to stay true for a while, specify how long with `for`.',
   },
   'check/not-verified': {
-    message: 'no replay could confirm it: {why}',
-    hint: 'Fix the cause, or accept this note with `without` in the cluster.',
+    message: 'it could not be confirmed by a replay: {why}',
+    hint: "Fix the cause, or turn this note off in the cluster's `without`.",
   },
   'check/known-bug': {
     message: '{bug}',
-    hint: 'Quorate does not reproduce this bug. Select a release that fixes it under `software`, or accept this note with `without` in the cluster.',
+    hint: "Quorate does not reproduce this bug. Select a release that fixes it under `software`, or turn this note off in the cluster's `without`.",
   },
   'check/held-only-at-first': {
-    message: 'it held when `since` opened the window, but not after this step had begun',
+    message: 'the check was true when `since` opened the window, but not after this step started',
     hint: 'Point `since` at a step after which the check is false, or omit it.',
   },
   'check/serving-unconfirmed': {
-    message: 'no client has confirmed it throughout: {why}',
-    hint: 'Add a command or a workload that writes, and excuse the check with `without`.',
+    message: 'no client confirmed it for the whole period: {why}',
+    hint: "Add a command or a workload that writes, and turn this note off in the cluster's `without`.",
   },
   'check/member-traffic': {
     message:
       'it does not affect traffic between real processes, so the one on {host} still reaches the others',
-    hint: 'If only ZooKeeper matters, say so: `between: [{host}, each QuorumPeerMain]`.',
+    hint: 'If only ZooKeeper traffic matters, write `between: [{host}, each QuorumPeerMain]`.',
   },
   'check/real-disk': {
     message: 'the real process on {host} is killed, but loses no unsynced data',
@@ -136,12 +138,12 @@ export const WARNINGS = {
   },
   'check/machine-too-slow': {
     message:
-      'this machine was too slow to keep up: the simulation fell {lag} behind the real processes, so they had more time than the limits say',
-    hint: 'Repeat the run on a machine that is less busy.',
+      'this machine was too slow to keep up: the simulation fell {lag} behind the real processes, so they got more time than the limits allow',
+    hint: 'Repeat the run on a less busy machine.',
   },
   'check/old-line': {
     message:
-      'the log already had such a line when the window opened, so `then` did not wait for a new one',
+      'the log already contained a matching line when the window opened, so `then` did not wait for a new one',
     hint: 'Check an `event` or a state in `then`. Events count only from the start of each window.',
   },
   'check/deposed-leader': {
@@ -149,25 +151,25 @@ export const WARNINGS = {
     hint: 'Write `except: old` to count the others, or `{ cluster: led }` for a working leader.',
   },
   'check/some-hosts': {
-    message: 'it means all of its hosts at once, and was true on {hosts} alone',
+    message: 'the check requires all of its hosts at once, but was true only on {hosts}',
     hint: 'Write `any-host: {selector}` if one host is enough.',
   },
   'check/unknown': {
-    message: 'for {time}, nobody could tell whether it held',
-    hint: 'If the gap matters, check something that can be observed during the fault, such as an event. Otherwise end the watch after the cluster has recovered, or excuse it with `without`.',
+    message: 'the check could not be evaluated for {time}',
+    hint: "If the gap matters, check something that can be observed during the fault, such as an event. Otherwise keep checking until the cluster has recovered, or turn this note off in the cluster's `without`.",
   },
   'check/never-triggered': {
-    message: '`when` never held, so `then` was not checked',
+    message: '`when` never became true, so `then` was not checked',
     hint: 'Add the fault that makes `when` true, or correct `when`.',
   },
   'check/fault-never-fired': {
     message:
-      '`heal` ended the fault `{fault}` before it fired: what it waited for ({trigger}) had not come',
+      '`heal` ended the fault `{fault}` before it fired: its trigger ({trigger}) had not occurred',
     hint: 'Correct its trigger, or wait for it before `heal`. If it need not fire, add `if possible: true`.',
   },
   'check/finding-diverged': {
     message:
-      'this step of a saved finding had no effect, so the run did not repeat the faults that exposed the bug',
+      'this step of a saved finding had no effect, so the run did not reproduce the faults that exposed the bug',
     hint: 'That is expected if your fix removed the call or state that the step needs. Otherwise update the step, or explore again.',
   },
   'check/cannot-match': {
@@ -183,7 +185,7 @@ export const WARNINGS = {
     hint: 'Write `status: SUCCEEDED` or `status: FAILED`. `is` tests only the state.',
   },
   'check/no-operations': {
-    message: '`{measure}` is 0 only because `{workload}` had no operation that could count',
+    message: '`{measure}` is 0 only because `{workload}` performed no relevant operations',
     hint: 'Give the workload time to work, and add `{ measure: {workload}.acknowledged, is: at least 1 }`.',
   },
   'check/dead-client': {
@@ -195,8 +197,7 @@ export const WARNINGS = {
     hint: 'Check `{workload}.errors`, which counts both.',
   },
   'check/harm-refused': {
-    message:
-      '`{command}` is not modelled in this form, so the change that it asks for does not happen',
+    message: '`{command}` is not modelled in this form, so the requested change does not happen',
     hint: 'Use {instead}.',
   },
   'check/skipped-member': {
@@ -214,7 +215,7 @@ export const WARNINGS = {
     hint: "Provide it as a shell script on the host, or as a plugin command. If the result does not matter, turn this note off in the cluster's `without`.",
   },
   'check/host-list-misread': {
-    message: '{path} may not be read as intended: {mistake}',
+    message: '{path} may not be parsed as intended: {mistake}',
     hint: "Correct the list: Hadoop reports no error for it. If this is deliberate, turn this note off in the cluster's `without`.",
   },
   'check/harm-pending': {
@@ -226,7 +227,7 @@ export const WARNINGS = {
     hint: 'Wait for it, or kill it. `--strict-level 2` tests whether it would do harm.',
   },
   'check/job-not-scheduled': {
-    message: 'simulated hosts have no `{name}`, so its job never runs',
+    message: 'simulated hosts do not have `{name}`, so its job never runs',
     hint: 'Use a background job, such as `(sleep 60; reboot) &`, or a step with `at`.',
   },
   'check/shutdown-never-began': {
@@ -235,7 +236,7 @@ export const WARNINGS = {
   },
   'check/cached-address': {
     message:
-      'it resolved {name} only from the DNS cache of its JVM, so the result may depend on the uptime',
+      "it resolved {name} only from its JVM's DNS cache, so the result may depend on the uptime",
     hint: 'Try other cache ages with `--seeds 1..10 --uptime 1m..10m`.',
   },
   'check/same-restart-times': {
@@ -244,7 +245,7 @@ export const WARNINGS = {
     hint: 'Give the cluster a range: `{setting}`.',
   },
   'check/loss-excused': {
-    message: 'it accepts a loss that the scenario asks for: {why}',
+    message: 'it allows a data loss that the scenario causes on purpose: {why}',
     hint: 'Check that the data you need still exists.',
   },
   'check/nothing-to-check': {
@@ -260,20 +261,20 @@ export const WARNINGS = {
     hint: 'Write `{meant}` for the value.',
   },
   'check/unused-matrix': {
-    message: 'nothing uses `matrix.{name}`, so its values all run the same test',
-    hint: 'Write `{meant}` where the value belongs, or remove it from the matrix.',
+    message: '`matrix.{name}` is never used, so all its values run the same test',
+    hint: 'Write `{meant}` where the value is needed, or remove it from the matrix.',
   },
   'check/unused-param': {
-    message: 'nothing uses the parameter `{name}`, so its value has no effect',
-    hint: 'Write `{meant}` where the value belongs, or remove the parameter.',
+    message: 'the parameter `{name}` is never used, so its value has no effect',
+    hint: 'Write `{meant}` where the value is needed, or remove the parameter.',
   },
   'check/never-redundant': {
     message:
-      'it can never hold, because `{role}` runs and its plugin `{plugin}` does not declare `redundancy`',
+      'the check can never pass, because `{role}` is running and its plugin `{plugin}` does not declare `redundancy`',
     hint: 'Declare `redundancy` in the plugin, or use `cluster: whole` and your own checks.',
   },
   'check/some-processes': {
-    message: 'it applies to all listed processes together, but was true only for {processes}',
+    message: 'the check requires all listed processes at once, but was true only for {processes}',
     hint: 'Write one check for each process.',
   },
   'check/undeclared-event': {
@@ -287,8 +288,8 @@ export const WARNINGS = {
     hint: 'Declare the field in `t.event`, or remove it.',
   },
   'check/random-hosts': {
-    message: '`{selector}` is picked by the seed here, and the other hosts are not watched',
-    hint: 'Write `each` to watch all of them, or bind the pick with `let`.',
+    message: 'the seed picks a single host for `{selector}`, so the other hosts are not checked',
+    hint: 'Use `each` to check all of them, or bind the chosen host with `let`.',
   },
   'check/rest-without-fault': {
     message: 'no fault has named a host yet, so `rest` means all hosts',
@@ -296,11 +297,11 @@ export const WARNINGS = {
   },
   'check/workload-failed': {
     message: 'it exited with status {code} on {host} before finishing its work',
-    hint: "Read its errors with `--trace`. If it is meant to give up, turn this note off in the cluster's `without`.",
+    hint: "Use `--trace` to see its errors. If it is expected to give up, turn this note off in the cluster's `without`.",
   },
   'check/shared-memory': {
     message:
-      'all hosts and processes share `{name}`, so one can read what another holds only in memory',
+      "all hosts and processes share `{name}`, so they can read each other's in-memory state",
     hint: 'Keep state in `main` or on `sys.disk`. In a test, load the plugin by path instead of passing it as an object.',
   },
   'check/unknown-option': {
@@ -308,15 +309,16 @@ export const WARNINGS = {
     hint: 'Remove it, or use one of these: {known}.',
   },
   'check/misplaced-option': {
-    message: '`{call}` of the ZooKeeper client ignored `{option}`, which belongs under `options`',
-    hint: 'Move it into the key `options` of that operation.',
+    message:
+      '`{call}` of the ZooKeeper client ignored `{option}`, which must be nested under `options`',
+    hint: "Move it under that operation's `options` key.",
   },
   'check/one-seed': {
-    message: 'its limits were not checked, since they need several seeds',
+    message: 'its limits were not checked, because they require several seeds',
     hint: 'Run it with `quorate run --seeds 1..20`.',
   },
   'check/no-checks': {
-    message: 'nothing checks the outcome of its steps',
+    message: "nothing checks the outcome of the scenario's steps",
     hint: 'Add an `expect` after the fault, or `eventually`.',
   },
   'check/hidden-failure': {
@@ -324,7 +326,7 @@ export const WARNINGS = {
     hint: 'Give the check that is known to fail a `name`, and put that name in `fails.by`.',
   },
   'check/goal-already-met': {
-    message: 'this goal is met before the fix, so an empty answer gets its points',
+    message: 'this goal is met before the fix, so an empty answer would earn its points',
     hint: 'Check something that the trouble makes false. If the answer must not break it, write `keep` instead of `goal`.',
   },
 } as const satisfies Record<string, ErrorEntry>;

@@ -22,12 +22,12 @@ export function decodeText(name: string, bytes: Uint8Array): DecodeResult {
   if (marked !== 'utf-8') {
     const text = decode(marked, bytes);
     if (text !== undefined) return { text: asUtf8(text) };
-    return { why: msg`[damaged-utf] it begins as UTF-16, but is damaged or cut off` };
+    return { why: msg`[damaged-utf] it starts as UTF-16, but is damaged or truncated` };
   }
   const head = new TextDecoder('latin1').decode(bytes.subarray(0, 200));
   const encoding = XML_ENCODING.exec(head)?.[3];
   const why = encoding
-    ? msg`[not-first-line] it is not ${encoding}, as its first line says`
+    ? msg`[not-first-line] it is not ${encoding}, although its first line says so`
     : msg`[not-utf] it is not UTF-8`;
   if (encoding !== undefined && !UTF_8.test(encoding)) {
     const text = decode(encoding, bytes);

@@ -25,8 +25,8 @@ interface Move extends Pick<KeyFacts, 'safe' | 'floor'> {
 
 const FAR = {
   time: {
-    below: 'healthy work that is only slow may run into it, or it may come round too often',
-    above: 'a failure may be noticed late, or work may pile up until then',
+    below: 'slow but healthy operations may exceed it, or it may fire too often',
+    above: 'a failure may be detected late, or work may pile up in the meantime',
   },
   number: {
     below: 'your data or your load may not fit',
@@ -40,18 +40,20 @@ export function judgeAmount(move: Move): ChangeJudgement | undefined {
   const unknown = (why: string, check = `check the unit, then ${TRY_UNDER_LOAD}`) =>
     ({ is: 'unknown', why, check }) as const;
   if (is === was || (safe && is >= safe[0] && is <= safe[1])) return undefined;
-  if (Number.isNaN(is)) return unknown(`${what} is not known, so it may be far from the old one`);
+  if (Number.isNaN(is)) return unknown(`${what} is unknown, so it may be far from the old one`);
   if (is <= 0) {
-    const why = 'it switches off a feature or a limit that your users or a later failure may need';
-    return unknown(why, `find out why it was on, then ${TRY_UNDER_LOAD}`);
+    const why = 'it disables a feature or a limit that your users or a later recovery may need';
+    return unknown(why, `find out why it was enabled, then ${TRY_UNDER_LOAD}`);
   }
   if (kind === 'switch') return undefined;
   // A limit that is not positive is none, so each limit is lower.
   const isLower = !(was > 0 && was < is);
   if (floor && isLower && is < floor.value)
-    return unknown(`${what} is below the lowest sensible one. ${floor.reason.slice(0, -1)}`);
+    return unknown(`${what} is below the recommended minimum. ${floor.reason.slice(0, -1)}`);
   if (kind === 'time-out' && isLower && is < PAUSE_MS)
-    return unknown(`a garbage collection can outlast a timeout of ${is} ms, and none is simulated`);
+    return unknown(
+      `a garbage collection pause can exceed a timeout of ${is} ms, and such pauses are not simulated`,
+    );
   const isNear = (known: number) => is <= known * MAX_FACTOR && known <= is * MAX_FACTOR;
   // `assess` proposes such values.
   const isProposed =
@@ -59,11 +61,13 @@ export function judgeAmount(move: Move): ChangeJudgement | undefined {
   if (isProposed || isNear(was) || isNear(usual)) return undefined;
   const known = [was, usual].find((amount) => amount > 0);
   if (known === undefined)
-    return unknown(`${what} starts a limit or a feature, and no earlier value shows that it fits`);
+    return unknown(
+      `${what} enables a limit or a feature, and there is no earlier value to compare it with`,
+    );
   const side = is < known ? 'below' : 'above';
   const harm = FAR[kind === 'number' ? kind : 'time'][side];
   const far = unknown(
-    `${what} is more than fourfold ${side} the old one, and far from the default: ${harm}`,
+    `${what} is more than a factor of four ${side} the old one, and far from the default: ${harm}`,
   );
   const isTuning = kind === 'number' && was > 0 && is > was && is <= MAX_TUNING_FACTOR * was;
   return isTuning ? { ...far, isTuning } : far;

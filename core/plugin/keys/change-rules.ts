@@ -13,8 +13,8 @@ export interface ChangeRisk {
 export const TRY_UNDER_LOAD = 'try it on one host under real load, and watch the log';
 
 export const ON_LOSS_OF_HOST: ChangeRisk = {
-  why: 'it can cost data or a failover when a host or a disk fails, which the runs may not show',
-  check: 'decide whether you can bear that loss, which may take several failures at once',
+  why: 'it can cause data loss or a failed failover when a host or disk fails, which the runs may not show',
+  check: 'decide whether you can accept that risk, which may require several simultaneous failures',
 };
 
 /** For `safe`: each value, also off. */

@@ -74,7 +74,7 @@ function whyNoPlugin(value: unknown): string | undefined {
   }
   const { name } = value as { name?: unknown };
   if (typeof name === 'string' && /^[a-z][a-z0-9-]*$/.test(name)) return undefined;
-  return 'its `name` is missing, or not of lower-case letters, digits and `-`';
+  return 'its `name` is missing, or contains characters other than lower-case letters, digits and `-`';
 }
 
 /** Freezes the definition with all plain objects and arrays in it. */

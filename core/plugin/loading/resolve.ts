@@ -98,7 +98,7 @@ function hintFor(specifier: string, baseDir: string): string | undefined {
   const file = [specifier, `${specifier}.ts`, `${specifier}.js`].find((name) =>
     existsSync(resolve(baseDir, name)),
   );
-  if (file !== undefined) return `a file is named by a path: \`./${file}\``;
+  if (file !== undefined) return `to load a file, use a path: \`./${file}\``;
   const meant = nearest(specifier, BUILT_IN_PLUGINS);
   return meant === undefined ? undefined : `did you mean \`${meant}\`?`;
 }

@@ -305,7 +305,7 @@ function checkShape(value: object, shape: Shape, plugin: string, where = 'it'): 
       // A misspelt key is not also reported as missing.
       const meant = nearest(key, keys);
       if (meant !== undefined) missing.delete(meant);
-      const hint = formatSuggestion(meant) ?? `its keys are ${formatList(keys)}`;
+      const hint = formatSuggestion(meant) ?? `valid keys: ${formatList(keys)}`;
       errors.push(new QuorateError('plugin/unknown-key', { plugin, key, where }, hint));
       continue;
     }

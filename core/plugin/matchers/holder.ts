@@ -36,7 +36,7 @@ function unknownHolder({ text, at }: ScalarNode, context: ReadContext): undefine
   const known =
     terminals.length === 0
       ? undefined
-      : msg`[open-terminals] the open terminals: ${formatList(terminals)}`;
+      : msg`[open-terminals] open terminals: ${formatList(terminals)}`;
   const roles = [...context.roles.values()].map(({ role }) => role);
   const boundHint = context.bound.has(text)
     ? msg`[write-placeholder] write \`\${{ ${text} }}\``

@@ -153,7 +153,7 @@ export function matcherToMessage(matcher: Matcher): Text {
     case 'lines': {
       const parts = [
         matcher.all && msg`[exactly-lines] exactly the lines ${quoted(matcher.all)}`,
-        matcher.some.length > 0 && msg`[line-each] a line each of ${quoted(matcher.some)}`,
+        matcher.some.length > 0 && msg`[line-each] a line matching each of ${quoted(matcher.some)}`,
         matcher.none.length > 0 && msg`[no-line] no line ${quoted(matcher.none)}`,
       ];
       return joinTexts(compact(parts), and);

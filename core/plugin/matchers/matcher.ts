@@ -78,7 +78,7 @@ export class MatcherReader {
   private parse(node: SourceNode): Matcher | undefined {
     if (node.kind === 'scalar') return this.isNumeric ? this.quantity(node) : this.text(node);
     if (node.kind === 'list') {
-      const hint = msg`[use-lines-lines] use \`{ lines: [...] }\` for lines, or \`{ contains: [...] }\` for parts`;
+      const hint = msg`[use-lines-lines] use \`{ lines: [...] }\` for lines, or \`{ contains: [...] }\` for substrings`;
       return reportBadMatcher(this.context, msg`[list] a list`, node.at, hint);
     }
     if (node.entries.length === 0) {
@@ -130,7 +130,7 @@ export class MatcherReader {
     const [first, second = first] = numbers;
     if (typeof first !== 'number' || typeof second !== 'number') return undefined;
     if (second < first) {
-      const why = msg`[end-before-start] has an end before its start`;
+      const why = msg`[end-before-start] ends before it starts`;
       const hint = msg`[write-range] write \`${split.operands[1]}..${split.operands[0]}\``;
       return report(context, 'language/bad-quantity', { text, why }, at, hint);
     }

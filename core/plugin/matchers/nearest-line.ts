@@ -40,7 +40,8 @@ export class NearestLine {
   get description(): Text | undefined {
     const { best, lines } = this;
     return (
-      best && msg`[nearest-line] the nearest of ${lines} lines is line ${best.number}: ${best.text}`
+      best &&
+      msg`[nearest-line] closest match (of ${lines} lines) is line ${best.number}: ${best.text}`
     );
   }
 }

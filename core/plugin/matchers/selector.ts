@@ -216,14 +216,14 @@ function withSubject(
 function roleHint(word: string, context: ReadContext): Text | undefined {
   const plugin = builtInPluginOf(word);
   if (plugin !== undefined)
-    return msg`[role-of-plugin] it is a role of the plugin \`${plugin}\`, as in \`cluster: quorate/${plugin}\``;
+    return msg`[role-of-plugin] it is a role of the plugin \`${plugin}\`; load it, as in \`cluster: quorate/${plugin}\``;
   const letters = word.toUpperCase();
   const hasInitials = (role: string) => role.replace(/[a-z]/g, '').endsWith(letters);
   const inState = [...context.roles.values()].flatMap(({ role, states }) =>
     states.includes(word) ? `${word} ${role}` : [],
   );
   if (inState.length > 0)
-    return msg`[state-needs-role] a state needs its role: ${formatList([...new Set(inState)], 'or')}`;
+    return msg`[state-needs-role] a state must be followed by a role: ${formatList([...new Set(inState)], 'or')}`;
   return formatSuggestion(letters.length > 1 ? roleNames(context).find(hasInitials) : undefined);
 }
 
@@ -233,7 +233,7 @@ function hostHint(text: string, context: ReadContext): Text {
   const meant = nearest(text, words);
   const bare = (name: string) => name.replace(/\d+/g, '');
   if (meant === undefined || (context.hosts.includes(meant) && bare(meant) === bare(text))) {
-    return msg`[hosts] the hosts are ${formatList(context.hosts)}`;
+    return msg`[hosts] available hosts: ${formatList(context.hosts)}`;
   }
   return formatSuggestion(meant)!;
 }
@@ -278,7 +278,7 @@ function readRole(words: string[], node: ScalarNode, context: ReadContext): Sele
   if (!role || group === '') {
     const meant =
       (role ? undefined : roleHint(roleWord, context)) ?? didYouMean(roleWord, roleWords(context));
-    const hint = meant ?? msg`[roles] the roles are ${formatList(roleNames(context))}`;
+    const hint = meant ?? msg`[roles] available roles: ${formatList(roleNames(context))}`;
     return report(context, 'language/unknown-role', { role: roleWord }, node.at, hint);
   }
   if (state === undefined) return { kind: 'role', quantifier, state, role: role.role, group };
@@ -298,7 +298,7 @@ export function reportUnknownState(
   otherWords: readonly string[] = [],
 ): undefined {
   const meant = didYouMean(state, [...states, ...otherWords]);
-  const list = msg`[states] its states are ${formatList(states)}`;
+  const list = msg`[states] valid states: ${formatList(states)}`;
   report(
     to,
     'language/unknown-state',

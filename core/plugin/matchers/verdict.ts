@@ -128,7 +128,7 @@ function bind(name: string, matcher: Matcher, world: MatchContext): BoundMatcher
         ? ''
         : msg`[saw-expected]  (expected ${mapText(matcherToMessage(matcher), (text) => world.filled(text))})`;
       const when = about
-        ? msg`[reported-by] , as ${about.host} said at ${(about.time / 1e6).toFixed(3)} s`
+        ? msg`[reported-by] , as reported by ${about.host} at ${(about.time / 1e6).toFixed(3)} s`
         : '';
       return render({ holds, saw: msg`[value] ${name} is ${textOf(seen)}${wanted}${when}`, about });
     },

@@ -27,7 +27,7 @@ export function resolveComparison(matcher: ComparisonMatcher, value: NameResolve
   });
   if (second < first) {
     throw new PlaceholderNumberError(
-      `\`${text}\` is ${filled.join('..')}, which has an end before its start`,
+      `\`${text}\` is ${filled.join('..')}, which ends before it starts`,
     );
   }
   const shown = filled.reduce(

@@ -80,8 +80,8 @@ export function parseDuration(text: string, signed = false): Parsed<number> {
 function unitHint(unit: string): Text {
   const meant = UNIT_MISSPELLINGS.get(unit);
   return meant === undefined
-    ? msg`[units-us-ms] the units are \`us\`, \`ms\`, \`s\`, \`m\`, \`h\` and \`d\``
-    : msg`[write-units-us] write \`${meant}\`; the units are \`us\`, \`ms\`, \`s\`, \`m\`, \`h\` and \`d\``;
+    ? msg`[units-us-ms] valid units: \`us\`, \`ms\`, \`s\`, \`m\`, \`h\` and \`d\``
+    : msg`[write-units-us] write \`${meant}\`; valid units: \`us\`, \`ms\`, \`s\`, \`m\`, \`h\` and \`d\``;
 }
 
 export interface DurationRange {
@@ -109,7 +109,7 @@ export function parseDurationRange(
   if (second < first) {
     const swapped = `${parts[1]?.trim()}..${parts[0]?.trim()}`;
     return {
-      wrong: msg`[end-before-start] has an end before its start`,
+      wrong: msg`[end-before-start] ends before it starts`,
       hint: msg`[write] write \`${swapped}\``,
     };
   }

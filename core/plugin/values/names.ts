@@ -67,6 +67,7 @@ export function unknownNameHint(name: string, names: readonly string[], things: 
   const qualified = names.find((candidate) => candidate.endsWith(`/${name}`));
   if (qualified !== undefined) return msg`[write] write \`${qualified}\``;
   return (
-    didYouMean(name, names) ?? msg`[known-names] the ${things} are ${formatList(names, 'and', 20)}`
+    didYouMean(name, names) ??
+    msg`[known-names] available ${things}: ${formatList(names, 'and', 20)}`
   );
 }

@@ -40,14 +40,14 @@ export function readOptions<O extends Options>(
     }
     const optionList =
       names.length === 0
-        ? msg`[no-options] it has no options`
-        : msg`[options] its options are ${formatList(names)}`;
+        ? msg`[no-options] it takes no options`
+        : msg`[options] valid options: ${formatList(names)}`;
     const meant =
       nearestStrictly(key, [...unset, ...beside]) ??
       guessOptionByValue(options, unset, value, context);
     if (meant !== undefined) misspelt.add(meant);
     const hint = outside.includes(key)
-      ? msg`[belongs-to-step] it belongs to the step: move it out of the check, beside \`expect\``
+      ? msg`[belongs-to-step] it belongs to the step: move it out of the check, next to \`expect\``
       : (formatSuggestion(meant) ?? optionList);
     report(context, 'language/unknown-option', { option: key, owner }, keyAt, hint);
     isValid = false;

@@ -48,7 +48,7 @@ export function findMissingDollars(text: string, context: ReadContext): Placehol
 }
 
 export function missingDollarHint(written: string): Text {
-  return msg`[dollar-missing] a placeholder begins with \`$\`: write \`${`$${written}`}\``;
+  return msg`[dollar-missing] a placeholder starts with \`$\`: write \`${`$${written}`}\``;
 }
 
 export function noteMissingDollar(
@@ -134,5 +134,5 @@ function fieldHint(name: string, kind: BoundKind): Text {
 function boundHint(context: ReadContext): Text {
   return context.bound.size === 0
     ? msg`[define-let-earlier] define it with \`let\` or \`as\` in an earlier step`
-    : msg`[names-defined-here] the names defined here are ${formatList([...context.bound])}`;
+    : msg`[names-defined-here] names defined here: ${formatList([...context.bound])}`;
 }

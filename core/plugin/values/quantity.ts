@@ -42,7 +42,7 @@ export function parseBytes(text: string): Parsed<number> {
   if (size === undefined) {
     return {
       wrong: msg`[unknown-unit] has the unknown unit \`${unit}\``,
-      hint: msg`[units] the units are ${[...BYTES.keys()].map((name) => `\`${name}\``).join(', ')}`,
+      hint: msg`[units] valid units: ${[...BYTES.keys()].map((name) => `\`${name}\``).join(', ')}`,
     };
   }
   const value = Number(digits) * size;

@@ -94,7 +94,7 @@ function readHostMatcher(node: SourceNode, context: ReadContext): Matcher | unde
     const isBound = items.some(({ kind }) => kind === 'bound');
     return isBound ? { kind: 'text', text: hosts.join(', '), listsHosts: true } : anyHostOf(hosts);
   }
-  const hint = msg`[bind-first-let] bind it first: \`let: { name: leader Role }\`, and write the name here`;
+  const hint = msg`[bind-first-let] bind it first: \`let: { name: leader Role }\`, then use the name here`;
   return reportBadMatcher(context, msg`[selector] a selector`, node.at, hint);
 }
 
@@ -110,7 +110,7 @@ const host = declares<string>({
   read(node, context) {
     const selected = readSelector(node, context);
     if (!selected || selected.kind === 'host') return selected?.name;
-    const text = msg`[where-one-host] \`${describeSelector(selected)}\`, where one host is named,`;
+    const text = msg`[where-one-host] \`${describeSelector(selected)}\`, where a single host is required,`;
     return reportBadSelector(context, text, node.at);
   },
 });
@@ -144,7 +144,7 @@ export function readHandle(node: SourceNode, context: ReadContext): string | und
   const known =
     handles.length === 0
       ? undefined
-      : msg`[handles-so-far] the handles so far: ${formatList(handles)}`;
+      : msg`[handles-so-far] handles defined so far: ${formatList(handles)}`;
   const hint = context.absent?.(name) ?? didYouMean(name, handles) ?? known;
   return report(context, 'language/unknown-handle', { name }, node.at, hint);
 }

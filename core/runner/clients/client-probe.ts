@@ -116,7 +116,7 @@ export class ClientProbe {
       // A built-in plugin without a client works for another system, whose client covers it.
       return { holds: BUILT_IN_PLUGINS.includes(system) || 'unknown', why };
     }
-    const why = msg`[client-hangs] a new \`${system}\` client on ${this.hosts.join(', ')} has not finished a write after ${PATIENCE_MINUTES} minutes`;
+    const why = msg`[client-hangs] a new \`${system}\` client on ${this.hosts.join(', ')} did not complete a write within ${PATIENCE_MINUTES} minutes`;
     return firstWith(attempts.outcomes, true, 'unknown', false) ?? { holds: false, why };
   }
 }

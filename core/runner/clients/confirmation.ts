@@ -48,7 +48,7 @@ export class Confirmation {
       if (holds === 'unknown' && servers === true) this.unconfirmed.push({ check, why });
       if (!(await contradicts(atUs))) continue;
       if (assumed.holds === false && this.changes.length >= MAX_CHANGES) {
-        const erratic = msg`[clients-erratic] clients alternate between success and failure, so it counts as false from the last failure on`;
+        const erratic = msg`[clients-erratic] clients alternate between success and failure, so the check counts as false after the last failure`;
         this.unconfirmed.push({ check, why: erratic });
         return true;
       }
@@ -74,7 +74,7 @@ export class Confirmation {
       ...claims.filter(({ servers }) => servers === 'unknown'),
       ...lastByCheck.values(),
     ]);
-    const why = msg`[clients-sampled] clients tried only ${chosen.size} of ${claims.length} moments; \`--strict-level 2\` tries all`;
+    const why = msg`[clients-sampled] clients tested only ${chosen.size} of ${claims.length} points in time; \`--strict-level 2\` tests all of them`;
     const incomplete = claims.filter((claim) => !chosen.has(claim)).map(({ check }) => check);
     for (const check of new Set(incomplete)) this.unconfirmed.push({ check, why });
     return claims.filter((claim) => chosen.has(claim));

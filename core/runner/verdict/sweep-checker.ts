@@ -48,7 +48,7 @@ export class SweepChecker {
     );
     if (!missed) return undefined;
     const { check, at, saw } = missed;
-    const message = `this held with none of ${this.seeds.length} seeds: ${check}`;
+    const message = `this check never passed in ${this.seeds.length} seeds: ${check}`;
     return {
       ...blankFailure({ kind: 'sometimes', by: 'sometimes', message, at }),
       expected: `once: ${check}`,
@@ -83,14 +83,12 @@ function violatedLimit(runs: readonly ScenarioReport[], last: ScenarioReport): F
     const { measure, statistic, is, at } = limit;
     const found = measured.get(measure)?.[statistic];
     const missing = seedsWithoutValue(measure, runs);
-    const rest = missing.length > 0 ? `; no value with the seeds ${missing.join(', ')}` : '';
-    const message = `the ${STATISTIC_NAMES[statistic]} of ${measure} over ${runs.length} seeds is out of range`;
+    const rest = missing.length > 0 ? `; no value for seeds ${missing.join(', ')}` : '';
+    const message = `the ${STATISTIC_NAMES[statistic]} of ${measure} across ${runs.length} seeds is out of range`;
     return {
       ...blankFailure({ kind: 'over-seeds', by: 'over-seeds', message, at }),
       expected: `${statistic}: ${describeMatcher(is)}`,
-      actual: found
-        ? `${found.text}, with ${describeSeed(found)}${rest}`
-        : 'no value with any seed',
+      actual: found ? `${found.text}, with ${describeSeed(found)}${rest}` : 'no value for any seed',
       atMs: last.virtualTimeMs,
       replay: `npx quorate run ${last.file} --seed ${missing[0] ?? found?.seed}${uptimeFlag(last)}`,
     };

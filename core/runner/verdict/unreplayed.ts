@@ -24,7 +24,7 @@ export function withoutReplay(
   const vacuous = result.vacuous.map((note) =>
     note.code === TOO_SOON ? { ...note, isMinor: true } : note,
   );
-  const why = msg`[plugin-object-keeps-state] a plugin that is passed as an object changed its variables during the run`;
+  const why = msg`[plugin-object-keeps-state] a plugin passed as an object modified its own variables during the run`;
   return withNotVerified({ ...result, vacuous }, early, scenario, why);
 }
 

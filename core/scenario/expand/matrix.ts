@@ -30,7 +30,7 @@ export function readMatrix(
   root: MapNode,
   reporter: ProblemSink,
 ): MatrixCell[] {
-  const wanted = msg`[map-lists-hit] a map of lists, as \`{ hit: [pause, kill] }\``;
+  const wanted = msg`[map-lists-hit] a map of lists, such as \`{ hit: [pause, kill] }\``;
   const map = entry && expectMap(entry.value, '`matrix`', reporter, wanted);
   const axes = (map?.entries ?? []).flatMap((entry) => readAxis(entry, 'matrix', reporter) ?? []);
   const limit = { what: '`matrix`', things: 'scenarios', max: SIZE_LIMITS.matrixCells.most };
@@ -77,7 +77,7 @@ function listHint(key: string, text: string): Text | undefined {
   if (text === '') return undefined;
   // In brackets, such a selector would be one value, which hits all its hosts at once.
   if (namesSeveralHosts(text))
-    return msg`[matrix-needs-hosts] list the hosts, as in \`${key}: [m1, m2]\`, or take them in turn with the step \`each: { ${key}: ${text} }\``;
+    return msg`[matrix-needs-hosts] list the hosts, as in \`${key}: [m1, m2]\`, or iterate over them with the step \`each: { ${key}: ${text} }\``;
   return msg`[write-list] write \`${key}: [${text.split(/\s*,\s*/).join(', ')}]\``;
 }
 

@@ -44,7 +44,7 @@ export interface Param {
 }
 
 export function readParams(root: MapNode, reporter: ProblemSink): Param[] {
-  const wanted = msg`[map-cut-type] a map, as \`{ cut: { type: duration, default: 90s } }\``;
+  const wanted = msg`[map-cut-type] a map, such as \`{ cut: { type: duration, default: 90s } }\``;
   const map = mapAt(root, 'params', reporter, wanted);
   return (map?.entries ?? []).flatMap((entry) => readParam(entry, reporter) ?? []);
 }
@@ -77,7 +77,7 @@ function validateDefault(param: Param, reporter: ProblemSink): Param {
   const { default: node } = param;
   const [filled] = node?.kind === 'scalar' ? (/\$\{\{.*?\}\}/.exec(node.text) ?? []) : [];
   if (node && filled !== undefined) {
-    const hint = msg`[default-fixed-write] a default is fixed: write the value itself`;
+    const hint = msg`[default-fixed-write] a default cannot contain placeholders: write the value itself`;
     report(reporter, 'language/unknown-value', { written: filled }, node.at, hint);
     return { ...param, default: errorPlaceholder(param) };
   }

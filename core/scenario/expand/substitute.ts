@@ -168,7 +168,7 @@ function valueAt(
     known = `${known}.${field}`;
   }
   if (path !== '' || !isNamespace(name)) return value;
-  const hint = msg`[write-one] write which one: \`\${{ ${name}.… }}\``;
+  const hint = msg`[write-one] specify which one: \`\${{ ${name}.… }}\``;
   return report(reporter, 'language/unknown-value', { written }, at, hint);
 }
 
@@ -181,6 +181,6 @@ function describeFields(owner: string, names: readonly string[]): Text {
     if (!isNamespace(owner)) return msg`[no-fields] \`${owner}\` has no fields`;
     return msg`[nothing-declared-under] nothing is declared under \`${owner}:\` here`;
   }
-  if (!isNamespace(owner)) return msg`[there-are] there are ${formatList(names)}`;
+  if (!isNamespace(owner)) return msg`[there-are] available: ${formatList(names)}`;
   return msg`[known-fields] \`${owner}\` has ${formatList(names)}`;
 }

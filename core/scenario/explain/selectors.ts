@@ -69,8 +69,8 @@ function roleMeaning(
   const at = `${being}${inGroup} when the step begins: ${who}`;
   if (quantifier === 'one') return `the one host ${at}`;
   if (quantifier === 'each') return `every host ${at.replace(' or ', ' and ')}`;
-  if (quantifier === 'any') return `one host ${at}, drawn by the seed`;
+  if (quantifier === 'any') return `one host ${at}, chosen by the seed`;
   const many = typeof quantifier === 'object' ? `${quantifier.count} hosts` : `a ${quantifier}`;
   const of = typeof quantifier === 'object' ? '' : ' of the hosts';
-  return `${many}${of} ${at}, drawn by the seed`;
+  return `${many}${of} ${at}, chosen by the seed`;
 }

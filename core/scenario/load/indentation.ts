@@ -183,7 +183,7 @@ function describe(move: Move, equal: Move | undefined, file: string): Problem {
     ? msg`[indent-either] indent it by ${amount(move)}, or by ${amount(equal)}`
     : msg`[indent-by] indent it by ${amount(move)}`;
   if (line.hasTab) return problem('yaml/tab', {}, at, hint);
-  const why = msg`[wrong-indent] this line has an indent of ${line.indent}, which does not fit the lines around it`;
+  const why = msg`[wrong-indent] this line is indented by ${line.indent}, which does not match the surrounding lines`;
   return problem('yaml/syntax', { why }, at, hint);
 }
 

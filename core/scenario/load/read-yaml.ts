@@ -196,7 +196,7 @@ class NodeConverter {
   #missing(at: Span, path: Path, isAfterComma: boolean): SourceNode {
     if (mayBeEmpty(path)) return { kind: 'map', entries: [], at };
     const hint = isAfterComma
-      ? msg`[inside-comma-ends] inside \`{ }\`, a comma ends a text: quote the text, or write the keys on lines of their own`
+      ? msg`[inside-comma-ends] inside \`{ }\`, a comma ends a string: quote the string, or put each key on its own line`
       : this.#indentHint(at);
     return this.#invalid('yaml/empty', {}, at, hint);
   }

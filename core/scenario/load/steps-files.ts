@@ -28,7 +28,7 @@ export function isQuorateStepsFile(root: MapNode): boolean {
 }
 
 export function checkStepsFileKeys(root: MapNode, reporter: ProblemSink): void {
-  checkKeys(root, KEYS, msg`[file-steps] a file of steps`, reporter);
+  checkKeys(root, KEYS, msg`[file-steps] a steps file`, reporter);
 }
 
 /** Returns the function that loads the file of a `use` step. It parses each file only once. */
@@ -43,14 +43,14 @@ export function createStepsLoader(sources: Sources): ScopeContext['use'] {
     const read = sources.read(file);
     if (!read) {
       const hint = path.startsWith('/')
-        ? msg`[nothing-path] there is nothing at this path`
+        ? msg`[nothing-path] the path does not exist`
         : msg`[path-taken-from] the path is relative to the directory of ${at.file}`;
       return report(reporter, 'input/no-such-file', { path }, at, hint);
     }
     if ('why' in read) return report(reporter, 'input/unreadable', { path, why: read.why }, at);
     const yaml = getOrCreate(parsed, file, () => readYaml(file, read.text));
     for (const found of yaml.problems) reporter.problem(found);
-    const what = msg`[file-steps] a file of steps`;
+    const what = msg`[file-steps] a steps file`;
     const wanted = msg`[map-steps] a map with \`steps:\``;
     const root = yaml.root && expectMap(yaml.root, what, reporter, wanted);
     if (!root) return undefined;

@@ -118,7 +118,7 @@ function diagnoseByLine(
   if (error.code === 'UNEXPECTED_TOKEN' && /^\[.*\]\s*\S/.test(value)) {
     const hint = value.startsWith('[..]')
       ? msg`[wildcard-any-part] the wildcard for any part of a line is \`<...>\``
-      : msg`[write-single-quotes] write it in single quotes, or as a block below \`|\``;
+      : msg`[write-single-quotes] write it in single quotes, or as a block after \`|\``;
     const character = msg`[begins-list] \`[\`, which begins a list,`;
     return diagnosis('yaml/first-character', { character }, hint);
   }
@@ -150,7 +150,7 @@ export function bracesHint(line: string): Text | undefined {
   const example = bare && `"$${line.slice(bare.start, bare.end)}"`;
   return (
     example &&
-    msg`[dollar-and-quotes] Begin a placeholder with \`$\`, and quote the whole string, as in \`${example}\`.`
+    msg`[dollar-and-quotes] Start a placeholder with \`$\`, and quote the whole string, as in \`${example}\`.`
   );
 }
 
@@ -186,14 +186,14 @@ function diagnoseUnclosed(error: YAMLParseError, places: SpanFinder): Problem | 
       const why = msg`[never-closed] this \`${bracket}\` is never closed`;
       const written = places.text.slice(opened, places.text.indexOf('\n', opened));
       const hint = / #/.test(written)
-        ? msg`[begins-comment-quote] a \` #\` begins a comment: quote the text`
+        ? msg`[begins-comment-quote] \` #\` starts a comment: quote the string`
         : undefined;
       return problem('yaml/syntax', { why }, places.span(opened, 1), hint);
     }
   }
   if (error.code === 'MISSING_CHAR' && /quote/.test(error.message)) {
     const quote = error.message.includes('"') ? '"' : `'`;
-    const why = msg`[text-never-closed] a text in ${quote} is never closed`;
+    const why = msg`[text-never-closed] a string opened with ${quote} is never closed`;
     const opening = new RegExp(`(^|[:,[{-])[ \\t]+${quote}[^${quote}\\n]*$`, 'gm');
     const opened = [...places.text.slice(0, start).matchAll(opening)].at(-1);
     const at = opened ? opened.index + opened[0].indexOf(quote) : start;

@@ -47,7 +47,7 @@ export function findTruncatedText(
   if (whole.split(quote).length % 2 === 0) return undefined;
   const quoted =
     quote === `'` && !whole.includes('\\') ? JSON.stringify(whole) : singleQuoted(whole);
-  return { rest: text, hint: msg`[write-block-below] write ${quoted}, or a block below \`|\`` };
+  return { rest: text, hint: msg`[write-block-below] write ${quoted}, or a block after \`|\`` };
 }
 
 function singleQuoted(text: string): string {

@@ -28,7 +28,7 @@ export function readChecks(node: SourceNode, scope: Scope): Check[] {
     reportEmpty(scope, node.at, 'this', msg`[check-list-checks] a check or a list of checks`);
   }
   return asList(node).flatMap((item) => {
-    const wanted = msg`[check-count-leader] a check, as \`{ count: leader Role, is: 1 }\``;
+    const wanted = msg`[check-count-leader] a check, such as \`{ count: leader Role, is: 1 }\``;
     const map = expectMap(item, 'this', scope, wanted);
     return (map && readExcusedCheck(map, scope)) ?? [];
   });
@@ -131,7 +131,7 @@ function unknownHint(key: string, others: readonly MapEntry[], scope: Scope): Te
   const known = scope.registry.expectations;
   const misplaced = others.find((entry) => known.has(entry.key));
   if (misplaced)
-    return msg`[first-key-subject] the first key is the subject: put \`${misplaced.key}\` first`;
+    return msg`[first-key-subject] the first key is the check's subject, so put \`${misplaced.key}\` first`;
   const names = [...known.keys(), ...COMBINATORS];
   return unknownNameHint(key, names, 'expectations');
 }
@@ -143,7 +143,7 @@ function combine(
   scope: Scope,
 ): Check | undefined {
   for (const { key, keyAt } of others) {
-    const hint = msg`[takes-checks-nothing] \`${kind}\` takes checks: \`{ ${kind}: { … } }\`, with nothing beside it`;
+    const hint = msg`[takes-checks-nothing] \`${kind}\` takes checks: \`{ ${kind}: { … } }\`, and no other keys`;
     scope.report('language/unknown-key', { key, where: `\`${kind}\`` }, keyAt, hint);
   }
   const read = () => readChecks(subject.value, scope);

@@ -26,7 +26,7 @@ import { readUnknowns } from './unknowns.ts';
 export function readCluster(source: ClusterSource): ClusterModel | undefined {
   const { root, registry, reporter } = source;
   checkKeys(root, CLUSTER_KEYS, msg`[cluster] a cluster`, reporter, (key) =>
-    SCENARIO_KEYS.includes(key) ? msg`[belongs-scenario] it belongs to a scenario` : undefined,
+    SCENARIO_KEYS.includes(key) ? msg`[belongs-scenario] it belongs in a scenario` : undefined,
   );
   const readContext = plainContext(reporter);
   const network = readSection('network', NETWORK_OPTIONS, root, readContext);

@@ -91,7 +91,7 @@ function describeSchemaError(error: ErrorObject): SchemaError {
     return { path, why, hint: didYouMean(String(data), allowed) };
   }
   const got = typeof data === 'object' ? '' : msg`[got-instead] , not \`${data}\``;
-  return { path, why: concat`${what} ${message ?? msg`[wrong] is wrong`}${got}` };
+  return { path, why: concat`${what} ${message ?? msg`[wrong] is invalid`}${got}` };
 }
 
 type ParsedText =

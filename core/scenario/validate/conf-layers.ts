@@ -113,7 +113,7 @@ function readDirectory(node: SourceNode, context: ConfContext, host: string | un
   const { sources, reporter, registry } = context;
   const files: Files = new Map();
   if (node.kind !== 'scalar') {
-    const wanted = msg`[map-file-names] a map of file names, or the path of a folder`;
+    const wanted = msg`[map-file-names] a map of file names, or the path of a directory`;
     reportWrongShape(reporter, node, '`conf`', wanted);
     return files;
   }
@@ -170,7 +170,7 @@ function readLayer(name: string, node: SourceNode, context: ConfContext): Layer 
       return textLayer(node.text, node.at, node.origin);
     return readPath(name, context.sources.resolveFrom(node.at.file, node.text), node, context);
   }
-  const wanted = msg`[path-text-file] a path, or the text of the file as a block below \`|\``;
+  const wanted = msg`[path-text-file] a path, or the text of the file as a block after \`|\``;
   if (node.kind === 'list' || format === 'text') {
     const parameters = { name, got: describeNodeKind(node), wanted };
     return report(context.reporter, 'cluster/conf-shape', parameters, node.at);
@@ -210,7 +210,7 @@ function readPath(
   const read = sources.read(file);
   if (!read) {
     const own = /[\s=]/.test(path)
-      ? msg`[text-file-block] to give the text of a file, write \`|\` and continue on the next line`
+      ? msg`[text-file-block] to give the file's contents, write \`|\` and continue on the next line`
       : undefined;
     return report(reporter, 'cluster/conf-not-found', { path, name }, node.at, own);
   }

@@ -203,6 +203,6 @@ export function notModelledWarning(
   value?: string,
 ): Problem {
   if (!file.bearsOnRecovery?.(key, value)) return warning('conf/not-modelled', { key }, at);
-  const hint = 'A real cluster may recover in another way or time than the simulated one.';
+  const hint = 'A real cluster may recover differently, or take a different amount of time.';
   return { ...warning('conf/not-modelled', { key }, at, hint), recoveryKey: key };
 }

@@ -122,7 +122,7 @@ function checkProperty(
   if (meaning) reporter.warning(warning('conf/misread-value', { key, text, meaning }, value.at));
   if (!type && file.closed) {
     const keys = Object.keys(file.keys);
-    const hint = didYouMean(key, keys) ?? msg`[keys] its keys are ${formatList(keys)}`;
+    const hint = didYouMean(key, keys) ?? msg`[keys] valid keys: ${formatList(keys)}`;
     report(reporter, 'language/unknown-key', { key, where: `\`${name}\`` }, keyAt, hint);
   }
   if (type ? type.inert : file.bearsOnRecovery?.(key)) {

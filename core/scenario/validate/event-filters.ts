@@ -29,7 +29,7 @@ export function checkFilter(
   const alias = scope.roles.get(text.toLowerCase())?.role;
   const hint =
     didYouMean(alias ?? text.replace(/^SIG/, ''), named) ??
-    msg`[values-are] the values are ${formatList(named)}`;
+    msg`[values-are] valid values: ${formatList(named)}`;
   scope.note('check/cannot-match', { field: key, value: text }, value, hint);
 }
 

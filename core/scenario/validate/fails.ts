@@ -27,7 +27,7 @@ export interface FailsSource {
 /** Returns the required failure, or undefined if there is none for these matrix values. */
 export function readFails(source: FailsSource, scope: Scope): ExpectedFailure | undefined {
   const entry = entryOf(source.root, 'fails');
-  const wanted = msg`[map-plugin-invariant] a map, as \`{ by: plugin/invariant }\``;
+  const wanted = msg`[map-plugin-invariant] a map, such as \`{ by: plugin/invariant }\``;
   const map = mapAt(source.root, 'fails', scope, wanted);
   if (!entry || !map) return undefined;
   checkKeys(map, ['by', 'at', 'when'], '`fails`', scope);
@@ -53,7 +53,7 @@ function isValidCause({ text, at }: ScalarNode, source: FailsSource, scope: Scop
   }
   const names = [...FAILURE_KINDS, ...invariants, ...stepNames(source)];
   if (names.includes(text)) return true;
-  const hint = didYouMean(text, names) ?? msg`[may] it may be ${formatList(names)}`;
+  const hint = didYouMean(text, names) ?? msg`[may] valid values: ${formatList(names)}`;
   scope.report('language/unknown-breaker', { name: text }, at, hint);
   return false;
 }
@@ -64,7 +64,7 @@ function readStepName(map: MapNode, source: FailsSource, scope: Scope): string |
   if (!name || names.includes(name.text)) return name?.text;
   const none = msg`[give-step-breaks] name the step that must fail: \`as: hit\``;
   const known =
-    names.length === 0 ? none : msg`[steps-called] the steps are called ${formatList(names)}`;
+    names.length === 0 ? none : msg`[steps-called] available steps: ${formatList(names)}`;
   const hint = didYouMean(name.text, names) ?? known;
   return scope.report('language/unknown-step', { name: name.text }, name.at, hint);
 }
@@ -72,7 +72,7 @@ function readStepName(map: MapNode, source: FailsSource, scope: Scope): string |
 function readWhen(map: MapNode, source: FailsSource, scope: Scope): boolean {
   const entry = entryOf(map, 'when');
   if (!entry) return true;
-  const wanted = msg`[map-matrix-values] a map of matrix values, as \`{ hit: pause }\``;
+  const wanted = msg`[map-matrix-values] a map of matrix values, such as \`{ hit: pause }\``;
   const cells = expectMap(entry.value, '`when`', scope, wanted);
   const { axes, cell } = source;
   const names = Object.keys(axes);
@@ -83,7 +83,7 @@ function readWhen(map: MapNode, source: FailsSource, scope: Scope): boolean {
   const held = cells.entries.map(({ key, keyAt, value }) => {
     const values = axes[key];
     if (!values) {
-      const hint = didYouMean(key, names) ?? msg`[matrix] the matrix has ${formatList(names)}`;
+      const hint = didYouMean(key, names) ?? msg`[matrix] matrix variables: ${formatList(names)}`;
       scope.report('language/unknown-key', { key, where: '`when`' }, keyAt, hint);
       return false;
     }

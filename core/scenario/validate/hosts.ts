@@ -36,7 +36,7 @@ export function readHosts(
   reporter: ProblemSink,
 ): HostSource[] {
   const entry = entryOf(cluster, 'hosts');
-  const wanted = msg`[map-names-list] a map of names, as \`{ m1: {}, m2: {} }\`, or a list of names`;
+  const wanted = msg`[map-names-list] a map of names, such as \`{ m1: {}, m2: {} }\`, or a list of names`;
   const map = entry && expectMap(toHostMap(entry.value), '`hosts`', reporter, wanted);
   if (!map || map.entries.length === 0) {
     // If `hosts` is not a map, that has been reported already.
@@ -46,7 +46,7 @@ export function readHosts(
   }
   const entries = map.entries.filter(({ key, keyAt }) => checkHostKey(key, keyAt, reporter));
   const bodies = entries.map(({ key, value }): MapNode => {
-    const wanted = msg`[map-or-removed] a map, as \`{ ip: 192.168.0.2 }\`, or \`removed\``;
+    const wanted = msg`[map-or-removed] a map, such as \`{ ip: 192.168.0.2 }\`, or \`removed\``;
     const body = expectMap(value, msg`[host] host \`${key}\``, reporter, wanted);
     if (!body) return { kind: 'map', entries: [], at: value.at };
     checkKeys(body, HOST_KEYS, msg`[a-host] a host`, reporter, wrongKeyHint);
@@ -84,7 +84,7 @@ function checkHostKey(name: string, at: Span, reporter: ProblemSink): boolean {
     return reportNameTaken(reporter, name, msg`[word-selectors] a selector keyword`, at);
   }
   if (name !== 'localhost') return checkHostName(name, at, reporter);
-  return reportNameTaken(reporter, name, msg`[every-host-itself] every host itself`, at);
+  return reportNameTaken(reporter, name, msg`[every-host-itself] the local host`, at);
 }
 
 /** Accepts a leading digit (RFC 1123), and also `_`, which some tools allow although Java rejects it. */
@@ -92,7 +92,7 @@ export const HOST_NAME_PATTERN = /^(?=.*[A-Za-z_-])[A-Za-z0-9]([A-Za-z0-9._-]*[A
 
 function checkHostName(name: string, at: Span, reporter: ProblemSink): boolean {
   if (HOST_NAME_PATTERN.test(name)) return true;
-  const hint = msg`[use-letters-digits] Use letters, digits, \`-\`, \`_\` and dots. Not only digits.`;
+  const hint = msg`[use-letters-digits] Use letters, digits, \`-\`, \`_\` and dots. A name cannot consist only of digits.`;
   report(reporter, 'language/bad-name', { name }, at, hint);
   return false;
 }
@@ -153,7 +153,7 @@ function readClaims(host: MapNode, key: string, registry: Registry, reporter: Pr
     const known = roles.get(node.text.toLowerCase());
     if (known) return [{ role: known.role, node }];
     const names = [...registry.roles.keys()];
-    const hint = didYouMean(node.text, names) ?? msg`[roles] the roles are ${formatList(names)}`;
+    const hint = didYouMean(node.text, names) ?? msg`[roles] available roles: ${formatList(names)}`;
     return report(reporter, 'language/unknown-role', { role: node.text }, node.at, hint) ?? [];
   });
 }

@@ -59,7 +59,7 @@ export class KeysOfRelease {
     const hint =
       formerName === undefined
         ? undefined
-        : msg`[name-in-release] In this release, its name is \`${formerName}\`.`;
+        : msg`[name-in-release] In this release, it is called \`${formerName}\`.`;
     return warning('conf/not-in-release', { key }, at, hint);
   }
 
@@ -70,7 +70,7 @@ export class KeysOfRelease {
         this.keysIn(name, version).some((keys) => keys.get(key)?.exists),
       );
       if (having.length > 0)
-        return msg`[key-of-other-release] It is a key of ${title} ${formatList(having.map(releaseLine))}. Check your release under \`software:\`.`;
+        return msg`[key-of-other-release] It is a property of ${title} ${formatList(having.map(releaseLine))}. Check your release under \`software:\`.`;
     }
     return undefined;
   }

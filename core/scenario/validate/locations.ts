@@ -35,7 +35,7 @@ export function readLocations(hosts: readonly MapNode[], reporter: ProblemSink):
 function readName(host: MapNode, key: 'rack' | 'site', to: ProblemSink): ScalarNode | undefined {
   const node = entryOf(host, key)?.value;
   if (!node) return undefined;
-  if (node.kind !== 'scalar') return reportWrongShape(to, node, `\`${key}\``, msg`[text] a text`);
+  if (node.kind !== 'scalar') return reportWrongShape(to, node, `\`${key}\``, msg`[text] a string`);
   if (PATTERNS[key].test(node.text)) return node;
   const hint = msg`[location-names] Use letters, digits, \`-\`, \`_\` and dots, as in \`site: east\` and \`rack: /east/r1\`.`;
   return report(to, 'language/bad-name', { name: node.text }, node.at, hint);

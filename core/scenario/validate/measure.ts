@@ -47,14 +47,19 @@ export interface NamedMeasure {
 }
 
 export function readMeasure(node: SourceNode, scope: Scope): NamedMeasure | undefined {
-  const name = scope.scalar(node, '`measure`', msg`[measure-writer] a measure, as \`writer.p99\``);
+  const name = scope.scalar(
+    node,
+    '`measure`',
+    msg`[measure-writer] a measure, such as \`writer.p99\``,
+  );
   if (!name) return undefined;
   const measures = measuresOf(scope);
   const unit = measures.get(name.text);
   if (unit !== undefined) return { name: name.text, unit };
   const names = [...measures.keys()];
-  const none = msg`[give-scenario-workloads] give the scenario \`workloads:\`, or load a plugin with measures`;
-  const known = names.length === 0 ? none : msg`[measures] the measures are ${formatList(names)}`;
+  const none = msg`[give-scenario-workloads] add \`workloads:\` to the scenario, or load a plugin with measures`;
+  const known =
+    names.length === 0 ? none : msg`[measures] available measures: ${formatList(names)}`;
   // Compare without the owner, which would make all its measures look alike.
   const [owner, ...rest] = name.text.split('.');
   const own = names.flatMap((full) =>
@@ -63,7 +68,7 @@ export function readMeasure(node: SourceNode, scope: Scope): NamedMeasure | unde
   const meant = nearest(rest.join('.').replace(/^failures?$/, 'errors'), own);
   const ofOwner =
     formatSuggestion(meant && `${owner}.${meant}`) ??
-    msg`[measures] the measures are ${formatList(own, 'and', own.length)}`;
+    msg`[measures] available measures: ${formatList(own, 'and', own.length)}`;
   const hint = own.length > 0 ? ofOwner : (didYouMean(name.text, names) ?? known);
   return scope.report('language/unknown-measure', { name: name.text }, name.at, hint);
 }

@@ -19,7 +19,7 @@ export function knownKeyHint({ key }: MapEntry, registry: Registry): Text | unde
     [];
   if (file === undefined || FILE_ENDING.test(key)) return undefined;
   const example = `conf: { ${file}: { ${key}: … } }`;
-  return msg`[key-under-file] this is a key, so put it under its file: \`${example}\``;
+  return msg`[key-under-file] this is a property, so put it under its file name: \`${example}\``;
 }
 
 /** Undefined if the entry looks like a file. */
@@ -28,5 +28,5 @@ export function unknownKeyHint({ key, value }: MapEntry, registry: Registry): Te
   if (!isKey) return undefined;
   const example = `conf: { FILE: { ${key}: … } }`;
   const files = formatList([...registry.configurationFiles.keys()], 'or');
-  return msg`[key-under-some-file] A key goes under its file: \`${example}\`, with ${files}. Another file needs its plugin, or its absolute path.`;
+  return msg`[key-under-some-file] A property goes under its file name: \`${example}\`, with ${files}. For any other file, load its plugin or use its absolute path.`;
 }

@@ -10,7 +10,7 @@ import type { Scope } from './scope.ts';
 import { formatOneLine, itemsAt, mapAt, readExemptions } from './shape.ts';
 
 export function readNemesis(root: MapNode, scope: Scope): Nemesis | undefined {
-  const wanted = msg`[map-spare-majority] a map, as \`{ spare: majority of JournalNode }\``;
+  const wanted = msg`[map-spare-majority] a map, such as \`{ spare: majority of JournalNode }\``;
   const map = mapAt(root, 'nemesis', scope, wanted);
   if (!map) return undefined;
   const entries = map.entries.filter(({ key }) => key !== 'accept');

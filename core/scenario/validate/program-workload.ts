@@ -59,7 +59,7 @@ const template = declares<string>({
   schema: () => t.text().schema(),
   read(node, context) {
     const absent = (name: string) =>
-      didYouMean(name, NAMES) ?? msg`[there-are] there are ${formatList([...NAMES])}`;
+      didYouMean(name, NAMES) ?? msg`[there-are] available: ${formatList([...NAMES])}`;
     const within: ReadContext = { ...context, bound: NAMES, boundKind: () => 'text', absent };
     return t.text().read(node, within);
   },
@@ -134,7 +134,7 @@ export function planWorkload(written: WorkloadOptions, context: Context): Worklo
   });
   if (!operations.some(({ isFinal }) => isFinal)) {
     const parameters = { where: '`operations`', key: readOperation ?? 'read', example: '' };
-    const hint = msg`[without-operation-reads] without an operation that reads, every history is linearizable`;
+    const hint = msg`[without-operation-reads] without a read operation, every history is linearizable`;
     report(context, 'language/missing-key', parameters, keyAt, hint);
   }
   const model = isBuiltIn ? written.model : context.findScript(modelNode);
@@ -163,7 +163,7 @@ function checkFields(
 ): void {
   const names = Object.keys(known);
   if (!names.includes(name)) {
-    const hint = didYouMean(name, names) ?? msg`[there-are] there are ${formatList(names)}`;
+    const hint = didYouMean(name, names) ?? msg`[there-are] available: ${formatList(names)}`;
     const what = msg`[operation-model] an operation of this model`;
     return report(reporter, 'cluster/undeclared', { name, what }, keyAt, hint);
   }

@@ -94,7 +94,7 @@ export function readPrograms(context: Context): readonly ProgramPlan[] | undefin
     context.problem(found);
   };
   const checking = { ...context, problem };
-  const wanted = msg`[map-names-api] a map of names, as \`{ Api: { script: ./server.js } }\``;
+  const wanted = msg`[map-names-api] a map of names, such as \`{ Api: { script: ./server.js } }\``;
   const entries = mapAt(context.cluster, 'programs', checking, wanted)?.entries ?? [];
   const programs = entries.flatMap((entry, at) => {
     checkProgramName(entry, entries.slice(0, at), checking);
@@ -197,7 +197,7 @@ function checkDeclared(
   const names = known.map(({ key }) => key);
   for (const { key: name, keyAt } of used) {
     if (names.includes(name)) continue;
-    const all = names.length > 0 ? msg`[there-are] there are ${formatList(names)}` : undefined;
+    const all = names.length > 0 ? msg`[there-are] available: ${formatList(names)}` : undefined;
     report(reporter, 'cluster/undeclared', { name, what }, keyAt, didYouMean(name, names) ?? all);
   }
 }

@@ -61,10 +61,10 @@ export function readResult(
 function reportUnknownResult(key: string, at: MapNode['at'], scope: Scope): void {
   const isCheck = scope.registry.expectations.has(key);
   const hint = isCheck
-    ? msg`[check-about-world] a check of the cluster is a separate step: \`- expect: { … }\``
+    ? msg`[check-about-world] a check on the cluster must be a separate step: \`- expect: { … }\``
     : (didYouMean(key, [...RESULTS, ...MATCHER_KEYS]) ??
-      msg`[command-may-expected] \`expect\` of a command takes ${formatList(RESULTS)}`);
-  const where = msg`[expect-command] \`expect\` of a command`;
+      msg`[command-may-expected] a command's \`expect\` accepts ${formatList(RESULTS)}`);
+  const where = msg`[expect-command] a command's \`expect\``;
   scope.report('language/unknown-key', { key, where }, at, hint);
 }
 
@@ -75,7 +75,7 @@ export function readExit(node: SourceNode, scope: Scope): ExitMatcher | undefine
     if (code <= 255) return code;
     const words = ['any', 'nonzero'];
     const hint = words.includes(scalar.text)
-      ? msg`[stands-alone-exit] \`${scalar.text}\` stands alone: \`exit: ${scalar.text}\``
+      ? msg`[stands-alone-exit] \`${scalar.text}\` cannot be combined with other values: \`exit: ${scalar.text}\``
       : didYouMean(scalar.text, words);
     return scope.report('language/bad-exit', { text: scalar.text }, scalar.at, hint);
   });

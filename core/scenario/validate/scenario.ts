@@ -70,7 +70,7 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
     readKeyword(SCENARIO_KEYWORDS, key, root, scope);
   checkKeys(root, SCENARIO_KEYS, msg`[scenario] a scenario`, scope, (key) =>
     ['hosts', 'conf', 'plugins', 'network', 'disk'].includes(key)
-      ? msg`[belongs-cluster-cluster] it belongs to the cluster: \`cluster: { extends: …, ${key}: … }\``
+      ? msg`[belongs-cluster-cluster] it belongs in the cluster: \`cluster: { extends: …, ${key}: … }\``
       : undefined,
   );
   checkSelectors(source, scope);

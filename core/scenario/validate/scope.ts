@@ -320,7 +320,7 @@ export class Scope implements ReadContext {
   }
 
   textAt(map: MapNode, key: string): string | undefined {
-    return this.scalarAt(map, key, msg`[text] a text`)?.text.trim();
+    return this.scalarAt(map, key, msg`[text] a string`)?.text.trim();
   }
 
   /** Looks up a definition by name, or reports `code`. `things` is the plural noun used when listing valid names. */

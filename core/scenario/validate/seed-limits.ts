@@ -53,11 +53,11 @@ function readLimits(node: SourceNode, scope: Scope): readonly SeedLimit[] {
   const number = measure.unit === 'duration' ? t.duration() : t.int();
   return limits.flatMap(({ key, keyAt, value }): readonly SeedLimit[] => {
     if (!NAMES.includes(key)) {
-      const hint = didYouMean(key, NAMES) ?? msg`[limits] the limits are ${formatList(NAMES)}`;
+      const hint = didYouMean(key, NAMES) ?? msg`[limits] valid limits: ${formatList(NAMES)}`;
       scope.report('language/unknown-key', { key, where: '`over-seeds`' }, keyAt, hint);
       return [];
     }
-    const wanted = msg`[quantity-most] a quantity, as \`at most 6s\``;
+    const wanted = msg`[quantity-most] a quantity, such as \`at most 6s\``;
     const text = scope.scalar(value, `\`${key}\``, wanted);
     const is = text && new MatcherReader(scope, number).withoutCaptures().quantity(text);
     return is ? [{ measure: measure.name, statistic: key as Statistic, is, at: keyAt }] : [];

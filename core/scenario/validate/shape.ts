@@ -76,7 +76,7 @@ export function checkKeys(
     const hint =
       hintFor(key) ??
       didYouMean(usualWord(key, known), known) ??
-      msg`[known-keys] ${where} has ${formatList(known)}`;
+      msg`[known-keys] valid keys in ${where}: ${formatList(known)}`;
     report(reporter, 'language/unknown-key', { key, where }, keyAt, hint);
   }
 }
@@ -103,7 +103,7 @@ export function readExemptions(
   word = 'without',
 ): { readonly name: ScalarNode; readonly because: string }[] {
   const where = `\`${word}\``;
-  const wanted = msg`[map-because] a map, as \`{ ${name}: ${example}, because: … }\``;
+  const wanted = msg`[map-because] a map, such as \`{ ${name}: ${example}, because: … }\``;
   return itemsAt(root, word).flatMap((item) => {
     const map = expectMap(item, where, reporter, wanted);
     if (!map) return [];

@@ -57,7 +57,7 @@ function findLargeEnsemble(
     const facts = { count: listed.keys.length, limit };
     if (origin?.kind === 'written')
       return { problem: problem('cluster/too-many-servers', facts, origin.at), isWritten: true };
-    const hint = msg`[fewer-servers] Give the role to a few hosts, such as 3 or 5. If no host has \`roles\`, each runs a server.`;
+    const hint = msg`[fewer-servers] Assign the role to only a few hosts, such as 3 or 5. If no host has \`roles\`, every host runs a server.`;
     const at = entryOf(root, 'hosts')?.keyAt ?? root.at;
     return { problem: problem('cluster/too-many-servers', facts, at, hint), isWritten: false };
   }

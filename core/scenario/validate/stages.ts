@@ -51,7 +51,7 @@ export interface StagesSource {
 /** Returns all stages of a cluster. Invalid ones are reported and omitted. */
 export function readStages(source: StagesSource, problems: Problem[]): Stages {
   const stages = new Map(builtInStages(source, problems).map((stage) => [stage.name, stage]));
-  const wanted = msg`[map-loaded-from] a map, as \`{ loaded: { from: running, steps: [{ wait: 1s }] } }\``;
+  const wanted = msg`[map-loaded-from] a map, such as \`{ loaded: { from: running, steps: [{ wait: 1s }] } }\``;
   const map = mapAt(source.root, 'stages', collectInto(problems), wanted);
   const own = (map?.entries ?? []).flatMap((entry) => readStage(entry, source, problems) ?? []);
   for (const { stage } of own) stages.set(stage.name, stage);
@@ -154,7 +154,7 @@ function checkReachable(stages: Stages, stage: Stage, at: Span): Problem | undef
 
 export function unknownStageProblem(name: string, stages: Stages, at: Span): Problem {
   const names = [...stages.keys()];
-  const hint = didYouMean(name, names) ?? msg`[stages] the stages are ${formatList(names)}`;
+  const hint = didYouMean(name, names) ?? msg`[stages] available stages: ${formatList(names)}`;
   return problem('cluster/unknown-stage', { name }, at, hint);
 }
 

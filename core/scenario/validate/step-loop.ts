@@ -75,7 +75,7 @@ export function readLoop(
     scopes.push(inner);
     const read = nested ? readLoop(round, inner, readRound) : readRound(round, inner);
     if (read) steps.push({ ...read, names: 'closed', ...(forHost && { forHost }) } as Step);
-    const why = msg`[round-loop-keeps] names bound in a round of a loop are local to it`;
+    const why = msg`[round-loop-keeps] names bound in a loop iteration are local to that iteration`;
     scope.hideNamesOf(inner, why);
     if (scope.problemCount > before) invalidRounds++;
   }
@@ -103,7 +103,7 @@ function readRepeat({ value }: MapEntry, scope: Scope): Loop | undefined {
 }
 
 function readEach(entry: MapEntry, scope: Scope): Loop | undefined {
-  const wanted = msg`[map-lists] a map of lists, as \`{ n: [3, 4, 5] }\``;
+  const wanted = msg`[map-lists] a map of lists, such as \`{ n: [3, 4, 5] }\``;
   const map = expectMap(entry.value, '`each`', scope, wanted);
   if (!map) return undefined;
   const [first, ...others] = map.entries;

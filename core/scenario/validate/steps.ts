@@ -26,7 +26,7 @@ import { isLoop, type RawStep, readLoop } from './step-loop.ts';
 export function readSteps(node: SourceNode, scope: Scope, what: Text = '`steps`'): Step[] {
   if (node.kind !== 'list') {
     const hint =
-      node.kind === 'map' ? msg`[begin-each-step] begin each step with \`- \`` : undefined;
+      node.kind === 'map' ? msg`[begin-each-step] start each step with \`- \`` : undefined;
     return reportWrongShape(scope, node, what, msg`[list-steps] a list of steps`, hint) ?? [];
   }
   return node.items.flatMap((item) => (scope.countStep(item.at) && readStep(item, scope)) || []);
@@ -39,14 +39,14 @@ export function readStep(node: SourceNode, scope: Scope): Step | undefined {
     const hint = msg`[write-key-value] write \`${glued}: ${rest}\``;
     return scope.report('yaml/syntax', { why }, node.at, hint);
   }
-  const wanted = msg`[map-host-run] a map, as \`{ host: m1, run: jps }\``;
+  const wanted = msg`[map-host-run] a map, such as \`{ host: m1, run: jps }\``;
   const map = expectMap(node, msg`[step] a step`, scope, wanted);
   if (!map) return undefined;
   const skip = entryOf(map, 'skip');
   if (!skip) return readMap(map, scope);
   const inner = scope.branch();
   const step = readMap(map, inner);
-  const why = msg`[step-binds-line] the step that binds it, in line ${skip.keyAt.line}, is skipped`;
+  const why = msg`[step-binds-line] the step that binds it, on line ${skip.keyAt.line}, is skipped`;
   scope.hideNamesOf(inner, why);
   return step;
 }
@@ -110,10 +110,10 @@ function isStepKey(key: string): boolean {
 
 function twoVerbsHint(verbs: readonly string[]): Text | undefined {
   if (verbs.includes('expect') && verbs.includes('wait')) {
-    return msg`[wait-until-something] to wait until something holds, write \`expect:\` with \`within:\``;
+    return msg`[wait-until-something] to wait for a condition, use \`expect:\` with \`within:\``;
   }
   if (verbs.includes('steps') && verbs.includes('parallel')) {
-    return msg`[put-steps-one] put \`- steps:\` as one branch into \`parallel:\``;
+    return msg`[put-steps-one] use \`- steps:\` as one branch of \`parallel:\``;
   }
   return undefined;
 }
@@ -130,7 +130,7 @@ function reportMissingVerb(map: MapNode, scope: Scope): undefined {
   const unknown = map.entries.filter(({ key }) => !isStepKey(key));
   for (const { key, keyAt } of unknown) {
     const hint = scope.registry.faults.has(key)
-      ? msg`[write-fault-options] write \`fault: ${key}\`, with its options beside it`
+      ? msg`[write-fault-options] write \`fault: ${key}\`, followed by its options`
       : wrongKeyHint(key, [...VERB_NAMES, ...Object.keys(MODIFIERS)]);
     scope.report('language/unknown-key', { key, where: msg`[step] a step` }, keyAt, hint);
   }

@@ -38,7 +38,7 @@ export function pluginsWithoutDaemons(
     // The other built-in plugins serve these systems, or have programs that steps start.
     if (BUILT_IN_PLUGINS.includes(plugin)) return [];
     const code = placesDaemons(definition) ? 'cluster/no-daemon' : 'cluster/unused-roles';
-    const hint = msg`[give-role] Give a host a role of the plugin, as in \`roles: [${role}]\`.`;
+    const hint = msg`[give-role] Assign one of the plugin's roles to a host, as in \`roles: [${role}]\`.`;
     return warning(code, { plugin, role }, at, hint);
   });
 }

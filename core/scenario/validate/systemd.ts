@@ -15,7 +15,7 @@ export function readSystemd(
   readContext: ReadContext,
 ): Pick<ClusterModel, 'systemd'> {
   const entry = entryOf(root, 'systemd');
-  const wanted = msg`[map-restart-failure] a map, as \`{ restart: on-failure }\``;
+  const wanted = msg`[map-restart-failure] a map, such as \`{ restart: on-failure }\``;
   const map = mapAt(root, 'systemd', readContext, wanted);
   if (!entry || !map) return {};
   const source = { owner: '`systemd`', entries: map.entries, at: entry.keyAt };

@@ -15,7 +15,7 @@ import type { WorkloadModel } from '../model.ts';
 import type { Scope } from './scope.ts';
 import { entryOf, expectMap, mapAt } from './shape.ts';
 
-const WANTED = msg`[map-workloads-name] a map of workloads by name, as \`{ writer: { workload: plugin/name, host: m1 } }\``;
+const WANTED = msg`[map-workloads-name] a map of workloads by name, such as \`{ writer: { workload: plugin/name, host: m1 } }\``;
 
 /** Parses workloads. Invalid ones are reported and omitted, but their names are still bound. */
 export function readWorkloads(root: MapNode, scope: Scope): WorkloadModel[] {
@@ -25,7 +25,7 @@ export function readWorkloads(root: MapNode, scope: Scope): WorkloadModel[] {
 
 function readWorkload({ key, keyAt, value }: MapEntry, scope: Scope): WorkloadModel | undefined {
   const owner = msg`[the-workload] the workload \`${key}\``;
-  const wanted = msg`[map-workload-plugin] a map, as \`{ workload: plugin/name, host: m1 }\``;
+  const wanted = msg`[map-workload-plugin] a map, such as \`{ workload: plugin/name, host: m1 }\``;
   const map = expectMap(value, owner, scope, wanted);
   const found = map && readKind(map, keyAt, owner, scope);
   if (!scope.bind(key, 'workload', keyAt) || !map || !found) return undefined;
@@ -61,8 +61,8 @@ function readKind(map: MapNode, at: Span, owner: Text, scope: Scope) {
     const names = [...workloads.keys()];
     const known =
       names.length === 0
-        ? msg`[no-loaded-plugin] no loaded plugin has any`
-        : msg`[there-are] there are ${formatList(names)}`;
+        ? msg`[no-loaded-plugin] none of the loaded plugins defines any`
+        : msg`[there-are] available: ${formatList(names)}`;
     const parameters = { where: owner, key: 'workload', example: names[0] ?? 'plugin/name' };
     return scope.report('language/missing-key', parameters, at, known);
   }

@@ -22,7 +22,7 @@ export const acceptLoss = defineVerb({
     const items = value.kind === 'list' && value.name === undefined ? value.items : [value];
     if (items.every(isWholeRole))
       return { losers: items.map((item): RoleSelector => ({ ...item, quantifier: 'each' })) };
-    const text = msg`[where-role-is-named] \`${describeSelector(value)}\`, where a role is named,`;
+    const text = msg`[where-role-is-named] \`${describeSelector(value)}\`, where a role is required,`;
     const hint = msg`[write-whole-role] write a role such as \`QuorumPeerMain\` or \`NameNode of ns1\`, or a list of them`;
     return reportBadSelector(scope, text, verb.value.at, hint);
   },

@@ -36,7 +36,7 @@ export const expect = defineVerb({
   },
   instead: {
     host: msg`[say-host-inside] write the host inside the check: \`{ role: …, host: m1, is: … }\``,
-    every: msg`[check-read-again] a check is read again at every event; leave it out`,
+    every: msg`[check-read-again] checks are re-evaluated at every event, so remove it`,
   },
   read(step, scope): ExpectStepFields | undefined {
     const { verb, map, beside } = step;
@@ -55,14 +55,14 @@ export const expect = defineVerb({
     const throughout = entryOf(map, 'for');
     if (throughout) {
       const owners = msg`[expect-checks] \`expect\` of checks`;
-      const verb = msg`[expect-terminal] \`expect\` of a terminal`;
-      const hint = msg`[wait-first-then] wait first, then expect what it has printed`;
+      const verb = msg`[expect-terminal] a terminal's \`expect\``;
+      const hint = msg`[wait-first-then] wait first, then check what it has printed`;
       scope.report('language/misplaced', { key: 'for', verb, owners }, throughout.keyAt, hint);
     }
     if (result?.took) {
       const parameters = {
         key: 'took',
-        verb: msg`[expect-terminal] \`expect\` of a terminal`,
+        verb: msg`[expect-terminal] a terminal's \`expect\``,
         owners: '`run`',
       };
       return scope.report('language/misplaced', parameters, result.at ?? verb.keyAt);

@@ -15,7 +15,7 @@ import { defineVerb } from './define-verb.ts';
 export const bindings: ValueType<readonly Binding[]> = {
   kind: 'bindings',
   read(node, scope, what) {
-    const wanted = msg`[map-old-leader] a map, as \`{ old: leader QuorumPeerMain }\``;
+    const wanted = msg`[map-old-leader] a map, such as \`{ old: leader QuorumPeerMain }\``;
     const map = expectMap(node, what, scope, wanted);
     return map?.entries.flatMap((entry) => readBinding(entry, scope) ?? []);
   },
@@ -28,7 +28,7 @@ function readBinding({ key, keyAt, value }: MapEntry, scope: Scope): Binding | u
     const bound = scope.bind(key, 'selector', keyAt);
     return selector && bound ? { name: key, value: { selector }, at: keyAt } : undefined;
   }
-  const text = scope.scalar(value, `\`${key}\``, msg`[selector-text] a selector or a text`);
+  const text = scope.scalar(value, `\`${key}\``, msg`[selector-text] a selector or a string`);
   const isValid = text && checkPlaceholders(text, scope);
   const bound = scope.bind(key, 'text', keyAt);
   return isValid && bound ? { name: key, value: { text: text.text }, at: keyAt } : undefined;

@@ -81,7 +81,7 @@ export const run = defineVerb({
     const place = readStepHost(step, scope);
     const result = beside.expect ?? { exit: undefined, at: undefined };
     if (beside.exit !== undefined && result.exit !== undefined) {
-      const keys = msg`[exit-beside-step] \`exit\` beside the step and in \`expect\``;
+      const keys = msg`[exit-beside-step] \`exit\` both on the step and in \`expect\``;
       scope.report('language/both', { keys }, entryOf(map, 'exit')!.keyAt);
     }
     if (text === undefined || !place) return undefined;

@@ -70,7 +70,7 @@ export const steps = defineVerb({
       example: 'choose: 1',
     },
   },
-  choice: { of: ['repeat', 'each'], hint: msg`[put-one-group] put one group into the other` },
+  choice: { of: ['repeat', 'each'], hint: msg`[put-one-group] nest one group inside the other` },
   instead: { host: msg`[say-host-each] write \`host:\` in each step` },
   read({ verb, beside, readSteps }, scope) {
     const { always = [], never = [], whenever, choose } = beside;

@@ -49,11 +49,11 @@ export const transcript = defineVerb({
   beside: {},
   instead: {
     host: msg`[host-stands-prompt] write the host in the prompt: \`root@m1:~#\``,
-    terminal: msg`[transcript-typed-terminals] a transcript is typed in the terminals that the hosts have; leave it out`,
+    terminal: msg`[transcript-typed-terminals] a transcript runs in each host's default terminal, so remove it`,
     expect: msg`[what-screen-must] write the expected output in the transcript itself`,
   },
   read({ verb }, scope) {
-    const wanted = msg`[session-pasted-below] a session, pasted below \`|\``;
+    const wanted = msg`[session-pasted-below] a terminal session, pasted after \`|\``;
     const node = scope.scalar(verb.value, '`transcript`', wanted);
     if (!node) return undefined;
     const isValid = new MatcherReader(scope).checkTemplate(node);
@@ -99,12 +99,12 @@ function readCommand(lines: readonly PastedLine[], scope: Scope): PastedCommand 
   const { user, directory } = prompt;
   const host = findHostByName(prompt.host, scope.hosts);
   if (host === undefined) {
-    const hint = msg`[hosts] the hosts are ${formatList(scope.hosts)}`;
+    const hint = msg`[hosts] available hosts: ${formatList(scope.hosts)}`;
     const at = partOf(line, prompt.host);
     return scope.report('language/unknown-host', { text: prompt.host }, at, hint);
   }
   if (user !== 'root') {
-    const hint = msg`[write-prompt-root] write the prompt of root: \`root@${host}:~#\``;
+    const hint = msg`[write-prompt-root] use the root prompt: \`root@${host}:~#\``;
     return scope.report('language/bad-user', { user }, partOf(line, user), hint);
   }
   let text = prompt.text;

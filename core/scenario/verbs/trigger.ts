@@ -65,7 +65,7 @@ export function readTrigger(
   scope: Scope,
 ): FaultTrigger | undefined {
   const where = `\`${key}\``;
-  const wanted = msg`[map-call-fsync] a map, as \`{ call: fsync, nth: 2 }\` or \`{ event: zookeeper/proposed }\``;
+  const wanted = msg`[map-call-fsync] a map, such as \`{ call: fsync, nth: 2 }\` or \`{ event: zookeeper/proposed }\``;
   const map = expectMap(value, where, scope, wanted);
   if (!map) return undefined;
   const [callEntry, eventEntry] = [entryOf(map, 'call'), entryOf(map, 'event')];

@@ -24,7 +24,9 @@ export const type = defineVerb({
     within,
     since,
   },
-  instead: { exit: msg`[write-expect-exit] write \`expect: { exit: … }\`, of a program that ends` },
+  instead: {
+    exit: msg`[write-expect-exit] write \`expect: { exit: … }\` for a program that exits`,
+  },
   read(step, scope) {
     const { value, beside, verb, map, base } = step;
     const line = value?.replace(/\n$/, '');

@@ -25,7 +25,7 @@ export const use = defineVerb({
     },
   },
   read({ verb, map, base, readSteps }, scope) {
-    const wanted = msg`[path-file-steps] the path of a file of steps`;
+    const wanted = msg`[path-file-steps] the path of a steps file`;
     const path = scope.scalar(verb.value, '`use`', wanted);
     if (path?.text === '') return reportEmpty(scope, path.at, '`use`', wanted);
     const used = path && scope.use(path);
@@ -68,7 +68,7 @@ function readWith(
   verb: MapEntry,
   scope: Scope,
 ): MapEntry[] {
-  const wanted = msg`[map-values-pause] a map of values, as \`{ pause: 5s }\``;
+  const wanted = msg`[map-values-pause] a map of values, such as \`{ pause: 5s }\``;
   const map = entry && expectMap(entry.value, '`with`', scope, wanted);
   const names = params.map(({ name }) => name);
   const owner = `\`${path}\``;
@@ -77,7 +77,7 @@ function readWith(
     const has =
       names.length === 0
         ? msg`[no-params] it has no \`params:\``
-        : msg`[its-parameters-are] its parameters are ${formatList(names)}`;
+        : msg`[its-parameters-are] available parameters: ${formatList(names)}`;
     const hint = didYouMean(key, names) ?? has;
     scope.report('language/unknown-option', { option: key, owner }, keyAt, hint);
   }

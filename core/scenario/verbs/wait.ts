@@ -23,7 +23,7 @@ const until: ValueType<Until> = {
     if (node.kind === 'map') {
       const [first] = node.entries;
       if (first && first.key !== 'event') {
-        const hint = msg`[wait-until-something] to wait until something holds, write \`expect:\` with \`within:\``;
+        const hint = msg`[wait-until-something] to wait for a condition, use \`expect:\` with \`within:\``;
         const parameters = { key: first.key, where: '`wait`' };
         return scope.report('language/unknown-key', parameters, first.keyAt, hint);
       }
@@ -61,7 +61,7 @@ export const wait = defineVerb({
     const limit = entryOf(step.map, 'within');
     if (limit && step.value && 'duration' in step.value) {
       const verb = msg`[wait-duration] a \`wait\` for a duration`;
-      const hint = msg`[pause-lasts-exactly] a pause lasts exactly as long as it says; leave it out`;
+      const hint = msg`[pause-lasts-exactly] the wait lasts exactly as long as specified, so remove it`;
       scope.report('language/misplaced', { key: 'within', verb, owners: '' }, limit.keyAt, hint);
     }
     const orSkip = step.beside['if possible'] && { orSkip: true };

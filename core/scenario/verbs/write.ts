@@ -66,10 +66,15 @@ function isTarget({ text, at }: ScalarNode, fromConf: boolean, scope: Scope): bo
   if (text.includes('${{') || files.has(name) || files.has(text)) return true;
   if (!fromConf && (isPath || declared)) return true;
   if (!fromConf && !didYouMean(text, files)) {
-    scope.report('language/bad-path', { text }, at, msg`[path-begins] a path begins with \`/\``);
+    scope.report(
+      'language/bad-path',
+      { text },
+      at,
+      msg`[path-begins] a path must start with \`/\``,
+    );
     return false;
   }
-  const known = msg`[cluster-files] the cluster's files are ${formatList([...files])}`;
+  const known = msg`[cluster-files] available files: ${formatList([...files])}`;
   const hint = declared ? undefined : (didYouMean(name, files) ?? known);
   scope.report('cluster/no-conf', { name }, at, hint);
   return false;

@@ -20,8 +20,8 @@ export function askServers(
   const answers = probes.map((probe) => (paused.has(probe) ? null : probe.answer));
   if (paused.size === 0 || answers.some((answer) => answer !== null)) return check(answers);
   const hosts = [...paused].map(({ host }) => host).join(', ');
-  const saw = msg`[paused-unknown] the server on ${hosts} is paused, so nobody can tell`;
-  return render({ holds: 'unknown' as const, saw, absent: 'no server answered' });
+  const saw = msg`[paused-unknown] the server on ${hosts} is paused, so the result is unknown`;
+  return render({ holds: 'unknown' as const, saw, absent: 'no server responded' });
 }
 
 /** A plugin in plain JavaScript may return anything. Taken as false, that would satisfy `never`. @throws QuorateError */

@@ -86,7 +86,7 @@ function nearestLine(
   return {
     nearest:
       nearest.description ??
-      msg`[no-near-line] none of ${lines.length} lines is like ${JSON.stringify(missing)}`,
+      msg`[no-near-line] the output (${lines.length} lines) does not contain ${JSON.stringify(missing)}`,
   };
 }
 
@@ -103,10 +103,10 @@ function silenceMismatch(
 
 export function noPowerMismatch(command: TypedCommand): ResultMismatch {
   return {
-    message: msg`[no-power-no-result] ${command.host} has no power, so nobody can tell what the command would do`,
-    expected: msg`[answer-of-host] an answer of ${command.host}`,
+    message: msg`[no-power-no-result] ${command.host} is powered off, so the command's result is unknown`,
+    expected: msg`[answer-of-host] a response from ${command.host}`,
     actual: withOutput(msg`[no-answer] no answer`, command),
-    hint: msg`[expect-power-event] Run the command on a host that has power, or write \`exit: any\` if it may be cut off.`,
+    hint: msg`[expect-power-event] Run the command on a host that is powered on, or write \`exit: any\` if it may be interrupted.`,
   };
 }
 
@@ -119,9 +119,9 @@ function failedOnlyAsUnmodelled(command: TypedCommand, result: ExpectedResult): 
 function refusalMismatch(command: TypedCommand): ResultMismatch {
   return {
     message: msg`[not-modelled-so] ${[...command.refused].join(', ')} is not modelled, so the exit code proves nothing`,
-    expected: msg`[failure-real-software] a failure that the real software has too`,
+    expected: msg`[failure-real-software] a failure that the real software would also produce`,
     actual: withOutput(msg`[exit] exit ${command.exit}`, command),
-    hint: msg`[use-command-modelled] Use a command that is modelled, or expect the words \`not modelled\` in its output.`,
+    hint: msg`[use-command-modelled] Use a command that is modelled, or expect \`not modelled\` in its output.`,
   };
 }
 
@@ -144,8 +144,8 @@ function compareExit(
     return { message: msg`[ended] ${about} exited with status ${command.exit}`, expected, actual };
   }
   if (result.exit === undefined || result.exit === 'any') return undefined;
-  const message = msg`[failure-not-ended] ${about} has not ended`;
-  const waits = msg`[waits-for-keyboard] ${command.waits?.program ?? 'it'} waits for the keyboard`;
+  const message = msg`[failure-not-ended] ${about} has not finished`;
+  const waits = msg`[waits-for-keyboard] ${command.waits?.program ?? 'it'} is waiting for input`;
   return { at: result.at, message, expected, actual: withOutput(waits, command) };
 }
 
@@ -193,7 +193,7 @@ export function missedWindowFailure(
     miss.kind === 'unobserved' &&
     (miss.before <= window.deadline || command.startedAt > window.deadline)
   ) {
-    const hint = msg`[move-command-earlier] A command is observed only while its step runs. Move the step up, put it into \`parallel\`, or use a check.`;
+    const hint = msg`[move-command-earlier] A command is observed only while its step runs. Move the step earlier, put it in \`parallel\`, or use a check.`;
     return new StepFailure(describeMiss(miss, window), { ...seen, hint });
   }
   return mismatchFailure(command, attempts, {

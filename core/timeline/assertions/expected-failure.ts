@@ -74,12 +74,12 @@ function describeFails({ by, step }: ExpectedFailure): Text {
 }
 
 function missingFailure(fails: ExpectedFailure): Failure {
-  const message = msg`[had-break-nothing] it was expected to fail by ${describeFails(fails)}, but nothing failed`;
+  const message = msg`[had-break-nothing] the scenario was expected to fail with ${describeFails(fails)}, but nothing failed`;
   return render({
     ...blankFailure({ kind: 'fails', by: 'fails', message: english(message), at: fails.at }),
     message,
-    expected: msg`[breaks] fails by ${describeFails(fails)}`,
-    actual: msg`[everything-held-end] all checks held until the end`,
+    expected: msg`[breaks] fails with ${describeFails(fails)}`,
+    actual: msg`[everything-held-end] all checks passed`,
   });
 }
 
@@ -93,10 +93,10 @@ function differentFailure(
   return render({
     ...failure,
     kind: failure.exit === 1 ? 'fails' : failure.kind,
-    message: msg`[had-break-but] it was expected to fail by ${describeFails(fails)}, but: ${messageAt(failure, 'message')}`,
-    expected: msg`[breaks] fails by ${describeFails(fails)}`,
+    message: msg`[had-break-but] the scenario was expected to fail with ${describeFails(fails)}, but instead: ${messageAt(failure, 'message')}`,
+    expected: msg`[breaks] fails with ${describeFails(fails)}`,
     actual: joinTexts(
-      [msg`[broke] failed by ${failure.by}${where}`, ...expectedAndActual(failure)],
+      [msg`[broke] failed with ${failure.by}${where}`, ...expectedAndActual(failure)],
       '\n',
     ),
     comparable: false,

@@ -23,7 +23,7 @@ export function failOnUntriggeredFault(context: StepContext, healed?: readonly S
       context.timeline.lane.emit('timeline/skipped', { fault: step.fault, why });
       continue;
     }
-    const message = msg`[fault-had-no-effect] the fault \`${step.fault}\` had no effect: what it waited for (${place}) never came`;
+    const message = msg`[fault-had-no-effect] the fault \`${step.fault}\` had no effect: its trigger (${place}) never occurred`;
     context.failed(new StepFailure(message, { kind: 'fault' }), step.at, path);
     return;
   }
@@ -152,7 +152,7 @@ export function sometimesFailure(
   if (!missed) return undefined;
   return {
     kind: 'sometimes',
-    message: msg`[never-so] it never held: ${missed.check}`,
+    message: msg`[never-so] the check never passed: ${missed.check}`,
     at: missed.at,
     expected: msg`[failure-once] once: ${missed.check}`,
     actual: messageAt(missed, 'saw'),

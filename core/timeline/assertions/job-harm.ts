@@ -84,7 +84,7 @@ export class JobHarm {
     if (timers.length > 0) await until(haveExpired, began + LONGEST_JOB_SLEEP_US);
     if (haveExpired()) return;
     const time = formatDuration(LONGEST_JOB_SLEEP_US);
-    this.fail(msg`[job-still-sleeps] it is still asleep after ${time}, so its effect is unknown`);
+    this.fail(msg`[job-still-sleeps] it is still sleeping after ${time}, so its effect is unknown`);
   }
 
   private failOnDisruption(): void {

@@ -10,14 +10,14 @@ export function describeMiss(miss: Miss, { start, earliest, deadline }: Window):
   const after = (time: number) => formatSeconds(time - start);
   switch (miss.kind) {
     case 'early':
-      return msg`[held-after-sooner] it held after ${after(miss.at)}, sooner than ${after(earliest)}`;
+      return msg`[held-after-sooner] the check passed too early: after ${after(miss.at)}, but the minimum is ${after(earliest)}`;
     case 'broken':
       return msg`[not-as-expected] the check failed${msg`[only]  after holding for only ${formatPlainSeconds(miss.heldUs)}`}`;
     case 'unobserved':
-      return msg`[not-observed] it was not observed in the first ${after(miss.before)}, so nobody can tell whether it came in time`;
+      return msg`[not-observed] the check was not observed for the first ${after(miss.before)}, so it is unknown whether it passed in time`;
     case 'late':
       if (miss.at !== undefined)
-        return msg`[held-after-later] it held only after ${after(miss.at)}, later than ${after(deadline)}`;
+        return msg`[held-after-later] the check passed too late: after ${after(miss.at)}, but the limit is ${after(deadline)}`;
       return msg`[not-as-expected] the check failed${deadline > start ? msg`[time-limit]  to hold within ${formatPlainSeconds(deadline - start)}` : ''}`;
   }
 }

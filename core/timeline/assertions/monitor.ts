@@ -221,7 +221,7 @@ function signalOf({ recording, powered }: MonitoredCheck): TruthSignal {
 
 function describeFailure(word: Word, { title }: Check, result: Throughout): Text {
   if (result.kind === 'unobserved')
-    return msg`[unknown-until-end] from ${formatSeconds(result.since)} until the end, nobody could tell whether ${title}`;
+    return msg`[unknown-until-end] from ${formatSeconds(result.since)} until the end, this check could not be evaluated: ${title}`;
   return word === 'always'
     ? msg`[no-longer-holds] an \`always\` check became false: ${title}`
     : msg`[happened] a \`never\` check became true: ${title}`;

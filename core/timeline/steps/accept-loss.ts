@@ -27,7 +27,7 @@ export async function runAcceptLoss({ context, step, scope }: RunningStep<'accep
   const [left] = running();
   if (left) {
     const message = msg`[loser-still-runs] ${left.program} still runs on ${left.host}`;
-    const hint = msg`[accept-loss-when-stopped] Put \`accept-loss\` after all of them have stopped, and before they start again.`;
+    const hint = msg`[accept-loss-when-stopped] Put \`accept-loss\` after all of them have stopped and before they restart.`;
     throw new StepFailure(message, { hint });
   }
   for (const { role, named } of losers) context.onLossAccepted(role, named);

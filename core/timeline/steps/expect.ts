@@ -111,7 +111,7 @@ function failure(
 
 function hintFor(miss: Miss, { start }: Window): Text | undefined {
   if (miss.kind === 'unobserved')
-    return msg`[bind-names-earlier] A check is observed once its names are bound and its selectors find something. Bind them earlier, or leave out \`since\`.`;
+    return msg`[bind-names-earlier] A check is observed only once its names are bound and its selectors match. Bind them earlier, or omit \`since\`.`;
   if (miss.kind !== 'early' || miss.at > start) return undefined;
-  return msg`[held-from-start] It held from the start of the window. If it becomes false first, add \`for\`, so that only a time in which it stays true counts.`;
+  return msg`[held-from-start] The check was already true when the window opened. If it should become false first, add \`for\`, so that it passes only once it stays true.`;
 }

@@ -38,7 +38,7 @@ export async function untilSettled(
 /** For steps that start daemons. @throws StepFailure */
 export async function failOnHungStart(context: StepContext, command: HungStart): Promise<void> {
   if (!command) return;
-  const hint = msg`[start-hangs] A fault such as a hung disk can block the start on ${command.host}. End it first, or give it \`for\`.`;
+  const hint = msg`[start-hangs] A fault such as a hung disk can block startup on ${command.host}. Heal the fault first, or limit it with \`for\`.`;
   const { active, injected } = context.faultState;
   const isHit = [...active.keys()].some((id) => injected.get(id)?.hosts.includes(command.host));
   throw await notEnded(context, command, PATIENCE_US, isHit ? hint : undefined);
@@ -52,7 +52,7 @@ async function notEnded(
 ): Promise<StepFailure> {
   // The shell stops at the line that hangs, so that is the last one typed.
   const { text } = command.output.findLast(({ stream }) => stream === 'typed') ?? command;
-  const what = msg`[failure-not-ended] ${text.split('\n')[0]} has not ended`;
+  const what = msg`[failure-not-ended] ${text.split('\n')[0]} has not finished`;
   const waits = (await askWaiting(context, command)).slice(0, MAX_PROGRAMS).map(describeWaiting);
   return new StepFailure(msg`[timed-out] ${what} within ${formatSeconds(allowedUs)}`, {
     actual: joinTexts(compact([...waits, visibleOutput(command).trimEnd()]), '\n'),
@@ -77,15 +77,15 @@ async function askWaiting(context: StepContext, { host, terminal }: TypedCommand
 }
 
 function describeWaiting({ command, isPaused, peers, keys }: WaitingProgram): Text {
-  if (isPaused) return msg`[waits-for-paused] it waits for \`${command}\`, which is paused`;
+  if (isPaused) return msg`[waits-for-paused] it is waiting for \`${command}\`, which is paused`;
   const connected =
     peers.length > 0 ? msg`[waits-with-peers] , which has a connection to ${peers.join(', ')}` : '';
   const limits = keys.length > 0 ? ` (${keys.join(', ')})` : '';
-  return concat`${msg`[waits-for-program] it waits for \`${command}\``}${connected}${limits}`;
+  return concat`${msg`[waits-for-program] it is waiting for \`${command}\``}${connected}${limits}`;
 }
 
 function hintFor({ step }: CommandStep): Text {
   return step.verb === 'transcript'
     ? msg`[pasted-runs-on] To give it more time, move it into a \`run\` step with \`within\`.`
-    : msg`[typed-runs-on] It has neither ended nor asked for input. End the line with \`&\` to leave it running, or give it more time with \`within\`.`;
+    : msg`[typed-runs-on] It has not exited or asked for input. End the line with \`&\` to run it in the background, or allow more time with \`within\`.`;
 }

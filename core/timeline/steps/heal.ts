@@ -17,7 +17,7 @@ export async function runHeal({ context, step, scope }: RunningStep<'heal'>): Pr
     const faults = word === undefined ? [lastingFault(handle, scope.names)] : scope.names.healable;
     if (word === 'all' && faults.length === 0 && !step.orSkip)
       throw new StepFailure(msg`[failure-no-fault-lasts] no fault is active`, {
-        hint: msg`[heal-starts-nothing] A kill or a stop is over at once. \`heal: daemons\` starts the daemons that are down.`,
+        hint: msg`[heal-starts-nothing] A kill or stop is instantaneous, so there is nothing to heal. Use \`heal: daemons\` to restart the daemons that are down.`,
       });
     const isByPerson = scope.byHand || scope.outside;
     if (!isEverything && !isByPerson) failOnUntriggeredFault(context, faults);

@@ -91,11 +91,11 @@ export function fillCommand({ context, step, scope }: RunningStep<'run'>) {
 
 /** Builds the failure for a program that waits for input in the default terminal, where no step can type. */
 function inputWaitFailure(command: TypedCommand): StepFailure {
-  const message = msg`[waits-keyboard-nobody] \`${command.waits?.program}\` waits for the keyboard, and nobody types`;
+  const message = msg`[waits-keyboard-nobody] \`${command.waits?.program}\` is waiting for input, but the step provides none`;
   return new StepFailure(message, {
     kind: 'terminal',
     actual: visibleOutput(command).trimEnd(),
     about: command.ended,
-    hint: msg`[give-stdin-open] Give it \`stdin:\`, or open it in a \`terminal:\` and \`type:\` there: a text, or \`^C\` to end it.`,
+    hint: msg`[give-stdin-open] Provide \`stdin:\`, or run it in a \`terminal:\` and use \`type:\` to send text, or \`^C\` to interrupt it.`,
   });
 }

@@ -28,10 +28,10 @@ export async function runInTerminal(running: RunningStep<'run'>): Promise<StepOu
   const terminal = openTerminal(running, step.terminal!);
   const { waiting } = terminal;
   if (waiting !== undefined) {
-    const message = msg`[waits-keyboard-terminal] \`${waiting}\` waits for the keyboard in the terminal \`${terminal.name}\``;
+    const message = msg`[waits-keyboard-terminal] \`${waiting}\` is waiting for input in the terminal \`${terminal.name}\``;
     throw new StepFailure(msg`[so-command-would] ${message}, so the command would go to it`, {
       kind: 'terminal',
-      hint: msg`[write-type-type] Write \`type:\` to type a line to \`${waiting}\`, or end it first.`,
+      hint: msg`[write-type-type] Use \`type:\` to send a line to \`${waiting}\`, or end it first.`,
     });
   }
   const { text, options } = fillCommand(running);

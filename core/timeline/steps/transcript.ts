@@ -95,7 +95,7 @@ function compare(
   const wrong = firstDifference(expected, seen, scope.names.text) ?? 0;
   const [title = ''] = command.text.split('\n');
   const location = pasted[Math.min(wrong, pasted.length - 1)]?.at ?? at;
-  const message = msg`[screen-not-pasted] the screen of \`${title}\` on ${command.host} is not as pasted`;
+  const message = msg`[screen-not-pasted] the output of \`${title}\` on ${command.host} does not match the transcript`;
   throw new StepFailure(message, {
     at: location,
     expected: expected.join('\n').trimEnd(),
@@ -103,8 +103,8 @@ function compare(
     comparable: true,
     about: command.ended,
     hint: step.rewritable
-      ? msg`[change-block-quorate] Change the block; \`quorate run -u\` writes what the screen shows.`
-      : msg`[change-text-below] Change the text; below \`|\`, \`quorate run -u\` writes what the screen shows.`,
+      ? msg`[change-block-quorate] Update the block, or run \`quorate run -u\` to replace it with the actual output.`
+      : msg`[change-text-below] Update the text. In a \`|\` block, \`quorate run -u\` replaces it with the actual output.`,
   });
 }
 
@@ -116,7 +116,7 @@ function checkStepDirectory(pasted: PastedCommand, { output, host }: TypedComman
   const { directory } = pasted;
   if (real === undefined || directory === '' || isSameDirectory(directory, real)) return;
   const message = msg`[prompt-stands-but] the prompt shows ${directory}, but the shell of ${host} is in ${real}`;
-  const hint = msg`[go-first-cd] Go there first, with \`cd ${directory}\`.`;
+  const hint = msg`[go-first-cd] Change to that directory first, with \`cd ${directory}\`.`;
   throw new StepFailure(message, { at: pasted.at, expected: directory, actual: real, hint });
 }
 
@@ -135,12 +135,12 @@ function inputWaitFailure(
   prompt: string,
 ): StepFailure {
   const behind = prompt.trim() === '' ? '' : msg`[behind] , behind \`${prompt.trim()}\``;
-  const message = msg`[waits-keyboard-nothing] \`${program}\` waits for the keyboard${behind}, and nothing is typed`;
+  const message = msg`[waits-keyboard-nothing] \`${program}\` is waiting for input${behind}, but the transcript provides none`;
   return new StepFailure(message, {
     kind: 'terminal',
     at,
     actual: visibleOutput(command).trimEnd(),
     about: command.ended,
-    hint: msg`[paste-what-typed] Paste what was typed to it as well, up to its end.`,
+    hint: msg`[paste-what-typed] Include its input in the transcript, up to the point where it exits.`,
   });
 }

@@ -117,7 +117,7 @@ export function resolveProcesses(
   const wanted = quantity(quantifier, Math.max(found.length, members.length));
   if (found.length < wanted || wanted === 0) {
     throw new SelectionError(
-      msg`[finds-only] \`${words}\` finds only ${found.length} of ${selector.role}${where}`,
+      msg`[finds-only] \`${words}\` matches only ${found.length} of ${selector.role}${where}`,
     );
   }
   return world.shuffle(selector, found).slice(0, wanted);
@@ -145,7 +145,7 @@ function selectOne(found: readonly ProcessView[], words: Text, selector: RoleSel
   if (best.length === 1) return best[0]!;
   const names = best.map(({ host }) => host).join(', ');
   throw new SelectionError(
-    msg`[finds-write-each] \`${words}\` finds ${best.length} (${names}); write \`each\`, \`any\` or a host`,
+    msg`[finds-write-each] \`${words}\` matches ${best.length} (${names}); use \`each\`, \`any\` or a host name`,
   );
 }
 
@@ -157,11 +157,11 @@ function noMatchError(
   const all = world.processes(role);
   if (holds !== undefined && all.length > 0)
     return new SelectionError(
-      msg`[finds-no-holder] \`${words}\` finds nothing; no such ${role} is known to hold ${holds} now`,
+      msg`[finds-no-holder] \`${words}\` matches nothing; no such ${role} is known to hold ${holds} now`,
     );
   const states = all.map(({ host, state }) => `${host} ${state ?? 'starting'}`).join(', ');
   return new SelectionError(
-    msg`[finds-nothing] \`${words}\` finds nothing; ${all.length === 0 ? msg`[no-runs] no ${role} runs` : msg`[there-are] there are ${states}`}`,
+    msg`[finds-nothing] \`${words}\` matches nothing; ${all.length === 0 ? msg`[no-runs] no ${role} is running` : msg`[there-are] current states: ${states}`}`,
   );
 }
 

@@ -455,7 +455,9 @@ export class StepView implements CheckWorld, SelectorContext {
     const ofWorkload = process.kind === 'bound' ? this.sources.workloads(process.name) : undefined;
     const selected = ofWorkload?.filter((view) => !hosts || hosts.includes(view.host));
     if (selected && selected.length > 0) return selected;
-    const why = selected ? msg`[has-ended] has ended` : msg`[names-no-process] names no process`;
+    const why = selected
+      ? msg`[has-ended] has ended`
+      : msg`[names-no-process] does not match any process`;
     throw new SelectionError(concat`\`${describeSelector(process)}\` ${why}`);
   }
 

@@ -185,13 +185,13 @@ function missingEvidenceFailure(
     return {
       kind,
       message: msg`[history-no-write] no write of \`${workload}\` succeeded, so its history proves nothing`,
-      hint: msg`[history-no-write-hint] Check that the service accepts the writes as they are sent, and that the timeline lasts long enough for one.`,
+      hint: msg`[history-no-write-hint] Check that the service accepts these writes, and that the timeline is long enough for one to complete.`,
     };
   }
   return {
     kind,
     message: msg`[history-no-read] no read of \`${workload}\` was answered, so its history proves nothing`,
-    hint: msg`[history-no-read-hint] Read the data back, and pass the answer to \`acknowledged\`.`,
+    hint: msg`[history-no-read-hint] Read the data back, and pass the result to \`acknowledged\`.`,
   };
 }
 

@@ -167,7 +167,7 @@ export class Workloads {
     throw new StepFailure(message, {
       at: model.at,
       violations: [{ kind: 'stuck-workload', workload: model.name }],
-      actual: msg`[still-runs] it still runs on ${where.join(', ')}`,
+      actual: msg`[still-runs] it is still running on ${where.join(', ')}`,
       about: workers.find((worker) => !worker.exitedAt)?.start,
     });
   }
@@ -285,7 +285,7 @@ export class Workloads {
 
   private measure(workload: string, name: string, cut: PeriodFilter | undefined): Measurement {
     const running = this.running.get(workload);
-    if (!running) return render({ missing: msg`[not-begun] \`${workload}\` has not begun` });
+    if (!running) return render({ missing: msg`[not-begun] \`${workload}\` has not started` });
     const { model, log, workers } = running;
     // A model finds losses in the history, and the run fails if it does.
     const hasModel = this.context.registry.workloads.get(model.workload)!.definition.model;
@@ -294,7 +294,7 @@ export class Workloads {
       const early = workers.find((worker) => worker.early);
       const why = early
         ? msg`[ended-early-so] \`${workload}\` ended early on ${early.host} (${early.early}), so its data was not verified`
-        : msg`[not-verified-yet] \`${workload}\` has not verified yet; it does so after the last step, so check this under \`eventually\``;
+        : msg`[not-verified-yet] \`${workload}\` verifies its data only after the last step, so check this under \`eventually\``;
       return render({ missing: why });
     }
     const extent = this.extentOf(running, cut);
@@ -512,7 +512,7 @@ function stillWaits({ name, at }: WorkloadModel, endless: TraceRecord): StepFail
     at,
     about: endless,
     violations: [{ kind: 'stuck-workload', workload: name }],
-    hint: msg`[set-without-client] Set \`${key}\`. Without it, the client waits until the server answers, or until TCP gives up on a silent host after about 15 minutes.`,
+    hint: msg`[set-without-client] Set \`${key}\`. Without it, the client waits until the server responds, or until TCP gives up on an unresponsive host after about 15 minutes.`,
   });
 }
 

@@ -17,7 +17,7 @@ export function initialCounter(sys: System, setting: string | undefined): bigint
   // A real leader fails to parse such a value, or proposes in an epoch that is not its own.
   sys.caveat({
     notModelled: `testingonly.initialZxid=${setting}`,
-    what: msg`[setting-ignored] the run ignores this setting, and the real software does not`,
+    what: msg`[setting-ignored] the simulation ignores this setting, but the real software does not`,
   });
   return 0n;
 }

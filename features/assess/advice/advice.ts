@@ -110,7 +110,7 @@ async function search(
     .filter(({ row }) => !row.holds && !accepted.has(row.name))
     .map((trial) => new FailingRow(trial, modes, baseline.setting));
   // Nobody knows how many rounds follow, so this phase has no estimate.
-  if (rows.length > 0) onPhase('searches for changes');
+  if (rows.length > 0) onPhase('searching for fixes');
   const plan = await new KeyChangeSearch(baseline, rows).find();
   const edits = keyChangesOfPlan(plan);
   const changed = edits.length > 0 && (await baselineWithCheckedEdits(baseline, edits, directory));
@@ -131,7 +131,7 @@ async function check(
   const roles = unique(
     plan.flatMap(({ keys }) => keys.flatMap(({ floor }) => floor?.pauses ?? [])),
   );
-  onPhase('checks the changes', runs + (measuresPauses ? RUNS_OF_TOLERANCES * roles.length : 0));
+  onPhase('testing the fixes', runs + (measuresPauses ? RUNS_OF_TOLERANCES * roles.length : 0));
   const after = createTrials(
     before.map(({ failure }) => failure),
     changed,

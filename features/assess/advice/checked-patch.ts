@@ -46,7 +46,7 @@ async function rejectionOfLast(
   const binary = files.find((file) => !canDiff(file));
   if (binary) {
     const name = displayPath(process.cwd(), binary.path);
-    return `A diff cannot change a file in the encoding of ${name}. Set it there.`;
+    return `A diff cannot change ${name} because of its encoding. Edit the file directly.`;
   }
   const patched = await target.reread(new Map(files.map(({ path, after }) => [path, after])));
   if (!patched) return `The patched files cannot be read. ${whereToSet(target.cluster, edit)}`;
@@ -57,7 +57,7 @@ async function rejectionOfLast(
       return `Another setting would override it. ${whereToSet(target.cluster, edit, other?.name)}`;
   }
   if (files.flatMap(replacedLines).every(mayQuote)) return undefined;
-  return `It would quote a line with other values, which may be secret. ${whereToSet(target.cluster, edit)}`;
+  return `The diff would include a line with other values, which may be secret. ${whereToSet(target.cluster, edit)}`;
 }
 
 function whereToSet(
@@ -73,5 +73,5 @@ function whereToSet(
   const written = origin?.kind === 'written' ? origin.at : undefined;
   const at = written && imported ? imported.placeInSource(written) : written;
   if (at) return `Set it at ${at.file}:${at.line}.`;
-  return `Set it in the \`${file}\` that the daemons of \`${host.name}\` read.`;
+  return `Set it in the \`${file}\` used by the \`${host.name}\` daemons.`;
 }

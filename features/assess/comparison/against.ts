@@ -105,17 +105,17 @@ export function compareAssessments(
   ];
   const doubts = compact([
     (old.interrupted || now.interrupted) && 'the run was interrupted',
-    now.rows.length === 0 && 'no failure was tried',
+    now.rows.length === 0 && 'no failures were tested',
     ...differences.map(
       ({ name, change, isAcceptable }) =>
         change === 'gone' &&
         isAcceptable !== true &&
-        `no failure like \`${name}\` is tried any more`,
+        `failures like \`${name}\` are no longer tested`,
     ),
     ...gaps.doubts,
     ...services.doubts,
     ...judged.doubts,
-    now.unfinishedRuns?.length && 'the simulator ended a run',
+    now.unfinishedRuns?.length && 'the simulator aborted a run',
   ]);
   const holds = every([
     problems.length === 0,
@@ -136,7 +136,7 @@ export function compareAssessments(
       ...gaps.notes,
       ...untouched.map(
         ({ name }) =>
-          `\`${name}\` is not known on either side, for a reason that the change does not touch.`,
+          `\`${name}\` is unknown both before and after the change, for an unrelated reason.`,
       ),
       ...newRemarks(old, now).map((text) => `New: ${text}`),
     ],
@@ -163,30 +163,33 @@ function describeObjections(
     const reason = reasonFor(objection, accepted);
     if (weight === 'fatal') texts.problems.push(`with \`${name}\`, ${why}`);
     else if (reason !== undefined)
-      texts.notes.push(`The change of ${shown} is accepted: ${reason}`);
+      texts.notes.push(`The change to ${shown} is accepted: ${reason}`);
     else if (isGeneral && weight === 'risk')
-      texts.doubts.push(`${why} (to accept this, name \`${name}\`)`);
+      texts.doubts.push(`${why} (to accept this, use the name \`${name}\`)`);
     else if (isGeneral) texts.notes.push(`${capitalized(why)}.`);
-    else if (weight === 'note') texts.notes.push(`The change of ${shown} is not judged: ${why}.`);
+    else if (weight === 'note')
+      texts.notes.push(`The change to ${shown} is not evaluated: ${why}.`);
     else if (isOutOfScope)
       texts.doubts.push(
-        `the change of ${shown} is outside the scope: ${why}${objection.paths && toAccept === name ? ` (\`${name}\` accepts all that have this name)` : ''}`,
+        `the change to ${shown} is out of scope: ${why}${objection.paths && toAccept === name ? ` (\`${name}\` accepts all changes with this name)` : ''}`,
       );
     else texts.doubts.push(`\`${name}\` has changed, and ${why}`);
   }
   if (open.some(({ isOutOfScope, weight }) => isOutOfScope && weight === 'risk'))
     texts.notes.push(
-      'Only keys, Java options and hosts are judged. If you review other changes yourself, set `outOfScope: note` in `quorate.config.yaml`.',
+      'Only properties, Java options and hosts are evaluated. If you review other changes yourself, set `outOfScope: note` in `quorate.config.yaml`.',
     );
   if (texts.doubts.length > 0)
-    texts.notes.push("To accept a change that you have tried, pass `--accept 'NAME=your reason'`.");
+    texts.notes.push(
+      "To accept a change that you have tested, pass `--accept 'NAME=your reason'`.",
+    );
   return texts;
 }
 
 /** What was not measured. It is only a note if OLD has the same gap, and the change cannot touch it. */
 function describeGaps(old: Assessment, now: Assessment, untouched: Untouched | undefined) {
   const ofFailures = missingFailures(now.account).map(({ kind, what, why }) => ({
-    text: `${what} was not tried, although the files call for it: ${why}`,
+    text: `${what} was not tested, although the files call for it: ${why}`,
     // A report of an early version does not say what it left out.
     isShared: !old.account || missingFailures(old.account).some((other) => other.kind === kind),
     isUntouched: untouched?.failures,
@@ -194,7 +197,7 @@ function describeGaps(old: Assessment, now: Assessment, untouched: Untouched | u
   const ofServices = now.broken
     .filter(({ service }) => old.broken.some((other) => other.service === service))
     .map(({ service }) => ({
-      text: `${service} works on neither side, so it was not compared`,
+      text: `${service} does not work before or after the change, so it was not compared`,
       isShared: true,
       isUntouched: untouched?.services.includes(service),
     }));
@@ -202,7 +205,7 @@ function describeGaps(old: Assessment, now: Assessment, untouched: Untouched | u
   const harmless = gaps.filter(({ isShared, isUntouched }) => isShared && isUntouched);
   return {
     doubts: gaps.filter((gap) => !harmless.includes(gap)).map(({ text }) => text),
-    notes: harmless.map(({ text }) => `${capitalized(text)}. The change cannot touch that.`),
+    notes: harmless.map(({ text }) => `${capitalized(text)}. The change cannot affect this.`),
   };
 }
 
@@ -239,7 +242,7 @@ function compareServices(old: Assessment, now: Assessment) {
       ({ service, why, isNotSimulated }) =>
         isNotSimulated && `${service} could not be simulated: ${why}`,
     ),
-    now.unknownWithoutFault && 'a failure without any fault may come from an assumption',
+    now.unknownWithoutFault && 'the failure without any fault may be caused by an assumption',
   ]);
   return { problems, doubts };
 }

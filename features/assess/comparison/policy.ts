@@ -83,15 +83,15 @@ export function withAcceptance(row: Row, risks: readonly AcceptedRisk[]): Row {
   const refused = (why: string) => ({
     ...row,
     acceptances,
-    notes: [...row.notes, `Its risk is not accepted: ${why}.`],
+    notes: [...row.notes, `This risk cannot be accepted: ${why}.`],
   });
   const isIntact = row.cells.every((cell) => cell.lost && !hasLoss(cell));
   if (!isIntact || row.problems.length > 0 || row.harms?.length)
-    return refused('only an outage can be, and only if the data is intact');
+    return refused('only an outage can be accepted, and only if the data is intact');
   if (row.cells.some((cell) => cell.unknown && !isUnlimitedFor(cell.service, acceptances)))
-    return refused('its outage is not known, and only `limit: none` covers that');
+    return refused('its outage is unknown, which only `limit: none` covers');
   if (!isCovered(row, acceptances))
-    return refused('an outage is longer than the accepted one, or is that of another service');
+    return refused('an outage exceeds the accepted limit, or affects a different service');
   return {
     ...row,
     acceptances,

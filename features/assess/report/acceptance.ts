@@ -13,9 +13,9 @@ export function describeAcceptance(row: Row): string | undefined {
   const { accepted, acceptances = accepted === undefined ? [] : [{ reason: accepted }] } = row;
   if (acceptances.length === 0) return undefined;
   const entries = acceptances.map(describeEntry).join(' ');
-  if (accepted === undefined) return `it goes beyond what is ${entries}`;
+  if (accepted === undefined) return `it exceeds what is ${entries}`;
   return isOpenEnded(row)
-    ? `${entries} (It never recovers, and the entry states no \`limit\`.)`
+    ? `${entries} (It never recovers, and the entry sets no \`limit\`.)`
     : entries;
 }
 

@@ -17,8 +17,8 @@ const MAX_NAMED_HOSTS = 3;
 const MAX_NAMED_FILES = 12;
 const REASONS: Readonly<Record<SourceFile['use'], string | undefined>> = {
   used: undefined,
-  'other-version': 'another file of that name is used',
-  'left-out': 'configuration that no simulated host gets',
+  'other-version': 'another file with that name is used',
+  'left-out': 'not applied to any simulated host',
   unread: 'not read by the simulation',
   empty: 'empty',
   skipped: 'not searched',
@@ -26,10 +26,10 @@ const REASONS: Readonly<Record<SourceFile['use'], string | undefined>> = {
 
 export function accountSection(cluster: DetectedCluster & Pick<Assessment, 'account'>): Section[] {
   const { files = [], notTried = [] } = cluster.account ?? {};
-  return section('What is assessed', [
+  return section('What was assessed', [
     ...clusterBlocks(cluster),
     ...pairsBlock(fileLines(files)),
-    ...(notTried.length > 0 ? [{ text: 'These failures are not tried:' }] : []),
+    ...(notTried.length > 0 ? [{ text: 'Not tested:' }] : []),
     ...list(notTried.map(describeUntried)),
   ]);
 }
@@ -41,7 +41,7 @@ export function allFilesSection(account: PriorAccount | undefined): Section[] {
   const lines = files.map(
     ({ path, use }) => `\`${path}\`: ${use === 'used' ? use : `not used (${REASONS[use]})`}`,
   );
-  return section('All files of the source', list(lines), 'appendix');
+  return section('All source files', list(lines), 'appendix');
 }
 
 export function describeUntried({ what, why }: UntriedFailure): string {
@@ -74,7 +74,7 @@ function clusterBlocks({ path, source, hosts }: DetectedCluster): Block[] {
   );
   const legend = pairs.flat().some((text) => text.includes('?')) ? ' A `?` marks a guess.' : '';
   return [
-    { text: `\`${path}\` is ${source}, with ${pluralize(hosts.length, 'host')}.${legend}` },
+    { text: `\`${path}\` is ${source} and describes ${pluralize(hosts.length, 'host')}.${legend}` },
     { pairs },
   ];
 }

@@ -29,7 +29,7 @@ const CHANGES: Readonly<Record<RowDifference['change'], string>> = {
   better: 'better',
   new: 'new',
   gone: 'gone',
-  unknown: 'not known',
+  unknown: 'unknown',
   known: 'now known',
 };
 
@@ -67,13 +67,13 @@ export function comparisonDocument(
       group.map(({ name }) => name),
       MAX_NAMED_ROWS,
     );
-    return `Not survived: ${names}${harms.length > 0 ? ` (${harms.join('; ')})` : ''}.`;
+    return `Still failing: ${names}${harms.length > 0 ? ` (${harms.join('; ')})` : ''}.`;
   });
   const sections = [
-    ...section('Keys that differ', list(keys.map(keyText))),
-    ...section('Rows that differ', rows.length > 0 ? [table] : []),
+    ...section('Changed properties', list(keys.map(keyText))),
+    ...section('Changed rows', rows.length > 0 ? [table] : []),
     ...section('New problems', list(problems.map((text) => `${capitalized(text)}.`))),
-    ...section('What is not known', list(unknowns)),
+    ...section('Unknowns', list(unknowns)),
     ...section('Accepted risks', list(risks)),
     ...section('What still fails', list(asBefore), 'details'),
     ...otherHarmsSection(now.otherHarms?.filter(({ fails }) => fails)),
@@ -99,7 +99,7 @@ export function comparisonDocument(
     ...whole,
     status,
     verdict: verdictOf(comparison, now),
-    scope: `Against \`${old}\`, with the same seeds. It passes if all that the change can touch was measured, no row newly fails beyond an accepted risk, and no failing one is clearly worse.`,
+    scope: `Compared with \`${old}\`, using the same seeds. To pass, everything the change can affect must be measured, no row may start failing beyond an accepted risk, and no failing row may get clearly worse.`,
     scores: [],
     sections,
     brief: { details: [], summary: sections },
@@ -117,18 +117,16 @@ function verdictOf(
       `${pluralize(group.length, 'row')} ${group.length === 1 ? 'is' : 'are'} ${CHANGES[group[0]!.change]}`,
   );
   const open =
-    undecided.length > 0 && `${pluralize(undecided.length, 'row')} not known on either side`;
+    undecided.length > 0 && `${pluralize(undecided.length, 'row')} unknown both before and after`;
   // The list above the verdict has them all.
   const first =
-    doubts.length > MAX_DOUBTS
-      ? [doubts[0], `${doubts.length - 1} more things are not known`]
-      : doubts;
+    doubts.length > MAX_DOUBTS ? [doubts[0], `${doubts.length - 1} more unknowns`] : doubts;
   const found = compact([...problems, ...first, ...counts, open]).join('; ');
   const same = keys?.length
-    ? `no row differs, with ${pluralize(keys.length, 'changed key')}`
+    ? `no row differs, with ${pluralize(keys.length, 'changed setting')}`
     : notes.length > 0
-      ? 'no change in the runs, but see the notes'
-      : 'no change in the keys or the runs';
+      ? 'the results are unchanged, but see the notes'
+      : 'the properties and results are unchanged';
   return compact([found || same, describeAcceptedRows(now.rows)]).join('; ');
 }
 
@@ -136,8 +134,8 @@ function doubtsOf({ cells }: Row): string[] {
   const texts = cells.flatMap(({ unknown }) => unknown ?? []);
   if (texts.length > 0) return texts;
   return cells.some(({ needsOperator }) => needsOperator)
-    ? ['Its outage outlasts the runs, so it may have grown. Try a longer `--wait`.']
-    : ['A side has no figure for it.'];
+    ? ['Its outage lasts longer than the runs, so it may have grown. Try a longer `--wait`.']
+    : ['It was not measured on one side.'];
 }
 
 function keyText({ setting, before, after }: KeyDifference): string {

@@ -36,7 +36,7 @@ const READERS = { clients: 'clients', daemons: 'daemons', both: 'clients and dae
 export function beforeAndAfterSection(assessment: Assessment): Section[] {
   const table = beforeAndAfterTable(assessment);
   const legend =
-    'Today, and with all changes. A bar shows the outage with them, and its line the limit of the service.';
+    "Outages before and after all changes. Each bar shows the outage after the changes, and the line marks the service's limit.";
   return section('Before and after', table.rows.length > 0 ? [table, { text: legend }] : []);
 }
 
@@ -72,7 +72,8 @@ export function briefAdvice(assessment: Assessment): Record<'details' | 'summary
     ['Cost', pausesOf(changes)],
   ]);
   const risky = decisions.map(
-    ({ set }) => `${set.map(describeEdit).join('; ')}. It weakens safety, and is not in the patch.`,
+    ({ set }) =>
+      `${set.map(describeEdit).join('; ')}. This weakens safety, so it is not in the patch.`,
   );
   return {
     details: [
@@ -90,8 +91,8 @@ export function briefAdvice(assessment: Assessment): Record<'details' | 'summary
 function describeGain({ why, shortens }: AdvisedChange): string {
   if (!shortens) return why ?? '';
   const { service, fault, ms, isWholeOutage } = shortens;
-  const what = isWholeOutage ? 'a part of an outage' : 'a wait';
-  const gain = `It shortens ${what} of ${formatWholeDuration(ms, Math.round)} for ${service}, when ${fault}.`;
+  const what = isWholeOutage ? 'one part of an outage' : 'a wait';
+  const gain = `For ${service}, it shortens ${what} of ${formatWholeDuration(ms, Math.round)} when ${fault}.`;
   return compact([why, gain]).join(' ');
 }
 
@@ -116,14 +117,14 @@ export function describeFixes(row: Row, assessment: Assessment): string {
     );
   }
   if (decisions.some(({ rows }) => rows.some((helped) => helped.name === name)))
-    sentences.push('A change that weakens safety helps; that is your decision.');
+    sentences.push('A change would help, but it weakens safety, so the decision is yours.');
   if (sentences.length > 0) return sentences.join(' ');
   const unknown = row.cells.find((cell) => cell.unknown)?.unknown;
   if (unknown && outcomeStatus(row) === 'unknown') return unknown;
   if (assessment.isAdviceSkipped) return '';
   return isCutShort(assessment)
-    ? 'The search for a change was interrupted.'
-    : 'Quorate knows no key that helps.';
+    ? 'The search for a fix was interrupted.'
+    : 'No known configuration change helps.';
 }
 
 function isCutShort({ interrupted, isAdviceIncomplete }: Assessment): boolean {
@@ -147,13 +148,13 @@ function caveats(assessment: Assessment): Block[] {
   const names = unhelped.map(({ name }) => name);
   const hasUntried = changes.length > 0 && rows.some(({ holds, after }) => holds && !after);
   const search = isCutShort(assessment)
-    ? 'The search for changes was interrupted, so more or milder ones may exist.'
-    : names.length > 0 && `Quorate knows no key that helps ${whenAny(names, MAX_NAMED_ROWS)}.`;
+    ? 'The search for fixes was interrupted, so there may be other or less drastic ones.'
+    : names.length > 0 && `No known configuration change helps ${whenAny(names, MAX_NAMED_ROWS)}.`;
   const sentences = compact([
     rows.some(({ holds }) => !holds) && search,
     describeProposedLimits(assessment),
     hasUntried &&
-      'Not all failures that are survived today were run with the changes; `--patch` does that.',
+      'Some failures that currently pass were not retested with the changes; use `--patch` to retest them.',
   ]);
   return sentences.map((text) => ({ text }));
 }
@@ -166,7 +167,7 @@ function describeProposedLimits(assessment: Assessment): string | undefined {
     limits.map(([name]) => `${name} (${roundDuration(limitOf(assessment, name))})`),
     limits.map(([name, ms]) => `--limit ${name}=${durationOf(ms)}`),
   ];
-  return `No ${changes.length > 0 ? 'proposed' : 'known'} change meets the limit of ${joinNames(missed)}. Consider \`${flags.join(' ')}\`${changes.length > 0 ? ', or assess the changed files, since one change can uncover the next' : ''}.`;
+  return `No ${changes.length > 0 ? 'proposed' : 'known'} change meets the limit for ${joinNames(missed)}. Consider \`${flags.join(' ')}\`${changes.length > 0 ? ', or assess the changed files, because one fix can reveal the next' : ''}.`;
 }
 
 function changePanel(heading: string, change: AdvisedChange, helped: readonly string[]): Panel {
@@ -174,7 +175,7 @@ function changePanel(heading: string, change: AdvisedChange, helped: readonly st
   const floors = set.flatMap(({ key, floor }) => {
     if (!floor) return [];
     const value = `${set.length > 1 ? `\`${key}\` = ` : ''}\`${singleLineValue(floor.value)}\``;
-    return [['Not below', `${value}: ${floor.reason} (${floor.source})`] as const];
+    return [['Minimum', `${value}: ${floor.reason} (${floor.source})`] as const];
   });
   const facts = pairsBlock([
     ['Why', describeGain(change)],
@@ -195,9 +196,9 @@ function decisionsSection({ decisions = [], rows, limitMs }: Assessment): Sectio
       const row = rows.find((candidate) => candidate.name === name);
       return `${name} (${describeWithChanges(row ?? after, after, limitMs)})`;
     });
-    const heading = 'Not in the patch, unless you add `--allow-unsafe`';
+    const heading = 'Not in the patch unless you pass `--allow-unsafe`';
     const { blocks } = changePanel(heading, decision, helped);
-    return { heading, blocks: [{ text: `The safe way: ${decision.alternative}` }, ...blocks] };
+    return { heading, blocks: [{ text: `Safe alternative: ${decision.alternative}` }, ...blocks] };
   });
   return section('Your decision: changes that weaken safety', panels);
 }
@@ -233,7 +234,7 @@ function marginsSection({ margins = [] }: Assessment): Section[] {
   ]);
   const head = ['', 'longest pause', 'slowest fsync', 'packet loss'];
   const text =
-    'The most that causes no failover, abort or lost work in the unchanged cluster. With `≥`, more was not tried.';
+    'The largest values that cause no failover, abort or lost work in the unchanged cluster. `≥` means that larger values were not tested.';
   return section('Margins', rows.length > 0 ? [{ head, rows }, { text }] : []);
 }
 

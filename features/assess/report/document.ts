@@ -94,7 +94,7 @@ export function earlySections(table: FailureTable, cluster: LoadedCluster): Sect
 function sectionsOf(assessment: Assessment, options: ExplainOptions): Section[] {
   const { withoutFault, waitMs, warnings, assumptions } = assessment;
   const rows = allRows(assessment);
-  const legend = `Each time is the longest that a client, file or region waited, with the range if runs differed. With \`>\`, it still waited after ${roundDuration(waitMs)}.${rows.some(({ cells }) => cells.some(({ unknown }) => unknown)) ? ' A figure with `?` holds only under the stated assumption.' : ''}`;
+  const legend = `Each figure is the longest wait of any client, file or region, shown as a range if runs differed. \`>\` means that it was still waiting after ${roundDuration(waitMs)}.${rows.some(({ cells }) => cells.some(({ unknown }) => unknown)) ? ' A figure marked `?` is valid only under the stated assumption.' : ''}`;
   const changed = rows.flatMap(({ after, ...row }) =>
     after ? { name: row.name, alike: row.alike, singlePoints: [], ...after } : [],
   );
@@ -124,7 +124,11 @@ function sectionsOf(assessment: Assessment, options: ExplainOptions): Section[] 
     ...section('Warnings', list(warnings), 'details'),
     ...section('Assumed', list(assumptions), 'details'),
     ...allFilesSection(assessment.account),
-    ...section('Keys without effect here', ignoredKeyBlocks(assessment), 'appendix'),
+    ...section(
+      'Properties with no effect in the simulation',
+      ignoredKeyBlocks(assessment),
+      'appendix',
+    ),
     ...section('Notes on the runs', list(prefixTextsWithRowNames(rows, notesOf)), 'appendix'),
     ...section('Other outages with the same causes', similar, 'appendix'),
     ...section('All services with the changes', changedTable, 'appendix'),
@@ -139,14 +143,14 @@ function briefOf(assessment: Assessment, options: ExplainOptions): ReportDocumen
   const passing = assessment.rows.filter(
     ({ holds, after }) => holds && after?.holds !== false,
   ).length;
-  const others = `${pluralize(passing, table.rows.length > 0 ? 'other failure' : 'failure')} ${passing === 1 ? 'is' : 'are'} survived`;
-  const by =
-    assessment.notRun?.length || broken.length > 0 ? ` by ${joinNames(assessment.services)}` : '';
+  const others = pluralize(passing, table.rows.length > 0 ? 'other failure' : 'failure');
+  const isPartial = assessment.notRun?.length || broken.length > 0;
+  const survivors = isPartial ? joinNames(assessment.services) : '✓ The cluster';
   const guesses = guessedDaemons(hosts);
   const ignored = ignoredKeys.ofRecovery.length > 0 ? ignoredKeyBlocks(assessment) : [];
   const results = compact<Block>([
     table.rows.length > 0 && table,
-    passing > 0 && { text: `${by ? '' : '✓ '}${others}${by}; \`-v\` shows all rows` },
+    passing > 0 && { text: `${survivors} survived ${others}; \`-v\` shows all rows` },
   ]);
   const guessed = guesses.length > 0 ? [`Guessed: ${joinNames(guesses, MAX_NAMED_GUESSES)}.`] : [];
   return {
@@ -161,7 +165,7 @@ function briefOf(assessment: Assessment, options: ExplainOptions): ReportDocumen
       ...advice.details,
       ...knownBugsSection(assessment),
       ...section('Assumed', list([...assumptions, ...guessed])),
-      ...section('Keys without effect here', ignored),
+      ...section('Properties with no effect in the simulation', ignored),
       ...limitReasonsSection(assessment),
       ...section('Warnings', list(warnings)),
       ...section('Notes on the runs', list(prefixTextsWithRowNames(rows, notesOf))),
@@ -195,15 +199,15 @@ function checksOf(assessment: Assessment, options: ExplainOptions): DocumentChec
     })),
     ...[withoutFault ?? [], rows].flat().map(ofRow),
     ...missingFailures(assessment.account).map((missing) => ({
-      name: `${missing.what} is tried`,
+      name: `${missing.what} is tested`,
       failure: { message: describeUntried(missing), blocks: [] },
     })),
     ...otherHarmChecks(assessment.otherHarms),
     ...(assessment.unfinishedRuns ?? []).map((message) => ({
-      name: 'all runs end by themselves',
+      name: 'all runs finish normally',
       failure: { message, blocks: [] },
     })),
-    ...(interrupted ? [{ name: 'all failures are run', failure: stopped }] : []),
+    ...(interrupted ? [{ name: 'all failures are tested', failure: stopped }] : []),
   ];
 }
 
@@ -217,7 +221,7 @@ function unknownSection(assessment: Assessment): Section[] {
     cells.flatMap(({ unknown }) => (unknown ? capitalized(unknown) : [])),
   );
   return section(
-    'What is not known',
+    'Unknowns',
     list([
       ...(assessment.unfinishedRuns ?? []),
       ...missingFailures(assessment.account).map(describeUntried),
@@ -243,31 +247,31 @@ function singlePointsSection(rows: readonly Row[]): Section[] {
 function knownBugsSection({ risks = [] }: Assessment): Section[] {
   const texts = risks.map(
     ({ bug, service, what, rows }) =>
-      `${bug} can hit ${service} ${whenAny(rows, MAX_NAMED_RISK_ROWS)}: ${what}.`,
+      `${bug} can affect ${service} ${whenAny(rows, MAX_NAMED_RISK_ROWS)}: ${what}.`,
   );
-  return section('Risks: known bugs that no setting removes, and that lose no data', list(texts));
+  return section('Risks: known bugs that cannot be configured away, but lose no data', list(texts));
 }
 
 function problemsSection(rows: readonly Row[]): Section[] {
   const problems = prefixTextsWithRowNames(rows, (row) => row.problems);
-  return section('What else went wrong', list(problems), 'details');
+  return section('Other problems', list(problems), 'details');
 }
 
 function notesOf(row: Row): readonly string[] {
   const down = downDaemonNames(row);
   return down.length > 0
-    ? [`an operator must start ${joinNames(down)} again.`, ...row.notes]
+    ? [`an operator must restart ${joinNames(down)}.`, ...row.notes]
     : row.notes;
 }
 
 function brokenTitle({ service, isNotSimulated }: BrokenService): string {
-  return `${service} ${isNotSimulated ? 'could not be simulated' : 'does not work without a fault'}`;
+  return `${service} ${isNotSimulated ? 'could not be simulated' : 'fails even without a fault'}`;
 }
 
 function ignoredKeyBlocks({ ignoredKeys: { ofRecovery, harmless } }: Assessment): Block[] {
   const keys = ofRecovery.map(({ key, file, line }) => `\`${key}\` (${file}:${line})`);
-  const others = `${pluralize(harmless, keys.length > 0 ? 'other key' : 'key')} without effect here ${harmless === 1 ? 'is' : 'are'} harmless.`;
-  const intro = 'These may affect recovery, so the real cluster may differ from the table:';
+  const others = `${pluralize(harmless, keys.length > 0 ? 'other setting' : 'setting')} with no effect in the simulation ${harmless === 1 ? 'is' : 'are'} harmless.`;
+  const intro = 'These may affect recovery, so the real cluster may behave differently:';
   return compact([
     keys.length > 0 && { text: intro },
     ...list(keys),

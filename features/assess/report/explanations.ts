@@ -102,7 +102,7 @@ export function describeServiceReturn(cell: Cell): string | undefined {
     return `another ${takeover.role} took over after ${formatWholeDuration(takeover.afterMs)}`;
   // While a client still waits, a few answers to others do not show that the service is back.
   if (needsOperator || gapMs === undefined || gapMs >= MAX_GAP_SHARE * outageMs) return undefined;
-  return `the service as a whole was back within ${formatWholeDuration(Math.max(gapMs, 1_000))}`;
+  return `the service as a whole recovered within ${formatWholeDuration(Math.max(gapMs, 1_000))}`;
 }
 
 function measurementBlocks(
@@ -118,7 +118,7 @@ function measurementBlocks(
   // Show no range if the worst run never recovered, since the best run may not have recovered either.
   const runs =
     range && range.runs > 1 && !cell.needsOperator
-      ? `, in the worst of ${range.runs} runs (best: ${formatWholeDuration(range.minMs)})`
+      ? ` in the worst of ${range.runs} runs (best: ${formatWholeDuration(range.minMs)})`
       : '';
   const facts =
     [waited && waited + runs, describeServiceReturn(cell), ...losses].filter(Boolean).join('; ') ||
@@ -141,7 +141,7 @@ function timeParts(outage: OutageResult, cluster: LoadedCluster): TimeBreakdown[
     if (key === undefined) return { ms, key, text };
     // Prefer the key's configured value, which may differ from the effective time-out.
     const value = configuredValue(key, cluster);
-    const setting = value ? `= ${singleLineValue(value)}` : `gives ${roundDuration(limitMs)}`;
+    const setting = value ? `= ${singleLineValue(value)}` : `is ${roundDuration(limitMs)}`;
     return { ms, key, text: `${text}; \`${key}\` ${limitMs === 0 ? 'sets no limit' : setting}` };
   });
   const rest = outageRemainder(outage);

@@ -41,7 +41,7 @@ export function formatCellOutage(cell: Cell): string {
 
 /** Formats the outage of a cell, without the `>` of a lower bound. */
 export function outageDuration({ outageMs, needsOperator }: Cell): string {
-  if (outageMs === undefined) return 'not known';
+  if (outageMs === undefined) return 'unknown';
   // Round up, so that an outage over the limit never looks like a pass.
   if (!needsOperator) return outageMs < 1_000 ? '< 1 s' : formatWholeDuration(outageMs, Math.ceil);
   return outageMs < 110_000
@@ -110,7 +110,9 @@ export function describeWithChanges(
       ? []
       : `${cell.service} ${changeField(before.cells[at]!, cell, limitMs).text}`,
   );
-  return compact([figures.join(', '), reasonBeyondCells(after)]).join('; ') || 'it is survived';
+  return (
+    compact([figures.join(', '), reasonBeyondCells(after)]).join('; ') || 'the cluster survives'
+  );
 }
 
 export function failureTable(
@@ -206,7 +208,7 @@ function lossField({ cells, scenarios }: Row): Field {
     return { text: losing.map(({ service }) => service).join(', '), tone: 'severe', scenario };
   return cells.every((cell) => cell.lost && !hasLoss(cell))
     ? { text: 'no', tone: 'quiet' }
-    : { text: 'not known', tone: 'unknown' };
+    : { text: 'unknown', tone: 'unknown' };
 }
 
 function operatorField(row: Row): Field {
@@ -221,7 +223,7 @@ function operatorField(row: Row): Field {
   if (mustAct) return { text: 'must act', tone: 'severe', note };
   if (note) return { text: 'restart', tone: 'near', note };
   return isUnknown || problems.length > 0
-    ? { text: 'not known', tone: 'unknown' }
+    ? { text: 'unknown', tone: 'unknown' }
     : { text: 'no', tone: 'quiet' };
 }
 

@@ -15,7 +15,7 @@ export function describeReleases({ releases = [], rows }: Assessment): string[] 
     ({ entry }) => whereOf(entry) + entry.key,
   );
   const assumed = releases.findLast(({ isAssumed }) => isAssumed);
-  const hint = assumed ? ` Name yours with \`--software ${assumed.product}=VERSION\`.` : '';
+  const hint = assumed ? ` Specify yours with \`--software ${assumed.product}=VERSION\`.` : '';
   return [
     `Simulated: ${joinNames(releases.map(releaseText), releases.length)}.${hint}`,
     // List the affected rows here too, since the summary drops the table's notes when it runs out of space.
@@ -25,7 +25,7 @@ export function describeReleases({ releases = [], rows }: Assessment): string[] 
       const differs = `\`${entry.key}\` defaults to ${entry.value}, so the result differs ${whenAny(rowNames, MAX_NAMED_ROWS)}`;
       const flag = `\`--software ${entry.product}=${releaseLine(entry.version)}\``;
       return entry.isOfBundledClient
-        ? `${entry.title} is simulated with the client libraries of your cluster. In those that Apache's build bundles, ${differs}. If you run that build, pass ${flag}.`
+        ? `${entry.title} is simulated with your cluster's client libraries. In the libraries bundled with the Apache build, ${differs}. If you run that build, pass ${flag}.`
         : `${capitalized(whereOf(entry))}, ${differs}. Try ${flag}.`;
     }),
   ];
@@ -39,7 +39,7 @@ export function newerReleaseNote({ newerDefaults = [] }: Row): string | undefine
 
 function releaseText(release: SimulatedRelease): string {
   const { title, version, simulatedAs, isAssumed, clients } = release;
-  const bundled = clients.map((client) => `the client of ${client.title} ${client.version}`);
+  const bundled = clients.map((client) => `the ${client.title} ${client.version} client`);
   const remarks = compact([
     isAssumed && 'assumed',
     simulatedAs && `in place of ${version}`,

@@ -52,7 +52,7 @@ export function formatAssessmentVerdict(assessment: Assessment): string {
   const accepted = rows.length - unaccepted(rows).length;
   const clauses = [
     interrupted && 'the run was interrupted',
-    assessment.unfinishedRuns && 'the simulator ended a run',
+    assessment.unfinishedRuns && 'the simulator aborted a run',
     ...brokenClauses(broken, 'even without a fault'),
     withoutFault &&
       outcomeStatus(withoutFault) === 'fail' &&
@@ -61,17 +61,17 @@ export function formatAssessmentVerdict(assessment: Assessment): string {
     rows.length > accepted && survivalText(assessment),
     changes.length > 0 && changesText(assessment),
     ...missingFailures(assessment.account).map(
-      ({ kind }) => `no ${kind} was tried, although the files configure ${kind}s`,
+      ({ kind }) => `no ${kind} failure was tested, although the files configure ${kind}s`,
     ),
     describeAcceptedRows(rows),
     unmeasured.length > 0 &&
       `${joinNames(unmeasured)} ${unmeasured.length > 1 ? 'were' : 'was'} not measured`,
-    only?.skipped && `\`--only ${only.text}\` left out ${pluralize(only.skipped, 'failure')}`,
+    only?.skipped && `\`--only ${only.text}\` skipped ${pluralize(only.skipped, 'failure')}`,
   ];
-  const verdict = clauses.filter(Boolean).join('; ') || 'no failure was tried';
+  const verdict = clauses.filter(Boolean).join('; ') || 'no failures were tested';
   const doubt = assessment.unknownWithoutFault;
   return doubt
-    ? `${verdict}. That may come from an assumption: ${doubt.replace(/\.$/, '')}`
+    ? `${verdict}. This may be caused by an assumption: ${doubt.replace(/\.$/, '')}`
     : verdict;
 }
 
@@ -83,18 +83,16 @@ function survivalText({ rows, services, broken, only, interrupted }: Assessment)
   const open = unaccepted(rows);
   const failed = open.filter((row) => outcomeStatus(row) === 'fail').length;
   const unknown = open.filter((row) => outcomeStatus(row) === 'unknown').length;
-  const kind = only?.skipped ? 'selected' : interrupted ? 'tried' : 'single';
+  const kind = only?.skipped ? 'selected' : interrupted ? 'tested' : 'single';
   const all = pluralize(rows.length, `${kind} failure`);
   const share = (number: number) =>
-    rows.length === 1
-      ? `the one ${kind} failure is`
-      : `${number} of ${all} ${number === 1 ? 'is' : 'are'}`;
+    rows.length === 1 ? `the ${kind} failure` : `${number} of ${all}`;
   if (failed > 0)
-    return `${share(failed)} not survived${unknown > 0 ? `, and ${unknown} not decided` : ''}`;
-  if (unknown > 0) return `${share(unknown)} not decided by the files`;
-  const by = broken.length > 0 ? ` by ${joinNames(services)}` : '';
-  if (open.length < rows.length) return `${share(open.length)} survived${by}`;
-  return `${rows.length === 1 ? share(1) : rows.length === 2 ? `both ${kind} failures are` : `all ${all} are`} survived${by}`;
+    return `did not survive ${share(failed)}${unknown > 0 ? `, with ${unknown} more unknown` : ''}`;
+  if (unknown > 0) return `the files leave the result unknown for ${share(unknown)}`;
+  const survived = broken.length > 0 ? `${joinNames(services)} survived` : 'survived';
+  if (open.length < rows.length) return `${survived} ${share(open.length)}`;
+  return `${survived} ${rows.length === 1 ? share(1) : rows.length === 2 ? `both ${kind} failures` : `all ${all}`}`;
 }
 
 function changesText(assessment: Assessment): string {
@@ -104,7 +102,7 @@ function changesText(assessment: Assessment): string {
   const worsened = rows.filter(({ holds, after }) => holds && after?.holds === false).length;
   const [fix, help, spoil] =
     changes.length === 1 ? ['fixes', 'helps', 'breaks'] : ['fix', 'help', 'break'];
-  const which = fixed < failing.length ? `${fixed} of them` : fixed === 1 ? 'it' : 'them all';
+  const which = fixed < failing.length ? `${fixed} of them` : fixed === 1 ? 'it' : 'all of them';
   const gain = fixed > 0 ? `${fix} ${which}` : `${help}, but not enough`;
   const loss = worsened > 0 ? `, and ${spoil} ${pluralize(worsened, 'other')}` : '';
   const figures = worstByService(assessment).map(
@@ -139,8 +137,8 @@ export function servicesSection(assessment: Assessment): Section[] {
       ),
     },
   ]);
-  const head = ['', assessment.changes.length > 0 ? 'today → with changes' : 'outage', 'when'];
-  return section('The worst for each service', lines.length > 0 ? [{ head, rows: lines }] : []);
+  const head = ['', assessment.changes.length > 0 ? 'now → with changes' : 'outage', 'when'];
+  return section('Worst outage per service', lines.length > 0 ? [{ head, rows: lines }] : []);
 }
 
 export function describeAssessmentScope(assessment: Assessment): string {
@@ -148,7 +146,7 @@ export function describeAssessmentScope(assessment: Assessment): string {
   const own = Object.entries(serviceLimitsMs).map(([name, ms]) => `${name}: ${roundDuration(ms)}`);
   const servers = hosts.filter(({ daemons }) => daemons.length > 0).length;
   const cluster = `${services.length > 0 ? `${joinNames(services)} on ` : ''}${pluralize(servers, 'host')}, seed ${seed}.`;
-  return `${cluster} Survived means: no outage above ${roundDuration(limitMs)}${own.length > 0 ? ` (${own.join(', ')})` : ''}, no data lost, no broken invariant.`;
+  return `${cluster} Pass criteria: no outage over ${roundDuration(limitMs)}${own.length > 0 ? ` (${own.join(', ')})` : ''}, no data loss, no invariant violation.`;
 }
 
 export function assessmentScores({ rows, changes, broken }: Assessment): Score[] {
@@ -194,7 +192,7 @@ function brokenPanel(broken: BrokenService): Panel {
   return {
     heading: `${service} ${brokenState(broken)}`,
     figure: isNotSimulated
-      ? { text: 'not known', tone: 'unknown', scenario }
+      ? { text: 'unknown', tone: 'unknown', scenario }
       : { text: 'down', tone: 'severe', scenario },
     blocks: [{ text: `Without any fault, ${why}.` }],
   };
@@ -212,7 +210,7 @@ function consequences(row: Row): string {
 }
 
 function effectOn(cell: Cell): string {
-  if (cell.outageMs === undefined) return 'not known';
+  if (cell.outageMs === undefined) return 'unknown';
   if (cell.unknown)
     return `not known (${formatCellOutage({ ...cell, unknown: '' })} under the assumption)`;
   if (hasLoss(cell)) return 'data is lost';

@@ -79,7 +79,7 @@ function changesOf(
 ): readonly Change[] {
   if (affects?.verdicts === 'restarts') {
     const restartedHosts = affects.hosts ?? cluster.hosts.map(({ name }) => name);
-    return [{ condition: 'it is started again at once', restartedHosts }];
+    return [{ condition: 'it is restarted immediately', restartedHosts }];
   }
   if (affects?.verdicts === 'failures' && affects.hosts && affects.hosts.length <= MAX_ADDED_HOSTS)
     return [{ condition: 'these hosts exist', addedHosts: affects.hosts }];

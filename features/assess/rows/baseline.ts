@@ -118,7 +118,7 @@ async function baselineOf(
   const outcome = outcomeFromResult(checked, setting, variant.save(faultFreeScenario(setting)));
   const cells = outcome.cells.map((cell, at) => {
     if (cell.lost) return cell;
-    const unknown = `The workload \`${services[at]!.handle}\` does not verify its results, so losses are not seen. Call \`operations.verified\` at its end.`;
+    const unknown = `The workload \`${services[at]!.handle}\` does not verify its results, so data loss cannot be detected. Call \`operations.verified\` when it finishes.`;
     return { ...cell, holds: false, unknown };
   });
   const leadersOf = ({ result: { steps }, chart }: RunOutput) =>

@@ -124,7 +124,7 @@ function causesOfStop({ facts }: Evidence, matching: readonly ResolvedFailureMod
 /** Many causes lead to the same line in a log, so a mode that needs such a line to match is only possible. */
 function withDoubt(mode: ResolvedFailureMode, evidence: Evidence): ResolvedFailureMode {
   const needsLog = !mode.matches({ ...evidence, facts: { ...evidence.facts, logs: [] } });
-  return needsLog ? { ...mode, why: `A log points to a possible cause: ${mode.why}` } : mode;
+  return needsLog ? { ...mode, why: `A log suggests a possible cause: ${mode.why}` } : mode;
 }
 
 function findingOf(
@@ -184,7 +184,7 @@ function formatSinglePoint({ role, advice }: SinglePointOfFailure, setting: Tria
   if (!guess) return advice;
   if (guess.isCounted)
     return `The files start no other ${role}, but its host is a guess: ${advice}`;
-  return `No file says how many ${role}s there are. If the guess is right, ${advice}`;
+  return `The files do not say how many ${role}s there are. If the guess is right, ${advice}`;
 }
 
 function uncertaintyOfFailure(
@@ -235,12 +235,12 @@ function uncertaintyOfPass(
     ({ kind, roles }) =>
       kind === 'keys' && roles.some((role) => lost.includes(role) && plugin.roles?.[role]),
   );
-  return guess && `It holds with guessed timeouts. Supply ${guess.supply}.`;
+  return guess && `It passes, but with guessed timeouts. Provide ${guess.supply}.`;
 }
 
 function uncertainCountText(role: string, { supply, isCounted }: Guess): string {
   const what = isCounted ? `host of the ${role}` : `number of ${role}s`;
-  return `It depends on the ${what}, which is a guess. Supply ${supply}.`;
+  return `The result depends on the ${what}, which is a guess. Provide ${supply}.`;
 }
 
 /** Returns an explanation if the outage exceeds the limit only because of guessed time-outs. */
@@ -254,7 +254,7 @@ function uncertaintyOfKeys(cell: Cell, setting: TrialConfig): string | undefined
     if (otherMs > limitOf(setting, cell.service) || outageMs <= limitOf(setting, cell.service))
       continue;
     const names = formatList([...new Set(spent.map(({ key }) => key!))], 'and');
-    return `It depends on ${names}, whose value is a guess. Supply ${supply}.`;
+    return `The result depends on ${names}, whose value is a guess. Provide ${supply}.`;
   }
   return undefined;
 }

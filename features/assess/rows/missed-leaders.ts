@@ -28,7 +28,7 @@ export function nextTarget(
 /** A row cannot pass for a service whose leader was never hit. What failed anyway still fails. */
 export function withMissedLeaders(row: Row, roles: readonly string[], setting: TrialConfig): Row {
   if (roles.length === 0) return row;
-  const unknown = `No run hit the leading ${roles.join(' or ')}, because the leadership could not be moved to the failing host. Test this failure with a scenario of your own.`;
+  const unknown = `No run hit the leading ${roles.join(' or ')}, because leadership could not be moved to the failing host. Write your own scenario to test this failure.`;
   const affected = setting.services.map(({ plugin }) =>
     roles.some((role) => dependsOn(plugin, role, setting)),
   );

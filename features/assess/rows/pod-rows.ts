@@ -56,9 +56,9 @@ export function podAssumptions(
   if (servers.length === 0) return [];
   const ephemeral = servers.flatMap(({ name }) => (pods.get(name)!.lostFolders ? name : []));
   return compact([
-    `A replaced pod returns after ${GONE_MS / 1_000} s with its name and its persistent volumes. Its readiness probe is not run; \`quorate rehearse\` does that.`,
-    'JVMs cache an address for 30 s, unless the simulated files set otherwise. The `java.security` of an image is not read.',
+    `A replaced pod returns after ${GONE_MS / 1_000} s with the same name and persistent volumes. Its readiness probe is not simulated here, but is in \`quorate rehearse\`.`,
+    "JVMs cache an address for 30 s, unless the simulated files override that. An image's `java.security` file is not read.",
     ephemeral.length > 0 &&
-      `No persistent volume has all data of ${formatList(ephemeral, 'and', 4)}, so a replacement starts without it.`,
+      `Some data of ${formatList(ephemeral, 'and', 4)} is not on a persistent volume, so a replacement pod starts without it.`,
   ]);
 }

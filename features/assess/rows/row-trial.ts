@@ -360,7 +360,7 @@ export class RowTrial {
       return { ...cell, lost, holds: cell.holds && !hasLoss({ lost }) };
     });
     const note =
-      'Ending the fault and starting the daemons again is not enough, so the data was not checked.';
+      'The cluster did not recover after the fault ended and the daemons were restarted, so the data was not checked.';
     const notes = cells.every(({ lost }) => lost) ? outcome.notes : [...outcome.notes, note];
     const found = run.harms.filter(isSevere);
     const harms = largestHarms([...(outcome.harms ?? []), ...found]);

@@ -116,7 +116,7 @@ async function runArranged(
       return runArranged({ ...attempt, skipped: skipped + 1 }, baseline, waitMs);
     const why = failure.actual?.split('\n')[0] ?? failure.message;
     timingNotes.push(
-      `The worst moment could not be arranged (${why}), so the fault came at another.`,
+      `The worst-case timing could not be set up (${why}), so the fault was injected at a different time.`,
     );
     leaders = undefined;
     run = await variant.run(faultScenario(attempt, { ...setting, waitMs }, leaders));
@@ -130,7 +130,7 @@ async function runArranged(
   const notes = [...timingNotes];
   if (missed.length > 0)
     notes.push(
-      `${host} could not be made to lead (${missed.join(', ')}), so it failed as a follower.`,
+      `${host} could not be made the leader (${missed.join(', ')}), so it was tested as a follower.`,
     );
   notes.push(...outcome.notes.filter((note) => !baseline.outcome.notes.includes(note)));
   const downAt = (timeMs: number) =>

@@ -40,7 +40,9 @@ export function formatFindingFile(
     const isFirstOfLink = link !== undefined && storm.actions[at - 1]?.link !== link;
     const remark = [
       ...(isFirstOfLink ? [`At ${describeLink(link)}:`] : []),
-      ...(isFault && !link && header.isMinimal ? ['The failure needs this step.'] : []),
+      ...(isFault && !link && header.isMinimal
+        ? ['This step is required to reproduce the failure.']
+        : []),
     ].flatMap((text) => comment(text, '  '));
     return [...remark, ...own.map((line) => `  ${line}`.trimEnd())];
   });

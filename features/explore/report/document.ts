@@ -43,7 +43,7 @@ export function explorationDocument(
   const { overview, missed, reached } = coverageBlocks(exploration.coverage);
   const progress = section('Progress', list(progressOf(exploration)));
   const table = section('Findings', findings.length > 0 ? [tableOf(findings)] : []);
-  const explanations = section('Why each fails', open.map(findingPanel));
+  const explanations = section('Details', open.map(findingPanel));
   const fixes = (isSafe: boolean) =>
     open
       .filter(({ saferFix }) => (saferFix === undefined) === isSafe)
@@ -56,7 +56,7 @@ export function explorationDocument(
   );
   const harms = [
     ...otherHarmsSection(exploration.otherHarms),
-    ...section('Accepted harm', list(acceptedHarms)),
+    ...section('Accepted damage', list(acceptedHarms)),
   ];
   const stopped = interrupted ? 'stopped' : untested;
   const failure = stopped ? { message: stopped, blocks: [] } : undefined;
@@ -66,7 +66,7 @@ export function explorationDocument(
     name: cluster ? `Cluster ${cluster}` : basename(path),
     status: passed ? 'pass' : open.length > 0 || harmed.length > 0 ? 'fail' : 'unknown',
     verdict: verdictOf(exploration),
-    scope: `A storm is a run with several overlapping faults; ${failed} failed. Seed ${exploration.seed}, ${humanDuration(exploration.wallTimeMs)}.`,
+    scope: `A storm is a run with several overlapping faults; ${failed} of them failed. Seed ${exploration.seed}, ${humanDuration(exploration.wallTimeMs)}.`,
     scores:
       storms > 0 && !untested
         ? [{ label: 'storms survived', value: Math.max(0, storms - failed), total: storms }]
@@ -151,7 +151,7 @@ function verdictOf(exploration: Exploration): string {
   const open = findings.filter(({ accepted }) => accepted === undefined);
   const accepted = findings.length - open.length;
   const fixed = open.filter(({ isCured }) => isCured).length;
-  const found = `${open.length > 0 ? pluralize(open.length, 'finding') : 'nothing found'} in ${pluralize(storms, 'storm')}`;
+  const found = `${open.length > 0 ? pluralize(open.length, 'finding') : 'no findings'} in ${pluralize(storms, 'storm')}`;
   const harm = exploration.otherHarms?.find(({ fails }) => fails);
   const clauses = [
     harm && describeOtherHarm(harm),
@@ -167,11 +167,14 @@ function verdictOf(exploration: Exploration): string {
 function progressOf({ coverage, wallTimeMs }: Exploration): string[] {
   const counts = Object.values(coverage.combinations ?? {});
   const tried = counts.filter((count) => count > 0).length;
-  const text = `Tried ${tried} of ${pluralize(counts.length, 'known combination')} of point and fault.`;
+  const text = `Tested ${tried} of ${pluralize(counts.length, 'known combination')} of injection point and fault.`;
   if (tried === 0) return counts.length > 0 ? [text] : [];
-  if (tried === counts.length) return [text, 'A longer search tries more sequences of them.'];
+  if (tried === counts.length) return [text, 'A longer search tests more sequences of them.'];
   const minutes = Math.ceil(((counts.length - tried) * wallTimeMs) / tried / 60_000);
-  return [text, `The rest would take about ${minutes} min more, and may reveal new points.`];
+  return [
+    text,
+    `The rest would take about ${minutes} min more, and may reveal new injection points.`,
+  ];
 }
 
 /** Returns panels for the findings that occurred in the most storms. */
@@ -211,8 +214,8 @@ function fixField(isCured: boolean | undefined): Field {
 function findingPanel(finding: StormFinding): Panel {
   const { cause, title, faults, reasons, why, cure, saferFix, isCured, scenario } = finding;
   const tried = isCured
-    ? ' The scenario passes with it.'
-    : ' The scenario then fails in another way.';
+    ? ' The scenario passes with this fix.'
+    : ' With this fix, the scenario fails in a different way.';
   return {
     heading: cause,
     blocks: compact<Block>([
@@ -222,18 +225,18 @@ function findingPanel(finding: StormFinding): Panel {
       { quote: reasons, picture: finding.history && drawHistorySvg(finding.history) },
       cure && { text: `Fix: ${cure}${isCured === undefined ? '' : tried}` },
       finding.set?.length && { edits: finding.set },
-      saferFix && { text: `This change weakens safety. The safe way: ${saferFix}` },
+      saferFix && { text: `This change weakens safety. Safe alternative: ${saferFix}` },
       ...pairsBlock([['Replay', scenario && `\`quorate run ${scenario.file}\``]]),
     ]),
   };
 }
 
 function stepsText({ faults, isMinimal = true }: StormFinding): string {
-  if (faults.length === 0) return 'It needs no fault.';
-  if (!isMinimal) return 'Shrinking was cut short, so it may need fewer steps than these:';
+  if (faults.length === 0) return 'It occurs without any fault.';
+  if (!isMinimal) return 'Shrinking stopped early, so some of these steps may be unnecessary:';
   return faults.length === 1
-    ? 'It needs this step:'
-    : `It needs each of these ${faults.length} steps:`;
+    ? 'This step reproduces it:'
+    : `These ${faults.length} steps are all needed to reproduce it:`;
 }
 
 function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'reached', Block[]> {
@@ -268,7 +271,7 @@ function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'rea
     head: ['', 'states', 'transitions'],
     rows: rows.map((row) => row.map((text) => ({ text }))),
   };
-  const text = `${share(kinds)} kinds of faults were injected, in ${pluralize(Object.keys(pairs).length, 'pair')} of fault and state.`;
+  const text = `${share(kinds)} fault types were injected, covering ${pluralize(Object.keys(pairs).length, 'fault/state pair')}.`;
   return {
     overview: [{ text }, ...(rows.length > 0 ? [table] : [])],
     missed: pairsBlock([

@@ -14,7 +14,7 @@ import type { PluginCatalog } from '../systems.ts';
 import { type FoundDaemon, reportOf } from './crawl.ts';
 
 export const CANNOT_PATCH =
-  'A running cluster has no files here. Change the key where its hosts get their files.';
+  "A running cluster has no local files to patch. Change the property wherever its hosts' configuration is managed.";
 const MAX_NAMES = 4;
 
 interface Setting {
@@ -186,13 +186,13 @@ function differences(
     });
   });
   return groupBy(found, ({ hosts }) => hosts.join()).map((group) => {
-    const why = `These keys differ between hosts, on ${formatList(group[0]!.hosts, 'and', MAX_NAMES)}: ${formatList(unique(group.map(({ key }) => key)), 'and', MAX_NAMES)}.`;
+    const why = `These properties differ between hosts, on ${formatList(group[0]!.hosts, 'and', MAX_NAMES)}: ${formatList(unique(group.map(({ key }) => key)), 'and', MAX_NAMES)}.`;
     const hasUnread = daemons.some(
       (daemon) =>
         !daemon.answer && daemon.state !== 'dead' && group.some(({ role }) => role === daemon.role),
     );
-    if (!hasUnread) return stated(`${why} Each host has its own here.`);
-    const supply = 'the URL of one worker of each kind, too';
+    if (!hasUnread) return stated(`${why} Each simulated host keeps its own values.`);
+    const supply = 'the URL of one worker of each kind as well';
     return {
       why: `${why} The workers that were not read may have still others.`,
       affects: { verdicts: 'defaults' },

@@ -115,13 +115,13 @@ async function readDaemons(
     ),
     saveCommands: commands,
     assumptions: compact<Assumption>([
-      stated(`These addresses were asked: ${contacted.join(', ')}.`),
+      stated(`These addresses were queried: ${contacted.join(', ')}.`),
       ...strangers.map(({ address, ...failure }) => ({
         why: `${formatAddress(address)} ${describeFailure(failure)}.`,
         supply: orSavedPages(failure, saveCommands(survey, [formatAddress(address)])),
       })),
       ...groupBy(daemons.filter(isGone), ({ role }) => role).map((group) =>
-        outside(`The ${group[0]!.role} is down now, and left out, on ${namesOf(group)}.`),
+        outside(`The ${group[0]!.role} is currently down on ${namesOf(group)}, and is omitted.`),
       ),
       ...groupBy(running, ({ role }) => role).flatMap((group) =>
         unreadDaemons(group, running, survey, systems),
@@ -164,7 +164,7 @@ function unlistedWorkers(daemons: readonly FoundDaemon[], systems: PluginCatalog
     .map((role) => ({
       why: `No master lists a ${role} that runs.`,
       affects: { verdicts: 'services', roles: [role] },
-      supply: 'the URL of the active master, too',
+      supply: "the active master's URL as well",
     }));
 }
 
@@ -177,7 +177,9 @@ function unreadDaemons(
 ): Assumption[] {
   const { role } = group[0]!;
   if (group.every(({ address }) => !address))
-    return [stated(`The ${role} publishes nothing. It is taken to run on ${namesOf(group)}.`)];
+    return [
+      stated(`The ${role} publishes no information. It is assumed to run on ${namesOf(group)}.`),
+    ];
   const unasked = group.filter(({ answer }) => !answer);
   const isAnyRead = group.some(reportOf);
   const isWorker = systems.isWorker(role);
@@ -195,7 +197,7 @@ function unreadDaemons(
     // Its master vouches for it, so only its keys are missing.
     const isAlive = alike.every(({ state }) => state === 'alive') && (isWorker || !isDown(failure));
     if (isAlive && (isAnyRead || !isWorker))
-      return stated(`${why} It has the keys of the others here.`);
+      return stated(`${why} It is given the same properties as the others.`);
     if (isAlive) return { why, supply, affects: { verdicts: 'defaults' } };
     const isNeeded = !isAnyRead && systems.isMaster(role);
     return {
@@ -208,12 +210,12 @@ function unreadDaemons(
     };
   });
   if (unasked.length === 0) return notes;
-  const why = `The ${role} was not asked on ${namesOf(unasked)}. It has the keys of the others here.`;
+  const why = `The ${role} was not queried on ${namesOf(unasked)}. It is given the same properties as the others.`;
   return [
     ...notes,
     isWorker
       ? stated(why)
-      : { why, affects: { verdicts: 'losses', roles: [role] }, supply: 'its URL, too' },
+      : { why, affects: { verdicts: 'losses', roles: [role] }, supply: 'its URL as well' },
   ];
 }
 
@@ -250,7 +252,7 @@ function elections(peers: readonly FoundDaemon[], all: readonly FoundDaemon[]): 
 }
 
 function orSavedPages(failure: NoAnswer, commands: readonly string[]): string {
-  return `${supplyFor(failure)}; or the folder \`${PAGES_DIRECTORY}\` with the pages of all daemons; for these: \`${commands.join('; ')}\``;
+  return `${supplyFor(failure)}; or the directory \`${PAGES_DIRECTORY}\` with the pages of all daemons; for these: \`${commands.join('; ')}\``;
 }
 
 /** The commands that save the answers of these addresses. By default of all, but only if one is missing. */

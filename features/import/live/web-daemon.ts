@@ -87,9 +87,9 @@ async function readKeys(address: DaemonAddress, ask: Ask): Promise<PublishedKey[
   if (typeof page !== 'string') return page;
   try {
     const keys = keysOfPage(page);
-    return keys.length > 0 ? keys : unreadable(page, '`/conf` has no keys');
+    return keys.length > 0 ? keys : unreadable(page, '`/conf` has no properties');
   } catch {
-    return unreadable(page, '`/conf` is no complete XML');
+    return unreadable(page, '`/conf` is not complete XML');
   }
 }
 
@@ -137,7 +137,7 @@ async function readBeans(
     const { beans } = JSON.parse(page.replace(NO_NUMBER, '$1null')) as { beans: PublishedBean[] };
     return beans.filter(({ name }) => wanted.test(String(name)));
   } catch {
-    return unreadable(page, '`/jmx` is no complete list of beans');
+    return unreadable(page, '`/jmx` is not a complete list of beans');
   }
 }
 

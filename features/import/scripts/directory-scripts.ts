@@ -58,12 +58,18 @@ export function scriptsOfDirectory(
   const [first] = writers;
   if (!first) return [];
   const scripts = formatList(writers.map(({ script }) => script));
-  const edited = `the folder without ${scripts}, with the changes made in its files; or the URL of the running cluster`;
+  const edited = `a copy of the directory without ${scripts} and with the script's changes already applied, or the running cluster's URL`;
   // Scripts beside a file that the user names are not read, except those of the images that it builds.
   const canNameFile = containers.length > 0 && !writers.some(({ path }) => ofImages.includes(path));
-  const named = 'the Compose file or manifest instead of its folder, if the script changes nothing';
-  const supply = canNameFile ? `${named}; else ${edited}` : edited;
-  return [{ why: `\`${first.script}\` writes \`${first.file}\`, and is not run.`, supply }];
+  const named =
+    'the Compose file or manifest instead of its directory, if the script changes nothing';
+  const supply = canNameFile ? `${named}; otherwise ${edited}` : edited;
+  return [
+    {
+      why: `\`${first.script}\` writes \`${first.file}\`, but the import does not run it.`,
+      supply,
+    },
+  ];
 }
 
 /** Returns the scripts that the texts name, and those that these name in turn. */

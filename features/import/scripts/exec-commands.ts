@@ -37,7 +37,7 @@ export function withExecutedDaemons(
   if (added.length === 0) return reading;
   const listed = (field: keyof StartedDaemon) =>
     formatList(unique(added.map((daemon) => daemon[field])));
-  const why = `${listed('role')} runs in ${listed('container')} only if it is started as in ${listed('script')}. That is taken to be done.`;
+  const why = `${listed('role')} runs in ${listed('container')} only if it is started as in ${listed('script')}. That is assumed to be done.`;
   const withAdded = (host: SourceHost) => {
     const own = added.filter((daemon) => runsOn(daemon, host)).map(({ role }) => role);
     return { ...host, roles: unique([...host.roles, ...own]) };

@@ -44,7 +44,7 @@ export function supervisedDaemons(
   if (files.length === 0) return [];
   return [
     {
-      why: `A daemon that ends stays down here, but supervisord may restart it, going by ${formatList(files)}.`,
+      why: `A daemon that exits stays down here, but supervisord may restart it, according to ${formatList(files)}.`,
       affects: { verdicts: 'restarts' },
       supply: '`restart-policies`, in the cluster file that `quorate init --conf` writes',
     },

@@ -234,7 +234,7 @@ function writtenBy(
       copies.push({
         name,
         text,
-        edit: () => `A start script writes \`${name}\`. Set the key there.`,
+        edit: () => `A start script writes \`${name}\`. Set the property there.`,
       });
   }
   return copies;

@@ -48,7 +48,7 @@ const PATH = `${SANDBOX_BIN}:/usr/local/bin:/usr/bin:/bin`;
 const WITHOUT_EFFECT = ['chown', 'chgrp', 'service', '/etc/init.d/ssh', '/usr/sbin/sshd'];
 const LACKS: Readonly<Record<Lack['kind'], string>> = {
   program: 'it needs the program',
-  file: 'it needs the file or folder',
+  file: 'it needs the file or directory',
   variable: 'it needs the variable',
   syntax: 'there is a syntax error in',
   usage: 'it passes unknown arguments to',

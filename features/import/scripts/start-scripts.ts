@@ -20,7 +20,7 @@ const MAX_RUNS = 50;
 /** Names of containers that prepare the volumes of others. */
 const PREPARES = /init|setup|config/i;
 const SUPPLY =
-  'the URL of the running cluster instead, or a folder with only the configuration files of running hosts';
+  'the URL of the running cluster instead, or a directory with only the configuration files of running hosts';
 
 export async function withStartScripts(
   input: ImportInput,
@@ -67,7 +67,7 @@ export async function withStartScripts(
   if (ran.length > 0)
     assumptions.push(
       stated(
-        `These hosts have the files that their start scripts write: ${formatList(ran, 'and', 4)}.`,
+        `These hosts use the files that their start scripts write: ${formatList(ran, 'and', 4)}.`,
       ),
     );
   return withExecutedDaemons(input, systems, { ...reading, copies, documents, texts, assumptions });

@@ -22,7 +22,7 @@ const GROUP = /%HOSTGROUP::([^%]+)%/;
 /** Matches a `{{…}}` placeholder, which Ambari fills in on each host. */
 const TEMPLATE = /\{\{.*\}\}/;
 const STACK_DEFAULTS =
-  "Keys that the blueprint leaves to Ambari have Apache's defaults, not those of the stack. Its templates of scripts are not read.";
+  "Properties that the blueprint leaves to Ambari have Apache's defaults, not those of the stack. Its script templates are not read.";
 
 export const readBlueprint: SourceReader = (input, systems) => {
   const documents = (paths: readonly string[]) =>
@@ -77,7 +77,7 @@ export const readBlueprint: SourceReader = (input, systems) => {
     assumptions: compact<Assumption>([
       others.length > 0 &&
         outside(
-          `These blueprints are not read: ${formatList(others.map(({ file }) => input.nameOf(file)))}. Name one to read it instead.`,
+          `These blueprints are not read: ${formatList(others.map(({ file }) => input.nameOf(file)))}. Pass one explicitly to read it instead.`,
         ),
       unused.length > 0 &&
         outside(
@@ -86,7 +86,7 @@ export const readBlueprint: SourceReader = (input, systems) => {
       foreign.length > 0 &&
         outside(`These components are not simulated: ${formatList([...new Set(foreign)])}.`),
       templated.size > 0 && {
-        why: `Ambari fills in the templates of ${formatList([...templated])}. They have their defaults here.`,
+        why: `Ambari fills in the templates of ${formatList([...templated])}. They use their defaults in the simulation.`,
         affects: { verdicts: 'defaults' },
       },
       ...common.flatMap(remarksOn),
@@ -109,7 +109,7 @@ function checkFields(input: ImportInput, documents: readonly DocumentNode[]): vo
     if (strategy.text !== 'ALWAYS_APPLY') continue;
     input.reportUnsupported(
       'ALWAYS_APPLY',
-      'lets Ambari replace the values of keys',
+      'lets Ambari override property values',
       strategy.at(),
       'Export the running cluster with `/api/v1/clusters/NAME?format=blueprint`, or write `NEVER_APPLY` in a copy.',
     );
@@ -133,10 +133,10 @@ function remarksOn(root: DocumentNode): Assumption[] {
   return compact<Assumption>([
     isSecured &&
       outside(
-        'With `security`, Ambari adds the keys of Kerberos. Only those that the blueprint has count here.',
+        'With `security`, Ambari adds Kerberos properties. Only those in the blueprint are simulated.',
       ),
     restarts && {
-      why: 'A daemon that ends stays down here, although `recovery_enabled` lets Ambari start it again.',
+      why: 'A daemon that exits stays down here, although `recovery_enabled` lets Ambari start it again.',
       affects: { verdicts: 'restarts' },
       supply: RESTART_POLICY,
     },

@@ -95,14 +95,14 @@ export const readClouderaExport: SourceReader = (input, systems) => {
     isManaged: true,
     assumptions: compact([
       clusters.length > 1 &&
-        outside(`The export has several clusters. This is \`${nameOf(cluster)}\`.`),
+        outside(`The export contains several clusters; \`${nameOf(cluster)}\` is used.`),
       foreign.length > 0 && outside(`These services are not simulated: ${formatList(foreign)}.`),
       settings.unread.size > 0 && {
         why: `These settings of Cloudera Manager are no keys or have no value, and are not read: ${formatList([...settings.unread])}.`,
         ...OTHER_DEFAULTS,
       },
       {
-        why: "An export has only what was changed. Other keys have Apache's defaults, not Cloudera's; the folders of the processes have all.",
+        why: "An export has only what was changed. Other properties have Apache's defaults, not Cloudera's; the folders of the processes have all.",
         ...OTHER_DEFAULTS,
       },
     ]),

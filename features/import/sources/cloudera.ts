@@ -9,7 +9,7 @@ import { readDirectory } from './directory.ts';
 /** Matches a process folder such as `1546-hdfs-NAMENODE`. The number increases with each start. */
 const PROCESS = /^(\d+)-([\w-]+?-[A-Z][A-Za-z_]+)$/;
 export const CANNOT_PATCH_CLOUDERA =
-  'Cloudera Manager writes these files. Change the key there, if need be in a safety valve.';
+  'Cloudera Manager writes these files. Change the property there, using a safety valve if necessary.';
 
 /** Merges the files of all process folders, since each folder has only the keys that its daemon needs. */
 export const readClouderaProcesses: SourceReader = (input, systems) => {
@@ -48,11 +48,15 @@ export const readClouderaProcesses: SourceReader = (input, systems) => {
   );
   const beside = readDirectory(input, systems, otherPaths);
   return {
-    source: 'the process folders of Cloudera Manager',
+    source: 'the process directories of Cloudera Manager',
     documents: latest.map(({ path }) => path),
     copies: [...joined, ...beside.copies],
     software: ['Cloudera Manager'],
-    assumptions: [stated('All hosts have the keys of all daemons, each from its latest start.')],
+    assumptions: [
+      stated(
+        "Every host gets the properties of all daemons, each from that daemon's latest start.",
+      ),
+    ],
     editNew: () => () => CANNOT_PATCH_CLOUDERA,
   };
 };

@@ -91,7 +91,7 @@ export function readComposeProject(model: ComposeModel, systems: PluginCatalog):
       unreadFileNote(specs),
       used.length > 0 &&
         stated(
-          `No service mounts ${listed(used.map(({ name }) => name))}. The images are taken to have the files of the folder.`,
+          `No service mounts ${listed(used.map(({ name }) => name))}. The images are assumed to contain the files in this directory.`,
         ),
       ...(used.length > 0 ? (baked.assumptions ?? []) : []),
       absent.length > 0 &&
@@ -108,7 +108,7 @@ export function readComposeProject(model: ComposeModel, systems: PluginCatalog):
         ),
       global.length > 0 &&
         weighedAsGuess(
-          `In a swarm, each node runs ${listed(global.map(({ name }) => name))}. There is one here, as with Compose.`,
+          `In a swarm, every node runs ${listed(global.map(({ name }) => name))}. Only one instance is simulated, as with Compose.`,
         ),
     ]),
     editNew: (file) => createEnvironmentKeySetter(specs, systems, file),
@@ -152,7 +152,7 @@ function startedServices(model: ComposeModel, systems: PluginCatalog) {
         started: all.map(read),
         remarks: [
           {
-            why: `All profiles are taken to be active. ${choose}`,
+            why: `All profiles are assumed to be active. ${choose}`,
             supply: '`COMPOSE_PROFILES` in `.env`',
           },
         ],

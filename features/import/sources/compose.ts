@@ -87,7 +87,9 @@ export const readCompose: SourceReader = (input, systems) => {
     addresses: readings.flatMap(({ addresses = [] }) => addresses),
     assumptions: compact([
       left.length > 0 &&
-        outside(`These Compose files are not read: ${namesOf(left)}. Name one to read it instead.`),
+        outside(
+          `These Compose files are not read: ${namesOf(left)}. Pass one explicitly to read it instead.`,
+        ),
       ...readings.flatMap(({ assumptions = [] }) => assumptions),
     ]),
   };

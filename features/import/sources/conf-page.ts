@@ -20,7 +20,7 @@ const CANDIDATES = /^[^.]*$|conf|\.(xml|json|txt|html?)$/i;
 export const DEFAULTS_FILE = /-default\.xml$/;
 export const HIDDEN_VALUE = /^(<redacted>|<masked>|\*{6})$/;
 const CANNOT_PATCH =
-  'The page `/conf` is no file of the cluster. Change the key where its hosts get their files.';
+  "A `/conf` page is not a file that can be patched. Change the property wherever the hosts' configuration is managed.";
 
 export const readConfPage: SourceReader = (input, systems) => {
   const pages = input.candidates(CANDIDATES).flatMap((path) => {
@@ -59,7 +59,7 @@ export const readConfPage: SourceReader = (input, systems) => {
     assumptions: [
       ...(beside.assumptions ?? []),
       stated(
-        'All hosts have the keys of the page. Keys that it shows with their default have the default of the simulated release.',
+        "All hosts get the properties from this page. Those shown with their default value use the simulated release's default.",
       ),
     ],
     editNew: () => () => CANNOT_PATCH,

@@ -291,6 +291,6 @@ export function unreadFileNote(specs: readonly ContainerSpec[]): Assumption | un
   const paths = [...new Set(specs.flatMap(({ unread = [] }) => unread.map(({ path }) => path)))];
   if (paths.length === 0) return undefined;
   return stated(
-    `These files are mounted where their images do not read them: ${formatList(paths)}.`,
+    `These files are mounted at paths that their images do not read: ${formatList(paths)}.`,
   );
 }

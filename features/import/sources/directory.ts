@@ -42,7 +42,7 @@ function readNumberedFiles(
   if (!found) return undefined;
   const { copies, ...notes } = chooseVersions(input, systems, found);
   return {
-    source: 'a folder of configuration files',
+    source: 'a directory of configuration files',
     ...notes,
     copies: copies.map((copy) => withoutPath(input, copy)),
   };
@@ -80,7 +80,7 @@ export function readDirectory(
   const first =
     found.find(({ name }) => systems.files.get(name)?.format === 'hadoop-xml') ?? found[0];
   return {
-    source: `a folder of configuration files${own.length > 0 ? ' for each host' : ''}`,
+    source: `a directory of configuration files${own.length > 0 ? ' for each host' : ''}`,
     copies: [...copies, ...own],
     directories: [...new Set([...owners.values()].flat())],
     assumptions,
@@ -253,9 +253,9 @@ function chooseVersions(input: ImportInput, systems: PluginCatalog, found: reado
     }
     return { ...best, edit: keySetterFor(systems, name, paths) };
   });
-  const several = `The folder has different files with the same name, and none in the folder of a host. All hosts get ${formatList(chosen)}.`;
-  const others = `These folders have the files of other clusters, and are not read: ${formatList(foreign.map((directory) => input.nameOf(directory) || '.'))}.`;
-  const supply = `the folder without ${formatList(rivals)}, or with a folder for each host`;
+  const several = `The directory has different files with the same name, and none in the directory of a host. All hosts get ${formatList(chosen)}.`;
+  const others = `These directories contain other clusters' files, and are not read: ${formatList(foreign.map((directory) => input.nameOf(directory) || '.'))}.`;
+  const supply = `the directory without ${formatList(rivals)}, or with a directory for each host`;
   const assumptions = compact([
     foreign.length > 0 && outside(others),
     chosen.length > 0 &&

@@ -73,7 +73,8 @@ export function confFileOfEntry(
   const name = systems.declaredName(written);
   if (!systems.files.has(name)) return [];
   const edit: ConfFile['edit'] = (files, key, changed) => {
-    if (!data) return `\`${name}\` is in Base64. Set the key in the file that it is made from.`;
+    if (!data)
+      return `\`${name}\` is in Base64. Set the property in the file that it is made from.`;
     return void files.change(value.file, (whole) =>
       value.withScalar(whole, (old) => systems.withKey(name, old, key, changed)),
     );

@@ -151,14 +151,14 @@ export const readKubernetes: SourceReader = (input, systems) => {
     .filter(({ owner }) => owner.get('kind').text === 'DaemonSet')
     .map(({ owner }) => nameOf(owner));
   const absent = [...new Set(missing.map(({ name }) => name.text ?? ''))];
-  const lacking = `The manifests name ${formatList(absent)}, but have no such ConfigMap or Secret. Configuration files beside them are read instead.`;
+  const lacking = `The manifests refer to ${formatList(absent)}, but contain no such ConfigMap or Secret. The configuration files next to them are read instead.`;
   // A Secret usually has only passwords, but a ConfigMap may have the start script.
   const lacksSettings = !hasFiles && missing.some(({ kind }) => kind === 'ConfigMap');
   const files = paths
     .filter((path) => !otherVersions.includes(dirname(path)))
     .map((path) => input.nameOf(path));
   return {
-    source: `the manifests of Kubernetes in ${formatList(files, 'and', 4)}`,
+    source: `the Kubernetes manifests in ${formatList(files, 'and', 4)}`,
     documents: [...owners, ...ofKind('ConfigMap', 'Secret', 'Service')].map(({ file }) => file),
     copies: [...beside.copies, ...copies],
     ...(machines.length > 0 && { machines, isManaged: true }),
@@ -170,16 +170,16 @@ export const readKubernetes: SourceReader = (input, systems) => {
       ...remarks,
       otherVersions.length > 0 &&
         outside(
-          `These subfolders define workloads of the folder again, so their manifests are not read: ${formatList(otherVersions.map((directory) => input.nameOf(directory)))}.`,
+          `These subdirectories redefine workloads from their parent, so their manifests are not read: ${formatList(otherVersions.map((directory) => input.nameOf(directory)))}.`,
         ),
       ...otherVersions.map((directory) => doubtAboutSubdirectory(input, directory, defined)),
       ...ours.map(({ owner }) => doubtAboutVersion(input, owner, ofKind)),
       unreadFileNote(specs),
       machines.length > 0 &&
-        outside('Each pod is a host of its own, although several may share a node.'),
+        outside('Each pod is simulated as a separate host, although several may share a node.'),
       everywhere.length > 0 &&
         weighedAsGuess(
-          `${formatList(everywhere)} runs on every node. There are ${DEFAULT_GROUP_SIZE} here.`,
+          `${formatList(everywhere)} runs on every node; ${DEFAULT_GROUP_SIZE} are simulated.`,
         ),
       absent.length > 0 && (lacksSettings ? { why: lacking, supply: 'them' } : stated(lacking)),
     ]),
@@ -218,7 +218,7 @@ function doubtAboutSubdirectory(
   const unread = filesIn(directory).find((file) => !texts.includes(input.text(file)));
   if (unread === undefined) return undefined;
   return {
-    why: `\`${input.nameOf(unread)}\` is not read, since its folder defines a workload again, but it may be deployed.`,
+    why: `\`${input.nameOf(unread)}\` is not read, since its directory defines a workload again, but it may be deployed.`,
     supply: 'only the manifests that are deployed',
   };
 }
@@ -235,7 +235,7 @@ function doubtAboutVersion(
   return (
     rival && {
       why: `\`${nameOf(owner)}\` is read from \`${input.nameOf(owner.file)}\`, but \`${input.nameOf(rival.file)}\` defines it too.`,
-      supply: 'only the folder that is deployed',
+      supply: 'only the directory that is deployed',
     }
   );
 }
@@ -262,7 +262,9 @@ function ownersOf(ofKind: OfKind): { owners: DocumentNode[]; remarks: Assumption
         `These namespaces repeat the workloads of another, and are not read: ${formatList(left)}.`,
       ),
     twice.length > 0 &&
-      stated(`The manifests define ${formatList(twice)} more than once. The last counts.`),
+      stated(
+        `The manifests define ${formatList(twice)} more than once. The last definition is used.`,
+      ),
   ]);
   return { owners, remarks };
 }

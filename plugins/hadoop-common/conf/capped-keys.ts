@@ -28,7 +28,7 @@ function* checkKey(
     const cap = askedMs > 0 ? key.cappedBy?.(askedMs, cluster) : undefined;
     if (!cap) continue;
     yield {
-      reason: `\`${name}\` is ${askedMs} ms, but ${cap.grantedMs} ms will be in force: ${cap.reason}`,
+      reason: `\`${name}\` is ${askedMs} ms, but the effective value will be ${cap.grantedMs} ms: ${cap.reason}`,
       fix: cap.fix,
       at: planned.at(written),
     };

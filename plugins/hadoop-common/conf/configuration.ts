@@ -91,7 +91,7 @@ export class Configuration {
     if (value === UNUSED_VALUE)
       this.sys.caveat({
         notModelled: name,
-        what: msg`[value-left-out] its value was left out of the simulated cluster`,
+        what: msg`[value-left-out] its value was omitted from the simulated cluster`,
       });
     return value;
   }
@@ -274,7 +274,7 @@ export class Configuration {
     const { formerNames = {} } = this.sys.release;
     if (!Object.hasOwn(formerNames, name)) return;
     const formerName = formerNames[name]!;
-    const what = msg`[real-reads-former-name] this release ignores it, and reads only \`${formerName}\``;
+    const what = msg`[real-reads-former-name] this release ignores it and reads only \`${formerName}\``;
     this.sys.caveat({ notModelled: name, what });
   }
 

@@ -65,7 +65,7 @@ function agreement({ usual, roles, why, allows = readList, needsKerberos }: Agre
     if (isUsed && !was!.some((way) => is!.includes(way))) return { is: 'must-agree', why, roles };
     return {
       is: 'unknown',
-      why: 'the protection of connections is not simulated, and a client with other files may be refused',
+      why: 'connection protection is not simulated, and a client with a different configuration may be rejected',
       check: 'connect each kind of client to a test cluster that has the new value',
     };
   };
@@ -81,7 +81,7 @@ function compression(codecKey: string): ChangeRule {
       return { is: 'harmless', why: 'the codec ships with Hadoop, and needs no other library' };
     return {
       is: 'unknown',
-      why: 'the codec needs a library that the hosts may lack, and all that uses it then fails',
+      why: 'the codec needs a library that the hosts may lack, and everything that uses it would then fail',
       check: 'run `hadoop checknative` on each kind of host, and look for the jar of the codec',
     };
   };
@@ -194,11 +194,11 @@ export const rule = {
     "compare it with the largest and longest jobs on the ResourceManager's web page",
   ),
   fencingScript: unknownIf(addsScript, {
-    why: 'what the fencing script does on the real hosts is not known, and no failover happens if it fails',
+    why: "the fencing script's behaviour on the real hosts is unknown, and no failover happens if it fails",
     check: "run it as the controller's user against a standby",
   }),
   tighterLimit: unseen({
-    why: 'your data and your load may not fit this limit, and are then refused or wait',
+    why: 'your data or load may exceed this limit, and requests would then be rejected or delayed',
     check: 'compare it with the peaks in your metrics and logs',
   }),
   fullerDisks: unseen({
@@ -206,7 +206,7 @@ export const rule = {
     check: 'compare it with `df` on the fullest host',
   }),
   clockSkew: unseen({
-    why: 'the simulated clocks agree, and a server whose clock does not is refused',
+    why: 'the simulated clocks are in sync, but a real server with clock skew is rejected',
     check: 'compare the clocks of the hosts',
   }),
   slowEffect: unseen({
@@ -215,7 +215,7 @@ export const rule = {
   }),
   // The default says nothing about a host.
   hostCapacity: unknownIf(({ was, is }) => is > MAX_FACTOR * was, {
-    why: 'it offers more than four times as much as before, and a host that lacks it kills containers or stalls',
+    why: 'it offers more than four times as much as before, and a host without that capacity kills containers or stalls',
     check: 'check the unit, and compare it with `free -m` and `nproc` on the smallest host',
   }),
   regionMoves: always(
@@ -223,7 +223,7 @@ export const rule = {
     'run `balancer` once at a quiet time, and count the moves in the log',
   ),
   shorterHistory: unseen({
-    why: 'what was deleted is gone sooner, and can no longer be restored',
+    why: 'deleted data is purged sooner, and can then no longer be restored',
     check: 'ask how long your users and backups rely on it',
   }),
   lessProtection: unseen(ON_LOSS_OF_HOST),

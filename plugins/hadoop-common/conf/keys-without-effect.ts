@@ -32,7 +32,7 @@ export function noteIgnoredKeys(
     const readers = declared?.ignoredBy ?? [];
     if (value.trim() === usual || !readers.some((reader) => [role, 'clients'].includes(reader)))
       continue;
-    const what = msg`[ignored-by-readers] some of its real readers ignore it here: ${readers.join(', ')}`;
+    const what = msg`[ignored-by-readers] the simulation ignores it in some daemons that really read it: ${readers.join(', ')}`;
     sys.caveat({ notModelled: name, what });
   }
 }
@@ -48,8 +48,8 @@ function differenceOf(conf: Configuration, name: string, value: string): Text | 
     (item) => CLASS_NAME.test(item) && !readList(usual).includes(item) && mayBeMissing(item),
   );
   if (unknownClass !== undefined)
-    return msg`[ends-without-class] the run does not load ${unknownClass}; the real daemon does, and ends without it`;
+    return msg`[ends-without-class] the simulation does not load ${unknownClass}, but the real daemon does, and exits if it is missing`;
   const differs = isIgnored ? !isHarmless(name) : declared?.unmodelledClasses?.includes(value);
   if (!differs) return undefined;
-  return msg`[real-daemon-may-notice] the real daemon may work, or notice or survive a failure, in another way`;
+  return msg`[real-daemon-may-notice] the real daemon may behave differently, including how it detects or survives a failure`;
 }

@@ -20,7 +20,7 @@ export function noteOverflows({ conf, sys }: Pick<HadoopProcess, 'conf' | 'sys'>
   for (const [name, written] of conf.written()) {
     const value = written.trim();
     if (!MAY_BE_LARGE.test(value) || !mayOverflow(conf, name, value)) continue;
-    const what = msg`[may-overflow] the real daemon computes with it in 32 bits, and may get a negative limit`;
+    const what = msg`[may-overflow] the real daemon uses 32-bit arithmetic for it, so the limit may overflow and become negative`;
     sys.caveat({ notModelled: name, what });
   }
 }

@@ -16,7 +16,7 @@ export const haEvents = {
     ({ path: znode }) => `won ${znode}`,
     { importance: 'high' },
   ),
-  'lock-lost': t.event({ path, why }, (event) => `gave up ${event.path}: ${event.why}`, {
+  'lock-lost': t.event({ path, why }, (event) => `released ${event.path}: ${event.why}`, {
     importance: 'high',
   }),
   'breadcrumb-found': t.event(
@@ -28,7 +28,7 @@ export const haEvents = {
         optional: true,
       }),
     },
-    (event) => (event.data === '' ? `found no ${event.path}` : `found ${event.path}`),
+    (event) => (event.data === '' ? `did not find ${event.path}` : `found ${event.path}`),
     { importance: 'low' },
   ),
   'breadcrumb-written': t.event(
@@ -61,5 +61,5 @@ export const haEvents = {
     (event) => `${event.target} did not become ${event.state}: ${event.why}`,
   ),
   'became-active': t.event({ target }, (event) => `made ${event.target} active`),
-  'became-standby': t.event({ target }, (event) => `left ${event.target} standby`),
+  'became-standby': t.event({ target }, (event) => `left ${event.target} in standby`),
 } satisfies Readonly<Record<string, EventDefinition>>;

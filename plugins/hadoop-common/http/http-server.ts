@@ -114,7 +114,7 @@ export class HttpServer {
       if (!request.query.has(name)) continue;
       sys.caveat({
         notModelled: `${daemon} ?${name}`,
-        what: msg`[answer-without] the answer is as without it`,
+        what: msg`[answer-without] it is ignored, so the response is unchanged`,
       });
     }
     const { handler, methods } = this.routeOf(path);

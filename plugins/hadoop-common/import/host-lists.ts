@@ -61,8 +61,8 @@ export function unmatchedHostList(cluster: DraftCluster, lists: HostLists): Miss
     (host) => host.roles.includes(lists.worker) && !isAmong(names, host),
   );
   if (!unlisted || !entries.some(isNormal) || !hasUnknownHosts(names, cluster)) return [];
-  const why = `\`${path}\` lacks \`${unlisted.name}\`, and has hosts that no other file names. These are taken to be the same, so all workers may join.`;
-  const supply = 'a copy of `/etc/hosts`, beside the other files';
+  const why = `\`${path}\` lacks \`${unlisted.name}\`, and has hosts that no other file names. These are assumed to be the same, so all workers may join.`;
+  const supply = 'a copy of `/etc/hosts`, next to the other files';
   // An address may well be that of a name. Among names alone, the list may just be out of date.
   const hasAddress = [...names, ...(unlisted.aliases ?? []), unlisted.name].some((name) =>
     /^(host-)?[\d.-]+$/.test(name),

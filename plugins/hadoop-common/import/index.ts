@@ -93,7 +93,7 @@ function formerRelease(host: HostPlan, source: ImportSource): MissingConf[] {
   if (release?.major !== 2) return [];
   const why = source.releases?.hadoop
     ? 'Hadoop 2 reads `slaves`, and its scripts need no variables for users.'
-    : `These are files of Hadoop 2 (${release.sign}). Hadoop 3.3.6 is simulated with them, unless you name the release: \`--software hadoop=2.10\`.`;
+    : `These are Hadoop 2 files (${release.sign}). Hadoop 3.3.6 is simulated with them, unless you specify the release: \`--software hadoop=2.10\`.`;
   const isLenient = /^3\.[0-4]\b/.test(source.releases?.zookeeper ?? '3.4');
   const padded = Object.entries(host.conf['zoo.cfg']?.keys ?? {}).filter(
     ([key, value]) => isLenient && key.startsWith('server.') && value !== value.trim(),
@@ -108,7 +108,7 @@ function formerRelease(host: HostPlan, source: ImportSource): MissingConf[] {
     },
     ...assumedConf(
       equivalent(
-        'Lines of servers in `zoo.cfg` end with blanks. They are dropped, as by the ZooKeeper 3.4 of that time; since 3.5, a server refuses them.',
+        'Server lines in `zoo.cfg` have trailing whitespace. It is ignored, as in ZooKeeper 3.4; since 3.5, a server rejects such lines.',
       ),
       { 'zoo.cfg': trimmed },
     ),
@@ -127,7 +127,7 @@ function otherEnsemble(host: HostPlan, { listsHosts, texts }: ImportSource): Mis
   const short = (name: string) => name.toLowerCase().replace(/\.[a-z].*/, '');
   const isShared = servers.some((server) => asked.map(short).includes(short(server)));
   if (!servers[0] || !asked[0] || isShared || [...servers, ...asked].some(isLocal)) return [];
-  const why = `\`zoo.cfg\` has servers such as \`${servers[0]}\`, but clients name only others, such as \`${asked[0]}\`. They are taken to be different hosts.`;
-  const supply = 'the `zoo.cfg` of this cluster, or a copy of `/etc/hosts` beside the other files';
+  const why = `\`zoo.cfg\` has servers such as \`${servers[0]}\`, but clients name only others, such as \`${asked[0]}\`. They are assumed to be different hosts.`;
+  const supply = 'the `zoo.cfg` of this cluster, or a copy of `/etc/hosts` next to the other files';
   return [{ why, supply, affects: { verdicts: 'hosts' }, conf: {} }];
 }

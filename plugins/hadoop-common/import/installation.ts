@@ -28,7 +28,7 @@ export function installation({ hosts }: DraftCluster): MissingConf[] {
     (home) => !/java|jdk|jre|jvm/i.test(home.split('/').slice(-2).join()),
   );
   const java = jdks.map((home) => ({
-    ...stated(`The hosts have Java in \`${home}\`.`),
+    ...stated(`Java is installed in \`${home}\` on the hosts.`),
     conf: { [`${home}/bin/java`]: `${programHeader('java')}\n` },
   }));
   const missingByFile = new Map<string, MissingConf[]>();
@@ -56,9 +56,9 @@ function standIn(name: string, text: string): MissingConf[] {
     ([variable, value]) => /^[A-Z]/.test(variable) && !/[`(){}]|\$(?![A-Z_]+OPTS)/.test(value),
   );
   const lines = plain.map(([variable, value]) => `export ${variable}="${value}"\n`);
-  const why = `\`${name}\` ${reason}. Its plain assignments stand in for it.`;
+  const why = `\`${name}\` ${reason}. Its plain assignments are used instead.`;
   // The hosts may have the script with other line ends than this copy, or may really fail.
-  const doubt = { why, supply: `\`${name}\` with the line ends that it has on the hosts` };
+  const doubt = { why, supply: `\`${name}\` with the line endings that it has on the hosts` };
   const assumption = text.includes('\r\n') ? doubt : equivalent(why);
   return [{ ...assumption, conf: { [name]: lines.join('') } }];
 }
@@ -82,10 +82,10 @@ function withoutOldJavaOptions(name: string, text: string): MissingConf[] {
 }
 
 function whyNotRunnable(text: string): string | undefined {
-  if (text.includes('\r\n')) return 'has the line ends of Windows, with which a real shell fails';
+  if (text.includes('\r\n')) return 'has Windows line endings, which a real shell rejects';
   const findsJava = text.match(JAVA_LINE)?.some((line) => /`|\$\(|\{\{|=["']?[A-Z]:/.test(line));
   if (findsJava) return 'looks for Java on the real host';
   if (/^[^#\n]*\{[{%]/m.test(text) && !text.includes('CDH_')) return 'is a template';
   const construct = findUnmodelledConstruct(text)?.construct;
-  return construct && `has what the simulated shell lacks (${construct})`;
+  return construct && `uses syntax that the simulated shell does not support (${construct})`;
 }

@@ -135,7 +135,7 @@ function assumptionAbout({ role, key, subject }: OwnProperty): Assumption {
   return {
     summary: "each master's own id",
     ...weighedAsGuess(
-      `All hosts have the same \`${key}\`, as in files from one of them. As a guess, each gets its own; if the real hosts have the same, the second daemon fails.`,
+      `All hosts have the same \`${key}\`, as if the files came from one of them. Each is assumed to have its own; if the real hosts share it, the second daemon fails.`,
     ),
   };
 }

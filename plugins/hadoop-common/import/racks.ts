@@ -107,6 +107,6 @@ export function rackStandIn(
 export function racksWithoutSiteFile({ hosts, source }: DraftCluster): MissingConf[] {
   if (source.isManaged || source.texts.has('core-site.xml') || !hosts.some(({ rack }) => rack))
     return [];
-  const why = 'There is no `core-site.xml`. Hadoop is taken to know the racks.';
+  const why = 'There is no `core-site.xml`. Hadoop is assumed to know the racks.';
   return [{ why, affects: { verdicts: 'racks' }, supply: 'that file', conf: {} }];
 }

@@ -32,7 +32,7 @@ export function placeWorkers(
   const shown = cluster.hosts.filter((host) => host.shown.includes(role));
   return shown.length > 0
     ? { hosts: shown }
-    : { hosts: usual, why: `No file says where ${role}s run. They are put ${where}.` };
+    : { hosts: usual, why: `The files do not say where ${role}s run. They are placed ${where}.` };
 }
 
 /** Whether a management tool or a container image writes the addresses in this file. */
@@ -66,9 +66,9 @@ export function fileOnlyInImage(
   if (image === undefined || texts.has(file)) return [];
   return [
     {
-      why: `The \`${file}\` of the image \`${image}\` is not in the source. Its keys have their defaults here.`,
+      why: `The \`${file}\` of the image \`${image}\` is not in the source. Its properties use their defaults in the simulation.`,
       affects: { verdicts: 'services', roles: [role] },
-      supply: `the \`${file}\` of a running container, beside the source`,
+      supply: `the \`${file}\` of a running container, next to the source`,
       conf: {},
     },
   ];
@@ -82,7 +82,7 @@ export function checkFailoverFile(
 ): string | undefined {
   const masters = listed.filter(({ shown, variables }) => variables && shown.includes(role));
   if (masters.length < 2 || texts.has(file)) return undefined;
-  return `It runs ${masters.length} ${role}s, but has no \`${file}\` and no variables for one. Copy the configuration files out of a running container, and put them beside it.`;
+  return `It runs ${masters.length} ${role}s, but has no \`${file}\` and no variables for one. Copy the configuration files out of a running container, and put them next to it.`;
 }
 
 /** Returns a function that lists the local folders in these keys. */
@@ -154,7 +154,7 @@ export function assumedKeytabs(
   ]);
   return assumedConf(
     weighedAsGuess(
-      `\`${file}\` names no key tables, as in the files of clients. As a guess, each daemon gets one for its principal.`,
+      `\`${file}\` names no keytabs, as is typical of client files. Each daemon is assumed to have one for its principal.`,
     ),
     { [file]: unsetKeys(host, Object.fromEntries(site)) },
   );

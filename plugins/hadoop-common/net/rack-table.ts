@@ -55,8 +55,8 @@ export const unknownRacks: AdviceDefinition = {
     const unaware = nameNodes.find((planned) => !hasTopology(planned));
     if (unaware) {
       yield {
-        reason: `hosts have a \`rack\`, but \`${unaware.host.name}\` has no topology script or table, so HDFS may put all replicas of a block into one rack`,
-        fix: `Set \`${MAPPING.name}: ${TABLE_MAPPING}\` and \`${TABLE.name}: ${TABLE_PATH}\`, or name a script of your own.`,
+        reason: `hosts have a \`rack\`, but \`${unaware.host.name}\` has no topology script or table, so HDFS may put all replicas of a block in one rack`,
+        fix: `Set \`${MAPPING.name}: ${TABLE_MAPPING}\` and \`${TABLE.name}: ${TABLE_PATH}\`, or provide your own script.`,
         at: unaware.at(TABLE),
       };
     }
@@ -64,16 +64,16 @@ export const unknownRacks: AdviceDefinition = {
       const unlisted = unlistedDataNode(planned, cluster);
       if (!unlisted) continue;
       yield {
-        reason: `the table of racks lacks the address of \`${unlisted.name}\`, so HDFS has it in \`${DEFAULT_RACK}\``,
-        fix: 'List each DataNode by its address: Hadoop looks up no names there.',
+        reason: `the rack table does not list the address of \`${unlisted.name}\`, so HDFS places it in \`${DEFAULT_RACK}\``,
+        fix: 'List each DataNode by IP address: Hadoop does not look up host names in this table.',
         at: planned.at(TABLE),
       };
     }
     const unracked = cluster.hosts.find(({ rack, roles }) => !rack && roles.includes('DataNode'));
     if (unracked && nameNodes.some((planned) => planned.get(TABLE) === TABLE_PATH)) {
       yield {
-        reason: `\`${unracked.name}\` has no \`rack\`, so HDFS counts \`${DEFAULT_RACK}\` as one more rack`,
-        fix: 'Give each host with a DataNode its `rack`.',
+        reason: `\`${unracked.name}\` has no \`rack\`, so HDFS counts \`${DEFAULT_RACK}\` as an additional rack`,
+        fix: 'Set `rack` on every host that runs a DataNode.',
       };
     }
   },

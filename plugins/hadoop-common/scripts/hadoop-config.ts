@@ -155,7 +155,7 @@ function init(sys: System, variables: ScriptVariables): void {
   if (logLevel !== 'INFO') {
     sys.caveat({
       notModelled: msg`[log-level] The log level ${logLevel}`,
-      what: msg`[logs-lines-info] logs have the lines of INFO`,
+      what: msg`[logs-lines-info] the logs contain only INFO level and above`,
     });
   }
   const homes = ['COMMON', 'HDFS', 'YARN', 'MAPRED'].map((system) => `HADOOP_${system}_HOME`);

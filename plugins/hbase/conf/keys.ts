@@ -97,7 +97,7 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
       cappedBy: capOfSession,
       floor: {
         value: 20_000,
-        reason: 'A server ends if a garbage collection outlasts its session.',
+        reason: 'A server aborts if a garbage collection pause is longer than its session timeout.',
         source: "HBase's reference guide, which names 20 to 30 s",
         pauses: ['HMaster', 'HRegionServer'],
       },
@@ -415,7 +415,7 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   'hbase.ipc.client.socket.timeout.connect': intMs(10_000, 'timeout for a connection to a server', {
     floor: {
       value: 3_000,
-      reason: 'Linux sends a lost SYN again after one second, and again after three.',
+      reason: 'Linux retransmits a lost SYN after one second, and again after three.',
       source: `${HBASE_GUIDE}, for the same limit of Hadoop`,
     },
   }),
@@ -426,7 +426,8 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   'hbase.rpc.timeout': intMs(60_000, 'time limit of one call', {
     floor: {
       value: 20_000,
-      reason: 'A write waits for the log, which needs over ten seconds to leave a silent DataNode.',
+      reason:
+        'A write waits for the log, which needs over ten seconds to give up on an unresponsive DataNode.',
       source: OWN_ESTIMATE,
     },
   }),

@@ -30,7 +30,7 @@ export const regions = defineExpectation({
         holds: all.holds,
         saw: msg`[regions-open] open regions of \`${table}\`: ${count}`,
       });
-    const saw = msg`[regions-paused] ${served} regions are served, and others are open on a paused server`;
+    const saw = msg`[regions-paused] ${served} regions are being served, and others are open on a paused server`;
     return render({ holds: 'unknown' as const, saw });
   },
 });

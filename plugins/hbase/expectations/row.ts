@@ -39,11 +39,11 @@ export const row = defineExpectation({
       return render({ holds: 'unknown' as const, saw });
     }
     if (!view) {
-      const saw = msg`[no-regionserver-region] no RegionServer has a region of ${table} open for the row ${row}`;
+      const saw = msg`[no-regionserver-region] no RegionServer has an open region of ${table} for the row ${row}`;
       return render({
         holds: 'unknown' as const,
         saw,
-        absent: `the row ${row} of ${table} never was served`,
+        absent: `the row ${row} of ${table} was never served`,
       });
     }
     const cells = Object.entries(view).filter(([name]) => column === undefined || name === column);

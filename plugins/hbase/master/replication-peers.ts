@@ -10,7 +10,7 @@ import type { ServerManager } from './server-manager.ts';
 
 const PEER_WITHOUT_ZNODE = {
   notModelled: msg`[peer-without-znode] the change of a peer whose znode is deleted`,
-  what: msg`[peer-change-fails] the command fails at once. A real master tries again for ever`,
+  what: msg`[peer-change-fails] the command fails at once. A real master retries forever`,
 };
 
 export class ReplicationPeers {

@@ -25,9 +25,9 @@ const WITHOUT_EFFECT = [
   [
     'DFS_REPLICATION',
     /[1-9]/,
-    msg`[store-files-usual] store files have the usual number of replicas`,
+    msg`[store-files-usual] store files have the default number of replicas`,
   ],
-  ['STORAGE_POLICY', /./, msg`[store-files-policy] store files have the policy of their folder`],
+  ['STORAGE_POLICY', /./, msg`[store-files-policy] store files use their directory's policy`],
 ] as const;
 
 /** @throws JavaException DoNotRetryIOException */

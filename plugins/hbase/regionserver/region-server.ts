@@ -382,7 +382,7 @@ export const regionServer = daemon({
   webPort: (host) => plannedPort(host, hbaseKeys['hbase.regionserver.info.port'], HBASE_FILES),
   startedWith: 'hbase-daemon.sh start regionserver',
   runsOn: (host) => isListedIn(host.conf.regionservers?.text ?? '', host),
-  decidedBy: 'the file `regionservers`',
+  decidedBy: 'the `regionservers` file',
   ports: (host) => [plannedPort(host, hbaseKeys['hbase.regionserver.port'], HBASE_FILES)],
   begin: (process) => logStartup(process, LOGGER, 'HRegionServer'),
   login: ({ conf }) => [

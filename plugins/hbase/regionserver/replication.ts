@@ -12,12 +12,12 @@ import { readWal, type WalEntry } from './store-file.ts';
 
 const CORRUPT_LOG = {
   notModelled: msg`[corrupt-log-replication] the replication of a corrupt log`,
-  what: msg`[replication-goes-on] the queue goes on with the next log. A real one can stay at the corrupt log`,
+  what: msg`[replication-goes-on] the queue continues with the next log. A real one can get stuck on the corrupt log`,
 };
 
 const QUEUE_WITHOUT_PEER = {
   notModelled: msg`[queue-without-peer] the recovery of a queue whose peer is deleted`,
-  what: msg`[queue-stays] the queue stays, and the recovery of its server ends. A real master tries again for ever`,
+  what: msg`[queue-stays] the queue stays, and the recovery of its server ends. A real master retries forever`,
 };
 
 export class Replication {

@@ -87,7 +87,7 @@ export class WalSplitter {
     if (contents.damage && contents.entries.length + contents.markers > 0) {
       sys.caveat({
         notModelled: msg`[wal-bytes] the binary format of write-ahead logs`,
-        what: msg`[wal-damage-is-error] damage after the first edit is an error here. A real server takes some damage for the end of the log, and loses the later edits without an error`,
+        what: msg`[wal-damage-is-error] damage after the first edit is an error here. A real server mistakes some damage for the end of the log, and silently loses the later edits`,
       });
     }
     if (contents.damage) this.skipOrThrow(path, contents.damage, 'corrupt');

@@ -34,8 +34,8 @@ export const noFencing: AdviceDefinition = {
     for (const { planned, nameservice, methods } of fencedIn(cluster)) {
       if (methods.length > 0 || planned.get(AUTOMATIC, nameservice) !== 'true') continue;
       yield {
-        reason: `\`${nameservice}\` has no fencing method; its failover controllers end with exit code 4`,
-        fix: 'Set `dfs.ha.fencing.methods`. Name `sshfence` and, after it, a `shell(…)` that makes sure of a host that does not answer.',
+        reason: `\`${nameservice}\` has no fencing method, so its failover controllers exit with status 4`,
+        fix: 'Set `dfs.ha.fencing.methods`. List `sshfence` first, then a `shell(…)` method that can fence an unresponsive host.',
         at: planned.at(AUTOMATIC, nameservice),
       };
     }
@@ -50,8 +50,8 @@ export const unknownFencing: AdviceDefinition = {
       const name = methods.map((method) => method.replace(/\(.+\)$/, '')).find(isMisspelt);
       if (name === undefined || planned.get(AUTOMATIC, nameservice) !== 'true') continue;
       yield {
-        reason: `\`${name}\` is no fencing method, so no failover controller starts`,
-        fix: 'Write `sshfence`, `shell(…)` or the full name of a class, each on a line of its own.',
+        reason: `\`${name}\` is not a fencing method, so no failover controller starts`,
+        fix: 'Use `sshfence`, `shell(…)` or a fully qualified class name, one per line.',
         at,
       };
     }
@@ -71,7 +71,7 @@ export const fencingDoesNothing: AdviceDefinition = {
       const idle = methods.find((method) => NO_OP.test(method));
       if (idle === undefined) continue;
       yield {
-        reason: `\`${idle}\` always succeeds and stops nobody: the journal keeps an old active NameNode from writing, but not from answering reads`,
+        reason: `\`${idle}\` always succeeds without fencing anything: the JournalNodes stop a former active NameNode from writing, but it can still serve stale reads`,
         mode: 'hdfs-ha/stale-read',
         at,
       };
@@ -87,7 +87,7 @@ export const onlySshfence: AdviceDefinition = {
       if (methods.length === 0 || !methods.every((method) => /^sshfence(\(|$)/.test(method)))
         continue;
       yield {
-        reason: `\`sshfence\` alone cannot fence a host that is down or cut off; \`${nameservice}\` then has no active NameNode until that host is back, when fencing may kill its restarted NameNode`,
+        reason: `\`sshfence\` alone cannot fence a host that is down or unreachable. \`${nameservice}\` then has no active NameNode until that host returns, at which point fencing may kill its restarted NameNode`,
         mode: 'hdfs-ha/fencing-needs-the-host',
         at,
       };

@@ -40,8 +40,8 @@ export const daemonUser: AdviceDefinition = {
       const names = missing.map(([, variable]) => `\`${variable}\``).join(', ');
       const lines = missing.map(([, variable]) => `\`export ${variable}=root\``).join(', ');
       yield {
-        reason: `\`${ENV}\` has no ${names}: typed by root, \`start-dfs.sh\` starts no ${missing.map(([role]) => role).join(', ')}`,
-        fix: `Add ${lines}. Daemons that you start one by one do not need this.`,
+        reason: `\`${ENV}\` does not set ${names}, so \`start-dfs.sh\` cannot start ${missing.map(([role]) => role).join(', ')} when run as root`,
+        fix: `Add ${lines}. This is not needed if you start the daemons individually.`,
         at: { host, file: ENV },
       };
     }
@@ -56,8 +56,8 @@ export const envElsewhere: AdviceDefinition = {
         if (!path.endsWith(`/${ENV}`) || path === `${HADOOP_CONF_DIR}/${ENV}`) continue;
         if (environmentScripts(conf).includes(path.slice(0, -ENV.length - 1))) continue;
         yield {
-          reason: `no script of Hadoop reads \`${path}\``,
-          fix: `It stands at \`${HADOOP_CONF_DIR}/${ENV}\`; write \`${ENV}:\` under \`conf\`.`,
+          reason: `no Hadoop script reads \`${path}\``,
+          fix: `The file belongs at \`${HADOOP_CONF_DIR}/${ENV}\`; write \`${ENV}:\` under \`conf\`.`,
           at: { host, file },
         };
       }
@@ -75,8 +75,8 @@ export const overriddenByDefault: AdviceDefinition = {
         const value = conf['core-site.xml']?.keys[key];
         if (value === undefined || value === usual) continue;
         yield {
-          reason: `\`${key}\` has no effect in \`core-site.xml\`: \`hdfs-default.xml\` is read after it and says \`${usual}\``,
-          fix: 'Write it into `hdfs-site.xml`.',
+          reason: `\`${key}\` has no effect in \`core-site.xml\`: \`hdfs-default.xml\` is loaded later and resets it to \`${usual}\``,
+          fix: 'Move it to `hdfs-site.xml`.',
           at: { host, file: 'core-site.xml', key },
         };
       }
@@ -90,7 +90,7 @@ export const workersFile: AdviceDefinition = {
     for (const { name: host, conf } of hosts) {
       if (conf.slaves && !conf.workers) {
         yield {
-          reason: 'Hadoop 3 reads `workers`, not `slaves`; here its hosts are taken all the same',
+          reason: 'Hadoop 3 reads `workers`, not `slaves`; the simulation uses its hosts anyway',
           fix: 'Rename the file to `workers`.',
           at: { host, file: 'slaves' },
         };
@@ -103,8 +103,8 @@ export const workersFile: AdviceDefinition = {
         if (line === 0) continue;
         yield {
           reason:
-            'lines end with a carriage return: `start-dfs.sh` takes it for a part of the name, and ssh finds no such host',
-          fix: 'Save the file with the line ends of Unix.',
+            'the lines end with a carriage return, which `start-dfs.sh` treats as part of the host name, so ssh cannot find the host',
+          fix: 'Save the file with Unix line endings.',
           at: { host, file, line },
         };
       }

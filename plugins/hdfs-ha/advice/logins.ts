@@ -6,7 +6,7 @@ import { HDFS_FILES } from '../keys/index.ts';
 
 const ACL = commonKeys['ha.zookeeper.acl'];
 const AUTHENTICATION = commonKeys['hadoop.security.authentication'];
-const INSTEAD = `override the key with \`world:anyone:rwcda\``;
+const INSTEAD = 'override the property with `world:anyone:rwcda`';
 
 export const noKdc: AdviceDefinition = {
   summary: 'daemons should log in with Kerberos, but the cluster has no KDC',
@@ -16,8 +16,8 @@ export const noKdc: AdviceDefinition = {
     for (const planned of plannedHosts(cluster, HDFS_FILES)) {
       if (planned.get(AUTHENTICATION)?.toLowerCase() !== 'kerberos') continue;
       yield {
-        reason: `\`${AUTHENTICATION.name}: kerberos\` has no effect without a KDC: nobody has to log in`,
-        fix: 'To simulate Kerberos, add a host for it: `kdc: { roles: [KDC] }`. Otherwise, keep the key.',
+        reason: `\`${AUTHENTICATION.name}: kerberos\` has no effect without a KDC: authentication is not enforced`,
+        fix: 'To simulate Kerberos, add a host for it: `kdc: { roles: [KDC] }`. Otherwise, keep the property.',
         at: planned.at(AUTHENTICATION),
       };
     }
@@ -37,14 +37,14 @@ export const zookeeperLogin: AdviceDefinition = {
       if (server && !hasProvider(server)) {
         const provider = 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider';
         yield {
-          reason: `the ZooKeeper servers do not know the scheme \`sasl\`, so they refuse \`${acl}\``,
+          reason: `the ZooKeeper servers do not support the \`sasl\` scheme, so they reject \`${acl}\``,
           fix: `Set \`authProvider.1=${provider}\` in \`zoo.cfg\`, or ${INSTEAD}.`,
           at,
         };
       } else if (!logsIn(planned.host)) {
         yield {
-          reason: `only \`${acl}\` may change the znodes, and the failover controllers do not log in`,
-          fix: `Add the \`hadoop-env.sh\` whose \`HDFS_ZKFC_OPTS\` names a JAAS file, and that file, or ${INSTEAD}.`,
+          reason: `only \`${acl}\` may change the znodes, but the failover controllers do not authenticate`,
+          fix: `Add the \`hadoop-env.sh\` whose \`HDFS_ZKFC_OPTS\` points to a JAAS file, along with that file, or ${INSTEAD}.`,
           at,
         };
       }

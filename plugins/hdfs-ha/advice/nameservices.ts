@@ -19,7 +19,7 @@ export const proxyProvider: AdviceDefinition = {
       const files = Object.values(planned.host.conf);
       if (hasIds === undefined || files.some(({ keys }) => keys[`${PROXY}.${id}`])) continue;
       yield {
-        reason: `\`${PROXY}.${id}\` is not set: every client takes \`${id}\` for a host (java.net.UnknownHostException: ${id})`,
+        reason: `\`${PROXY}.${id}\` is not set, so clients treat \`${id}\` as a host name (java.net.UnknownHostException: ${id})`,
         fix: `Set it to \`${CONFIGURED}\`.`,
         at: planned.at(hdfsKeys['dfs.ha.namenodes'], id),
       };
@@ -40,7 +40,7 @@ export const defaultFileSystem: AdviceDefinition = {
       if (findNamed(cluster.hosts, name)) continue;
       const near = nearestName(name, [...services, ...cluster.hosts.map((host) => host.name)]);
       yield {
-        reason: `\`${name}\` is neither a nameservice of \`hdfs-site.xml\` nor a host: clients end with java.net.UnknownHostException: ${name}`,
+        reason: `\`${name}\` is neither a nameservice in \`hdfs-site.xml\` nor a host, so clients fail with java.net.UnknownHostException: ${name}`,
         fix: near === undefined ? 'Add it to `dfs.nameservices`.' : `Did you mean \`${near}\`?`,
         at: planned.at(commonKeys['fs.defaultFS']),
       };
@@ -56,8 +56,8 @@ export const viewFs: AdviceDefinition = {
       if (!planned.get(key)?.trim().startsWith('viewfs:')) continue;
       yield {
         reason:
-          'ViewFS is not modelled, so simulated clients refuse its paths, although real ones can use them',
-        fix: 'For the simulation, name one nameservice, as in `hdfs://NAME`.',
+          'ViewFS is not modelled, so simulated clients reject its paths, although real clients can use them',
+        fix: 'For the simulation, use a single nameservice, as in `hdfs://NAME`.',
         at: planned.at(key),
       };
     }
@@ -92,7 +92,7 @@ export const nameserviceSpelling: AdviceDefinition = {
         const has =
           all.length === 0
             ? 'is not set'
-            : `has ${all.map((known) => `\`${known}\``).join(', ')}, not \`${id}\``;
+            : `contains ${all.map((known) => `\`${known}\``).join(', ')}, but not \`${id}\``;
         yield {
           reason: `\`${key}\` has no effect: \`${list}\` ${has}`,
           fix: near === undefined ? `Add \`${id}\` to \`${list}\`.` : `Did you mean \`${near}\`?`,

@@ -11,7 +11,7 @@ export const noStateIds: AdviceDefinition = {
     for (const planned of plannedHosts(cluster, HDFS_FILES)) {
       if (!isObserver(planned.host) || hasStateIds(planned.host)) continue;
       yield {
-        reason: 'this observer has no state ids, so its clients can miss their own writes',
+        reason: 'this observer has no state IDs, so its clients may not see their own writes',
         mode: 'hdfs-ha/observer-without-state-ids',
         at: planned.at(hdfsKeys['dfs.namenode.observer.enabled']),
       };

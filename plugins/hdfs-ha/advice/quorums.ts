@@ -53,10 +53,10 @@ export const journalCount: AdviceDefinition = {
       const count = nodes.length;
       const survives = Math.floor((count - 1) / 2);
       if (count >= 3 && count % 2 === 1) continue;
-      const noun = count === 1 ? '1 JournalNode survives' : `${count} JournalNodes survive`;
-      const loss = survives === 0 ? 'the loss of none' : `the loss of ${survives}`;
-      const as = count > 1 && count % 2 === 0 ? `, as ${count - 1} would` : '';
-      yield { reason: `${noun} ${loss}${as}`, fix: 'Use an odd number, three at least.', at };
+      const noun = count === 1 ? '1 JournalNode tolerates' : `${count} JournalNodes tolerate`;
+      const loss = survives === 0 ? 'no failures' : `the loss of ${survives}`;
+      const as = count > 1 && count % 2 === 0 ? `, the same as ${count - 1}` : '';
+      yield { reason: `${noun} ${loss}${as}`, fix: 'Use an odd number, and at least three.', at };
     }
   },
 };
@@ -74,7 +74,7 @@ export const quorumAddress: AdviceDefinition = {
           (key.file === HBASE_PORT.file && Number(planned.get(HBASE_PORT))) || ZOOKEEPER_PORT;
         for (const server of commaSeparatedItems(servers)) {
           const why = whyNoServer(cluster, server, usualPort, planned.host);
-          if (why) yield advise(server, why, 'a server of `zoo.cfg`', planned.at(key));
+          if (why) yield advise(server, why, 'a server listed in `zoo.cfg`', planned.at(key));
         }
       }
     }
@@ -88,7 +88,11 @@ export const quorumAddress: AdviceDefinition = {
 };
 
 function advise(address: string, why: string, what: string, at: AdvicePlace): Advice {
-  return { reason: `nobody is at \`${address}\`: ${why}`, fix: `Name the address of ${what}.`, at };
+  return {
+    reason: `nothing listens at \`${address}\`: ${why}`,
+    fix: `Use the address of ${what}.`,
+    at,
+  };
 }
 
 function whyNoServer(
@@ -100,7 +104,7 @@ function whyNoServer(
   const { host: name, port } = plannedAddress(text, usualPort);
   const host = name === 'localhost' ? client : hostNamed(cluster, name);
   if (!host) return `the cluster has no host \`${name}\``;
-  if (!host.roles.includes('QuorumPeerMain')) return `${name} runs no ZooKeeper server`;
+  if (!host.roles.includes('QuorumPeerMain')) return `${name} does not run a ZooKeeper server`;
   const keys = host.conf['zoo.cfg']?.keys ?? {};
   const [, own = ''] = Object.entries(keys).find(([key, value]) => isOwn(key, value, name)) ?? [];
   const listens = Number(/;(?:.*:)?(\d+)$/.exec(own)?.[1] ?? keys.clientPort ?? ZOOKEEPER_PORT);
@@ -117,7 +121,7 @@ function whyNoJournalNode(cluster: ClusterPlan, text: string): string | undefine
   const host = hostNamed(cluster, name);
   if (!host) return `the cluster has no host \`${name}\``;
   const [planned] = plannedHosts({ ...cluster, hosts: [host] }, HDFS_FILES);
-  if (!planned) return `${name} has no configuration of Hadoop`;
+  if (!planned) return `${name} has no Hadoop configuration`;
   const address = planned.get(hdfsKeys['dfs.journalnode.rpc-address']) ?? `:${JOURNALNODE_PORT}`;
   const listens = plannedAddress(address, JOURNALNODE_PORT).port;
   return listens === port ? undefined : `its JournalNode listens on ${listens}`;
@@ -133,8 +137,8 @@ export const nameNodeAddress: AdviceDefinition = {
         const files = [planned.host.conf['hdfs-site.xml'], planned.host.conf['core-site.xml']];
         if (files.some((file) => file?.keys[key] !== undefined)) continue;
         yield {
-          reason: `\`${id}\` of \`${nameservice}\` has no address: nobody can be it, and nobody reaches it`,
-          fix: `Set \`${key}\`, as \`m1:8020\`.`,
+          reason: `\`${id}\` of \`${nameservice}\` has no address, so no NameNode can take that ID or be reached under it`,
+          fix: `Set \`${key}\`, for example to \`m1:8020\`.`,
           at: planned.at(hdfsKeys['dfs.ha.namenodes'], nameservice),
         };
       }

@@ -23,10 +23,10 @@ export const rackScript: AdviceDefinition = {
       if (!script || !planned.host.roles.includes('NameNode')) continue;
       const text = Object.values(planned.host.conf).find(({ path }) => path === script)?.text;
       if (text !== undefined && /^#!.*sh\b/.test(text)) continue;
-      const why = text === undefined ? 'is not on this host' : 'is no shell script';
+      const why = text === undefined ? 'does not exist on this host' : 'is not a shell script';
       yield {
         reason: `\`${script}\` ${why}, so all DataNodes are in \`/default-rack\``,
-        fix: `Write a shell script below \`conf\`, as \`${script}: |\`. It prints the rack of each address in its arguments.`,
+        fix: `Add a shell script under \`conf\`, as \`${script}: |\`. It must print the rack of each address passed to it.`,
         at: planned.at(SCRIPT),
       };
     }
@@ -49,7 +49,7 @@ export const rackDepths: AdviceDefinition = {
       const other = others.find(({ depth }) => depth !== first?.depth);
       if (!first || !other) continue;
       yield {
-        reason: `${first.name} is in \`${first.rack}\` and ${other.name} in \`${other.rack}\`: racks must have one depth, so the DataNode that comes later cannot start`,
+        reason: `${first.name} is in \`${first.rack}\` and ${other.name} is in \`${other.rack}\`, but all racks must have the same depth, so the DataNode that registers later cannot start`,
         fix: 'Give each DataNode a rack with the same number of levels.',
         at: at(TABLE),
       };

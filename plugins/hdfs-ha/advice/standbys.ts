@@ -20,7 +20,7 @@ export const tooManyNameNodes: AdviceDefinition = {
       const count = nameNodeIds(plannedKeys(host, HDFS_FILES), id).length;
       if (id === undefined || count <= 2) continue;
       yield {
-        reason: `\`${id}\` has ${count} NameNodes, and they cannot start: this release of Hadoop allows exactly 2`,
+        reason: `\`${id}\` has ${count} NameNodes, which cannot start because this Hadoop release allows exactly 2`,
         fix: 'Keep two of them, or use Hadoop 3.',
         at: at(IDS, id),
       };
@@ -36,8 +36,8 @@ export const controllerWithoutStandby: AdviceDefinition = {
       const id = nameserviceOf(host);
       if (id === undefined || isHAEnabled(plannedKeys(host, HDFS_FILES), id)) continue;
       yield {
-        reason: `the failover controller on ${host.name} cannot start, since \`${id}\` has only one NameNode: "HA is not enabled for this namenode."`,
-        fix: `Give \`${id}\` a second NameNode, or run no controller there.`,
+        reason: `the failover controller on ${host.name} cannot start, because \`${id}\` has only one NameNode: "HA is not enabled for this namenode."`,
+        fix: `Add a second NameNode to \`${id}\`, or remove the failover controller.`,
         at: at(hdfsKeys['dfs.nameservices']),
       };
     }
@@ -53,7 +53,7 @@ export const secondaryWithStandby: AdviceDefinition = {
       const id = secondaryNameserviceId(keys, plannedHostMatcher(host));
       if (id === undefined || !isHAEnabled(keys, id)) continue;
       yield {
-        reason: `the SecondaryNameNode on ${host.name} cannot start, since the standby of \`${id}\` makes the checkpoints`,
+        reason: `the SecondaryNameNode on ${host.name} cannot start, because the standby NameNode of \`${id}\` performs the checkpoints`,
         fix: 'Remove the SecondaryNameNode.',
         at: at(IDS, id),
       };

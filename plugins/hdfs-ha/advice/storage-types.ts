@@ -18,8 +18,8 @@ export const storageType: AdviceDefinition = {
         const near = nearestName(type, STORAGE_TYPES);
         const names = (near ? [near] : STORAGE_TYPES).map((known) => `\`[${known}]\``);
         yield {
-          reason: `\`[${type}]\` is no type of storage, so the DataNode does not start`,
-          fix: `Write ${near ? '' : 'one of '}${names.join(', ')}.`,
+          reason: `\`[${type}]\` is not a storage type, so the DataNode does not start`,
+          fix: `Use ${near ? '' : 'one of '}${names.join(', ')}.`,
           at: planned.at(DIRS),
         };
       }

@@ -39,7 +39,7 @@ export const noNameNode: AdviceDefinition = {
     if (host === undefined || hostsOf(cluster, 'NameNode').length > 0) return;
     yield {
       reason: 'no host runs a NameNode, so `start: running` does not start HDFS',
-      fix: 'Name one of the hosts in `fs.defaultFS`, or in `dfs.namenode.rpc-address`.',
+      fix: 'Point `fs.defaultFS` or `dfs.namenode.rpc-address` at one of the hosts.',
       at: { host, file: 'core-site.xml', key: 'fs.defaultFS' },
     };
   },
@@ -69,8 +69,8 @@ export const noController: AdviceDefinition = {
       if (!isAutomatic || hosts.length < 2 || hosts.some((host) => controlled.includes(host)))
         continue;
       yield {
-        reason: `failover is automatic, but no NameNode of \`${id}\` has a DFSZKFailoverController on its host, so none becomes active`,
-        fix: 'Run `hdfs zkfc` beside each NameNode, or set `dfs.ha.automatic-failover.enabled` to `false`.',
+        reason: `automatic failover is enabled, but no NameNode of \`${id}\` has a DFSZKFailoverController on its host, so none becomes active`,
+        fix: "Run `hdfs zkfc` on each NameNode's host, or set `dfs.ha.automatic-failover.enabled` to `false`.",
         at: { host: hosts[0]!, file: 'hdfs-site.xml', key: 'dfs.ha.automatic-failover.enabled' },
       };
     }

@@ -37,7 +37,7 @@ export const dataNode = daemon({
   },
   startup: { minMs: 700, maxMs: 1_200 },
   runsOn,
-  decidedBy: 'the file `workers`',
+  decidedBy: 'the `workers` file',
   port: (host) => plannedPort(host, hdfsKeys['dfs.datanode.address'], HDFS_FILES) ?? 9866,
   webPort: (host) => plannedPort(host, hdfsKeys['dfs.datanode.http.address'], HDFS_FILES),
   answer: refuseOptions,

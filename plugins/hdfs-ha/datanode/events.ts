@@ -29,7 +29,7 @@ export const dataNodeEvents: Readonly<Record<string, EventDefinition>> = {
     },
     ({ nn, outcome, txid: at }) =>
       outcome === 'relinquished'
-        ? `hears that ${nn} is no longer active`
+        ? `learns that ${nn} is no longer active`
         : `${outcome === 'refused' ? 'rejects' : 'accepts'} ${nn} as active, at transaction ${at}`,
     { importance: 'low' },
   ),

@@ -31,7 +31,7 @@ export const datanode = defineExpectation({
   },
   example: { datanode: 'm3', is: 'dead' },
   commands: { 'All DataNodes': 'hdfs dfsadmin -report' },
-  noCommand: 'The report does not say `stale`; it shows the time of the last contact.',
+  noCommand: 'The report does not show `stale`, only the time of the last contact.',
   kinds: () => [],
   selectors: ({ datanode }) => [candidates(datanode)],
   probes({ is }, world) {
@@ -72,7 +72,7 @@ export const datanode = defineExpectation({
     }
     if (is === 'dead' && seen.some(({ states }) => states.includes('live')))
       lines.push(
-        msg`[datanode-dead-after] a silent DataNode is dead after 2 * dfs.namenode.heartbeat.recheck-interval + 10 * dfs.heartbeat.interval`,
+        msg`[datanode-dead-after] an unresponsive DataNode is declared dead after 2 * dfs.namenode.heartbeat.recheck-interval + 10 * dfs.heartbeat.interval`,
       );
     const isAbsent = is !== 'unlisted' && seen.every(({ states }) => states.includes('unlisted'));
     return render({

@@ -75,7 +75,7 @@ export class FileData {
       .filter((host) => world.isPowered(host) && this.reaches(host, this.nameNode));
     const failing = readers.filter((host) => this.readFrom(host).unreadableBlock);
     if (failing.length > 0 && failing.length < readers.length) {
-      const saw = msg`[partly-readable] it cannot be read from ${failing.join(', ')}, but from other hosts`;
+      const saw = msg`[partly-readable] it cannot be read from ${failing.join(', ')}, but can from other hosts`;
       return { holds: 'unknown', saw };
     }
     const file = this.readFrom(this.nameNode);
@@ -92,7 +92,10 @@ export class FileData {
   checkLiveReplicas(wanted: Matcher): Finding {
     const live = this.readFrom(this.nameNode).liveReplicas;
     if (!live)
-      return { holds: 'unknown', saw: msg`[no-blocks] it has no blocks, and so no replicas` };
+      return {
+        holds: 'unknown',
+        saw: msg`[no-blocks] it has no blocks, and therefore no replicas`,
+      };
     const holds = this.world.test(wanted, live.counted);
     const seen = msg`[live-replicas] live replicas: the NameNode counts ${live.counted}, and ${live.readable} can be read`;
     // The NameNode counts a lost replica for minutes. A wait for new copies must not end on that count.

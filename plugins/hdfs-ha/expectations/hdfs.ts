@@ -98,7 +98,7 @@ export const hdfs = defineExpectation({
     if (!found) return noActiveNameNode(path);
     if (!found.view.exists) {
       const saw = msg`[does-not-exist] ${path} does not exist`;
-      return render({ holds: !wanted.exists, saw, absent: `${path} never was there` });
+      return render({ holds: !wanted.exists, saw, absent: `${path} never existed` });
     }
     const { view, host } = found;
     const findings = [

@@ -39,6 +39,6 @@ export function servingView<View extends { readonly serving: boolean }>(
 }
 
 export function noActiveNameNode(subject: string) {
-  const saw = msg`[no-namenode-active] no NameNode is active, so nobody can tell of ${subject}`;
+  const saw = msg`[no-namenode-active] no NameNode is active, so the state of ${subject} is unknown`;
   return render({ holds: 'unknown' as const, saw, absent: 'no NameNode was active' });
 }

@@ -79,7 +79,7 @@ export function nameNodesFor(named: Named, asked: Asked, world: HoldersWorld): R
   if (first?.hosts.length) return first;
   const uri = first?.uri ?? named.hdfs;
   return {
-    unknown: msg`[no-namenode-at] ${uri} leads to no running NameNode, so nobody can tell of ${named.hdfs}`,
+    unknown: msg`[no-namenode-at] ${uri} does not lead to a running NameNode, so the state of ${named.hdfs} is unknown`,
   };
 }
 

@@ -27,7 +27,7 @@ export const dataModes: Readonly<Record<string, FailureMode>> = {
       facts.step === FILES_ARE_HEALTHY ||
       (staysDown(facts) && logsMatch(facts, BAD_REPLICA)),
     needs: faultIs('power-off'),
-    why: 'A DataNode acknowledges the end of a block before it is on disk, so a loss of power in the next half minute can cut its replica short. The block is lost if no good replica is left.',
+    why: 'A DataNode acknowledges a completed block before it is on disk, so a power failure in the next 30 seconds can truncate the replica. The block is lost if no good replica remains.',
     fix: 'Sync blocks when they are closed.',
     cost: 'Closing a file waits for the disks.',
     change: (cluster) =>
@@ -36,11 +36,11 @@ export const dataModes: Readonly<Record<string, FailureMode>> = {
   'no-spare-datanode': {
     matches: (facts) =>
       failsUnderFault(facts) && logsMatch(facts, /Failed to replace a bad datanode/),
-    why: 'A client that appends replaces a lost DataNode of its pipeline, and fails if no other one is left.',
-    fix: 'Run more DataNodes than replicas, or let writers go on with fewer replicas.',
+    why: 'An appending client replaces a lost DataNode in its pipeline, and fails if no spare one is available.',
+    fix: 'Run more DataNodes than replicas, or let writers continue with fewer replicas.',
     saferFix: 'Run more DataNodes than replicas.',
     tooFew: 'DataNode',
-    cost: 'A writer goes on with fewer replicas if no other DataNode is left.',
+    cost: 'A writer continues with fewer replicas if no other DataNode is available.',
     change: (cluster) =>
       new KeyChanges(cluster, HDFS_FILES).to(
         hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.best-effort'],
@@ -49,8 +49,8 @@ export const dataModes: Readonly<Record<string, FailureMode>> = {
   },
   'busy-spare-datanode': {
     matches: (facts) => facts.isOverLimit && logsMatch(facts, /Failed to replace a bad datanode/),
-    why: 'The NameNode offers no DataNode with more than twice the average load. In a small cluster, one hanging writer is enough to rule out all spare ones, so another write fails and its retry times out again.',
-    fix: 'Let the NameNode ignore the load, or run twice as many DataNodes as replicas.',
+    why: 'The NameNode does not choose DataNodes with more than twice the average load. In a small cluster, one hung writer can rule out all spare DataNodes, so another write fails and its retry also times out.',
+    fix: 'Configure the NameNode to ignore load, or run twice as many DataNodes as replicas.',
     cost: 'New blocks also go to DataNodes that are much busier than the others.',
     change(cluster) {
       const changes = new KeyChanges(cluster, HDFS_FILES);
@@ -64,25 +64,25 @@ export const dataModes: Readonly<Record<string, FailureMode>> = {
     matches: (facts) =>
       facts.noRecovery === 'during-fault' && logsMatch(facts, /Excluding datanode/),
     needs: faultIs('pause', 'partition', 'power-off'),
-    why: 'The NameNode offers a silent DataNode for new blocks for 10.5 minutes. Each new file waits more than a minute for it, and a job writes many.',
-    fix: 'Declare a silent DataNode dead sooner.',
-    cost: 'Its blocks are also copied after a short outage.',
+    why: 'The NameNode keeps assigning new blocks to an unresponsive DataNode for 10.5 minutes. Each new file waits more than a minute for it, and a job writes many files.',
+    fix: 'Declare an unresponsive DataNode dead sooner.',
+    cost: 'Its blocks are then re-replicated even after a short outage.',
     change: lowerLimits(HDFS_FILES, hdfsKeys['dfs.namenode.heartbeat.recheck-interval']),
   },
   'slow-lease-recovery': {
     matches: (facts) =>
       facts.noRecovery === 'during-fault' && logsMatch(facts, /Lease recovery is in progress/),
     needs: faultIs('partition', 'power-off'),
-    why: 'To close the file of a dead writer, a DataNode asks all that have its last block. With only two replicas it also asks a silent one, for 15 minutes. HBase cannot split a log until then.',
-    fix: 'Try less often to connect to a silent host.',
+    why: "To close a dead writer's file, a DataNode contacts all DataNodes that hold its last block. With only two replicas, it keeps trying an unresponsive one for 15 minutes. HBase cannot split a log until then.",
+    fix: 'Reduce the number of connection retries to an unresponsive host.',
     cost: 'Other clients give up sooner too.',
     change: lowerLimits(HDFS_FILES, commonKeys['ipc.client.connect.max.retries.on.timeouts']),
   },
   'slow-pipeline': {
     matches: delayedBy('dfs.client.socket-timeout'),
-    why: 'A reader or writer waits for a silent DataNode until its timeout, and the NameNode goes on offering that node.',
-    fix: 'Leave a silent DataNode sooner, and avoid stale ones.',
-    cost: 'Readers and writers also leave a DataNode that is only busy.',
+    why: 'A reader or writer waits for an unresponsive DataNode until it times out, and the NameNode keeps offering that node.',
+    fix: 'Give up on an unresponsive DataNode sooner, and avoid stale ones.',
+    cost: 'Readers and writers also give up on a DataNode that is merely busy.',
     change(cluster) {
       const changes = new KeyChanges(cluster, HDFS_FILES);
       return [
@@ -95,9 +95,9 @@ export const dataModes: Readonly<Record<string, FailureMode>> = {
   'one-replica': {
     matches: (facts) => facts.service === 'HDFS' && (staysDown(facts) || facts.harms.length > 0),
     needs: ({ role = 'DataNode' }) => role === 'DataNode',
-    why: 'Each block is on one DataNode, so its file is lost with that host.',
-    fix: 'Store more replicas.',
-    cost: 'New files take that many times the space. Old ones need `hdfs dfs -setrep`.',
+    why: 'Each block is stored on only one DataNode, so losing that host loses the file.',
+    fix: 'Increase the replication factor.',
+    cost: 'New files use proportionally more space. Existing files need `hdfs dfs -setrep`.',
     change(cluster) {
       const changes = new KeyChanges(cluster, HDFS_FILES);
       const replicas = Math.min(3, hostsOf(cluster, 'DataNode').length);

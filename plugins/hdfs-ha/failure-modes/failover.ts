@@ -23,7 +23,7 @@ import { plannedNameservices } from '../placement.ts';
 
 const FENCING = hdfsKeys['dfs.ha.fencing.methods'];
 const FENCE_WITHOUT_HOST =
-  'Add a fencing method that works without the host, such as a `shell(…)` that cuts its power.';
+  'Add a fencing method that works when the host is unreachable, such as a `shell(…)` script that cuts its power.';
 const RPC_TIMEOUT = 'ipc.client.rpc-timeout.ms';
 const SSH_TIMEOUT = commonKeys['dfs.ha.fencing.ssh.connect-timeout'];
 /**
@@ -36,16 +36,16 @@ export const failoverModes: Readonly<Record<string, FailureMode>> = {
   'safe-mode-after-full-disk': {
     matches: (facts) => staysDown(facts) && logsMatch(facts, /Resources are low on NN/),
     needs: ({ variant }) => variant === 'full',
-    why: 'A NameNode enters safe mode when its disk is nearly full, and before Hadoop 3.4 stays there when space is free again.',
-    fix: 'Free the space, then run `hdfs dfsadmin -safemode leave`. Give the NameNode a disk of its own.',
+    why: 'A NameNode enters safe mode when its disk is nearly full, and before Hadoop 3.4 it stays there even after space is freed.',
+    fix: 'Free up space, then run `hdfs dfsadmin -safemode leave`. Give the NameNode a dedicated disk.',
   },
   'fencing-needs-the-host': {
     matches: (facts) => staysDown(facts) && logsMatch(facts, /Unable to fence/),
     needs: faultIs('power-off', 'partition'),
-    why: 'The standby takes over only after it has fenced the old NameNode, and `sshfence` cannot log in to a host that is off or cut off.',
+    why: 'The standby takes over only after it has fenced the old NameNode, and `sshfence` cannot log in to a host that is powered off or unreachable.',
     fix: FENCE_WITHOUT_HOST,
     saferFix: FENCE_WITHOUT_HOST,
-    cost: 'With `shell(/bin/true)`, the standby takes over although the old NameNode may still run. The JournalNodes reject its writes, but it may answer reads with old data.',
+    cost: 'With `shell(/bin/true)`, the standby takes over even though the old NameNode may still be running. The JournalNodes reject its writes, but it may serve stale reads.',
     change(cluster) {
       const changes = new KeyChanges(cluster, HDFS_FILES);
       const methods = changes.valueOf(FENCING) ?? '';
@@ -57,31 +57,31 @@ export const failoverModes: Readonly<Record<string, FailureMode>> = {
     matches: (facts) =>
       facts.service === 'YARN' && failsUnderFault(facts) && facts.timeouts.includes(RPC_TIMEOUT),
     needs: ({ kind, role }) => kind === 'pause' && role === 'NameNode',
-    why: 'Fencing that always succeeds leaves a hanging NameNode in place. Each new process of a job asks it first and waits for it, and an ApplicationMaster can expire meanwhile.',
-    fix: 'Name `sshfence` first, which kills it.',
-    cost: 'Each failover controller needs `fuser`, and a key for the other host. If your files name no key, `/root/.ssh/id_rsa` is an assumption: put the path of yours there. A failover from a silent host waits for `sshfence` to give up.',
+    why: 'A fencing method that always succeeds leaves a hung NameNode running. Each new process of a job contacts it first and waits, and an ApplicationMaster can expire in the meantime.',
+    fix: 'List `sshfence` first, so that the hung NameNode is killed.',
+    cost: 'Each failover controller needs `fuser` and an SSH key for the other host. If your files name no key, `/root/.ssh/id_rsa` is assumed; replace it with the path to yours. A failover from an unresponsive host waits for `sshfence` to time out.',
     change: sshfenceFirst,
   },
   'manual-failover': {
     matches: (facts) => facts.service === 'HDFS' && staysDown(facts),
     why: 'Without failover controllers, the standby waits for an operator.',
-    fix: 'Switch automatic failover on.',
-    cost: 'Each NameNode needs a failover controller beside it, and `hdfs zkfc -formatZK` once.',
+    fix: 'Enable automatic failover.',
+    cost: 'Each NameNode needs a failover controller on its host, and you must run `hdfs zkfc -formatZK` once.',
     change: automaticFailover,
   },
   'clients-name-one-namenode': {
     matches: (facts) => facts.service !== undefined && staysDown(facts),
-    why: '`fs.defaultFS` names one NameNode and not the nameservice, so clients never ask the one that has taken over.',
-    fix: 'Name the nameservice in `fs.defaultFS`.',
+    why: '`fs.defaultFS` points to a single NameNode instead of the nameservice, so clients never contact the one that takes over.',
+    fix: 'Set `fs.defaultFS` to the nameservice.',
     cost: 'Paths that name the old NameNode, such as those in a Hive metastore, must be changed too.',
     change: nameserviceAsDefault,
   },
   'calls-without-limit': {
     matches: (facts) => failsUnderFault(facts) && facts.timeouts.includes(RPC_TIMEOUT),
     needs: faultIs('pause', 'partition', 'power-off'),
-    why: 'Before Hadoop 3.4, a call has no time limit by default. A client whose server hangs waits for its answer, although another server has taken over.',
-    fix: 'Limit the time of a call.',
-    cost: 'A call that takes longer on a busy server is given up and sent again.',
+    why: 'Before Hadoop 3.4, RPC calls have no timeout by default. A client keeps waiting for a hung server, even after another server has taken over.',
+    fix: 'Set an RPC timeout.',
+    cost: 'A call that takes longer on a busy server times out and is retried.',
     change(cluster) {
       const changes = new KeyChanges(cluster, HDFS_FILES);
       const key = commonKeys[RPC_TIMEOUT];
@@ -93,8 +93,8 @@ export const failoverModes: Readonly<Record<string, FailureMode>> = {
   },
   'slow-connect': {
     matches: delayedBy('ipc.client.connect.timeout'),
-    why: 'Each attempt to connect to a silent host runs into its timeout, and is repeated.',
-    fix: 'Give up on a connection sooner.',
+    why: 'Each attempt to connect to an unresponsive host waits for the full timeout, and is then retried.',
+    fix: 'Shorten the connection timeout.',
     cost: 'Clients give up sooner on a server that is slow to accept connections.',
     change: lowerLimits(
       HDFS_FILES,
@@ -104,9 +104,9 @@ export const failoverModes: Readonly<Record<string, FailureMode>> = {
   },
   'slow-sshfence': {
     matches: delayedBy(SSH_TIMEOUT.name),
-    why: 'The next fencing method runs only when `sshfence` has given up on the silent host.',
-    fix: 'Let `sshfence` give up sooner.',
-    cost: '`sshfence` gives up on a host that is slow to answer.',
+    why: 'The next fencing method runs only after `sshfence` has given up on the unresponsive host.',
+    fix: 'Shorten the `sshfence` timeout.',
+    cost: '`sshfence` gives up on a host that is slow to respond.',
     change(cluster) {
       const changes = new KeyChanges(cluster, HDFS_FILES);
       const methods = changes.valueOf(FENCING) ?? '';
@@ -116,16 +116,16 @@ export const failoverModes: Readonly<Record<string, FailureMode>> = {
   },
   'long-session': {
     matches: delayedBy('ha.zookeeper.session-timeout.ms'),
-    why: 'The standby takes over only when the ZooKeeper session of the old failover controller has expired.',
-    fix: 'Shorten the session.',
+    why: "The standby takes over only after the old failover controller's ZooKeeper session expires.",
+    fix: 'Shorten the session timeout.',
     cost: 'HDFS fails over if the failover controller pauses for that long.',
     change: lowerLimits(HDFS_FILES, commonKeys['ha.zookeeper.session-timeout.ms']),
   },
   'slow-health-check': {
     matches: delayedBy('ha.health-monitor.rpc-timeout.ms'),
-    why: 'A failover controller gives up its NameNode only when a health check has timed out.',
-    fix: 'Shorten the health check.',
-    cost: 'HDFS fails over if the NameNode pauses for that long, as in a garbage collection.',
+    why: 'A failover controller considers its NameNode failed only after a health check times out.',
+    fix: 'Shorten the health check timeout.',
+    cost: 'HDFS fails over if the NameNode pauses for that long, for example during garbage collection.',
     change: lowerLimits(HDFS_FILES, commonKeys['ha.health-monitor.rpc-timeout.ms']),
   },
 };

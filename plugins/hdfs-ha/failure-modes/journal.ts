@@ -14,7 +14,7 @@ export const journalModes: Readonly<Record<string, FailureMode>> = {
       logsMatch(facts, /flush failed for required journal/) &&
       logsMatch(facts, /Journal disabled until next roll/),
     needs: ({ role, isTemporary }) => role === 'JournalNode' || isTemporary,
-    why: 'A JournalNode that has missed an edit gets no more until the next segment begins. If another one fails before that, the NameNode ends.',
+    why: 'A JournalNode that misses an edit receives no more edits until the next segment starts. If another one fails before then, the NameNode aborts.',
     fix: 'Run `hdfs dfsadmin -rollEdits` when a JournalNode is back, or run five JournalNodes.',
   },
   'gap-after-failed-sync': {
@@ -23,13 +23,13 @@ export const journalModes: Readonly<Record<string, FailureMode>> = {
       facts.daemon.state === 'gone' &&
       logsMatch(facts, /There appears to be a gap in the edit log/),
     needs: ({ variant }) => variant === 'failing',
-    why: 'A NameNode without JournalNodes starts with an edit that it could not sync. A later loss of power takes that edit, and leaves a gap in its log.',
+    why: 'A NameNode without JournalNodes starts with an edit that it could not sync. A later power failure loses that edit and leaves a gap in the edit log.',
     fix: 'Run `hdfs dfsadmin -saveNamespace` after a disk error, or keep the edits on JournalNodes.',
   },
   'stale-journal-cache': {
     matches: ({ invariant }) => invariant === 'hdfs-ha/same-history',
     needs: faultIs('partition'),
-    why: 'A JournalNode that misses a recovery keeps an uncommitted edit in its cache. A standby that tails by RPC can take it for the committed edit with the same id.',
+    why: 'A JournalNode that misses a recovery keeps an uncommitted edit in its cache. A standby that tails by RPC can mistake it for the committed edit with the same ID.',
     fix: 'Tail only finalized segments.',
     cost: 'The standby lags by minutes, which is too much for an observer.',
     // Always proposes this change, because a storm may have overridden the cluster's value of the key.
@@ -40,8 +40,8 @@ export const journalModes: Readonly<Record<string, FailureMode>> = {
     matches: ({ harms, invariant, measures }) =>
       (measures[STALE_READS] ?? 0) > 0 &&
       (harms.length > 0 || invariant?.includes('acknowledged') === true),
-    why: 'Fencing that always succeeds stops nothing. The JournalNodes reject the writes of the old NameNode, but until it writes, it answers reads with old data.',
-    fix: 'Name `sshfence` and, after it, a `shell(…)` that really ends the old NameNode, such as one that cuts its power.',
+    why: 'A fencing method that always succeeds does not stop the old NameNode. The JournalNodes reject its writes, but until it tries to write, it serves stale reads.',
+    fix: 'List `sshfence` first, then a `shell(…)` method that really stops the old NameNode, for example by cutting its power.',
     cost: 'With `sshfence` alone, there is no failover while the old host cannot be reached.',
     change(cluster) {
       const changes = new KeyChanges(cluster, HDFS_FILES);

@@ -7,7 +7,7 @@ import { HDFS_FILES, hdfsKeys } from '../keys/index.ts';
 export const observerModes: Readonly<Record<string, FailureMode>> = {
   'observer-without-state-ids': {
     matches: ({ invariant }) => invariant === 'hdfs-ha/reads-own-writes',
-    why: 'Without state ids, an observer answers at once, even if it lacks what the client has just written.',
+    why: "Without state IDs, an observer responds immediately, even if it has not yet seen the client's latest write.",
     fix: 'Set `dfs.namenode.state.context.enabled` on all NameNodes.',
     cost: 'A read waits until the observer has caught up, which takes minutes unless it tails open segments.',
     change: (cluster) =>

@@ -26,7 +26,7 @@ export function fencingLogins(host: HostPlan): MissingConf[] {
       why: `\`sshfence\` logs in as \`${users[0]}\`, and no file says that the NameNodes run as that user.`,
       summary: `that the NameNodes run as \`${users[0]}\``,
       affects: { verdicts: 'losses', roles: ['NameNode', 'DFSZKFailoverController'] },
-      supply: 'a `hadoop-env.sh` with `HDFS_NAMENODE_USER`, beside the other files',
+      supply: 'a `hadoop-env.sh` with `HDFS_NAMENODE_USER`, next to the other files',
       conf: {},
     });
   }

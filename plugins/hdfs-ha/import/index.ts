@@ -64,7 +64,7 @@ export const hdfsImportHints: ImportHints = {
     DFSZKFailoverController: { names: ['zkfc', 'failovercontroller'], place: controllers },
     DataNode: {
       names: ['datanode', 'datanodes', 'dn'],
-      namedIn: 'the file `workers`',
+      namedIn: 'the `workers` file',
       place: (cluster) => admittedWorkers(cluster, LISTS, dataNodes(cluster)),
       published: dataNodePages,
       reservedSpace: spaceReservedBy(hdfsKeys['dfs.datanode.du.reserved'], HDFS_FILES),
@@ -86,7 +86,7 @@ export const hdfsImportHints: ImportHints = {
       Object.keys(host.conf['hdfs-site.xml']?.keys ?? {}).length > 0;
     return isUsed || isManaged || host.roles.includes('NameNode')
       ? undefined
-      : 'No key names a NameNode, so HDFS is not played.';
+      : 'No property names a NameNode, so HDFS is not simulated.';
   },
   refusal: (source) => checkFailoverFile(source, 'hdfs-site.xml', 'NameNode'),
   complete: (cluster) => [
@@ -121,7 +121,7 @@ function dataNodes(cluster: DraftCluster): Placement | undefined {
   if (!workersOf(first).includes('localhost'))
     return listed.length > 0 ? { hosts: listed } : undefined;
   const why =
-    '`localhost` among the workers is taken to be the first NameNode, where `start-dfs.sh` is typed.';
+    '`localhost` among the workers is assumed to be the first NameNode, where `start-dfs.sh` is run.';
   return { hosts: [first, ...listed], why };
 }
 
@@ -145,10 +145,10 @@ function likelyWorkers(cluster: DraftCluster, nameNode: DraftHost): [DraftHost[]
         : [],
       'on the hosts without a master',
     ],
-    [usable.filter(({ roles }) => roles.includes('HRegionServer')), 'beside the RegionServers'],
+    [usable.filter(({ roles }) => roles.includes('HRegionServer')), 'alongside the RegionServers'],
     [alike, 'on all hosts with the image of the NameNode'],
   ];
-  return choices.find(([hosts]) => hosts.length > 0) ?? [[nameNode], 'beside the NameNode'];
+  return choices.find(([hosts]) => hosts.length > 0) ?? [[nameNode], 'alongside the NameNode'];
 }
 
 /** An HA nameservice has no SecondaryNameNode, even if a key names one. */
@@ -165,7 +165,7 @@ function addresses(cluster: DraftCluster): MissingConf[] {
   const [first] = nameNodes;
   if (!first || !cluster.source.isManaged) return [];
   const keys = writtenKeys(first);
-  const why = 'The addresses of HDFS follow from where its daemons run.';
+  const why = 'HDFS addresses are derived from where its daemons run.';
   if (nameNodes.length === 1) {
     const host = nameNodeAddress(keys, nameserviceIds(keys)[0], undefined)?.host;
     if (host !== undefined && (!isLocal(host) || cluster.hosts.length === 1)) return [];

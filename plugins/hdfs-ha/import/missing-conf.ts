@@ -83,7 +83,7 @@ function addressesOfHBase(host: HostPlan): MissingConf[] {
   };
   if (Object.keys(conf).length === 0) return [];
   const why =
-    'Only `hbase-site.xml` says where HDFS is, so HDFS gets these keys. Copy the files of HDFS too.';
+    'Only `hbase-site.xml` says where HDFS is, so HDFS gets these properties. Add the HDFS configuration files.';
   const guess = {
     roles: ['NameNode'],
     supply: 'the `core-site.xml` and `hdfs-site.xml` of a NameNode',
@@ -131,7 +131,7 @@ function defaultFs(
   };
   return assumedConf(
     {
-      ...weighedAsGuess(`${why} Copy the files of HDFS too: a single NameNode is a guess.`),
+      ...weighedAsGuess(`${why} A single NameNode is assumed; add the HDFS configuration files.`),
       guess,
     },
     conf,
@@ -172,7 +172,8 @@ function securedDaemons(host: HostPlan, source: ImportSource): MissingConf[] {
     'dfs.datanode.address': '0.0.0.0:1004',
     'dfs.datanode.http.address': '0.0.0.0:1006',
   };
-  const why = 'As a guess, DataNodes have block tokens and privileged ports, as Kerberos demands.';
+  const why =
+    'It is assumed that DataNodes have block tokens and privileged ports, as Kerberos demands.';
   return tables.length === 0
     ? []
     : [...tables, ...assumedConf(weighedAsGuess(why), { 'hdfs-site.xml': unsetKeys(host, site) })];
@@ -210,7 +211,7 @@ function sharedEdits(host: HostPlan, keys: Keys): MissingConf[] {
   const isQuorumSet = keys.get(ZOOKEEPER_QUORUM_KEYS[0]!) !== undefined || quorum.length === 0;
   const zookeeper = isQuorumSet ? [] : [[ZOOKEEPER_QUORUM_KEYS[0]!, quorum.join(',')]];
   const why =
-    'These are files of clients, which do not say where NameNodes share their edits. Correct this guess, or copy the files of a NameNode.';
+    "These are client configuration files, which do not say where NameNodes share their edits. Correct this guess, or add a NameNode's files.";
   const guess = {
     roles: ['JournalNode', 'DFSZKFailoverController'],
     supply: 'the `hdfs-site.xml` of a NameNode',
@@ -296,7 +297,7 @@ function listed({ conf }: HostPlan, keys: Keys, texts: Texts, named: readonly st
   const found = sources.find(([, names]) => names.length > 0);
   return (
     found && {
-      why: `No file \`workers\`: these are from \`${found[0]}\`.`,
+      why: `There is no \`workers\` file, so the workers are taken from \`${found[0]}\`.`,
       summary: `workers from \`${found[0]}\``,
       names: found[1],
     }
@@ -308,7 +309,7 @@ function invented(keys: Keys) {
   const most = Number(keys.get('dfs.replication') ?? 3) || 3;
   const names = Array.from({ length: most + 1 }, (_, at) => `worker${at + 1}`);
   const why =
-    'No file names the workers, so they are made up. Copy the file `workers` too, or write the real hosts into the cluster file.';
+    'No file lists the workers, so placeholder hosts are used. Add the `workers` file, or list the real hosts in the cluster file.';
   return { why, summary: `${names.length} invented workers`, names };
 }
 

@@ -30,7 +30,7 @@ export function missingLogin({ conf }: HostPlan): MissingConf[] {
   });
   if (open.length === 0) return [];
   const why =
-    'The files do not say how daemons log in to ZooKeeper. That they can is a guess, and here anybody may change their znodes. To keep the real rule, copy `zoo.cfg`, the `-env.sh` scripts and the JAAS files too.';
+    'The files do not say how daemons log in to ZooKeeper. The login is assumed to work, and anyone may change their znodes in the simulation. To keep the real rule, copy `zoo.cfg`, the `-env.sh` scripts and the JAAS files too.';
   return [
     { ...weighedAsGuess(why), summary: 'open ZooKeeper ACLs', conf: Object.fromEntries(open) },
   ];

@@ -20,7 +20,7 @@ export function assumedObservers(
   const isShared = site[OBSERVER_KEY]?.trim().toLowerCase() === 'true';
   const isDeclared = [...texts.values()].some((text) => DECLARES_OBSERVER.test(text));
   const unknown: MissingConf = {
-    why: 'The files do not tell which NameNodes are observers. All run as standbys, so clients read from the active one.',
+    why: 'The files do not say which NameNodes are observers. All run as standbys, so clients read from the active one.',
     affects: AFFECTS,
     supply: `an \`hdfs-site.xml\` for the host of each observer, in which \`${OBSERVER_KEY}\` is true`,
     conf: isShared ? { 'hdfs-site.xml': { [OBSERVER_KEY]: 'false' } } : {},

@@ -45,7 +45,7 @@ export const acknowledgedSurvive = defineInvariant({
         fail(
           msg`[writes-from-acknowledged] ${event.host} writes from ${txid} on, and ${last.by} has acknowledged ${last.txid}`,
           last.hasDeletion
-            ? msg`[restore-of-namenode] If it was restored from a backup on purpose, add the step \`accept-loss: NameNode\` while all NameNodes are stopped.`
+            ? msg`[restore-of-namenode] If you restored it from a backup on purpose, add the step \`accept-loss: NameNode\` while all NameNodes are stopped.`
             : undefined,
         );
       }

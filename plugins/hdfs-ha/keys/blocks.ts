@@ -32,7 +32,7 @@ export function deadAfterMs(recheckMs: number, heartbeatMs: number): number {
 }
 
 export const DEAD_AFTER = rule.combinedLimit({
-  what: 'the time after which a silent DataNode is dead',
+  what: 'the time after which an unresponsive DataNode is declared dead',
   of: (amount) =>
     deadAfterMs(
       amount('dfs.namenode.heartbeat.recheck-interval'),
@@ -40,7 +40,7 @@ export const DEAD_AFTER = rule.combinedLimit({
     ),
   floor: {
     value: 70_000,
-    reason: 'A DataNode must be able to restart within it.',
+    reason: 'A DataNode must be able to restart within this time.',
     source: OWN_ESTIMATE,
   },
 });
@@ -130,7 +130,7 @@ export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
       floor: {
         value: 30_000,
         reason:
-          'A DataNode counts as dead after twice this time and 30 s. It must be able to restart within that, or all its blocks are copied.',
+          'A DataNode is declared dead after twice this time plus 30 s. It must be able to restart within that period, or all its blocks are re-replicated.',
         source: OWN_ESTIMATE,
       },
       onChange: DEAD_AFTER,

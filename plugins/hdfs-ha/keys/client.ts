@@ -17,7 +17,7 @@ import {
 } from '../../hadoop-common/api.ts';
 
 const SEARCHING = rule.combinedLimit({
-  what: 'the time for which a client looks for the active NameNode',
+  what: 'how long a client searches for the active NameNode',
   of(amount) {
     const [attempts, baseMs, maxMs] = ['max.attempts', 'sleep.base.millis', 'sleep.max.millis'].map(
       (name) => amount(`dfs.client.failover.${name}`),

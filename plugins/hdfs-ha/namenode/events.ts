@@ -46,7 +46,7 @@ export const namesystemEvents: Readonly<Record<string, EventDefinition>> = {
       pool: t.text({ about: 'the block pool' }),
       block: t.int({ about: 'the id of the block' }),
     },
-    ({ block }) => `has no file with block ${block} any more`,
+    ({ block }) => `no longer has a file with block ${block}`,
     { importance: 'low' },
   ),
   'safe-mode': t.event({ on: t.bool({ about: 'whether it is on now' }) }, ({ on }) =>
@@ -60,6 +60,6 @@ export const namesystemEvents: Readonly<Record<string, EventDefinition>> = {
       why: t.text({ about: 'what does not fit' }),
     },
     ({ block, datanode, why }) =>
-      `takes the replica of block ${block} on ${datanode} for corrupt: ${why}`,
+      `marks the replica of block ${block} on ${datanode} as corrupt: ${why}`,
   ),
 };

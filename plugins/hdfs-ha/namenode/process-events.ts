@@ -9,11 +9,11 @@ const digest = t.text({ about: 'a digest of the contents' });
 export const nameNodeEvents: Readonly<Record<string, EventDefinition>> = {
   'became-active': t.event(
     { nn, txid, epoch: t.int({ about: 'its epoch as a writer of the journals' }) },
-    (data) => `NameNode ${data.nn} is active, and writes from transaction ${data.txid} on`,
+    (data) => `NameNode ${data.nn} is active, writing from transaction ${data.txid}`,
   ),
   'became-standby': t.event(
     { nn, txid, state: t.text({ about: '`standby` or `observer`' }) },
-    (data) => `NameNode ${data.nn} is ${data.state}, with transaction ${data.txid}`,
+    (data) => `NameNode ${data.nn} is ${data.state} at transaction ${data.txid}`,
   ),
   'edits-applied': t.event(
     {
@@ -48,9 +48,9 @@ export const nameNodeEvents: Readonly<Record<string, EventDefinition>> = {
       node: t.text({ about: 'the host of the DataNode' }),
       state: t.text({ about: '`Entering maintenance`, `In maintenance`, or `Normal` at its end' }),
     },
-    (data) => `gives the DataNode on ${data.node} the state "${data.state}"`,
+    (data) => `sets the DataNode on ${data.node} to "${data.state}"`,
   ),
-  aborted: t.event({ why: t.text({ about: 'the reason' }) }, (data) => `ends: ${data.why}`, {
+  aborted: t.event({ why: t.text({ about: 'the reason' }) }, (data) => `exits: ${data.why}`, {
     importance: 'high',
   }),
   'storage-ids': t.event(

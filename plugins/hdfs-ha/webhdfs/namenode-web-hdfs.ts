@@ -51,7 +51,7 @@ async function answer(parts: NameNodeParts, request: HttpRequest): Promise<HttpR
     throw new JavaException(JAVA.retriable, 'Namenode is in startup mode');
   }
   for (const name of IGNORED.filter((key) => parameters.text(key))) {
-    const what = msg`[answer-without] the answer is as without it`;
+    const what = msg`[answer-without] it is ignored, so the response is unchanged`;
     sys.caveat({ notModelled: msg`[webhdfs] ${name} of WebHDFS`, what });
   }
   const asked: OperationRequest = {

@@ -41,7 +41,7 @@ export const zkfc = daemon({
     const conf = plannedKeys(host, HDFS_FILES);
     return hasOwnNameNode(conf, plannedHostMatcher(host), (id) => hasAutomaticFailover(conf, id));
   },
-  decidedBy: '`dfs.ha.automatic-failover.enabled` in `hdfs-site.xml`, beside each NameNode',
+  decidedBy: "`dfs.ha.automatic-failover.enabled` in `hdfs-site.xml`, on each NameNode's host",
   port: (host) =>
     Number(
       plannedKeys(host, HDFS_FILES).get('dfs.ha.zkfc.port') ?? hdfsKeys['dfs.ha.zkfc.port'].default,

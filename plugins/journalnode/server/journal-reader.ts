@@ -49,7 +49,7 @@ export function readJournaledEdits(
       journal.host.sys.caveat({
         bug: 'HDFS-16771',
         release: releaseName(journal.host.sys),
-        what: msg`[journalnode-lags-says] a JournalNode that lags says that there are no new edits, and the standby falls behind`,
+        what: msg`[journalnode-lags-says] a lagging JournalNode reports that there are no new edits, so the standby falls behind`,
         isPossible: true,
       });
       throw new JavaException(

@@ -18,7 +18,7 @@ export const kinit = command({
   options: { flags: 'kVfFpPaARv', values: 'tlrcS', usageCode: 2 },
   async main(sys, options) {
     reportIgnoredOptions(sys, 'kinit', options, {
-      S: msg`[ticket-one-grants] the ticket is one that grants tickets`,
+      S: msg`[ticket-one-grants] the ticket is a ticket-granting ticket`,
       v: msg`[new-ticket-requested] a new ticket is requested`,
     });
     const durations = ['l', 'r'].map((letter) => options.value(letter));

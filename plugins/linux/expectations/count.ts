@@ -30,7 +30,7 @@ export const count = defineExpectation({
   noCommand: '`jps` shows no states. For those, see the commands of the check `role`.',
   conflict({ count }) {
     if (count.kind !== 'role' || isUncounted(count)) return undefined;
-    return msg`[count-counts-all] it counts all that match; leave out \`any\`, \`majority of\` and the like, and write the number under \`is\``;
+    return msg`[count-counts-all] it counts all matches; omit \`any\`, \`majority of\` and similar, and put the number under \`is\``;
   },
   kinds: () => [],
   selectors: ({ host, except }) => [host, except],
@@ -71,7 +71,7 @@ export const count = defineExpectation({
       holds,
       doubt: isDeposed ? deposedDoubt(counted, world.test(is, 0), world) : undefined,
       get absent() {
-        return role !== undefined && all().length === 0 ? `no ${role} ran` : undefined;
+        return role !== undefined && all().length === 0 ? `no ${role} was running` : undefined;
       },
       get saw() {
         return saw().saw;

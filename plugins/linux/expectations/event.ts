@@ -70,7 +70,7 @@ export const event = defineExpectation({
     const when = last
       ? msg`[last] , last on ${last.host} at ${seconds(last.time)} s`
       : before &&
-        msg`[before-window] ; the one at ${seconds(before.time)} s came before the window`;
+        msg`[before-window] ; the one at ${seconds(before.time)} s occurred before the window`;
     const narrowed = options.host ?? options.since ?? Object.keys(fields)[0];
     const never = narrowed !== undefined && ofKind.length === 0;
     const holds = world.test(times, found.length);
@@ -80,7 +80,7 @@ export const event = defineExpectation({
     const wanted = holds ? '' : msg`[saw-expected]  (expected ${matcherToMessage(times)})`;
     return render({
       evidence: found.slice(-2),
-      absent: never ? `no ${kind} happened, anywhere` : undefined,
+      absent: never ? `no ${kind} event occurred on any host` : undefined,
       holds,
       // A count only grows.
       ...(isTooHigh && { isFinal: true }),

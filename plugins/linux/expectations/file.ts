@@ -62,7 +62,7 @@ export const file = defineExpectation({
     const isWrong = wanted && result.holds !== true;
     const hint = isWrong ? msg`[saw-expected]  (expected ${matcherToMessage(wanted)})` : '';
     const nowhere = answers.every((answer) => answer === null);
-    const absent = nowhere ? `${file} never was there` : undefined;
+    const absent = nowhere ? `${file} never existed` : undefined;
     const lines = seen.map(({ said }) => said);
     return render({ ...result, absent, saw: concat`${joinTexts(lines, '\n')}${hint}` });
   },

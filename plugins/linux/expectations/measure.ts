@@ -37,7 +37,7 @@ export const measure = defineExpectation({
       });
     }
     const { value, unit, isOpen } = found;
-    const said = msg`[value] ${measure} is ${isOpen ? msg`[at-least] at least ` : ''}${measureToMessage(value, unit)}${isOpen ? msg`[saw-not-ended]  and has not ended` : ''}`;
+    const said = msg`[value] ${measure} is ${isOpen ? msg`[at-least] at least ` : ''}${measureToMessage(value, unit)}${isOpen ? msg`[saw-not-ended]  and ongoing` : ''}`;
     const holds = isOpen ? testLowerBound(is, value, world) : world.test(is, value);
     const facts = { measure, workload: measure.split('.')[0]! };
     const idle =

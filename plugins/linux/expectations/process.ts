@@ -171,7 +171,7 @@ function checkStates(
   const result = {
     ...overHosts(options, withoutBystanders(seen, program, options, world), subject),
     absent: isAbsent
-      ? `no ${program} ran on ${seen.map(({ host }) => host).join(', ')}`
+      ? `no ${program} was running on ${seen.map(({ host }) => host).join(', ')}`
       : undefined,
     saw: joinTexts(states, ', '),
   };

@@ -61,7 +61,7 @@ export function lastChangeOfCandidate(program: string, world: CheckWorld): Event
 export function subjectConflict(subject: Selector): Text | undefined {
   if (listedRoles(subject)) return undefined;
   const name = describeSelector(subject);
-  return msg`[subject-is-role] \`${name}\` names no role; write the role first, and \`host: ${name}\``;
+  return msg`[subject-is-role] \`${name}\` is not a role; write the role first, then \`host: ${name}\``;
 }
 
 /** Refuses options that describe something of which the check says that it does not exist. */
@@ -71,7 +71,7 @@ export function absenceConflict(
 ): Text | undefined {
   const given = names.find((name) => options[name] !== undefined && options[name] !== false);
   if (options.exists !== false || given === undefined) return undefined;
-  return msg`[beside-exists-false] with \`exists: false\` there is nothing that \`${given}\` could describe`;
+  return msg`[beside-exists-false] \`${given}\` cannot be used with \`exists: false\``;
 }
 
 /** The option `contains` of a check, in the shape that it has in a matcher. */
@@ -93,5 +93,5 @@ export function textMatcher(options: {
 }
 
 export function noPower(host: string): Text {
-  return msg`[no-power-unknown] ${host} has no power, so nobody can tell`;
+  return msg`[no-power-unknown] ${host} is powered off, so the result is unknown`;
 }

@@ -13,7 +13,7 @@ export const unmodelledSettings: AdviceDefinition = {
     for (const planned of plannedHosts(cluster, YARN_FILES)) {
       if (planned.get(ACLS) === 'true') {
         yield {
-          reason: 'permissions of queues are not simulated: this key has no effect',
+          reason: 'queue permissions are not simulated, so this property has no effect',
           fix: 'Keep it if the real cluster needs it.',
           at: planned.at(ACLS),
         };
@@ -44,7 +44,7 @@ export const queueCapacities: AdviceDefinition = {
       if (!found) continue;
       // One piece of advice is enough, even if each host has its own file.
       yield {
-        reason: 'queues take jobs, but their capacities and limits are not enforced',
+        reason: 'queues accept jobs, but their capacities and limits are not enforced',
         fix: 'Keep them if the real cluster needs them.',
         at: { host, file: FILE, key: found[0] },
       };

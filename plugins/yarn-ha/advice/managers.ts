@@ -31,8 +31,8 @@ export const tooFewManagerIds: AdviceDefinition = {
       if (ids.length > 1) continue;
       const names = ids.length === 0 ? 'no ResourceManager' : `only \`${ids[0]}\``;
       yield {
-        reason: `\`${IDS.name}\` names ${names}; with high availability a ResourceManager then ends with exit code 255`,
-        fix: 'Name two, such as `rm1,rm2`.',
+        reason: `\`${IDS.name}\` lists ${names}, so with high availability enabled a ResourceManager exits with status 255`,
+        fix: 'List two, such as `rm1,rm2`.',
         at: planned.at(ids.length === 0 ? HA : IDS),
       };
     }
@@ -53,7 +53,7 @@ export const sameAddress: AdviceDefinition = {
         if (address === undefined) {
           yield {
             reason: `\`${id}\` has no address, so no ResourceManager starts`,
-            fix: `Set \`${HOSTNAME.name}.${id}\`, as \`m1\`.`,
+            fix: `Set \`${HOSTNAME.name}.${id}\`, for example to \`m1\`.`,
             at: planned.at(IDS),
           };
           continue;
@@ -85,8 +85,8 @@ export const election: AdviceDefinition = {
       for (const { key, example } of needed) {
         if (planned.get(key)) continue;
         yield {
-          reason: `\`${key.name}\` is not set; the ResourceManagers cannot elect an active one and end with exit code 255`,
-          fix: `Set it, as \`${example}\`.`,
+          reason: `\`${key.name}\` is not set, so the ResourceManagers cannot elect an active one and exit with status 255`,
+          fix: `Set it, for example to \`${example}\`.`,
           at: planned.at(HA),
         };
       }
@@ -101,7 +101,7 @@ export const recoveryOff: AdviceDefinition = {
       if (ids.length < 2 || planned.get(RECOVERY) === 'true') continue;
       const isSet = planned.get(RECOVERY) !== undefined;
       yield {
-        reason: `\`${RECOVERY.name}\` is ${isSet ? '' : 'by default '}false: after a failover the new active ResourceManager knows no application, and nodes kill their containers`,
+        reason: `\`${RECOVERY.name}\` is ${isSet ? '' : 'by default '}false, so after a failover the new active ResourceManager has no record of any application, and nodes kill their containers`,
         fix: `Set it to true, and \`${STORE.name}\` to ZKRMStateStore.`,
         at: planned.at(isSet ? RECOVERY : HA),
       };
@@ -117,7 +117,7 @@ export const unfencedStore: AdviceDefinition = {
       if (ids.length < 2 || planned.get(RECOVERY) !== 'true') continue;
       if (store.endsWith('.ZKRMStateStore')) continue;
       yield {
-        reason: `\`${store.slice(store.lastIndexOf('.') + 1)}\` lets an old active ResourceManager go on writing after a failover`,
+        reason: `\`${store.slice(store.lastIndexOf('.') + 1)}\` allows a former active ResourceManager to keep writing after a failover`,
         fix: `Set \`${STORE.name}\` to \`org.apache.hadoop.yarn.server.resourcemanager.recovery.ZKRMStateStore\`.`,
         at: planned.at(planned.get(STORE) === undefined ? RECOVERY : STORE),
       };
@@ -133,7 +133,7 @@ export const noManager: AdviceDefinition = {
     if (host === undefined || hostsOf(cluster, 'ResourceManager').length > 0) return;
     yield {
       reason: 'no host runs a ResourceManager, so `start: running` does not start YARN',
-      fix: 'Name one of the hosts in `yarn.resourcemanager.hostname`.',
+      fix: 'Set `yarn.resourcemanager.hostname` to one of the hosts.',
       at: { host, file: 'yarn-site.xml', key: 'yarn.resourcemanager.hostname' },
     };
   },

@@ -39,7 +39,7 @@ export const logsCli = defineYarnTool({
     }
     const askedOnce = msg`[node-asked-once] each NodeManager is asked only once`;
     reportIgnoredOptions(sys, 'yarn logs', line, {
-      size_limit_mb: msg`[output-without] the output is as without it`,
+      size_limit_mb: msg`[output-without] it is ignored, so the output is unchanged`,
       client_max_retries: askedOnce,
       client_retry_interval_ms: askedOnce,
     });

@@ -40,7 +40,7 @@ export const application = defineExpectation({
   check({ application: wanted, is, status }, world) {
     const manager = servingManager(world);
     if (!manager) {
-      const saw = msg`[no-resourcemanager-answers] no active ResourceManager answers, so nobody can tell`;
+      const saw = msg`[no-resourcemanager-answers] no active ResourceManager responds, so the result is unknown`;
       return render({ holds: 'unknown' as const, saw, absent: 'no ResourceManager was active' });
     }
     const all = world

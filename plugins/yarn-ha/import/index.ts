@@ -54,7 +54,7 @@ export const importing: ImportHints = {
     },
     NodeManager: {
       names: ['nodemanager', 'nodemanagers', 'nm'],
-      namedIn: 'the file `workers`',
+      namedIn: 'the `workers` file',
       place: (cluster) => admittedWorkers(cluster, LISTS, nodeManagers(cluster)),
       reservedSpace: spaceReservedBy(
         yarnKeys['yarn.nodemanager.disk-health-checker.min-free-space-per-disk-mb'],
@@ -73,10 +73,10 @@ export const importing: ImportHints = {
       key.startsWith('yarn.'),
     );
     if (!hasSite && keys.get('mapreduce.framework.name') !== 'yarn')
-      return 'The files of YARN set nothing for it, so it is not played.';
+      return 'The files contain no YARN settings, so YARN is not simulated.';
     const isNamed = plannedManagers(host).some((manager) => manager.host !== undefined);
     return listsHosts && !isNamed && host.roles.includes('NameNode')
-      ? 'No host runs a ResourceManager, so YARN is not played.'
+      ? 'No host runs a ResourceManager, so YARN is not simulated.'
       : undefined;
   },
   refusal: (source) => checkFailoverFile(source, 'yarn-site.xml', 'ResourceManager'),
@@ -96,7 +96,7 @@ function managers(cluster: DraftCluster): Placement | undefined {
     return undefined;
   return {
     hosts: [first],
-    why: 'No key names the host of the ResourceManager. It is put beside the NameNode.',
+    why: 'No property names the host of the ResourceManager. It is placed alongside the NameNode.',
   };
 }
 
@@ -108,7 +108,7 @@ function nodeManagers(cluster: DraftCluster): Placement {
   const isShown = cluster.hosts.some(({ shown }) => shown.includes('NodeManager'));
   return isListed && !isShown
     ? { hosts: dataNodes }
-    : placeWorkers(cluster, 'NodeManager', dataNodes, 'beside the DataNodes');
+    : placeWorkers(cluster, 'NodeManager', dataNodes, 'alongside the DataNodes');
 }
 
 /** Adds the address keys that Ambari and Cloudera Manager write when they assign daemons to hosts. */
@@ -137,7 +137,7 @@ function addresses(cluster: DraftCluster): MissingConf[] {
     ...(isKnown ? {} : hosts.length === 1 ? single : several),
     ...(!hasQuorum && { 'hadoop.zk.address': quorumOf(cluster) }),
   };
-  return assumedConf(stated('The addresses of YARN follow from where its daemons run.'), {
+  return assumedConf(stated('YARN addresses are derived from where its daemons run.'), {
     'yarn-site.xml': site,
   });
 }
@@ -148,7 +148,7 @@ function hostLists(cluster: DraftCluster): MissingConf[] {
   return [LISTS.include, LISTS.exclude].flatMap((key): MissingConf[] => {
     const path = first && plannedKeys(first, RESOURCEMANAGER_FILES).get(key)?.trim();
     if (!path || first.conf[path]) return [];
-    const why = `The list of hosts ${path} is taken as empty, which is a guess. Check that every ResourceManager has the file: one without it does not become active.`;
+    const why = `The list of hosts ${path} is assumed to be empty. Check that every ResourceManager has the file: one without it does not become active.`;
     const empty = EMPTY_HOST_LIST[plannedHostList(first, key, RESOURCEMANAGER_FILES).format];
     if (/^\/[^$]*$/.test(path)) return [{ ...weighedAsGuess(why), conf: { [path]: empty } }];
     // Substitutes a fixed path, because a relative path or a path with a variable cannot be resolved.

@@ -55,7 +55,7 @@ function scheduler(host: HostPlan, { texts }: ImportSource): MissingConf[] {
   if (!kind && texts.has(CAPACITIES)) return [];
   const queue = keys.get(QUEUE)?.trim() ?? 'default';
   const why = kind
-    ? `The ${kind}Scheduler is not modelled. The CapacityScheduler stands in for it, with one queue for all jobs.`
+    ? `The ${kind}Scheduler is not modelled. The CapacityScheduler is used instead, with one queue for all jobs.`
     : `No \`${CAPACITIES}\` has the queue \`${queue}\`. Jobs use \`default\` here.`;
   return assumedConf(
     { ...equivalent(why), summary: 'one CapacityScheduler queue' },
@@ -77,7 +77,7 @@ function stateStore(host: HostPlan): MissingConf[] {
   };
   return assumedConf(
     {
-      why: 'The state store in LevelDB is not modelled. One in HDFS stands in for it.',
+      why: 'The state store in LevelDB is not modelled. One in HDFS is used instead.',
       affects: { verdicts: 'losses', roles: ['ResourceManager'] },
       supply: 'a copy of the files with a state store in ZooKeeper or HDFS',
     },
@@ -92,7 +92,7 @@ function webAddresses(host: HostPlan, source: ImportSource): MissingConf[] {
     id && name ? [[`yarn.resourcemanager.webapp.address.${id}`, `${name}:8088`]] : [],
   );
   return assumedConf(
-    equivalent('Each ResourceManager gets its web address, which only Hadoop 3 demands.'),
+    equivalent('Each ResourceManager is given a web address, which only Hadoop 3 requires.'),
     {
       'yarn-site.xml': unsetKeys(host, Object.fromEntries(site)),
     },
@@ -122,7 +122,7 @@ function nodeManagerKeys(host: HostPlan, source: ImportSource): MissingConf[] {
     ...Object.fromEntries(sizes),
   };
   const why =
-    'Keys of NodeManagers are missing. As a guess, they have the shuffle of MapReduce, and room for the largest container.';
+    'NodeManager properties are missing. It is assumed that they have the MapReduce shuffle service, and room for the largest container.';
   const nodes = assumedConf(weighedAsGuess(why), { 'yarn-site.xml': unsetKeys(host, site) });
   return isOfClients && !isManaged ? [...nodes, ...election(host, source)] : nodes;
 }
@@ -143,7 +143,7 @@ function election(host: HostPlan, { named }: ImportSource): MissingConf[] {
   return assumedConf(
     {
       ...weighedAsGuess(
-        'These are files of clients. The ResourceManagers are taken to use ZooKeeper for their election and their state.',
+        'These are client configuration files. The ResourceManagers are assumed to use ZooKeeper for leader election and state storage.',
       ),
       guess,
     },

@@ -54,7 +54,7 @@ export const resourceManagerPages: PublishedHints = {
     const lost = Number(bean('name=ClusterMetrics').NumLostNMs ?? 0);
     return {
       assumptions:
-        lost > 0 ? [stated(`NodeManagers that are down now are left out: ${lost}.`)] : [],
+        lost > 0 ? [stated(`NodeManagers that are currently down are omitted: ${lost}.`)] : [],
       host: hostOf(own ?? ''),
       version: fieldOf(info, 'hadoopVersion'),
       election: state ? { group: '', state } : undefined,

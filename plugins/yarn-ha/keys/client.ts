@@ -44,7 +44,7 @@ export const yarnClientKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
       floor: {
         value: 2_000,
         reason:
-          'All nodes and clients ask at this rate while the next ResourceManager loads its state.',
+          'All nodes and clients retry at this rate while the next ResourceManager loads its state.',
         source: OWN_ESTIMATE,
       },
     },
@@ -64,7 +64,7 @@ export const yarnClientKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
       readBy: ['ResourceManager', 'clients'],
       floor: {
         value: 30_000,
-        reason: 'A NodeManager must be able to restart within it.',
+        reason: 'A NodeManager must be able to restart within this time.',
         source: OWN_ESTIMATE,
       },
     },

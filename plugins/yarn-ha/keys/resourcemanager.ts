@@ -181,7 +181,7 @@ export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
       floor: {
         value: 60_000,
         reason:
-          'After a failover, a healthy process is silent for up to 30 s between two attempts, and a garbage collection can add as much.',
+          'After a failover, a healthy process may send nothing for up to 30 s between retries, and a garbage collection pause can add as much again.',
         source: `${OWN_ESTIMATE}, from Apache's default of \`yarn.resourcemanager.connect.retry-interval.ms\``,
         pauses: ['NodeManager'],
       },
@@ -268,7 +268,7 @@ export const zooKeeperKeys = keysWith(ZOOKEEPER_FACTS, 'core-site.xml', {
     cappedBy: capOfSession,
     floor: {
       value: 10_000,
-      reason: 'A shorter session does not outlast an election of ZooKeeper.',
+      reason: 'A shorter session would expire during a ZooKeeper leader election.',
       source: "Apache's default",
       pauses: ['ResourceManager'],
     },

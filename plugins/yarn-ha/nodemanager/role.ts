@@ -68,7 +68,7 @@ export const nodeManager = daemon({
   startup: { minMs: 900, maxMs: 1_500 },
   hooks: { 'mutant:kill-on-resync': MUTANTS['kill-on-resync'] },
   runsOn: (host) => host.conf['yarn-site.xml'] !== undefined && (isWorker(host) ?? true),
-  decidedBy: '`yarn-site.xml` and the file `workers`',
+  decidedBy: '`yarn-site.xml` and the `workers` file',
   webPort: (host) => plannedPort(host, yarnKeys['yarn.nodemanager.webapp.address'], YARN_FILES),
   failedCode: 255,
   failed: ({ log }, why) => log.error(LOGGER, 'Error starting NodeManager', why),

@@ -267,7 +267,7 @@ export class ResourceManager {
     const { log, sys } = this.process;
     const isStale = services !== undefined && services !== this.active;
     if (isStale && !hasYarnBug(sys, 'YARN-11622')) {
-      const what = msg`[write-last-time] a write of its last time as the active one fails late, and makes the ResourceManager standby again`;
+      const what = msg`[write-last-time] a write from its previous active term fails late, and sends the ResourceManager back to standby`;
       if (this.active)
         sys.caveat({ bug: 'YARN-11622', release: releaseName(sys), what, isPossible: true });
       return;

@@ -60,7 +60,7 @@ function processesOf(
 }
 
 function holderOf(session: bigint, world: CheckWorld): Text {
-  if (session === 0n) return msg`[so-no-ephemeral] , so it is no ephemeral`;
+  if (session === 0n) return msg`[so-no-ephemeral] , so it is not ephemeral`;
   const holder = world.eventsOfRun(SESSION_HELD).find(({ data }) => data.session === session);
   if (!holder) return '';
   return msg`[which-holds] , which ${holder.terminal ?? msg`[process] ${holder.process} on ${holder.host}`} holds`;

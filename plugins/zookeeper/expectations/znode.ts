@@ -99,7 +99,7 @@ export const znode = defineExpectation({
     );
     return render({
       ...overHosts({ host: from, 'any-host': undefined }, seen),
-      absent: seen.every(({ absent }) => absent) ? `${znode} never was there` : undefined,
+      absent: seen.every(({ absent }) => absent) ? `${znode} never existed` : undefined,
       evidence: seen[0]?.evidence,
       saw: joinTexts(lines, '\n'),
     });
@@ -132,10 +132,10 @@ function checkView(
 ): Verdict<Truth> {
   const { znode } = options;
   if (!newest) {
-    const saw = msg`[no-server-serves] no server serves, so nobody can tell of ${znode}`;
-    return render({ holds: 'unknown' as const, saw, absent: 'no server served' });
+    const saw = msg`[no-server-serves] no server is serving requests, so the state of ${znode} is unknown`;
+    return render({ holds: 'unknown' as const, saw, absent: 'no server was serving requests' });
   }
-  const absent = newest.exists ? undefined : `${znode} never was there`;
+  const absent = newest.exists ? undefined : `${znode} never existed`;
   const wrong = differences(options, newest, world);
   const there = newest.exists ? describe(newest) : msg`[does-not-exist] ${znode} does not exist`;
   const saw = wrong.length === 0 ? there : joinTexts(wrong, '\n');

@@ -112,6 +112,6 @@ export class EnsembleState {
   private hint(): Text | undefined {
     if (!this.lastDeletion) return undefined;
     const { command, host } = this.lastDeletion;
-    return msg`[restore-needs-step] Before this, \`${command}\` ran on ${host}. If the loss is meant, as in a restore, add the step \`accept-loss: ${'QuorumPeerMain'}\` while all of them are stopped.`;
+    return msg`[restore-needs-step] Before this, \`${command}\` ran on ${host}. If the loss is intended, as in a restore, add the step \`accept-loss: ${'QuorumPeerMain'}\` while all of them are stopped.`;
   }
 }

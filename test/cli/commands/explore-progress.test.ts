@@ -19,8 +19,8 @@ test('without a terminal there is a line every 10 s, also while no storm ends', 
   progress.end();
   vi.advanceTimersByTime(10_000);
   expect(write.mock.calls.map(([line]) => line)).toEqual([
-    expect.stringMatching(/without a fault, 10.* s\n$/),
-    expect.stringContaining('storm 2 fails'),
-    expect.stringMatching(/1 of 5 storms.*storm 2 has failed, and is being shrunk, 20.* s\n$/),
+    expect.stringMatching(/without faults, 10.* s\n$/),
+    expect.stringContaining('storm 2 failed'),
+    expect.stringMatching(/1 of 5 storms.*storm 2 failed and is being shrunk, 20.* s\n$/),
   ]);
 });

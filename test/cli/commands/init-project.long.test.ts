@@ -304,7 +304,7 @@ describe('a project from configuration files', () => {
       `<topology>${nodes.join('')}<node name="10.0.0.1" rack="/d"/></topology>`,
     );
     const { stdout } = await here('init', '--conf', 'etc');
-    expect(stdout).toContain('These are files of clients');
+    expect(stdout).toContain('These are client configuration files');
     const [longest, edits, ...more] = (await derived()).conf;
     expect([longest, ...more]).toEqual([
       { 'core-site.xml': './etc/core-site.xml', 'hdfs-site.xml': './etc/hdfs-site.xml' },
@@ -344,9 +344,13 @@ describe('a project from configuration files', () => {
   });
 
   test.each([
-    ['the directory `etc` has no configuration file that Quorate knows', 'readme.txt', 'zoo.cfg'],
-    ['No key names a NameNode', 'core-site.xml', '<configuration/>'],
-    ['The files of YARN set nothing', 'yarn-site.xml', '<configuration/>'],
+    [
+      'the directory `etc` contains no configuration file that Quorate recognizes',
+      'readme.txt',
+      'zoo.cfg',
+    ],
+    ['No property names a NameNode', 'core-site.xml', '<configuration/>'],
+    ['The files contain no YARN settings', 'yarn-site.xml', '<configuration/>'],
     ['etc/core-site.xml:1:', 'core-site.xml', '<configuration><property></configuration>'],
   ])('explains why no cluster was found: %s', async (why, name, text) => {
     put(`etc/${name}`, text);
@@ -364,7 +368,7 @@ describe('plugin names', () => {
     ['2x', 'begin with a letter'],
     ['a--b', 'single hyphens'],
     ['../x', 'lower-case letters'],
-    ['zookeeper', 'it is taken'],
+    ['zookeeper', 'already taken'],
     ['x'.repeat(101), 'more than 100 characters'],
   ])('%s is invalid', async (name, why) => {
     const { code, stderr } = await here('init', '--plugin', name);

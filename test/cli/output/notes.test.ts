@@ -29,13 +29,13 @@ test('caveats, checks and invariants of one kind share a note', () => {
   const vacuous = [4, 9].map((line) => ({
     check: 'expect',
     at: { file: 's.yaml', line, column: 1, length: 1 },
-    why: 'it held before',
+    why: 'the check was true before',
     code: 'check/held-before-fault',
     hint: 'Check more.',
   }));
   const without = names.map((invariant) => ({ invariant, because: 'data are deleted' }));
   expect(shortNotes(scenario({ caveats, vacuous, without })).map(({ text }) => text)).toEqual([
-    'expect: it held before. Check more. (also at s.yaml:9)',
+    'expect: the check was true before. Check more. (also at s.yaml:9)',
     'a, b, c and 2 more are not modelled: it may differ',
     'without 5 invariants: data are deleted',
   ]);

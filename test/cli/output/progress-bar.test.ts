@@ -10,7 +10,7 @@ function open(isTTY: boolean) {
   const pool = { finishedRuns: 2 };
   const written: string[] = [];
   const bar = new ProgressBar(pool, { isTTY, columns: 100, write: (text) => written.push(text) });
-  bar.begin('tries each failure', 20);
+  bar.begin('testing each failure', 20);
   return { bar, pool, written };
 }
 
@@ -25,8 +25,8 @@ test('without a terminal, a line comes after each 10 s of silence, even if no ru
   vi.advanceTimersByTime(60_000);
   expect(written).toEqual([
     'a row\n',
-    '     ... tries each failure: 0 of about 20 runs, 15 s so far\n',
-    '     ... tries each failure: 5 of about 20 runs, 52 s left\n',
+    '     ... testing each failure: 0 of about 20 runs, 15 s so far\n',
+    '     ... testing each failure: 5 of about 20 runs, 52 s left\n',
   ]);
 });
 
@@ -36,7 +36,7 @@ test('on a terminal, a bar is drawn in place, is never full before the end, and 
   vi.advanceTimersByTime(30_000);
   bar.close();
   expect(written.slice(-2)).toEqual([
-    '\r\u001b[2K [###################.] tries each failure: 30 runs done, 30 s so far',
+    '\r\u001b[2K [###################.] testing each failure: 30 runs done, 30 s so far',
     '\r\u001b[2K',
   ]);
 });

@@ -99,7 +99,7 @@ describe('a custom reporter', () => {
 
   test.each([
     ['a wrong file', [WRONG], 2, 'language/unknown-key'],
-    ['nothing that matches', [PASSES, '-t', 'nobody'], 2, 'no scenario has the name `nobody`'],
+    ['nothing that matches', [PASSES, '-t', 'nobody'], 2, 'no scenario is named `nobody`'],
   ])('without `onProblems`: %s is still reported', async (_, asked, exit, words) => {
     const { code, stderr } = await quorate(['run', ...asked, '--reporter', `${OWN}/lines.ts`]);
     expect({ code, stderr }).toEqual({ code: exit, stderr: expect.stringContaining(words) });

@@ -49,7 +49,7 @@ test.each([
 
 test.each([
   ['empty', /has no file that it exports/],
-  ['mine', /a file is named by a path: `\.\/mine\.ts`/],
+  ['mine', /to load a file, use a path: `\.\/mine\.ts`/],
   ['zokeeper', /did you mean `zookeeper`\?/],
 ])('resolving the plugin `%s` fails with a specific error', (specifier, detail) => {
   const from = join(folder, 'deep/down');

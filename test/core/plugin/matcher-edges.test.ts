@@ -151,7 +151,7 @@ test.each<[unknown, string]>([
   [{ contains: ['a', 'b'] }, 'contains "a", "b"'],
   [{ matches: 'a+' }, 'matches /a+/'],
   [{ lines: ['a'] }, 'exactly the lines "a"'],
-  [{ lines: { some: 'a', none: 'b' } }, 'a line each of "a", and no line "b"'],
+  [{ lines: { some: 'a', none: 'b' } }, 'a line matching each of "a", and no line "b"'],
 ])('the matcher %j is described as %j', (written, description) => {
   expect(describeMatcher(read(written).matcher)).toBe(description);
 });
@@ -250,7 +250,7 @@ test('only the comparison word is marked for translation', () => {
 
 test.each([
   [parseBytes, '12', 'add a unit: `12MB`, `12KB`'],
-  [parseBytes, '1XB', 'the units are `B`, `KB`, `MB`'],
+  [parseBytes, '1XB', 'valid units: `B`, `KB`, `MB`'],
   [parseBytes, 'a1MB', 'use a size'],
   [parseBandwidth, '0B/s', 'use a bandwidth'],
   [parsePercent, ' 12 ', 'add a unit: `12%`'],

@@ -197,8 +197,6 @@ describe('captures', () => {
       '`${{ token }}` is `m1`, which is not an integer',
     );
     const range = read(`\${{ token }}..6`, t.quantity());
-    expect(() => testMatcher(range, 5, () => '9')).toThrow(
-      'is 9..6, which has an end before its start',
-    );
+    expect(() => testMatcher(range, 5, () => '9')).toThrow('is 9..6, which ends before it starts');
   });
 });

@@ -115,7 +115,7 @@ describe('checks', () => {
       { expect: { 'workshop/made': 'at least 4', on: 'other' }, within: '2s' },
     ]);
     expect(told(played).actual).toMatch(
-      /^made is 3 \(expected at least 4\), as m1 said at \d+\.\d{3} s\non is m1 \(expected m2\)/,
+      /^made is 3 \(expected at least 4\), as reported by m1 at \d+\.\d{3} s\non is m1 \(expected m2\)/,
     );
   });
 

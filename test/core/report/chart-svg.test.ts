@@ -68,7 +68,7 @@ test('a chart labels states, faults and steps, and compresses an idle hour', () 
     'standby',
     'running',
     'power-off',
-    'no power',
+    'powered off',
     MARKUP,
   ]) {
     expect(texts).toContain(text);

@@ -61,7 +61,7 @@ describe('fix', () => {
 
   test('the fix explains that a daemon does not start at boot, if the check expects it', async () => {
     const { cure } = await failureOf(scenarioOf(ONE_SERVER, ...REBOOT, IS_WHOLE));
-    expect(cure).toContain('`heal: daemons` starts it');
+    expect(cure).toContain('`heal: daemons` to start it');
   });
 
   test.each([
@@ -90,7 +90,7 @@ describe('fix', () => {
 eventually: { measure: w.longest-outage, is: at most 1s }
 ${scenarioOf(cluster, ...steps, `expect: { ${check} }`)}`,
       );
-      expect(cure.includes('so no key helps'), cure).toBe(isAdvised);
+      expect(cure.includes('so no configuration change helps'), cure).toBe(isAdvised);
     },
   );
 });

@@ -38,7 +38,7 @@ test('the matrix table shows the measures that differ between cells, and fits th
     '     limit  w.errors  w.max  virtual time',
     '   ✓ 7             3      1         2.0 s',
     '   ✗ 13            -      9         2.0 s',
-    '   With one seed, a difference may be chance. Compare ranges with `--seeds 1..10`.',
+    '   With only one seed, a difference may be due to chance. Compare ranges with `--seeds 1..10`.',
   ]);
   const table = linesOf(runs, 30).slice(1, -1);
   expect(table.filter((line) => line.length > 30)).toEqual([]);
@@ -69,7 +69,7 @@ test("with seeds, the matrix table shows each checked measure's range, the longe
     '     limit    wait       longest wait  ended with an error',
     '   ✓ 7      1 to 5  14.0 s, syncLimit                    -',
     '   ✓ 13          5                  -                 Desk',
-    '   wait: no difference by limit; the ranges overlap.',
+    '   wait: limit makes no clear difference; the ranges overlap.',
   ]);
 });
 
@@ -83,8 +83,8 @@ test('the comparison names the lowest cell and those with higher ranges, and war
 
 test('a lower bound can rank as higher, but never as lower or equal', () => {
   expect(findingsOf(seeds('a', [1, 2]), seeds('b', [-3, -4]))).toMatch(/lower with limit a/);
-  expect(findingsOf(seeds('a', [-1, 2]), seeds('b', [3, 4]))).toMatch(/not known/);
-  expect(findingsOf(seeds('a', [-3, -3]), seeds('b', [-3, -3]))).toMatch(/not known/);
+  expect(findingsOf(seeds('a', [-1, 2]), seeds('b', [3, 4]))).toMatch(/is unknown/);
+  expect(findingsOf(seeds('a', [-3, -3]), seeds('b', [-3, -3]))).toMatch(/is unknown/);
 });
 
 test('a cell that failed early is not called better, unless the measure itself was the failure', () => {
@@ -93,7 +93,7 @@ test('a cell that failed early is not called better, unless the measure itself w
       seeds('a', [1, 2], { passed: false, failure: failure as Failure }),
       seeds('b', [5, 6]),
     );
-  expect(failed({ step: '2' })).toMatch(/not known/);
+  expect(failed({ step: '2' })).toMatch(/is unknown/);
   expect(failed({ step: 'end' })).toMatch(/lower with limit a/);
   const violations = [{ kind: 'measure', measure: 'wait', value: 1, mustBeZero: false }] as const;
   expect(failed({ step: '2', violations })).toMatch(/lower with limit a/);
@@ -106,10 +106,10 @@ test('a measure that ended its run early could have grown, so it ranks as neithe
     failure: { ...failure, violations } as Failure,
   });
   const always = failed({ kind: 'always' });
-  expect(findingsOf(seeds('a', [1, 1], always), seeds('b', [1, 1], always))).toMatch(/not known/);
+  expect(findingsOf(seeds('a', [1, 1], always), seeds('b', [1, 1], always))).toMatch(/is unknown/);
   const wentOn = { steps: [step({ path: '3', title: 'wait', startMs: 1_000, endMs: 60_000 })] };
   const early = failed({ step: '2' });
-  expect(findingsOf(seeds('a', [1, 2], early), seeds('b', [5, 6], wentOn))).toMatch(/not known/);
+  expect(findingsOf(seeds('a', [1, 2], early), seeds('b', [5, 6], wentOn))).toMatch(/is unknown/);
   expect(findingsOf(seeds('a', [8, 9], early), seeds('b', [5, 6], wentOn))).toMatch(
     /lower with limit b/,
   );
@@ -129,7 +129,9 @@ test('each matrix variable is compared with the others held constant', () => {
     cell('13', 'kill', [1, 3]),
     cell('13', 'pause', [7, 9]),
   );
-  expect(findings).toMatch(/no difference by limit.*\nwait: lower with hit kill than with pause/);
+  expect(findings).toMatch(
+    /limit makes no clear difference.*\nwait: lower with hit kill than with pause/,
+  );
 });
 
 test('a check on part of the run is compared over that part', () => {

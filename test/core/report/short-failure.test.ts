@@ -84,7 +84,7 @@ test.each(['actual', 'message', 'cure'])(
 test('similar daemons share a line, healthy ones are counted, and guesses appear only in the full report', async () => {
   const gone = { role: 'NameNode', state: 'gone', error: 'IOException: bad epoch' };
   const parts = {
-    causes: [link('ends with exit code 1')],
+    causes: [link('exits with status 1')],
     suspects: [link('run: touch /harmless')],
     state: ['m3 DataNode serving'],
     daemons: { broken: ['m1', 'm2'].map((host) => ({ host, ...gone })), healthy: 5, unstarted: 0 },

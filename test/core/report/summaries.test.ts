@@ -17,10 +17,10 @@ test.each([
   [
     REPORT,
     { contains: 'Live datanodes (3)' },
-    'the nearest of 120 lines is line 61: Live datanodes (2):',
+    'closest match (of 120 lines) is line 61: Live datanodes (2):',
   ],
   [REPORT, { contains: ['Live', 'dead Datanodes (<int>)'] }, 'line 62: Dead datanodes (1):'],
-  [REPORT, { contains: 'Safe mode' }, 'none of 120 lines is like "Safe mode"'],
+  [REPORT, { contains: 'Safe mode' }, 'the output (120 lines) does not contain "Safe mode"'],
   ['seq 2', { contains: 'x' }, 'expected contains "x", last saw 1 | 2'],
   ['seq 3', '1\n5\n3', 'expected 5, last saw 2'],
   ['ls /no', { exit: 0 }, 'expected exit 0, last saw exit 2 | ls: cannot access'],

@@ -41,7 +41,7 @@ test.each([
 
 test('a fault in a function that makes no matching call fails the run', async () => {
   const { result } = await run(lose('method: multiRead, in: claim'));
-  expect(result.failure?.message).toContain('`multiRead in claim`) never came');
+  expect(result.failure?.message).toContain('`multiRead in claim`) never occurred');
 });
 
 test('`multi` still matches a `multiRead` in a finding from an earlier release', async () => {

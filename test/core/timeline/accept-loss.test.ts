@@ -122,7 +122,7 @@ test.each(['m1', 'leader QuorumPeerMain'])(
   '`accept-loss` rejects `%s`, because it is not a role',
   async (value) => {
     const played = play({ cluster: 'quorate/zookeeper', timeline: [{ 'accept-loss': value }] });
-    await expect(played).rejects.toThrow('where a role is named');
+    await expect(played).rejects.toThrow('where a role is required');
   },
 );
 

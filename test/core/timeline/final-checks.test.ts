@@ -64,7 +64,7 @@ test('an expected failure must occur, and hides neither the rest of its file nor
   const both = await playEnd(limits({ first: '/b', second: '/c' }), { fails });
   expect(both.failure?.at.line).toBe(5);
   const unseen = await playEnd(limits({ first: '/b' }), { fails, sometimes: file('/never') });
-  expect(unseen.failure?.message).toContain('it never held');
+  expect(unseen.failure?.message).toContain('the check never passed');
 });
 
 test('an expected failure does not hide a later invariant violation', async () => {

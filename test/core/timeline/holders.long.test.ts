@@ -13,7 +13,7 @@ test.each([
   ['/f', { fault: 'pause', process: 'NameNode' }, 'no NameNode is active'],
   ['/typo', { wait: '1s' }, '/typo is not a file'],
   ['/', { wait: '1s' }, '/ is not a file'],
-  ['hdfs://typo:8020/f', { wait: '1s' }, 'hdfs://typo:8020 leads to no running NameNode'],
+  ['hdfs://typo:8020/f', { wait: '1s' }, 'hdfs://typo:8020 does not lead to a running NameNode'],
 ])('the holders of %s are unknown after %j', async (path, step, why) => {
   const either = { any: [replicas(path, 0), { not: replicas(path, 0) }] };
   const run = await play({

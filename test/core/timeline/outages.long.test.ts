@@ -23,7 +23,7 @@ test("one subject's successes do not hide another's outage", async () => {
   expect(result.workloads[0]?.measures['longest-outage']?.value).toBeCloseTo(10e6, -6);
   expect(runNotes(result, false).map(({ text }) => text)).toEqual([
     expect.stringMatching(
-      /^w.longest-gap hides that the second waited (9|10)\b.*: check w.longest-outage$/,
+      /^w.longest-gap does not show that the second waited (9|10)\b.*; check w.longest-outage$/,
     ),
   ]);
 });
@@ -43,7 +43,7 @@ test('an unfinished outage is followed until it exceeds its limit', async () => 
     '1h',
     'eventually: { measure: w.longest-outage, is: at most 90s }',
   );
-  expect(failure?.actual).toMatch(/is at least 91.* s and has not ended/);
+  expect(failure?.actual).toMatch(/is at least 91.* s and ongoing/);
   expect(failure?.outages).toMatchObject([
     { subject: 'the second', isOpen: true, said: 'not now' },
   ]);
@@ -77,7 +77,7 @@ eventually: { measure: yarn-ha.job-duration, is: at most 30s }
   );
   expect(scenarios).toMatchObject([
     { failure: { actual: 'no yarn-ha.job-duration: nothing was measured' } },
-    { failure: { actual: expect.stringContaining('and has not ended') } },
+    { failure: { actual: expect.stringContaining('and ongoing') } },
   ]);
 });
 

@@ -139,7 +139,7 @@ describe('steps that cannot finish', () => {
   - { fault: disk, host: m1, is: hung }
   - { fault: restart, process: NameNode }`,
     );
-    const message = expect.stringContaining('start namenode has not ended within 3600');
+    const message = expect.stringContaining('start namenode has not finished within 3600');
     expect(failure).toMatchObject({ step: '2', exit: 1, message });
   });
 

@@ -19,7 +19,7 @@ describe('selectors with the wrong number of matches', () => {
     const lines = `${servers('follower 1') + UP}  - { fault: kill, process: leader Server }\n`;
     expect(await failureOf(lines)).toMatchObject({
       kind: 'selector',
-      message: '`leader Server` finds nothing; there are m1 follower',
+      message: '`leader Server` matches nothing; current states: m1 follower',
       step: '3',
     });
   });
@@ -28,7 +28,7 @@ describe('selectors with the wrong number of matches', () => {
     const lines = `${servers('leader 1', 'leader 1') + UP}  - { fault: kill, process: leader Server }\n`;
     expect(await failureOf(lines)).toMatchObject({
       kind: 'selector',
-      message: expect.stringContaining('finds 2 (m1, m2)'),
+      message: expect.stringContaining('matches 2 (m1, m2)'),
     });
   });
 
@@ -36,7 +36,7 @@ describe('selectors with the wrong number of matches', () => {
     const lines = `${servers('leader 1', 'follower 1') + UP}  - { fault: kill, process: 3 of Server }\n`;
     expect(await failureOf(lines)).toMatchObject({
       kind: 'selector',
-      message: expect.stringContaining('finds only 2'),
+      message: expect.stringContaining('matches only 2'),
     });
   });
 });
@@ -97,7 +97,7 @@ test('with `if possible`, a fault without a target is recorded as skipped', asyn
   expect(result.failure).toBeUndefined();
   expect(trace.find(({ kind }) => kind === 'timeline/skipped')?.data).toEqual({
     fault: 'kill',
-    why: '`leader Server` finds nothing; no Server runs',
+    why: '`leader Server` matches nothing; no Server is running',
   });
 });
 

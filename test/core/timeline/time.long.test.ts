@@ -85,10 +85,18 @@ describe('type', () => {
 });
 
 test.each([
-  [OBSERVED.expect, 'within: 2s', /^it held only after 4\.0\d+ s, later than 2\.000 s$/],
-  [OBSERVED.expect, 'within: 5s..20s', /^it held after 4\.0\d+ s, sooner than 5\.000 s$/],
-  [SAMPLED.run, 'within: 6s', /^it was not observed in the first 9\.0\d+ s/],
-  [SAMPLED.run, 'within: 2s..20s', /^it was not observed in the first 9\.0\d+ s/],
+  [
+    OBSERVED.expect,
+    'within: 2s',
+    /^the check passed too late: after 4\.0\d+ s, but the limit is 2\.000 s$/,
+  ],
+  [
+    OBSERVED.expect,
+    'within: 5s..20s',
+    /^the check passed too early: after 4\.0\d+ s, but the minimum is 5\.000 s$/,
+  ],
+  [SAMPLED.run, 'within: 6s', /^the check was not observed for the first 9\.0\d+ s/],
+  [SAMPLED.run, 'within: 2s..20s', /^the check was not observed for the first 9\.0\d+ s/],
 ])('a late `%s, %s` reports what went wrong', async (step, limit, message) => {
   expect(await verdictOf(scenario(`${step}, ${limit}, since: mark`, 4.05, 9))).toMatch(message);
 });
@@ -104,7 +112,9 @@ test('a check whose name is bound after its window has closed counts as not obse
   - { wait: 5s }
   - { let: { where: m1 } }
   - { expect: { file: /tmp/f, host: where }, within: ${limit}, since: mark }`;
-  expect(await verdictOf(late('2s'))).toMatch(/^it was not observed in the first 5\.00\d s/);
+  expect(await verdictOf(late('2s'))).toMatch(
+    /^the check was not observed for the first 5\.00\d s/,
+  );
   expect(await verdictOf(late('9s'))).toBe('passed');
 });
 
@@ -130,7 +140,7 @@ test.each([
       .replace('MARK', '{ host: m1, run: "rm -f /tmp/f; (sleep 3; touch /tmp/f) &", as: mark }')
       .replace('STEP', `{ ${OBSERVED.expect}, within: ${limit}, since: mark }`);
   expect(await verdictOf(text('2s..4s'))).toBe('passed');
-  expect(await verdictOf(text('2s'))).toMatch(/^it held only after 3/);
+  expect(await verdictOf(text('2s'))).toMatch(/^the check passed too late: after 3/);
 });
 
 test('`since` on a triggered fault is measured from when it fired', async () => {
@@ -140,7 +150,7 @@ test('`since` on a triggered fault is measured from when it fired', async () => 
   - { wait: 9s }
   - { ${OBSERVED.expect}, within: ${limit}, since: cut }`;
   expect(await verdictOf(text('2500ms..3500ms'))).toBe('passed');
-  expect(await verdictOf(text('2500ms'))).toMatch(/^it held only after 3/);
+  expect(await verdictOf(text('2500ms'))).toMatch(/^the check passed too late: after 3/);
 });
 
 test('events before `since` are ignored, unless the check has its own `since`', async () => {
@@ -176,5 +186,8 @@ test('all hosts in a `run` step share one window', async () => {
 
 test('a command that never finishes fails its step instead of aborting the run', async () => {
   const { failure } = await resultOf('timeline: [{ host: m1, run: sleep 100000, within: 5s }]');
-  expect(failure).toMatchObject({ exit: 1, message: 'sleep 100000 has not ended within 5.000 s' });
+  expect(failure).toMatchObject({
+    exit: 1,
+    message: 'sleep 100000 has not finished within 5.000 s',
+  });
 });

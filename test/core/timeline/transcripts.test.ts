@@ -75,7 +75,7 @@ describe('typed input', () => {
     expect(result.failure).toMatchObject({
       kind: 'terminal',
       at: { line: FIRST_LINE },
-      message: '`bash` waits for the keyboard, behind `name?`, and nothing is typed',
+      message: '`bash` is waiting for input, behind `name?`, but the transcript provides none',
     });
   });
 });

@@ -41,7 +41,7 @@ test("an owner's ID can be captured and compared, and a persistent znode has non
   );
   expect(nothing).toBeUndefined();
   const wrong = await failure('- { expect: { znode: /zookeeper, owner: alice } }');
-  expect(wrong?.actual).toContain('owner is 0x0, so it is no ephemeral (alice holds 0x1');
+  expect(wrong?.actual).toContain('owner is 0x0, so it is not ephemeral (alice holds 0x1');
 });
 
 test('a process without a session owns no znodes', async () => {

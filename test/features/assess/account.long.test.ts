@@ -29,7 +29,7 @@ test('the account comes before any row, in each format', async () => {
 });
 
 test.each([
-  ['is UNKNOWN if its racks are not known', {}, /UNKNOWN .*no rack was tried/],
+  ['is UNKNOWN if its racks are not known', {}, /UNKNOWN .*no rack failure was tested/],
   [
     'passes if its table has no racks',
     { 'etc/topology_mappings.data': '[network_topology]\nw1=/default-rack\n' },

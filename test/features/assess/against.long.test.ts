@@ -21,7 +21,7 @@ conf: { desk.properties: { patience: ${patience} } }
     '--reporter',
     'json=old.json',
   );
-  expect(same).toMatchObject({ code: 0, stdout: expect.stringContaining('no change') });
+  expect(same).toMatchObject({ code: 0, stdout: expect.stringContaining('results are unchanged') });
 
   const worse = await assess('new.yaml', '--against', 'old.json', '--reporter', 'markdown');
   expect(worse.code).toBe(1);

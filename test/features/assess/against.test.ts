@@ -283,8 +283,14 @@ test.each<[string, Side, Side, string[]]>([
 const JAMMED = { broken: [{ service: 'Stores', why: 'it jams' }] };
 
 test.each<[string, object, object, string, string]>([
-  ['no failure was tried', { rows: [] }, { rows: [] }, 'unknown', 'no failure was tried'],
-  ['a service works on neither side', JAMMED, JAMMED, 'unknown', 'Stores works on neither side'],
+  ['no failures were tested', { rows: [] }, { rows: [] }, 'unknown', 'no failures were tested'],
+  [
+    'a service does not work before or after the change',
+    JAMMED,
+    JAMMED,
+    'unknown',
+    'Stores does not work before or after the change',
+  ],
   ['a service is removed', { services: ['Desks', 'Stores'] }, {}, 'fail', 'Stores is no longer in'],
   [
     'a service has lost its clients',
@@ -293,7 +299,13 @@ test.each<[string, object, object, string, string]>([
     'fail',
     'no longer measured',
   ],
-  ['the simulator ended a run', {}, { unfinishedRuns: ['It hangs.'] }, 'unknown', 'ended a run'],
+  [
+    'the simulator aborted a run',
+    {},
+    { unfinishedRuns: ['It hangs.'] },
+    'unknown',
+    'aborted a run',
+  ],
   ['a service is repaired', JAMMED, { services: ['Desks', 'Stores'] }, 'pass', ''],
 ])('the comparison if %s', (_, old, now, status, text) => {
   const { problems, doubts = [], ...found } = compare(old, now);

@@ -53,7 +53,9 @@ describe("a user's own role", () => {
   test('has its table and the causes on stderr before the search for changes', async () => {
     const here = project(desks('d1: { roles: Desk }, d2: { roles: Desk }'));
     const { stderr } = await here.run('assess', 'cluster.yaml', '--only', 'pauses', '-j', '1');
-    expect(stderr).toMatch(/`patience` = 120s.*✗ one Desk pauses +12\d s\n.*Next come/s);
+    expect(stderr).toMatch(
+      /`patience` = 120s.*✗ one Desk pauses +12\d s\n.*Searching for changes/s,
+    );
   });
 
   test('without a workload must at least take over in time', async () => {
@@ -70,7 +72,9 @@ describe("a user's own role", () => {
     const { rows, changes } = await here.assess('cluster.yaml', '--only', 'killed', '--wait', '2m');
     expect(rows).toMatchObject([
       {
-        singlePoints: ['d1 has the only Desk, so no key helps. Add a second Desk.'],
+        singlePoints: [
+          'd1 has the only Desk, so no configuration change helps. Add a second Desk.',
+        ],
         cells: [{ needsOperator: true, lost: {} }],
       },
     ]);

@@ -126,5 +126,5 @@ test('a cause that rests on a line of a log is only possible', () => {
   const matches = ({ facts }: Evidence) => facts.logs.includes('jammed');
   const modes = [{ id: 'jam', why: 'It jams.', fix: 'Mend it.', matches }];
   const [cell] = explained(HANGS, { modes, desks: 2 }).cells;
-  expect(cell?.stoppedBy).toEqual(['A log points to a possible cause: It jams. Mend it.']);
+  expect(cell?.stoppedBy).toEqual(['A log suggests a possible cause: It jams. Mend it.']);
 });

@@ -15,7 +15,7 @@ test('a file that only the real hosts may have is no failure, and the experiment
   expect(stdout).toMatch(/UNKNOWN .*ZooKeeper could not be simulated/);
   expect(stdout).toContain('/srv/login');
   expect(stdout).toContain('without `SERVER_JVMFLAGS` (java.env)');
-  expect(stdout).not.toContain('does not work');
+  expect(stdout).not.toMatch(/does not work|fails even without/);
   expect(code).toBe(1);
 });
 
@@ -58,7 +58,7 @@ test('a misspelt fencing method is a failure', async () => {
     ...SMALL_HA,
     'etc/hdfs-site.xml': { ...ONE_REPLICA, 'dfs.ha.fencing.methods': 'sshell(/bin/true)' },
   }).assess('etc', '--only', 'QuorumPeerMain is killed', '--no-advice');
-  expect(broken[0]?.keys.join()).toContain('`sshell` is no fencing method');
+  expect(broken[0]?.keys.join()).toContain('`sshell` is not a fencing method');
   expect(broken[0]?.isNotSimulated).toBeUndefined();
 });
 
@@ -67,6 +67,6 @@ test('the experiment finds the key that keeps the clients of running daemons out
     'etc/zoo.cfg': zooCfg(['ash', 'elm', 'oak'], 'syncLimit=5\nclientPortAddress=127.0.0.1'),
   }).assess('etc');
   expect(broken).toMatchObject([
-    { why: 'its clients do not succeed', blockingKeys: [{ key: 'clientPortAddress' }] },
+    { why: "its clients' requests fail", blockingKeys: [{ key: 'clientPortAddress' }] },
   ]);
 });

@@ -24,7 +24,7 @@ conf: { workers: "oak\\n", core-site.xml: { fs.defaultFS: 'hdfs://ash' }, hdfs-s
     const outageOf = ({ rows }: Assessment) => rows[0]?.cells.at(-1)?.outageMs;
     const usual = await here.assess(...flags);
     expect(outageOf(usual)).toBeLessThan(120_000);
-    expect(usual.assumptions.at(-1)).toContain('Daemons start in seconds');
+    expect(usual.assumptions.at(-1)).toContain('Daemons restart within seconds');
     const slow = await here.assess(...flags, '--startup', 'namenode=3m');
     expect(outageOf(slow)).toBeGreaterThan(180_000);
     expect(slow.assumptions.at(-1)).toContain('A restart takes 3 min for NameNode');
@@ -142,7 +142,7 @@ conf: [./etc, { /etc/racks.txt: ./racks.txt }]
       '--no-advice',
     );
     expect(rows[0]?.singlePoints).toContain(
-      'elm and oak have 2 of the 3 JournalNodes, so no key helps. Spread them over more racks or sites.',
+      'elm and oak have 2 of the 3 JournalNodes, so no configuration change helps. Spread them over more racks or sites.',
     );
   });
 
@@ -211,7 +211,7 @@ describe('a power failure under the workloads of a new project', () => {
     expect(code).toBe(1);
     expect(stdout).toMatch(/rows: the region of r0\d waited (1 min 5\d s|2 min)/);
     expect(stdout).toMatch(
-      /HRegionServer: its session expires; timeout 2 min, from `zookeeper.session.timeout`/,
+      /HRegionServer: waiting for its session to expire; timeout 2 min, from `zookeeper.session.timeout`/,
     );
   });
 
@@ -232,7 +232,7 @@ describe('a power failure under the workloads of a new project', () => {
       },
     });
     expect(stdout).toContain(
-      'elm has the only ResourceManager, so no key helps. Add a second ResourceManager.',
+      'elm has the only ResourceManager, so no configuration change helps. Add a second ResourceManager.',
     );
     expect(stdout).toMatch(/affect recovery.*`dfs.client.retry.policy.enabled`/);
     expect(stdout).toMatch(/affect recovery.*`mapreduce.map.speculative`/);

@@ -188,7 +188,12 @@ describe('the outcome of a run', () => {
         why: 'its script needs `jq`',
         at: undefined,
       },
-      { check: 'recover', code: 'check/held-before-fault', why: 'it held before', at: undefined },
+      {
+        check: 'recover',
+        code: 'check/held-before-fault',
+        why: 'the check was true before',
+        at: undefined,
+      },
     ];
     expect(outcomeOf({}, { vacuous }).notes).toEqual(['Desk: its script needs `jq`.']);
   });

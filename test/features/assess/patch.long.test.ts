@@ -167,7 +167,10 @@ test('a file in UTF-16 is named instead of patched', async () => {
   const { folder } = project({ 'zoo.cfg': '' });
   writeFileSync(join(folder, 'zoo.cfg'), `\uFEFF${ZOO}`, 'utf16le');
   const { files, rejected: left } = await patchOf(folder, SYNC);
-  expect([files, left[0]?.why]).toEqual([[], expect.stringContaining('zoo.cfg. Set it there')]);
+  expect([files, left[0]?.why]).toEqual([
+    [],
+    expect.stringContaining('zoo.cfg because of its encoding'),
+  ]);
 });
 
 test('a file in a ConfigMap includes its neighbours, and is patched', async () => {

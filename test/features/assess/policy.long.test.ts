@@ -107,16 +107,25 @@ test('an accepted risk passes, and stays in the report with its service, length 
   );
   expect(await risk('100s')).toMatchObject({
     code: 1,
-    stdout: expect.stringContaining('goes beyond what is accepted'),
+    stdout: expect.stringContaining('exceeds what is accepted'),
   });
 });
 
 test.each([
-  ['limits: { Desk: 5m }', /no service `Desk`.*config\.yaml:1:11.*did you mean `Desks`/is],
-  ['acceptedRisks: { one Desk pause: x }', /no failure `one Desk pause`.*`one Desk pauses`/s],
+  [
+    'limits: { Desk: 5m }',
+    /`Desk`, but the cluster has no such service.*config\.yaml:1:11.*did you mean `Desks`/is,
+  ],
+  [
+    'acceptedRisks: { one Desk pause: x }',
+    /`one Desk pause`, but the cluster has no such failure.*`one Desk pauses`/s,
+  ],
   ['limits: { Desks: { limit: 5, raeson: x } }', /must be a duration.*did you mean `reason`/is],
   ['acceptedRisks: { one Desk pauses: }', /must be the reason/],
-  ['acceptedRisks: { one Desk pauses: { service: Desk, reason: x } }', /no service `Desk`/],
+  [
+    'acceptedRisks: { one Desk pauses: { service: Desk, reason: x } }',
+    /`Desk`, but the cluster has no such service/,
+  ],
   [
     'acceptedRisks: { one Desk pauses: [{ limit: soon, servise: x }] }',
     /`service`.*a duration, or `none`|a duration, or `none`.*`service`/s,

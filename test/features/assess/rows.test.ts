@@ -203,7 +203,7 @@ describe('a row that should hit the leader', () => {
     cluster.baseline.leaders = async () => new Map([['Desk', ['d2']]]);
     expect(await rowOf(cluster)).toMatchObject({
       holds: true,
-      notes: [expect.stringContaining('The worst moment could not be arranged')],
+      notes: [expect.stringContaining('The worst-case timing could not be set up')],
     });
     expect(JSON.stringify(cluster.scenarios.at(-1))).toContain('handed-over');
   });
@@ -523,7 +523,7 @@ describe('one attempt', () => {
     );
     expect([leaders, scenarios.map(({ seed }) => seed)]).toEqual([undefined, [1, 101, 201, 201]]);
     expect(outcome.notes).toEqual([
-      'The worst moment could not be arranged (no job), so the fault came at another.',
+      'The worst-case timing could not be set up (no job), so the fault was injected at a different time.',
     ]);
   });
 
@@ -536,7 +536,7 @@ describe('one attempt', () => {
 
   test.each([
     ['d1', []],
-    ['d2', ['d1 could not be made to lead (Desk), so it failed as a follower.']],
+    ['d2', ['d1 could not be made the leader (Desk), so it was tested as a follower.']],
   ])('that should hit the leader, if %s leads, has the notes %j', async (leader, notes) => {
     const spans = { [`${leader} Desk`]: [span(0, 10_000, 'leads')] };
     expect((await attempt(() => ({ spans }), { leads: ['Desk'] })).outcome.notes).toEqual(notes);

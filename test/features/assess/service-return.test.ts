@@ -5,7 +5,7 @@ import type { Cell } from '../../../features/assess/assessment.ts';
 import { describeServiceReturn } from '../../../features/assess/report/explanations.ts';
 
 test.each([
-  [false, 'the service as a whole was back within 22 s'],
+  [false, 'the service as a whole recovered within 22 s'],
   [true, undefined],
 ])('if an operator must act: %s', (needsOperator, text) => {
   const cell = { outageMs: 1_200_000, gapMs: 22_000, needsOperator } as Cell;

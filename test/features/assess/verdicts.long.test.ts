@@ -23,7 +23,7 @@ test('clients hang on a dead NameNode, also with many workers', async () => {
   const { code, stdout, stderr } = await running.ended;
   expect(stderr).toMatch(/✗ ash loses power +HDFS 1\d min/);
   // The search for changes has not run, so the report may not say that none helps.
-  expect(stdout).not.toMatch(/knows no (key|change)/);
+  expect(stdout).not.toMatch(/No known (configuration )?change/);
   expect(code).toBe(130);
 });
 

@@ -40,7 +40,7 @@ test('does not take the copies in a project for files that a change has deleted'
   expect(await here.run('assess', 'now', '--against', 'base', '--only', 'is killed')).toMatchObject(
     {
       code: 2,
-      stderr: expect.stringContaining('has none any more'),
+      stderr: expect.stringContaining('no longer has any'),
     },
   );
 });
@@ -48,7 +48,7 @@ test('does not take the copies in a project for files that a change has deleted'
 test('is left out, with a note, if the source is outside the project', async () => {
   const here = project({ 'etc/zoo.cfg': ZOO });
   expect((await here.run('init', 'labs', '--conf', 'etc')).stdout).toContain(
-    'no workflow assesses it',
+    'no workflow was created',
   );
   expect(here.files()).not.toContain(`labs/${WORKFLOW}`);
 });

@@ -203,7 +203,7 @@ test('a change outside the scope is accepted by its name, by its paths, or by a 
   expect((await gate('--accept', 'pids_limit=tried')).code).toBe(0);
   expect((await gate('--accept', 'services.z1.pids_limit=tried')).code).toBe(0);
   here.write('quorate.config.yaml', 'outOfScope: note\n');
-  expect(await gate()).toMatchObject({ code: 0, stdout: expect.stringContaining('not judged') });
+  expect(await gate()).toMatchObject({ code: 0, stdout: expect.stringContaining('not evaluated') });
 });
 
 test('Kubernetes: an annotation, a label or a port that something acts on is not harmless', async () => {

@@ -60,7 +60,7 @@ test.each<[string, Files, Files, string | undefined]>([
     listObjectionsToReport(was!, is!, keys, { ...subject, old: subject.next! }, roles),
   ]) {
     const first = objections.find(
-      ({ weight, why }) => weight === 'risk' && /at once falls/.test(why),
+      ({ weight, why }) => weight === 'risk' && /can be tolerated drops/.test(why),
     );
     expect(first && `${first.name} ${first.why.match(/\d+/g)!.join(' ')}`).toBe(expected);
   }

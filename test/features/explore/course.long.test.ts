@@ -81,7 +81,7 @@ test('a limit that is shorter than the wait counts, and the finding does without
 
 test.each([
   ['{ heal: everything }', 'no Server is leading after healing'],
-  ['{ wait: 1s }', 'no Server is leading while a fault lasts'],
+  ['{ wait: 1s }', 'no Server is leading during a fault'],
   ['{ host: a, run: "true" }', '`any name` fails'],
 ])('a check of the service after %s is known by what it checks', async (step, title) => {
   const { findings } = await exploreServer(

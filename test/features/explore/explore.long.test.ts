@@ -118,14 +118,14 @@ describe('a failure that each kill causes', () => {
     expect(there.files()).toContain(`findings/${CAUSE}.yaml`);
     here.write('reports/2.json', here.read('reports/2.json').replace(/"id": "/, '"id": "x'));
     expect((await here.run('merge-reports', 'reports')).stderr).toContain(
-      'are reports of different sweeps',
+      'are reports from different sweeps',
     );
   });
 
   test('is kept after Ctrl-C', async () => {
     const here = explorer({ 'a.yaml': ensemble(`${KILLED} }`) });
     const exploring = start(['explore', 'a.yaml', '--for', '1h', '-j', '1'], {}, here.folder);
-    await exploring.heard('is shrunk');
+    await exploring.heard('shrinking it');
     exploring.child.kill('SIGINT');
     expect(await exploring.ended).toMatchObject({
       code: 1,
@@ -236,7 +236,7 @@ nemesis: { within: 10s, faults: 2, kinds: [drain, ${fault}] }`,
     const { findings } = await here.explore('a.yaml', '--runs', '100', '--bail');
     expect(findings).toMatchObject([
       {
-        title: 'no Server is serving while a fault lasts',
+        title: 'no Server is serving during a fault',
         faults: [
           expect.stringContaining('touch'),
           expect.stringContaining('kill, process: Server, host: a'),

@@ -156,7 +156,7 @@ test('a guess ends when its hosts list their daemons, and an assumption when it 
   ];
   const partOfSentence = await withCorrections('settled: ["`hbase.rootdir` names"]');
   expect(openIn(partOfSentence)).toEqual([true, true]);
-  expect(partOfSentence.assumptions.join()).toContain('No assumption begins with');
+  expect(partOfSentence.assumptions.join()).toContain('does not match any assumption');
   const corrected = await withCorrections(`
 hosts: { nn: { daemons: [NameNode, QuorumPeerMain, HMaster] } }
 settled: ["\`hbase.rootdir\` names no folder of HDFS, and HBase is modelled only there."]`);

@@ -61,7 +61,7 @@ test('if the cluster does not start, `init` writes the project, quotes the error
   const { code, stdout } = await cli('init', '--conf', 'etc');
   expect(code).toBe(0);
   expect(existsSync(join(folder, 'cluster.yaml'))).toBe(true);
-  expect(stdout).toMatch(/does not start.*Connection refused.*listens on 9999/s);
+  expect(stdout).toMatch(/failed to start.*Connection refused.*listens on 9999/s);
   expect(stdout).toContain('conf: { hdfs-site.xml: { dfs.namenode.shared.edits.dir: VALUE } }');
 });
 
@@ -77,7 +77,7 @@ test('`init` names a mistake in the failed service even if the error does not qu
     }),
   });
   const { stdout } = await cli('init', '--conf', 'etc');
-  expect(stdout).toMatch(/does not start.*Name the nameservice.*hbase\.rootdir: VALUE/s);
+  expect(stdout).toMatch(/failed to start.*Use the nameservice.*hbase\.rootdir: VALUE/s);
 });
 
 const NO_SHUFFLE = {
@@ -217,5 +217,5 @@ test.each<[string, Texts, boolean]>([
     'cluster.yaml': 'source: ./etc\n',
   });
   const { code, stdout } = await cli('validate', 'cluster.yaml');
-  expect([code, stdout.includes('will be in force')]).toEqual([0, isGiven]);
+  expect([code, stdout.includes('the effective value')]).toEqual([0, isGiven]);
 });

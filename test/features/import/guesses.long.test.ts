@@ -32,7 +32,7 @@ describe('guesses', () => {
     });
     expect(guesses).toMatchObject([
       { kind: 'place', roles: ['JournalNode'], hosts: ['ash', 'elm', 'oak'] },
-      { kind: 'place', roles: ['DataNode'], supply: 'the file `workers`' },
+      { kind: 'place', roles: ['DataNode'], supply: 'the `workers` file' },
       { kind: 'keys', roles: ['QuorumPeerMain'] },
       {
         kind: 'keys',

@@ -83,7 +83,7 @@ const WITH_ACL = {
 };
 
 test.each<[string, Texts]>([
-  ['key tables', SECURED],
+  ['keytabs', SECURED],
   ['block tokens', SECURED],
   ['log in to ZooKeeper', WITH_ACL],
   ['hbase.cluster.distributed', { 'hbase-site.xml': site({ 'hbase.zookeeper.quorum': 'ash' }) }],
@@ -92,7 +92,7 @@ test.each<[string, Texts]>([
 ])('what is filled in for %s is listed as a guess', async (words, files) => {
   const { assumed } = await imported({ ...HDFS, ...files });
   expect(assumed.find(({ why }) => why.includes(words))).toMatchObject({
-    why: expect.stringContaining('guess'),
+    why: expect.stringMatching(/guess|assumed/),
     affects: { because: 'guess' },
   });
 });

@@ -108,7 +108,7 @@ test('a port that two daemons of a host need is named', async () => {
     },
   };
   const { warnings } = await loaded({ plugins: ['yarn-ha'], hosts, conf });
-  expect(warnings).toContain('NameNode and ResourceManager need the port 8020');
+  expect(warnings).toContain('NameNode and ResourceManager both need port 8020');
 });
 
 test('a server does not get its quorum port for clients too, and finds `myid` behind any spelling', async () => {
@@ -117,7 +117,7 @@ test('a server does not get its quorum port for clients too, and finds `myid` be
     conf: { 'zoo.cfg': { 'server.1': 'a:2888:3888', 'server.2': 'b:2888:3888', ...more } },
   });
   expect((await loaded(zoo({ clientPort: 3888 }))).warnings).toContain(
-    'two listeners of QuorumPeerMain need the port 3888',
+    'two listeners of QuorumPeerMain both need port 3888',
   );
   expect((await loaded(zoo({ dataDir: 'zk//data/' }))).warnings).toBe('');
 });

@@ -65,6 +65,6 @@ test('of the stand-ins that touch a service, only the one in its error is named'
   }).assess('etc', ...ONE_ROW);
   expect(assumptions.join()).toContain('workers');
   expect(broken[0]!.standIn!.why).toBe(
-    'The configuration names `/etc/secret-of-zk`, which the source does not have.',
+    'The configuration refers to `/etc/secret-of-zk`, which is not in the source.',
   );
 });

@@ -75,5 +75,7 @@ test('a fencing method gets a warning only if it is the user who chose it', asyn
 test('a folder with two versions of a file names the one to remove', async () => {
   const zoo = (tick: number) => `dataDir=/d\nclientPort=2181\ntickTime=${tick}\n`;
   const { assumptions } = await imported({ 'a/zoo.cfg': zoo(20_000), 'b/zoo.cfg': zoo(100) });
-  expect(assumptions.join()).toMatch(/get `a\/zoo.cfg`.*Supply the folder without `b\/zoo.cfg`/);
+  expect(assumptions.join()).toMatch(
+    /get `a\/zoo.cfg`.*provide the directory without `b\/zoo.cfg`/,
+  );
 });

@@ -191,7 +191,7 @@ test('a script beside plain files is not run, and leaves all verdicts unknown', 
   const files = { 'zoo.cfg': 'dataDir=/d\nclientPort=2181\n' };
   expect(doubts(await imported({ ...files, 'up.sh': 'cat zoo.cfg\n' }))).toEqual([]);
   expect(doubts(await imported({ ...files, 'up.sh': 'echo "$1" >> zoo.cfg\n' }))).toEqual([
-    '`up.sh` writes `zoo.cfg`, and is not run.',
+    '`up.sh` writes `zoo.cfg`, but the import does not run it.',
   ]);
 });
 
@@ -223,7 +223,9 @@ describe('a Dockerfile that writes a file', () => {
   });
 
   test('names its way out before any run, and that way keeps the release', async () => {
-    expect((await built(SAMPLE)).assumptions.join()).toMatch(/is not run.*Supply the Compose file/);
+    expect((await built(SAMPLE)).assumptions.join()).toMatch(
+      /does not run it.*provide the Compose file/,
+    );
     const named = await built(SAMPLE, [], 'compose.yaml');
     expect([doubts(named), named.plan]).toMatchObject([[], { software: { zookeeper: '3.6.4' } }]);
   });

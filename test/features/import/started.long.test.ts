@@ -182,7 +182,7 @@ test("with HBase's own key for the port of ZooKeeper, and without a warning abou
   });
   await quorate(['init', '--conf', 'etc'], {}, folder);
   const { code, stdout, stderr } = await quorate(['validate', 'cluster.yaml'], {}, folder);
-  expect([code, stdout + stderr]).toEqual([0, expect.not.stringContaining('nobody is at')]);
+  expect([code, stdout + stderr]).toEqual([0, expect.not.stringContaining('nothing listens at')]);
 });
 
 test("with the files of a secured cluster's clients, and a KDC on another port", async () => {

@@ -15,7 +15,7 @@ test('lists of hosts that YARN names are taken as empty', async () => {
       [include]: 'conf/nodes',
     }),
   });
-  expect(cluster.assumptions.join('\n')).toContain('/etc/yarn.exclude is taken as empty');
+  expect(cluster.assumptions.join('\n')).toContain('/etc/yarn.exclude is assumed to be empty');
   expect(cluster.plan.hosts[0]?.conf['/etc/yarn.exclude']?.text).toBe('# none\n');
   expect(cluster.key('ash', 'yarn-site.xml', include)).toBe('/etc/no-hosts');
 });

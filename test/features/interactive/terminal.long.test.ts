@@ -191,7 +191,9 @@ describe.skipIf(missing !== undefined)(title, () => {
     terminal.type(':continue');
     terminal.press('Enter');
     await terminal.shows('ENDED 0');
-    expect(terminal.screen).toContain('includes 1 step typed by hand, so it differs from the file');
+    expect(terminal.screen).toContain(
+      'includes 1 step entered interactively, so it differs from the file',
+    );
   });
 
   test('steps typed at --break are saved in place, and replay to the same trace', async () => {

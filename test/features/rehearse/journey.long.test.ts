@@ -34,7 +34,9 @@ test('a patch gives a runbook whose first page has the caveats and the clients',
   for (const part of [rehearsal, rehearsal.waysBack!])
     expect(titlesOf(part).at(-1)).toBe('Restart the clients');
   const [page] = here.read('out/runbook.md').replace(/\s+/g, ' ').split('### The checks');
-  expect(page).toMatch(/Cost: .*cannot vouch.*Restart the clients.*In total.*Restore the files/);
+  expect(page).toMatch(
+    /Cost: .*tested only on an empty.*Restart the clients.*In total.*Restore the files/,
+  );
   expect(page).not.toContain('~~~~');
 });
 

@@ -47,10 +47,10 @@ const ROLES = {
 const DEFAULT = 'harmless: it has the default value on both sides';
 const READ = 'simulated: the simulated daemons read it';
 const NO_EFFECT = 'unknown: it has no effect in the simulation';
-const SECRET = 'unknown: whether all who need this secret have it is not known';
-const CLASS = 'unknown: whether the real hosts have this class is not known';
+const SECRET = 'unknown: it is unknown whether everything that needs this secret has it';
+const CLASS = 'unknown: it is unknown whether the real hosts have this class';
 const OWN = "simulated: the plugin's programs read it";
-const FAR = 'unknown: the value is more than fourfold above the old one';
+const FAR = 'unknown: the value is more than a factor of four above the old one';
 const PORT = 'unknown: firewalls';
 const OTHER_RELEASE = {
   versions: { zookeeper: '3.4.6' },
@@ -96,7 +96,7 @@ test.each<[string, Value, Value, Value, string, object?]>([
   ['site', 'size', '5', '21', FAR],
   ['site', 'size', '100', '400', READ],
   ['site', 'size', '100', '20', READ],
-  ['site', 'texts', 'a', 'b', 'unknown: this release does not have the key', OTHER_RELEASE],
+  ['site', 'texts', 'a', 'b', 'unknown: this release does not have the property', OTHER_RELEASE],
   ['site', 'rpc.port', undefined, '81', PORT],
   ['site', 'web.address', 'm1:80', 'm1:81', PORT],
   ['site', 'web.address', 'm1:80', 'm2:80', READ],
@@ -138,7 +138,7 @@ test.each([
 });
 
 test.each([
-  ['env.sh', 'simulated: its parts are judged one by one'],
+  ['env.sh', 'simulated: its parts are evaluated individually'],
   ['more.sh', 'unknown: the simulation reads only a part of it'],
 ])('a changed script, if the values of %s are compared, is %s', (split, account) => {
   const change = { file: '/etc/env.sh', key: undefined, before: 'a', after: 'b' };

@@ -144,7 +144,7 @@ test('a session is recorded with its steps, and replays to the same trace', asyn
   expect((await end()).code).toBe(0);
   const { code, stdout, stderr } = await quorate(['run', '--replay', recording]);
   expect({ code, stdout }).toMatchObject({ code: 0 });
-  expect(stdout + stderr).toContain('the same trace as recorded');
+  expect(stdout + stderr).toContain('the trace matches the recording');
 });
 
 test('a failed start is printed too', async () => {

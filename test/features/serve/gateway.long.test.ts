@@ -268,7 +268,7 @@ describe('a recording', () => {
     const { traceHash } = await run.ended;
     const same = await quorate(['run', '--replay', recording]);
     expect(same).toMatchObject({ code: 0 });
-    expect(same.stderr).toContain(`the same trace as recorded, ${traceHash}`);
+    expect(same.stderr).toContain(`the trace matches the recording, ${traceHash}`);
     const text = readFileSync(recording, 'utf8');
     const changed = (name: string, now: string) => {
       writeFileSync(join(folder, name), now);
@@ -280,7 +280,7 @@ describe('a recording', () => {
     const build = text.replace(/"build":"[^"]*"/, '"build":"of another day"');
     const later = await changed('build.jsonl', build.replace('c3J2cg==', 'cnVvaw=='));
     expect(later).toMatchObject({ code: 0 });
-    expect(later.stderr).toContain('another build of Quorate made the recording');
+    expect(later.stderr).toContain('the recording was made by a different build of Quorate');
     expect(await changed('none.jsonl', 'name: lab\n')).toMatchObject({ code: 2 });
   });
 });

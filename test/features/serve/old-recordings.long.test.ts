@@ -55,8 +55,8 @@ test('a step that takes longer than in the build that recorded it is not cut off
 });
 
 test.each([
-  ['sleep 10', 'sleep 99', '8 of 8 recorded steps ran to their end, and 1 failed.'],
-  ['sleep 10', 'sleep 999', '4 of 8 recorded steps ran to their end, and 0 failed.'],
+  ['sleep 10', 'sleep 99', '8 of 8 recorded steps completed, and 1 failed.'],
+  ['sleep 10', 'sleep 999', '4 of 8 recorded steps completed, and 0 failed.'],
 ])('another trace tells what became of the steps, with `%s` as `%s`', async (old, now, said) => {
   const text = readFileSync('test/fixtures/recordings/removed-files-0.1.1.jsonl', 'utf8');
   const file = join(folder, 'changed.jsonl');
@@ -87,5 +87,5 @@ test('a recording moves with the folder that has its plugin', async () => {
   expect(readFileSync(join(before, 'a.rec'), 'utf8')).not.toContain(before);
   renameSync(before, after);
   const { code, stderr } = await quorate(['run', '--replay', join(after, 'a.rec')]);
-  expect([code, stderr]).toEqual([0, expect.stringContaining('the same trace as recorded')]);
+  expect([code, stderr]).toEqual([0, expect.stringContaining('the trace matches the recording')]);
 });

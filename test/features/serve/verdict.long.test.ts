@@ -38,7 +38,7 @@ test('a check that is undecided at the stop fails the run and its replay', async
   await expect(served.close()).rejects.toThrow(/before this check was decided: .*\/leader/s);
   const replay = await quorate(['run', '--replay', record]);
   expect(replay).toMatchObject({ code: 1, stdout: expect.stringContaining('was decided') });
-  expect(replay.stderr).toContain('the same trace');
+  expect(replay.stderr).toContain('the trace matches');
 });
 
 test.each([
@@ -79,7 +79,7 @@ test('`--json` prints the verdict after `eventually`', async () => {
 
 test.each([
   ['a health endpoint leaves the invariants on', { api: { 80: 1 } }, false],
-  ['a server of `zoo.cfg` turns them off', { '127.0.0.2': { 2999: 1 } }, true],
+  ['a server listed in `zoo.cfg` turns them off', { '127.0.0.2': { 2999: 1 } }, true],
   ['a neighbour with a port of ZooKeeper turns them off', { other: { 2181: 1 } }, true],
 ])('%s', async (_, neighbours, isOff) => {
   const servers = { 'server.1': 'z1:2888:3888', 'server.2': '127.0.0.2:2999:3999' };

@@ -70,7 +70,10 @@ test('a daemon of a plugin takes uploads in chunks, and a replay repeats them', 
   expect(await (await fetch(answer.headers.location!)).text()).toBe('I am w2');
   await cluster.close();
   const { code, stderr } = await quorate(['run', '--replay', record]);
-  expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining('the same trace') });
+  expect({ code, stderr }).toEqual({
+    code: 0,
+    stderr: expect.stringContaining('the trace matches'),
+  });
 });
 
 test('an upload that begins before the simulated connection is open arrives whole', async () => {

@@ -279,7 +279,7 @@ describe('sessions', () => {
     const fields = [
       { text: '< 1 s', tone: 'good' },
       { text: '1 s, expires', tone: 'bad' },
-      { text: '2 s or more, expiry not known', tone: 'unknown' },
+      { text: '2 s or more, expiry unknown', tone: 'unknown' },
     ];
     const table = {
       head: ['', '1 s, granted 4 s', '5 s, granted 5 s', '9 s, granted nothing'],
@@ -288,7 +288,7 @@ describe('sessions', () => {
     expect(sessionsSection([{ name: 'a', sessions }, { name: 'b' }])).toMatchObject([
       {
         title: 'ZooKeeper sessions',
-        blocks: [table, { text: expect.stringContaining('no connection') }],
+        blocks: [table, { text: expect.stringContaining('disconnected') }],
       },
     ]);
     expect(sessionsSection([{ name: 'b' }])).toEqual([]);
@@ -320,10 +320,10 @@ test("start times of the command line win over the cluster's, and must name a ro
   } as unknown as ClusterModel;
   const times = resolveStartTimes(model, { dESK: 60_000 });
   expect(describeStartTimes(times, ' More.')).toBe(
-    'A restart takes 60 s for Desk, 2 s for Store, and seconds for other daemons. More.',
+    'A restart takes 60 s for Desk, 2 s for Store; other daemons restart within seconds. More.',
   );
-  expect(describeStartTimes(times)).toMatch(/daemons\.$/);
+  expect(describeStartTimes(times)).toMatch(/within seconds\.$/);
   expect(describeStartTimes({ Desk: 2_000, Store: 2_000 })).toContain('2 s for Desk and Store,');
-  expect(describeStartTimes({})).toMatch(/^Daemons start in seconds/);
+  expect(describeStartTimes({})).toMatch(/^Daemons restart within seconds/);
   expect(() => resolveStartTimes(model, { Dusk: 1 })).toThrow(/Dusk/);
 });

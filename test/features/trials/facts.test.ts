@@ -186,10 +186,10 @@ describe('the symptom', () => {
       [LOST, TWO_LEADERS],
       'during-fault',
       'desk-has-two-leaders',
-      'Desk has two leaders while a fault lasts',
+      'Desk has two leaders during a fault',
     ],
-    [[LOST], 'after-healing', 'calls-is-not-served', '`calls` is not served after healing'],
-    [[], 'after-healing', 'service-does-not-return', 'service does not return after healing'],
+    [[LOST], 'after-healing', 'calls-is-not-served', 'workload `calls` stalls after healing'],
+    [[], 'after-healing', 'service-does-not-return', 'the service does not recover after healing'],
   ])(
     'of a service with %j, %s, blames daemons before clients',
     (violations, phase, name, title) => {
@@ -207,9 +207,9 @@ describe('the symptom', () => {
       { step: 'end', violations: [LOST] },
       'after-healing',
       'calls-lost',
-      '`calls.lost` is 2 in the end',
+      '`calls.lost` is 2 at the end',
     ],
-    [{ violations: [STUCK] }, undefined, 'calls-not-verified', '`calls` cannot check its data'],
+    [{ violations: [STUCK] }, undefined, 'calls-not-verified', '`calls` cannot verify its data'],
     [{}, undefined, 'all-serve', '`all serve` fails'],
     [{ step: '3' }, undefined, 'run', '`run` fails'],
     [{ step: 'end' }, undefined, 'it-fails', '`it fails` fails'],
@@ -293,7 +293,7 @@ describe('failure modes', () => {
       { service: { cures: () => [{ when: /jam/, set: SET, price: 'time' }] } },
     );
     const texts = {
-      why: 'Its plugin knows a change that helps.',
+      why: 'Its plugin suggests a change that helps.',
       fix: 'Change `a` and `b`.',
       cost: 'time',
     };

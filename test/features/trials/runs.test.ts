@@ -245,7 +245,7 @@ describe('without a fault', () => {
     const { names, broken, files } = await check(unserved(['desk-calls'], { outages }));
     expect(names).toEqual(['Stores']);
     const scenario = 'broken-desk/without-a-fault.yaml';
-    const why = 'its clients do not succeed; no host runs a Clerk';
+    const why = "its clients' requests fail; no host runs a Clerk";
     expect(broken).toEqual([
       { service: 'Desks', why, log: ['x'.repeat(1_000)], keys: [], scenario },
     ]);
@@ -260,7 +260,7 @@ describe('without a fault', () => {
     expect(await check(unserved(['store-calls', 'desk-calls'], { log }))).toMatchObject({
       working: undefined,
       broken: [
-        { service: 'Stores', why: 'its clients do not succeed', log: ofStores },
+        { service: 'Stores', why: "its clients' requests fail", log: ofStores },
         { service: 'Desks', log: ofDesks },
       ],
     });
@@ -280,7 +280,7 @@ describe('without a fault', () => {
     expect(broken).toMatchObject([
       {
         service: 'Stores',
-        why: 'it does not start: `start` fails on a',
+        why: 'it fails to start: `start` fails on a',
         log: ['1', '2 /a', '3 A_MSG', 'INFORM', '5'],
       },
     ]);
@@ -317,7 +317,7 @@ describe('without a fault', () => {
     };
     const { broken } = await check(failing, [], pluginsWith(written));
     expect(broken).toMatchObject([
-      { service: name, why: expect.stringMatching(/^it does not start: it fails/) },
+      { service: name, why: expect.stringMatching(/^it fails to start: it fails/) },
     ]);
   });
 
@@ -327,8 +327,8 @@ describe('without a fault', () => {
     ).toMatchObject({
       working: undefined,
       broken: [
-        { service: 'Stores', why: 'it does not start: none runs' },
-        { service: 'Desks', why: 'it does not start: none runs; no host runs a Clerk' },
+        { service: 'Stores', why: 'it fails to start: none runs' },
+        { service: 'Desks', why: 'it fails to start: none runs; no host runs a Clerk' },
       ],
     });
   });

@@ -86,16 +86,16 @@ test('`assess` repeats no run, reports the same, stores no secret, and sees a ch
   const count = here.stored().length;
   expect(await here.assess()).toMatchObject({
     stdout: first.stdout,
-    stderr: expect.stringContaining(`${count} of ${count} runs had a stored result`),
+    stderr: expect.stringContaining(`${count} of ${count} runs used a cached result`),
   });
   expect(here.stored().filter((file) => gunzipSync(readFileSync(file)).includes('Zq9'))).toEqual(
     [],
   );
   // Equal reduced clusters share their runs, so the old side adds none.
   expect((await here.assess('--against', 'old')).stderr).toContain(`${count} of ${count} runs`);
-  expect((await here.assess('--no-cache')).stderr).not.toContain('stored result');
+  expect((await here.assess('--no-cache')).stderr).not.toContain('cached result');
   here.write('etc/zoo.cfg', cfg(6));
-  expect((await here.assess()).stderr).not.toContain('stored result');
+  expect((await here.assess()).stderr).not.toContain('cached result');
 });
 
 test("the runs of a user's plugin are not stored, since its code can change", async () => {

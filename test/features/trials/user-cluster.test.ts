@@ -94,7 +94,7 @@ describe('a source', () => {
   test('that is a folder is imported, and is named after its servers', async () => {
     const target = await read({ 'zoo.cfg': zooCfg(['z1', 'z2']) }, '.');
     expect([target.source, clusterName(target)]).toEqual([
-      expect.stringContaining('folder'),
+      expect.stringContaining('directory'),
       'on z1 and z2',
     ]);
     expect(target.assumptions).toEqual(
@@ -240,7 +240,7 @@ describe('a patch of a cluster file', () => {
     '%j is rejected',
     (text) => {
       expect(patched(text, '2')).toBe(
-        'a.yaml does not have `zoo.cfg` as a map of keys under `conf`.',
+        'a.yaml does not have `zoo.cfg` as a map of properties under `conf`.',
       );
     },
   );
@@ -414,13 +414,15 @@ test('a report lists all other harm, and has a failed check for each that fails'
   });
   const harms = [other('judged', 1), other('old', 2), other('changed', 3)];
   const listed = JSON.stringify(otherHarmsSection(harms)).replaceAll('\\"', '"');
-  expect(listed).toContain('Harm in other runs');
-  expect(listed).toContain('"It is lost (the run "a" with seed 7)."');
-  expect(listed).toContain('In OLD, it is lost (the run "a" with seed 7, and 1 other run).');
+  expect(listed).toContain('Damage in other runs');
+  expect(listed).toContain('"It is lost (in the run "a" with seed 7)."');
+  expect(listed).toContain('In OLD, it is lost (in the run "a" with seed 7, and 1 other run).');
   expect(listed).toContain(
-    'With changes that were tried, it is lost (the run "a" with seed 7, and 2 other runs).',
+    'With the changes that were tested, it is lost (in the run "a" with seed 7, and 2 other runs).',
   );
-  const failure = { message: 'it is lost (the run "a" with seed 7)', blocks: [] };
-  expect(otherHarmChecks(harms)).toEqual([{ name: 'no harm in other runs: calls.lost', failure }]);
+  const failure = { message: 'it is lost (in the run "a" with seed 7)', blocks: [] };
+  expect(otherHarmChecks(harms)).toEqual([
+    { name: 'no damage in other runs: calls.lost', failure },
+  ]);
   expect([otherHarmsSection(), otherHarmChecks()]).toEqual([[], []]);
 });

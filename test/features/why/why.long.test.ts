@@ -76,7 +76,7 @@ test('takes a run that fails earlier, or lacks an output, for no evidence', asyn
   - { host: m1, run: 'test -z "\${{ listed.stdout }}"' }`);
   expect(found).toEqual([]);
   expect(experiment?.withoutEvidence.map(({ line }) => line)).toEqual([3, 4]);
-  expect(stdout).toContain('no single step, key or limit');
+  expect(stdout).toContain('no single step, property or limit');
 });
 
 test('explains each cell of a matrix by its own steps', async () => {

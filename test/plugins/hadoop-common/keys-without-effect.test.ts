@@ -63,10 +63,10 @@ test('a class that we do not know gets a note that the real daemon needs it', as
   });
   expect(notes).toEqual({
     'dfs.datanode.plugins': expect.stringContaining(
-      'com.example.Plugin; the real daemon does, and ends',
+      'com.example.Plugin, but the real daemon does, and exits',
     ),
     'hadoop.http.filter.initializers': expect.stringContaining(
-      'com.example.Filter; the real daemon does, and ends',
+      'com.example.Filter, but the real daemon does, and exits',
     ),
   });
 });
@@ -79,7 +79,7 @@ test.each([
   ['mapreduce.task.io.sort.mb', 2_048],
   ['hbase.client.retries.number', 715_827_883],
 ])('%s gets a note from %i on, where it overflows in Java', async (key, value) => {
-  expect(await notesFor({ [key]: value })).toEqual({ [key]: expect.stringContaining('32 bits') });
+  expect(await notesFor({ [key]: value })).toEqual({ [key]: expect.stringContaining('32-bit') });
   expect(await notesFor({ [key]: value - 1 })).toEqual({});
 });
 

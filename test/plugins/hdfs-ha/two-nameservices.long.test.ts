@@ -39,7 +39,7 @@ timeline:
 });
 
 test.each([
-  ['hdfs: "hdfs://n2:9000/f"', /hdfs:\/\/n2:9000 leads to no running NameNode/],
+  ['hdfs: "hdfs://n2:9000/f"', /hdfs:\/\/n2:9000 does not lead to a running NameNode/],
   ['hdfs: /f, host: [c1, d1]', /but in hdfs:\/\/n2:8020 on c1; write a URI/],
 ])('nobody can tell of `%s`', async (subject, failure) => {
   const text = `${CLUSTER}

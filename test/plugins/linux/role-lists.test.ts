@@ -38,8 +38,8 @@ test.each([
 });
 
 test.each([
-  [`[{ fault: kill, process: ${BOTH}, host: m2 }]`, '`Back on m2` finds nothing'],
-  [`[{ fault: kill, process: ${BOTH}, host: [m1, c1] }]`, '`Front on c1` finds nothing'],
+  [`[{ fault: kill, process: ${BOTH}, host: m2 }]`, '`Back on m2` matches nothing'],
+  [`[{ fault: kill, process: ${BOTH}, host: [m1, c1] }]`, '`Front on c1` matches nothing'],
   [`[{ expect: { process: ${BOTH}, host: m2 } }]`, 'Back on m2 gone'],
 ])('fails: %s', async (timeline, why) => {
   expect(JSON.stringify((await resultOf(timeline)).failure)).toContain(why);

@@ -108,11 +108,11 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
     await page.getByRole('button', { name: 'failed expect' }).waitFor();
     await page.locator('.still-terminal').first().getByText('<i>hello</i>').first().waitFor();
 
-    await page.getByRole('list', { name: 'Legend' }).getByText('chain of causes').waitFor();
+    await page.getByRole('list', { name: 'Legend' }).getByText('causal chain').waitFor();
     const excerpt = page.locator('.excerpt pre');
     expect(await excerpt.evaluate((lines) => lines.scrollWidth - lines.clientWidth)).toBe(0);
 
-    await page.getByRole('button', { name: 'Why so late?' }).click();
+    await page.getByRole('button', { name: 'Why did it take so long?' }).click();
     const why = page.getByRole('complementary', { name: 'Why' });
     await why
       .getByText(/looking|leader/)
@@ -218,7 +218,7 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
       await buildWebPage({ embedded, ownPlugins, plugins: ['linux'], still: [] }),
     );
     await page.getByRole('link', { name: 'shop' }).click();
-    await page.getByRole('button', { name: 's1 Shop: open, has the lock /till' }).waitFor();
+    await page.getByRole('button', { name: 's1 Shop: open, holds the lock /till' }).waitFor();
     await page.getByRole('tab', { name: 'Web pages' }).click();
     const frame = page.frameLocator('iframe');
     await frame.getByRole('button', { name: 'Buy' }).click();
@@ -272,7 +272,7 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
     expect(mermaid).toContain('participant P2 as b1 Backup');
     expect(mermaid).not.toContain('b2 Backup');
     await page.getByRole('searchbox', { name: 'Path' }).fill('/none');
-    await page.getByText('No call matches').waitFor();
+    await page.getByText('No calls match').waitFor();
 
     await page.getByRole('button', { name: /append expected entry 1.* times since/ }).click();
     await diagram.getByRole('option', { name: /expected entry 1/, selected: true }).waitFor();

@@ -50,7 +50,7 @@ test.skipIf(NO_BROWSER)(
     const still = await browser.context.newPage();
     await still.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
     expect(await still.getByRole('img', { name: /^no leader/ }).isVisible()).toBe(true);
-    expect(await still.locator('svg text', { hasText: 'no power' }).count()).toBe(1);
+    expect(await still.locator('svg text', { hasText: 'powered off' }).count()).toBe(1);
     const text = await still.locator('pre').textContent();
     expect(text).toContain("root@m2:~# echo '<b>here</b>'");
     expect(text).toMatch(/expected +there/);

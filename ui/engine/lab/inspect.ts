@@ -27,7 +27,7 @@ export async function inspect(
   }
   // Prefer a serving server: a standby, or a server outside the quorum, can have stale data.
   const best = seen.find(({ serving }) => serving === true) ?? seen[0];
-  if (!best) throw new TranslatableError(msg`[no-runs] no ${program} runs`);
+  if (!best) throw new TranslatableError(msg`[no-runs] no ${program} is running`);
   if (best.exists === false)
     throw new TranslatableError(msg`[does-not-exist] ${path} does not exist`);
   return formatView(best);

@@ -47,7 +47,7 @@ export function CallFilters({ entries, filter, children, onFilter }: CallFilters
         value={filter.path}
         onInput={({ currentTarget }) => onFilter({ ...filter, path: currentTarget.value })}
       />
-      <label title={t('Only calls that failed, or have no answer yet')}>
+      <label title={t('Only calls that failed or are still unanswered')}>
         <input
           type="checkbox"
           checked={filter.onlyProblems}

@@ -24,7 +24,7 @@ export function CallsPanel({ loaded: { calls, error }, ...view }: CallsPanelProp
       {error && (
         <Paragraph
           class="note bad"
-          text={t('Calls are missing, because the run cannot be replayed here: {why}', {
+          text={t('Calls are unavailable because the run cannot be replayed here: {why}', {
             why: translateField(error, 'message'),
           })}
         />
@@ -32,7 +32,7 @@ export function CallsPanel({ loaded: { calls, error }, ...view }: CallsPanelProp
       {calls?.log.calls.length === 0 && (
         <p class="note">
           {t(
-            'No calls so far. The log has ZooKeeper requests, RPC and HTTP, but no plain TCP or UDP.',
+            'No calls yet. The log records ZooKeeper requests, RPC and HTTP, but not plain TCP or UDP.',
           )}
         </p>
       )}

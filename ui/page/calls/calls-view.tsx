@@ -100,14 +100,14 @@ export function CallsView(props: CallsViewProps) {
               setToggled([]);
             }}
           />
-          {t('fold repeats')}
+          {t('collapse repeats')}
         </label>
         <small role="status">{describeCount(entries.calls.length, all.calls.length)}</small>
         <MermaidButton rows={rows} lifelines={entries.lifelines} middle={() => middle.current} />
       </CallFilters>
       {entries.calls.length === 0 && isFiltering(filter) && (
         <p class="note">
-          {t('No call matches the filter.')}{' '}
+          {t('No calls match the filter.')}{' '}
           <button type="button" class="link" onClick={() => onFilter(NO_FILTER)}>
             {t('Show all calls')}
           </button>
@@ -115,7 +115,7 @@ export function CallsView(props: CallsViewProps) {
       )}
       {log.dropped && (
         <p class="note">
-          {t('The log has dropped {count} calls, the last at {time} s.', {
+          {t('The log dropped {count} calls, most recently at {time} s.', {
             count: log.dropped.calls.toLocaleString('en'),
             time: formatTimestamp(log.dropped.untilMs),
           })}

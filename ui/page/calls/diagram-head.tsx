@@ -22,7 +22,7 @@ export function DiagramHead({ columns, columnPx, all, marked }: DiagramHeadProps
     <div class="diagram-head" aria-hidden="true">
       <span class="corner">
         {columns.length < all && (
-          <span title={t('Processes without a row in view are hidden.')}>
+          <span title={t('Processes with no visible rows are hidden.')}>
             {t('{count} of {all} shown', { count: columns.length, all })}
           </span>
         )}

@@ -195,7 +195,7 @@ function RepeatsToggle({ row, onToggle }: Pick<DiagramLineProps, 'row' | 'onTogg
       type="button"
       class="repeats"
       tabIndex={-1}
-      title={t(row.isFolded ? 'Show each repeat' : 'Fold the repeats')}
+      title={t(row.isFolded ? 'Show each repeat' : 'Collapse the repeats')}
       onClick={onClick}
     >
       {row.isFolded ? describeRepeats(row) : '−'}

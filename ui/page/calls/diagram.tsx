@@ -91,7 +91,7 @@ export function Diagram(props: DiagramProps) {
       role="listbox"
       tabIndex={0}
       aria-label={t(
-        'Calls. Up and down select a row, Space unfolds repeats, N goes to the next problem',
+        'Calls. Up and down select a row, Space expands repeats, N goes to the next problem',
       )}
       aria-activedescendant={chosen && `${id}-${selected}`}
       onScroll={readScroll}

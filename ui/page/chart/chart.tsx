@@ -58,9 +58,9 @@ const LEGEND: readonly LegendEntry[] = [
   ['seeks', 'not ready'],
   ['down', 'not running'],
   ['paused', 'paused'],
-  ['fault', 'fault in force'],
+  ['fault', 'active fault'],
   ['outage', 'outage or failed step'],
-  ['cause', 'chain of causes'],
+  ['cause', 'causal chain'],
   ['event', 'events'],
   ['moment', 'selected time'],
 ];

@@ -124,7 +124,7 @@ function paintRole(pen: CanvasPen, row: Row, { scale, events, names }: ChartScen
   for (const { fromMs, toMs } of host.dark) {
     const [x0, x1] = [scale.x(fromMs), scale.x(toMs)];
     pen.box(x0, y, x1, height, theme.sunken);
-    if (band === host.bands[0]) pen.textIn(t('no power'), x0, x1, y + height / 2, theme.dim);
+    if (band === host.bands[0]) pen.textIn(t('powered off'), x0, x1, y + height / 2, theme.dim);
   }
   for (const mark of visibleMarks(band?.spans ?? [], scale)) state(pen, mark, y + 1, height - 2);
   if (row.outage) {

@@ -54,7 +54,7 @@ export function eventAt(
 export function describeRow({ chart, events }: ChartData, row: Row, timeMs: number): string {
   const { host, band, fold } = row;
   const name = fold
-    ? t('{host} (like {count} more)', { host: host.name, count: fold.hosts.length - 1 })
+    ? t('{host} (and {count} similar)', { host: host.name, count: fold.hosts.length - 1 })
     : host.name;
   const since = (what: string, { fromMs }: ChartPeriod) =>
     t('{what} since {time} s', { what, time: formatTimestamp(fromMs) });
@@ -64,7 +64,7 @@ export function describeRow({ chart, events }: ChartData, row: Row, timeMs: numb
       ({ fromMs, toMs }) => fromMs <= timeMs && timeMs <= toMs,
     );
     const all = faults.map((fault) => since(`${translateField(fault, 'title')},`, fault));
-    if (dark && all.length === 0) all.push(since(t('no power'), dark));
+    if (dark && all.length === 0) all.push(since(t('powered off'), dark));
     return `${name}: ${all.join('; ') || t('no fault')}`;
   }
   const who = `${name} ${band.role}`;
@@ -72,7 +72,7 @@ export function describeRow({ chart, events }: ChartData, row: Row, timeMs: numb
   const event = eventsInRow(events, row).find((chartEvent) => chartEvent.timeMs === timeMs);
   if (event) return `${who} ${translateField(event, 'sentence')}`;
   const span = periodAt(band.spans, timeMs, chart.endMs);
-  return `${who}: ${span ? since(describeState(span), span) : t(dark ? 'no power' : 'not running')}`;
+  return `${who}: ${span ? since(describeState(span), span) : t(dark ? 'powered off' : 'not running')}`;
 }
 
 export function outageLabel(outage: OutageBar): string {

@@ -68,7 +68,7 @@ export function CourseScreen({ workspace, course }: { workspace: Workspace; cour
           return <Chapter key={at} number={at + 1} isSearched={search.trim() !== ''} {...props} />;
         })}
       </div>
-      {found.length === 0 && <p class="empty">{t('Nothing was found.')}</p>}
+      {found.length === 0 && <p class="empty">{t('No results.')}</p>}
     </main>
   );
 }

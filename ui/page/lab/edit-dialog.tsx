@@ -67,7 +67,7 @@ export function EditDialog({ file, suggested, onDraft, onClose }: EditDialogProp
             {t(
               suggested.isAppended
                 ? 'Add these lines at the end:'
-                : 'The file must have this text:',
+                : 'The file must contain this text:',
             )}
             <button type="button" onClick={() => insert(suggested)}>
               {t('Write it for me')}

@@ -40,7 +40,9 @@ export function SaveDialog({ session, onClose }: { session: LabSession; onClose(
       <h2 id="save">{t(isAnswer ? 'Hand in your answer' : 'Save as a scenario')}</h2>
       {isAnswer && (
         <>
-          <p>{t('Download this file, and give it to your teacher. It has only your own steps.')}</p>
+          <p>
+            {t('Download this file, and give it to your teacher. It contains only your own steps.')}
+          </p>
           <GradeSummary session={session} />
         </>
       )}

@@ -26,7 +26,7 @@ export function Tasks({ session }: { session: LabSession }) {
       <details class="help" open={!exercise && !session.isLesson && tasks.length === 0}>
         <summary>{t('How to work here')}</summary>
         <p>
-          {t('Type commands as on real hosts. Time stands still while you type.')}{' '}
+          {t('Type commands as you would on real hosts. Simulated time is paused while you type.')}{' '}
           {t('Your steps are saved in this browser.')}
         </p>
         <dl class="facts">
@@ -46,7 +46,7 @@ export function Tasks({ session }: { session: LabSession }) {
 
 const HELP = [
   ['vi FILE', 'edits a file'],
-  [':wait 10s', 'lets time pass'],
+  [':wait 10s', 'advances simulated time'],
   [':undo', 'undoes the last step'],
   [':help', 'lists all such commands'],
 ] as const;

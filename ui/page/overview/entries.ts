@@ -69,7 +69,7 @@ export function groupEntries(entries: readonly OverviewEntry[], filter: string):
   const ofKind = (kind: OverviewEntry['kind']) => notRun.filter((entry) => entry.kind === kind);
   const groups: EntryGroup[] = [
     { title: t('Failed'), entries: failed, isExpanded: true },
-    { title: t('Clusters to try by hand'), entries: ofKind('cluster') },
+    { title: t('Clusters to try interactively'), entries: ofKind('cluster') },
     { title: t('Exercises'), entries: ofKind('exercise') },
     ...byFolder(ofKind('scenario')),
     { title: t('Skipped'), entries: skipped },

@@ -108,7 +108,7 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
         </details>
       ))}
       <MatrixTables runs={shown.flatMap((entry) => entry.runs)} />
-      {groups.length === 0 && !isLoading && <p class="empty">{t('Nothing was found.')}</p>}
+      {groups.length === 0 && !isLoading && <p class="empty">{t('No results.')}</p>}
       {!!embedded.omittedRuns && (
         <p class="empty">
           {t('{count} more runs are not in this report.', { count: embedded.omittedRuns })}
@@ -145,7 +145,7 @@ function RunAllForm({ workspace, entries }: { workspace: Workspace; entries: Ove
           onInput={({ currentTarget }) => setTyped(currentTarget.value)}
         />
       </label>
-      <small>{t('Each repetition uses another random seed.')}</small>
+      <small>{t('Each repetition uses a different random seed.')}</small>
     </form>
   );
 }

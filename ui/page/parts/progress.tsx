@@ -11,7 +11,7 @@ export function Progress({ workspace }: { workspace: Workspace }) {
   const progress = useStore(workspace.progress);
   const trouble = useStore(workspace.engineError);
   if (trouble !== undefined) {
-    return <p class="problem">{t('The engine has failed: {why}', { why: trouble })}</p>;
+    return <p class="problem">{t('The engine failed: {why}', { why: trouble })}</p>;
   }
   if (!progress) return <BusyIndicator title={t('Starting the engine …')} />;
   return (

@@ -35,7 +35,7 @@ export function Title({ workspace, badge, name, place, children }: TitleProps) {
         <details class="reduced">
           <summary>{t('reduced files')}</summary>
           {t(
-            'This page lacks the values and comments that the simulation does not read. Commands that print them show placeholders, and checks on them may fail here.',
+            'This page omits the values and comments that the simulation does not read. Commands that print them show placeholders, and checks on them may fail here.',
           )}
         </details>
       )}

@@ -28,7 +28,7 @@ export function HostCard({ hosts, onPick, onRow }: { hosts: readonly HostScene[]
     <li class={`host ${isPoweredOff ? 'dark' : ''} ${isFolded ? 'folded' : ''}`}>
       <div class="host-title">
         <h3 title={isFolded ? title : name}>{title}</h3>
-        {isPoweredOff && <em>{t('no power')}</em>}
+        {isPoweredOff && <em>{t('powered off')}</em>}
         {isFolded && (
           <select
             aria-label={t('Host')}
@@ -61,7 +61,7 @@ function Role({ host, scene, onClick }: { host: string; scene: RoleScene; onClic
   const { role, span, locks, isTransient } = scene;
   const state = span ? describeState(span) : t(isTransient ? 'running' : 'not running');
   const look = span ? (span.paused ? 'paused' : span.standing) : isTransient ? 'follows' : 'gone';
-  const held = locks.map(({ lock }) => t('has the lock {lock}', { lock }));
+  const held = locks.map(({ lock }) => t('holds the lock {lock}', { lock }));
   const label = [`${host} ${role}: ${state}`, ...held].join(', ');
   return (
     <button type="button" class={`role ${look}`} aria-label={label} title={label} onClick={onClick}>

@@ -38,8 +38,8 @@ export function playbackEvents(chart: RunChart): PlaybackEvent[] {
     }
   }
   for (const { host, role, lock, fromMs, toMs } of holds) {
-    add(fromMs, host, role, () => t('takes the lock {lock}', { lock: basename(lock) }));
-    add(toMs, host, role, () => t('no longer has the lock {lock}', { lock: basename(lock) }));
+    add(fromMs, host, role, () => t('acquires the lock {lock}', { lock: basename(lock) }));
+    add(toMs, host, role, () => t('no longer holds the lock {lock}', { lock: basename(lock) }));
   }
   for (const flight of flights) {
     const { from, to, fromMs, toMs } = flight;

@@ -40,7 +40,7 @@ export function RecentEvents(props: RecentEventsProps) {
     );
   return (
     <section>
-      <h2>{t('Just happened')}</h2>
+      <h2>{t('Recent events')}</h2>
       <ol class="causes">
         {last.map(({ timeMs, hosts, role, what }, at) => (
           <li key={end - at}>

@@ -50,7 +50,7 @@ export function Comparison({ failure }: { failure: Compared }) {
               from: formatTimestamp(looks.firstMs),
               to: formatTimestamp(looks.lastMs),
             })}
-            , {t(looks.same ? 'always the same' : 'not always the same')}
+            , {t(looks.same ? 'always with the same result' : 'with varying results')}
           </dd>
         </>
       )}

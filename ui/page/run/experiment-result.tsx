@@ -25,7 +25,7 @@ export function ExperimentResult({ failure }: { readonly failure: Failure }) {
       ))}
       {failure.whyCommand && (
         <details>
-          <summary>{t('Find the steps and keys that cause it')}</summary>
+          <summary>{t('Find the steps and properties that cause it')}</summary>
           <pre class="detail">{failure.whyCommand}</pre>
         </details>
       )}

@@ -24,9 +24,9 @@ export function ExtendedRunNote({ extended, deadlineMs, isShown, onShow }: Exten
   const times = { time: formatTimestamp(passedAtMs), late: humanDuration(passedAtMs - deadlineMs) };
   return (
     <p class="note">
-      {t('It would have held at {time} s, {late} after the deadline.', times)}{' '}
+      {t('It would have passed at {time} s, {late} after the deadline.', times)}{' '}
       <button type="button" class="link" onClick={() => onShow(!isShown)}>
-        {t(isShown ? 'Back to the run' : 'Why so late?')}
+        {t(isShown ? 'Back to the run' : 'Why did it take so long?')}
       </button>
     </p>
   );

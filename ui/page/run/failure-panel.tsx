@@ -69,7 +69,7 @@ export function FailurePanel({
       {source !== undefined && <Excerpt text={source} at={at} remark={remark} />}
       {failure.otherFailures?.map((other) => (
         <Fragment key={`${other.at.line}:${other.at.column}`}>
-          <h3>{t('Fails too: {check}', { check: translateField(other, 'title') })}</h3>
+          <h3>{t('Also fails: {check}', { check: translateField(other, 'title') })}</h3>
           <Comparison failure={{ ...other, comparable: false }} />
         </Fragment>
       ))}
@@ -89,22 +89,22 @@ export function FailurePanel({
       {events('Contributing events', evidence)}
       {events('Why operations failed', said)}
       {events(causes.at(-1)?.isCause ? 'Causes' : 'What led up to it', causes, age)}
-      {events('Last change of the znode', failure.lastChange ? [failure.lastChange] : [])}
+      {events('Last change to the znode', failure.lastChange ? [failure.lastChange] : [])}
       {events('Logged errors', failure.daemonErrors ?? [])}
       {events('Other faults', failure.faults ?? [])}
-      {events('Events of your roles', failure.ownEvents ?? [])}
+      {events('Events from your roles', failure.ownEvents ?? [])}
       {events('Recent edits', failure.suspects ?? [])}
       {events('Timeouts in a longer run', timeOuts)}
       {causes.length === 0 && events('Last events', failure.lastEvents.toReversed())}
       {log && (
         <>
-          <h3>{t('Last warnings of {who}', { who: `${names.of(log.host)} ${log.process}` })}</h3>
+          <h3>{t('Last warnings from {who}', { who: `${names.of(log.host)} ${log.process}` })}</h3>
           <pre class="detail">{log.lines.join('\n')}</pre>
         </>
       )}
       {state.length > 0 && (
         <details>
-          <summary>{t('State of the cluster')}</summary>
+          <summary>{t('Cluster state')}</summary>
           <ul class="plain">
             {translate(failure.messages?.state ?? state.join('\n'))
               .split('\n')

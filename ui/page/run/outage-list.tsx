@@ -14,7 +14,10 @@ export function OutageList({ outage }: { readonly outage: OutageResult }) {
     <>
       <h3>{t('Outage of {workload}', { workload })}</h3>
       <p>
-        {t(isOpen ? '{subject} waited {time}, and still waits' : '{subject} waited {time}', facts)}
+        {t(
+          isOpen ? '{subject} has waited {time} and is still waiting' : '{subject} waited {time}',
+          facts,
+        )}
       </p>
       <ul class="plain">
         {spent.map(({ ms, what, key, limitMs }) => (
@@ -25,7 +28,7 @@ export function OutageList({ outage }: { readonly outage: OutageResult }) {
         ))}
         {rest && (
           <li>
-            <b>{humanDuration(rest.ms)}</b> {t('pauses between retries, and the work itself')}
+            <b>{humanDuration(rest.ms)}</b> {t('retry delays and processing time')}
           </li>
         )}
       </ul>

@@ -253,7 +253,7 @@ function RunPanels({ workspace, run }: RunViewProps) {
 function flagsOf(deadlineMs: number, { passedAtMs }: ExtendedRun): TimeMarker[] {
   const deadline: TimeMarker = { timeMs: deadlineMs, label: t('deadline'), kind: 'bad' };
   if (passedAtMs === undefined) return [deadline];
-  const label = t('holds here, {late} too late', { late: humanDuration(passedAtMs - deadlineMs) });
+  const label = t('passes here, {late} too late', { late: humanDuration(passedAtMs - deadlineMs) });
   return [deadline, { timeMs: passedAtMs, label, kind: 'good' }];
 }
 

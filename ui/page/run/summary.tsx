@@ -26,7 +26,7 @@ export function Summary({ result }: { result: ScenarioResult }) {
       {skipped && <p>{skipped}</p>}
       {brokeAsTold && (
         <p>
-          {t('It failed as the scenario requires: {why}.', {
+          {t('It failed as expected: {why}.', {
             why: translateField(brokeAsTold, 'message'),
           })}
         </p>
@@ -103,7 +103,7 @@ function Caveats({ caveats }: { caveats: readonly CaveatResult[] }) {
   return (
     <details>
       <summary>
-        {t('{count} notes on where the real software may differ', { count: caveats.length })}
+        {t('{count} notes on how the real software may differ', { count: caveats.length })}
       </summary>
       {notes}
     </details>

@@ -30,7 +30,7 @@ export function Source({ files, step }: SourceProps) {
     const parts = text?.trimEnd().split(/\r?\n/);
     return parts?.map((part, at) => <HighlightedLine key={at} text={part} isScript={isScript} />);
   }, [text, chosen]);
-  if (!lines) return <p class="empty">{t('This page does not have the file.')}</p>;
+  if (!lines) return <p class="empty">{t('This page does not include the file.')}</p>;
   return (
     <div class="source">
       <select

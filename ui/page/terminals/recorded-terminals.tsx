@@ -61,7 +61,7 @@ function TerminalSnapshot({
             {showsSetup ? '▾' : '▸'} {t('commands that started the cluster')}
           </button>
         )}
-        {isTruncated && <i>{`${t('(earlier output is left out)')}\n`}</i>}
+        {isTruncated && <i>{`${t('(earlier output is omitted)')}\n`}</i>}
         {parts.map((part, at) => (
           <Part key={at} part={part} />
         ))}

@@ -11,7 +11,7 @@ export function describeHostState(
 ): string {
   const host = hosts.find((chart) => chart.name === name);
   if (!host) return '';
-  if (periodAt(host.dark, timeMs, endMs)) return t('no power');
+  if (periodAt(host.dark, timeMs, endMs)) return t('powered off');
   const spans = host.bands.map(({ spans }) => periodAt(spans, timeMs, endMs));
   const states = spans.flatMap((span) =>
     span?.standing === 'leads' ? translateTerm(span.state) : [],

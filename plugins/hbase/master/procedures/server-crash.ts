@@ -155,7 +155,7 @@ async function renameFolder(master: MasterContext, folder: string): Promise<bool
 function pauseAfterFailure(sys: System): Promise<unknown> {
   sys.caveat({
     notModelled: msg`[split-retry] the immediate retry of a failed log split`,
-    what: msg`[split-retry-pauses] the master pauses for 1 s. A real one tries far more often, which fills the logs`,
+    what: msg`[split-retry-pauses] the master pauses for 1 s. A real master retries far more often, which fills the logs`,
   });
   return sys.sleep(RETRY_MS);
 }

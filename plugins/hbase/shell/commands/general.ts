@@ -38,7 +38,7 @@ export const general: CommandGroup = {
       if (wanted === 'simple') shell.console.line(simpleText(status));
       else if (wanted === 'replication') {
         if (side === 'source' || side === 'sink') {
-          const what = msg`[output-without] the output is as without it`;
+          const what = msg`[output-without] it is ignored, so the output is unchanged`;
           shell.sys.caveat({ notModelled: `status 'replication', '${side}'`, what });
         }
         shell.console.line(replicationText(status, shell.sys.clock.wall()));

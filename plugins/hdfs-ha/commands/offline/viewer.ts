@@ -64,7 +64,7 @@ export function viewerCommand(viewer: Viewer): CommandDefinition {
       if (about !== 'without effect' || !given.has(name)) continue;
       sys.caveat({
         notModelled: `${usage.split(' ', 2).join(' ')} -${name}`,
-        what: msg`[output-without] the output is as without it`,
+        what: msg`[output-without] it is ignored, so the output is unchanged`,
       });
     }
     const processor = given.get('p') ?? viewer.usualProcessor;

@@ -97,7 +97,7 @@ export class BlockReports {
       this.blocks.host.sys.caveat({
         bug: 'HDFS-16987',
         release: releaseName(this.blocks.host.sys),
-        what: msg`[new-active-namenode] the new active NameNode believes an outdated report, and takes a good replica for corrupt`,
+        what: msg`[new-active-namenode] the new active NameNode trusts an outdated report, and marks a good replica as corrupt`,
       });
     }
     this.queued.outdated.clear();

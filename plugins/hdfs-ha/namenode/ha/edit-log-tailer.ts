@@ -122,7 +122,7 @@ export class EditLogTailer {
     sys.caveat({
       bug: 'HDFS-16689',
       release: releaseName(sys),
-      what: msg`[namenode-takes-last] the NameNode takes the last edits from a JournalNode that lags, misses some, and exits instead of becoming active`,
+      what: msg`[namenode-takes-last] the NameNode reads the last edits from a lagging JournalNode, misses some, and exits instead of becoming active`,
       isPossible: true,
     });
   }

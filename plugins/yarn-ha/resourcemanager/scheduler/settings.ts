@@ -26,7 +26,7 @@ const UNENFORCED: readonly Unenforced[] = [
   [
     /\.(maximum-applications|max-parallel-apps)$/,
     (value) => Number(value) >= 0 && Number(value) < 100,
-    msg`[queue-takes-any] a queue takes any number of jobs`,
+    msg`[queue-takes-any] a queue accepts any number of jobs`,
   ],
   [
     /-application-lifetime$/,
@@ -41,7 +41,7 @@ const UNENFORCED: readonly Unenforced[] = [
   [
     /\.acl_submit_applications$/,
     (value, conf) => value !== '*' && conf.get('yarn.acl.enable')?.trim() === 'true',
-    msg`[everybody-may-submit] everybody may submit jobs`,
+    msg`[everybody-may-submit] any user may submit jobs`,
   ],
 ];
 

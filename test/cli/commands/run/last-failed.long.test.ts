@@ -72,10 +72,10 @@ test('prints which scenarios it runs, and why', async () => {
   expectHost('tagged/slow.yaml', 'm2');
   const repeat = () => quorate(['run', 'tagged', '--last-failed'], {}, folder);
   expect((await repeat()).stdout).toContain(
-    ' note  none of these scenarios failed last time, so all of them run\n',
+    ' note  none of these scenarios failed last time, so running all of them\n',
   );
   expect((await repeat()).stdout).toContain(
-    ' note  1 of 3 scenarios failed last time; only those run\n',
+    ' note  1 of 3 scenarios failed last time; running only those\n',
   );
 });
 

@@ -31,11 +31,11 @@ test('each failure is printed once and before its second run has ended, also wit
     {},
     folder,
   );
-  expect(stdout.match(/\d\.yaml:4:\d+|marked \w+|held after \d/g)).toEqual(
+  expect(stdout.match(/\d\.yaml:4:\d+|marked \w+|passed after \d/g)).toEqual(
     [5, 7].flatMap((seconds) => [
       `${seconds}.yaml:4:15`,
       'marked undefined',
-      `held after ${seconds}`,
+      `passed after ${seconds}`,
     ]),
   );
 });
@@ -48,6 +48,8 @@ test('the second run of a busy host stops at its budget, and says how far it got
   );
   write('busy.yaml', waitsAfter('spin').replace('hosts:', 'plugins: [./busy.ts], hosts:'));
   const { stdout, code } = await quorate(['run', 'busy.yaml'], {}, folder);
-  expect(stdout).toMatch(/it had not held after 5\d\.\d s, when the second run was stopped/);
+  expect(stdout).toMatch(
+    /it still had not passed after 5\d\.\d s, when the second run was stopped/,
+  );
   expect(code).toBe(1);
 });

@@ -46,7 +46,7 @@ test('a truncated UTF-16 file is rejected instead of being read as empty', async
   const folder = folderWith({ 'c.yaml': 'plugins: [zookeeper]\nhosts: [m1]\nconf: .\n' });
   writeFileSync(join(folder, 'java.env'), Buffer.from('\uFEFFA=1', 'utf16le').subarray(0, -1));
   const { code, stdout, stderr } = await quorate(['validate', 'c.yaml'], {}, folder);
-  expect(stdout + stderr).toContain('damaged or cut off');
+  expect(stdout + stderr).toContain('damaged or truncated');
   expect(code).toBe(2);
 });
 

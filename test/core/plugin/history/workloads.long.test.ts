@@ -125,7 +125,7 @@ describe('Node program workloads', () => {
   test.each([
     [{ model: 'keyvalue', operations: { get } }, 'did you mean `key-value`?'],
     [{ model: './none.js', operations: { get } }, 'there is no script `./none.js`'],
-    [{ operations: { put } }, 'without an operation that reads'],
+    [{ operations: { put } }, 'without a read operation'],
     [{ operations: { get, pot: put } }, 'did you mean `put`?'],
     [{ operations: { get, put: { http: `PUT /${KEY}` } } }, `does not send \`${VALUE}\``],
     [{ operations: { get: { http: `GET /${field('kye')}` } } }, 'did you mean `key`?'],

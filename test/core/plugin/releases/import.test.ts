@@ -21,7 +21,7 @@ const inFolder = (texts: Texts) => ({ 'core-site.xml': CORE, workers: 'w1\n', ..
 test.each<[Texts, string, string]>([
   [compose('apache/hadoop:3.4.1', 'apache/hadoop:3.4.1'), '3.4.1', 'image `hadoop:3.4.1`'],
   [compose('lab:5000/hadoop-nn:2.0.0-hadoop3.1.3-java8', 'dn'), '3.1.3', 'the image'],
-  [compose('apache/hadoop:3.4.1', 'apache/hadoop:3.3.6'), '3.3.6', 'there is also 3.4.1'],
+  [compose('apache/hadoop:3.4.1', 'apache/hadoop:3.3.6'), '3.3.6', 'the others are 3.4.1'],
   [inFolder({ Dockerfile: 'FROM apache/hadoop:3.5.0\n' }), '3.5.0', 'the image'],
   [inFolder({ Dockerfile: 'ENV HADOOP_VERSION 2.10.1\n' }), '2.10.1', '`HADOOP_VERSION` in'],
   [inFolder({ Dockerfile: 'COPY hadoop-2.9.2.tar.gz /tmp\n' }), '2.9.2', '`hadoop-2.9.2` in'],

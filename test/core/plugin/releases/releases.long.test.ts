@@ -85,7 +85,7 @@ describe('releases outside the table', () => {
     const here = project({ 'cluster.yaml': hdfs(`software: { hadoop: 2.6.5 }\n${conf}`) });
     const { code, stdout, stderr } = await here.run('validate', 'cluster.yaml');
     expect(stdout + stderr).toMatch(
-      /cluster\.yaml:3:21.*Hadoop 2\.6\.5 is not covered, so 2\.7\.7/,
+      /cluster\.yaml:3:21.*Hadoop 2\.6\.5 is not modelled, so 2\.7\.7/,
     );
     expect(stdout + stderr).toContain(
       '`dfs.journalnode.enable.sync` does not exist in this release',
@@ -97,7 +97,7 @@ describe('releases outside the table', () => {
 test('unknown products and versions are rejected together', async () => {
   const here = project({ 'cluster.yaml': hdfs('software: { hadop: 3.4.2, zookeeper: latest }') });
   const { code, stdout, stderr } = await here.run('validate', 'cluster.yaml');
-  expect(stdout + stderr).toMatch(/id you mean `hadoop`[\s\S]*not a version of `zookeeper`/);
+  expect(stdout + stderr).toMatch(/id you mean `hadoop`[\s\S]*not a valid version of `zookeeper`/);
   expect(code).toBe(2);
 });
 

@@ -100,5 +100,5 @@ conf:
   expect(code, said).toBe(2);
   expect(said).toMatch(/`NameNode` runs on m1, but .*\n[\s\S]*it runs where `fs\.defaultFS/);
   expect(said).not.toContain('`HRegionServer` runs on');
-  expect(said).toContain('nobody is at `m2`: m2 runs no ZooKeeper server');
+  expect(said).toContain('nothing listens at `m2`: m2 does not run a ZooKeeper server');
 });

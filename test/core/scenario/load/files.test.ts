@@ -78,7 +78,7 @@ describe('real-world configuration files', () => {
       'blanks.cfg': ZOO_CFG.replaceAll('\n', '  \n'),
       'windows.cfg': ZOO_CFG.replaceAll('\n', '\r\n'),
       'blanks.yaml': status('blanks behind the values', 'blanks', 'Mode: standalone', 0),
-      'windows.yaml': status('line ends of Windows', 'windows', 'Error contacting service', 1),
+      'windows.yaml': status('line endings', 'windows', 'Error contacting service', 1),
     });
     expect(code, stdout).toBe(0);
   });
@@ -104,7 +104,7 @@ describe('real-world configuration files', () => {
         '<configuration xmlns:xi="http://www.w3.org/2001/XInclude">\n<xi:include href="gone.xml"/></configuration>',
     });
     expect(code).toBe(2);
-    expect(stdout + stderr).toContain('it is not UTF-8, as its first line says');
+    expect(stdout + stderr).toContain('it is not UTF-8, although its first line says so');
     expect(stdout + stderr).toContain('core-site.xml:2:1  `core-site.xml` includes `gone.xml`');
   });
 });

@@ -77,7 +77,9 @@ describe('logs and reports', () => {
     const leader = '  - { expect: { count: leader QuorumPeerMain, is: 1 }, within: 5s }\n';
     const { code, stdout } = await run({ 'stuck.yaml': ALONE + leader }, '-v');
     expect(code).toBe(1);
-    expect(stdout).toMatch(/log +b QuorumPeerMain warned last:[\s\S]*Cannot open channel to/);
+    expect(stdout).toMatch(
+      /log +last warnings from QuorumPeerMain on b:[\s\S]*Cannot open channel to/,
+    );
   });
 
   it('a report suggests the intended command', async () => {

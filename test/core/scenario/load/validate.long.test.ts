@@ -61,9 +61,9 @@ const MISTAKES: readonly (readonly [string, Files, string, string])[] = [
     'an unknown host',
     zookeeper(`${START}${SERVERS}server.3=m9:2888:3888\n`),
     'zoo.cfg:8:1',
-    'is on `m9`, and the cluster has no such host',
+    'points to `m9`, but the cluster has no such host',
   ],
-  ['no server lines', zookeeper(START), 'zoo.cfg:', '3 servers run, each alone'],
+  ['no server lines', zookeeper(START), 'zoo.cfg:', '3 servers each run standalone'],
   ['no proxy provider', hdfs(''), 'cluster.yaml:7:5', `${PROXY}.ns\` is not set`],
   [
     'a nameservice spelt in two ways',
@@ -100,7 +100,7 @@ describe('validate', () => {
         'plugins: [zookeeper, hdfs-ha]\nhosts: [m1]\nconf: { hadoop-env.sh: ./hadoop-env.sh }\n',
       'hadoop-env.sh': 'export A=1\nif true; then\n  coproc cat\nfi\n',
     });
-    expect(stdout).toMatch(/hadoop-env\.sh:3:\d+ .*does not have this: coproc/);
+    expect(stdout).toMatch(/hadoop-env\.sh:3:\d+ .*does not support this: coproc/);
   });
 
   it('`validate` suggests the option that accepts the value, and an existing command', async () => {

@@ -142,7 +142,7 @@ describe('with extends', () => {
   test('`roles` replaces inherited roles, and reports the daemons that it drops', async () => {
     const { found } = await load(extended('m3: { roles: [QuorumPeerMain, JournalNode] }'));
     expect(found).toMatchObject([{ code: 'cluster/roles-replaced', at: { file: 'c.yaml' } }]);
-    expect(found[0]!.message).toContain('takes `DataNode` away from `m3`');
+    expect(found[0]!.message).toContain('removes `DataNode` from `m3`');
   });
 
   test("assigning a cluster's first role reports the default daemons that it disables", async () => {

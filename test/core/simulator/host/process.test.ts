@@ -128,7 +128,7 @@ for (const [what, main] of Object.entries(wrong)) {
       },
     });
     expect(run.failure?.message).toMatch(
-      /wrong \(pid 1000\) on m1 waited for something other than a call of `sys`/,
+      /wrong \(pid 1000\) on m1 waited for something other than a `sys`/,
     );
   });
 }
@@ -164,7 +164,7 @@ test('a program that never lets the clock advance is stopped and named', async (
       await at.sleep(1_000);
     },
   });
-  expect(run.failure?.message).toMatch(/spinner \(pid 1000\) on m1 stops virtual time/);
+  expect(run.failure?.message).toMatch(/spinner \(pid 1000\) on m1 prevents virtual time/);
 });
 
 test('a sleep shorter than the clock resolution still advances time', async () => {

@@ -52,14 +52,14 @@ describe('programs waiting for input', () => {
     expect(result.failure).toMatchObject({
       kind: 'terminal',
       step: '2',
-      message: expect.stringContaining('waits for the keyboard in the terminal `alice`'),
+      message: expect.stringContaining('is waiting for input in the terminal `alice`'),
       cure: expect.stringContaining('`type:`'),
     });
   });
 
   test('a program that waits for input has no exit code yet', async () => {
     const result = await run(`- { terminal: alice, host: m1, run: '${ASKS}', exit: 0 }`);
-    expect(result.failure?.message).toContain('has not ended');
+    expect(result.failure?.message).toContain('has not finished');
   });
 
   test('a program that waits for input is interrupted by Ctrl-C, and gets end of input from Ctrl-D', async () => {
@@ -87,7 +87,7 @@ describe('programs waiting for input', () => {
     const result = await run('- { host: m1, run: cat, within: 1h }');
     expect(result.failure).toMatchObject({
       kind: 'terminal',
-      message: '`cat` waits for the keyboard, and nobody types',
+      message: '`cat` is waiting for input, but the step provides none',
     });
     expect(result.virtualTimeMs).toBeLessThan(1_000);
   });

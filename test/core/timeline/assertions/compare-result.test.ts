@@ -74,12 +74,12 @@ test.each<[Partial<ExpectedResult>, Partial<TypedCommand>, string[]]>([
   [
     { exit: [0] },
     { exit: undefined, output: [] },
-    ['ls has not ended', 'exit 0', 'it waits for the keyboard'],
+    ['ls has not finished', 'exit 0', 'it is waiting for input'],
   ],
   [
     { exit: [0] },
     { exit: undefined, waits: { program: 'cat', prompt: '' } },
-    ['ls has not ended', 'exit 0', 'cat waits for the keyboard\nout 1\nerr 2'],
+    ['ls has not finished', 'exit 0', 'cat is waiting for input\nout 1\nerr 2'],
   ],
   [{ stdout: text('err 2') }, {}, ['stdout does not match', 'err 2', 'out 1']],
   [{ stderr: text('out 1') }, {}, ['stderr does not match', 'out 1', 'err 2']],
@@ -119,8 +119,8 @@ describe('powered-off hosts', () => {
     { exit: 'any', output: text('') },
   ])('a powered-off host does not satisfy %j', (result) => {
     expect(compare(result, cut)).toEqual([
-      'm1 has no power, so nobody can tell what the command would do',
-      'an answer of m1',
+      "m1 is powered off, so the command's result is unknown",
+      'a response from m1',
       'no answer',
     ]);
   });
@@ -160,7 +160,7 @@ describe('unmodelled commands', () => {
     (stdout) => {
       expect(compare({ exit: 'nonzero', stdout }, refused(1))).toEqual([
         'a, b is not modelled, so the exit code proves nothing',
-        'a failure that the real software has too',
+        'a failure that the real software would also produce',
         `exit 1\n${WORDS}`,
       ]);
     },
@@ -197,8 +197,8 @@ describe('unmodelled commands', () => {
 
 test.each<[Miss, number, string]>([
   [{ kind: 'early', at: 2e6 }, 2e6, 'it matched after 1.000 s, sooner than 2.000 s'],
-  [{ kind: 'unobserved', before: 6e6 }, 2e6, 'it was not observed in the first 5.000 s'],
-  [{ kind: 'unobserved', before: 8e6 }, 7e6, 'it was not observed in the first 7.000 s'],
+  [{ kind: 'unobserved', before: 6e6 }, 2e6, 'the check was not observed for the first 5.000 s'],
+  [{ kind: 'unobserved', before: 8e6 }, 7e6, 'the check was not observed for the first 7.000 s'],
   [{ kind: 'unobserved', before: 8e6 }, 6e6, 'it came too late'],
   [{ kind: 'late', at: 8e6 }, 7e6, 'it came too late'],
 ])('the missed window %j is described for a command typed at %i', (miss, startedAt, message) => {
@@ -209,13 +209,21 @@ test.each<[Miss, number, string]>([
   expect([english(expected), english(actual!), about]).toEqual(
     isLate ? ['within 5.000 s', 'later', ENDED] : ['', 'out 1\nerr 2\n', ENDED],
   );
-  expect(english(hint).includes('Move the step up')).toBe(message.includes('not observed'));
+  expect(english(hint).includes('Move the step earlier')).toBe(message.includes('not observed'));
 });
 
 test.each<[Miss, number, string]>([
-  [{ kind: 'early', at: 2e6 }, 6e6, 'it held after 1.000 s, sooner than 2.000 s'],
+  [
+    { kind: 'early', at: 2e6 },
+    6e6,
+    'the check passed too early: after 1.000 s, but the minimum is 2.000 s',
+  ],
   [{ kind: 'broken', heldUs: 4e6 } as Miss, 6e6, 'the check failed after holding for only 4 s'],
-  [{ kind: 'late', at: 8e6 }, 6e6, 'it held only after 7.000 s, later than 5.000 s'],
+  [
+    { kind: 'late', at: 8e6 },
+    6e6,
+    'the check passed too late: after 7.000 s, but the limit is 5.000 s',
+  ],
   [{ kind: 'late', at: undefined }, 6e6, 'the check failed to hold within 5 s'],
   [{ kind: 'late', at: undefined }, 1e6, 'the check failed'],
 ])(

@@ -39,7 +39,7 @@ fails: { by: never, at: a while }
     expect(result).toMatchObject({ passed: false, expectedFailure: undefined });
     expect(result.failure).toMatchObject({
       kind: 'fails',
-      message: 'it was expected to fail by expectation, but nothing failed',
+      message: 'the scenario was expected to fail with expectation, but nothing failed',
       at: { line: 6, column: 14 },
       exit: 1,
     });
@@ -49,10 +49,12 @@ fails: { by: never, at: a while }
     const lines = `${WRONG}  - { wait: 1s, as: later }\nfails: { by: fault, at: later }\n`;
     const { failure } = await resultOf(lines);
     expect(failure?.message).toBe(
-      'it was expected to fail by fault, at `later`, but: stdout does not match',
+      'the scenario was expected to fail with fault, at `later`, but instead: stdout does not match',
     );
-    expect(failure?.expected).toBe('fails by fault, at `later`');
-    expect(failure?.actual).toBe('failed by expectation, at `look`, `the look`\nexpected b\nsaw a');
+    expect(failure?.expected).toBe('fails with fault, at `later`');
+    expect(failure?.actual).toBe(
+      'failed with expectation, at `look`, `the look`\nexpected b\nsaw a',
+    );
   });
 
   test('`fails` fails the scenario if the expected failure occurs at the wrong step', async () => {
@@ -81,7 +83,7 @@ ${SEEN}`);
     const { failure } = (await play(scenario, 1)).result;
     expect(failure).toMatchObject({
       kind: 'sometimes',
-      message: 'it never held: count: leader Server, is: 1',
+      message: 'the check never passed: count: leader Server, is: 1',
       at: { line: 7 },
     });
     const sweep = await play(scenario, 1, { ...INLINE, ofSweep: true });
@@ -122,7 +124,7 @@ always: { not: { event: process/exited, host: m1 } }
       {
         check: 'never: count: leader Server, is: 2',
         at: { line: 6 },
-        why: 'it had nothing to check: no Server ran',
+        why: 'it had nothing to check: no Server was running',
       },
     ]);
   });

@@ -42,16 +42,16 @@ test('a run that does not fail reports which expected failure is missing', () =>
     kind: 'fails',
     by: 'fails',
     at: AT,
-    message: 'it was expected to fail by fault, at `cut`, but nothing failed',
-    expected: 'fails by fault, at `cut`',
-    actual: 'all checks held until the end',
+    message: 'the scenario was expected to fail with fault, at `cut`, but nothing failed',
+    expected: 'fails with fault, at `cut`',
+    actual: 'all checks passed',
   });
 });
 
 test('an unexpected failure is shown alongside the expected one, and an internal error keeps its kind', () => {
   expect(judge('fault', undefined, failure({ comparable: true }), []).failure).toMatchObject({
     kind: 'fails',
-    actual: 'failed by expectation',
+    actual: 'failed with expectation',
     comparable: false,
   });
   const crash = failure({ kind: 'machine/program-threw', exit: 3 });

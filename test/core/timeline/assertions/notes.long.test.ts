@@ -172,7 +172,7 @@ describe('the command line', () => {
     async (reporter) => {
       const { code, stdout } = await quorate(['run', file, '--reporter', ...reporter.split(' ')]);
       expect(code).toBe(0);
-      expect(stdout).toContain('it already held before the fault');
+      expect(stdout).toContain('the check was already true before the fault');
       expect(stdout).toContain('except: old');
       expect(stdout).toMatch(/s\.yaml:4|line=4|"line": ?4/);
     },

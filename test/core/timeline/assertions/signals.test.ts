@@ -27,7 +27,7 @@ describe('`expect`', () => {
 
   test.each([
     ['off off on', 'within: 1s', 'the check failed to hold within 1 s'],
-    ['off on', 'within: 2s..3s', 'it held after 1 s, sooner than 2 s'],
+    ['off on', 'within: 2s..3s', 'the check passed too early: after 1 s, but the minimum is 2 s'],
     ['on on off', 'for: 3s', 'the check failed after holding for only 2 s'],
     ['off on off on', 'within: 4s, for: 2s', 'passed'],
     ['hidden hidden on', 'within: 1s..3s', 'passed check/unknown'],
@@ -39,7 +39,7 @@ describe('`expect`', () => {
   });
 
   test.each([
-    ['off off on', '1s', 'it held only after 2 s, later than 1 s'],
+    ['off off on', '1s', 'the check passed too late: after 2 s, but the limit is 1 s'],
     ['off on off', '2s', 'passed'],
     ['off on dim', '2s', 'passed'],
     ['off dim on', '2s', NOTED],
@@ -53,9 +53,9 @@ describe('`expect`', () => {
 
   test.each([
     ['on off off on', 'passed'],
-    ['on off on', 'it held after 2 s'],
-    ['on on on off on', 'it held after 0 s'],
-    ['on hidden hidden on', 'it held after 0 s'],
+    ['on off on', 'the check passed too early: after 2 s'],
+    ['on on on off on', 'the check passed too early: after 0 s'],
+    ['on hidden hidden on', 'the check passed too early: after 0 s'],
     ['on off', 'the check failed to hold within 5 s'],
   ])('`expect` with a range evaluates a lamp that was already on: %s', async (states, verdict) => {
     const late = `{ expect: ${LIT}, within: 2500ms..5s, since: start }`;
@@ -137,7 +137,7 @@ describe('checks with `since`', () => {
     'a check with `since` is not observed before the name in %s is bound',
     async (check) => {
       const failure = await failureOf([turning('on'), WAIT, '{ let: { a: m1 } }', late(check)]);
-      expect(failure?.message).toMatch(/^it was not observed in the first 2\.5/);
+      expect(failure?.message).toMatch(/^the check was not observed for the first 2\.5/);
       expect(failure?.cure).toContain('Bind them earlier');
     },
   );
@@ -232,9 +232,13 @@ describe('`always`, `never` and `sometimes`', () => {
   test.each([
     ['always', 'on hidden on', 'passed check/unknown'],
     ['always', 'on dim on', NOTED],
-    ['always', 'on hidden', 'from 1 s until the end, nobody could tell whether lamp/lit: m1'],
+    [
+      'always',
+      'on hidden',
+      'from 1 s until the end, this check could not be evaluated: lamp/lit: m1',
+    ],
     ['never', 'off dark', NOTED],
-    ['never', 'hidden', 'from 0 s until the end, nobody could tell whether lamp/lit: m1'],
+    ['never', 'hidden', 'from 0 s until the end, this check could not be evaluated: lamp/lit: m1'],
   ])('`%s` evaluates a lamp that is %s', async (rule, states, verdict) => {
     expect(await verdictOf(during(states, rule))).toBe(verdict);
   });
@@ -257,7 +261,7 @@ describe('`always`, `never` and `sometimes`', () => {
 
   test('a note reports which check was unknown, and for how long', async () => {
     const { vacuous } = await resultOf(during('off hidden off', 'never'));
-    const why = 'for 1.000 s, nobody could tell whether it held';
+    const why = 'the check could not be evaluated for 1.000 s';
     expect(vacuous).toMatchObject([{ check: 'never: lamp/lit: m1', at: { line: 4 }, why }]);
   });
 

@@ -42,18 +42,18 @@ describe('powered-off hosts', () => {
   test.each(['exit: nonzero', 'exit: any, expect: { not: { contains: f } }'])(
     'a powered-off host gives no result that satisfies `%s`',
     async (result) =>
-      expect(await withoutPower(`host: m1, run: ls /f, ${result}`)).toMatch(/^m1 has no power/),
+      expect(await withoutPower(`host: m1, run: ls /f, ${result}`)).toMatch(/^m1 is powered off/),
   );
 
   test('a powered-off host does not match an empty screen in a transcript', async () => {
-    expect(await withoutPower('transcript: "root@m1:~# rm /f\\n"')).toMatch(/^m1 has no power/);
+    expect(await withoutPower('transcript: "root@m1:~# rm /f\\n"')).toMatch(/^m1 is powered off/);
     expect(await withoutPower('transcript: "root@m2:~# rm -f /f\\n"')).toBe('passed');
   });
 
   test('a command interrupted by a power loss has no exit code', async () => {
     const text = (cut: string) => `timeline:
   - parallel: [{ host: m1, run: "sleep 2; false", exit: nonzero }, { at: ${cut}, fault: power-off, host: m1 }]`;
-    expect(await verdictOf(text('1s'))).toMatch(/^m1 has no power/);
+    expect(await verdictOf(text('1s'))).toMatch(/^m1 is powered off/);
     expect(await verdictOf(text('3s'))).toBe('passed');
   });
 });
@@ -66,7 +66,7 @@ test('a znode does not count as absent while no server is serving', async () => 
   const lock = '{ znode: /lock, exists: true }';
   expect(await verdictOf(text(`expect: { not: ${lock} }, within: 5s`), ENSEMBLE)).toMatch(FAILS);
   const { vacuous } = await resultOf(text('wait: 5s', `always: ${lock}`), ENSEMBLE);
-  expect(vacuous[0]?.why).toMatch(/^for 0\.\d+ s, nobody could tell whether it held$/);
+  expect(vacuous[0]?.why).toMatch(/^the check could not be evaluated for 0\.\d+ s$/);
   const allowed = `always: { any: [${lock}, { not: { cluster: led } }] }`;
   expect(await verdictOf(text('wait: 5s', allowed), ENSEMBLE)).toBe('passed');
 });
@@ -213,15 +213,15 @@ timeline:
     ['{ file: /f, any-host: [m2, m3] }', '{ file: /f, any-host: all }'],
     ['{ znode: /a, is: v, seen-from: [old, other] }', '{ znode: /a, is: v, seen-from: old }'],
   ])('every key in a check affects the result: %s', async (wrong, right) => {
-    expect(await verdictOf(text(wrong), ENSEMBLE)).toMatch(/^the check failed|finds nothing/);
+    expect(await verdictOf(text(wrong), ENSEMBLE)).toMatch(/^the check failed|matches nothing/);
     expect(await verdictOf(text(right), ENSEMBLE)).toBe('passed');
   });
 
   test.each([
-    ['{ file: /f, host: m1, exists: false, contains: b }', '`contains` could describe'],
-    ['{ znode: /a, exists: false, is: v }', '`is` could describe'],
-    ['{ process: old, is: gone }', '`old` names no role'],
-    ['{ count: majority of QuorumPeerMain, is: 3 }', 'it counts all that match'],
+    ['{ file: /f, host: m1, exists: false, contains: b }', '`contains` cannot be used with'],
+    ['{ znode: /a, exists: false, is: v }', '`is` cannot be used with'],
+    ['{ process: old, is: gone }', '`old` is not a role'],
+    ['{ count: majority of QuorumPeerMain, is: 3 }', 'it counts all matches'],
     ['{ file: /f, host: m1, any-host: m2 }', 'either `host` or `any-host`'],
     ['{ file: /f }', 'add `host` or `any-host`'],
   ])('a check key that cannot affect the result is rejected: %s', async (check, message) => {

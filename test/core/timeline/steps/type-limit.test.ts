@@ -27,8 +27,8 @@ test.each([
   async (step) => {
     expect(await failureOf({ hosts: ['m1'] }, step)).toMatchObject({
       exit: 1,
-      message: 'sleep 7200 has not ended within 3600.000 s',
-      actual: 'it waits for `sleep 7200`',
+      message: 'sleep 7200 has not finished within 3600.000 s',
+      actual: 'it is waiting for `sleep 7200`',
       cure: expect.stringContaining('`within`'),
     });
   },

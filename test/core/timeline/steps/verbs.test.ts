@@ -171,8 +171,8 @@ describe('`run`', () => {
       '{ host: m1, run: "echo \' a\'; sleep 700\\nls", within: 2s }',
     ]);
     expect(failure).toMatchObject({
-      message: "echo ' a'; sleep 700 has not ended within 2.000 s",
-      actual: 'it waits for `sleep 700`\n a',
+      message: "echo ' a'; sleep 700 has not finished within 2.000 s",
+      actual: 'it is waiting for `sleep 700`\n a',
     });
     expect(failure!.atMs).toBeCloseTo(607_000, -3);
   });
@@ -180,9 +180,9 @@ describe('`run`', () => {
   test('`run` cannot wait for keyboard input', async () => {
     expect(await failureOf(['{ host: m1, run: "echo \' a\'; cat" }'])).toMatchObject({
       kind: 'terminal',
-      message: '`cat` waits for the keyboard, and nobody types',
+      message: '`cat` is waiting for input, but the step provides none',
       actual: ' a',
-      cure: expect.stringContaining('Give it `stdin:`'),
+      cure: expect.stringContaining('Provide `stdin:`'),
     });
   });
 
@@ -260,8 +260,8 @@ describe('named terminals', () => {
   test('a named terminal rejects a command while a program is waiting, and says what to do', async () => {
     expect(await failureOf([run('cat'), run('ls')])).toMatchObject({
       kind: 'terminal',
-      message: '`cat` waits for the keyboard in the terminal `t`, so the command would go to it',
-      cure: 'Write `type:` to type a line to `cat`, or end it first.',
+      message: '`cat` is waiting for input in the terminal `t`, so the command would go to it',
+      cure: 'Use `type:` to send a line to `cat`, or end it first.',
     });
   });
 
@@ -306,7 +306,7 @@ describe('`transcript`', () => {
       const wrong = {
         expected: prompt,
         actual: '~/a',
-        cure: `Go there first, with \`cd ${prompt}\`.`,
+        cure: `Change to that directory first, with \`cd ${prompt}\`.`,
       };
       expect(
         failure && { expected: failure.expected, actual: failure.actual, cure: failure.cure },
@@ -333,25 +333,25 @@ describe('`transcript`', () => {
       pasted('root@m1:~# true', "root@m1:~# echo ' a' \\", '> b', ' c', 'd', '', 'root@m1:~#'),
     ]);
     expect(failure).toMatchObject({
-      message: "the screen of `echo ' a' \\` on m1 is not as pasted",
+      message: "the output of `echo ' a' \\` on m1 does not match the transcript",
       expected: ' c\nd',
       actual: ' a b',
-      cure: 'Change the block; `quorate run -u` writes what the screen shows.',
+      cure: 'Update the block, or run `quorate run -u` to replace it with the actual output.',
     });
     expect(steps[0]!.commands).toHaveLength(2);
   });
 
   test('a quoted `transcript` cannot be updated', async () => {
     const failure = await failureOf(['{ transcript: "root@m1:~# echo a\\nb" }']);
-    expect(failure?.cure).toMatch(/^Change the text; below `\|`/);
+    expect(failure?.cure).toMatch(/^Update the text\. In a `\|`/);
   });
 
   test('`transcript` cannot type to a program without a prompt', async () => {
     expect(await failureOf([pasted("root@m1:~# echo ' a'; cat", ' a', 'b')])).toMatchObject({
       kind: 'terminal',
-      message: '`cat` waits for the keyboard, and nothing is typed',
+      message: '`cat` is waiting for input, but the transcript provides none',
       actual: ' a',
-      cure: 'Paste what was typed to it as well, up to its end.',
+      cure: 'Include its input in the transcript, up to the point where it exits.',
     });
   });
 });
@@ -388,7 +388,7 @@ describe('`fault` and `heal`', () => {
   const NO_EFFECT =
     'the fault `lamp/draught` had no effect: nothing that it is to change happened before it ended';
   const NEVER = (what: string) =>
-    `the fault \`power-off\` had no effect: what it waited for (${what}) never came`;
+    `the fault \`power-off\` had no effect: its trigger (${what}) never occurred`;
   const TRY = '{ host: m1, run: turn on, exit: any }';
 
   test.each([

@@ -112,11 +112,11 @@ describe('the terminal', () => {
 
   test.each([60, 80, 110])('ends with a summary of 45 lines at %i columns', async (columns) => {
     const lines = (await render('pretty', large, { columns })).trimEnd().split('\n');
-    const summary = lines.slice(lines.indexOf(' The worst for each service'));
+    const summary = lines.slice(lines.indexOf(' Worst outage per service'));
     expect(summary.length).toBeLessThanOrEqual(45);
     expect(summary.join('\n')).toMatch(/HDFS.*200 s → ✓\s+50 s.*host0.*number-0\.ms.* FAIL /s);
     const [account, table] = lines.join('\n').split('\n\n');
-    expect(account).toContain('What is assessed');
+    expect(account).toContain('What was assessed');
     expect(table!.split('\n').slice(0, 3).join('\n')).toMatch(
       /Single failures.*host0 fails.*200 s → ✓ 50 s/s,
     );
@@ -139,22 +139,22 @@ describe('the verdict', () => {
   const broken = [{ service: 'YARN', why: 'it hangs', log: [], keys: [], scenario: '' }];
 
   test.each<[string, Partial<Assessment>]>([
-    ['PASS  Cluster prod: both single failures are survived', { rows: [fine, fine] }],
+    ['PASS  Cluster prod: survived both single failures', { rows: [fine, fine] }],
     [
-      'PASS  Cluster prod: the one selected failure is survived; `--only cut` left out 16 failures',
+      'PASS  Cluster prod: survived the selected failure; `--only cut` skipped 16 failures',
       { rows: [fine], only: { text: 'cut', skipped: 16 } },
     ],
     [
-      'UNKNOWN  Cluster prod: 1 of 2 single failures is not decided by the files',
+      'UNKNOWN  Cluster prod: the files leave the result unknown for 1 of 2 single failures',
       { rows: [row('elm is cut off', guessed), fine] },
     ],
     ['UNKNOWN  Cluster prod: the run was interrupted;', { rows: [fine], interrupted: true }],
     [
-      'FAIL  Cluster prod: YARN does not work even without a fault; both single failures are survived by HDFS',
+      'FAIL  Cluster prod: YARN does not work even without a fault; HDFS survived both single failures',
       { rows: [fine, fine], broken, notRun: ['YARN'] },
     ],
     [
-      'FAIL  Cluster prod: 1 of 2 single failures is not survived; 1 change fixes it, and breaks 1 other (HDFS 200 s → ✗ 100 s)',
+      'FAIL  Cluster prod: did not survive 1 of 2 single failures; 1 change fixes it, and breaks 1 other (HDFS 200 s → ✗ 100 s)',
       {
         rows: [row('slow', cell(200), changed(50)), row('quick', cell(5), changed(100, []))],
         changes: [change('key')],
@@ -216,9 +216,9 @@ describe('an explanation', () => {
     'in %s does not say that no key helps if the search was interrupted',
     async (format) => {
       const rows = [row('slow', cell(200))];
-      expect(await render(format, { rows })).toContain('knows no key');
+      expect(await render(format, { rows })).toContain('No known configuration change');
       expect(await render(format, { rows, isAdviceIncomplete: true })).not.toContain(
-        'knows no key',
+        'No known configuration change',
       );
     },
   );
@@ -258,8 +258,11 @@ test.each(['pretty', 'markdown', 'html'])('%s shows all of the advice', async (f
       'calls can be slow (a guide)',
       '30 s instead of 45 s',
     ],
-    ...['a wait of 180 s for HDFS, when ash pauses', 'An empty cluster cannot vouch'],
-    'a part of an outage of 240 s for YARN',
+    ...[
+      'For HDFS, it shortens a wait of 180 s when ash pauses',
+      'This value was tested only on an empty cluster',
+    ],
+    'For YARN, it shortens one part of an outage of 240 s',
     ...['a.risky.key', 'Cut the power.', '--limit HDFS=1m35s', '≥ 9 s', '500 ms'],
   ];
   expect(expected.filter((part) => !text.includes(part))).toEqual([]);

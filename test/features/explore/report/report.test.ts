@@ -46,8 +46,8 @@ const FORMATS = ['pretty', 'markdown', 'html', 'junit'];
 
 test.each(FORMATS)('a report of an earlier release opens as %s', async (format) => {
   const text = await report(format, {});
-  expect(text).toContain('It needs each of these 2 steps');
-  expect(text).toContain('Give up sooner. The scenario passes with it.');
+  expect(text).toContain('These 2 steps are all');
+  expect(text).toContain('Give up sooner. The scenario passes with this fix.');
 });
 
 test.each(FORMATS)(
@@ -56,14 +56,14 @@ test.each(FORMATS)(
     const set = [{ file: 'shop.cfg', key: 'till.patience', value: '7s' }];
     const text = await report(format, { findings: [{ ...FINDING, set, isMinimal: false }] });
     expect(text).toMatch(/till\.patience.*7s/);
-    expect(text).not.toContain('needs each');
+    expect(text).not.toContain('are all needed');
   },
 );
 
 test('a fix that weakens safety stands apart, with the safe way', async () => {
   const set = [{ file: 'shop.cfg', key: 'till.check', value: 'false' }];
   const text = await report('pretty', { findings: [{ ...FINDING, set, saferFix: 'Buy a till.' }] });
-  expect(text).toMatch(/The safe way: Buy a till.*weaken safety\n.*till\.check/s);
+  expect(text).toMatch(/Safe alternative: Buy a till.*weaken safety\n.*till\.check/s);
   expect(text).not.toContain('What to change');
 });
 
@@ -76,9 +76,9 @@ test('the appendix names the points that were hit, and those that never were', a
 });
 
 test.each([
-  [[2, 0, 0], /Tried 1 of 3 known combinations.*about 10 min more/],
-  [[0, 0], /Tried 0 of 2 known combinations of point and fault\./],
-  [[1, 3], /Tried 2 of 2 .*A longer search/],
+  [[2, 0, 0], /Tested 1 of 3 known combinations.*about 10 min more/],
+  [[0, 0], /Tested 0 of 2 known combinations of injection point and fault\./],
+  [[1, 3], /Tested 2 of 2 .*A longer search/],
 ])('the report says how far the sweep got: %j', async (counts, expected) => {
   const combinations = Object.fromEntries(counts.entries());
   const coverage = { states: {}, transitions: {}, kinds: { kill: 1 }, pairs: {}, combinations };

@@ -129,7 +129,7 @@ describe('a majority is spared', async () => {
 test.each([
   [['.'], 'is not a single cluster file or scenario'],
   [['a.yaml', '--runs', '0'], 'a whole number of at least 1'],
-  [['a.yaml', '--out', 'a.yaml'], 'it is not a folder'],
+  [['a.yaml', '--out', 'a.yaml'], 'it is not a directory'],
   [['a.yaml', '--reporter', 'htm'], '`html`'],
   [['empty.yaml', '-j', '1'], 'no fault can be injected into empty.yaml'],
 ])('explore %j is refused', async (words, message) => {

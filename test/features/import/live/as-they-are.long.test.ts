@@ -107,21 +107,23 @@ describe('a request that fails', () => {
   test.each<[string, string, Answer]>([
     ['status 503', 'http://', status(503)],
     ['does not have the page', 'http://', undefined],
-    ['does not accept this user', 'http://me:pw@', status(401, { 'www-authenticate': 'Basic' })],
+    ['rejects this user', 'http://me:pw@', status(401, { 'www-authenticate': 'Basic' })],
     ['Kerberos', 'http://me:pw@', status(401, { 'www-authenticate': 'Negotiate' })],
     ['(https://sso/login)', 'http://', status(302, { location: 'https://sso/login?token=1' })],
-    ['in a circle', 'http://', status(302, { location: '/conf' })],
-    ['breaks its answer off', 'http://', cut],
+    ['in a loop', 'http://', status(302, { location: '/conf' })],
+    ['sends an incomplete response', 'http://', cut],
     ['closes the connection', 'http://', (response) => response.destroy()],
-    ['speaks TLS', 'http://', ({ socket }) => socket!.end(Buffer.of(0x15, 3, 3, 0, 2, 2, 80))],
-    ['does not speak TLS', 'https://', undefined],
+    ['uses TLS', 'http://', ({ socket }) => socket!.end(Buffer.of(0x15, 3, 3, 0, 2, 2, 80))],
+    ['does not use TLS', 'https://', undefined],
   ])('says "%s"', async (why, start, answer) => {
     await expect(asked(`${start}m1:9870`, { 'm1_9870.conf': answer })).rejects.toThrow(why);
   });
 
   test('a server of ZooKeeper without a quorum is not said to refuse connections', async () => {
     const srvr = 'This ZooKeeper instance is not currently serving requests\n';
-    await expect(asked('zk://m1', { 'm1_2181.srvr': srvr })).rejects.toThrow('in no quorum');
+    await expect(asked('zk://m1', { 'm1_2181.srvr': srvr })).rejects.toThrow(
+      'not part of a quorum',
+    );
   });
 });
 

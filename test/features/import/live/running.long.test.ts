@@ -58,7 +58,7 @@ describe('HDFS HA with YARN', () => {
   test('a master that is down leaves the failures of its role open, also in the cluster file', async () => {
     const { open, plan } = await asked(NAME_NODE, HADOOP, ['m2:50070']);
     const affects = { verdicts: 'losses', roles: ['NameNode', 'DFSZKFailoverController'] };
-    expect(open).toMatchObject([{ why: expect.stringMatching(/m2:50070.*down now/), affects }]);
+    expect(open).toMatchObject([{ why: expect.stringMatching(/m2:50070.*either down/), affects }]);
     expect(plan).toMatchObject({ assumed: open });
   });
 
@@ -111,7 +111,7 @@ describe('HDFS HA with YARN', () => {
       host!.endsWith(':9864') ? host : [],
     );
     expect([...new Set(dataNodes)].sort()).toEqual(['m1:9864', 'm2:9864', 'w1:9864']);
-    expect(assumptions).toContain('The DataNode is down now, and left out, on `w5`.');
+    expect(assumptions).toContain('The DataNode is currently down on `w5`, and is omitted.');
     expect(keys('w4', 'core-site.xml')['hadoop.tmp.dir']).toBe('/srv/w4/tmp');
   });
 
@@ -160,13 +160,13 @@ describe('a page that cannot be read', () => {
   });
 
   test.each<[string, Answer, string]>([
-    ['needs Kerberos', login, 'needs a login'],
+    ['needs Kerberos', login, 'requires authentication'],
     [
       'redirects elsewhere',
       (response) => response.writeHead(307, { location: 'http://m3:1/conf' }).end(),
       'redirects to another address (http://m3:1/conf)',
     ],
-    ['is cut short', HADOOP['m2_8088.conf']!.slice(0, 900), 'no complete XML'],
+    ['is cut short', HADOOP['m2_8088.conf']!.slice(0, 900), 'not complete XML'],
     ['is that of a proxy', '<html>Welcome</html>', 'a page of HTML'],
   ])('leaves verdicts open if it %s', async (_, answer, why) => {
     const { open, requests, saveCommands } = await asked(NAME_NODE, {

@@ -47,9 +47,9 @@ describe('variables', () => {
     expect(key('names', HDFS, 'dfs.heartbeat.interval')).toBe('7');
     expect(key('names', HDFS, 'dfs.blocksize')).toBeUndefined();
     expect(assumptions).toEqual([
-      expect.stringContaining('The cluster has Hadoop 3.3.6'),
+      expect.stringContaining('The cluster runs Hadoop 3.3.6'),
       expect.stringContaining('No active profile has `debug`'),
-      expect.stringContaining('left out: `web`'),
+      expect.stringContaining('omitted: `web`'),
     ]);
   });
 

@@ -259,7 +259,7 @@ describe('the path', () => {
       ...other,
     });
     expect(placed).not.toHaveProperty('fir');
-    expect(assumptions[0]).toContain('other clusters, and are not read: `old`');
+    expect(assumptions[0]).toContain("other clusters' files, and are not read: `old`");
   });
 
   test.skipIf(NO_LINKS)('can be one file, or a folder of links', async () => {

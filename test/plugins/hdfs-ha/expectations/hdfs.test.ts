@@ -50,7 +50,7 @@ test.each([false, true])(
   - { expect: { any: [{ hdfs: /a, readable: true }, { hdfs: /a, readable: false }] } }`,
       CLUSTER,
     );
-    expect(failure?.actual).toContain('it cannot be read from c1, but from other hosts');
+    expect(failure?.actual).toContain('it cannot be read from c1, but can from other hosts');
   },
 );
 

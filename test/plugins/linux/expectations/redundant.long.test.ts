@@ -229,7 +229,7 @@ test('a standby must find its JournalNodes', async () => {
       { ...gate, within: '1m' },
     ],
   });
-  expect(run.expectFailed().actual).toContain('does not find its journal at m1:8458, m2:8458');
+  expect(run.expectFailed().actual).toContain('cannot find its journal at m1:8458, m2:8458');
 });
 
 test('a drained RegionServer is no spare until it has restarted', async () => {

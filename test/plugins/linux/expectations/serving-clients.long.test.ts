@@ -107,7 +107,7 @@ test.each([
     ],
   });
   run.expectPassed();
-  expect(run.report()).not.toContain('no client has confirmed');
+  expect(run.report()).not.toContain('no client confirmed');
 });
 
 test('one working client is enough, and a quota disproves nothing', async () => {
@@ -121,7 +121,7 @@ test('one working client is enough, and a quota disproves nothing', async () => 
     ],
   });
   run.expectPassed();
-  expect(run.report()).toMatch(/no client has confirmed.*QuotaExceeded/);
+  expect(run.report()).toMatch(/no client confirmed.*QuotaExceeded/);
 });
 
 test('a plugin decides with its own client, and gets a note without one', async () => {
@@ -136,7 +136,7 @@ test('a plugin decides with its own client, and gets a note without one', async 
     return play({ cluster, timeline: [{ expect: serving }] }, { plugins: [store] });
   };
   const hanging = await playWith({ attempt: (sys) => sys.forever() });
-  expect(hanging.expectFailed().actual).toContain('has not finished a write after 5 minutes');
+  expect(hanging.expectFailed().actual).toContain('did not complete a write within 5 minutes');
   const throwing = await playWith({ attempt: () => Promise.reject(new TypeError('no write')) });
   expect(throwing.expectFailed().actual).toContain('no write');
   expect((await playWith({})).report()).toContain('does not declare `writes.attempt`');
@@ -165,7 +165,7 @@ test('strict level 2 tries the moments that other runs skip', async () => {
   const scenario = { cluster: zookeeper, timeline: [{ parallel: [manyChecks, briefOutage] }] };
   const sampled = await play(scenario);
   sampled.expectPassed();
-  expect(sampled.report()).toContain('tried only 32 of 70 moments');
+  expect(sampled.report()).toContain('tested only 32 of 70 points in time');
   const complete = await play(scenario, { strictLevel: 2 });
   expect(complete.expectFailed().actual).toContain('a new `zookeeper` client on c1');
 });

@@ -124,13 +124,13 @@ test('`for` counts from the held call', () =>
 
 test('a fault whose call never comes fails the run', async () => {
   const fault = { fault: 'lose-answer', process: 'Store', method: 'create' };
-  await expect(passes(fault, { wait: '20s' })).rejects.toThrow('never came');
+  await expect(passes(fault, { wait: '20s' })).rejects.toThrow('never occurred');
 });
 
 test('an answer that is an error is not lost', async () => {
   const fault = { fault: 'lose-answer', process: 'Writer', method: 'create', path: '/n3' };
   const taken = { host: 'm1', run: 'zkCli.sh create /n3' };
-  await expect(passes(fault, taken, failure('NodeExists'))).rejects.toThrow('never came');
+  await expect(passes(fault, taken, failure('NodeExists'))).rejects.toThrow('never occurred');
 });
 
 test.each([

@@ -175,7 +175,7 @@ test('a position on the chart has a description, an event, and adjacent events',
   expect(describeAt(charted, nameNode, 500)).toBe('m1 NameNode: not running');
   const growing = { ...charted, chart: { ...CHART, endMs: nameNode.band!.spans.at(-1)!.toMs } };
   expect(describeAt(growing, nameNode, 6_000)).toBe('m1 NameNode: active since 4.000 s');
-  expect(describeAt(charted, nameNode, 7_000)).toBe('m1 NameNode: no power');
+  expect(describeAt(charted, nameNode, 7_000)).toBe('m1 NameNode: powered off');
   expect(describeAt(charted, m1, 7_000)).toBe('m1: power-off, host: m1, since 6.000 s');
   expect(eventAt(charted, nameNode, 5_000)).toEqual({
     host: 'm1',
