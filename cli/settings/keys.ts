@@ -22,31 +22,31 @@ const KEYS = {
   paths: {
     shape: 'texts',
     option: undefined,
-    about: 'Default paths, relative to the folder of the configuration file',
+    about: "Default paths, relative to the configuration file's directory",
   },
   tags: {
     shape: 'texts',
     option: 'tag',
-    about: 'Select scenarios by tag, or `!tag` for scenarios without the tag',
+    about: 'Select scenarios by tag; `!tag` selects those without the tag',
   },
-  seed: { shape: 'number', about: 'The seed; replaces the seed of the scenarios' },
+  seed: { shape: 'number', about: "The seed; overrides each scenario's own seed" },
   seeds: { shape: 'text', about: 'Run each scenario with each of these seeds, such as `1..20`' },
   uptime: {
     shape: 'text',
     about: 'The uptime, such as `1m..10m`, unless the scenario or its cluster sets one',
   },
   executor: { shape: 'text', about: '`threads`, `inline` or `real`' },
-  slack: { shape: 'duration', about: 'How much later a step of a real run may end' },
+  slack: { shape: 'duration', about: 'How much longer a step may take in a real run' },
   software: { shape: 'texts', about: 'The releases to use, such as `hadoop=3.4.2`' },
-  jobs: { shape: 'number', about: 'How many scenarios run at the same time' },
+  jobs: { shape: 'number', about: 'The number of scenarios to run in parallel' },
   strict: { shape: 'flag', about: 'Fail a scenario if one of its checks is vacuous' },
   strictLevel: {
     shape: 'number',
     about: `Like \`strict\`, with the rules up to this level: ${STRICT_LEVEL_CHOICES}`,
   },
   bail: { shape: 'flag', about: 'Stop after the first scenario that fails' },
-  timeout: { shape: 'duration', about: 'The real time limit of a scenario' },
-  maxTime: { shape: 'duration', about: 'The virtual time limit of a scenario' },
+  timeout: { shape: 'duration', about: 'The wall-clock time limit per scenario' },
+  maxTime: { shape: 'duration', about: 'The virtual time limit per scenario' },
   reporter: {
     shape: 'texts',
     about: 'Reporters, optionally with a file, such as `junit=report.xml`',
@@ -61,7 +61,7 @@ const KEYS = {
   },
   acceptedRisks: {
     shape: 'risks',
-    about: 'For `assess`: the failures whose outages are accepted, each with its reason',
+    about: 'For `assess`: the failures whose outages you accept, each with a reason',
   },
   outOfScope: {
     shape: 'text',

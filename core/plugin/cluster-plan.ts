@@ -6,17 +6,17 @@ import type { Release } from '../simulator/host/release.ts';
 /** Maps each configuration file name to the keys that the cluster file sets explicitly, on any host. */
 export type WrittenKeys = Readonly<Record<string, readonly string[]>>;
 
-/** A configuration file of one host, after all layers are merged. */
+/** A host's configuration file, after all layers are merged. */
 export interface ConfPlan {
   /** The name under `conf:`. */
   readonly name: string;
-  /** Where the file is on the host. */
+  /** The file's path on the host. */
   readonly path: string;
-  /** The text of the file on disk. */
+  /** The file's content on disk. */
   readonly text: string;
   /** The values, with deprecated keys renamed. Empty for format `text`. */
   readonly keys: Readonly<Record<string, string>>;
-  /** Files that this one includes: path on the host -> text. */
+  /** The files that this one includes, as a map from path on the host to content. */
   readonly includes?: Readonly<Record<string, string>>;
 }
 
@@ -25,7 +25,7 @@ export interface HostPlan {
   readonly name: string;
   /** IPv4 address. */
   readonly address: string;
-  /** Other names of the host in `/etc/hosts`. */
+  /** The host's other names in `/etc/hosts`. */
   readonly aliases?: readonly string[];
   /** The rack, as a path such as `/r1`. */
   readonly rack?: string | undefined;
@@ -39,7 +39,7 @@ export interface HostPlan {
   readonly roles: readonly string[];
   /** How the releases under `software:` differ from the modelled releases. Unset if the cluster has no `software:`. */
   readonly release?: Release;
-  /** Only during a rollout: the files as the daemon of each role has read them, where that is known. */
+  /** Set only during a rollout: the files as each role's daemon last loaded them, if known. */
   readonly loaded?: Readonly<Record<string, HostPlan['conf'] | undefined>>;
 }
 
@@ -96,7 +96,7 @@ export function hostPlan({ hosts }: ClusterPlan, name: string): HostPlan {
 export interface ClusterPlan {
   /** The name of the cluster. */
   readonly name: string;
-  /** The hosts, in the order of the cluster file. */
+  /** The hosts, in the order in which the cluster file lists them. */
   readonly hosts: readonly HostPlan[];
 }
 

@@ -14,12 +14,12 @@ export type { HistoryOperation, Model } from './history/model.ts';
 export { counter, keyValue, queue, register } from './history/models.ts';
 
 export interface CheckOptions {
-  /** The number of steps after which the search of one key gives up. Default: 2,000,000. */
+  /** The number of steps after which the search gives up on a key. Default: 2,000,000. */
   readonly budget?: number;
 }
 
 export interface CheckResult<Input = unknown, Output = unknown> {
-  /** Undefined if the budget ran out before there was an answer. */
+  /** Undefined if the budget ran out before the search finished. */
   readonly linearizable: boolean | undefined;
   /** Set if the history is linearizable but proves nothing, since no write succeeded or no read was answered. */
   readonly vacuous?: 'no-write' | 'no-read' | undefined;

@@ -29,7 +29,7 @@ export interface OutgoingContent {
   readonly headers?: Readonly<Record<string, string>>;
   /** A string is sent as UTF-8. */
   readonly body?: Uint8Array | string;
-  /** Sent as JSON, in place of `body`. */
+  /** Sent as JSON, instead of `body`. */
   readonly json?: unknown;
 }
 
@@ -58,9 +58,9 @@ export interface Reply extends OutgoingContent {
 export type Routes = Readonly<Record<string, (request: ServerRequest) => Reply | Promise<Reply>>>;
 
 export interface RequestOptions extends OutgoingContent {
-  /** Default: `POST` with a body, else `GET`. */
+  /** Default: `POST` if there is a body, otherwise `GET`. */
   readonly method?: string;
-  /** The time limit for each response, counted from the start of its connection. Default: 30 s. */
+  /** The timeout for each response, measured from the start of its connection. Default: 30 s. */
   readonly timeoutMs?: number;
   /** The configuration key that sets `timeoutMs`, for reports. */
   readonly timeoutKey?: string;
@@ -68,14 +68,14 @@ export interface RequestOptions extends OutgoingContent {
   readonly followRedirects?: boolean;
   /** Names the request for [faults at a call](docs/reference/calls.md). */
   readonly call?: RemoteCall;
-  /** Returns the error that a response stands for in the call log, if any. Default: the status, from 400 on. */
+  /** Returns the error to record in the call log for a response, if any. Default: the status, if it is 400 or higher. */
   readonly errorOf?: (response: ClientResponse) => string | undefined;
 }
 
 export interface ClientResponse extends Content {
   /** The HTTP status code, such as 404. */
   readonly status: number;
-  /** Whether the status is from 200 to 299. */
+  /** Whether the status is in the range 200 to 299. */
   readonly ok: boolean;
 }
 

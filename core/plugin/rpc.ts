@@ -11,14 +11,14 @@ import {
   serveHttp,
 } from './http.ts';
 
-/** The server's side of a protocol `P`, which is an interface of methods. Each may be `async`. */
+/** The server side of a protocol `P`, which is an interface of methods. Each method may be `async`. */
 export type Methods<P> = {
   readonly [M in keyof P]: P[M] extends (...args: infer A) => infer R
     ? (...args: A) => Awaited<R> | Promise<Awaited<R>>
     : never;
 };
 
-/** The client's side of a protocol `P`. */
+/** The client side of a protocol `P`. */
 export type Remote<P> = {
   readonly [M in keyof P]: P[M] extends (...args: infer A) => infer R
     ? (...args: A) => Promise<Awaited<R>>

@@ -8,12 +8,12 @@ const WITHIN_MINUTES = 5;
 
 export const NEMESIS_OPTIONS = {
   kinds: t.list(t.text(), {
-    about: "the faults and operators' commands that storms use; default: all",
+    about: 'the faults and operator commands that storms use; default: all',
     optional: true,
   }),
-  except: t.list(t.text(), { about: 'the kinds that they do not use', optional: true }),
+  except: t.list(t.text(), { about: 'the kinds to exclude', optional: true }),
   targets: t.list(t.selector(), {
-    about: 'the roles and hosts that they inject faults into; default: all',
+    about: 'the roles and hosts to inject faults into; default: all',
     optional: true,
   }),
   spare: t.list(t.selector(), {
@@ -32,9 +32,9 @@ export const NEMESIS_OPTIONS = {
     default: `${WITHIN_MINUTES}m`,
     positive: true,
   }),
-  vary: t.bool({ about: 'storms also vary the keys that plugins name', default: 'false' }),
+  vary: t.bool({ about: 'also vary the properties that plugins suggest', default: 'false' }),
   keys: t.map(t.map(t.list(t.text())), {
-    about: 'your own keys to vary: file, key, and a list of values',
+    about: 'additional properties to vary: file, key, and a list of values',
     optional: true,
   }),
 };

@@ -56,10 +56,10 @@ export function bugDifferences(bugs: Bugs<string>): ReleaseDifference[] {
 export function behaviourFault<N extends string>(plugin: string, bugs: Bugs<N>, example: N) {
   const names = Object.keys(bugs) as N[];
   return defineFault({
-    summary: 'Switches a historical bug of Hadoop on or off',
+    summary: 'Enables or disables a historical bug',
     options: {
       of: t.oneOf(names, { about: 'the bug' }),
-      is: t.oneOf(['old', 'fixed'], { about: 'as before, or as since' }),
+      is: t.oneOf(['old', 'fixed'], { about: 'whether to simulate the bug or its fix' }),
     },
     example: { fault: `${plugin}/behaviour`, of: example, is: 'old' },
     draw: () => undefined,

@@ -21,7 +21,7 @@ import { kerbname } from './security/kerbname.ts';
 
 export default definePlugin({
   name: 'hadoop-common',
-  summary: 'the common parts of Hadoop: configuration, RPC, high availability and scripts',
+  summary: 'Shared Hadoop components: configuration, RPC, high availability and scripts',
   calls: { hadoop: RPC_METHODS },
   version: '1.0.0',
   requires: { kerberos: '^1', zookeeper: '^1' },

@@ -40,12 +40,12 @@ const USUAL_FACTS: HadoopFacts = { readBy: ALL_READERS, reloadedBy: NO_DAEMON };
 export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
   'fs.defaultFS': text(
     'file:///',
-    'file system of paths that name none, such as `hdfs://mycluster`',
+    'default file system for paths that do not specify one, such as `hdfs://mycluster`',
     { isLocalIfUnset: true },
   ),
   'hadoop.tmp.dir': text(
     '/tmp/hadoop-${user.name}',
-    'parent of all directories that have no other place',
+    'base for all directories that are not configured separately',
     { onChange: rule.path },
   ),
   'io.file.buffer.size': int(4096, 'size of read and write buffers in bytes', {
@@ -60,7 +60,7 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
     ],
     safe: [4_096, 2 ** 20],
   }),
-  'jvm.pause.info-threshold.ms': int(1_000, 'a longer pause of a daemon is logged, in ms', {
+  'jvm.pause.info-threshold.ms': int(1_000, 'daemon pauses longer than this are logged, in ms', {
     onChange: rule.onlyLogs,
     readBy: [
       'NameNode',
@@ -71,7 +71,7 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
       ...HBASE_SERVERS,
     ],
   }),
-  'jvm.pause.warn-threshold.ms': int(10_000, 'a longer pause of a daemon is a warning, in ms', {
+  'jvm.pause.warn-threshold.ms': int(10_000, 'daemon pauses longer than this are logged as warnings, in ms', {
     onChange: rule.onlyLogs,
     readBy: [
       'NameNode',
@@ -82,31 +82,31 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
       ...HBASE_SERVERS,
     ],
   }),
-  'fs.permissions.umask-mode': text('022', 'umask of new files and directories', {
+  'fs.permissions.umask-mode': text('022', 'umask for new files and directories', {
     onChange: rule.rights,
   }),
-  'hadoop.http.staticuser.user': text('dr.who', 'user of web requests that name none', {
+  'hadoop.http.staticuser.user': text('dr.who', 'default user for web requests that do not specify one', {
     onChange: rule.rights,
     readBy: WEB_SERVERS,
   }),
   'hadoop.http.authentication.type': text(
     'simple',
-    '`kerberos`: WebHDFS wants a ticket; `simple`: it believes `user.name`. Without a KDC in the cluster, nobody checks it',
+    'with `kerberos`, WebHDFS requires a ticket; with `simple`, it trusts `user.name`. Not enforced if the cluster has no KDC',
     { onChange: rule.rights, readBy: WEB_SERVERS },
   ),
   'hadoop.http.authentication.kerberos.principal': text(
     'HTTP/_HOST@LOCALHOST',
-    'principal that browsers and `curl` get tickets for',
+    'service principal that browsers and `curl` request tickets for',
     { onChange: rule.login, readBy: WEB_SERVERS },
   ),
   'hadoop.http.authentication.kerberos.keytab': text(
     '${user.home}/hadoop.keytab',
-    'key table of this principal, without which the web server of a daemon does not start',
+    "keytab for the HTTP principal; a daemon's web server does not start without it",
     { onChange: rule.login, readBy: WEB_SERVERS },
   ),
   'hadoop.http.filter.initializers': classList(
     'org.apache.hadoop.http.lib.StaticUserWebFilter',
-    'filters of web servers; with an `AuthenticationFilterInitializer` every daemon needs the key table of web pages',
+    'web server filters; with an `AuthenticationFilterInitializer`, every daemon needs the HTTP keytab',
     {
       classes: [
         ...hadoopClasses('http.lib', 'StaticUserWebFilter'),
@@ -129,12 +129,12 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
   ),
   'hadoop.prometheus.endpoint.enabled': bool(
     false,
-    'whether the web port of a daemon has its metrics at `/prom`, for Prometheus',
+    'whether daemons expose Prometheus metrics at `/prom` on their web port',
     { readBy: HADOOP_WEB_SERVERS },
   ),
   'hadoop.security.groups.cache.secs': seconds(
     300,
-    'time for which the groups of a user are remembered',
+    "how long a user's groups are cached",
     {
       ignoredBy: ['DataNode', 'DFSZKFailoverController'],
       onChange: rule.rights,
@@ -143,7 +143,7 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
   ),
   'hadoop.security.groups.negative-cache.secs': seconds(
     30,
-    'time for which a user without groups is remembered',
+    'how long a lookup that found no groups is cached',
     {
       ignoredBy: ['DataNode', 'DFSZKFailoverController'],
       onChange: rule.rights,
@@ -152,12 +152,12 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
   ),
   'hadoop.shell.safely.delete.limit.num.files': long(
     100,
-    'files that `-rm -safely` deletes without asking',
+    'maximum number of files that `-rm -safely` deletes without asking',
     { onChange: rule.untried, readBy: ['clients'] },
   ),
   'fs.trash.interval': float(
     0,
-    'minutes that deleted files stay in the trash; 0 deletes them at once',
+    'how many minutes deleted files stay in the trash; 0 deletes them immediately',
     {
       onChange: [rule.allowsMore, rule.shorterHistory()],
       safe: [1, 10_080],
@@ -166,7 +166,7 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
   ),
   'fs.trash.checkpoint.interval': float(
     0,
-    'minutes between two rounds in which the NameNode empties the trash; 0 takes `fs.trash.interval`',
+    "minutes between the NameNode's trash cleanups; 0 uses `fs.trash.interval`",
     {
       onChange: rule.harmlessIf(() => true, 'the trash is kept as long as before'),
       safe: [0, 1_440],
@@ -176,26 +176,26 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
 
   'hadoop.security.authentication': text(
     'simple',
-    '`kerberos` for daemons and users that log in; without a KDC in the cluster, nobody checks it',
+    'set to `kerberos` to require daemons and users to log in; not enforced if the cluster has no KDC',
     { onChange: rule.login },
   ),
   'hadoop.security.auth_to_local': text(
     'DEFAULT',
-    'rules that turn Kerberos principals into users; `DEFAULT` takes the first part of each name of the own realm',
+    'rules that map Kerberos principals to users; `DEFAULT` uses the first component of any principal in the local realm',
     { onChange: rule.rights },
   ),
   'hadoop.kerberos.min.seconds.before.relogin': seconds(
     60,
-    'pause after a Kerberos login before a daemon tries to log in again',
+    "minimum time between a daemon's Kerberos login attempts",
     { onChange: rule.untried },
   ),
 
-  'ipc.client.connect.max.retries': int(10, 'retries after a refused connection', {
+  'ipc.client.connect.max.retries': int(10, 'number of retries after a refused connection', {
     onChange: CONNECTING,
   }),
   'ipc.client.connect.max.retries.on.timeouts': int(
     45,
-    'retries after a connection attempt that timed out',
+    'number of retries after a connection timeout',
     {
       floor: {
         value: 2,
@@ -206,10 +206,10 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
   ),
   'ipc.client.connect.retry.interval': intMs(
     1_000,
-    'pause before a retry after a refused connection',
+    'delay before retrying a refused connection',
     { onChange: CONNECTING },
   ),
-  'ipc.client.connect.timeout': intMs(20_000, 'time limit of one connection attempt', {
+  'ipc.client.connect.timeout': intMs(20_000, 'timeout for each connection attempt', {
     floor: {
       value: 3_000,
       reason: 'Linux retransmits a lost SYN after one second, and again after three.',
@@ -221,8 +221,8 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
     'idle time after which a client closes a connection',
   ),
   'ipc.client.ping': bool(true, 'whether a waiting client pings the server', { safe: ANY }),
-  'ipc.ping.interval': intMs(60_000, 'time between two pings; without pings, the read timeout'),
-  'ipc.client.rpc-timeout.ms': intMs(0, 'time limit of one call; 0 means no limit', {
+  'ipc.ping.interval': intMs(60_000, 'interval between pings, or the read timeout if pings are disabled'),
+  'ipc.client.rpc-timeout.ms': intMs(0, 'timeout for each call; 0 means no timeout', {
     releases: [
       {
         before: '2.8',
@@ -242,10 +242,10 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
 
   'ha.zookeeper.quorum': text(
     undefined,
-    'ZooKeeper servers of the election: `host:port`, separated by commas',
+    'ZooKeeper servers for the election, as a comma-separated list of `host:port`',
     { suffixed: 'namenode', readBy: ['DFSZKFailoverController'] },
   ),
-  'ha.zookeeper.session-timeout.ms': intMs(10_000, 'session timeout of the election', {
+  'ha.zookeeper.session-timeout.ms': intMs(10_000, 'ZooKeeper session timeout for the election', {
     cappedBy: capOfSession,
     suffixed: 'namenode',
     releases: [{ before: '3.1', except: [{ since: '2.8', before: '3.0' }], default: '5000' }],
@@ -259,36 +259,36 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
   }),
   'ha.zookeeper.parent-znode': text(
     '/hadoop-ha',
-    'znode that holds one child for each nameservice',
+    'parent znode, with one child per nameservice',
     { suffixed: 'namenode', readBy: ['DFSZKFailoverController'] },
   ),
   'ha.zookeeper.acl': text(
     'world:anyone:rwcda',
-    'ACL of the znodes, or `@` and the path of a file that holds it',
+    'ACL for the znodes, or `@` followed by the path to a file that contains it',
     { suffixed: 'namenode', onChange: rule.rights, readBy: ['DFSZKFailoverController'] },
   ),
-  'ha.zookeeper.auth': text(undefined, 'authentication of the session: `digest:user:password`', {
+  'ha.zookeeper.auth': text(undefined, 'credentials for the ZooKeeper session: `digest:user:password`', {
     suffixed: 'namenode',
     onChange: rule.rights,
     readBy: ['DFSZKFailoverController'],
   }),
   'ha.failover-controller.active-standby-elector.zk.op.retries': int(
     3,
-    'retries of a ZooKeeper operation after a lost connection',
+    'number of times to retry a ZooKeeper operation after a connection loss',
     { readBy: ['DFSZKFailoverController', 'ResourceManager'] },
   ),
-  'ha.health-monitor.check-interval.ms': ms(1_000, 'time between two health checks', {
+  'ha.health-monitor.check-interval.ms': ms(1_000, 'interval between health checks', {
     readBy: ['DFSZKFailoverController'],
   }),
-  'ha.health-monitor.sleep-after-disconnect.ms': ms(1_000, 'pause after a failed health check', {
+  'ha.health-monitor.sleep-after-disconnect.ms': ms(1_000, 'delay after a failed health check', {
     readBy: ['DFSZKFailoverController'],
   }),
-  'ha.health-monitor.rpc.connect.max.retries': int(1, 'connection retries of one health check', {
+  'ha.health-monitor.rpc.connect.max.retries': int(1, 'number of connection retries per health check', {
     readBy: ['DFSZKFailoverController'],
   }),
   'ha.health-monitor.rpc-timeout.ms': intMs(
     45_000,
-    'time limit of one health check; a service that hangs is detected after it',
+    'timeout for a health check, which determines how soon a hung service is detected',
     {
       readBy: ['DFSZKFailoverController'],
       floor: {
@@ -302,27 +302,27 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
   ),
   'ha.failover-controller.new-active.rpc-timeout.ms': intMs(
     60_000,
-    'time limit for a service to become active',
+    'timeout for a service to become active',
     { readBy: ['DFSZKFailoverController'] },
   ),
   'ha.failover-controller.graceful-fence.rpc-timeout.ms': intMs(
     5_000,
-    'time limit for the old active service to become standby before it is fenced',
+    'timeout for the old active service to become standby before it is fenced',
     { readBy: ['DFSZKFailoverController'] },
   ),
   'ha.failover-controller.graceful-fence.connection.retries': int(
     1,
-    'connection retries of that request',
+    'number of connection retries when asking the old active service to become standby',
     { readBy: ['DFSZKFailoverController'] },
   ),
   'ha.failover-controller.cli-check.rpc-timeout.ms': intMs(
     20_000,
-    'time limit of the requests of `haadmin`',
+    'timeout for `haadmin` requests',
     { onChange: rule.untried, readBy: YARN_USERS },
   ),
   'net.topology.node.switch.mapping.impl': className(
     'org.apache.hadoop.net.ScriptBasedMapping',
-    'class that finds the rack of a host; `org.apache.hadoop.net.TableMapping` reads a table',
+    'class that maps hosts to racks; `org.apache.hadoop.net.TableMapping` reads them from a file',
     {
       classes: hadoopClasses(
         'net',
@@ -336,20 +336,20 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
   ),
   'net.topology.script.file.name': text(
     undefined,
-    'script that prints the rack of each address in its arguments; without it, there is one rack',
+    'script that prints the rack for each address passed to it; if unset, all hosts are in one rack',
     { onChange: rule.path, readBy: [...HDFS_USERS, 'SecondaryNameNode'] },
   ),
-  'net.topology.script.number.args': int(100, 'addresses for one call of the script', {
+  'net.topology.script.number.args': int(100, 'maximum number of addresses per script invocation', {
     inert: true,
     onChange: rule.path,
     readBy: [...HDFS_USERS, 'SecondaryNameNode'],
   }),
   'net.topology.table.file.name': text(
     undefined,
-    'file with an address and its rack in each line, for `TableMapping`',
+    'file with one address and its rack per line, for `TableMapping`',
     { onChange: rule.path, readBy: [...HDFS_USERS, 'SecondaryNameNode'] },
   ),
-  'dfs.ha.fencing.ssh.connect-timeout': intMs(30_000, 'connection timeout of `sshfence`', {
+  'dfs.ha.fencing.ssh.connect-timeout': intMs(30_000, 'connection timeout for `sshfence`', {
     readBy: ['DFSZKFailoverController'],
     floor: {
       value: 10_000,
@@ -358,7 +358,7 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
       source: OWN_ESTIMATE,
     },
   }),
-  'dfs.ha.fencing.ssh.private-key-files': list('', 'private keys of `sshfence`', {
+  'dfs.ha.fencing.ssh.private-key-files': list('', 'private key files for `sshfence`', {
     readBy: ['DFSZKFailoverController'],
     onChange: [rule.sshKey('dfs.ha.fencing.methods'), rule.login],
   }),

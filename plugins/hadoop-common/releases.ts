@@ -58,20 +58,20 @@ export const releases: ReleaseTable = {
       except: [LAST_OF_3_2],
       source: CLIENT,
       behaviour: IPC_BEHAVIOURS.noExtraAttempt,
-      about: 'an RPC client without retries fails its call although it has found a new address',
+      about: 'an RPC client without retries fails its call even after resolving a new address',
     },
     {
       before: '3.3.2',
       except: [LAST_OF_3_2],
       source: CLIENT,
       behaviour: IPC_BEHAVIOURS.staysUnresolved,
-      about: 'an RPC client never looks up a name again that did not resolve at first',
+      about: 'an RPC client never retries a name that failed to resolve the first time',
     },
     {
       before: '3.3.5',
       source: CLIENT,
       behaviour: IPC_BEHAVIOURS.forgetsNewAddress,
-      about: 'each new connection of an RPC client tries the old address of a moved server first',
+      about: "an RPC client tries a moved server's old address first on every new connection",
     },
     {
       since: '3.4.0',

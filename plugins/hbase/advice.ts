@@ -13,7 +13,7 @@ import { hbaseKeys } from './conf/keys.ts';
 import { HBASE_FILES } from './conf/places.ts';
 
 const noMaster: AdviceDefinition = {
-  summary: 'there are RegionServers and no master, so `start: running` does not start HBase',
+  summary: 'the cluster has RegionServers but no master, so `start: running` does not start HBase',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     const [host] = hostsOf(cluster, 'HRegionServer');
@@ -27,7 +27,7 @@ const noMaster: AdviceDefinition = {
 };
 
 const noRegionServer: AdviceDefinition = {
-  summary: 'there is a master and no RegionServer',
+  summary: 'the cluster has a master but no RegionServer',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     const [host] = hostsOf(cluster, 'HMaster');
@@ -41,7 +41,7 @@ const noRegionServer: AdviceDefinition = {
 };
 
 const rootOnNameNode: AdviceDefinition = {
-  summary: '`hbase.rootdir` names one of several NameNodes',
+  summary: '`hbase.rootdir` points to just one of several NameNodes',
   stopsService: true,
   needsLog: true,
   symptoms: ['is not supported in state standby'],
@@ -62,7 +62,7 @@ const rootOnNameNode: AdviceDefinition = {
 };
 
 const notDistributed: AdviceDefinition = {
-  summary: '`hbase.cluster.distributed` is not `true`, so no server of HBase starts',
+  summary: '`hbase.cluster.distributed` is not `true`, so no HBase server starts',
   stopsService: true,
   *check({ hosts }): Iterable<Advice> {
     const key = 'hbase.cluster.distributed';

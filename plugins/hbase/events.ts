@@ -7,7 +7,7 @@ const master = t.text({ about: 'the master: `host,port,start code`' });
 const region = t.text({ about: 'the encoded name of the region' });
 const table = t.text({ about: 'the table' });
 const snapshot = t.text({ about: 'the snapshot' });
-const seq = t.int({ about: 'the sequence id of the last edit' });
+const seq = t.int({ about: 'the sequence ID of the last edit' });
 const state = t.text({ about: 'the new state' });
 
 export const events: Readonly<Record<string, EventDefinition>> = {
@@ -56,7 +56,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
   'procedure-finished': t.event(
     {
       procedure: t.text({ about: 'the class of the procedure' }),
-      id: t.int({ about: 'its id' }),
+      id: t.int({ about: 'its ID' }),
       status: t.text({ about: '`SUCCESS` or `ROLLEDBACK`' }),
     },
     (data) => `finishes ${data.procedure} ${data.id}: ${data.status}`,
@@ -143,7 +143,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
   'replay-gap': t.event(
     {
       region,
-      first: t.int({ about: 'the first sequence id without an edit' }),
+      first: t.int({ about: 'the first sequence ID without an edit' }),
       last: t.int({ about: 'the last one' }),
     },
     (data) => `replays no edit from ${data.first} to ${data.last} of region ${data.region}`,

@@ -67,7 +67,7 @@ export const releases: ReleaseTable = {
   differences: [
     {
       before: '2.4',
-      notModelled: 'ZooKeeper coordinates the splitting of logs',
+      notModelled: 'ZooKeeper coordinates log splitting',
       affects: SERVERS,
       source: '`HConstants` of 2.3.7 and 2.4.0',
     },

@@ -30,13 +30,13 @@ export const releases: ReleaseTable = {
     {
       ...WITHOUT_BACKPORTS,
       behaviour: EARLY_OBSERVER_READS,
-      about: 'a run with the `ObserverReadProxyProvider` notes that the release may lack it',
+      about: 'a run that uses `ObserverReadProxyProvider` notes that the release may not include it',
       source: '`GlobalStateIdContext` in the jars of 2.9.2, 2.10.2, 3.0.3, 3.1.4 and 3.2.4',
     },
     {
       ...WITHOUT_BACKPORTS,
       behaviour: ROLLS_WHEN_IDLE,
-      about: 'a standby asks for no new segment while it keeps reading edits',
+      about: 'a standby does not trigger a log roll while it keeps receiving edits',
       source: '`EditLogTailer` in the jars of 2.9.2, 2.10.2, 3.0.3, 3.1.4 and 3.2.4',
     },
     {
@@ -48,7 +48,7 @@ export const releases: ReleaseTable = {
     {
       since: '3.4.0',
       behaviour: LEAVES_LOW_DISK_SAFE_MODE,
-      about: 'a NameNode leaves the safe mode of a full disk by itself when there is space again',
+      about: 'a NameNode automatically leaves low-disk safe mode once space is freed',
       source: '`FSNamesystem.java` of 3.3.6 and 3.4.0',
     },
     ...bugDifferences(BUGS),

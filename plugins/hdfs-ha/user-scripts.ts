@@ -49,7 +49,7 @@ export function missingScripts(
 }
 
 export const fencingScript: AdviceDefinition = {
-  summary: 'a fencing method names a script that is not there, so no NameNode takes over',
+  summary: 'a fencing method refers to a missing script, so no NameNode can take over',
   *check(cluster): Iterable<Advice> {
     for (const { planned, nameservice } of nameservicesByHost(cluster)) {
       if (!planned.host.roles.includes('DFSZKFailoverController')) continue;

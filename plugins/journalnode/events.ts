@@ -2,7 +2,7 @@
 
 import { type EventDefinition, t } from '../../core/plugin/index.ts';
 
-const journal = t.text({ about: 'the journal, by its id' });
+const journal = t.text({ about: 'the journal, by its ID' });
 const epoch = t.int({ about: 'the epoch of the writer' });
 const from = t.text({ about: 'the address of the writer' });
 const segment = t.int({ about: 'where the segment begins' });

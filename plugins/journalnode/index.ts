@@ -13,7 +13,7 @@ import { journalNode } from './server/journal-node.ts';
 
 export default definePlugin({
   name: 'journalnode',
-  summary: 'JournalNodes, which store the edits of NameNodes on a quorum',
+  summary: 'JournalNodes, which store NameNode edits on a quorum',
   calls: { hadoop: RPC_METHODS },
   version: '1.0.0',
   requires: { 'hadoop-common': '^1' },

@@ -23,23 +23,23 @@ const USUAL_FACTS: HadoopFacts = { readBy: ['NameNode', 'JournalNode'], reloaded
 export const journalKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   'dfs.namenode.shared.edits.dir': text(
     undefined,
-    'shared edits: `qjournal://host:port;host:port/journal`',
+    'shared edits URI: `qjournal://host:port;host:port/journal`',
     { suffixed: 'namenode', readBy: ['NameNode', 'JournalNode', 'SecondaryNameNode'] },
   ),
   'dfs.ha.tail-edits.in-progress': bool(
     false,
-    'whether standbys read open segments from the memory of the JournalNodes',
+    "whether standbys tail in-progress segments from the JournalNodes' in-memory cache",
     { safe: ANY },
   ),
-  'dfs.ha.tail-edits.qjm.rpc.max-txns': int(5_000, 'most transactions in one answer', {
+  'dfs.ha.tail-edits.qjm.rpc.max-txns': int(5_000, 'maximum number of transactions per response', {
     readBy: ['NameNode'],
   }),
-  'dfs.image.transfer.timeout': intMs(60_000, 'longest pause in the transfer of an image', {
+  'dfs.image.transfer.timeout': intMs(60_000, 'socket timeout for image transfers', {
     readBy: NAMESYSTEM,
     onChange: rule.tighterLimit(),
   }),
 
-  'dfs.journalnode.edits.dir': text('/tmp/hadoop/dfs/journalnode/', 'directory of the journals', {
+  'dfs.journalnode.edits.dir': text('/tmp/hadoop/dfs/journalnode/', 'directory where journals are stored', {
     suffixed: 'nameservice',
     onChange: rule.path,
     folder: localFolder('JournalNode', 'ends'),
@@ -48,7 +48,7 @@ export const journalKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   'dfs.journalnode.rpc-address': text('0.0.0.0:8485', 'RPC address of a JournalNode', {
     readBy: ['JournalNode'],
   }),
-  'dfs.journalnode.rpc-bind-host': text(undefined, 'address on which its RPC server listens', {
+  'dfs.journalnode.rpc-bind-host': text(undefined, "address that the JournalNode's RPC server binds to", {
     readBy: ['JournalNode'],
   }),
   'dfs.journalnode.http-address': text(
@@ -56,22 +56,22 @@ export const journalKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     'HTTP address from which segments are fetched',
     { readBy: ['JournalNode'] },
   ),
-  'dfs.journalnode.http-bind-host': text(undefined, 'address on which its HTTP server listens', {
+  'dfs.journalnode.http-bind-host': text(undefined, "address that the JournalNode's HTTP server binds to", {
     readBy: ['JournalNode'],
   }),
   'dfs.journalnode.keytab.file': text(
     undefined,
-    'key table with which JournalNodes log in to Kerberos',
+    'Kerberos keytab for JournalNodes',
     { onChange: rule.login, readBy: ['JournalNode'] },
   ),
   'dfs.journalnode.kerberos.principal': text(
     undefined,
-    'principal of the JournalNodes: `jn/_HOST@LAB`',
+    'Kerberos principal for JournalNodes, such as `jn/_HOST@LAB`',
     { onChange: rule.login, readBy: [...NAMESYSTEM, 'JournalNode'] },
   ),
   'dfs.journalnode.kerberos.internal.spnego.principal': text(
     undefined,
-    'principal of the web pages of JournalNodes',
+    'Kerberos principal for the JournalNode web UI',
     { inert: true, onChange: rule.login, readBy: ['JournalNode'] },
   ),
   'dfs.journalnode.enable.sync': bool(
@@ -83,75 +83,75 @@ export const journalKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
       readBy: ['JournalNode'],
     },
   ),
-  'dfs.journalnode.sync.interval': ms(120_000, 'time between two searches for missing segments', {
+  'dfs.journalnode.sync.interval': ms(120_000, 'interval between checks for missing segments', {
     readBy: ['JournalNode'],
   }),
-  'dfs.journalnode.edit-cache-size.bytes': int(1_048_576, 'memory for edits of open segments', {
+  'dfs.journalnode.edit-cache-size.bytes': int(1_048_576, 'size of the in-memory cache for in-progress edits', {
     readBy: ['JournalNode'],
   }),
 
   'dfs.qjournal.start-segment.timeout.ms': intMs(
     20_000,
-    'time limit for a quorum to start a segment',
+    'timeout for a quorum to start a segment',
     { readBy: ['NameNode'], safe: [20_000, 120_000] },
   ),
   'dfs.qjournal.write-txns.timeout.ms': intMs(
     20_000,
-    'time limit for a quorum to store edits; the NameNode ends itself after it',
+    'timeout for a quorum to store edits; the NameNode aborts when it expires',
     { readBy: ['NameNode'], safe: [20_000, 120_000] },
   ),
   'dfs.qjournal.select-input-streams.timeout.ms': intMs(
     20_000,
-    'time limit for a quorum to list its segments',
+    'timeout for a quorum to list its segments',
     { readBy: ['NameNode'], safe: [20_000, 120_000] },
   ),
   'dfs.qjournal.get-journal-state.timeout.ms': intMs(
     120_000,
-    'time limit for a quorum to tell its epochs',
+    'timeout for a quorum to report its epochs',
     { readBy: ['NameNode'] },
   ),
   'dfs.qjournal.new-epoch.timeout.ms': intMs(
     120_000,
-    'time limit for a quorum to promise a new epoch',
+    'timeout for a quorum to promise a new epoch',
     { readBy: ['NameNode'] },
   ),
   'dfs.qjournal.prepare-recovery.timeout.ms': intMs(
     120_000,
-    'time limit for a quorum to prepare the recovery of a segment',
+    'timeout for a quorum to prepare the recovery of a segment',
     { readBy: ['NameNode'] },
   ),
   'dfs.qjournal.accept-recovery.timeout.ms': intMs(
     120_000,
-    'time limit for a quorum to accept a recovered segment',
+    'timeout for a quorum to accept a recovered segment',
     { readBy: ['NameNode'] },
   ),
   'dfs.qjournal.finalize-segment.timeout.ms': intMs(
     120_000,
-    'time limit for a quorum to finalize a segment',
+    'timeout for a quorum to finalize a segment',
     { readBy: ['NameNode'] },
   ),
   'dfs.qjm.operations.timeout': duration(
     '60s',
     'ms',
-    'time limit of formatting and of other rare operations',
+    'timeout for formatting and other infrequent operations',
     { isInt: true, readBy: ['NameNode'] },
   ),
   'dfs.qjournal.queued-edits.limit.mb': int(
     10,
-    'megabytes of edits that may wait for one JournalNode',
+    'maximum size of the edits queued for one JournalNode, in MB',
     { readBy: ['NameNode'], onChange: rule.tighterLimit() },
   ),
   'dfs.qjournal.http.open.timeout.ms': intMs(
     60_000,
-    'connection timeout when a segment is fetched',
+    'connection timeout for fetching a segment',
     { readBy: ['NameNode'] },
   ),
-  'dfs.qjournal.http.read.timeout.ms': intMs(60_000, 'longest pause while a segment is fetched', {
+  'dfs.qjournal.http.read.timeout.ms': intMs(60_000, 'read timeout for fetching a segment', {
     readBy: ['NameNode'],
   }),
   'dfs.edit.log.transfer.timeout': intMs(
     30_000,
-    'longest pause in the transfer of a segment between JournalNodes',
+    'socket timeout for segment transfers between JournalNodes',
     { onChange: rule.untried, readBy: ['JournalNode'] },
   ),
 });

@@ -5,7 +5,7 @@ import { findNamed } from '../../core/plugin/internal.ts';
 import { namedKdcs } from './named-kdcs.ts';
 
 export const kdcHost: AdviceDefinition = {
-  summary: '`krb5.conf` names a KDC that is not a host of the cluster',
+  summary: '`krb5.conf` refers to a KDC that is not a host in the cluster',
   stopsService: true,
   needsLog: true,
   symptoms: ['Cannot locate KDC', 'Cannot contact any KDC', 'UnknownHostException'],

@@ -26,7 +26,7 @@ WantedBy=multi-user.target
 
 export default definePlugin({
   name: 'kerberos',
-  summary: 'a KDC, with which the daemons and users of a cluster must log in',
+  summary: "a KDC that the cluster's daemons and users must authenticate with",
   version: '1.0.0',
   configuration: {
     'krb5.conf': { format: 'text', path: '/etc/krb5.conf', keys: {} },

@@ -22,7 +22,7 @@ import { type Database, databaseReader, limitsOf, readDatabase } from './databas
 const LOG = '/var/log/krb5kdc.log';
 
 export const kdc = {
-  summary: 'Gives out Kerberos tickets, so that daemons and users must log in',
+  summary: 'Issues Kerberos tickets. If a cluster has a KDC, daemons and users must log in',
   aliases: ['kdc'],
   states: ['serving'],
   jvm: false,
@@ -83,7 +83,7 @@ function ignoringDiskErrors<T>(otherwise: T, use: () => T): T {
 
 /** The command `krb5kdc`, which leaves the KDC running in the background. */
 export const startKdc: CommandDefinition = {
-  summary: 'Starts the KDC of this host: krb5kdc',
+  summary: 'Starts the KDC on this host: krb5kdc',
   usage: 'krb5kdc [-n]',
   startup: { minMs: 5, maxMs: 20 },
   async main(sys, args) {

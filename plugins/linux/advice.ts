@@ -6,7 +6,7 @@ import { findUnmodelledConstruct } from './shell/source.ts';
 const SCRIPT = /(\.sh|\.env|\/profile|\.bashrc|\.profile)$/;
 
 const scriptNotModelled: AdviceDefinition = {
-  summary: 'a script uses something that the simulated shell does not have',
+  summary: 'a script uses a feature that the simulated shell does not support',
   *check({ hosts }): Iterable<Advice> {
     for (const { name: host, conf } of hosts) {
       for (const { name: file, path, text } of Object.values(conf)) {

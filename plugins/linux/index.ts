@@ -11,7 +11,7 @@ import { serviceUsersInScripts } from './lib/named-folders.ts';
 
 export default definePlugin({
   name: 'linux',
-  summary: 'Linux hosts: a shell, ssh, common commands, and faults of machines and networks',
+  summary: 'Linux hosts: a shell, ssh, common commands, and host and network faults',
   version: '1.0.0',
   roles: {
     sshd: {

@@ -12,7 +12,7 @@ const HOME = 'HADOOP_MAPRED_HOME';
 const SHUFFLE = 'mapreduce_shuffle';
 
 export const noShuffle: AdviceDefinition = {
-  summary: 'NodeManagers have no `mapreduce_shuffle`, so MapReduce jobs fail',
+  summary: 'NodeManagers do not run `mapreduce_shuffle`, so MapReduce jobs fail',
   stopsService: true,
   symptoms: ['InvalidAuxServiceException'],
   *check(cluster): Iterable<Advice> {
@@ -29,7 +29,7 @@ export const noShuffle: AdviceDefinition = {
 };
 
 export const mapredHome: AdviceDefinition = {
-  summary: 'containers do not know `HADOOP_MAPRED_HOME`, so they find no classes of MapReduce',
+  summary: '`HADOOP_MAPRED_HOME` is not set for containers, so they cannot find the MapReduce classes',
   stopsService: true,
   symptoms: ['Could not find or load main class'],
   *check(cluster): Iterable<Advice> {
@@ -49,7 +49,7 @@ export const mapredHome: AdviceDefinition = {
 };
 
 export const noWebAddress: AdviceDefinition = {
-  summary: 'a ResourceManager has no web address of its own, so MapReduce jobs fail',
+  summary: 'a ResourceManager has no explicit web address, so MapReduce jobs fail',
   stopsService: true,
   symptoms: ['NullPointerException'],
   *check(cluster): Iterable<Advice> {

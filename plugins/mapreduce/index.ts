@@ -28,7 +28,7 @@ import { jobs } from './workloads/jobs.ts';
 
 export default definePlugin({
   name: 'mapreduce',
-  summary: 'MapReduce jobs on YARN, and the JobHistoryServer; `yarn-ha` loads it',
+  summary: 'MapReduce jobs on YARN, and the JobHistoryServer. Loaded by `yarn-ha`',
   calls: { hadoop: RPC_METHODS },
   version: '1.0.0',
   requires: { 'hadoop-common': '^1', 'hdfs-ha': '^1', 'yarn-ha': '^1' },

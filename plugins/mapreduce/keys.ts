@@ -43,77 +43,77 @@ export const mapredKeys = keysWith(USUAL_FACTS, 'mapred-site.xml', {
   'mapreduce.framework.name': choice(
     ['local', 'classic', 'yarn', 'yarn-tez'],
     'local',
-    'where jobs run: on YARN, or in their client',
+    'where jobs run: on YARN, or locally in the client',
     { onChange: rule.passedOn, isLocalIfUnset: true },
   ),
   'yarn.app.mapreduce.am.staging-dir': text(
     '/tmp/hadoop-yarn/staging',
-    'folder in HDFS for the files of jobs',
+    'HDFS staging directory for job files',
     {
       onChange: rule.path,
       folder: hdfsFolder('clients', 'jobs-fail'),
       readBy: ['JobHistoryServer', 'clients'],
     },
   ),
-  'yarn.app.mapreduce.am.resource.mb': int(1_536, 'memory of the ApplicationMaster', {
+  'yarn.app.mapreduce.am.resource.mb': int(1_536, 'memory for the ApplicationMaster', {
     onChange: [MASTER_MEMORY, rule.tighterLimit()],
   }),
-  'yarn.app.mapreduce.am.resource.cpu-vcores': int(1, 'cores of the ApplicationMaster', {
+  'yarn.app.mapreduce.am.resource.cpu-vcores': int(1, 'virtual cores for the ApplicationMaster', {
     onChange: rule.tighterLimit(),
   }),
-  'yarn.app.mapreduce.am.env': text('', 'environment of the ApplicationMaster', {
+  'yarn.app.mapreduce.am.env': text('', 'environment variables for the ApplicationMaster', {
     onChange: rule.passedOn,
   }),
-  'mapreduce.map.env': text('', 'environment of map tasks', { onChange: rule.passedOn }),
-  'mapreduce.reduce.env': text('', 'environment of reduce tasks', { onChange: rule.passedOn }),
+  'mapreduce.map.env': text('', 'environment variables for map tasks', { onChange: rule.passedOn }),
+  'mapreduce.reduce.env': text('', 'environment variables for reduce tasks', { onChange: rule.passedOn }),
   'mapreduce.application.classpath': list(
     '$HADOOP_MAPRED_HOME/share/hadoop/mapreduce/*,$HADOOP_MAPRED_HOME/share/hadoop/mapreduce/lib/*',
-    'class path of tasks; without a set HADOOP_MAPRED_HOME the ApplicationMaster is not found',
+    'classpath for tasks; the ApplicationMaster class is not found unless HADOOP_MAPRED_HOME is set',
     { onChange: rule.passedOn },
   ),
   'mapreduce.map.memory.mb': int(
     -1,
-    'memory of a map task; -1 means what its heap needs, or 1024',
+    'memory per map task; -1 derives it from the heap size, or uses 1024',
     { onChange: [MAP_MEMORY, rule.tighterLimit()], ifNegative: 1_024 },
   ),
   'mapreduce.reduce.memory.mb': int(
     -1,
-    'memory of a reduce task; -1 means what its heap needs, or 1024',
+    'memory per reduce task; -1 derives it from the heap size, or uses 1024',
     { onChange: [REDUCE_MEMORY, rule.tighterLimit()], ifNegative: 1_024 },
   ),
-  'mapreduce.map.cpu.vcores': int(1, 'cores of a map task'),
-  'mapreduce.reduce.cpu.vcores': int(1, 'cores of a reduce task'),
-  'mapreduce.map.maxattempts': int(4, 'attempts of a map task', {
+  'mapreduce.map.cpu.vcores': int(1, 'virtual cores per map task'),
+  'mapreduce.reduce.cpu.vcores': int(1, 'virtual cores per reduce task'),
+  'mapreduce.map.maxattempts': int(4, 'maximum number of attempts per map task', {
     onChange: rule.lessProtection(rule.becomes('1')),
   }),
-  'mapreduce.reduce.maxattempts': int(4, 'attempts of a reduce task', {
+  'mapreduce.reduce.maxattempts': int(4, 'maximum number of attempts per reduce task', {
     onChange: [rule.allowsMore, rule.lessProtection()],
   }),
   'mapreduce.job.maxtaskfailures.per.tracker': int(
     3,
-    'failed tasks after which a job avoids a node',
+    'number of task failures after which a job blacklists a node',
   ),
   'yarn.app.mapreduce.am.job.node-blacklisting.enable': bool(
     true,
-    'whether a job avoids the nodes on which its tasks fail',
+    'whether a job blacklists nodes on which its tasks fail',
   ),
   'yarn.app.mapreduce.am.job.node-blacklisting.ignore-threshold-node-percent': int(
     33,
-    'percentage of avoided nodes at which a job uses all again; -1 means never',
+    'percentage of blacklisted nodes at which a job ignores its blacklist; -1 means never',
   ),
-  'mapreduce.am.max-attempts': int(2, 'attempts of the ApplicationMaster', {
+  'mapreduce.am.max-attempts': int(2, 'maximum number of ApplicationMaster attempts', {
     onChange: rule.lessProtection(rule.becomes('1')),
   }),
-  'mapreduce.job.reduces': int(1, 'reduce tasks of a job that does not set them'),
+  'mapreduce.job.reduces': int(1, 'default number of reduce tasks per job'),
   'mapreduce.job.priority': text(
     'DEFAULT',
-    'priority of a job in its queue: a number, or a name such as `HIGH`',
+    "a job's priority in its queue: a number, or a name such as `HIGH`",
     { onChange: rule.tighterLimit(() => true) },
   ),
-  'mapreduce.job.queuename': text('default', 'queue of a job'),
+  'mapreduce.job.queuename': text('default', 'queue that a job is submitted to'),
   'mapreduce.job.reduce.slowstart.completedmaps': float(
     0.05,
-    'part of the maps that must be done before reduce tasks start',
+    'fraction of map tasks that must finish before reduce tasks start',
     { safe: [0.05, 1] },
   ),
   'mapreduce.task.timeout': ms(600_000, 'time without progress after which a task is killed', {
@@ -127,26 +127,26 @@ export const mapredKeys = keysWith(USUAL_FACTS, 'mapred-site.xml', {
   }),
   'mapreduce.client.progressmonitor.pollinterval': intMs(
     1_000,
-    'time between two lines about the progress of a job',
+    "interval at which the client polls a job's progress",
   ),
   'mapreduce.jobhistory.address': text('0.0.0.0:10020', 'address of the JobHistoryServer', {
     readBy: ['JobHistoryServer', 'clients'],
   }),
   'mapreduce.jobhistory.keytab': text(
     undefined,
-    'key table with which the JobHistoryServer logs in to Kerberos',
+    'Kerberos keytab for the JobHistoryServer',
     { onChange: rule.login, readBy: ['JobHistoryServer'] },
   ),
-  'mapreduce.jobhistory.principal': text(undefined, 'principal of the JobHistoryServer', {
+  'mapreduce.jobhistory.principal': text(undefined, 'Kerberos principal for the JobHistoryServer', {
     onChange: rule.login,
     readBy: ['JobHistoryServer', 'clients'],
   }),
-  'mapreduce.jobhistory.webapp.address': text('0.0.0.0:19888', 'its web pages', {
+  'mapreduce.jobhistory.webapp.address': text('0.0.0.0:19888', "address of the JobHistoryServer's web UI", {
     readBy: ['JobHistoryServer', 'clients'],
   }),
   'mapreduce.jobhistory.done-dir': text(
     '${yarn.app.mapreduce.am.staging-dir}/history/done',
-    'folder in HDFS where it keeps finished jobs',
+    'HDFS directory where the JobHistoryServer keeps finished jobs',
     {
       onChange: rule.path,
       folder: hdfsFolder('JobHistoryServer', 'files-stay'),
@@ -155,7 +155,7 @@ export const mapredKeys = keysWith(USUAL_FACTS, 'mapred-site.xml', {
   ),
   'mapreduce.jobhistory.intermediate-done-dir': text(
     '${yarn.app.mapreduce.am.staging-dir}/history/done_intermediate',
-    'folder in HDFS where ApplicationMasters leave them',
+    'HDFS directory where ApplicationMasters write the history of finished jobs',
     {
       onChange: rule.path,
       folder: hdfsFolder('clients', 'jobs-fail'),
@@ -164,32 +164,32 @@ export const mapredKeys = keysWith(USUAL_FACTS, 'mapred-site.xml', {
   ),
   'mapreduce.jobhistory.move.interval-ms': ms(
     180_000,
-    'time between two searches for finished jobs; a question about a job causes one, too',
+    'interval between scans for finished jobs; a query about a job also triggers a scan',
     { readBy: ['JobHistoryServer'] },
   ),
-  'mapreduce.map.speculative': bool(true, 'whether slow tasks run twice', { inert: true }),
+  'mapreduce.map.speculative': bool(true, 'whether slow map tasks are run speculatively', { inert: true }),
   'yarn.app.mapreduce.am.command-opts': text(
     '-Xmx1024m',
-    'options of Java; `-Xmx` counts against the virtual memory of the container',
+    "Java options for the ApplicationMaster; `-Xmx` counts toward the container's virtual memory",
     { onChange: [MASTER_MEMORY, rule.passedOn] },
   ),
-  'mapred.child.java.opts': text('', 'options of Java for tasks that have none of their own', {
+  'mapred.child.java.opts': text('', 'default Java options for tasks', {
     onChange: rule.passedOn,
   }),
   'mapreduce.job.heap.memory-mb.ratio': float(
     0.8,
-    'part of the memory of a task that is its heap',
+    "fraction of a task's memory that is used for its heap",
     { onChange: rule.memory },
   ),
-  'mapreduce.job.tags': list('', 'tags by which `yarn application -list -appTags` finds the job'),
+  'mapreduce.job.tags': list('', 'job tags, for filtering with `yarn application -list -appTags`'),
   'mapreduce.map.java.opts': text(
     '',
-    'options of Java; `-Xmx` counts against the virtual memory of the container',
+    "Java options for the ApplicationMaster; `-Xmx` counts toward the container's virtual memory",
     { onChange: [MAP_MEMORY, rule.passedOn] },
   ),
   'mapreduce.reduce.java.opts': text(
     '',
-    'options of Java; `-Xmx` counts against the virtual memory of the container',
+    "Java options for the ApplicationMaster; `-Xmx` counts toward the container's virtual memory",
     { onChange: [REDUCE_MEMORY, rule.passedOn] },
   ),
 });

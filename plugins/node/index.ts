@@ -8,7 +8,7 @@ import { serviceOf } from './workload/service.ts';
 
 export default definePlugin({
   name: 'node',
-  summary: 'Your own Node programs as roles, unchanged and with their npm packages',
+  summary: 'Runs your own Node programs as roles, unmodified and with their npm packages',
   version: '1.0.0',
   events,
   roleOf: programRole,

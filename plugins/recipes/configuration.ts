@@ -4,15 +4,15 @@ import { SIZE_LIMITS, t } from '../../core/plugin/index.ts';
 
 export const configuration = {
   'recipes.properties': {
-    quorum: t.text({ about: 'the servers of ZooKeeper', from: (c) => c.clients('QuorumPeerMain') }),
+    quorum: t.text({ about: 'the ZooKeeper servers', from: (c) => c.clients('QuorumPeerMain') }),
     'session.timeout': t.duration({ about: 'the requested session timeout', default: '6s' }),
     every: t.duration({
-      about: 'the time from one piece of work to the next',
+      about: 'the interval between units of work',
       positive: true,
       default: '1s',
     }),
     lock: t.oneOf(['queue', 'naive'], {
-      about: '`queue` wakes the next in line, `naive` wakes all who wait',
+      about: '`queue` wakes only the next waiter, and `naive` wakes all waiters',
       default: 'queue',
     }),
     clients: t.int({

@@ -17,7 +17,7 @@ import { sharedReader, sharedWriter } from './roles/shared-lock.ts';
 
 export default definePlugin({
   name: 'recipes',
-  summary: 'What applications do with ZooKeeper: configuration, names, locks, elections and more',
+  summary: 'Common ZooKeeper recipes: configuration, naming, locks, elections and more',
   version: '1.0.0',
   requires: { zookeeper: '^1' },
   configuration,

@@ -3,16 +3,16 @@
 import { type EventDefinition, t } from '../../core/plugin/index.ts';
 
 const state = t.text({ about: 'the new state' });
-const container = t.text({ about: 'the container id' });
-const attempt = t.text({ about: 'the attempt id' });
-const node = t.text({ about: 'the node id' });
+const container = t.text({ about: 'the container ID' });
+const attempt = t.text({ about: 'the attempt ID' });
+const node = t.text({ about: 'the node ID' });
 const memory = t.long({ about: 'its memory, in MB' });
 const epoch = t.int({ about: 'the epoch of the writer' });
 
 export const events = {
   application: t.event(
     {
-      application: t.text({ about: 'the application id' }),
+      application: t.text({ about: 'the application ID' }),
       name: t.text({ about: 'its name' }),
       state,
       status: t.text({
@@ -62,7 +62,7 @@ export const events = {
     { importance: 'low' },
   ),
   'application-removed': t.event(
-    { application: t.text({ about: 'the application id' }) },
+    { application: t.text({ about: 'the application ID' }) },
     (event) => `forgets ${event.application}, since too many applications have ended`,
     { importance: 'low' },
   ),

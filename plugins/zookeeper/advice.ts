@@ -81,7 +81,7 @@ function environmentScripts({ conf }: HostPlan): string {
 }
 
 const assumed: AdviceDefinition = {
-  summary: 'TLS needs an option that no file has',
+  summary: 'TLS requires an option that is not set in any file',
   *check(cluster): Iterable<Advice> {
     const seen = new Set<string>();
     for (const host of serverHosts(cluster)) {
@@ -108,7 +108,7 @@ export function namedServers(host: HostPlan): [key: string, name: string][] {
 }
 
 const unknownServer: AdviceDefinition = {
-  summary: 'a server line names a host that is not there',
+  summary: 'a server line refers to an unknown host',
   stopsService: true,
   needsLog: true,
   symptoms: ['UnknownHostException'],
@@ -153,7 +153,7 @@ const addressTwice: AdviceDefinition = {
 };
 
 const serversAlone: AdviceDefinition = {
-  summary: 'several hosts have the same `zoo.cfg` without server lines, so each server runs alone',
+  summary: 'several hosts have the same `zoo.cfg` without server lines, so each server runs standalone',
   symptoms: ['Parent znode does not exist', 'NoNode for /hbase'],
   *check(cluster): Iterable<Advice> {
     const alone = serverHosts(cluster).filter(
@@ -169,7 +169,7 @@ const serversAlone: AdviceDefinition = {
 };
 
 const noClientPort: AdviceDefinition = {
-  summary: 'a server has no port for clients',
+  summary: 'a server has no client port',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     const host = serverHosts(cluster).find((plan) => {

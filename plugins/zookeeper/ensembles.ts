@@ -59,6 +59,6 @@ function hasDynamicFile({ conf }: HostPlan): boolean {
 
 /** Cluster files of earlier releases name this warning under `without`. */
 export const severalEnsembles: AdviceDefinition = {
-  summary: 'this is never given, since the invariants hold for each ensemble',
+  summary: 'no longer reported, because the invariants are checked separately for each ensemble',
   check: () => [],
 };

@@ -78,7 +78,7 @@ export default definePlugin({
       rankIs: 'epoch',
       jvm: true,
       startup: quorumPeerMain.startup,
-      hooks: { [CONTENTS_HOOK]: 'records the changes of each transaction' },
+      hooks: { [CONTENTS_HOOK]: 'records the changes that each transaction makes' },
       runsOn: runsServer,
       decidedBy: '`server.1: m1:2888:3888` and so on in `zoo.cfg`',
       port: clientPort,

@@ -37,7 +37,7 @@ export const ZOOKEEPER: Product = {
 
 const OPEN_EXISTS = {
   behaviour: BEHAVIOURS.existsWithoutPermission,
-  about: '`exists` does not yet need the permission READ',
+  about: '`exists` does not yet require the READ permission',
   source: '`FinalRequestProcessor` of 3.4.6, 3.7.2, 3.8.3, 3.8.4, 3.9.1 and 3.9.2',
 };
 
@@ -56,7 +56,7 @@ export const releases: ReleaseTable = {
     {
       since: '3.9.3',
       behaviour: BEHAVIOURS.clientExpiresSession,
-      about: 'a client that hears no server for 4/3 of its timeout takes its session for expired',
+      about: 'a client treats its session as expired after 4/3 of its timeout without hearing from a server',
       source: '`ClientCnxn` of 3.9.2 and 3.9.3',
     },
     {
@@ -88,13 +88,13 @@ export const releases: ReleaseTable = {
     {
       before: '3.6.1',
       except: [{ since: '3.5.8', before: '3.6' }],
-      notModelled: 'each attempt to reach a silent server holds up an election for 5 s',
+      notModelled: 'each attempt to reach an unresponsive server delays an election by 5 s',
       affects: { verdicts: 'narrow-passes', roles: [ROLE] },
       source: '`QuorumCnxManager` of 3.4.6, 3.5.7, 3.5.8, 3.6.0 and 3.6.1',
     },
     {
       before: '3.4.7',
-      notModelled: 'a server never looks up the address of another one again',
+      notModelled: "a server never re-resolves a peer's address",
       affects: { verdicts: 'replacements', roles: [ROLE] },
       source: '`QuorumPeer` of 3.4.6 and 3.4.7',
     },

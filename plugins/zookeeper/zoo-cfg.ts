@@ -31,7 +31,7 @@ export const FOLDER_VARIABLES: Readonly<Record<string, string>> = {
 };
 
 function typeOf(key: ZooKey): Type<unknown> {
-  const note = key.inert ? '; read, but without effect here' : '';
+  const note = key.inert ? '; accepted, but has no effect in the simulation' : '';
   const unit = key.unit === 'ms' ? 'milliseconds' : key.unit;
   const spec = {
     about: `${key.about}${note}`,
@@ -90,12 +90,12 @@ export const zooCfg: ConfigurationFile = {
       facts: SERVER_FACTS,
     }),
     'group.*': t.text({
-      about: 'the servers of one group of a hierarchy, as `1:2:3`',
+      about: 'the servers in one group of a hierarchical quorum, such as `1:2:3`',
       optional: true,
       facts: SERVER_FACTS,
     }),
     'weight.*': t.int({
-      about: 'the weight of a server in its group; 1 when it is left out',
+      about: "a server's weight within its group; default: 1",
       optional: true,
       facts: SERVER_FACTS,
     }),

@@ -16,7 +16,7 @@ const HEAD = `# The command line
 
 <!-- Generated from the program by \`npm run generate\`; do not edit. -->
 
-\`quorate <command> --help\` prints the same in a terminal. \`quorate completion bash\` (or \`zsh\`,
+\`quorate <command> --help\` prints this reference in a terminal. \`quorate completion bash\` (or \`zsh\`,
 \`fish\`) prints a script that completes commands and flags.
 `;
 
@@ -25,32 +25,32 @@ const EXITS = `## Exit codes
 | Code | Meaning |
 |---|---|
 | 0 | everything passed |
-| 1 | a check failed, or an invariant was broken |
+| 1 | a check failed, or an invariant was violated |
 | 2 | invalid input: flags, files, or nothing matched |
-| 3 | an error in Quorate, a plugin or a reporter; two runs with different traces; or a run reached a limit. \`assess\` and \`rehearse\` report such a run as UNKNOWN, with 1 |
-| 130, 143 | stopped by Ctrl-C or SIGTERM; the report has the results until then |
+| 3 | an error in Quorate, a plugin or a reporter; two runs with different traces; or a run reached a limit. \`assess\` and \`rehearse\` report such a run as UNKNOWN, and exit with 1 |
+| 130, 143 | stopped by Ctrl-C or SIGTERM; the report contains the results so far |
 
-If several apply, the highest of 3, 2 and 1 is used. A second Ctrl-C stops at once.
+If several apply, the highest of 3, 2 and 1 is used. A second Ctrl-C exits immediately.
 
-A report, trace or patch replaces an earlier file only when it is complete, and never an input.
+A report, trace or patch overwrites an earlier file only once it is complete, and never overwrites an input.
 `;
 
 const TOGETHER = `## Flags of \`run\`
 
 | Flag | Notes |
 |---|---|
-| \`file.yaml:42\` | Runs up to the last step that starts at line 42 or before. The heading of a group selects the whole group. \`eventually\`, \`sometimes\` and \`fails\` are ignored. The replay line of a failure uses this form |
-| \`-t\`, \`--tag\` | A scenario must match both. With several \`--tag\`, one is enough. \`--tag '!word'\` always excludes |
-| \`--seeds\` | Runs each scenario with each seed. The report has the first failure of a scenario in full, the others in one line. \`sometimes\` must hold with one of the seeds |
-| \`--seed\` | Cannot be combined with \`--seeds\`. If one of them is in the configuration file or the environment, the stronger source wins |
-| \`-j\` | Runs several scenarios at once. The report keeps their order |
-| \`--bail\` | Reports no scenario after the first failure |
+| \`file.yaml:42\` | Runs up to the last step that starts at line 42 or before. A group's heading selects the whole group. \`eventually\`, \`sometimes\` and \`fails\` are ignored. A failure's replay command uses this form |
+| \`-t\`, \`--tag\` | A scenario must match both. With several \`--tag\` flags, matching one is enough. \`--tag '!word'\` always excludes |
+| \`--seeds\` | Runs each scenario with each seed. The report shows each scenario's first failure in full, and the others on one line each. \`sometimes\` must hold with at least one seed |
+| \`--seed\` | Cannot be combined with \`--seeds\`. If one of them is in the configuration file or the environment, the source with higher precedence wins |
+| \`-j\` | Runs several scenarios in parallel. The report keeps them in order |
+| \`--bail\` | No scenarios are reported after the first failure |
 | \`--trace\` | Cannot be combined with \`-j\`. With several seeds, the file name needs \`{seed}\` |
 | \`--verify-determinism\` | Checks each seed. Cannot be combined with \`--executor\` |
-| \`--last-failed\` | Uses the seeds that failed, unless you set \`--seed\` or \`--seeds\`. Each run gets its \`--uptime\`, \`--param\`, \`--software\` and \`--max-time\` again, unless you override them, and all get the highest strict level that one had. Give secret parameters and \`--executor real\` again. Failures are stored in \`node_modules/.cache/quorate\`, or in \`.quorate\` if there is no \`node_modules\` |
+| \`--last-failed\` | Uses the seeds that failed, unless you set \`--seed\` or \`--seeds\`. Each run reuses its \`--uptime\`, \`--param\`, \`--software\` and \`--max-time\` unless you override them, and all runs use the highest strict level that any of them had. You must pass secret parameters and \`--executor real\` again. Failures are stored in \`node_modules/.cache/quorate\`, or in \`.quorate\` if there is no \`node_modules\` |
 | \`--timeout\` | Limits the wall-clock time of each run. Exit status 3 |
-| \`--max-time\` | Limits the virtual time, instead of \`limits.time\` of the cluster. Exit status 3 |
-| \`--watch\` | After an edit, runs only the scenario files that it affects; a change of code affects all with a plugin or program of your own. Works with every flag except \`--list\` and \`--print-config\` |
+| \`--max-time\` | Limits the virtual time, overriding the cluster's \`limits.time\`. Exit status 3 |
+| \`--watch\` | After an edit, reruns only the affected scenario files. A code change affects every scenario that uses one of your plugins or programs. Works with every flag except \`--list\` and \`--print-config\` |
 `;
 
 const ENVIRONMENT = `## Environment
@@ -58,16 +58,16 @@ const ENVIRONMENT = `## Environment
 | Variable | Meaning |
 |---|---|
 | \`QUORATE_…\` | the value of a flag; see the tables below |
-| \`NO_COLOR\`, \`FORCE_COLOR\` | turn colours off, or on even without a terminal; a flag wins over both |
+| \`NO_COLOR\`, \`FORCE_COLOR\` | turn colours off, or on even without a terminal; a flag overrides both |
 | \`CI\` | turns off the progress line and \`--watch\` |
 | \`GITHUB_ACTIONS\`, \`GITHUB_STEP_SUMMARY\` | add annotations and a summary to the selected reporters |
 | \`QUORATE_WATCHDOG_SECONDS\` | the wall-clock time in seconds that a program may use for one event, or a plugin's check or invariant for one call (default: 10) |
-| \`QUORATE_MEMORY_MB\` | the heap of the thread of a run (default: 2048) |
+| \`QUORATE_MEMORY_MB\` | the heap size of a run's thread (default: 2048) |
 `;
 
 const SHAPES: Readonly<Record<ConfigShape, string>> = {
   text: 'text',
-  texts: 'text or list',
+  texts: 'string or list',
   number: 'number',
   duration: 'duration',
   flag: '`true`, `false`',
@@ -81,15 +81,15 @@ function configuration(): string {
   );
   return `## Configuration
 
-A project can store its usual flags in a file:
+A project can store its default flags in a file:
 
 - \`quorate.config.\` with \`ts\`, \`mts\`, \`js\`, \`mjs\`, \`cjs\`, \`yaml\`, \`yml\` or \`json\`;
 - \`.quoraterc\` in YAML or JSON, with or without an extension;
 - the key \`quorate\` in \`package.json\`.
 
 Quorate uses the nearest file, from the current directory up to the one with a \`package.json\`. \`--config\`
-names another file, and \`--no-config\` ignores it. Flags win over the environment, the environment over
-the file, and the file over the defaults. \`quorate run --print-config\` prints all values and their
+names another file, and \`--no-config\` ignores it. Flags override the environment, which overrides
+the file, which overrides the defaults. \`quorate run --print-config\` prints all values and their
 sources.
 
 \`\`\`ts

@@ -24,7 +24,7 @@ export async function historicalBugsPage(): Promise<string> {
   const scenarios = scenariosOf(all);
   const rows = Object.entries(BUGS).map(([name, bug]) => {
     const { code: javaClass, fixedIn, afterFix, story, usual, wrong } = bug;
-    const here = usual === 'old' ? ', and Quorate too' : '';
+    const here = usual === 'old' ? ', and so does Quorate' : '';
     const modelled = name in HBASE_BUGS ? HBASE_VERSION : VERSION;
     const isOpen = fixedIn.every((version) => compareVersions(version, modelled) > 0);
     const still = isOpen ? `; ${modelled} still has it${here}` : '';

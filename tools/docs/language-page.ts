@@ -27,13 +27,13 @@ import { pieceLink } from './plugins-page.ts';
 
 /** Describes each kind of value, with a link to its section. */
 const SHAPES: Readonly<Record<string, string>> = {
-  text: 'text',
-  texts: 'text or list of texts',
-  'text map': 'map of texts',
-  map: 'map of texts',
+  text: 'string',
+  texts: 'string or list of strings',
+  'text map': 'map of strings',
+  map: 'map of strings',
   name: '[name](#names-and-handles)',
   bool: '`true` or `false`',
-  int: 'whole number',
+  int: 'integer',
   duration: '[duration](#durations-and-sizes)',
   range: '[duration or range](#durations-and-sizes)',
   date: 'date',
@@ -47,7 +47,7 @@ const SHAPES: Readonly<Record<string, string>> = {
   checks: '[check](#checks) or list of checks',
   steps: 'list of [steps](#steps)',
   each: 'map of lists',
-  bindings: 'map from [names](#names-and-handles) to selectors or texts',
+  bindings: 'map from [names](#names-and-handles) to selectors or strings',
   until: 'duration, handle or event',
   trigger: 'map with `call` or `event`, and `nth`',
   fault: 'name of a [fault](plugins.md#index)',
@@ -62,7 +62,7 @@ const SHAPES: Readonly<Record<string, string>> = {
   nemesis: '[map](../explore.md#set-the-rules)',
   healed: '[handle](#names-and-handles), `all`, `daemons` or [`everything`](#notes-on-heal)',
   systemd: '[map](#network-disk-and-limits)',
-  'seed limits': '[limits](seeds.md#limits-over-all-seeds) of a measure, or list of these',
+  'seed limits': '[limits](seeds.md#limits-over-all-seeds) on a measure, or a list of these',
   software: 'map from products to [versions](releases.md)',
   startup: 'map from programs to ranges of durations',
   stages: 'map of [stages](#stages)',
@@ -73,7 +73,7 @@ const SHAPES: Readonly<Record<string, string>> = {
   programs: 'map of [programs](../node.md#the-cluster-file)',
   unwarned: 'map with `warning` and `because`, or list of these',
   exceptions: 'map with `invariant` and `because`, or list of these',
-  lesson: 'text, or [map](../course/lessons.md) with `text`',
+  lesson: 'string, or [map](../course/lessons.md) with `text`',
   exercise: '[map](../course/exercises.md#write-an-exercise) with `task`',
   fails: 'map with `by`, `at` and `when`',
 };
@@ -130,9 +130,9 @@ function verbSection(verb: Verb): string {
   const { about, example, beside: own } = word;
   const beside =
     Object.keys(own).length === 0
-      ? 'Modifiers: those of [every step](#what-every-step-may-have).'
+      ? 'Modifiers: only the [common ones](#what-every-step-may-have).'
       : `Modifiers:\n\n${words(own)}`;
-  const options = verb === 'fault' ? '\n- the options of the [fault](plugins.md#index)' : '';
+  const options = verb === 'fault' ? "\n- the [fault's](plugins.md#index) own options" : '';
   return `### \`${verb}\`
 
 ${asSentence(about)} Takes: ${shapeOf(word)}.

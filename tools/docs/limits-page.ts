@@ -18,7 +18,7 @@ export function limitsPage(): string {
 
 ## Fixed limits
 
-Quorate refuses larger input at once, with a message that names the limit. For a scenario or a flag, the
+Quorate rejects larger input immediately, with a message that names the limit. For a scenario or a flag, the
 exit code is 2. A command on a simulated host fails with \`not modelled\`, and the run continues. A host that
 has too many events at the same virtual time ends the run.
 
@@ -33,9 +33,9 @@ A run that reaches one of these ends with exit code 3.
 | Default | Meaning | Setting |
 |--:|---|---|
 ${ofRun.join('\n')}
-| none | the real time of a run | \`--timeout\` |
-| 10 | the real seconds that a program may take for one event | \`QUORATE_WATCHDOG_SECONDS\` |
-| 2048 | the heap of a thread, in MB | \`QUORATE_MEMORY_MB\` |
+| none | the wall-clock time of a run | \`--timeout\` |
+| 10 | the wall-clock seconds that a program may take for one event | \`QUORATE_WATCHDOG_SECONDS\` |
+| 2048 | the heap size of a thread, in MB | \`QUORATE_MEMORY_MB\` |
 
 ## The call log
 
@@ -47,6 +47,6 @@ than ${kept('hosts')} hosts, the first three limits shrink, so that the total st
 | ${kept('answered')} | answered calls and watch events |
 | ${kept('failed')} | failed calls |
 | ${kept('events')} | source lines of your plugins' events |
-| ${kept('prints')} | calls of \`console.log\` and its relatives |
+| ${kept('prints')} | calls of \`console.log\` and similar methods |
 `;
 }

@@ -58,10 +58,10 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
 }
 
 const KINDS: Readonly<Record<string, string>> = {
-  text: 'text',
+  text: 'string',
   path: 'absolute path',
-  int: 'whole number',
-  long: '64-bit number',
+  int: 'integer',
+  long: '64-bit integer',
   bool: '`true` or `false`',
   duration: 'duration',
   range: 'range of durations',
@@ -73,6 +73,10 @@ const KINDS: Readonly<Record<string, string>> = {
   handle: 'handle',
   list: 'one value or a list',
   map: 'map',
+  'rules of whenever': 'rule or list of rules',
+  restartPolicies: 'list of maps',
+  unknowns: 'list of maps',
+  standIns: 'list of maps',
 };
 
 /** A short description of an option's type. */

@@ -27,7 +27,7 @@ const NOTE = '<!-- Generated from the plugin by `npm run generate`; do not edit.
 /** Plugins whose events, deliberate errors and keys are on the pages of their roles. */
 const WITH_ROLE_PAGES: readonly string[] = ['hadoop-common', 'journalnode', 'hdfs-ha'];
 
-const SEE_ROLES = 'Listed on the page of each [role](../roles/README.md).';
+const SEE_ROLES = "Listed on each [role's](../roles/README.md) page.";
 
 function hasRolePages(plugin: string): boolean {
   return WITH_ROLE_PAGES.includes(plugin);
@@ -118,7 +118,7 @@ function rolesOf({ name: plugin, roles }: PluginDefinition): string {
     const known = states.length === 0 ? 'none' : states.map(code).join(', ');
     const also = aliases.length === 0 ? '' : ` Also called ${aliases.map(code).join(', ')}.`;
     const holds = holders
-      ? ` As in \`any ${name} of ${holders.example}\`, a selector can name ${holders.about}.`
+      ? ` A selector can specify ${holders.about}, as in \`any ${name} of ${holders.example}\`.`
       : '';
     const line = `- **\`${name}\`**: ${asSentence(summary)} States: ${known}.${also}${holds}`;
     if (hasRolePages(plugin)) return `${line} Details: [${name}](../roles/${pageOfRole(name)}).`;
@@ -147,7 +147,7 @@ function faultsOf(plugin: PluginDefinition): string {
     .map(([key, fault]) => {
       const name = qualifiedName(plugin.name, 'faults', key);
       const lasts = faultLasts(fault)
-        ? 'Lasts until its `for` has passed or it is healed.'
+        ? 'Stays active until `for` expires or the fault is healed.'
         : 'Happens once.';
       return [
         `## Fault \`${name}\``,
@@ -169,7 +169,7 @@ function checksOf(plugin: PluginDefinition): string {
         asSentence(summary),
         yaml(`- expect: ${toFlowYaml(example)}`),
         optionList(options),
-        ...(typed.length > 0 ? ['An operator would type:', typed.join('\n')] : []),
+        ...(typed.length > 0 ? ['Equivalent operator commands:', typed.join('\n')] : []),
         ...(noCommand ? [noCommand] : []),
       ].join('\n\n');
     })
@@ -256,11 +256,11 @@ function fileSection(
   const holds =
     first.length === 0
       ? ''
-      : ` It starts with ${first.join(', ')}; a cluster adds to these keys or replaces them.`;
-  const head = [`## File \`${name}\``, `On a host: \`${path}\`.${holds}`];
+      : ` Its initial contents are ${first.join(', ')}; a cluster can add to or override these properties.`;
+  const head = [`## File \`${name}\``, `Path on each host: \`${path}\`.${holds}`];
   if (rows.length === 0) return head.join('\n\n');
   if (onRolePages) return [...head, SEE_ROLES].join('\n\n');
-  return [...head, table(['Key', 'Type', 'Default', 'Unit', 'Meaning'], rows)].join('\n\n');
+  return [...head, table(['Property', 'Type', 'Default', 'Unit', 'Meaning'], rows)].join('\n\n');
 }
 
 function section(title: string, lines: readonly string[]): string {

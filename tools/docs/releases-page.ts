@@ -60,12 +60,12 @@ export function releasesPage(): string {
   const bundles = BUNDLED_HADOOP.toReversed().map((pair) => [...pair]);
   return filledIn('docs/reference/releases.md', {
     products: table(
-      ['Product', 'Without a release', 'Covered', 'Read from', 'Minimum Java'],
+      ['Product', 'Default release', 'Covered', 'Read from', 'Minimum Java'],
       products,
     ),
     differences: table(['Releases', 'Difference', 'Source'], differences),
     bugs: table(['Bug', 'Releases', 'The real server', 'Source'], bugs),
-    bundles: table(['HBase, since', 'Client of Hadoop'], bundles),
+    bundles: table(['From HBase', 'Hadoop client'], bundles),
   });
 }
 
@@ -82,19 +82,19 @@ function rangeOf({
   before,
   except = [],
 }: Pick<ReleaseDifference, 'since' | 'before' | 'except'>): string {
-  const range = [since && `since ${since}`, before && `before ${before}`]
+  const range = [since && `≥ ${since}`, before && `< ${before}`]
     .filter(Boolean)
-    .join(', ');
-  return except.length === 0 ? range : `${range} (not ${except.map(rangeOf).join('; ')})`;
+    .join(' and ');
+  return except.length === 0 ? range : `${range} (except ${except.map(rangeOf).join('; ')})`;
 }
 
 function describe(difference: ReleaseDifference): string {
   if ('behaviour' in difference) return `${difference.behaviour}: ${asSentence(difference.about)}`;
-  if ('fixedBug' in difference) return `${difference.fixedBug} is fixed, so runs do not note it.`;
+  if ('fixedBug' in difference) return `${difference.fixedBug} is fixed, so runs do not report it.`;
   if ('notModelled' in difference)
     return `${asSentence(difference.notModelled)} Not modelled: verdicts that depend on it are unknown.`;
   if ('renamedKey' in difference)
-    return `${code(difference.renamedKey)} is ${code(difference.formerName)}, and advice says so.`;
+    return `${code(difference.renamedKey)} is named ${code(difference.formerName)}, and a warning says so.`;
   if (!difference.default) return `${code(difference.key)} does not exist.`;
   const [key, value] = [code(difference.key), code(difference.default)];
   return difference.isMissing

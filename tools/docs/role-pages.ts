@@ -163,7 +163,7 @@ function facts(name: string, role: RoleDefinition): string {
       ['Started with', code(startedWith ?? name)],
       ['States', states.map(code).join(', ')],
       ...(webPort === undefined ? [] : [['Web pages', `port ${webPort}`]]),
-      ['Start-up time', starts ?? '0'],
+      ['Startup time', starts ?? '0'],
     ],
   );
 }
@@ -190,10 +190,10 @@ function inDefaults(): HadoopKey<unknown>[] {
 const TAKES: Readonly<Record<KeyKind, string>> = {
   class: 'class',
   classes: 'list of classes',
-  text: 'text',
-  list: 'list, separated by commas',
-  choice: 'a word',
-  number: 'whole number',
+  text: 'string',
+  list: 'comma-separated list',
+  choice: 'keyword',
+  number: 'integer',
   float: 'number',
   bool: '`true` or `false`',
   time: 'time',
@@ -209,24 +209,24 @@ function keyTable(keys: readonly HadoopKey<unknown>[]): string {
     key.default === undefined || key.default === '' ? '' : code(key.default),
     asSentence(key.about) + (key.folder ? ` ${folderSentence(key.folder)}` : ''),
   ]);
-  return table(['Key', 'Type', 'Default', 'Meaning'], rows);
+  return table(['Property', 'Type', 'Default', 'Meaning'], rows);
 }
 
 function folderSentence({ openedBy, ifUnusable, mustExist }: KeyFolder): string {
   const effect = {
     ends: `the ${openedBy} does not start`,
-    'volume-fails': `the ${openedBy} counts a failed volume`,
-    unhealthy: `the ${openedBy} avoids it, and is unhealthy if too few are left`,
+    'volume-fails': `the ${openedBy} treats it as a failed volume`,
+    unhealthy: `the ${openedBy} skips it, and becomes unhealthy if too few remain`,
     'jobs-fail': 'jobs fail',
     'files-stay': `the ${openedBy} leaves the files where they are`,
   }[ifUnusable];
-  return `If the folder is ${mustExist ? 'missing or ' : ''}not writable, ${effect}.`;
+  return `If the directory is ${mustExist ? 'missing or ' : ''}not writable, ${effect}.`;
 }
 
 function takes({ kind, choices, unit, bare }: HadoopKey<unknown>): string {
   if (choices) return choices.map(code).join(', ');
   if (unit === undefined) return TAKES[kind];
-  return bare ? UNIT_NAMES[unit] : `time, as \`30s\`, or ${UNIT_NAMES[unit]}`;
+  return bare ? UNIT_NAMES[unit] : `duration such as \`30s\`, or ${UNIT_NAMES[unit]}`;
 }
 
 /** The keys that no role reads, because they have no effect in the simulation. */

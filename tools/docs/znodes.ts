@@ -27,32 +27,32 @@ const BOTH = [...MASTER, ...SERVER];
 const WATCHED = 'watched';
 const AT_TAKEOVER = 'when it becomes active';
 const NOTHING = 'Nothing';
-const MADE_AGAIN = 'It is created again';
+const MADE_AGAIN = 'It is recreated';
 
 const HDFS: readonly Znode[] = [
   {
     path: '/hadoop-ha/*',
-    holds: 'the election of one nameservice',
+    holds: 'the election for one nameservice',
     daemons: ZKFC,
-    read: 'at the start, and in each election',
-    running: 'The controllers end. The NameNodes keep their states, and nothing fails over',
-    down: 'No controller starts until `hdfs zkfc -formatZK`',
+    read: 'at startup and in each election',
+    running: 'The controllers exit. The NameNodes keep their states, and failover stops working',
+    down: 'No controller starts until you run `hdfs zkfc -formatZK`',
   },
   {
     path: '/hadoop-ha/*/ActiveStandbyElectorLock',
     holds: 'the active NameNode; ephemeral',
     daemons: ZKFC,
     read: WATCHED,
-    running: 'A new election, which either side may win',
+    running: 'A new election starts, which either side can win',
     down: 'The next controller need not wait for the old session to expire',
   },
   {
     path: '/hadoop-ha/*/ActiveBreadCrumb',
-    holds: 'the NameNode that was active last',
+    holds: 'the most recently active NameNode',
     daemons: ZKFC,
     read: AT_TAKEOVER,
     running:
-      '**The next failover fences nobody.** Two NameNodes are active until the old one writes',
+      '**The next failover skips fencing.** Two NameNodes are active until the old one writes',
     down: 'The same',
   },
 ];
@@ -60,17 +60,17 @@ const HDFS: readonly Znode[] = [
 const STORE = '/rmstore/ZKRMStateRoot';
 
 function storeRecord(name: string, holds: string, down = MADE_AGAIN): Znode {
-  const running = 'The active one goes on';
+  const running = 'The active one keeps running';
   return { path: `${STORE}/${name}`, holds, daemons: RM, read: AT_TAKEOVER, running, down };
 }
 
 const YARN: readonly Znode[] = [
   {
     path: '/yarn-leader-election/*',
-    holds: 'the election of one cluster',
+    holds: 'the election for one cluster',
     daemons: RM,
     read: 'in each election',
-    running: '**All become standby**, until one is restarted',
+    running: '**All become standby** until one is restarted',
     down: MADE_AGAIN,
   },
   {
@@ -78,15 +78,15 @@ const YARN: readonly Znode[] = [
     holds: 'the active ResourceManager; ephemeral',
     daemons: RM,
     read: WATCHED,
-    running: 'A new election, which either side may win',
+    running: 'A new election starts, which either side can win',
     down: 'The next one need not wait for the old session to expire',
   },
   {
     path: '/yarn-leader-election/*/ActiveBreadCrumb',
-    holds: 'the ResourceManager that was active last',
+    holds: 'the most recently active ResourceManager',
     daemons: RM,
     read: AT_TAKEOVER,
-    running: 'Nothing, since the state store does the fencing',
+    running: 'No effect, because the state store does the fencing',
     down: NOTHING,
   },
   {
@@ -94,35 +94,35 @@ const YARN: readonly Znode[] = [
     holds: 'applications and their attempts',
     daemons: RM,
     read: AT_TAKEOVER,
-    running: 'The active one steps down at its next write. **All applications are lost**',
+    running: 'The active one steps down on its next write. **All applications are lost**',
     down: '**All applications are lost**',
   },
-  storeRecord('RMVersionNode', 'the version of the store'),
-  storeRecord('EpochNode', 'the epoch in the ids of containers', 'The epochs begin again at 0'),
-  storeRecord('RMDTSecretManagerRoot', 'delegation tokens and their keys', 'It is created empty'),
-  storeRecord('AMRMTokenSecretManagerRoot', 'the key for ApplicationMasters', 'A new key is made'),
-  storeRecord('ReservationSystemRoot', 'reservations', 'It is created empty'),
-  storeRecord('ProxyCARoot', 'the certificate of the web proxy'),
+  storeRecord('RMVersionNode', "the store's version"),
+  storeRecord('EpochNode', 'the epoch used in container IDs', 'Epochs restart at 0'),
+  storeRecord('RMDTSecretManagerRoot', 'delegation tokens and their keys', 'It is recreated empty'),
+  storeRecord('AMRMTokenSecretManagerRoot', 'the key for ApplicationMasters', 'A new key is generated'),
+  storeRecord('ReservationSystemRoot', 'reservations', 'It is recreated empty'),
+  storeRecord('ProxyCARoot', "the web proxy's certificate"),
 ];
 
 function hbaseSwitch(name: string, of: string): Znode {
   return {
     path: `/hbase/${name}`,
-    holds: `the switch of ${of}`,
+    holds: `the on/off switch for ${of}`,
     daemons: MASTER,
     read: WATCHED,
-    running: '**The switch is on**',
-    down: '**The switch is on**',
+    running: '**The feature is switched on**',
+    down: '**The feature is switched on**',
   };
 }
 
 function barrier(name: string, procedures: string): Znode {
   return {
     path: `/hbase/${name}`,
-    holds: `${procedures} under way`,
+    holds: `${procedures} in progress`,
     daemons: SERVER,
-    read: 'watched from the start',
-    running: `**All ${procedures} time out**, until the RegionServers are restarted`,
+    read: 'watched from startup',
+    running: `**All ${procedures} time out** until the RegionServers are restarted`,
     down: MADE_AGAIN,
   };
 }
@@ -138,10 +138,10 @@ const HBASE: readonly Znode[] = [
   },
   {
     path: '/hbase/backup-masters',
-    holds: 'the other masters; ephemeral',
+    holds: 'the backup masters; ephemeral',
     daemons: MASTER,
     read: 'for `status`',
-    running: 'They are not listed, but still take over',
+    running: 'They are no longer listed, but can still take over',
     down: MADE_AGAIN,
   },
   {
@@ -149,12 +149,12 @@ const HBASE: readonly Znode[] = [
     holds: 'a live RegionServer; ephemeral',
     daemons: MASTER,
     read: WATCHED,
-    running: 'The server is declared dead, and aborts at its next report',
+    running: 'The server is declared dead, and aborts on its next report',
     down: 'The next master declares the server dead',
   },
   {
     path: '/hbase/running',
-    holds: 'that the cluster is up',
+    holds: 'a marker that the cluster is up',
     daemons: BOTH,
     read: WATCHED,
     running: '**RegionServers and backup masters stop**',
@@ -162,18 +162,18 @@ const HBASE: readonly Znode[] = [
   },
   {
     path: '/hbase/hbaseid',
-    holds: 'the id of the cluster',
+    holds: 'the cluster ID',
     daemons: BOTH,
-    read: 'at the start',
-    running: 'They go on',
+    read: 'at startup',
+    running: 'The servers keep running',
     down: '**Each server that starts aborts**, unless `running` is deleted too, or a backup master takes over',
   },
   {
     path: '/hbase/meta-region-server',
-    holds: 'the server of `hbase:meta`',
+    holds: 'the location of `hbase:meta`',
     daemons: MASTER,
     read: 'only if its own store is new; clients read it',
-    running: '**New clients find no table**, until `hbase:meta` moves or a master starts',
+    running: '**New clients cannot find any table** until `hbase:meta` moves or a master starts',
     down: MADE_AGAIN,
   },
   {
@@ -181,61 +181,61 @@ const HBASE: readonly Znode[] = [
     holds: 'a copy of each namespace',
     daemons: MASTER,
     read: WATCHED,
-    running: 'The namespace is listed, but **takes no new table** until a master starts',
+    running: 'The namespace is listed, but **accepts no new tables** until a master starts',
     down: MADE_AGAIN,
   },
   {
     path: '/hbase/draining',
-    holds: 'servers that get no regions',
+    holds: 'decommissioned servers, which are assigned no regions',
     daemons: MASTER,
     read: WATCHED,
-    running: '**They get regions again.** No server can be decommissioned until a master starts',
-    down: '**They get regions again**',
+    running: '**They are assigned regions again.** No server can be decommissioned until a master starts',
+    down: '**They are assigned regions again**',
   },
   hbaseSwitch('balancer', 'the balancer'),
   hbaseSwitch('normalizer', 'the normalizer'),
-  hbaseSwitch('switch', 'splits and of merges'),
-  hbaseSwitch('snapshot-cleanup', 'the cleanup of snapshots'),
+  hbaseSwitch('switch', 'splits and merges'),
+  hbaseSwitch('snapshot-cleanup', 'snapshot cleanup'),
   {
     path: '/hbase/rpc-throttle',
-    holds: 'the switch of quotas',
+    holds: 'the on/off switch for quotas',
     daemons: BOTH,
-    read: 'by a master when asked, by a RegionServer at its start and when told',
-    running: 'The master says that it is on. RegionServers keep the old value',
-    down: '**The switch is on**',
+    read: 'by a master on request; by a RegionServer at startup and when notified',
+    running: 'The master reports that quotas are on. RegionServers keep the old value',
+    down: '**The feature is switched on**',
   },
   {
     path: '/hbase/replication/peers',
-    holds: 'the only copy of the peers',
+    holds: 'the only copy of the replication peers',
     daemons: BOTH,
-    read: 'at the start, and when the master reports a change',
+    read: 'at startup, and when the master reports a change',
     running: 'The peers are still listed. **Each RegionServer that restarts stops replicating**',
-    down: '**Replication ends.** A peer that lacks only `peer-state` is disabled',
+    down: '**Replication stops.** A peer that lacks only `peer-state` is disabled',
   },
   {
     path: '/hbase/replication/rs',
     holds: 'the logs that each server has yet to send',
     daemons: SERVER,
     read: 'when a server has died',
-    running: '**The server aborts** when it has sent its next edit',
-    down: '**Edits that were not sent never reach the peer**',
+    running: '**The server aborts** after it sends its next edit',
+    down: '**Unsent edits never reach the peer**',
   },
   barrier('online-snapshot', 'snapshots of enabled tables'),
-  barrier('flush-table-proc', 'flushes of tables'),
+  barrier('flush-table-proc', 'table flushes'),
   {
     path: '/hbase/splitWAL',
     holds: 'logs to be split',
     daemons: BOTH,
     read: 'only with `hbase.split.wal.zk.coordinated`',
-    running: 'Nothing, without that key',
+    running: 'No effect unless that property is set',
     down: MADE_AGAIN,
   },
   {
     path: '/hbase/table',
-    holds: 'a copy of the states of tables',
+    holds: 'a copy of the table states',
     daemons: MASTER,
-    read: 'only written, for clients of HBase 1',
-    running: 'The master warns at each change of a state',
+    read: 'never; it is only written for HBase 1 clients',
+    running: 'The master logs a warning on each state change',
     down: MADE_AGAIN,
   },
   {

@@ -8,11 +8,14 @@ import type { ClusterPlan } from '../cluster-plan.ts';
 export interface AdviceDefinition {
   /** The mistake that the rule detects: one sentence without a full stop. */
   readonly summary: string;
-  /** The mistake keeps the service from working at all, so `assess` gives it as a reason if the service does not. */
+  /** The mistake stops the service from working at all, so `assess` cites it as the cause if the service is down. */
   readonly stopsService?: boolean;
-  /** With `stopsService`: some clusters work in spite of the mistake, so it is the cause only if the log confirms it. */
+  /**
+   * With `stopsService`: some clusters work despite the mistake, so it counts as the cause only if the log confirms
+   * it.
+   */
   readonly needsLog?: boolean;
-  /** Parts of the errors that the mistake causes. A failure with such an error repeats the warning. */
+  /** Substrings of the errors that the mistake causes. A failure with one of these errors repeats the warning. */
   readonly symptoms?: readonly string[];
   /** Checks the whole cluster and returns each finding once. */
   check(cluster: ClusterPlan): Iterable<Advice>;
@@ -22,9 +25,9 @@ export interface AdviceDefinition {
 export interface Advice {
   /** The problem and its consequence, without a full stop. */
   readonly reason: string;
-  /** The id of the failure mode that this problem can cause, such as `hdfs-ha/stale-read`. */
+  /** The ID of the failure mode that this problem can cause, such as `hdfs-ha/stale-read`. */
   readonly mode?: string;
-  /** How to fix it: one sentence. Default: the fix of `mode`. */
+  /** How to fix it, in one sentence. Default: the fix for `mode`. */
   readonly fix?: string;
   /** @deprecated Use `fix`. */
   readonly cure?: string;

@@ -5,13 +5,13 @@ import type { HostPlan } from '../cluster-plan.ts';
 import type { KeyFacts } from '../keys/key-facts.ts';
 import type { Options, Type } from '../values/type.ts';
 
-/** A file in JSON or YAML, at `/etc/<plugin>/<name>` by default. */
+/** A JSON or YAML file, at `/etc/<plugin>/<name>` by default. */
 export interface DocumentSpec {
-  /** A JSON Schema, or its path from the folder of the plugin. */
+  /** A JSON Schema, or its path relative to the plugin's directory. */
   readonly schema: string | Readonly<Record<string, unknown>>;
   /** The default contents. A map in the cluster file is merged into them. */
   readonly contents?: Readonly<Record<string, unknown>>;
-  /** Where the file is on each host. */
+  /** The file's path on each host. */
   readonly path?: string;
 }
 
@@ -21,57 +21,63 @@ export interface DocumentSpec {
  */
 export type ConfigurationSpec = ConfigurationFile | DocumentSpec | Options;
 
-/** What one release says of a key. */
+/** A key's status in one release. */
 export interface KeyInRelease {
   /** Whether the release has the key. */
   readonly exists: boolean;
-  /** Its default there, if that is not the one of the modelled release. */
+  /** Its default in that release, if it differs from the modelled release. */
   readonly default?: string;
 }
 
 export interface ConfigurationFile {
-  /** The format of the text. */
+  /** The file format. */
   readonly format: 'properties' | 'hadoop-xml' | 'document' | 'text';
   /** The path on a host. */
   readonly path: string;
-  /** Key (or a pattern with `*`, as `server.*`) -> its type, default, unit and help. */
+  /** Maps each key (or a pattern such as `server.*`) to its type, default, unit and description. */
   readonly keys: Readonly<Record<string, Type<unknown>>>;
   /** Other files of this plugin that are loaded together with this file. Their keys are also valid here. */
   readonly readWith?: readonly string[];
-  /** Deprecated key -> current name. Deprecated keys cause a warning. */
+  /** Maps deprecated keys to their current names. Deprecated keys cause a warning. */
   readonly renamed?: Readonly<Record<string, string>>;
   /**
    * Returns the keys that the real software accepts (`*` is a wildcard). If this is set, undeclared keys cause a
    * warning.
    */
   readonly known?: () => readonly string[];
-  /** Returns the default of a key in the real software, also of one that is not declared. */
+  /** Returns a key's default in the real software, even if the key is not declared. */
   defaultOf?(key: string): string | undefined;
   /** Returns the keys for which the versions under `software:` differ from `known` and `defaultOf`. */
   inRelease?(versions?: Readonly<Record<string, string>>): ReadonlyMap<string, KeyInRelease>;
-  /** Returns who reads an undeclared key, and what a change of it means. */
+  /** Returns which roles read an undeclared key, and what changing it means. */
   factsOf?(key: string): KeyFacts;
-  /** In a properties file: what the programs take a value for, if it seems to mean something else. It gets a warning. */
+  /**
+   * In a properties file: what the programs take a value for, if it seems to mean something else. It gets a warning. */
   misread?(key: string, value: string, release?: Release): string | undefined;
-  /** Whether an unmodelled key may affect recovery on a real cluster. Reports list such keys. `value` is given only for a key that the product has. */
+  /** Whether an unmodelled key may affect recovery on a real cluster. Reports list such keys. `value` is passed only
+   * for keys that the product knows.
+   */
   bearsOnRecovery?(key: string, value?: string): boolean;
   /**
    * Whether the programs or their scripts read this undeclared key or variable. If this method
    * exists, `quorate assess` drops the values of all other undeclared keys.
    */
   reads?(name: string): boolean;
-  /** The default contents. The keys of the cluster override them. */
+  /** The default contents. The cluster's keys override them. */
   readonly base?: Readonly<Record<string, string>>;
-  /** For format `document`: the JSON Schema, or its path from the folder of the plugin. */
+  /** For the `document` format: the JSON Schema, or its path relative to the plugin's directory. */
   readonly schema?: DocumentSpec['schema'];
-  /** For format `document`: the default contents. */
+  /** For the `document` format: the default contents. */
   readonly contents?: DocumentSpec['contents'];
   /** If true, undeclared keys are errors. Otherwise they are ignored. */
   readonly closed?: boolean;
   /** Validates the file as a whole. Returns one sentence per problem. */
   check?(keys: ReadonlyMap<string, string>): readonly string[];
-  /** Returns the keys that list the servers of an ensemble, and the one of a host's files that has them. Their number is limited. */
+  /**
+   * Returns the keys that list an ensemble's servers, and which of the host's files contains them. The number of
+   * servers is limited.
+   */
   ensemble?(conf: HostPlan['conf']): { readonly file: string; readonly keys: readonly string[] };
-  /** Returns extra files that are derived from this file, such as `myid`: path -> text. */
+  /** Returns extra files that are derived from this file, such as `myid`, as a map from path to content. */
   beside?(host: HostPlan): Readonly<Record<string, string>>;
 }

@@ -56,9 +56,9 @@ export interface PluginDefinition {
   readonly summary: string;
   /** The plugin version, for `requires` in other plugins; default: `1.0.0`. */
   readonly version?: string;
-  /** Plugin name (or `quorate`) -> required semver range. The roles of these plugins start first. */
+  /** Maps plugin names (or `quorate`) to required semver ranges. Those plugins' roles start first. */
   readonly requires?: Readonly<Record<string, string>>;
-  /** File name -> its keys, or its full declaration. */
+  /** Maps each file name to its keys or its full declaration. */
   readonly configuration?: Readonly<Record<string, ConfigurationSpec>>;
   /** Returns the hosts that the plugin's configuration files mention, for [an import](docs/import.md). */
   namedHosts?(host: HostPlan): readonly NamedHost[];
@@ -68,7 +68,7 @@ export interface PluginDefinition {
     texts: ReadonlyMap<string, string>,
     source: ImportSource,
   ): readonly MissingConf[];
-  /** Further hints for an import: the plugin's daemon names, and its container images' environment variables. */
+  /** Additional hints for importing: the plugin's daemon names, and its container images' environment variables. */
   readonly importing?: ImportHints;
   /** How [other releases](docs/reference/releases.md) of the simulated software differ. Built-in plugins only. */
   readonly releases?: ReleaseTable;
@@ -98,23 +98,26 @@ export interface PluginDefinition {
   readonly measures?: Readonly<Record<string, MeasureDefinition>>;
   /** Describes the plugin's clients and master daemons to `quorate assess`. */
   readonly service?: ServiceDefinition;
-  /** Whether a client could write now, for `cluster: serving`. Without it, that check is unknown. */
+  /** Decides whether a client could write now, for `cluster: serving`. If omitted, that check is unknown. */
   readonly writes?: WritesDefinition;
-  /** Whether the daemons are in sync, for `cluster: redundant`. Without it, that check is unknown. */
+  /** Decides whether the daemons are in sync, for `cluster: redundant`. If omitted, that check is unknown. */
   readonly redundancy?: RedundancyDefinition;
-  /** Adds clients, operator commands and settings to the storms of `quorate explore`. */
+  /** Adds clients, operator commands and settings to the storms that `quorate explore` generates. */
   readonly storms?: StormsDefinition;
-  /** Role -> how `quorate rehearse` restarts, adds and removes its daemons. Roles restart in this order. */
+  /**
+   * Describes, for each role, how `quorate rehearse` restarts, adds and removes its daemons. Roles restart in this
+   * order.
+   */
   readonly procedures?: Readonly<Record<string, Procedure>>;
-  /** The known ways in which the software fails, each with its fix. Their ids are `plugin/key`. */
+  /** The known ways in which the software fails, each with its fix. Their IDs have the form `plugin/key`. */
   readonly failureModes?: Readonly<Record<string, FailureMode>>;
   /** Warnings about valid but probably wrong clusters, named `plugin/rule`. */
   readonly advice?: Readonly<Record<string, AdviceDefinition>>;
-  /** Parts of the warnings and errors that a healthy cluster logs too. Failure reports omit these entries. */
+  /** Substrings of the warnings and errors that even a healthy cluster logs. Failure reports omit these entries. */
   readonly routineErrors?: readonly string[];
   /** Roles that every host runs from boot (`sshd`). */
   readonly services?: readonly string[];
-  /** Archive file name (as `wget` fetches it) -> the files that `tar -x` extracts. */
+  /** Maps each archive name (as `wget` fetches it) to the files that `tar -x` extracts. */
   readonly archives?: Readonly<Record<string, FileTree>>;
   /** Files on a host's disk at time zero, by stage. Later stages add to earlier ones. */
   readonly image?: {
@@ -122,17 +125,16 @@ export interface PluginDefinition {
     configured?(host: HostPlan, cluster: ClusterPlan): FileTree;
   };
   /**
-   * The default configuration: file name -> keys or text, computed from the roles under `roles:`
-   * (`host.roles`, may be empty). Keys in the cluster file override it; a file given as text
-   * replaces it.
+   * The default configuration, as a map from file name to keys or text, computed from `roles:` (`host.roles`, which
+   * may be empty). Keys in the cluster file override it; a file given as text replaces it.
    */
   conf?(
     cluster: ClusterPlan,
     written: WrittenKeys,
   ): Readonly<Record<string, string | Readonly<Record<string, string>>>>;
   /**
-   * Returns the keys that connect the daemons. Called if `roles:` has a role of this plugin. The hosts have the
-   * files of the cluster and of the plugins below. Undefined lets these files decide.
+   * Returns the keys that connect the daemons. Called if `roles:` includes one of this plugin's roles. The hosts
+   * already have the files from the cluster and from lower-level plugins. Return undefined to rely on those files.
    */
   wiring?(cluster: ClusterPlan): Wiring | undefined;
   /** Returns the scenario steps that take a cluster from the `configured` stage to `formatted`. */
@@ -148,7 +150,7 @@ export interface EventDefinition extends EventHints {
   readonly fields: Readonly<Record<string, Type<unknown>>>;
   /** Formats the event for reports. */
   sentence(data: never, cluster?: ClusterPlan): string;
-  /** Returns values that translations of `sentence` show instead of raw fields, such as a host name for an id. */
+  /** Returns values that translations of `sentence` show instead of raw fields, such as a hostname for an ID. */
   facts?(data: never, cluster: ClusterPlan): Readonly<Record<string, string>>;
 }
 
@@ -162,27 +164,30 @@ export interface FaultDefinition<O extends Options = Options> {
   readonly options: O;
   /** An example step, with `fault` first. */
   readonly example: Readonly<Record<string, unknown>>;
-  /** The event kinds that `tookEffect` reads. Default: all events of the fault's plugin. */
+  /** The event kinds that `tookEffect` reads. Default: all events from the fault's plugin. */
   readonly kinds?: readonly string[];
   /**
-   * Returns why the fault would have no effect in the current state (host already down, nothing to
-   * cut), or undefined. Must not depend on chance.
+   * Returns why the fault would have no effect in the current state (host already down, nothing to cut), or
+   * undefined. Must be deterministic.
    */
   noEffect?(world: FaultWorld, options: BoundValues<O>): Text | undefined;
   /**
-   * Returns random options for a storm of `quorate explore`, or undefined to exclude the fault from storms.
-   * Default: the options of the example, with random hosts, processes and choices.
+   * Returns random options for a `quorate explore` storm, or undefined to exclude the fault from storms. Default: the
+   * example's options, with random hosts, processes and choices.
    */
   draw?(random: FaultRandom): Readonly<Record<string, unknown>> | undefined;
-  /** True if `begin` uses `interceptCall`. The fault then has the options of `fail-call`, and starts with that call. */
+  /**
+   * True if `begin` uses `interceptCall`. The fault then takes the same options as `fail-call`, and starts when that
+   * call is made.
+   */
   readonly isAtCall?: boolean;
   /** Injects the fault. */
   begin(world: FaultWorld, options: BoundValues<O>): void;
   /** Heals the fault. Only lasting faults have this method. */
   end?(world: FaultWorld, options: BoundValues<O>): void;
   /**
-   * Whether the fault changed anything, judged by the trace since its start. Called when the fault or the
-   * scenario ends. A fault without effect is an error.
+   * Whether the fault changed anything, based on the trace since it started. Called when the fault or the scenario
+   * ends. A fault that had no effect is an error.
    */
   tookEffect?(trace: Trace, options: BoundValues<O>): boolean;
 }
@@ -201,21 +206,30 @@ export interface ExpectationDefinition<O extends Options = Options> {
   readonly options: O;
   /** An example check, with its subject first. */
   readonly example: Readonly<Record<string, unknown>>;
-  /** Question -> the command that an operator would type to answer it. `<name>` stands for the value of an option. */
+  /**
+   * Maps each question to the command that an operator would run to answer it. `<name>` is replaced by an option's
+   * value.
+   */
   readonly commands?: Readonly<Record<string, string>>;
-  /** Why no command can tell what the check, or a part of it, tells. Full sentences. */
+  /** Explains, in full sentences, why no command is equivalent to the check or to part of it. */
   readonly noCommand?: string;
-  /** Says that its functions depend on their arguments alone. They are then called again only when what they read has changed. */
+  /**
+   * Declares that the check's functions depend only on their arguments. They are then called again only when the data
+   * that they read changes.
+   */
   readonly tracked?: boolean;
-  /** Returns the event kinds that this check reads. Default: all events of the check's plugin. */
+  /** Returns the event kinds that this check reads. Default: all events from the check's plugin. */
   kinds?(options: Values<O>): readonly string[];
-  /** Returns why these options cannot be used together, so that none is ignored. The file is then refused. */
+  /** Returns why these options cannot be combined. The file is then rejected, so that no option is silently ignored. */
   conflict?(options: Values<O>): Text | undefined;
-  /** Returns the selectors of hosts to resolve when the window opens. Others are resolved at their first use. */
+  /** Returns the host selectors to resolve when the window opens. Others are resolved on first use. */
   selectors?(options: BoundValues<O>): readonly (Selector | undefined)[];
   /** Returns the queries to send to hosts. Each query is repeated whenever its answer may have changed. */
   probes?(options: BoundValues<O>, world: CheckWorld): readonly Probe[];
-  /** Returns queries that depend on the answers to `probes`. `check` gets their answers after those. */
+  /**
+   * Returns follow-up queries that depend on the answers to `probes`. `check` receives their answers after the
+   * initial ones.
+   */
   furtherProbes?(
     options: BoundValues<O>,
     world: CheckWorld,
@@ -223,7 +237,7 @@ export interface ExpectationDefinition<O extends Options = Options> {
     probes?: readonly Probe[],
   ): readonly Probe[];
   /**
-   * Returns whether the check holds now, and the observed value. Must have no side effects. `probes` are the first
+   * Returns whether the check holds now, and the observed value. Must have no side effects. `probes` are the initial
    * queries, as they were sent.
    */
   check(
@@ -239,15 +253,18 @@ export interface InvariantDefinition<S = unknown> {
   readonly summary: string;
   /** Returns the initial state, before the first event. Called for each run, with its cluster. */
   start(cluster?: ClusterPlan): S;
-  /** Event kind (of this plugin, or prefixed with its plugin) -> handler that updates the state. */
+  /** Maps each event kind (this plugin's own, or prefixed with its plugin) to a handler that updates the state. */
   readonly on: Readonly<Record<string, InvariantHandler<NoInfer<S>>['handle']>>;
-  /** Like `on`, and called before it, for events that alone give the invariant nothing to check. */
+  /** Like `on`, but called first. Use it for events that give the invariant nothing to check by themselves. */
   readonly background?: Readonly<Record<string, InvariantHandler<NoInfer<S>>['handle']>>;
-  /** The role whose data it watches. `accept-loss` for another role then leaves its state as it is. */
+  /** The role whose data the invariant tracks. `accept-loss` for any other role then leaves its state unchanged. */
   readonly dataOf?: string;
-  /** Makes the state forget the data of these hosts, at `accept-loss` for a role of the plugin. Default: it starts anew. */
+  /**
+   * Removes these hosts' data from the state when `accept-loss` names one of the plugin's roles. Default: the state
+   * is reset.
+   */
   afterLoss?(state: NoInfer<S>, hosts: readonly string[]): void;
-  /** Called at the end of a run. Returns a note if it has accepted a loss because a step asked for it. */
+  /** Called at the end of a run. Returns a note if the invariant accepted a loss because a step asked it to. */
   excused?(state: NoInfer<S>): Text | undefined;
 }
 

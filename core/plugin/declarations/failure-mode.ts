@@ -11,17 +11,20 @@ export interface FailureMode {
   matches(facts: FailureFacts): boolean;
   /** Whether this fault can trigger the failure mode. Default: any fault can. */
   needs?(fault: FaultFacts): boolean;
-  /** What happens, in one or two sentences. */
+  /** What goes wrong, in one or two sentences. */
   readonly why: string;
-  /** What to do about it: one sentence. */
+  /** How to fix it, in one sentence. */
   readonly fix: string;
-  /** The drawback of the fix: one sentence. */
+  /** The drawback of the fix, in one sentence. */
   readonly cost?: string;
   /** A safe alternative, if `change` weakens safety. `assess` then leaves the decision to the user. */
   readonly saferFix?: string;
-  /** The role whose lack of processes causes the failure. If an import guessed the count, the verdict is unknown. */
+  /** The role that has too few processes. If an import guessed the count, the verdict is unknown. */
   readonly tooFew?: string;
-  /** Returns the keys that the fix sets on all hosts, or none if the failure cannot occur here. Undefined if keys are not enough. */
+  /**
+   * Returns the keys that the fix sets on all hosts, or none if the failure cannot occur here. Returns undefined if
+   * configuration alone cannot fix it.
+   */
   change?(cluster: ClusterPlan): readonly KeyChange[] | undefined;
 }
 
@@ -32,9 +35,9 @@ export interface KeyChange {
   readonly key: string;
   /** The new value. If `floor` is set, this is the lowest sensible value, and must be numeric. */
   readonly value: string;
-  /** Whether clients, daemons or both read the key. Default: what its `facts` say. */
+  /** Whether clients, daemons or both read the key. Default: taken from its `facts`. */
   readonly readers?: 'clients' | 'daemons' | 'both';
-  /** The roles that must be restarted to apply the change. Default: what its `facts` say. */
+  /** The roles that must be restarted to apply the change. Default: taken from the key's `facts`. */
   readonly restart?: readonly string[];
   /** Set if the change lowers a limit. `assess` then searches for the highest value that still fixes the failure. */
   readonly floor?: KeyFloor;
@@ -69,7 +72,7 @@ export interface FailureFacts {
   readonly leaderless: readonly string[];
   /** The names of the non-zero measures that count lost or wrong data, such as `lost` or `hdfs-ha.stale-reads`. */
   readonly harms: readonly string[];
-  /** The workload could not read its data back. */
+  /** True if the workload could not read its data back. */
   readonly isUnverified: boolean;
   /** The invariant that was violated. */
   readonly invariant: string | undefined;
@@ -77,22 +80,22 @@ export interface FailureFacts {
   readonly step: string | undefined;
   /** The values of the plugins' measures, by name. */
   readonly measures: Readonly<Record<string, number>>;
-  /** The configuration keys of the time-outs that elapsed. */
+  /** The configuration keys for the timeouts that expired. */
   readonly timeouts: readonly string[];
-  /** The part of the outage that no time-out accounts for, such as retry back-off and recovery work. */
+  /** The part of the outage that no timeout accounts for, such as retry back-off and recovery work. */
   readonly untimedMs: number;
   /** The programs in the chain of causes. */
   readonly programs: readonly string[];
-  /** The errors of the clients, and the last 20 warnings and errors of each log. */
+  /** The clients' errors, and the last 20 warnings and errors in each log. */
   readonly logs: readonly string[];
-  /** The faults and operator commands of the run. */
+  /** The faults and operator commands in the run. */
   readonly faults: readonly FaultFacts[];
 }
 
 export interface FaultFacts {
   /** The fault's name, such as `power-off`, or the `kind` of an operator command. */
   readonly kind: string;
-  /** The value of the fault's option `is`, such as `full` for a disk. */
+  /** The value of the fault's `is` option, such as `full` for a disk. */
   readonly variant: string | undefined;
   /** Set if the fault affects only the processes of this role. */
   readonly role: string | undefined;

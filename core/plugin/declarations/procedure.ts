@@ -6,26 +6,32 @@ import type { ClusterPlan, HostPlan } from '../cluster-plan.ts';
 export interface Procedure {
   /** The command that stops the daemon. The start command is the role's `startedWith`. */
   readonly stoppedWith: string;
-  /** Returns the command of the host's release, if it is not `startedWith` or `stoppedWith`. */
+  /** Returns the command for the host's release, if it differs from `startedWith` or `stoppedWith`. */
   commandOfRelease?(verb: 'start' | 'stop', host: HostPlan): string | undefined;
-  /** Where the daemon's configuration files are. If omitted, runbooks name the paths that the files declare. */
+  /** The daemon's configuration directory. If omitted, runbooks use the paths that the files declare. */
   confFolder?(host: HostPlan): ConfFolder;
-  /** How scripts build the daemon's Java options. With it, an edit of a script is judged by what the daemon gets. */
+  /**
+   * How scripts build the daemon's Java options. If set, a script edit is judged by the options that the daemon ends
+   * up with.
+   */
   launch?(host: HostPlan): JavaLaunch;
-  /** What is needed to judge a change of the daemon's logs. */
+  /** The information needed to judge a change to the daemon's logging. */
   readonly logging?: Logging;
-  /** The name of a file that holds only the daemon's id, and so comes and goes with its host. */
+  /** The name of a file that holds only the daemon's ID, and is therefore added and removed with its host. */
   readonly idFile?: string;
   /**
-   * The keys that decide whether the commands work: those of any `step` for this role, and those that add or remove `members`.
-   * If one is set and has no effect in the simulation, the verdict of a rehearsal is unknown.
+   * The keys that determine whether the commands work: the commands in any `step` for this role, and those that add
+   * or remove `members`. If one is set but has no effect in the simulation, the rehearsal's verdict is unknown.
    */
   readonly reliesOn?: Partial<Record<'step' | 'members', readonly string[]>>;
   /** What the operator must provide before the first step of the rollout from `old` to `next`. */
   needs?(old: ClusterPlan, next: ClusterPlan): readonly Prerequisite[];
   /** Whether a running daemon must restart or refresh to use a new value of this setting. */
   reads(setting: Setting & Partial<SettingChange>, host: HostPlan): boolean;
-  /** Says what the simulation cannot show about a change. Default: simulated if the key is declared, else unknown. */
+  /**
+   * Reports what the simulation cannot show about a change. Default: simulated if the key is declared, otherwise
+   * unknown.
+   */
   judges?(change: SettingChange, host: HostPlan): ChangeJudgement | undefined;
   /** Whether this setting lists the role's daemons. While membership changes, only `add` and `remove` edit it. */
   isMemberList?(setting: Setting, host: HostPlan): boolean;
@@ -37,21 +43,24 @@ export interface Procedure {
     host: HostPlan,
     cluster: ClusterPlan,
   ): string | ShellCommand | undefined;
-  /** Commands that succeed once the files may change from `before` to `after`. They come first in an edit or a restore. */
+  /**
+   * Commands that succeed once it is safe to change the files from `before` to `after`. They run first in an edit or
+   * a restore.
+   */
   checksBeforeEdit?(before: ClusterPlan, after: ClusterPlan): readonly ShellCommand[];
-  /** Commands that succeed if the cluster can do without this daemon. They come first in each step that stops it. */
+  /** Commands that succeed if the cluster can tolerate losing this daemon. They run first in each step that stops it. */
   checksBeforeStop?(host: HostPlan, cluster: ClusterPlan): readonly ShellCommand[];
-  /** Commands that pass the daemon's work to a peer before a rollback stops it. The daemon may be down already. */
+  /** Commands that hand the daemon's work to a peer before a rollback stops it. The daemon may already be down. */
   handOver?(host: HostPlan, cluster: ClusterPlan): readonly ShellCommand[];
-  /** Returns a sentence on the work that is lost when the daemon stops, or undefined if none is. */
+  /** Returns a sentence describing the work that is lost when the daemon stops, or undefined if nothing is lost. */
   lostByStop?(host: HostPlan, cluster: ClusterPlan): string | undefined;
   /** Commands that succeed once the daemon on this host is back in service. */
   checks(host: HostPlan, cluster: ClusterPlan): readonly ShellCommand[];
   /** Commands that finish an interrupted restart, after a rollback has started the daemon again. */
   afterRevival?(host: HostPlan, cluster: ClusterPlan): readonly ShellCommand[];
   /**
-   * Returns a check, typed on the host `on`, that the running daemon has these values. Its `keys` are those that it
-   * covers. The runbook names the others as not published.
+   * Returns a command, run on the host `on`, that verifies that the running daemon has these values. `keys` lists the
+   * keys that it covers. The runbook lists the rest as not published.
    */
   readBack?(
     values: readonly SettingEdit[],
@@ -59,34 +68,37 @@ export interface Procedure {
     on: HostPlan,
     cluster: ClusterPlan,
   ): (ShellCommand & { readonly keys: readonly string[] }) | undefined;
-  /** The definitions of bash functions that commands call, by their names. The runbook has each once. */
+  /** Definitions of the bash functions that commands call, by name. The runbook includes each one once. */
   readonly helpers?: Readonly<Record<string, string>>;
   /** Names the host's redundancy group, whose daemons can replace each other. Default: one group per role. */
   group?(host: HostPlan): string | undefined;
   /** Plans a restart. Default: a single step that stops, starts and checks the daemon. */
   restart?(host: HostPlan, rollout: Rollout): void;
-  /** If a daemon of `role` on the same host must restart too, one step does both, and this daemon is down meanwhile. */
+  /**
+   * If a `role` daemon on the same host must also restart, one step restarts both, and this daemon stays down in
+   * between.
+   */
   readonly around?: {
     readonly role: string;
-    /** Returns the commands before and after that restart. It may first append steps. */
+    /** Returns the commands to run before and after that restart. It may append steps first. */
     commands(host: HostPlan, rollout: Rollout): Record<'before' | 'after', readonly ShellCommand[]>;
   };
-  /** Plans adding a daemon on `host`, which already has its new configuration. If omitted, additions are refused. */
+  /** Plans adding a daemon on `host`, which already has its new configuration. If omitted, additions are rejected. */
   add?(host: HostPlan, rollout: Rollout): void;
-  /** Plans the removal of a daemon. If omitted, removals are refused. */
+  /** Plans removing a daemon. If omitted, removals are rejected. */
   remove?(host: HostPlan, rollout: Rollout): void;
-  /** Plans the move of a daemon that keeps its `id`. Default: `add`, and later `remove`. */
+  /** Plans moving a daemon that keeps its `id`. Default: `add`, followed later by `remove`. */
   move?(from: HostPlan, to: HostPlan, rollout: Rollout): void;
 }
 
 export interface JavaLaunch extends JavaVariables {
-  /** The scripts that run before the daemon, in their order, by their names under `conf:`. */
+  /** The scripts that run before the daemon, in order, by their names under `conf:`. */
   readonly scripts: readonly string[];
   /** The definitions of the bash functions that these scripts may call. */
   readonly functions?: string;
-  /** The variables that the start script reads, also without an `export`. */
+  /** The variables that the start script reads, even if they are not exported. */
   readonly ownVariables?: RegExp;
-  /** The variables that only other programs get, such as clients, unless `options` or `heap` names them. */
+  /** The variables that apply only to other programs, such as clients, unless `options` or `heap` refers to them. */
   readonly otherVariables?: RegExp;
   /** Returns the key that a `-D` option sets, if it sets one. */
   settingOfProperty?(name: string): Setting | undefined;
@@ -97,27 +109,30 @@ export interface Logging {
   readonly busyLoggers?: RegExp;
   /** The variables that set the root logger, each with its default, such as `INFO,console`. */
   readonly rootLoggers?: Readonly<Record<string, string>>;
-  /** The variables whose Java options commands get too. A log of garbage collections would spoil their output. */
+  /** The variables whose Java options also apply to commands. Garbage collection logging would corrupt their output. */
   readonly commandOptions?: readonly string[];
 }
 
 export interface ConfFolder {
-  /** The environment variable that names the folder, such as `HADOOP_CONF_DIR`. */
+  /** The environment variable that holds the directory, such as `HADOOP_CONF_DIR`. */
   readonly variable: string;
-  /** The folder on a simulated host. */
+  /** The directory on a simulated host. */
   readonly simulated: string;
-  /** The folder on the real host, if its files name it. */
+  /** The directory on the real host, if its files specify it. */
   readonly named: string | undefined;
-  /** The file that all daemons of the folder load. They are taken to read the unknown files beside it too. */
+  /**
+   * The file that every daemon using this directory loads. Those daemons are assumed to read any unknown files next
+   * to it as well.
+   */
   readonly commonFile?: string;
 }
 
 export interface Prerequisite {
-  /** An instruction for the operator, in whole sentences. */
+  /** An instruction for the operator, in full sentences. */
   readonly text: string;
   /** Environment variables that the operator sets, with their values in the simulation. */
   readonly variables?: Readonly<Record<string, string>>;
-  /** Keys that the simulated cluster gets in order to meet the prerequisite. */
+  /** Keys to set on the simulated cluster so that it meets the prerequisite. */
   readonly keys?: readonly {
     readonly file: string;
     readonly key: string;
@@ -161,9 +176,9 @@ export type SettingEdit = Omit<SettingChange, 'before'>;
 export interface ShellCommand {
   /** The name of the host. */
   readonly host: string;
-  /** The command line. It must exit with 0. Build it with `sh`, which quotes the values. */
+  /** The command line, which must exit with status 0. Build it with `sh`, which quotes the values. */
   readonly run: string;
-  /** What runs in the simulation, if `run` has an address that simulated daemons lack, such as one with TLS. */
+  /** The command to run in the simulation if `run` uses an address that simulated daemons lack, such as a TLS port. */
   readonly simulatedAs?: string;
   /** Whether the command is retried until it succeeds. All `checks` are retried. */
   readonly isRepeated?: boolean;
@@ -171,7 +186,7 @@ export interface ShellCommand {
   readonly shows?: string;
   /** For a repeated command: what to do if it has not succeeded in time, in one sentence. */
   readonly otherwise?: string;
-  /** For a repeated command: how long it is retried. Default: ten minutes more than the slowest daemon's start. */
+  /** For a repeated command: how long to retry it. Default: the slowest daemon's startup time plus ten minutes. */
   readonly limitMs?: number;
   /** The command's effect on a daemon of this host. */
   readonly effect?: {
@@ -194,11 +209,14 @@ export interface Rollout {
   stop(host: string, role: string): ShellCommand;
   /** The `checks` of a daemon, for `step`. */
   checks(host: string, role: string): readonly ShellCommand[];
-  /** Appends a step that edits the files of all hosts. `wanted` is the host in `target`, or `host` if not in it. */
+  /**
+   * Appends a step that edits the files on all hosts. `wanted` is the host as it appears in `target`, or `host` if it
+   * does not.
+   */
   edit(title: string, edits: (host: HostPlan, wanted: HostPlan) => readonly SettingEdit[]): void;
   /**
-   * Records edits that the last step's commands made, and that take effect without a restart.
-   * `undo` takes them back. Without it, the runbook says that the step cannot be undone.
+   * Records edits that the last step's commands made, and that take effect without a restart. `undo` reverts them. If
+   * it is omitted, the runbook says that the step cannot be undone.
    */
   edited(
     edits: (host: HostPlan, wanted: HostPlan) => readonly SettingEdit[],
@@ -206,7 +224,7 @@ export interface Rollout {
   ): void;
   /** Prepends a step that edits the clients' files and restarts running clients. */
   prepareClients(title: string, edits: (host: HostPlan) => readonly SettingEdit[]): void;
-  /** Whether a daemon runs with an old value of a setting that it reads. */
+  /** Whether a daemon is running with an outdated value of a setting that it reads. */
   isOutdated(host: string, role: string): boolean;
   /** Appends steps that refresh or restart the outdated daemons of these roles. */
   update(...roles: readonly string[]): void;

@@ -20,7 +20,10 @@ export interface RoleDefinition {
   readonly states: readonly string[];
   /** The category of each state, for `start: running`, `cluster: whole` and chart colours. Default: `follows`. */
   readonly standing?: Readonly<Record<string, Standing>>;
-  /** A state that `seeks` elsewhere, but in which the daemon of this host is ready, since it is not meant to lead. */
+  /**
+   * A state that normally counts as `seeks`, but in which this host's daemon is ready because it is not meant to
+   * lead.
+   */
   idleState?(host: HostPlan): string | undefined;
   /** Names the host's election group. `cluster: whole` fails while a group has two leaders. */
   electorate?(host: HostPlan): string | undefined;
@@ -28,7 +31,7 @@ export interface RoleDefinition {
   group?(host: HostPlan, cluster: ClusterPlan): string | undefined;
   /** What a process needs in order to lead, for `cluster: led`. Default: a link to any other host with a daemon. */
   readonly quorum?: Quorum;
-  /** How a daemon is decommissioned, after which `cluster: whole` and `heal` do not miss it. */
+  /** How a daemon is decommissioned, after which `cluster: whole` and `heal` no longer expect it to run. */
   readonly membership?: Membership;
   /** What a daemon can hold, for selectors such as `HRegionServer of hbase:meta`. */
   readonly holders?: Holders;
@@ -45,8 +48,8 @@ export interface RoleDefinition {
   /** The command that `start: running` uses to start the daemon. Default: its program, in the background. */
   readonly startedWith?: string;
   /**
-   * The files whose keys the daemon merges, in the order in which it loads them. Each overrides those before it, and so
-   * do its defaults. A cluster by roles counts a key as set only if the daemons see it.
+   * The files whose keys the daemon merges, in load order. Each file, including its defaults, overrides the earlier
+   * ones. In a cluster defined by roles, a key counts as set only if the daemons can see it.
    */
   readonly files?: readonly string[];
   /** Whether the configuration assigns this role to the host. Return undefined to let the `roles:` key decide. */
@@ -55,7 +58,7 @@ export interface RoleDefinition {
   impliedOn?(hosts: readonly HostPlan[]): string | undefined;
   /** The keys or files that `runsOn` reads, for messages: `the file workers`. */
   readonly decidedBy?: string;
-  /** The client port, from the configuration of this host. */
+  /** The client port, from this host's configuration. */
   port?(host: Omit<HostPlan, 'roles'>): number;
   /** Whether `quorate serve` opens the role's `port` to real clients. Only the `zookeeper` plugin sets this. */
   readonly isServed?: boolean;
@@ -64,13 +67,13 @@ export interface RoleDefinition {
   /** All ports that the role listens on except `webPort`, used to warn about port conflicts. Default: `port`. */
   ports?(host: Omit<HostPlan, 'roles'>): readonly (number | undefined)[];
   /**
-   * The HTTP port of the daemon's web UI, from the configuration of this host. `quorate serve --web` opens
-   * this port. Also called for a host without the role, if a command has started the daemon there.
+   * The HTTP port of the daemon's web UI, from this host's configuration. `quorate serve --web` opens this port. Also
+   * called for a host without the role, if a command has started the daemon there.
    */
   webPort?(host: Omit<HostPlan, 'roles'>): number | undefined;
   /** The TLS settings of the role's client ports, which `quorate serve` uses to terminate TLS for real clients. */
   tls?(host: HostPlan): RoleTls;
-  /** Returns the daemon's id in this host's configuration, such as `nn1`. Scenarios read it as `${{ name.id }}`. */
+  /** Returns the daemon's ID in this host's configuration, such as `nn1`. Scenarios read it as `${{ name.id }}`. */
   id?(host: HostPlan): string | undefined;
   /**
    * A check in the scenario language that holds once the role is ready, for `start: running`.
@@ -82,15 +85,18 @@ export interface RoleDefinition {
 }
 
 export interface Holders {
-  /** What may follow `of`, and what it means to hold it: `a table, of which it has a region open`. */
+  /**
+   * Describes what may follow `of`, and which daemons it selects:
+   * `a table, to match the servers that host its regions`.
+   */
   readonly about: string;
-  /** A subject, for the docs. */
+  /** An example subject, for the docs. */
   readonly example: string;
-  /** Whether the word after `of` is such a subject, and not the name of a group. */
+  /** Whether the word after `of` is such a subject rather than a group name. */
   accepts(subject: string): boolean;
-  /** Returns the queries to send to hosts. Their answers are followed from the start of the timeline. */
+  /** Returns the queries to send to hosts. Their answers are tracked from the start of the timeline. */
   probes(subject: string, world: HoldersWorld): readonly Probe[];
-  /** Returns the hosts whose daemon holds the subject now. */
+  /** Returns the hosts whose daemon currently holds the subject. */
   hosts(
     subject: string,
     world: HoldersWorld,
@@ -98,8 +104,8 @@ export interface Holders {
     probes: readonly Probe[],
   ): readonly string[];
   /**
-   * Returns why the answers do not tell who holds the subject; checks are then unknown. `wasHeld` says whether it
-   * has had a holder in this run. Holders are also unknown while all other roles that are asked are down or paused.
+   * Returns why the answers do not reveal who holds the subject, which makes checks unknown. `wasHeld` says whether
+   * it has had a holder in this run. Holders are also unknown while all other queried roles are down or paused.
    */
   whyUnknown?(
     subject: string,
@@ -112,20 +118,26 @@ export interface Holders {
   ): Text | undefined;
 }
 
-/** The part of `CheckWorld` in which holders are found. */
+/** The subset of `CheckWorld` that is available for finding holders. */
 export interface HoldersWorld extends Pick<QuorumWorld, 'cluster' | 'processes' | 'groupsOf'> {
   /** Returns the current address of the host. */
   addressOf(host: string): string;
-  /** Returns the hosts that a selector names now. */
+  /** Returns the hosts that a selector currently matches. */
   hosts(selector: Selector): readonly string[];
 }
 
 export interface Membership {
-  /** By full event kind: false if the event takes the host's daemon out, true if it takes it back, else undefined. */
+  /**
+   * Handlers by full event kind. Each returns false if the event decommissions the host's daemon, true if it
+   * recommissions it, and otherwise undefined.
+   */
   readonly on: Readonly<Record<string, (event: TraceEvent, host: HostPlan) => boolean | undefined>>;
-  /** For kinds whose events concern one host: one of its names. `on` is then not asked about the others. */
+  /**
+   * For event kinds that concern a single host: returns one of that host's names. `on` is then not called for other
+   * hosts.
+   */
   readonly hostOf?: Readonly<Record<string, (event: TraceEvent) => string>>;
-  /** True if a new start is how the daemon comes back. `heal` then starts it although it is out. */
+  /** True if restarting the daemon recommissions it. `heal` then starts it even though it is decommissioned. */
   readonly returnsByStart?: boolean;
 }
 
@@ -140,17 +152,17 @@ export interface Quorum {
   readonly needsNewConnections?: boolean;
 }
 
-/** The part of `CheckWorld` that a quorum can read. */
+/** The subset of `CheckWorld` that a quorum can read. */
 export interface QuorumWorld {
   /** The hosts and their files. */
   readonly cluster: ClusterPlan;
   /** All roles, by name. */
   readonly roles: ReadonlyMap<string, RoleDefinition>;
-  /** The processes that run now: all, or those of one role. */
+  /** The processes that are currently running, optionally limited to one role. */
   processes(role?: string): readonly ProcessView[];
   /** The ensembles, nameservices or shards of a role. */
   groupsOf(role: string): readonly RoleGroup[];
-  /** The faults of links that are in force. */
+  /** The link faults that are currently active. */
   linkRules(): readonly LinkRule[];
   reaches(from: string, to: string, port?: number): boolean;
   eventsOfRun(kind: string): readonly TraceEvent[];
@@ -165,7 +177,7 @@ export interface RoleServing {
   readonly stop: string;
   /** The fault that `expire(session)` injects. The fault must have a `session` option. */
   readonly expiryFault: string;
-  /** Replaces simulated addresses in the bytes for a real client with the local `address` of each port. */
+  /** Rewrites the bytes sent to a real client, replacing simulated addresses with each port's local `address`. */
   rewriteReplies(
     bytes: Uint8Array,
     endpoints: readonly {
@@ -174,7 +186,10 @@ export interface RoleServing {
       readonly address: string;
     }[],
   ): Uint8Array;
-  /** Follows a connection of a real client that has a host, so that call faults and the call log see its calls. */
+  /**
+   * Decodes the connection of a real client that has a simulated host, so that call faults and the call log see its
+   * calls.
+   */
   readonly createRelay?: RelayFactory;
 }
 
@@ -187,9 +202,9 @@ export interface RoleTls {
   readonly clientAuth: 'need' | 'want' | 'none';
   /** The enabled versions, such as `TLSv1.2`. */
   readonly protocols: readonly string[];
-  /** The path of the key store on the host, and its password. */
+  /** The key store's path on the host, and its password. */
   readonly keyStore: { readonly path: string | undefined; readonly password: string | undefined };
-  /** The path of the trust store on the host, and its password. */
+  /** The trust store's path on the host, and its password. */
   readonly trustStore: RoleTls['keyStore'];
 }
 
@@ -217,7 +232,7 @@ export interface CommandDefinition {
   readonly startup?: Program['startup'];
   /** Whether it may start processes as any user, like `sudo`. */
   readonly setuid?: boolean;
-  /** For a command that stands for a script and its JVM: the variables whose words the script passes to `java`. */
+  /** For a command that represents a script and its JVM: the variables whose values the script passes to `java`. */
   readonly javaVariables?: readonly string[];
   /** For an interactive command: how `quorate shell` and `quorate grade` recognise its prompt and complete input. */
   readonly repl?: ReplDefinition;

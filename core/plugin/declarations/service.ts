@@ -13,9 +13,9 @@ export interface ServiceDefinition {
    */
   workload?(cluster: ClusterPlan): Readonly<Record<string, unknown>> | undefined;
   /**
-   * Replaces `workload` in half of the runs that power off or cut off `lost`. Returns similar clients, with options
-   * that provoke a rare worst case, or undefined if the cluster has no such case. It is also asked for the run at the
-   * service's `worstMoment`, with `isAtWorstMoment`.
+   * Replaces `workload` in half of the runs that power off or partition `lost`. Returns similar clients, with options
+   * that provoke a rare worst case, or undefined if the cluster has no such case. Also called, with
+   * `isAtWorstMoment`, for the run at the service's `worstMoment`.
    */
   worstCaseWorkload?(
     lost: HostPlan,
@@ -27,31 +27,34 @@ export interface ServiceDefinition {
    * Default: `one` for each role with a state that `leads`.
    */
   readonly masters?: Readonly<Record<string, 'one' | 'majority'>>;
-  /** Returns the vote of a host in a master role. Default: the weight 1, in one group. */
+  /** Returns a host's vote in a master role. Default: weight 1, in a single group. */
   voteOf?(host: HostPlan, role: string): Vote;
-  /** Bugs of the real software that are not simulated, by the name in their caveats. */
+  /** Bugs in the real software that are not simulated, keyed by the name used in their caveats. */
   readonly knownBugs?: Readonly<Record<string, KnownRisk>>;
   /**
-   * Whether its clients are batch jobs. If the service cannot meet its limit, `assess` proposes a longer limit for it,
-   * and shortens no time-out for its sake.
+   * Whether the clients are batch jobs. If such a service cannot meet its limit, `assess` proposes a longer limit
+   * instead of shorter timeouts.
    */
   readonly isBatch?: boolean;
   /** The service's worker roles. The service needs at least one process of each role. */
   readonly workers?: readonly string[];
   /** When a master that polls for heartbeats declares a worker dead. Failure reports name this timeout while it is pending. */
   workerTimeout?(cluster: ClusterPlan): { key: string; limitMs: number; checkIntervalMs: number };
-  /** How many workers keep each piece of data. `assess --against` objects to a change that leaves fewer workers. Default: 3. */
+  /**
+   * How many workers store each piece of data. `assess --against` flags a change that leaves fewer workers. Default:
+   * 3.
+   */
   replicas?(cluster: ClusterPlan): number;
   /** Returns checks that pass once the service has given up on some work, such as an unresponsive worker's tasks. */
   lostWork?(): readonly Readonly<Record<string, unknown>>[];
   /** Returns steps that run before the clients start, and set up the worst case for the failure of the host `lost`. */
   arrange?(lost: HostPlan, cluster: ClusterPlan): readonly unknown[];
-  /** Returns steps that run under load, and bring about the moment that `busy` then waits for. */
+  /** Returns steps that run under load and trigger the moment that `busy` then waits for. */
   beforeBusy?(lost: readonly HostPlan[], cluster: ClusterPlan): readonly unknown[];
   /**
-   * Returns steps that end at a rare, bad moment for `lost` to lose power or be cut off, while it `leads` these roles.
-   * It is also asked for the pause of one daemon; `lost` then has only that role.
-   * One run of the row uses them in place of `arrange` and `busy`. If they fail, another seed is tried.
+   * Returns steps that end at a rare worst-case moment for `lost` to lose power or be partitioned while it `leads`
+   * these roles. Also called for pausing a single daemon, in which case `lost` has only that role. One run of the row
+   * uses these steps instead of `arrange` and `busy`. If they fail, another seed is tried.
    */
   worstMoment?(lost: HostPlan, leads: readonly string[], cluster: ClusterPlan): readonly unknown[];
   /**
@@ -65,11 +68,11 @@ export interface ServiceDefinition {
    */
   handOver?(handOver: HandOver, cluster: ClusterPlan): readonly unknown[] | undefined;
   /**
-   * Returns the clients of `--session`, given the entry of the usual ones. The workload takes `timeout`, and has the
-   * measures `granted` and `expired`. Its `longest-outage` is the longest time without a connection.
+   * Returns the clients for `--session`, given the regular workload's entry. The workload takes `timeout`, and has
+   * the `granted` and `expired` measures. Its `longest-outage` is the longest time without a connection.
    */
   idleSessions?(usual: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>>;
-  /** The configuration key that sets the ZooKeeper session time-out of the service's daemons, for reports. */
+  /** The configuration key that sets the ZooKeeper session timeout of the service's daemons, for reports. */
   readonly sessionKey?: string;
   /** @deprecated Declare `failureModes`. */
   cures?(cluster: ClusterPlan): readonly Cure[];
@@ -84,20 +87,23 @@ export interface Vote {
 }
 
 export interface KnownRisk {
-  /** What the real software does then, as a clause. */
+  /** What the real software does in that case, as a clause. */
   readonly what: string;
-  /** Whether the bug can follow from this fault, which hits `roles`, of which it ends the leaders of `leads`. */
+  /**
+   * Whether this fault can trigger the bug. The fault affects `roles`, and takes down the leaders of the roles in
+   * `leads`.
+   */
   isMetBy(fault: FaultFacts, hit: Readonly<Record<'roles' | 'leads', readonly string[]>>): boolean;
-  /** Set it if the bug loses data, or if a setting removes it. Otherwise `assess` lists it as a risk. */
+  /** Set this if the bug loses data, or if a setting avoids it. Otherwise `assess` lists it as a risk. */
   readonly failsRow?: boolean;
 }
 
 export interface HandOver {
   /** The role whose leader changes. */
   readonly role: string;
-  /** The host that leads now. */
+  /** The current leader's host. */
   readonly from: HostPlan;
-  /** The host that is to lead. */
+  /** The host that should become the leader. */
   readonly to: HostPlan;
 }
 
@@ -110,7 +116,7 @@ export interface Cure {
   readonly when: RegExp;
   /** The new values, on all hosts. */
   readonly set: readonly KeyChange[];
-  /** The drawback of the fix: one sentence. */
+  /** The drawback of the fix, in one sentence. */
   readonly price: string;
 }
 

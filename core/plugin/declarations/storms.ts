@@ -53,7 +53,7 @@ export interface KnownCause {
   readonly logged?: RegExp;
   /** Matches a step of the storm, written on one line. */
   readonly fault: RegExp;
-  /** What happens, in one or two sentences. */
+  /** What goes wrong, in one or two sentences. */
   readonly why: string;
   /** The fix and its drawback. */
   readonly cure: string;
@@ -70,7 +70,7 @@ export interface FaultRandom {
   int(min: number, max: number): number;
   /** A random item. */
   pick<T>(items: readonly T[]): T;
-  /** A selector of random hosts to inject the fault into. */
+  /** A selector for random hosts to inject the fault into. */
   host(): string | readonly string[];
   /** Returns `process` and `host` options that select random daemons, optionally limited to these roles. */
   process(...roles: readonly string[]): {

@@ -31,12 +31,12 @@ export type Configuration = Readonly<Record<string, ConfigurationSpec>>;
 
 /** The type of a section that the plugin omits. */
 export type None = Readonly<Record<never, never>>;
-/** Role -> union of its state names. */
+/** Maps each role to the union of its state names. */
 export type States = Readonly<Record<string, string>>;
 /** Role -> its hooks, as declared; `unknown` for a role without hooks. */
 export type Hooks = Readonly<Record<string, unknown>>;
 
-/** The data of an event, by field; any data if the event names are not known. */
+/** An event's data, by field. Untyped if the event names are not known. */
 export type EventData<E extends Events, K extends keyof E> = string extends keyof E
   ? TraceEvent['data']
   : Values<E[K]['fields']>;

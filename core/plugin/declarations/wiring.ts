@@ -3,32 +3,41 @@
 import type { Text } from '../../base/errors/message.ts';
 import type { HostPlan } from '../cluster-plan.ts';
 
-/** File name -> its keys, or its text. */
+/** Maps each file name to its keys or its text. */
 export type WiredFiles = Readonly<Record<string, string | Readonly<Record<string, string>>>>;
 
 export interface Wiring {
-  /** File name -> its keys, or its text. Each key or text counts only on hosts where the cluster does not set it. */
+  /** Maps each file name to its keys or its text. Each value applies only to hosts where the cluster does not set it. */
   readonly conf?: WiredFiles;
-  /** Replaces `conf` where the keys depend on a host's own files. It is called for one of the hosts that share them. */
+  /**
+   * Replaces `conf` if the keys depend on a host's own files. It is called for one of the hosts that share those
+   * files.
+   */
   confOf?(host: HostPlan): WiredFiles;
   /**
-   * What a daemon's own host says of it, such as its port, in the form that the other hosts need. These keys replace
-   * those of `conf` on each host that does not set them, and are essential.
+   * Settings from a daemon's own host, such as its port, in the form that other hosts need. They replace the keys in
+   * `conf` on each host that does not set them, and count as essential.
    */
   readonly shared?: WiredFiles;
-  /** The files in which the cluster itself names the masters, if it does. If one is a whole file, nothing is written. */
+  /**
+   * The files in which the cluster itself names the masters, if any. If one is given as a whole file, no keys are
+   * generated.
+   */
   readonly placedIn?: readonly string[];
-  /** The keys that are written even if the cluster's own keys place every daemon. */
+  /** The keys that are generated even if the cluster's own keys place every daemon. */
   readonly essential?: readonly string[];
-  /** The roles without which these daemons cannot work. */
+  /** The missing roles that these daemons depend on. */
   readonly missing?: readonly MissingRole[];
-  /** The keys of the cluster that contradict its roles. Those that only change the answer of `runsOn` are found anyway. */
+  /**
+   * The cluster's keys that contradict its roles. Keys that only change the result of `runsOn` are detected
+   * automatically.
+   */
   readonly conflicts?: readonly KeyConflict[];
   /** Warnings that do not apply to these keys. */
   readonly without?: readonly string[];
 }
 
-/** A key that does not fit the hosts of a role. */
+/** A key that contradicts the placement of a role. */
 export interface KeyConflict {
   /** The name of the key. The message points to it. */
   readonly key: string;
@@ -46,6 +55,6 @@ export interface MissingRole {
   readonly host?: string;
   /** Why it is needed, without a full stop. */
   readonly why: Text;
-  /** The cluster works without it, and gets a warning in place of an error. */
+  /** The cluster works without it, so its absence is a warning instead of an error. */
   readonly isOptional?: boolean;
 }

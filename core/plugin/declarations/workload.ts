@@ -24,12 +24,12 @@ export interface MeasureSpec {
 
 /** The measures of every workload. Durations are in microseconds. */
 export const STANDARD_MEASURES = {
-  ops: { about: 'operations that were started', unit: 'count' },
+  ops: { about: 'the number of operations started', unit: 'count' },
   acknowledged: { about: 'successful operations', unit: 'count' },
   errors: { about: 'operations that did not succeed: `failed` and `unknown`', unit: 'count' },
-  failed: { about: 'operations that were refused and not executed', unit: 'count' },
+  failed: { about: 'operations that were rejected without being executed', unit: 'count' },
   unknown: {
-    about: 'operations without an answer, which may or may not have been executed',
+    about: 'operations without a response, which may or may not have been executed',
     unit: 'count',
   },
   lost: {
@@ -38,13 +38,13 @@ export const STANDARD_MEASURES = {
     isHarm: true,
   },
   p50: { about: 'the median latency of acknowledged operations', unit: 'duration' },
-  p90: { about: 'the 90th percentile of their latency', unit: 'duration' },
-  p99: { about: 'the 99th percentile of their latency', unit: 'duration' },
+  p90: { about: 'the 90th percentile latency of acknowledged operations', unit: 'duration' },
+  p99: { about: 'the 99th percentile latency of acknowledged operations', unit: 'duration' },
   max: { about: 'the maximum latency', unit: 'duration' },
   'longest-gap': { about: 'the longest time without an acknowledgement', unit: 'duration' },
   'longest-outage': {
     about:
-      'the longest time that one client, file or region waited for a success, also if it still waits',
+      'the longest time that any client, file or region waited for a successful operation, including a wait that is still in progress',
     unit: 'duration',
   },
   unserved: { about: 'clients, files or regions without any successful operation', unit: 'count' },
@@ -76,8 +76,8 @@ export interface WorkloadDefinition<O extends Options = Options> {
   /** Derives omitted options from the cluster. */
   fromCluster?(options: Values<O>, cluster: ClusterPlan): Partial<Values<O>>;
   /**
-   * Names the place in which the process on this host keeps its keys, such as its table. Only processes with the same
-   * place get a {@link Operations.keySuffix}. Default: one place for all.
+   * Names the place where this host's process stores its keys, such as its table. Only processes that share a place
+   * get a {@link Operations.keySuffix}. Default: all processes share one place.
    */
   placeOfKeys?(options: Values<O>, host: string, cluster: ClusterPlan): string;
   /**
@@ -99,8 +99,9 @@ interface ModelOf<O extends Options> {
 /** Reports the operations of a workload. */
 export interface Operations {
   /**
-   * Append it to keys, so that no other process of this kind of workload uses them: empty for the first, then `_2`, `_3`.
-   * With a `model`, the hosts of one workload get the same, since they have one history.
+   * A suffix that keeps this process's keys distinct from those of other processes running the same kind of workload:
+   * empty for the first, then `_2`, `_3`. With a `model`, all hosts in a workload get the same suffix, because they
+   * share one history.
    */
   readonly keySuffix: string;
   /** True when the timeline has ended and the workload must stop. */
@@ -123,8 +124,8 @@ export interface Operations {
     call?: { readonly client: string | number; readonly input: unknown },
   ): Operation;
   /**
-   * Starts an operation that counts for the history alone, and for no outage, error or latency. Use it for a client
-   * that stays with one server, which may rightly refuse it.
+   * Starts an operation that is recorded in the history, but does not count toward outages, errors or latency. Use it
+   * for a client that is pinned to one server, which may legitimately reject it.
    */
   beginForHistory(
     what: string,
@@ -173,11 +174,11 @@ export interface Takeover extends Period {
 export interface MeasureDefinition<S = unknown> extends MeasureSpec {
   /** Returns the initial state, before the first event. Called for each run. */
   start(): S;
-  /** Event kind (of this plugin, or prefixed with its plugin) -> handler that updates the state. */
+  /** Maps each event kind (this plugin's own, or prefixed with its plugin) to a handler that updates the state. */
   readonly on: Readonly<Record<string, MeasureHandler<NoInfer<S>>['handle']>>;
-  /** Called after each change of a daemon, and after each fault and heal. `time` is that of the change. */
+  /** Called after each change to a daemon, and after each fault and heal. `time` is when the change occurred. */
   onChange?(state: S, world: CheckWorld, time: number): void;
-  /** If true, `onChange` is called only when something that it has read of `world` has changed. */
+  /** If true, `onChange` is called only when data that it has read from `world` changes. */
   readonly tracked?: boolean;
   /** Returns the value over these periods, which are in order, do not overlap, and end by `now`. */
   value(state: S, periods: readonly Period[], now: number): MeasureValue;

@@ -5,7 +5,7 @@ import type { OrderedOperation } from './search.ts';
 import { isEqual } from './value-key.ts';
 
 export interface Counterexample<Input = unknown, Output = unknown> {
-  /** The first operation that fits into no valid order. */
+  /** The first operation that does not fit any valid order. */
   readonly operation: HistoryOperation<Input, Output>;
   /** Up to four operations from the longest valid order that rule out `operation`, with the state after each. */
   readonly before: readonly OrderedOperation<Input, Output>[];

@@ -12,8 +12,8 @@ export interface Model<State = unknown, Input = unknown, Output = unknown> {
   /** Operations with different keys are checked separately, each key from `init()`. This is much faster. */
   keyOf?(input: Input): unknown;
   /**
-   * Whether the request is a read, whose answer `undefined` reaches `step` as `null`. Default: whether another
-   * operation with the same `op` has an output.
+   * Whether the request is a read, in which case an `undefined` response is passed to `step` as `null`. Default:
+   * whether another operation with the same `op` has an output.
    */
   isRead?(input: Input): boolean | undefined;
   /** Optionally returns a model with fewer states that gives the same verdict for these operations. */

@@ -6,43 +6,49 @@ import type { KeyFloor } from '../declarations/failure-mode.ts';
 import type { ChangeJudgement } from '../declarations/procedure.ts';
 
 export interface KeyFacts {
-  /** The roles that read the key, and `clients` if clients do. Default: all that load its file. */
+  /** The roles that read the key, plus `clients` if clients do. Default: all roles that load its file. */
   readonly readBy?: readonly string[];
-  /** The roles that can load a new value without a restart, each with the releases in which it can. */
+  /** The roles that can load a new value without a restart, each with the releases that support this. */
   readonly reloadedBy?: Readonly<Record<string, VersionRange>>;
-  /** Says what a change means. The first rule with an answer counts. */
+  /** Describes what a change means. The first rule that returns a result applies. */
   readonly onChange?: ChangeRule | readonly ChangeRule[];
-  /** The amounts that are fine however far they are from the old one and the default. With 0, it may be switched off. */
+  /**
+   * The amounts that are safe regardless of how far they are from the old value and the default. If 0 is included,
+   * the setting may be disabled.
+   */
   readonly safe?: readonly [lowest: number, highest: number];
-  /** For a key that names Java classes: all that the product ships for it. A misspelt one gets a warning. */
+  /** For a key that names Java classes: all classes that the product ships for it. A misspelt class causes a warning. */
   readonly classes?: readonly string[];
-  /** The amount that a negative value stands for. */
+  /** The amount that a negative value represents. */
   readonly ifNegative?: number;
-  /** Without the key, clients work on their own host and do not use the cluster. `run --why` takes such a run for no evidence. */
+  /**
+   * If the key is unset, clients work locally instead of using the cluster. `run --why` does not count such a run as
+   * evidence.
+   */
   readonly isLocalIfUnset?: boolean;
-  /** The lowest sensible amount of a limit, with its reason. */
+  /** The lowest sensible value for a limit, with the reason. */
   readonly floor?: Omit<KeyFloor, 'present' | 'unit'> & { readonly value: number };
-  /** For a key that names folders: who opens them, and what their failure does. */
+  /** For a key that names directories: which role opens them, and what happens if they fail. */
   readonly folder?: KeyFolder;
 }
 
-/** How a daemon or client uses the folders that a key names. */
+/** How a daemon or client uses the directories that a key names. */
 export interface KeyFolder {
   /** The role that opens them, or `clients`. */
   readonly openedBy: string;
-  /** Whether they are on the disk of its host, or in the cluster's file system. */
+  /** Whether they are on the host's local disk or in the cluster's file system. */
   readonly place: 'host' | 'cluster';
-  /** What follows if it cannot write to them. */
+  /** What happens if they are not writable. */
   readonly ifUnusable: 'ends' | 'volume-fails' | 'unhealthy' | 'jobs-fail' | 'files-stay';
-  /** Set if a missing folder counts as unusable. Otherwise it is created. */
+  /** Set if a missing directory counts as unusable. Otherwise it is created. */
   readonly mustExist?: boolean;
 }
 
 export type ChangeRule = (change: KeyUpdate) => ChangeJudgement | undefined;
 
 /**
- * The change of one key on one host. A side that does not set the key has its default.
- * An amount is a number, a time in milliseconds, a size in bytes, or 0 or 1 for a switch; else NaN.
+ * A change to one key on one host. If either side does not set the key, its default is used. An amount is a number, a
+ * time in milliseconds, a size in bytes, or 0 or 1 for a boolean; anything else is NaN.
  */
 export interface KeyUpdate {
   /** The name of the key. */
@@ -59,6 +65,6 @@ export interface KeyUpdate {
   readonly was: number;
   /** The new amount. */
   readonly is: number;
-  /** The amount of any key in the old files, in the new ones, and by default. */
+  /** Returns any key's amount in the old files, in the new files, and by default. */
   readonly amounts: Readonly<Record<'old' | 'next' | 'usual', (key: string) => number>>;
 }

@@ -9,9 +9,9 @@ import type { Span } from '../values/source.ts';
 import type { ReadContext } from '../values/type.ts';
 
 export interface HostGroup {
-  /** As a selector: `rack /r1`. Empty if only the group of a role limits the hosts. */
+  /** The group written as a selector: `rack /r1`. Empty if only a role's group limits the hosts. */
   readonly name: string;
-  /** In the order of the cluster file. */
+  /** In the order in which the cluster file lists them. */
   readonly hosts: readonly string[];
 }
 

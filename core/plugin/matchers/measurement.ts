@@ -25,9 +25,9 @@ export type Measurement =
       readonly unit: MeasureUnit;
       /** The value is the length of an interval that has not ended, so it may still grow. */
       readonly isOpen?: boolean;
-      /** The value says nothing, because the workload had no operation that it could count. */
+      /** The value is meaningless, because the workload had no operations to count. */
       readonly isIdle?: boolean;
-      /** For a part of the time the workload was dead, and could not have noticed any trouble. */
+      /** The workload was dead for part of the period, and could not have noticed a problem. */
       readonly hadNoClient?: boolean;
       /** Finds the events that explain a bad value. The last one is the most relevant. */
       readonly evidence?: () => readonly {

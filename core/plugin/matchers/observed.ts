@@ -14,7 +14,7 @@ export interface TraceEvent<D = Readonly<Record<string, TraceValue>>> {
   readonly host: string;
   /** The event's position in its host's trace. */
   readonly sequence: number;
-  /** The process id. 0 for an event of the host itself. */
+  /** The process ID, or 0 for an event from the host itself. */
   readonly pid: number;
   /** The program that created the event. */
   readonly process: string;
@@ -24,7 +24,7 @@ export interface TraceEvent<D = Readonly<Record<string, TraceValue>>> {
   readonly kind: string;
   /** The fields that the event declares. */
   readonly data: D;
-  /** For `process/exited` and `terminal/waits`: what the command has deleted since its last such event. */
+  /** For `process/exited` and `terminal/waits`: what the command has deleted since its previous such event. */
   readonly deletion?: Deletion;
   /** The event that was being handled when this one was created. */
   readonly cause: { readonly hostIndex: number; readonly sequence: number } | undefined;
@@ -33,17 +33,17 @@ export interface TraceEvent<D = Readonly<Record<string, TraceValue>>> {
 export interface ProcessView {
   /** The name of its host. */
   readonly host: string;
-  /** Its process id on that host. */
+  /** Its process ID on that host. */
   readonly pid: number;
   /** The name of its role or command. */
   readonly program: string;
   /** Whether `jps` lists it. */
   readonly jvm: boolean;
-  /** The state that it has reported last. */
+  /** The state that it last reported. */
   readonly state: string | undefined;
-  /** The rank that it has reported with that state. */
+  /** The rank that it reported with that state. */
   readonly rank: number;
-  /** What it has told with `sys.publish`. */
+  /** The values that it has published with `sys.publish`. */
   readonly published: Published;
   /** Whether it is paused. */
   readonly stopped: boolean;
@@ -65,7 +65,7 @@ export interface RoleGroup {
 export interface EventPlace {
   /** The index of the event's host. */
   readonly hostIndex: number;
-  /** The position among the events of that host. */
+  /** The position among that host's events. */
   readonly sequence: number;
 }
 
@@ -77,14 +77,14 @@ export type Probe =
       readonly program: string;
       readonly view: string;
       readonly argument: string;
-      /** The answer is only for `saw`. It stays out of the trace, and the check does not wait for it, so it may be null. */
+      /** The answer is used only for `saw`. It is not traced, and the check does not wait for it, so it may be null. */
       readonly isDetail?: boolean;
     }
   | {
       readonly kind: 'file';
       readonly host: string;
       readonly path: string;
-      /** Whether the synced part of the answer includes what has been written back by age. */
+      /** Whether the synced part of the answer includes data that background write-back has flushed. */
       readonly withWrittenBack?: boolean;
     }
   | { readonly kind: 'log'; readonly host: string; readonly program: string };

@@ -53,9 +53,9 @@ export type Selector =
       readonly state: string | undefined;
       readonly role: string;
       readonly group: string | undefined;
-      /** Only on these hosts, as in `each DataNode in rack /r1`. */
+      /** Limits the selection to these hosts, as in `each DataNode in rack /r1`. */
       readonly among?: HostGroup;
-      /** Only those that hold this now, as in `HRegionServer of hbase:meta`. */
+      /** Limits the selection to the current holders of this subject, as in `HRegionServer of hbase:meta`. */
       readonly holds?: string;
       /** True for `each member of Role`, false for `each running Role`. If unset, it depends on where `each` is used. */
       readonly includesDead?: boolean;

@@ -45,17 +45,23 @@ export interface CheckWorld extends Trace {
   readonly cluster: ClusterPlan;
   /** The roles of all loaded plugins, by name. */
   readonly roles: ReadonlyMap<string, RoleDefinition>;
-  /** The plugins of which the cluster runs a role, those that others need first. */
+  /** The plugins that have a role running in the cluster, with dependencies first. */
   readonly systems: readonly RunningSystem[];
   /** Running processes, ordered by host and pid: all, or those of one role or command. */
   processes(program?: string): readonly ProcessView[];
   /** The running processes of one role or command on one host, ordered by pid. */
   processesOn(host: string, program: string): readonly ProcessView[];
-  /** The groups of a role that each need a leader: as its daemons have published them, or else by its `group`. */
+  /**
+   * Returns a role's groups, each of which needs a leader. Uses the groups that its daemons have published, or else
+   * its `group`.
+   */
   groupsOf(role: string): readonly RoleGroup[];
   /** Returns the latest start, state change or exit of a program, on the given host or on any host. */
   lastChange(program: string, host?: string): EventPlace | undefined;
-  /** Returns the roles that should run on a host now: with those that have joined, without decommissioned ones. */
+  /**
+   * Returns the roles that should currently run on a host, including those that have joined and excluding
+   * decommissioned ones.
+   */
   daemonsOn(host: HostPlan): readonly string[];
   /** Whether the host has power. */
   isPowered(host: string): boolean;
@@ -63,20 +69,23 @@ export interface CheckWorld extends Trace {
   addressOf(host: string): string;
   /** False while a fault makes the host's name unresolvable. */
   isResolvable(host: string): boolean;
-  /** Active rules on links: cuts, delays, losses. */
+  /** The active link rules: partitions, delays and packet loss. */
   linkRules(): readonly LinkRule[];
-  /** Whether packets pass in both directions between two hosts. Without `port`, cuts of single ports are ignored. */
+  /**
+   * Whether packets pass in both directions between two hosts. Without `port`, rules that block individual ports are
+   * ignored.
+   */
   reaches(from: string, to: string, port?: number): boolean;
-  /** Whether the process is in a state that leads, is not paused, and is in reach of its quorum. */
+  /** Whether the process is in a leader state, is not paused, and can reach its quorum. */
   leads(process: ProcessView): boolean;
-  /** Returns the clock error of the host. */
+  /** Returns the host's clock error. */
   clockOf(host: string): { readonly offsetMs: number; readonly ratePpm: number };
   /**
    * Returns the hosts that the selector matched when the window opened. @throws SelectionError if the selector
    * cannot be satisfied
    */
   hosts(selector: Selector): readonly string[];
-  /** Whether a host is in the rack, site or group that the selector names, and holds its subject now. */
+  /** Whether a host is in the selector's rack, site or group, and currently holds its subject. */
   isAmong(selector: Selector, host: string): boolean;
   /** Returns one group of hosts per selector. `rest` selects the remaining hosts. */
   groups(selectors: readonly Selector[]): readonly (readonly string[])[];
@@ -93,7 +102,10 @@ export interface CheckWorld extends Trace {
   test(matcher: Matcher, seen: TraceValue): boolean;
   /** Compares several values of one object, so that all captures come from the same match. */
   testAll(pairs: readonly (readonly [Matcher, TraceValue])[]): boolean;
-  /** Returns when the step with this handle ended, or its fault began, in microseconds; else infinity. */
+  /**
+   * Returns when the step with this handle ended, or its fault began, in microseconds. Returns infinity if that has
+   * not happened.
+   */
   endOf(handle: string): number;
   /** Returns the current disk fault of the host or of this directory, if any. */
   diskFault(host: string, directory?: string): DiskFault | undefined;
@@ -105,13 +117,16 @@ export interface CheckWorld extends Trace {
   eventsOfRun(kind: string): readonly TraceEvent[];
 }
 
-/** How a plugin answers `cluster: serving`. */
+/** How a plugin evaluates `cluster: serving`. */
 export interface WritesDefinition {
-  /** The event kinds that `check` reads, with their plugin. */
+  /** The event kinds that `check` reads, prefixed with their plugin. */
   readonly kinds?: readonly string[];
-  /** A view that the daemons of this role are asked for. */
+  /** A view to request from this role's daemons. */
   readonly asks?: { readonly role: string; readonly view: string };
-  /** Whether the servers are ready for a write from this host. `attempt` then decides. Must have no side effects. */
+  /**
+   * Whether the servers are ready for a write from this host. If so, `attempt` decides the result. Must have no side
+   * effects.
+   */
   check(
     world: CheckWorld,
     client: string,
@@ -120,23 +135,23 @@ export interface WritesDefinition {
   /** Returns what `attempt` needs to know about the cluster, as JSON data: addresses or table names, for example. */
   target?(world: CheckWorld): TraceValue;
   /**
-   * Writes once with the real client, as a process on a client host in a replay of the run. An error of the client, or
-   * five minutes without a result, makes the check false. Return `unknown` if the client is not permitted to write.
+   * Writes once with the real client, as a process on a client host in a replay of the run. A client error, or five
+   * minutes without a result, makes the check false. Return `unknown` if the client is not permitted to write.
    */
   attempt?(sys: System, target: TraceValue): Promise<Verdict<Truth>>;
 }
 
 /** A plugin's part of `cluster: redundant`. */
 export interface RedundancyDefinition {
-  /** The event kinds that `check` reads, with their plugin. */
+  /** The event kinds that `check` reads, prefixed with their plugin. */
   readonly kinds?: readonly string[];
-  /** A view that the daemons of this role are asked for. */
+  /** A view to request from this role's daemons. */
   readonly asks?: { readonly role: string; readonly view: string };
   /** Whether all members, standbys and replicas are in sync. Called only while the cluster is whole. Must have no side effects. */
   check(world: CheckWorld, answerOf: (daemon: ProcessView) => TraceValue): Verdict<Truth>;
 }
 
-/** A plugin of which the cluster runs a role. */
+/** A plugin that has a role running in the cluster. */
 export interface RunningSystem {
   /** The name of the plugin. */
   readonly name: string;
@@ -148,13 +163,13 @@ export interface RunningSystem {
 
 /** The result of a check. A check that cannot always observe its subject returns a `Verdict<Truth>`. */
 export interface Verdict<H extends Truth = boolean> extends Translatable {
-  /** `'unknown'` if nobody can tell now, for example because the host has no power. */
+  /** `'unknown'` if the result cannot be determined now, for example because the host is powered off. */
   readonly holds: H;
-  /** Set if `holds` follows the letter of the check, but probably not what its author meant. */
+  /** Set if `holds` is literally correct, but probably not what the check's author meant. */
   readonly doubt?: Doubt | undefined;
-  /** For a check of several hosts: those on which it holds. Each new one opens a window of `whenever`. */
+  /** For a check on several hosts: the hosts on which it holds. Each new one opens a `whenever` window. */
   readonly holdsOn?: readonly string[] | undefined;
-  /** True if it holds because of a line in a log, however old that is. */
+  /** True if the check holds because of a log line, regardless of that line's age. */
   readonly restsOnLogLine?: boolean;
   /** True if it does not hold and never will, as when a count is already too high. */
   readonly isFinal?: boolean | undefined;
@@ -214,25 +229,25 @@ export type BoundValues<O extends Options> = {
 
 type Bound<T> = [T] extends [Matcher | undefined] ? BoundMatcher | Extract<T, undefined> : T;
 
-/** The methods by which a fault changes machines. A call takes effect after the minimum network delay. */
+/** The methods that a fault uses to change hosts. A call takes effect after the minimum network delay. */
 export interface FaultWorld extends CheckWorld {
   /** Unique for this fault in the run. Used to name its link rules. */
   readonly id: string;
-  /** Sends a signal, like `kill`. A process that several faults have stopped goes on at the last `CONT`. */
+  /** Sends a signal, like `kill`. A process that several faults have stopped resumes on the last `CONT`. */
   signal(process: ProcessView, signal: 'TERM' | 'KILL' | 'STOP' | 'CONT' | 'INT' | 'HUP'): void;
-  /** Sends SIGTERM to a daemon, and starts it again when it has ended. */
+  /** Sends SIGTERM to a daemon, and restarts it once it has exited. */
   restart(process: ProcessView): void;
   /**
-   * Switches the power of a host on or off. With `tears`, it fails in the middle of each file's last unsynced append.
-   * If several faults have switched it off, it returns when the last of them switches it on.
+   * Switches a host's power on or off. With `tears`, the power fails partway through each file's last unsynced
+   * append. If several faults have switched the host off, it comes back when the last of them switches it on.
    */
   power(host: string, on: boolean, tears?: boolean): void;
   /**
-   * Stops the processes of a host in order, syncs its disk and switches it off. The step waits for that. Unless it has
-   * `for`, the fault ends a minute later. Its `end` must switch the host on.
+   * Stops a host's processes in order, syncs its disk and powers it off. The step waits until this is done. Unless it
+   * has `for`, the fault ends a minute later. Its `end` must power the host on.
    */
   reboot(host: string): void;
-  /** Writes all unsynced data of a host to its disk at once, unless that is hung or failing. */
+  /** Immediately writes all of a host's unsynced data to disk, unless the disk is hung or failing. */
   writeBack(host: string): void;
   /** Powers off a host and changes its address. The default is an address that was never used. */
   setAddress(host: string, address?: string): void;
@@ -240,9 +255,12 @@ export interface FaultWorld extends CheckWorld {
   setResolvable(host: string, isResolvable: boolean): void;
   /** Adds a rule to links until `unlink`. */
   link(rule: LinkRule): void;
-  /** Removes the rule with this id. */
+  /** Removes the rule with this ID. */
   unlink(id: string): void;
-  /** Sets the disk fault of a host, or of one of its directories; `undefined` ends it. Those of other faults stay. */
+  /**
+   * Sets a disk fault on a host or on one of its directories; `undefined` clears it. Disk faults set by other faults
+   * are unaffected.
+   */
   disk(host: string, fault: DiskFault | undefined, directory?: string): void;
   /** Changes the offset or rate of a host's clock. */
   clock(host: string, change: { offsetMs?: number; ratePpm?: number }): void;
@@ -252,9 +270,9 @@ export interface FaultWorld extends CheckWorld {
   hook(process: ProcessView, name: string, open: boolean): void;
   /** Enables or disables a role's fault injection hook on all hosts, including in processes that start later. */
   hookRole(role: string, name: string, open: boolean): void;
-  /** Makes a host wait for a remote call, and disturb it. Only for a fault with `isAtCall`. */
+  /** Makes a host wait for a matching remote call and disrupt it. Available only to faults with `isAtCall`. */
   interceptCall(host: string, fault: CallFault): void;
-  /** Lets the call that this fault holds go on. */
+  /** Releases the call that this fault is holding. */
   releaseCall(): void;
   /** Sends a command to a handler registered with `sys.onCommand`, e.g. to expire a session. */
   command(process: ProcessView, verb: string, argument: TraceValue): void;

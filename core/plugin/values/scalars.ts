@@ -43,7 +43,7 @@ const text = scalarType('text', schemas.TEXT_SCHEMA, msg`[string] a string`, (sc
   checkPlaceholders(scalar, context) ? scalar.text : undefined,
 );
 
-/** An absolute path of a file on a host, or of a znode. */
+/** An absolute path to a file on a host, or to a znode. */
 const path = scalarType('path', schemas.PATH_SCHEMA, msg`[path] a path`, (scalar, context) => {
   const { text, at } = scalar;
   if (!checkPlaceholders(scalar, context)) return undefined;
@@ -57,7 +57,7 @@ export interface IntSpec extends TypeSpec {
   readonly max?: number;
 }
 
-/** A safe integer. For 64-bit ids use {@link long}. */
+/** A safe integer. For 64-bit IDs, use {@link long}. */
 export function int<const S extends IntSpec = IntSpec>(spec?: S): Declared<number, S> {
   const { min = -Number.MAX_SAFE_INTEGER, max = Number.MAX_SAFE_INTEGER } = spec ?? {};
   const schema = schemas.intSchema(spec?.min, spec?.max);
@@ -75,7 +75,7 @@ function describeRange(min: number, max: number): Text {
   return msg`[from]  from ${min} to ${max}`;
 }
 
-/** A 64-bit id, such as a zxid or session id. Decimal or `0x…`. */
+/** A 64-bit ID, such as a zxid or session ID. Decimal or `0x…`. */
 const long = scalarType(
   'long',
   schemas.LONG_SCHEMA,

@@ -94,9 +94,12 @@ export interface TypeSpec {
   readonly unit?: string;
   /** For configuration keys: computes the default from the roles in the cluster. */
   readonly from?: (cluster: ClusterView) => string;
-  /** For configuration keys: who reads the key, and what a change of it means. */
+  /** For configuration keys: which roles read the key, and what changing it means. */
   readonly facts?: KeyFacts;
-  /** For a field of an event: all its values, or a list that the loaded plugins make up. Other filters get a warning. */
+  /**
+   * For an event field: all possible values, or a list that the loaded plugins contribute to. Filtering on any other
+   * value causes a warning.
+   */
   readonly among?: readonly string[] | 'programs' | 'roles' | 'states';
 }
 

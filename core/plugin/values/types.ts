@@ -115,7 +115,7 @@ const host = declares<string>({
   },
 });
 
-/** The owner of a resource such as a session, given as an id, a terminal, or a process selector. */
+/** The owner of a resource such as a session, given as an ID, a terminal, or a process selector. */
 const holder = declares<Holder>({
   kind: 'holder',
   read: readHolder,

@@ -5,7 +5,7 @@ import type { Keywords } from './word.ts';
 
 export const CLUSTER_KEYWORDS = {
   name: {
-    about: 'The name of the cluster; by default that of its folder',
+    about: "The cluster's name. Defaults to the name of its directory",
     takes: 'text',
     example: 'name: zk-ensemble',
   },
@@ -16,12 +16,12 @@ export const CLUSTER_KEYWORDS = {
   },
   extends: {
     about:
-      'A cluster to start from, as a path or a name such as `quorate/hdfs-ha`; the keys here override its keys',
+      'The base cluster, as a path or a name such as `quorate/hdfs-ha`. Settings in this file override those in the base',
     takes: 'path',
     example: 'extends: ../zk-ensemble/cluster.yaml',
   },
   source: {
-    about: 'The files of a real cluster, which each command imports; the keys here correct them',
+    about: "A real cluster's configuration files, which every command imports. Settings in this file override the imported ones",
     takes: 'path',
     example: 'source: ./etc',
   },
@@ -31,44 +31,44 @@ export const CLUSTER_KEYWORDS = {
     example: 'plugins: [zookeeper, ./scheduler.ts]',
   },
   software: {
-    about: 'The releases that are simulated, by product; `--software` overrides them',
+    about: 'The release to simulate for each product. `--software` overrides this',
     takes: 'software',
     example: 'software: { zookeeper: 3.9.5 }',
   },
   programs: {
     about:
-      'Node scripts and real processes that run as roles, by the name of the role; a script needs the plugin `node`',
+      'Node scripts and real processes to run as roles, keyed by role name. Scripts require the `node` plugin',
     takes: 'programs',
     example: 'programs: { Api: { script: ./server.js, env: { PORT: 8080 } } }',
   },
   hosts: {
-    about: 'The hosts by name, or by a range such as `"w[1:20]"`; `all` uses this order',
+    about: 'The hosts, by name or as a range such as `"w[1:20]"`. The `all` selector uses this order',
     takes: 'hosts',
     example: 'hosts: { m1: { ip: 192.168.0.2 }, m2: {}, m3: {} }',
   },
   conf: {
     about:
-      'Configuration files by name, each as keys, a path, a text or a list of these; or a folder',
+      'Configuration files by name, or a directory of them. Each file is a map of properties, a path, inline text, or a list of these',
     takes: 'conf',
     example: 'conf: { zoo.cfg: { tickTime: 2000 } }',
   },
   network: {
-    about: 'Latency, jitter and bandwidth between hosts, and how a host without power appears',
+    about: 'Latency, jitter and bandwidth between hosts, and how a powered-off host appears to its peers',
     takes: 'network',
     example: 'network: { latency: 500us, jitter: 100us, bandwidth: 1Gbit/s }',
   },
   disk: {
-    about: 'The duration of an fsync, the capacity of a disk, and when it gets unsynced data',
+    about: 'The fsync latency, the disk capacity, and when unsynced data is written back',
     takes: 'disk',
     example: 'disk: { fsync: 2ms, capacity: 100GB, write-back: 35s }',
   },
   systemd: {
-    about: 'Hosts start their daemons when they boot, and again after a crash',
+    about: 'Starts daemons at boot, and restarts them after a crash',
     takes: 'systemd',
     example: 'systemd: { restart: on-failure, after: 5s }',
   },
   'restart-policies': {
-    about: 'Hosts are containers, which Docker or Kubernetes starts again when their daemon ends',
+    about: 'Treats hosts as containers, which Docker or Kubernetes restarts when their daemon exits',
     takes: 'restartPolicies',
     example: 'restart-policies: [{ hosts: [m1], runtime: kubernetes }]',
   },
@@ -78,13 +78,13 @@ export const CLUSTER_KEYWORDS = {
     example: 'clock: 2025-01-01T00:00:00Z',
   },
   startup: {
-    about: 'Start-up times by program; they override those of the plugins',
+    about: "Startup times by program. These override the plugins' defaults",
     takes: 'startup',
     example: 'startup: { QuorumPeerMain: 600ms..900ms }',
   },
   'restart-times': {
     about:
-      'Start-up times by program from the first step of the timeline on, to model slow restarts',
+      'Startup times by program that apply once the timeline has started, to model slow restarts',
     takes: 'startup',
     example: 'restart-times: { NameNode: 10m }',
   },
@@ -94,32 +94,32 @@ export const CLUSTER_KEYWORDS = {
     example: 'uptime: 1m..10m',
   },
   stages: {
-    about: 'Additional stages for `start`, or other steps for a built-in stage',
+    about: 'Additional stages for `start`, or replacement steps for a built-in stage',
     takes: 'stages',
     example: 'stages: { loaded: { from: running, steps: [{ wait: 1s }] } }',
   },
   without: {
-    about: 'Warnings to suppress for this cluster, each with the reason',
+    about: 'Warnings to suppress for this cluster, each with a reason',
     takes: 'unwarned',
     example:
       'without: [{ warning: conf/deprecated, because: the old names are what is to be shown }]',
   },
   unknown: {
     about:
-      'What an import had to guess. `assess` and `rehearse` leave the verdicts open that depend on it',
+      'What an import had to guess. `assess` and `rehearse` report verdicts that depend on a guess as unknown',
     takes: 'unknowns',
     example:
       'unknown: [{ because: The fencing script is missing., verdicts: losses, roles: [NameNode] }]',
   },
   settled: {
     about:
-      'Assumptions about `source` that you have checked, each by its first sentence. They leave no verdict open',
+      'Assumptions about `source` that you have verified, each identified by its first sentence. They no longer make a verdict unknown',
     takes: 'texts',
     example: 'settled: [The state store in LevelDB is not modelled.]',
   },
   'stand-ins': {
     about:
-      'What an import has put in place of the real thing. If such a service does not work, its verdict is unknown',
+      'Substitutes that an import used for missing or unmodelled components. If an affected service fails, its verdict is unknown',
     takes: 'standIns',
     example: 'stand-ins: [{ because: The FairScheduler is not modelled., services: [YARN] }]',
   },
@@ -132,45 +132,45 @@ export const CLUSTER_KEYWORDS = {
 
 export const HOST_KEYWORDS = {
   ip: {
-    about: 'The IPv4 address; by default the next free one of 192.168.0.0/24',
+    about: 'The IPv4 address. Defaults to the next free address in 192.168.0.0/24',
     takes: 'text',
     example: 'ip: 192.168.0.2',
   },
   aliases: {
     about:
-      'Other names of this host in the `/etc/hosts` of all hosts. One that several hosts have leads to any of them',
+      "Additional names for this host in every host's `/etc/hosts`. An alias that several hosts share resolves to any one of them",
     takes: 'texts',
     example: 'aliases: [namenode1, master.example.com]',
   },
   rack: {
-    about: 'The rack, for the selector `rack /r1`, for `assess`, and for the placement of replicas',
+    about: "The host's rack. Used by the `rack /r1` selector, `assess` and replica placement",
     takes: 'text',
     example: 'rack: /r1',
   },
   site: {
-    about: 'The data centre or zone, for the selector `site east`, for `assess`, and for latencies',
+    about: "The host's data centre or zone. Used by the `site east` selector, `assess` and cross-site latencies",
     takes: 'text',
     example: 'site: east',
   },
   conf: {
-    about: 'Configuration for this host only; it overrides that of the cluster',
+    about: "Configuration for this host only. It overrides the cluster's configuration",
     takes: 'conf',
     example: 'conf: { zoo.cfg: { tickTime: 3000 } }',
   },
   roles: {
     about:
-      'The roles that run here, a repeated one several times unless files place it; the plugins write those of their keys that `conf` lacks',
+      'The roles that run on this host. A repeated role runs several times, unless configuration files place it. Plugins generate any required properties that `conf` omits',
     takes: 'roles',
     example: 'roles: [QuorumPeerMain]',
   },
   'add-roles': {
-    about: 'More roles for a host of the extended cluster, or of an earlier range',
+    about: 'Roles to add to a host that the base cluster or an earlier range defines',
     takes: 'roles',
     example: 'add-roles: [QuorumPeerMain]',
   },
   daemons: {
     about:
-      'Exactly the roles that run here, whatever the configuration implies, as when Docker Compose or Ambari starts each daemon; it replaces `roles`',
+      'The exact roles that run on this host, regardless of the configuration, as when Docker Compose or Ambari starts each daemon. Replaces `roles`',
     takes: 'roles',
     example: 'daemons: [QuorumPeerMain]',
   },

@@ -11,29 +11,29 @@ import type { Keywords } from './word.ts';
 
 export const SCENARIO_KEYWORDS = {
   name: {
-    about: 'The title in reports; by default the file name',
+    about: 'The title shown in reports. Defaults to the file name',
     takes: plainText,
     example: 'name: the followers elect another leader',
   },
   note: {
-    about: 'A description, which the report prints',
+    about: 'A description to print in the report',
     takes: plainText,
     example: 'note: the standby has read all edits by now',
   },
   tags: {
-    about: 'Tags, by which `--tag` selects scenarios',
+    about: 'Tags for selecting scenarios with `--tag`',
     takes: textList,
     example: 'tags: [slow, disks]',
   },
   cluster: {
     about:
-      'The cluster: a name such as `quorate/hdfs-ha`, the path of a cluster file, or a map that extends one or defines one',
+      'The cluster: a name such as `quorate/hdfs-ha`, the path to a cluster file, or a map that extends or defines a cluster',
     takes: 'cluster',
     example: 'cluster: { extends: quorate/zookeeper, hosts: { c2: {} } }',
   },
   start: {
     about:
-      'The stage of the cluster when the timeline starts; the report collapses the steps that lead to it',
+      'The stage that the cluster is in when the timeline starts. The report collapses the steps that lead up to it',
     takes: 'stage',
     example: 'start: bare',
     default: 'running',
@@ -45,34 +45,34 @@ export const SCENARIO_KEYWORDS = {
     example: 'uptime: 1m..10m',
   },
   seed: {
-    about: 'The seed of all random choices; `--seed` overrides it',
+    about: 'The seed for all random choices. `--seed` overrides it',
     takes: t.int({ min: 0 }),
     example: 'seed: 7',
     default: '1',
   },
   skip: {
-    about: 'Skips the scenario, for this reason',
+    about: 'Skips the scenario, and gives the reason',
     takes: skipReason,
     example: 'skip: waits for the observers of the next release',
   },
   params: {
-    about: 'Parameters, which `--param name=value` sets; used as `${{ params.name }}`',
+    about: 'Parameters to set with `--param name=value` and reference as `${{ params.name }}`',
     takes: 'params',
     example: 'params: { cut: { type: duration, default: 90s } }',
   },
   matrix: {
-    about: 'Makes one scenario of each combination of these values; used as `${{ matrix.name }}`',
+    about: 'Creates one scenario for each combination of these values. Reference them as `${{ matrix.name }}`',
     takes: 'matrix',
     example: 'matrix: { hit: [pause, kill], n: [3, 5] }',
   },
   let: {
-    about: 'Names for selectors or texts, bound before the timeline starts',
+    about: 'Names for selectors or strings, bound before the timeline starts',
     takes: bindings,
     example: 'let: { old: leader QuorumPeerMain, lock: /lock }',
   },
   workloads: {
     about:
-      'Clients that run, and are measured, from the first step of the timeline to the last. One with `slow-after: 90s` pauses four times as long while only others have waited for that time, which makes a long outage cheaper to simulate',
+      'Clients that run, and are measured, throughout the timeline. With `slow-after: 90s`, a workload pauses four times as long while only other workloads have been stalled for that time, which makes long outages cheaper to simulate',
     takes: 'workloads',
     example: 'workloads: { counters: { workload: zookeeper/counters, host: c1 } }',
   },
@@ -82,17 +82,17 @@ export const SCENARIO_KEYWORDS = {
     example: 'timeline: [{ host: m1, run: jps }]',
   },
   always: {
-    about: 'Must hold at every moment of the timeline',
+    about: 'Must hold throughout the timeline',
     takes: continuousChecks,
     example: 'always: { count: leader QuorumPeerMain, is: at most 1 }',
   },
   never: {
-    about: 'Must not hold at any moment of the timeline',
+    about: 'Must not hold at any point in the timeline',
     takes: continuousChecks,
     example: 'never: { event: zookeeper/session-expired }',
   },
   whenever: {
-    about: 'Each time `when` becomes true in the timeline, `then` must follow `within` the limit',
+    about: 'Each time `when` becomes true during the timeline, `then` must become true before `within` expires',
     takes: wheneverType,
     example: WHENEVER_EXAMPLE,
   },
@@ -108,29 +108,29 @@ export const SCENARIO_KEYWORDS = {
     example: 'sometimes: { event: zookeeper/truncated }',
   },
   'over-seeds': {
-    about: 'Limits of measures over all seeds of `--seeds`, checked after the last one',
+    about: 'Limits on measures across all seeds in `--seeds`, checked after the last run',
     takes: seedLimitsType,
     example:
       'over-seeds: { measure: zookeeper.without-leader, median: at most 1s, most: at most 13s }',
   },
   without: {
     about:
-      'Invariants to switch off, each with the reason; `zookeeper/*` stands for all of a plugin',
+      "Invariants to disable, each with a reason. `zookeeper/*` matches all of that plugin's invariants",
     takes: 'exceptions',
     example: 'without: { invariant: zookeeper/agreement, because: the test breaks it }',
   },
   nemesis: {
-    about: 'The rules for the storms that `quorate explore` runs after the timeline',
+    about: 'The rules for the fault schedules (storms) that `quorate explore` runs after the timeline',
     takes: 'nemesis',
     example: 'nemesis: { except: clock, spare: majority of QuorumPeerMain }',
   },
   exercise: {
-    about: 'What a learner has to fix, from the step `as: fix` on, until `eventually` holds',
+    about: 'A task for a learner, who takes over at the step marked `as: fix` and must make `eventually` hold',
     takes: exerciseType,
     example: 'exercise: { task: The DataNodes serve again, hints: Read the log of a DataNode }',
   },
   fails: {
-    about: 'What must make this scenario fail; any other result is a failure',
+    about: 'The expected cause of failure. Any other result, including a pass, fails the scenario',
     takes: 'fails',
     example: 'fails: { by: scheduler/one-run-per-job }',
   },
@@ -139,7 +139,7 @@ export const SCENARIO_KEYWORDS = {
 /** The options that every workload takes. */
 export const PACE_OPTIONS = {
   'slow-after': t.duration({
-    about: 'pause four times as long while only other workloads have waited for this time',
+    about: 'pause four times as long while only other workloads have been stalled for this time',
     positive: true,
     optional: true,
   }),

@@ -4,17 +4,17 @@ import type { Keywords } from './word.ts';
 
 export const STEPS_FILE_KEYWORDS = {
   name: {
-    about: 'The heading in the report; a `name` beside `use` overrides it',
+    about: 'The heading in the report. A `name` on the `use` step overrides it',
     takes: 'text',
     example: 'name: the leader is killed',
   },
   note: {
-    about: 'A comment that the report prints',
+    about: 'A comment to print in the report',
     takes: 'text',
     example: 'note: as in the chapter',
   },
   params: {
-    about: 'Parameters, which `with` sets; used as `${{ params.name }}`',
+    about: 'Parameters to set using `with` and reference as `${{ params.name }}`',
     takes: 'params',
     example: 'params: { pause: { type: duration, default: 5s } }',
   },

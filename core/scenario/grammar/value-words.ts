@@ -4,7 +4,7 @@ import type { Keywords } from './word.ts';
 
 export const MATCHER_KEYWORDS = {
   contains: {
-    about: 'The value contains this text, or each of these texts',
+    about: 'The value contains this string, or all of these strings',
     takes: 'texts',
     example: 'contains: Connection refused',
   },
@@ -15,7 +15,7 @@ export const MATCHER_KEYWORDS = {
   },
   lines: {
     about:
-      'The value has exactly these lines, in any order; with `some` or `none`, at least these or none of these',
+      'The value consists of exactly these lines, in any order. With `some` it includes these lines, and with `none` it includes none of them',
     takes: 'texts',
     example: 'lines: { none: <pid> NameNode }',
   },
@@ -28,17 +28,17 @@ export const MATCHER_KEYWORDS = {
 
 export const RESULT_KEYWORDS = {
   stdout: {
-    about: 'The standard output of the command',
+    about: "The command's standard output",
     takes: 'matcher',
     example: 'stdout: active',
   },
   stderr: {
-    about: 'The standard error of the command',
+    about: "The command's standard error",
     takes: 'matcher',
     example: 'stderr: { contains: refused }',
   },
   output: {
-    about: 'Both streams in order, as on the screen',
+    about: 'Both streams interleaved, as in a terminal',
     takes: 'matcher',
     example: 'output: { contains: Mode }',
   },
@@ -56,7 +56,7 @@ export const RESULT_KEYWORDS = {
 
 export const COMBINATOR_KEYWORDS = {
   not: {
-    about: 'The check must not hold; of several checks, at least one must not',
+    about: 'The check must not hold. Given a list, at least one of the checks must not hold',
     takes: 'checks',
     example: 'not: { znode: /lock, exists: true }',
   },

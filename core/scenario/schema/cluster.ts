@@ -105,7 +105,7 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
 function stageSchema(): JsonSchema {
   const properties = {
     from: withDescription(schemaRef('stage'), 'The stage that comes before it'),
-    steps: withDescription(schemaRef('steps'), 'The steps that lead to it'),
+    steps: withDescription(schemaRef('steps'), 'The steps that lead to this stage'),
   };
   const map = closedObject(properties, 'A stage has `from` and `steps`.', {
     steps: 'Give the steps that lead to it: `steps: […]`.',

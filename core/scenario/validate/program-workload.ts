@@ -37,7 +37,7 @@ const code = t.quantity(t.int(), { about: 'the HTTP status, or the exit code', o
 
 const codeAndText = createMapType(msg`[answer] an answer`, {
   code,
-  text: linePatterns({ about: 'a part of the body, or of the output', optional: true }),
+  text: linePatterns({ about: 'a substring of the body or output', optional: true }),
 })();
 
 /** A response pattern: `503`, `500..599`, or `{ code: 500, text: not the leader }`. */
@@ -66,12 +66,12 @@ const template = declares<string>({
 });
 
 const operation = createMapType(msg`[operation] an operation`, {
-  http: template({ about: 'the method and the path of a request', optional: true }),
+  http: template({ about: "the request's method and path", optional: true }),
   body: template({ about: 'the body of the request', optional: true }),
   headers: t.map(template(), { about: 'the headers of the request', optional: true }),
-  run: template({ about: 'a command line, in place of a request', optional: true }),
+  run: template({ about: 'a command line to run instead of a request', optional: true }),
   output: t.text({
-    about: 'the field of a JSON answer that has the result, as `data.value`',
+    about: 'the field of a JSON response that holds the result, such as `data.value`',
     optional: true,
   }),
   ok: answers('answers that mean success; default: the statuses 200 to 299, or exit code 0'),
@@ -92,9 +92,9 @@ export const workloadType = createMapType('`workload`', {
   operations: t.map(operation(), { about: 'how each operation of the model is sent' }),
   clients: t.int({ about: 'the number of clients', min: 1, max: most, default: '3' }),
   keys: t.int({ about: 'the number of keys', min: 1, max: most, default: '3' }),
-  every: t.duration({ about: 'the average pause of a client', positive: true, default: '1s' }),
+  every: t.duration({ about: "the average pause between a client's operations", positive: true, default: '1s' }),
   timeout: t.duration({
-    about: 'how long a client waits for an answer',
+    about: 'how long a client waits for a response',
     positive: true,
     default: '2s',
   }),

@@ -43,9 +43,9 @@ export const PROGRAM_OPTIONS = {
     optional: true,
   }),
   ...START,
-  hosts: t.map(start(), { about: '`args` and `env` for single hosts', optional: true }),
+  hosts: t.map(start(), { about: '`args` and `env` for individual hosts', optional: true }),
   states: t.map(linePatterns(), {
-    about: 'its states, each with the output lines that show it has begun',
+    about: 'its states, each with the output lines that mark its start',
     optional: true,
   }),
   exclusive: t.map(linePatterns(), {

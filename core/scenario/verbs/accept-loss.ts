@@ -13,7 +13,7 @@ type RoleSelector = Extract<Selector, { kind: 'role' }>;
 
 export const acceptLoss = defineVerb({
   about:
-    'Says that the stopped daemons of a role are meant to lose data, as in a restore; the invariants of their plugin begin again',
+    "Declares that a role's stopped daemons are expected to lose data, as in a restore, and resets their plugin's invariants",
   takes: t.selector(),
   example: '{ accept-loss: QuorumPeerMain }',
   beside: {},

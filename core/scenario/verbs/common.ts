@@ -12,7 +12,7 @@ export const COMMON_STEP_KEYS = {
     example: 'as: stop',
   },
   at: {
-    about: 'The earliest time of the step, counted from the start of the timeline',
+    about: 'The earliest time at which the step starts, measured from the start of the timeline',
     takes: t.duration(),
     example: 'at: 40s',
   },
@@ -22,12 +22,12 @@ export const COMMON_STEP_KEYS = {
     example: 'name: (6) the standby takes over',
   },
   note: {
-    about: 'A comment that the report prints',
+    about: 'A comment to print in the report',
     takes: plainText,
     example: 'note: the chapter stops here',
   },
   lesson: {
-    about: 'Begins a section of a lesson, with the text that a student reads beside the terminal',
+    about: 'Starts a lesson section, with the text that students see next to the terminal',
     takes: lessonType,
     example: 'lesson: Start the three servers. They elect a leader.',
   },
@@ -37,12 +37,12 @@ export const COMMON_STEP_KEYS = {
     example: 'differs: A5 - the chapter never makes the data directory',
   },
   shows: {
-    about: 'The ids of the claims, lessons or requirements that the step demonstrates',
+    about: 'The IDs of the claims, lessons or requirements that the step demonstrates',
     takes: textList,
     example: 'shows: [A20, A23]',
   },
   skip: {
-    about: 'Skips the step, for this reason',
+    about: 'Skips the step, and gives the reason',
     takes: skipReason,
     example: 'skip: not on this cluster',
   },

@@ -16,18 +16,18 @@ import { host } from './modifiers.ts';
 import { readStepHost } from './place.ts';
 
 export const configure = defineVerb({
-  about: 'Sets or removes keys in an XML or properties file of the cluster; it restarts nothing',
+  about: "Sets or removes properties in one of the cluster's XML or properties files, without restarting anything",
   takes: 'text',
   example: '{ configure: zoo.cfg, host: all, set: { syncLimit: 2 } }',
   beside: {
     host,
     set: {
-      about: 'Keys with their new values',
+      about: 'The properties to set, with their new values',
       takes: t.map(t.text()),
       example: 'set: { syncLimit: 2 }',
     },
     unset: {
-      about: 'Keys to remove; the file need not have them',
+      about: 'The properties to remove. Missing ones are ignored',
       takes: 'texts',
       example: 'unset: [server.3]',
     },

@@ -20,7 +20,7 @@ export interface ExpectStepFields {
 }
 
 export const expect = defineVerb({
-  about: 'Checks the state of the cluster: at once, or with `within`, `for` or both',
+  about: 'Checks the state of the cluster, either immediately or over time using `within`, `for` or both',
   takes: 'checks',
   example: '{ expect: { count: leader QuorumPeerMain, is: 1 }, within: 30s }',
   beside: {
@@ -29,7 +29,7 @@ export const expect = defineVerb({
     since,
     for: {
       about:
-        'The check must hold for this whole time; with `within`, from some moment in that limit on',
+        'The check must hold for this entire duration. With `within`, the duration must start before that deadline',
       takes: t.duration({ positive: true }),
       example: 'for: 30s',
     },

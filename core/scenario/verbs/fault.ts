@@ -15,30 +15,30 @@ import { readTrigger } from './trigger.ts';
 const UNTITLED_KEYS = ['fault', 'if possible', ...Object.keys(COMMON_STEP_KEYS)];
 
 export const fault = defineVerb({
-  about: 'Injects a fault; its options are further keys of the step',
+  about: "Injects a fault. The fault's options are additional keys on the step",
   takes: 'fault',
   example: '{ fault: partition, between: [m1, rest], for: 30s, as: cut }',
   handle: 'fault',
   beside: {
     for: {
-      about: 'How long the fault lasts; without it, until `heal` or the end',
+      about: 'How long the fault lasts. By default, it lasts until `heal` or the end of the run',
       takes: t.duration({ positive: true }),
       example: 'for: 30s',
     },
     before: {
       about:
-        'Injects the fault inside the host, just before a process makes this call or reports this event',
+        'Injects the fault on the host just before a process makes this call or emits this event',
       takes: 'trigger',
       example: 'before: { call: fsync, nth: 2 }',
     },
     after: {
       about:
-        'Injects the fault inside the host, just after a process makes this call or reports this event; fields of the event are filters',
+        'Injects the fault on the host just after a process makes this call or emits this event. Event fields act as filters',
       takes: 'trigger',
       example: 'after: { event: zookeeper/proposed }',
     },
     'if possible': ifPossible(
-      'If the fault finds no target or has no effect, the step is skipped and the run goes on',
+      'Skips the step instead of failing if the fault has no target or no effect',
     ),
   },
   choice: { of: ['before', 'after'] },

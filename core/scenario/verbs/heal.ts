@@ -33,12 +33,12 @@ const healTarget: ValueType<HealTarget> = {
 
 export const heal = defineVerb({
   about:
-    'Ends a fault by its handle, or `all` faults that last; `daemons` starts those that are down, and `everything` does both',
+    'Ends the fault with this handle. `all` ends every active fault, `daemons` starts any daemons that are down, and `everything` does both',
   takes: healTarget,
   example: '{ heal: cut }',
   beside: {
     roles: {
-      about: 'With `daemons`: starts only those of these roles',
+      about: 'With `daemons`, starts only the daemons that have these roles',
       takes: t.list(t.text()),
       example: 'roles: QuorumPeerMain',
     },

@@ -35,7 +35,7 @@ function readBinding({ key, keyAt, value }: MapEntry, scope: Scope): Binding | u
 }
 
 export const bind = defineVerb({
-  about: 'Binds names to selectors or texts, as they are now',
+  about: 'Binds names to strings, or to the current result of selectors',
   takes: bindings,
   example: '{ let: { new: leader QuorumPeerMain } }',
   beside: {},

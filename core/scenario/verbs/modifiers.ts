@@ -11,26 +11,26 @@ import { type DefaultStream, readResult } from '../validate/result.ts';
 import { entryOf } from '../validate/shape.ts';
 
 export const host = {
-  about: 'The host of the step; with a list or `all`, one host after another',
+  about: 'The host to run the step on. With a list or `all`, the step runs on each host in turn',
   takes: t.selector(),
   example: 'host: [m1, m2]',
 };
 
 export const atOnce = {
-  about: 'On all hosts at the same time, not one after another',
+  about: 'Runs on all hosts in parallel instead of one at a time',
   takes: t.bool(),
   example: 'at once: true',
   default: 'false',
 };
 
 export const within = {
-  about: 'How long it may take to become true; a range also sets the earliest time',
+  about: 'How long to wait for the expected result. A range also sets the earliest time at which it may occur',
   takes: t.durationRange({ single: 'zero' }),
   example: 'within: 1s..6s',
 };
 
 export const since = {
-  about: 'Counts `within` from the end of this step, or from the start of this fault',
+  about: 'Measures `within` from the end of the named step, or from the start of the named fault',
   takes: t.handle(),
   example: 'since: stop',
   needs: 'within',
@@ -41,7 +41,7 @@ export function ifPossible(about: string) {
 }
 
 export const terminal = {
-  about: 'A named shell that stays open; the first step in it also sets the host',
+  about: 'A named shell that stays open between steps. The first step that uses it sets its host',
   takes: { ...plainText, kind: 'name', schema: () => schemaRef('name') },
   example: 'terminal: alice',
 };

@@ -6,7 +6,7 @@ import type { Scope } from '../validate/scope.ts';
 import { defineVerb } from './define-verb.ts';
 
 export const parallel = defineVerb({
-  about: 'Steps that start together; every `wait` in them begins before anything else runs',
+  about: 'Runs steps concurrently. Every `wait` among them starts before anything else runs',
   takes: 'steps',
   example: '{ parallel: [{ wait: 1s }, { host: m1, run: jps }] }',
   beside: {},

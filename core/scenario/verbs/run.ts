@@ -31,7 +31,7 @@ const root: ValueType<string> = {
 };
 
 export const run = defineVerb({
-  about: 'Types command lines into the terminal of a host; stops at the first one that fails',
+  about: 'Runs shell commands on a host, and stops at the first one that fails',
   takes: t.text(),
   example: '{ host: m1, run: zkServer.sh status }',
   handle: 'run',
@@ -45,10 +45,10 @@ export const run = defineVerb({
       example: 'exit: 255',
       default: '0',
     },
-    expect: expectOutput('stdout', 'What the command must print; a bare text is its whole stdout'),
+    expect: expectOutput('stdout', 'The expected output. A plain string must match all of stdout'),
     within,
     every: {
-      about: 'How often the command is repeated under `within`',
+      about: 'How often to retry the command when `within` is set',
       takes: t.duration({ positive: true }),
       example: 'every: 500ms',
       default: '1s',
@@ -56,7 +56,7 @@ export const run = defineVerb({
     },
     since,
     stdin: {
-      about: 'The standard input of the command',
+      about: "The command's standard input",
       takes: t.text(),
       example: 'stdin: "ls /"',
     },
@@ -71,7 +71,7 @@ export const run = defineVerb({
       example: 'dir: /tmp',
     },
     user: {
-      about: 'The user of the shell; only `root` is modelled',
+      about: 'The user to run the shell as. Only `root` is modelled',
       takes: root,
       example: 'user: root',
     },

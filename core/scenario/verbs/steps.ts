@@ -27,22 +27,22 @@ interface Group extends MonitoredChecks {
 }
 
 export const steps = defineVerb({
-  about: 'A group of steps that run in order; with `repeat` or `each`, several times',
+  about: 'Runs a group of steps in order. With `repeat` or `each`, the group runs several times',
   takes: 'steps',
   example: '{ steps: [{ wait: 1s }], repeat: 3 }',
   beside: {
     always: {
-      about: 'Must hold at every moment of the group',
+      about: 'Must hold throughout the group',
       takes: continuousChecks,
       example: 'always: { znode: /lock, exists: true }',
     },
     never: {
-      about: 'Must not hold at any moment of the group',
+      about: 'Must not hold at any point in the group',
       takes: continuousChecks,
       example: 'never: { event: zookeeper/session-expired }',
     },
     whenever: {
-      about: 'Each time `when` becomes true in the group, `then` must follow `within` the limit',
+      about: 'Each time `when` becomes true during the group, `then` must become true before `within` expires',
       takes: wheneverType,
       example: WHENEVER_EXAMPLE,
     },
@@ -53,19 +53,19 @@ export const steps = defineVerb({
     },
     each: {
       about:
-        'Runs the group once for each combination of values, used as `${{ n }}`; a selector in place of a list gives its hosts one after another',
+        'Runs the group once for each combination of values, referenced as `${{ n }}`. Use a selector instead of a list to iterate over its hosts',
       takes: 'each',
       example: 'each: { n: [3, 4, 5] }',
     },
     batch: {
       about:
-        'Runs this many rounds of `each` at the same time; the next ones begin when all of them have ended',
+        'Runs this many iterations of `each` in parallel. The next batch starts when all of them have finished',
       takes: t.int({ min: 1 }),
       needs: 'each',
       example: 'batch: 2',
     },
     choose: {
-      about: 'Runs only this many of the steps, chosen by the seed, in order',
+      about: 'Runs only this many of the steps, in their original order. The seed chooses which ones',
       takes: t.int({ min: 1 }),
       example: 'choose: 1',
     },

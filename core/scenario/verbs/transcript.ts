@@ -43,7 +43,7 @@ function parsePrompt(line: string) {
 
 export const transcript = defineVerb({
   about:
-    'Replays a pasted terminal session and compares the screens; `quorate run -u` updates them',
+    'Replays a pasted terminal session and compares the output. `quorate run -u` updates the expected output',
   takes: 'text',
   example: '{ transcript: "root@m1:~# hostname\\nm1\\n" }',
   beside: {},

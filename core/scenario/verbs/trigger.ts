@@ -42,12 +42,12 @@ const event: ValueType<string> = {
 
 export const TRIGGER_KEYWORDS = {
   call: {
-    about: 'A system call of the process',
+    about: 'A system call that the process makes',
     takes: t.oneOf(...TRIGGER_CALLS),
     example: 'call: fsync',
   },
   event: {
-    about: 'An event that the process reports',
+    about: 'An event that the process emits',
     takes: event,
     example: 'event: zookeeper/proposed',
   },

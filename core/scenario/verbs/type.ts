@@ -10,7 +10,7 @@ import { readStepTerminal } from './place.ts';
 
 export const type = defineVerb({
   about:
-    'Types a line, `^C` or `^D` into a terminal, for the program that waits there or for the shell',
+    'Sends a line, `^C` or `^D` to the shell or the foreground program in a terminal',
   takes: t.text(),
   example: '{ terminal: alice, type: ls -w /lock, expect: "[]" }',
   handle: 'run',
@@ -19,7 +19,7 @@ export const type = defineVerb({
     terminal,
     expect: expectOutput(
       'output',
-      'What must be printed; a bare text is all that the screen shows',
+      'The expected output. A plain string must match everything on the screen',
     ),
     within,
     since,

@@ -14,12 +14,12 @@ import { defineVerb } from './define-verb.ts';
 import type { GroupNameScope } from './steps.ts';
 
 export const use = defineVerb({
-  about: 'Runs the steps of another file; `with` gives it values',
+  about: 'Runs the steps in another file. Pass parameters using `with`',
   takes: 'path',
   example: '{ use: ./kill-leader.yaml, with: { pause: 5s } }',
   beside: {
     with: {
-      about: 'Values for the `params` of the file',
+      about: "Values for the file's `params`",
       takes: 'text map',
       example: 'with: { pause: 5s }',
     },

@@ -45,14 +45,14 @@ const until: ValueType<Until> = {
 };
 
 export const wait = defineVerb({
-  about: 'Waits for a time, until a fault or workload ends, or until an event happens',
+  about: 'Waits for a duration, for a fault or workload to end, or for an event',
   takes: until,
   example: '{ wait: { event: zookeeper/elected }, within: 10s }',
   beside: {
     within,
     since,
     'if possible': {
-      ...ifPossible('If it has not happened `within` this time, the run goes on'),
+      ...ifPossible('Continues instead of failing if `within` expires first'),
       needs: 'within',
     },
   },

@@ -21,20 +21,20 @@ const fileText: ValueType<string> = {
 };
 
 export const write = defineVerb({
-  about: 'Writes a file as an editor does, by its path or by the name of a configuration file',
+  about: 'Writes a file as an editor would. Specify a path or the name of a configuration file',
   takes: 'targets',
   example: '{ write: /etc/motd, host: m1, content: hello }',
   beside: {
     host,
     'at once': atOnce,
-    content: { about: 'The whole text of the file', takes: fileText, example: 'content: hello' },
+    content: { about: 'The full content of the file', takes: fileText, example: 'content: hello' },
     append: {
-      about: 'Text to add at the end of the file',
+      about: 'Text to append to the file',
       takes: fileText,
       example: 'append: hello',
     },
     from: {
-      about: "`conf`, for the text that the cluster's configuration has for this file",
+      about: "Set to `conf` to write the content that the cluster's configuration defines for this file",
       takes: t.oneOf('conf'),
       example: 'from: conf',
     },

@@ -6,17 +6,17 @@ import type { Connection, RemoteCall } from './system.ts';
 
 /** Which call a fault waits for, and what happens to that call. */
 export interface CallFault {
-  /** `fail` and `hold` act on the request, `lose-answer` on a successful answer. */
+  /** `fail` and `hold` act on the request, and `lose-answer` acts on a successful response. */
   readonly effect: 'fail' | 'hold' | 'lose-answer';
-  /** The callers. If empty, the calls of all processes on the host count. */
+  /** The callers. If empty, calls from any process on the host match. */
   readonly pids: readonly number[];
   /** `create`, or `zookeeper/create` for one protocol. */
   readonly method: string;
-  /** One of the paths of the call. `*` stands for any text. */
+  /** One of the call's paths. `*` is a wildcard. */
   readonly path: string | null;
   /** A function in the user's code that makes or awaits the call. */
   readonly caller?: string;
-  /** Which of the matching calls, counted from 1. */
+  /** Which matching call to affect, starting at 1. */
   readonly nth: number;
 }
 

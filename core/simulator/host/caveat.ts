@@ -4,7 +4,7 @@ import { english, msg, type Text } from '../../base/errors/message.ts';
 
 /** A bug in the modelled release that Quorate does not reproduce. */
 export interface KnownBug {
-  /** The issue id, such as `HDFS-16689`, or a short name if the bug has no issue. */
+  /** The issue ID, such as `HDFS-16689`, or a short name if the bug has no issue. */
   readonly bug: string;
   /** The release that has the bug. */
   readonly release: string;
@@ -20,7 +20,10 @@ export interface NotModelled {
   readonly notModelled: Text;
   /** What the simulation does instead, or cannot determine, as a clause. */
   readonly what: Text;
-  /** True if the program fails because the feature is missing. A step that expects just any failure rejects this. */
+  /**
+   * True if the program fails because the feature is missing. Such a failure does not satisfy a step that accepts any
+   * failure.
+   */
   readonly isRefused?: boolean;
   /** With `isRefused`: the name of the command, if it would have harmed a host or the network. */
   readonly harm?: string;

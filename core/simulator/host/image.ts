@@ -5,7 +5,7 @@ import type { DiskDevice } from './disk/device.ts';
 import { parentOf } from './disk/tree.ts';
 import { SystemError } from './system.ts';
 
-/** Absolute path -> a file or an empty directory. Parent directories are created as needed. */
+/** Maps each absolute path to a file or an empty directory. Parent directories are created as needed. */
 export type FileTree = Readonly<Record<string, FileContent>>;
 
 export type FileContent =

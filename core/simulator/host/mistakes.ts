@@ -6,13 +6,13 @@ import type { Lane } from '../kernel/lane.ts';
 export interface Mistake {
   /** The code of the note, such as `check/unknown-option`. */
   readonly code: WarningCode;
-  /** The facts of the warning's message. */
+  /** The values to fill into the warning's message. */
   readonly facts: Readonly<Record<string, string>>;
-  /** A name that the code has used, and the valid ones, from which the note suggests the nearest. */
+  /** The name that the code used, and the valid names. The note suggests the closest one. */
   readonly spelling?: { readonly given: string; readonly known: readonly string[] };
-  /** The name to suggest, if the reporter knows better than the spelling. */
+  /** The name to suggest, if the caller knows a better one than the closest spelling. */
   readonly meant?: string | undefined;
-  /** The note only informs, and `--strict` accepts it, unless `spelling` shows what was meant. */
+  /** The note is informational and passes `--strict`, unless `spelling` reveals what was meant. */
   readonly isMinor?: boolean;
 }
 

@@ -10,7 +10,7 @@ export interface Release {
   readonly defaults: Readonly<Record<string, string>>;
   /** Keys that were added in a later release. They keep their default, even if a file sets them. */
   readonly missingKeys: readonly string[];
-  /** Key -> the name that it has in this release. */
+  /** Maps each key to its name in this release. */
   readonly formerNames?: Readonly<Record<string, string>>;
   /** Names of behaviours and bugs that the modelled release does not have. */
   readonly behaviours: readonly string[];

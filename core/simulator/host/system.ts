@@ -103,20 +103,20 @@ export interface Timer {
   cancel(): void;
 }
 
-/** The peer that a time-out waits for: a connection, `host`, `host:port`, or a session id. */
+/** The peer that a timeout waits for: a connection, `host`, `host:port`, or a session ID. */
 export type AwaitedPeer = Connection | string;
 
-/** Marks a timer as a *time-out*. Its expiry is traced, so that failure reports can name it as a cause. */
+/** Marks a timer as a *timeout*. Its expiry is traced, so that failure reports can name it as a cause. */
 export interface TimerOrigin {
   /** What the timer waits for: `no packet from the leader`. */
   readonly label: Text;
   /** The configuration key that sets the delay: `syncLimit * tickTime`. */
   readonly key?: string;
-  /** The total time-out that the key configures, if this timer covers only part of it. 0 means no limit. */
+  /** The total timeout that the key configures, if this timer covers only part of it. 0 means no limit. */
   readonly limitMs?: number;
-  /** The peers that the timer waits for. Failure reports look for a fault that explains their silence. */
+  /** The peers that the timer waits for. Failure reports look for a fault that explains why they did not respond. */
   readonly awaits?: AwaitedPeer | readonly AwaitedPeer[];
-  /** The wait goes on after this timer, so its expiry is not traced. */
+  /** The wait continues after this timer fires, so its expiry is not traced. */
   readonly isInterim?: boolean;
 }
 
@@ -137,7 +137,7 @@ export interface Random {
  */
 export interface Thread {
   run(task: () => void | Promise<void>): void;
-  /** Number of waiting tasks, without the running one. */
+  /** The number of waiting tasks, excluding the running one. */
   readonly queued: number;
 }
 
@@ -196,13 +196,13 @@ export interface Connection {
   resume(): void;
 }
 
-/** A call to a server, as faults such as `lose-answer` choose it. */
+/** A call to a server, as matched by faults such as `lose-answer`. */
 export interface RemoteCall {
   /** `zookeeper`, `hadoop`, `rpc`, or another key of a plugin's `calls`. */
   readonly protocol: string;
   /** The name of the method, such as `setData`. */
   readonly method: string;
-  /** The paths or keys that the call names. */
+  /** The paths or keys that the call refers to. */
   paths(): readonly string[];
   /** The result of `sys.callOrigin()` when the program made the call. A fault with `in` needs it. */
   readonly origin?: CallOrigin | undefined;
@@ -222,7 +222,7 @@ export type CallOrigin = {
 export type SourceLine = {
   /** The path of the file. */
   readonly file: string;
-  /** Counted from 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
 };
 
@@ -236,7 +236,7 @@ export type CallOutcome = 'answered' | 'error' | 'refused' | 'lost' | 'timed-out
 export interface CallAttempt {
   /** Names the server to which the client is connecting: pass `connection.remote`, or a name with an empty `address`. */
   to(server: SocketAddress): void;
-  /** Notes that the request is written to an open connection. */
+  /** Records that the request has been written to an open connection. */
   sent(server: SocketAddress): void;
   /** Only the first outcome counts. A call that is `lost` before it was sent is recorded as `refused`. */
   end(outcome: Exclude<CallOutcome, 'pending'>, error?: string): void;
@@ -245,7 +245,7 @@ export interface CallAttempt {
 export interface Listener {
   /** The bound port. If `listen` was given 0, this is the port that was chosen. */
   readonly port: number;
-  /** Accepts no more connections. */
+  /** Stops accepting connections. */
   close(): void;
 }
 
@@ -261,7 +261,7 @@ export interface Network {
   resolve(host: string): string;
   /** The TCP sockets of this host, by local port: listening ones first, then connections. */
   sockets(): readonly SocketInfo[];
-  /** Pids of the processes with a socket on this local port (`/proc/net/tcp`), ascending. */
+  /** The PIDs of the processes with a socket on this local port (`/proc/net/tcp`), in ascending order. */
   holders(port: number): readonly number[];
 }
 
@@ -273,14 +273,14 @@ export interface SocketInfo {
   readonly remote: { readonly address: string; readonly port: number } | undefined;
   /** The process that owns the socket. */
   readonly pid: number;
-  /** Limit of connections not yet accepted; 0 for connections. */
+  /** The maximum number of connections waiting to be accepted; 0 for connected sockets. */
   readonly backlog: number;
 }
 
 export interface ListenOptions {
   /** The address to listen on (name or IPv4 address). Default: all addresses of the host. */
   readonly address?: string;
-  /** Limit of connections not yet accepted by the process. Default: 50, as in Java. */
+  /** The maximum number of connections waiting to be accepted. Default: 50, as in Java. */
   readonly backlog?: number;
 }
 
@@ -289,7 +289,7 @@ export interface SocketConnectOptions {
   readonly timeoutMs?: number;
   /** The configuration key that sets `timeoutMs`, for the trace. */
   readonly timeoutKey?: string;
-  /** Skips the look-up of `host` and uses this earlier result. `address` is undefined if that look-up failed. */
+  /** Skips the lookup of `host` and uses this earlier result. `address` is undefined if that lookup failed. */
   readonly resolved?: { readonly address: string | undefined };
 }
 
@@ -300,7 +300,7 @@ export interface FileStat {
   readonly kind: 'file' | 'directory';
   /** In bytes. */
   readonly size: number;
-  /** Wall clock of the host, milliseconds. */
+  /** The modification time on the host's wall clock, in milliseconds. */
   readonly modifiedMs: number;
   /** Whether the file is executable. */
   readonly executable: boolean;
@@ -308,14 +308,14 @@ export interface FileStat {
   readonly owner: string;
   /** The name of the owning group. */
   readonly group: string;
-  /** Permission bits, as `0o644`. */
+  /** Permission bits, such as `0o644`. */
   readonly mode: number;
 }
 
 export interface SymbolicLink {
   /** Absolute, or relative to the directory of the link. */
   readonly target: string;
-  /** Wall clock of the host, milliseconds. */
+  /** The modification time on the host's wall clock, in milliseconds. */
   readonly modifiedMs: number;
 }
 
@@ -352,13 +352,14 @@ export interface Disk {
   /** @throws SystemError ENOENT, ENOTEMPTY, EISDIR */
   remove(path: string, options?: { recursive?: boolean }): void;
   /**
-   * If it fails, the writes that it should have synced stay readable, but never reach the disk, whatever a later `fsync`
-   * says. After a power loss, the file then has old data or zeros in their place, also before later writes.
+   * If it fails, the writes that it should have synced stay readable but never reach the disk, even if a later
+   * `fsync` succeeds. After a power loss, the file has old data or zeros in their place, even where later writes
+   * survived.
    * @throws SystemError EIO
    */
   fsync(path: string): Promise<void>;
   fsync(path: string, done: (error?: SystemError) => void): void;
-  /** Like `fsync`, but also writes what an earlier, failed `fsync` has dropped. It needs no free space. */
+  /** Like `fsync`, but also writes the data that an earlier failed `fsync` dropped. It needs no free space. */
   resync(path: string, done: (error?: SystemError) => void): void;
   /** Opens a file for writing, and creates it if it is missing. @throws SystemError EACCES, ENOENT, EISDIR */
   open(path: string): FileHandle;
@@ -372,8 +373,8 @@ export interface Disk {
 }
 
 /**
- * An open file. Permissions are checked only when it is opened, and it stays the same file if somebody renames or
- * removes it. A removed file keeps its space until it is closed, which the end of the process does too.
+ * An open file. Permissions are checked only when it is opened, and the handle stays valid if the file is renamed or
+ * removed. A removed file keeps its space until it is closed or the process exits.
  */
 export interface FileHandle {
   /** Replaces the content. @throws SystemError ENOSPC */
@@ -381,10 +382,10 @@ export interface FileHandle {
   /** A full disk accepts what fits, then throws ENOSPC. */
   append(content: Uint8Array | string): void;
   truncate(size: number): void;
-  /** Waits until what was written is on the disk. */
+  /** Waits until all written data is on disk. */
   fsync(): Promise<void>;
   fsync(done: (error?: SystemError) => void): void;
-  /** Any later call but `close` throws EBADF. */
+  /** After this, any call except `close` throws EBADF. */
   close(): void;
 }
 
@@ -401,9 +402,9 @@ export interface ExitStatus {
 }
 
 export interface ProcessInfo {
-  /** The id of the process. */
+  /** The process ID. */
   readonly pid: number;
-  /** The pid of the parent process. */
+  /** The parent's process ID. */
   readonly ppid: number;
   /** Program name, e.g. `QuorumPeerMain`, `bash`, `cat`. */
   readonly program: string;
@@ -469,9 +470,9 @@ export interface Pipe {
 }
 
 export interface SpawnOptions {
-  /** Default: the environment of the parent. */
+  /** Default: the parent's environment. */
   readonly env?: ReadonlyMap<string, string>;
-  /** Default: the directory of the parent. */
+  /** Default: the parent's working directory. */
   readonly cwd?: string;
   /** The source of its standard input. */
   readonly stdin?: StreamSource;
@@ -490,14 +491,14 @@ export interface SpawnOptions {
   readonly mainClass?: string;
   /** The child survives its parent and its terminal (`nohup … &`, setsid). */
   readonly detached?: boolean;
-  /** While the child lives, it gets all signals for its parent, also SIGKILL, as after `exec`. */
+  /** While the child is running, it receives all signals sent to its parent, including SIGKILL, as after `exec`. */
   readonly takesSignals?: boolean;
   /** Collects the programs and features that the child or its descendants needed, but that the host lacks. */
   readonly missing?: Set<string>;
 }
 
 export interface Child {
-  /** The child's process id. */
+  /** The child's process ID. */
   readonly pid: number;
   /** Resolves when the child has exited. */
   readonly exited: Promise<ExitStatus>;
@@ -506,9 +507,9 @@ export interface Child {
 export interface System {
   /** The host on which the process runs. */
   readonly host: HostIdentity;
-  /** The id of this process. */
+  /** This process's ID. */
   readonly pid: number;
-  /** The pid of the parent process. */
+  /** The parent's process ID. */
   readonly ppid: number;
   /** The name of the user that runs this process. */
   readonly user: string;
@@ -534,7 +535,7 @@ export interface System {
 
   /** Sleeps for `ms`, or until `until` settles. For `origin`, see {@link timer}. */
   sleep(ms: number, until?: PromiseLike<unknown>, origin?: TimerOrigin): Promise<void>;
-  /** One-shot timer. Pass `origin` for time-outs, but not for ticks and heartbeats. */
+  /** One-shot timer. Pass `origin` for timeouts, but not for ticks and heartbeats. */
   timer(delayMs: number, fire: () => void, origin?: TimerOrigin): Timer;
   /** Runs `task` in a new event at the current time, after the events already due. */
   soon(task: () => void): void;
@@ -568,23 +569,24 @@ export interface System {
    */
   observe(kind: string, data?: TraceData, awaits?: readonly string[]): void;
   /**
-   * Notes in the result that the run has reached a known bug, or something that is not modelled. It
-   * changes neither the verdict nor the trace, except with `isRefused`. Each name is listed once.
+   * Records in the result that the run has reached a known bug or an unmodelled feature. It changes neither the
+   * verdict nor the trace, except with `isRefused`. Each name is listed once.
    */
   caveat(caveat: Caveat): void;
   /**
-   * Notes that the program gives up because the limit that this key sets, such as a count of retries, is used up.
-   * `run --why` then tries a higher value. A timer with a `key` needs no note. It changes neither the verdict nor the trace.
+   * Records that the program gave up because it reached the limit that this key sets, such as a retry count.
+   * `run --why` then tries a higher value. Timers with a `key` are recorded automatically. It changes neither the
+   * verdict nor the trace.
    */
   ranOut(key: string, amount: number): void;
   /**
-   * Notes in the result that this program got another time than it asked for. The ZooKeeper client does so for
-   * its sessions. It changes neither the verdict nor the trace.
+   * Records in the result that this program was granted a different timeout than it requested. The ZooKeeper client
+   * does this for its sessions. It changes neither the verdict nor the trace.
    */
   reportCapped(capped: CappedTime): void;
   /**
-   * Notes in the result that this program has called a client wrongly. The ZooKeeper client does so for options
-   * that it does not know. It does not change the trace, but can fail `--strict`.
+   * Records in the result that this program has misused a client. The ZooKeeper client does this for unknown options.
+   * It does not change the trace, but can fail `--strict`.
    */
   reportMistake(mistake: Mistake): void;
   /**
@@ -593,8 +595,9 @@ export interface System {
    */
   show(shown: Shown): void;
   /**
-   * Reports that this command has deleted a path in a store such as `hdfs`. Invariants get it as the `deletion` of an
-   * event, and can so tell a fresh start from a loss. Files on the host's disk need no report.
+   * Reports that this command has deleted a path in a store such as `hdfs`. Invariants receive it as an event's
+   * `deletion`, which lets them distinguish a fresh start from data loss. Files on the host's disk need not be
+   * reported.
    */
   reportDeletion(store: string, path: string): void;
   /**
@@ -603,8 +606,8 @@ export interface System {
    */
   state(name: string, rank?: number): void;
   /**
-   * Tells `cluster: led` and `cluster: whole` the values with which the daemon runs. Fields that are left out keep their
-   * values. It does not change the trace.
+   * Publishes the values that the daemon is running with, for `cluster: led` and `cluster: whole`. Omitted fields
+   * keep their values. It does not change the trace.
    */
   publish(values: Published): void;
   /** Registers a read-only view for probes, such as `znode`. `read` runs between events, and may only read the clock and the disk. If it reads the clock, a check reads it again at least every 100 ms. */
@@ -615,11 +618,14 @@ export interface System {
   callOrigin(): CallOrigin | undefined;
   /** A client calls this just before it writes a request to an open connection, which a fault may then reset or hold. */
   beginCall(call: RemoteCall, connection: Connection): void;
-  /** A client calls this when it reads a successful answer. If false, a fault has lost the answer, and `onError` follows. */
+  /**
+   * A client calls this when it reads a successful response. If it returns false, a fault has dropped the response,
+   * and `onError` follows.
+   */
   endCall(call: RemoteCall, connection: Connection): boolean;
-  /** A client calls this when a program asks it for a call, and again for each retry. It does not change the trace. */
+  /** A client calls this when a program makes a call, and again for each retry. It does not change the trace. */
   logCall(call: RemoteCall): CallAttempt;
-  /** Adds a message that a server has sent unasked, such as a watch event, to the call log. */
+  /** Adds an unsolicited server message, such as a watch event, to the call log. */
   logNotification(message: RemoteCall, server: SocketAddress): void;
   /** Whether a plugin's fault has enabled the named fault injection hook of this role. */
   hook(name: string): boolean;
@@ -653,15 +659,15 @@ export interface System {
 
 /** A command line typed into a terminal. */
 export interface TypedLine {
-  /** Identifies the line in the events of its output and end. */
+  /** Identifies the line in its output and completion events. */
   readonly id: number;
   /** One or more lines. Execution stops at the first line that fails. */
   readonly text: string;
-  /** The `stdin` of the step. */
+  /** The step's `stdin`. */
   readonly stdin: string | undefined;
-  /** The `env` of the step. */
+  /** The step's `env`. */
   readonly env: Readonly<Record<string, string>>;
-  /** The `dir` of the step. */
+  /** The step's `dir`. */
   readonly dir: string | undefined;
   /** Whether the step is in a parallel branch. */
   readonly isInBranch?: boolean | undefined;
@@ -677,11 +683,11 @@ export interface Terminal {
   typed(line: TypedLine, prompt: string, text: string): void;
   /** Reports that the command line has finished. `prompt` is the next prompt to display. */
   ended(line: TypedLine, exitCode: number, prompt: string): void;
-  /** Offers the shell's state to the commands of parallel branches that are typed while it is busy. */
+  /** Shares the shell's state with commands from parallel branches that are typed while it is busy. */
   share?(state: object): void;
-  /** Set in the process of such a command, which runs one line on this state and exits. */
+  /** Set in the process for such a command, which runs one line against the shared state and exits. */
   readonly sharedState?: object | undefined;
-  /** Whether another command of the same shell has run during the current line. */
+  /** Whether another command has run in the same shell during the current line. */
   hasOverlapped?(): boolean;
   /** Waits for a job that an overlapping command has started. Undefined if that process has ended. */
   exitOf?(pid: number): Promise<ExitStatus> | undefined;
@@ -693,7 +699,7 @@ export type TraceValue = PlainValue;
 /** The fields of an event. */
 export type TraceData = Readonly<Record<string, TraceValue>>;
 
-/** Returns the line that was noted, if it is in the user's code. */
+/** Returns the recorded line, if it is in the user's code. */
 export type LineMark = () => SourceLine | undefined;
 
 /** A program for a host: a daemon (`role`) or a command. */
@@ -704,11 +710,11 @@ export interface Program {
   readonly kind: 'role' | 'command';
   /** True if `jps` lists it. */
   readonly jvm: boolean;
-  /** Whether it caches name look-ups as a JVM does. Default: `jvm`. */
+  /** Whether it caches DNS lookups as a JVM does. Default: `jvm`. */
   readonly cachesDns?: boolean;
-  /** For a program that stands for a script and its JVM: the variables whose words the script passes to `java`. */
+  /** For a program that represents a script and its JVM: the variables whose values the script passes to `java`. */
   readonly javaVariables?: readonly string[];
-  /** The start-up time before `main` runs. Each process draws a random value from this range. */
+  /** The startup time before `main` runs. Each process picks a random value from this range. */
   readonly startup: { readonly minMs: number; readonly maxMs: number };
   /** True if it may start processes as any user, like `sudo`. */
   readonly setuid?: boolean;
@@ -716,15 +722,15 @@ export interface Program {
   readonly plugin?: string;
   /** True if its code comes from a user's plugin. */
   readonly isUserCode?: boolean;
-  /** Returns how an event departs from its declaration. `name` is as written. Built-in programs have none. */
+  /** Returns how an event deviates from its declaration. `name` is the name as written. Not set for built-in programs. */
   readonly checkEvent?:
     | ((name: string, kind: string, data: TraceData) => readonly Mistake[])
     | undefined;
-  /** True if a failure report names the line of an error that it does not catch. */
+  /** True if failure reports show the source line of an uncaught error. */
   readonly keepsCallSites?: boolean;
-  /** Finds the current call in the user's code. Built-in programs have none. */
+  /** Finds the current call in the user's code. Not set for built-in programs. */
   readonly callOrigin?: (() => CallOrigin) | undefined;
-  /** Notes only the line of the user's code that called the current method, which is faster. */
+  /** A faster alternative that records only the line of user code that called the current method. */
   readonly markLine?: (() => LineMark) | undefined;
   /** The release of the software that it simulates. */
   readonly release?: Release;

@@ -34,7 +34,7 @@ export interface HttpCall {
   readonly timeoutLabel?: Text;
   /** The configuration key that sets these time-outs. Failure reports cite it. */
   readonly timeoutKey?: string;
-  /** Names the request for faults at a call. */
+  /** Identifies the request for call faults. */
   readonly call?: RemoteCall | undefined;
   /** Returns the error that a response stands for in the call log. Default: the status, from 400 on. */
   readonly errorOf?: ((response: HttpResult) => string | undefined) | undefined;

@@ -6,9 +6,9 @@ import type { ConnectRequest, ConnectResponse } from '../protocol/records.ts';
 
 /** The credentials with which another client instance can resume a session. */
 export interface SessionTicket {
-  /** The session id. */
+  /** The session ID. */
   readonly id: bigint;
-  /** The password that the server gave the session. */
+  /** The password that the server assigned to the session. */
   readonly password: Uint8Array;
 }
 

@@ -8,7 +8,7 @@ import type { ZooKeeper } from './zookeeper.ts';
 export interface Guard {
   /** The path of the znode. */
   readonly held: string;
-  /** The zxid that created it, which tells it from a later znode at that path. */
+  /** The zxid that created it, which distinguishes it from a later znode at the same path. */
   readonly czxid: bigint;
 }
 

@@ -7,7 +7,7 @@ export class KeeperException extends ProgramError {
   constructor(
     /** One of `Code`. */
     readonly code: number,
-    /** The znode that the call was about. */
+    /** The znode that the call referred to. */
     readonly path?: string,
     /** For a failed multi: the result of each operation. */
     readonly results?: readonly MultiResult[],

@@ -49,7 +49,7 @@ export type ReadOpResult =
 export interface ServerChange {
   /** One line for each new or changed server: `server.4=m4:2888:3888;2181`. */
   readonly joining?: readonly string[];
-  /** The ids of the servers to remove. */
+  /** The IDs of the servers to remove. */
   readonly leaving?: readonly (string | number)[];
   /** The complete new list of servers, instead of `joining` and `leaving`. */
   readonly members?: readonly string[];

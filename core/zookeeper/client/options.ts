@@ -5,32 +5,32 @@ import type { SessionTicket } from './client-session.ts';
 import type { Watcher } from './events.ts';
 
 export interface ClientOptions {
-  /** Requested session time-out. Default: 30 s, as in zkCli.sh. */
+  /** Requested session timeout. Default: 30 s, as in zkCli.sh. */
   readonly timeoutMs?: number;
   /** The default watcher. Receives session events, and the events of watches set by passing `true`. */
   readonly watcher?: Watcher;
   /** If true, the next call after an expired session opens a new one. */
   readonly renew?: boolean;
   /**
-   * Allows connecting to a server without a quorum (`canBeReadOnly`). Such a server answers reads, possibly stale,
-   * and refuses writes (NotReadOnly). The client continues to look for a read-write server.
+   * Allows connecting to a server without a quorum (`canBeReadOnly`). Such a server serves possibly stale reads, and
+   * rejects writes (NotReadOnly). The client keeps looking for a read-write server.
    */
   readonly readOnly?: boolean;
   /** Maximum time for a reply (`zookeeper.request.timeout`). Default: no limit. */
   readonly requestTimeoutMs?: number;
   /** Maximum size of a reply in bytes (`jute.maxbuffer`). Default: 1 MiB minus 1 byte. */
   readonly maxReplyBytes?: number;
-  /** Receives the warnings of the real client, which say why a connection or a session was lost. */
+  /** Receives the warnings that the real client would log, which explain why a connection or session was lost. */
   readonly logger?: ClientLogger;
   /** JVM properties, such as those for TLS and JAAS. Default: the `-D` options of this process. */
   readonly properties?: ReadonlyMap<string, string>;
-  /** A session to continue. The caller must ensure that no other client uses it. */
+  /** A session to resume. The caller must ensure that no other client uses it. */
   readonly session?: SessionTicket;
 }
 
-/** The options of `connect`. It also takes those of `ClientOptions`, except `timeoutMs`, `renew` and `session`. */
+/** The options for `connect`. It also accepts all `ClientOptions` except `timeoutMs`, `renew` and `session`. */
 export interface ConnectOptions extends Omit<ClientOptions, 'timeoutMs' | 'renew' | 'session'> {
-  /** Requested session time-out, milliseconds. Default: 30 s, as in zkCli.sh. */
+  /** Requested session timeout in milliseconds. Default: 30 s, as in zkCli.sh. */
   readonly timeout?: number;
   /** How long to try connecting before failing with ConnectionLoss. Default: forever, as daemons do. */
   readonly waitMs?: number;

@@ -120,7 +120,7 @@ export class ZooKeeper {
     return this.#closed;
   }
 
-  /** The session id, or 0n before the first connection. */
+  /** The session ID, or 0n before the first connection. */
   get sessionId(): bigint {
     return this.#cnxn.session.id;
   }
@@ -131,7 +131,7 @@ export class ZooKeeper {
     return { id, password };
   }
 
-  /** The negotiated session time-out, or the requested one before the first connection. */
+  /** The negotiated session timeout, or the requested one before the first connection. */
   get timeoutMs(): number {
     return this.#cnxn.session.timeoutMs;
   }
@@ -248,7 +248,7 @@ export class ZooKeeper {
     return this.#read(Op.getChildren2, path, 'children', watch, GetChildren2Response.read);
   }
 
-  /** Returns only the names of the children, with the older request that has no Stat. */
+  /** Returns only the names of the children, using the older request type that has no Stat. */
   async childNames(path: string, watch?: Watcher | boolean): Promise<readonly string[]> {
     const read = (body: JuteReader) => GetChildrenResponse.read(body).children;
     return this.#read(Op.getChildren, path, 'children', watch, read);
@@ -308,7 +308,7 @@ export class ZooKeeper {
     );
   }
 
-  /** Returns scheme and user of each identity that the server knows for this client. */
+  /** Returns the scheme and user of each identity that the server has for this client. */
   async whoAmI(): Promise<readonly Id[]> {
     return this.call(Op.whoAmI, undefined, NOTHING, (body) => WhoAmIResponse.read(body).clients);
   }
@@ -344,7 +344,7 @@ export class ZooKeeper {
     return this.#unwatch(Op.checkWatches, path, watcher, kind, options);
   }
 
-  /** Removes all watchers of a path, also on the server. @throws KeeperException NoWatcher */
+  /** Removes all watchers on a path, including on the server. @throws KeeperException NoWatcher */
   async removeAllWatches(
     path: string,
     kind: WatchKind = 'any',
@@ -363,8 +363,8 @@ export class ZooKeeper {
   }
 
   /**
-   * Changes the members of the ensemble (`ZooKeeperAdmin.reconfigure`) and returns the new
-   * configuration. Pass `joining` (`server.…` lines) and `leaving` (ids), or all `members`.
+   * Changes the members of the ensemble (`ZooKeeperAdmin.reconfigure`) and returns the new configuration. Pass
+   * `joining` (`server.…` lines) and `leaving` (IDs), or all `members`.
    */
   async reconfig(change: ServerChange): Promise<NodeData> {
     checkOptions(this.sys, 'reconfig', change, OPTIONS_OF.reconfig);

@@ -13,7 +13,7 @@ export interface Acl {
   readonly perms: number;
   /** Such as `world`, `digest` or `ip`. */
   readonly scheme: string;
-  /** Who is meant in that scheme, such as `anyone`. */
+  /** The identity within that scheme, such as `anyone`. */
   readonly id: string;
 }
 

@@ -18,7 +18,7 @@ const FORMS: Readonly<Record<'number' | 'float' | 'size' | 'class' | 'classes', 
 
 function typeOf(key: HadoopKey<unknown>): Type<unknown> {
   const spec = {
-    about: key.inert ? `${key.about}; has no effect here` : key.about,
+    about: key.inert ? `${key.about}; has no effect in the simulation` : key.about,
     optional: true,
     facts: key,
     ...(key.default !== undefined && key.default !== '' && { default: key.default }),

@@ -14,7 +14,7 @@ type State = Map<string, Takeover>;
 const controllerOf = ({ hostIndex, pid }: TraceEvent): string => `${hostIndex} ${pid}`;
 
 export const fencedBeforeTakingOver = defineInvariant({
-  summary: 'a new active service takes over only after the old one has stepped down or was fenced',
+  summary: 'a new active service takes over only after the old one has stepped down or been fenced',
   start: (): State => new Map(),
   on: {
     'breadcrumb-found': (state, event) => {

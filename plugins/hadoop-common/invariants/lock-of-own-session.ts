@@ -9,7 +9,7 @@ type Holders = Set<string>;
 const processOf = ({ hostIndex, pid }: TraceEvent): string => `${hostIndex} ${pid}`;
 
 export const lockOfOwnSession = defineInvariant({
-  summary: 'a service becomes active only while the present session of its elector holds the lock',
+  summary: "a service becomes active only while its elector's current session holds the lock",
   start: (): Holders => new Set(),
   on: {
     'lock-won': (holders, event, fail) => {

@@ -11,9 +11,9 @@ export interface ElectionOptions {
   readonly quorum: string;
   /** The znode of the election. It is created if it is missing. */
   readonly path: string;
-  /** This candidate's id, which is passed to the next leader's `fence` callback. Default: the host name. */
+  /** This candidate's ID, which is passed to the next leader's `fence` callback. Default: the host name. */
   readonly name?: string;
-  /** The time-out of the session. Default: 10 s. */
+  /** The session timeout. Default: 10 s. */
   readonly timeoutMs?: number;
   /** The configuration key that sets `timeoutMs`, for reports. */
   readonly timeoutKey?: string;

@@ -29,7 +29,7 @@ export function deprecatedScript({
   const help = `Usage: ${name} ${options} (start|stop|status) <${now === 'yarn' ? 'yarn' : 'hadoop'}-command> <args...>`;
   const workers = onWorkers ? ['--workers'] : [];
   return sbinScript({
-    summary: `Replaced by \`${[now, ...workers, '--daemon'].join(' ')}\`, which it runs`,
+    summary: `Deprecated wrapper for \`${[now, ...workers, '--daemon'].join(' ')}\``,
     usage: `${name} start|stop|status DAEMON`,
     program: now,
     help,

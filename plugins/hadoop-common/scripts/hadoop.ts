@@ -36,7 +36,7 @@ export const SUBCOMMANDS: Subcommands = {
 
 export const hadoop = hadoopScript({
   name: 'hadoop',
-  summary: 'Runs tools of Hadoop',
+  summary: 'Runs Hadoop tools',
   takesClass: true,
   subcommands: SUBCOMMANDS,
   replaced: {

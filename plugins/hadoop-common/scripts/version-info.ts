@@ -14,7 +14,7 @@ import {
 import { COMMAND_STARTUP } from './timing.ts';
 
 export const versionInfo: CommandDefinition = {
-  summary: 'Prints the version of Hadoop',
+  summary: 'Prints the Hadoop version',
   usage: 'hdfs version',
   jvm: true,
   startup: COMMAND_STARTUP,

@@ -8,7 +8,7 @@ import { COMMAND_STARTUP } from '../scripts/timing.ts';
 import { AuthToLocal } from './auth-to-local.ts';
 
 export const kerbname: CommandDefinition = {
-  summary: 'Shows which users principals become: hadoop kerbname',
+  summary: 'Shows which user each principal maps to: hadoop kerbname',
   usage: 'hadoop kerbname PRINCIPAL...',
   jvm: true,
   startup: COMMAND_STARTUP,

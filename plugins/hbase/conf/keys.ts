@@ -36,38 +36,38 @@ const OTHER_LOG_WRITERS = [
 const USUAL_FACTS: HadoopFacts = { readBy: [...HBASE_SERVERS, 'clients'], reloadedBy: NO_DAEMON };
 
 export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
-  'hbase.master.keytab.file': text(undefined, 'key table with which masters log in to Kerberos', {
+  'hbase.master.keytab.file': text(undefined, 'Kerberos keytab for masters', {
     onChange: rule.login,
     readBy: ['HMaster'],
   }),
   'hbase.master.kerberos.principal': text(
     undefined,
-    'principal of the masters: `hbase/_HOST@LAB`',
+    'Kerberos principal for masters, such as `hbase/_HOST@LAB`',
     { onChange: rule.login },
   ),
   'hbase.regionserver.keytab.file': text(
     undefined,
-    'key table with which RegionServers log in to Kerberos',
+    'Kerberos keytab for RegionServers',
     { onChange: rule.login, readBy: HBASE_SERVERS },
   ),
-  'hbase.regionserver.kerberos.principal': text(undefined, 'principal of the RegionServers', {
+  'hbase.regionserver.kerberos.principal': text(undefined, 'Kerberos principal for RegionServers', {
     onChange: rule.login,
   }),
   'hbase.cluster.distributed': bool(
     false,
-    'whether masters and RegionServers are processes of their own; only `true` is modelled',
+    'whether masters and RegionServers run as separate processes; only `true` is modelled',
     { readBy: HBASE_SERVERS },
   ),
-  'hbase.rootdir': text(undefined, 'folder of HBase in HDFS: `hdfs://mycluster/hbase`', {
+  'hbase.rootdir': text(undefined, 'HBase root directory in HDFS, such as `hdfs://mycluster/hbase`', {
     folder: hdfsFolder('HMaster', 'ends'),
   }),
 
-  'hbase.zookeeper.quorum': text('localhost', 'ZooKeeper servers, separated by commas'),
-  'hbase.zookeeper.property.clientPort': int(2_181, 'port of the ZooKeeper servers'),
-  'hbase.zookeeper.property.client.secure': bool(false, 'connect to ZooKeeper with TLS'),
+  'hbase.zookeeper.quorum': text('localhost', 'comma-separated list of ZooKeeper servers'),
+  'hbase.zookeeper.property.clientPort': int(2_181, 'ZooKeeper client port'),
+  'hbase.zookeeper.property.client.secure': bool(false, 'whether to connect to ZooKeeper over TLS'),
   'hbase.zookeeper.property.clientCnxnSocket': text(
     undefined,
-    'for TLS: `org.apache.zookeeper.ClientCnxnSocketNetty`',
+    'client socket class; TLS requires `org.apache.zookeeper.ClientCnxnSocketNetty`',
   ),
   'hbase.zookeeper.property.ssl.keyStore.location': text(undefined, 'key store for TLS', {
     onChange: rule.login,
@@ -75,7 +75,7 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   'hbase.zookeeper.property.ssl.keyStore.password': text(undefined, 'its password', {
     onChange: rule.login,
   }),
-  'hbase.zookeeper.property.ssl.keyStore.type': text(undefined, 'its type, unless the name says', {
+  'hbase.zookeeper.property.ssl.keyStore.type': text(undefined, "the store's type, if it cannot be inferred from the file name", {
     onChange: rule.login,
   }),
   'hbase.zookeeper.property.ssl.trustStore.location': text(undefined, 'trust store for TLS', {
@@ -86,10 +86,10 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   }),
   'hbase.zookeeper.property.ssl.trustStore.type': text(
     undefined,
-    'its type, unless the name says',
+    "the store's type, if it cannot be inferred from the file name",
     { onChange: rule.login },
   ),
-  'zookeeper.znode.parent': text('/hbase', 'znode below which this cluster keeps all others'),
+  'zookeeper.znode.parent': text('/hbase', 'root znode for this cluster'),
   'zookeeper.session.timeout': intMs(
     90_000,
     'requested session timeout; ZooKeeper grants at most 20 ticks',
@@ -105,30 +105,30 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   ),
   'zookeeper.recovery.retry': int(
     3,
-    'retries of a ZooKeeper request after a lost connection; 30 in clients',
+    'number of times to retry a ZooKeeper request after a connection loss; clients use 30',
   ),
-  'zookeeper.recovery.retry.intervalmill': intMs(1_000, 'pause before the first of these retries'),
-  'zookeeper.recovery.retry.maxsleeptime': intMs(60_000, 'longest pause between these retries', {
+  'zookeeper.recovery.retry.intervalmill': intMs(1_000, 'delay before the first retry of a ZooKeeper request'),
+  'zookeeper.recovery.retry.maxsleeptime': intMs(60_000, 'maximum delay between retries of a ZooKeeper request', {
     readBy: HBASE_SERVERS,
   }),
   'zookeeper.registry.async.get.timeout': intMs(
     10_000,
-    "time limit of a client's request to ZooKeeper, with its retries",
+    "timeout for a client's ZooKeeper request, including retries",
     { ignoredBy: HBASE_SERVERS },
   ),
 
-  'hbase.master.hostname': text(undefined, 'name of a master; it must resolve', {
+  'hbase.master.hostname': text(undefined, "the master's hostname, which must be resolvable", {
     onChange: rule.mixed,
     readBy: ['HMaster'],
   }),
   'hbase.unsafe.regionserver.hostname': text(
     undefined,
-    'name under which a RegionServer registers; it must resolve',
+    'hostname that a RegionServer registers with, which must be resolvable',
     { onChange: rule.mixed, readBy: ['HRegionServer'] },
   ),
   'hbase.unsafe.regionserver.hostname.disable.master.reversedns': bool(
     false,
-    'whether a RegionServer registers under the name of its host; not allowed together with a name of its own',
+    "whether a RegionServer registers with its own host's name; cannot be combined with an explicit hostname",
     { onChange: rule.mixed, readBy: ['HRegionServer'] },
   ),
   'hbase.master.port': int(16_000, 'RPC port of a master'),
@@ -137,7 +137,7 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   'hbase.regionserver.info.port': int(16_030, 'web port of a RegionServer', {
     readBy: HBASE_SERVERS,
   }),
-  'hbase.regionserver.handler.count': int(30, 'calls that a server handles at the same time', {
+  'hbase.regionserver.handler.count': int(30, 'number of calls that a server handles concurrently', {
     onChange: [rule.allowsMore, rule.tighterLimit()],
     safe: [30, 256],
     readBy: HBASE_SERVERS,
@@ -145,7 +145,7 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
 
   'hbase.master.wait.on.regionservers.mintostart': int(
     1,
-    'RegionServers that a new active master waits for',
+    'minimum number of RegionServers that a new active master waits for',
     { onChange: rule.lessProtection(rule.raised), readBy: ['HMaster'] },
   ),
   'hbase.master.wait.on.regionservers.timeout': ms(
@@ -155,7 +155,7 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   ),
   'hbase.master.wait.on.regionservers.interval': ms(
     1_500,
-    'how long no RegionServer may have joined before this wait ends',
+    'how long the RegionServer count must be stable before the master stops waiting',
     { readBy: ['HMaster'] },
   ),
   'hbase.master.initializationmonitor.timeout': ms(
@@ -165,20 +165,20 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   ),
   'hbase.master.initializationmonitor.haltontimeout': bool(
     false,
-    'whether such a master also ends',
+    'whether a master exits if its initialization times out',
     { onChange: rule.untried, readBy: ['HMaster'] },
   ),
   'hbase.master.maxclockskew': ms(
     30_000,
-    'largest difference between the clocks of a RegionServer and the master',
+    'maximum clock skew between a RegionServer and the master',
     { onChange: rule.clockSkew(), readBy: ['HMaster'] },
   ),
-  'hbase.regionserver.msginterval': intMs(3_000, 'time between two reports to the master', {
+  'hbase.regionserver.msginterval': intMs(3_000, 'interval between reports to the master', {
     readBy: HBASE_SERVERS,
   }),
   'hbase.balancer.period': intMs(
     300_000,
-    'time between two runs of the balancer, and the limit of one run',
+    'interval between balancer runs, and the time limit of each run',
     {
       readBy: ['HMaster'],
     },
@@ -203,52 +203,52 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   ),
   'hbase.split.wal.zk.coordinated': bool(
     false,
-    'whether write-ahead logs are split through `/hbase/splitWAL` and not by procedures',
+    'whether write-ahead log splitting is coordinated through `/hbase/splitWAL` instead of procedures',
     { onChange: rule.mixed, readBy: HBASE_SERVERS },
   ),
-  'hbase.regionserver.wal.max.splitters': int(2, 'logs that a RegionServer splits at a time', {
+  'hbase.regionserver.wal.max.splitters': int(2, 'number of logs that a RegionServer splits concurrently', {
     readBy: HBASE_SERVERS,
   }),
   'hbase.splitlog.manager.timeout': intMs(
     120_000,
-    'how long a RegionServer may be silent about a log that it splits through ZooKeeper',
+    'how long a RegionServer may go without reporting progress on a ZooKeeper-coordinated log split',
     { onChange: rule.untried, readBy: HBASE_SERVERS },
   ),
   'hbase.splitlog.report.period': intMs(
     undefined,
-    'time between two reports of such a server; by default a third of that timeout',
+    'interval between progress reports on a log split; defaults to a third of the split timeout',
     { onChange: rule.untried, readBy: ['HRegionServer'] },
   ),
-  'hbase.splitlog.max.resubmit': long(3, 'how often a log is taken from a silent RegionServer', {
+  'hbase.splitlog.max.resubmit': long(3, 'how many times a log split is reassigned from an unresponsive RegionServer', {
     onChange: rule.untried,
     readBy: ['HMaster'],
   }),
   'hbase.splitlog.manager.timeoutmonitor.period': intMs(
     1_000,
-    'time between two checks of the tasks in `/hbase/splitWAL`',
+    'interval between checks of the tasks in `/hbase/splitWAL`',
     { onChange: rule.untried, readBy: ['HMaster'] },
   ),
   'hbase.splitlog.manager.unassigned.timeout': intMs(
     180_000,
-    'time after which RegionServers are reminded of tasks that nobody has taken',
+    'time after which RegionServers are reminded of unclaimed tasks',
     { onChange: rule.untried, readBy: ['HMaster'] },
   ),
   'hbase.hlog.split.skip.errors': bool(
     false,
-    'whether a log that cannot be read is skipped, which loses its edits',
+    'whether to skip an unreadable log, which loses its edits',
     { onChange: rule.untried, readBy: ['HRegionServer'] },
   ),
   'hbase.master.logcleaner.ttl': ms(600_000, 'age at which logs in `oldWALs` are deleted', {
     readBy: ['HMaster'],
     onChange: [rule.allowsMore, rule.shorterHistory()],
   }),
-  'hbase.master.cleaner.interval': intMs(600_000, 'time between two searches for old logs', {
+  'hbase.master.cleaner.interval': intMs(600_000, 'interval between scans for old logs', {
     readBy: ['HMaster'],
   }),
 
   'hbase.master.hfilecleaner.ttl': ms(
     300_000,
-    'age at which store files in `archive` are deleted, if no snapshot and no clone needs them',
+    'age at which store files in `archive` are deleted, unless a snapshot or clone references them',
     { onChange: [rule.allowsMore, rule.shorterHistory()], readBy: HBASE_SERVERS },
   ),
   'hbase.snapshot.enabled': bool(true, 'whether the master takes, clones and restores snapshots', {
@@ -256,70 +256,70 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   }),
   'hbase.snapshot.master.timeout.millis': ms(
     300_000,
-    'how long a snapshot waits for all RegionServers of its table, dead ones included',
+    "how long a snapshot waits for all of its table's RegionServers, including dead ones",
     { onChange: rule.untried, readBy: HBASE_SERVERS },
   ),
   'hbase.snapshot.restore.take.failsafe.snapshot': bool(
     true,
-    'whether the shell takes a snapshot before it restores one',
+    'whether the shell takes a failsafe snapshot before a restore',
     { onChange: rule.untried },
   ),
   'hbase.snapshot.restore.failsafe.name': text(
     'hbase-failsafe-{snapshot.name}-{restore.timestamp}',
-    'name of that snapshot',
+    'name of the failsafe snapshot',
     { onChange: rule.untried },
   ),
   'hbase.master.snapshot.ttl': int(
     0,
-    'seconds after which a snapshot without a TTL of its own is deleted; 0: never',
+    'default snapshot TTL in seconds; 0 keeps snapshots forever',
     { onChange: rule.untried, readBy: ['HMaster'] },
   ),
   'hbase.master.cleaner.snapshot.interval': intMs(
     1_800_000,
-    'time between two searches for snapshots whose TTL is over',
+    'interval between scans for expired snapshots',
     { readBy: ['HMaster'] },
   ),
 
-  'hbase.quota.enabled': bool(false, 'whether quotas limit requests, and tables of namespaces', {
+  'hbase.quota.enabled': bool(false, 'whether to enforce request quotas and namespace table quotas', {
     readBy: HBASE_SERVERS,
   }),
   'hbase.quota.refresh.period': intMs(
     300_000,
-    'time after which RegionServers read the quotas again',
+    'interval at which RegionServers reload quotas',
     { onChange: rule.untried, readBy: HBASE_SERVERS },
   ),
 
   'hfile.block.cache.size': float(
     0.4,
-    'share of the heap for the block cache; with that of the memstores at most 0.8',
+    'fraction of the heap for the block cache; together with the memstores, it must not exceed 0.8',
     { onChange: rule.tighterLimit() },
   ),
-  'hbase.regionserver.global.memstore.size': float(0.4, 'share of the heap for all memstores', {
+  'hbase.regionserver.global.memstore.size': float(0.4, 'fraction of the heap for all memstores', {
     onChange: rule.tighterLimit(),
     readBy: HBASE_SERVERS,
   }),
   'hbase.table.sanity.checks': bool(
     true,
-    'whether the master refuses tables with extreme attributes',
+    'whether the master rejects tables with extreme attribute values',
     { onChange: rule.untried, readBy: HBASE_SERVERS },
   ),
-  'hbase.hregion.memstore.flush.size': long(134_217_728, 'bytes of a memstore that cause a flush', {
+  'hbase.hregion.memstore.flush.size': long(134_217_728, 'memstore size in bytes that triggers a flush', {
     onChange: rule.tighterLimit(),
     readBy: HBASE_SERVERS,
   }),
   'hbase.hregion.memstore.block.multiplier': int(
     4,
-    'multiple of the flush size above which a region refuses writes',
+    'multiple of the flush size above which a region rejects writes',
     { onChange: rule.tighterLimit(), readBy: HBASE_SERVERS },
   ),
   'hbase.regionserver.optionalcacheflushinterval': intMs(
     3_600_000,
-    'age of unflushed edits that causes a flush',
+    'age at which unflushed edits trigger a flush',
     { readBy: HBASE_SERVERS },
   ),
   'hbase.wal.provider': className(
     'asyncfs',
-    'writer of the logs; `filesystem` excludes no DataNodes',
+    'write-ahead log implementation; `filesystem` never excludes DataNodes',
     {
       classes: [
         'asyncfs',
@@ -335,19 +335,19 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   ),
   'hbase.regionserver.async.wal.max.exclude.datanode.count': int(
     3,
-    'failed DataNodes that the logs of a server avoid',
+    "maximum number of failed DataNodes that a server's logs exclude",
     { readBy: ['HMaster', 'HRegionServer'], safe: [0, 3] },
   ),
   'hbase.regionserver.async.wal.exclude.datanode.info.ttl.hour': long(
     6,
-    'hours for which logs avoid a failed DataNode',
+    'how many hours the logs exclude a failed DataNode',
     { readBy: HBASE_SERVERS },
   ),
-  'hbase.wal.hsync': bool(false, 'whether an edit is on the disks before it is acknowledged', {
+  'hbase.wal.hsync': bool(false, 'whether an edit is synced to disk before it is acknowledged', {
     onChange: rule.lessProtection(),
     readBy: ['HMaster', 'HRegionServer'],
   }),
-  'hbase.regionserver.wal.slowsync.ms': intMs(100, 'a longer sync of a write-ahead log is logged', {
+  'hbase.regionserver.wal.slowsync.ms': intMs(100, 'write-ahead log syncs that take longer than this are logged', {
     onChange: rule.onlyLogs,
     readBy: HBASE_SERVERS,
   }),
@@ -356,22 +356,22 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   }),
   'hbase.master.store.region.walroll.period.ms': ms(
     900_000,
-    "age at which the log of the master's store is rolled",
+    "age at which the master store's log is rolled",
     { readBy: ['HMaster'] },
   ),
   'hbase.regionserver.hlog.check.lowreplication.interval': ms(
     30_000,
-    'time between two checks whether an idle log has lost a DataNode',
+    'interval between checks for an idle log that has lost a DataNode',
     { readBy: HBASE_SERVERS },
   ),
   'hbase.regionserver.walroll.archive.retries': int(
     0,
-    'further attempts to archive a log, before the server aborts',
+    'number of times to retry archiving a log before the server aborts',
     { onChange: rule.untried, readBy: HBASE_SERVERS },
   ),
   'hbase.hfile.compaction.discharger.interval': intMs(
     120_000,
-    'time between two attempts to archive compacted files',
+    'interval between attempts to archive compacted files',
     { onChange: rule.untried, readBy: HBASE_SERVERS },
   ),
   'hbase.regionserver.compaction.enabled': bool(
@@ -379,31 +379,31 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
     'whether a RegionServer compacts store files',
     { onChange: rule.slowEffect(), readBy: HBASE_SERVERS },
   ),
-  'hbase.hstore.compactionThreshold': int(3, 'store files of a family that cause a compaction', {
+  'hbase.hstore.compactionThreshold': int(3, 'number of store files in a column family that triggers a compaction', {
     onChange: rule.untried,
     readBy: HBASE_SERVERS,
     reloadedBy: { HRegionServer: ANY_RELEASE },
   }),
-  'hbase.server.thread.wakefrequency': intMs(10_000, 'time between two searches for work', {
+  'hbase.server.thread.wakefrequency': intMs(10_000, 'interval at which background threads check for work', {
     readBy: HBASE_SERVERS,
   }),
 
-  'hbase.client.pause': ms(100, 'unit of the pauses between the attempts of a client', {
+  'hbase.client.pause': ms(100, 'base delay between client retries', {
     ignoredBy: HBASE_SERVERS,
     onChange: RETRYING,
   }),
-  'hbase.client.retries.number': int(15, 'retries of a client', {
+  'hbase.client.retries.number': int(15, 'maximum number of client retries', {
     ignoredBy: HBASE_SERVERS,
     onChange: RETRYING,
   }),
   'hbase.client.operation.timeout': intMs(
     1_200_000,
-    'time limit of an operation with its retries',
+    'timeout for an operation, including retries',
     { ignoredBy: HBASE_SERVERS },
   ),
   'hbase.client.scanner.timeout.period': intMs(
     60_000,
-    'time limit of a scanner that is not used, and of the retries of a scan',
+    'timeout for an idle scanner, and for the retries of a scan',
     {
       onChange: rule.tighterLimit(),
     },
@@ -412,18 +412,18 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
     120_000,
     'time after which a client closes an idle connection',
   ),
-  'hbase.ipc.client.socket.timeout.connect': intMs(10_000, 'timeout for a connection to a server', {
+  'hbase.ipc.client.socket.timeout.connect': intMs(10_000, 'timeout for connecting to a server', {
     floor: {
       value: 3_000,
       reason: 'Linux retransmits a lost SYN after one second, and again after three.',
       source: `${HBASE_GUIDE}, for the same limit of Hadoop`,
     },
   }),
-  'hbase.rpc.shortoperation.timeout': intMs(10_000, 'time limit of a report to the master', {
+  'hbase.rpc.shortoperation.timeout': intMs(10_000, 'timeout for a report to the master', {
     readBy: ['HRegionServer'],
     onChange: rule.tighterLimit(),
   }),
-  'hbase.rpc.timeout': intMs(60_000, 'time limit of one call', {
+  'hbase.rpc.timeout': intMs(60_000, 'timeout for each call', {
     floor: {
       value: 20_000,
       reason:

@@ -5,17 +5,17 @@ import { msg, render } from '../../../core/plugin/internal.ts';
 import { OpenRegions } from '../measures/open-regions.ts';
 
 export const regions = defineExpectation({
-  summary: 'How many regions of a table are open',
+  summary: "Checks how many of a table's regions are open",
   options: {
     regions: t.text({ about: 'the table, or `all`' }),
-    open: t.quantity(t.int(), { about: 'how many of its regions a RegionServer has open' }),
+    open: t.quantity(t.int(), { about: 'the number of its regions that are open on a RegionServer' }),
   },
   example: { regions: 'orders', open: 4 },
   commands: {
     'Regions by server': 'echo "status \'detailed\'" | hbase shell -n',
   },
   noCommand:
-    'The master lists the regions of a dead server until its session expires. The check stops counting them at once.',
+    "The master keeps listing a dead server's regions until its session expires. The check stops counting them immediately.",
   kinds: () => OpenRegions.kinds,
   check({ regions: table, open }, world) {
     const state = OpenRegions.of(world);

@@ -9,13 +9,13 @@ import { absenceConflict, CONTAINS_OPTION, textMatcher } from '../../zookeeper/a
 type RowView = Readonly<Record<string, string>>;
 
 export const row = defineExpectation({
-  summary: 'Checks a row of a table: whether it exists, and the value of a column',
+  summary: 'Checks whether a table row exists, and the value of a column',
   options: {
     row: t.text({ about: 'its key' }),
-    table: t.text({ about: 'the table, as `orders` or `shop:orders`' }),
-    column: t.text({ about: 'only this column, as `family:qualifier`', optional: true }),
-    exists: t.bool({ about: 'whether it has a cell', default: 'true' }),
-    is: t.matcher(undefined, { about: 'the newest value of a cell', optional: true }),
+    table: t.text({ about: 'the table, such as `orders` or `shop:orders`' }),
+    column: t.text({ about: 'checks only this column, written as `family:qualifier`', optional: true }),
+    exists: t.bool({ about: 'whether the row has a cell', default: 'true' }),
+    is: t.matcher(undefined, { about: "the cell's latest value", optional: true }),
     contains: CONTAINS_OPTION,
   },
   example: { row: 'anna', table: 'orders', column: 'item:name', is: 'tea' },

@@ -46,7 +46,7 @@ interface State {
 }
 
 export const acknowledgedSurvive = defineInvariant({
-  summary: 'a region opens with every edit that was acknowledged',
+  summary: 'a region opens with all of its acknowledged edits',
   start: (cluster?: ClusterPlan): State => ({
     cluster,
     last: new Map(),

@@ -4,7 +4,7 @@ import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const deadStayDead = defineInvariant({
-  summary: 'the master takes no reports of a server that it has declared dead',
+  summary: 'the master rejects reports from a server that it has declared dead',
   /** Pairs of a master process and a server that it has declared dead. */
   start: () => new Set<string>(),
   on: {

@@ -4,7 +4,7 @@ import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const metaWherePublished = defineInvariant({
-  summary: 'ZooKeeper names the server on which hbase:meta is open',
+  summary: 'ZooKeeper points to the server where hbase:meta is open',
   /** Maps each master process to the server on which that master opened `hbase:meta`. */
   start: () => new Map<string, string>(),
   on: {

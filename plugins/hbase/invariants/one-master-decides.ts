@@ -4,7 +4,7 @@ import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const oneMasterDecides = defineInvariant({
-  summary: 'a master that was replaced stores no more procedures',
+  summary: 'a replaced master no longer stores procedures',
   /** Maps each replaced master to the number of its WAL entries that the next master replayed. */
   start: () => new Map<string, number>(),
   on: {

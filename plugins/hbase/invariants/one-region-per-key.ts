@@ -4,7 +4,7 @@ import { defineInvariant } from '../../../core/plugin/index.ts';
 import { english, joinTexts, msg, type Text } from '../../../core/plugin/internal.ts';
 
 export const oneRegionPerKey = defineInvariant({
-  summary: 'after a split or merge, each key belongs to one region',
+  summary: 'after a split or merge, each key belongs to exactly one region',
   /** Parent regions of splits and merges. */
   start: () => new Set<string>(),
   on: {

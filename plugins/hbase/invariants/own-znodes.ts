@@ -4,7 +4,7 @@ import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const ownZnodes = defineInvariant({
-  summary: 'a server writes only to znodes of its own cluster',
+  summary: "a server writes only to its own cluster's znodes",
   start: () => undefined,
   on: {
     'znode-written': (_, { host, process, data }, fail) => {

@@ -43,16 +43,16 @@ export const master = daemon({
     keys: /^(zookeeper\.|hbase\.(master\.(info\.)?port|regionserver\.(handler|msginterval)))/,
   },
   logsPauses: true,
-  summary: 'Assigns regions to RegionServers, changes tables, and recovers servers that died',
+  summary: 'Assigns regions to RegionServers, manages tables, and recovers crashed servers',
   states: ['backup', 'initializing', 'active'],
   next: { backup: ['initializing'], initializing: ['active'] },
   standing: { initializing: 'seeks', active: 'leads' },
   quorum: ensembleInReach,
   hooks: {
     ...Object.fromEntries(
-      Object.keys(BUGS).map((name) => [bugHookName(name), `Behaves as before ${name}`]),
+      Object.keys(BUGS).map((name) => [bugHookName(name), `Behaves as it does without the fix for ${name}`]),
     ),
-    'slow-listener': 'Each listener of the ZooKeeper watcher takes five seconds',
+    'slow-listener': 'Makes each listener on the ZooKeeper watcher take five seconds',
     ...Object.fromEntries(MASTER_MUTANTS.map(([name, about]) => [`mutant:${name}`, about])),
   },
   // Only backup masters can be identified from the configuration: no file names the primary master.

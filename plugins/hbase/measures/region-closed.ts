@@ -5,7 +5,7 @@ import { OpenRegions } from './open-regions.ts';
 
 export const regionClosed = defineMeasure<OpenRegions>({
   about:
-    'the longest time in which a region of an enabled table was open nowhere, not even on a paused or cut-off server',
+    'the longest time that a region of an enabled table was not open on any server, even a paused or partitioned one',
   unit: 'duration',
   start: () => new OpenRegions(),
   on: OpenRegions.on,

@@ -33,7 +33,7 @@ export interface HBase {
 
 /** A table. Columns are named `family:qualifier`, and strings are stored as UTF-8. */
 export interface HBaseTable {
-  /** The newest values of a row; undefined if it has none. */
+  /** Returns a row's latest values, or undefined if it has none. */
   get(row: string): Promise<Row | undefined>;
   /** Writes columns of a row atomically. */
   put(row: string, values: Readonly<Record<string, Uint8Array | string>>): Promise<void>;
@@ -41,7 +41,7 @@ export interface HBaseTable {
   delete(row: string, columns?: readonly string[]): Promise<void>;
   /** Adds `by` (default 1) to an 8-byte counter and returns the new value. Retries do not add twice. */
   increment(row: string, column: string, by?: number): Promise<number>;
-  /** Reads rows in the order of their keys. */
+  /** Reads rows in key order. */
   scan(range?: RowRange): Promise<Row[]>;
 }
 
@@ -66,7 +66,7 @@ export interface Row {
   bytes(column: string): Uint8Array | undefined;
 }
 
-/** Returns a client configured by this host's `hbase-site.xml`. It connects at its first call. */
+/** Returns a client configured by this host's `hbase-site.xml`. It connects on its first call. */
 export function connectHBase(sys: System, keys: SiteKeys = {}): HBase {
   const connection = new HBaseConnection(
     sys,

@@ -4,7 +4,7 @@ import type { Holders, TraceValue } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const regionHolders: Holders = {
-  about: 'a table, of which it has a region open',
+  about: 'a table, to match the servers that host its regions',
   example: 'hbase:meta',
   accepts: (table) => /^(\w+:)?\w[\w.-]*$/.test(table),
   probes: (table, { cluster }) =>

@@ -29,7 +29,7 @@ interface Daemon {
 }
 
 export const hbaseDaemon = hbaseScript({
-  summary: 'Starts or stops a daemon of HBase on this host',
+  summary: 'Starts or stops an HBase daemon on this host',
   usage: 'hbase-daemon.sh [--config DIR] start|stop|restart COMMAND [ARG]...',
   async run(script) {
     const { sys } = script;

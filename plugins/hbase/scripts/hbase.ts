@@ -63,7 +63,7 @@ Compiled by ${VERSION_INFO.user} on ${VERSION_INFO.date}
 From source with checksum ${VERSION_INFO.srcChecksum}`;
 
 export const hbase = hbaseScript({
-  summary: 'Runs servers and tools of HBase',
+  summary: 'Runs HBase servers and tools',
   usage: 'hbase [--config DIR] COMMAND [ARG]...',
   repl: { prompt: /hbase(\(main\))?:\d+:\d+[>*]/, opensWith: /^shell$/ },
   async run(script) {

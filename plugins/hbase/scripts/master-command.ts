@@ -20,7 +20,7 @@ const NO_SHUTDOWN =
 const POLL_MS = 1_000;
 
 export const masterCommand: CommandDefinition = {
-  summary: 'Shuts the cluster down, or deletes the znode of a master that crashed',
+  summary: "Shuts down the cluster, or deletes a crashed master's znode",
   usage: 'hbase master stop --shutDownCluster | clear',
   startup: COMMAND_STARTUP,
   async main(sys, [action, option]) {

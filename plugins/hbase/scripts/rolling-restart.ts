@@ -85,7 +85,7 @@ export const gracefulStop = script(
 );
 
 export const rollingRestart = script(
-  'Restarts the masters, and one RegionServer after the other',
+  'Restarts the masters, and the RegionServers one at a time',
   ROLLING_USAGE,
   ['--rs-only', '--master-only', '--graceful'],
   async (call) => {

@@ -51,7 +51,7 @@ export const stopHBase = hbaseScript({
 });
 
 export const hbaseDaemons = hbaseScript({
-  summary: 'Runs `hbase-daemon.sh` on all hosts of `regionservers`',
+  summary: 'Runs `hbase-daemon.sh` on every host listed in `regionservers`',
   usage: 'hbase-daemons.sh [--config DIR] [--hosts FILE] start|stop COMMAND [ARG]...',
   async run(script) {
     const { sys, args, hostsFile } = script;

@@ -34,7 +34,7 @@ const REPAIRS =
 const USAGE_EXIT_CODE = 254;
 
 export const hbaseFsck: CommandDefinition = {
-  summary: "HBase's read-only check of regions",
+  summary: 'Checks the consistency of HBase regions, without changing them',
   usage: 'hbase hbck [-details] [-summary] [TABLE]...',
   jvm: true,
   startup: COMMAND_STARTUP,

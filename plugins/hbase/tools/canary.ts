@@ -21,7 +21,7 @@ const THREADS = 16;
 const EXIT = { timeout: 3, error: 4, failure: 5 } as const;
 
 export const canary = defineTool({
-  summary: 'Reads a row of each region of HBase, and tells how long it took',
+  summary: 'Reads a row from each HBase region, and reports the latency',
   usage: 'hbase canary [-regionserver | -zookeeper] [-t MILLISECONDS] [NAME]...',
   synopsis: 'canary [OPTIONS] [<TABLE1> [<TABLE2]...] | [<REGIONSERVER1> [<REGIONSERVER2]..]',
   options: {

@@ -16,7 +16,7 @@ import { type FoundFile, locateSnapshotFiles, openRoot } from './snapshot-conten
 const LOG = 'snapshot.ExportSnapshot';
 
 export const exportSnapshot = defineTool({
-  summary: 'Copies a snapshot of an HBase table to another folder of HDFS',
+  summary: 'Copies an HBase table snapshot to another HDFS directory',
   usage: 'hbase snapshot export -snapshot NAME -copy-to hdfs://…',
   synopsis: 'hbase org.apache.hadoop.hbase.snapshot.ExportSnapshot <options>',
   options: {

@@ -32,7 +32,7 @@ interface Move {
 }
 
 export const regionMover = defineTool({
-  summary: 'Moves all regions off a RegionServer of HBase, or back to it',
+  summary: 'Moves all regions off an HBase RegionServer, or back onto it',
   usage: 'hbase org.apache.hadoop.hbase.util.RegionMover -r HOST[:PORT] -o unload|load [-f FILE]',
   synopsis: 'hbase org.apache.hadoop.hbase.util.RegionMover <options>',
   options: {

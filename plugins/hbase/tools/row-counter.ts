@@ -7,7 +7,7 @@ import type { Column, Scan } from '../protocols/cells.ts';
 import { defineTool, type Tool } from './options.ts';
 
 export const rowCounter = defineTool({
-  summary: 'Counts the rows of an HBase table',
+  summary: 'Counts the rows in an HBase table',
   usage: 'hbase rowcounter TABLE [--range=FROM,TO] [COLUMN]...',
   synopsis: 'hbase rowcounter <tablename> [options] [<column1> <column2>...]',
   options: {

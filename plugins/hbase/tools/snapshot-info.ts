@@ -10,7 +10,7 @@ import { type FoundFile, locateSnapshotFiles, openRoot } from './snapshot-conten
 const RULE = '-'.repeat(40);
 
 export const snapshotInfo = defineTool({
-  summary: 'Shows what a snapshot of an HBase table contains',
+  summary: 'Shows the contents of an HBase table snapshot',
   usage: 'hbase snapshot info [-list-snapshots] [-snapshot NAME [-files] [-stats] [-schema]]',
   synopsis: 'hbase snapshot info [options]',
   options: {

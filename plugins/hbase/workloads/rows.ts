@@ -27,21 +27,21 @@ const RETRY_MS = 1_000;
 export const rows = defineWorkload({
   summary: 'Clients write and read rows in all regions; no acknowledged write may be lost',
   options: {
-    table: t.text({ about: 'the table; created if it is missing', default: 'rows' }),
+    table: t.text({ about: 'the table, which is created if it does not exist', default: 'rows' }),
     regions: t.int({
-      about: 'the number of its regions',
+      about: 'the number of regions in the table',
       max: SIZE_LIMITS.regions.most,
       default: '4',
     }),
     every: t.duration({
-      about: 'average time between two operations in a region',
+      about: 'average interval between operations on a region',
       positive: true,
       default: '200ms',
     }),
-    master: t.bool({ about: 'one more client asks the master for the tables', optional: true }),
+    master: t.bool({ about: 'adds a client that asks the master to list the tables', optional: true }),
     bulk: t.bool({
       about:
-        'one more client writes so much to `TABLE_bulk` that its server flushes and rolls its log',
+        'adds a client that writes enough to `TABLE_bulk` to make its server flush and roll its log',
       optional: true,
     }),
   },

@@ -23,7 +23,7 @@ function environmentScripts(conf: HostPlan['conf']): string {
 }
 
 export const daemonUser: AdviceDefinition = {
-  summary: '`hadoop-env.sh` does not name the user of a daemon, so root cannot start it',
+  summary: "`hadoop-env.sh` does not set a daemon's user, so root cannot start it",
   stopsService: true,
   needsLog: true,
   *check({ hosts }): Iterable<Advice> {
@@ -49,7 +49,7 @@ export const daemonUser: AdviceDefinition = {
 };
 
 export const envElsewhere: AdviceDefinition = {
-  summary: '`hadoop-env.sh` is outside the configuration folder, where no script reads it',
+  summary: '`hadoop-env.sh` is outside the configuration directory, so no script reads it',
   *check({ hosts }): Iterable<Advice> {
     for (const { name: host, conf } of hosts) {
       for (const { name: file, path } of Object.values(conf)) {
@@ -66,7 +66,7 @@ export const envElsewhere: AdviceDefinition = {
 };
 
 export const overriddenByDefault: AdviceDefinition = {
-  summary: '`core-site.xml` sets a key of `hdfs-default.xml`, which is read later and wins',
+  summary: '`core-site.xml` sets a property that `hdfs-default.xml` overrides, because that file is loaded later',
   *check({ hosts }): Iterable<Advice> {
     const defaults = Object.values(hdfsKeys).filter((key) => (key.default ?? '') !== '');
     for (const { name: host, conf, release } of hosts) {
@@ -85,7 +85,7 @@ export const overriddenByDefault: AdviceDefinition = {
 };
 
 export const workersFile: AdviceDefinition = {
-  summary: 'the list of workers has its old name, or carriage returns',
+  summary: 'the workers file uses its old name, or contains carriage returns',
   *check({ hosts }): Iterable<Advice> {
     for (const { name: host, conf } of hosts) {
       if (conf.slaves && !conf.workers) {

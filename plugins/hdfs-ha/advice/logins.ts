@@ -9,7 +9,7 @@ const AUTHENTICATION = commonKeys['hadoop.security.authentication'];
 const INSTEAD = 'override the property with `world:anyone:rwcda`';
 
 export const noKdc: AdviceDefinition = {
-  summary: 'daemons should log in with Kerberos, but the cluster has no KDC',
+  summary: 'daemons are configured for Kerberos, but the cluster has no KDC',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     if (cluster.hosts.some(({ roles }) => roles.includes('krb5kdc'))) return;
@@ -26,7 +26,7 @@ export const noKdc: AdviceDefinition = {
 
 export const zookeeperLogin: AdviceDefinition = {
   summary:
-    'only users who are logged in may change the znodes, and the failover controllers are not',
+    'only authenticated users may change the znodes, but the failover controllers do not authenticate',
   stopsService: true,
   *check({ hosts }): Iterable<Advice> {
     const server = hosts.find(({ roles }) => roles.includes('QuorumPeerMain'));

@@ -10,7 +10,7 @@ const PROXY = 'dfs.client.failover.proxy.provider';
 const CONFIGURED = 'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider';
 
 export const proxyProvider: AdviceDefinition = {
-  summary: 'a nameservice has no failover proxy provider, so clients take its name for a host',
+  summary: 'a nameservice has no failover proxy provider, so clients treat its name as a hostname',
   stopsService: true,
   symptoms: ['UnknownHostException'],
   *check(cluster): Iterable<Advice> {
@@ -28,7 +28,7 @@ export const proxyProvider: AdviceDefinition = {
 };
 
 export const defaultFileSystem: AdviceDefinition = {
-  summary: '`fs.defaultFS` names neither a nameservice nor a host',
+  summary: '`fs.defaultFS` refers to neither a nameservice nor a host',
   stopsService: true,
   symptoms: ['UnknownHostException'],
   *check(cluster): Iterable<Advice> {
@@ -49,7 +49,7 @@ export const defaultFileSystem: AdviceDefinition = {
 };
 
 export const viewFs: AdviceDefinition = {
-  summary: '`fs.defaultFS` names ViewFS, which is not modelled',
+  summary: '`fs.defaultFS` uses ViewFS, which is not modelled',
   *check(cluster): Iterable<Advice> {
     const key = commonKeys['fs.defaultFS'];
     for (const planned of plannedHosts(cluster, HDFS_FILES)) {
@@ -69,7 +69,7 @@ const OF_NAMESERVICE =
   /^(?:dfs\.ha\.namenodes|dfs\.client\.failover\.proxy\.provider|dfs\.namenode\.(?:rpc|http|https|servicerpc)-address)\.([^.]+)(?:\.([^.]+))?$/;
 
 export const nameserviceSpelling: AdviceDefinition = {
-  summary: 'a key is for a nameservice or a NameNode that no list has',
+  summary: 'a property refers to a nameservice or NameNode that is not declared',
   stopsService: true,
   needsLog: true,
   symptoms: ['HA is not enabled', 'Could not find any configured addresses'],

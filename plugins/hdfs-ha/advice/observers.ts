@@ -6,7 +6,7 @@ import { HDFS_FILES, hdfsKeys } from '../keys/index.ts';
 import { hasStateIds, isObserver } from '../observers.ts';
 
 export const noStateIds: AdviceDefinition = {
-  summary: 'an observer has no state ids, so its clients can miss their own writes',
+  summary: 'state IDs are disabled on an observer, so its clients can miss their own writes',
   *check(cluster): Iterable<Advice> {
     for (const planned of plannedHosts(cluster, HDFS_FILES)) {
       if (!isObserver(planned.host) || hasStateIds(planned.host)) continue;

@@ -62,7 +62,7 @@ export const journalCount: AdviceDefinition = {
 };
 
 export const quorumAddress: AdviceDefinition = {
-  summary: 'a quorum includes an address without a server',
+  summary: 'a quorum includes an address where no server runs',
   stopsService: true,
   needsLog: true,
   *check(cluster): Iterable<Advice> {
@@ -128,7 +128,7 @@ function whyNoJournalNode(cluster: ClusterPlan, text: string): string | undefine
 }
 
 export const nameNodeAddress: AdviceDefinition = {
-  summary: 'a NameNode id has no address',
+  summary: 'a NameNode ID has no address',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     for (const { planned, nameservice, ids } of nameservicesByHost(cluster)) {

@@ -16,7 +16,7 @@ const MAPPING = commonKeys['net.topology.node.switch.mapping.impl'];
 const TABLE = commonKeys['net.topology.table.file.name'];
 
 export const rackScript: AdviceDefinition = {
-  summary: 'the script that tells the racks is missing, or no shell script',
+  summary: 'the topology script is missing or is not a shell script',
   *check(cluster): Iterable<Advice> {
     for (const planned of plannedHosts(cluster, HDFS_FILES)) {
       const script = planned.get(SCRIPT);
@@ -34,7 +34,7 @@ export const rackScript: AdviceDefinition = {
 };
 
 export const rackDepths: AdviceDefinition = {
-  summary: 'the racks of two DataNodes have different depths, so the NameNode refuses one of them',
+  summary: 'two DataNodes have rack paths of different depths, so the NameNode rejects one of them',
   stopsService: true,
   needsLog: true,
   *check(cluster): Iterable<Advice> {

@@ -29,7 +29,7 @@ export const tooManyNameNodes: AdviceDefinition = {
 };
 
 export const controllerWithoutStandby: AdviceDefinition = {
-  summary: 'a failover controller runs beside a NameNode that has no standby',
+  summary: 'a failover controller runs alongside a NameNode that has no standby',
   *check(cluster): Iterable<Advice> {
     for (const { host, at } of plannedHosts(cluster, HDFS_FILES)) {
       if (!host.roles.includes('DFSZKFailoverController')) continue;

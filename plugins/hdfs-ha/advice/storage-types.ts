@@ -8,7 +8,7 @@ import { STORAGE_TYPES } from '../protocols/storage-policy.ts';
 const DIRS = hdfsKeys['dfs.datanode.data.dir'];
 
 export const storageType: AdviceDefinition = {
-  summary: 'a directory of a DataNode has a type of storage that does not exist',
+  summary: 'a DataNode directory has an unknown storage type',
   *check(cluster): Iterable<Advice> {
     for (const planned of plannedHosts(cluster, HDFS_FILES)) {
       if (!planned.host.roles.includes('DataNode')) continue;

@@ -9,7 +9,7 @@ const INTERVAL = commonKeys['fs.trash.interval'];
 const hasTrash = (conf: PlannedConf): boolean => Number(conf.get(INTERVAL)) > 0;
 
 export const trashOfNameNode: AdviceDefinition = {
-  summary: 'a client has a trash and the NameNode has none, so nothing empties it',
+  summary: 'trash is enabled on a client but not on the NameNode, so it is never emptied',
   *check(cluster): Iterable<Advice> {
     const hosts = plannedHosts(cluster, HDFS_FILES);
     const server = hosts.find((conf) => conf.host.roles.includes('NameNode') && !hasTrash(conf));

@@ -8,7 +8,7 @@ import { plannedNameservices } from '../placement.ts';
 const DAEMONS = /^(dfs\.namenode\.rpc-address|yarn\.resourcemanager\.hostname)(\..+)?$/;
 
 export const unknownHost: AdviceDefinition = {
-  summary: 'a file names a host that the cluster does not have',
+  summary: 'a configuration file refers to a host that is not in the cluster',
   symptoms: ['UnknownHostException'],
   *check(cluster): Iterable<Advice> {
     // Caches the names found to exist: in a large cluster, every host's files repeat the same thousand names.
@@ -32,7 +32,7 @@ export const unknownHost: AdviceDefinition = {
 };
 
 export const noNameNode: AdviceDefinition = {
-  summary: 'there are DataNodes and no NameNode, so `start: running` does not start HDFS',
+  summary: 'the cluster has DataNodes but no NameNode, so `start: running` does not start HDFS',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     const [host] = hostsOf(cluster, 'DataNode');
@@ -46,7 +46,7 @@ export const noNameNode: AdviceDefinition = {
 };
 
 export const noDataNode: AdviceDefinition = {
-  summary: 'the workers have the files of YARN and no `hdfs-site.xml`, so they run no DataNode',
+  summary: 'the workers have YARN configuration files but no `hdfs-site.xml`, so they do not run a DataNode',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     const worker = cluster.hosts.find((host) => isWorker(host) && !host.conf['hdfs-site.xml']);
@@ -60,7 +60,7 @@ export const noDataNode: AdviceDefinition = {
 };
 
 export const noController: AdviceDefinition = {
-  summary: 'failover is automatic, but no NameNode has a failover controller',
+  summary: 'automatic failover is enabled, but no NameNode has a failover controller',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     const controlled = hostsOf(cluster, 'DFSZKFailoverController');

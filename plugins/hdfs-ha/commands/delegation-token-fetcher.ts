@@ -27,7 +27,7 @@ Options:
 const ACTIONS = ['--renew', '--cancel', '--print'];
 
 export const tokenFetcher = hdfsTool({
-  summary: 'Gets, renews and cancels delegation tokens: hdfs fetchdt',
+  summary: 'Fetches, renews and cancels delegation tokens: hdfs fetchdt',
   usage: 'hdfs fetchdt [--renewer NAME | --renew | --cancel | --print] FILE',
   async run({ sys, conf, log }, args) {
     const words = args.map((word) => word.replace(/^--?(?=[a-z])/, '--'));

@@ -97,7 +97,7 @@ const USAGE = `hadoop getconf
 ${OPTIONS.map(({ usage, about }) => `\t[${usage}]\t\t\t${about}\n`).join('')}`;
 
 export const getConf: CommandDefinition = {
-  summary: 'Prints the configuration of HDFS: hdfs getconf',
+  summary: 'Prints the HDFS configuration: hdfs getconf',
   usage: `hdfs getconf ${OPTIONS.map(({ usage }) => usage).join(' | ')}`,
   jvm: true,
   startup: COMMAND_STARTUP,

@@ -5,7 +5,7 @@ import { DistributedFileSystem } from '../client/distributed-file-system.ts';
 import { hdfsTool } from './hdfs-tool.ts';
 
 export const getGroups = hdfsTool({
-  summary: 'Prints the groups of users: hdfs groups',
+  summary: 'Prints the groups that users belong to: hdfs groups',
   usage: 'hdfs groups [generic options] [username ...]',
   async run({ sys, conf }, names) {
     const { namenode } = DistributedFileSystem.of(sys, conf).client;

@@ -28,7 +28,7 @@ export const dataNode = daemon({
   holders: replicaHolders,
   numbers: DATANODE_NUMBER_RULES,
   logsPauses: true,
-  summary: 'Stores replicas of blocks, and executes the commands of the active NameNode',
+  summary: 'Stores block replicas, and executes commands from the active NameNode',
   states: ['registered', 'serving'],
   standing: { registered: 'seeks' },
   hooks: {

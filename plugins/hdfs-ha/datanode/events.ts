@@ -10,7 +10,7 @@ export const dataNodeEvents: Readonly<Record<string, EventDefinition>> = {
   replica: t.event(
     {
       pool,
-      block: t.int({ about: 'the id of the block' }),
+      block: t.int({ about: 'the ID of the block' }),
       stamp: t.int({ about: 'its generation stamp' }),
       bytes: t.int({ about: 'its length on the disk' }),
       state: t.text({ about: '`RBW`, `TEMPORARY`, `FINALIZED`, `RWR`, `RUR` or `DELETED`' }),

@@ -16,7 +16,7 @@ type PathView = {
 const FILE_SYSTEM = /^hdfs:\/\/[^/]*/;
 
 export const replicaHolders: Holders = {
-  about: 'the path or URI of a file, of which it has a replica of any block',
+  about: "a file's path or URI, to match the DataNodes that hold any of its blocks",
   example: '/reports/hosts',
   accepts: (file) => file.replace(FILE_SYSTEM, '').startsWith('/'),
   probes: (hdfs, world) => [

@@ -10,7 +10,7 @@ export const datanode = defineExpectation({
   summary:
     'Checks how the active NameNode sees a DataNode: live, dead, decommissioned or in maintenance',
   options: {
-    datanode: t.selector({ about: 'its host; of several, it must hold for each' }),
+    datanode: t.selector({ about: "the DataNode's host; with several hosts, the check must hold for each" }),
     is: t.oneOf(
       [
         'live',
@@ -25,7 +25,7 @@ export const datanode = defineExpectation({
       ],
       {
         about:
-          'a `stale` node is still `live`, and each node is also in service or not. One that has not registered since the NameNode started is `unlisted`, unless `dfs.hosts` names it',
+          'the expected state. A `stale` node still counts as `live`, and every node also has an admin state. A node that has not registered since the NameNode started is `unlisted`, unless it is in `dfs.hosts`',
       },
     ),
   },

@@ -26,33 +26,33 @@ const DATA_OPTIONS = ['is', 'contains', 'readable', 'live-replicas'] as const;
 
 const OPTIONS = {
   hdfs: orHdfsUri(
-    t.path({ about: 'its absolute path in `fs.defaultFS`, or a URI such as `hdfs://backup/a`' }),
+    t.path({ about: 'an absolute path in `fs.defaultFS`, or a URI such as `hdfs://backup/a`' }),
   ),
   host: t.selector({
     about:
-      'the client whose `fs.defaultFS` counts. Default: the hosts without daemons, or else without a NameNode, which must agree',
+      'the client whose `fs.defaultFS` is used. Default: the hosts without daemons, or else those without a NameNode, which must all agree',
     optional: true,
   }),
   exists: t.bool({ about: 'whether it exists', default: 'true' }),
   directory: t.bool({ about: 'whether it is a directory', optional: true }),
   length: t.quantity(t.int(), {
-    about: 'bytes of a file, as the NameNode has recorded them, even if no replica is left',
+    about: "the file's length in bytes according to the NameNode, even if no replica is left",
     optional: true,
   }),
-  replication: t.quantity(t.int(), { about: 'the replicas that it should have', optional: true }),
+  replication: t.quantity(t.int(), { about: 'its target replication factor', optional: true }),
   owner: t.matcher(undefined, { about: 'its owner', optional: true }),
   group: t.matcher(undefined, { about: 'its group', optional: true }),
-  permission: t.matcher(undefined, { about: 'as `rwxr-xr-x`', optional: true }),
-  is: t.matcher(undefined, { about: 'its whole text, which must be readable', optional: true }),
+  permission: t.matcher(undefined, { about: 'its permissions, such as `rwxr-xr-x`', optional: true }),
+  is: t.matcher(undefined, { about: 'its full content, which must be readable', optional: true }),
   contains: CONTAINS_OPTION,
   readable: t.bool({
     about:
-      'whether DataNodes serve all its blocks with the right checksums. It is unknown while that differs among the hosts that reach the NameNode',
+      'whether DataNodes serve all of its blocks with correct checksums. The result is unknown while it differs between the hosts that can reach the NameNode',
     optional: true,
   }),
   'live-replicas': t.quantity(t.int(), {
     about:
-      'the live replicas of the block that has the fewest; with erasure coding, the internal blocks',
+      'the number of live replicas of its least-replicated block; with erasure coding, the number of live internal blocks',
     optional: true,
   }),
 };
@@ -60,7 +60,7 @@ const OPTIONS = {
 type Wanted = BoundValues<typeof OPTIONS>;
 
 export const hdfs = defineExpectation({
-  summary: 'Checks a file or directory in HDFS: its metadata, its text and its live replicas',
+  summary: 'Checks the metadata, content and live replicas of an HDFS file or directory',
   options: OPTIONS,
   example: { hdfs: '/reports/hosts', contains: 'm1' },
   commands: {
@@ -69,7 +69,7 @@ export const hdfs = defineExpectation({
     'Live replicas': 'hdfs fsck <hdfs> -files -blocks',
   },
   noCommand:
-    '`fsck` counts a lost replica until the NameNode notices the loss. While that changes the answer, `live-replicas` is unknown.',
+    '`fsck` keeps counting a lost replica until the NameNode detects the loss. While that affects the result, `live-replicas` is unknown.',
   conflict(options) {
     if (options.readable === false && textMatcher(options))
       return msg`[unreadable-has-no-text] with \`readable: false\` there is no text to test`;

@@ -15,7 +15,7 @@ interface LastAcknowledgement {
 }
 
 export const acknowledgedSurvive = defineInvariant({
-  summary: 'a new active NameNode has every change that was acknowledged',
+  summary: 'a new active NameNode has every acknowledged change',
   start: () => new Namespaces<LastAcknowledgement>(() => ({ txid: 0, by: '' })),
   dataOf: 'NameNode',
   afterLoss: (namespaces, hosts) =>

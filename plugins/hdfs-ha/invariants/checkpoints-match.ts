@@ -8,7 +8,7 @@ import { numberOf } from './namespaces.ts';
 type Listings = Map<string, TraceEvent>;
 
 export const checkpointsMatch = defineInvariant({
-  summary: 'a checkpoint has the files that the NameNode had at its transaction',
+  summary: 'a checkpoint contains exactly the files that the NameNode had at that transaction',
   start: (): Listings => new Map(),
   on: {
     'files-listed': (listings, event, fail) => {

@@ -20,7 +20,7 @@ interface State {
 }
 
 export const lastReplicaKept = defineInvariant({
-  summary: 'the last replica of a block is deleted only if the block belongs to no file',
+  summary: 'the last replica of a block is deleted only if the block no longer belongs to a file',
   start: (): State => ({ blocks: new Map(), removed: new Set(), pools: new Map() }),
   dataOf: 'NameNode',
   afterLoss({ blocks, removed, pools }, hosts) {

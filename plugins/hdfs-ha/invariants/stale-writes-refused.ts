@@ -19,7 +19,7 @@ interface Activation {
 const noActivation = (): Activation => ({ host: '', epoch: 0, txid: 0, epochs: new Map() });
 
 export const staleWritesRefused = defineInvariant({
-  summary: 'a NameNode that was replaced acknowledges no more changes',
+  summary: 'a replaced NameNode no longer acknowledges changes',
   start: () => new Namespaces<Activation>(noActivation),
   dataOf: 'NameNode',
   afterLoss: (namespaces, hosts) => namespaces.beginAgain(hosts),

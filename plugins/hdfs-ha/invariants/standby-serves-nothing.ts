@@ -4,7 +4,7 @@ import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const standbyServesNothing = defineInvariant({
-  summary: 'a standby NameNode rejects all calls of clients',
+  summary: 'a standby NameNode rejects all client calls',
   start: () => undefined,
   on: {
     'read-served': (_, { host, data }, fail) => {

@@ -6,7 +6,7 @@ import { msg } from '../../../core/plugin/internal.ts';
 const OTHERS: readonly string[] = ['NameNode', 'DataNode', 'JournalNode'];
 
 export const onlyZkfcUsesZooKeeper = defineInvariant({
-  summary: 'failover controllers are the only daemons of HDFS that use ZooKeeper',
+  summary: 'failover controllers are the only HDFS daemons that use ZooKeeper',
   start: () => undefined,
   on: {
     'zookeeper/session-held': (_, { host, process }, fail) => {

@@ -21,55 +21,55 @@ const USUAL_FACTS: HadoopFacts = {
 export const balancerKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   'dfs.namenode.get-blocks.max-qps': int(
     20,
-    'lists of blocks that the balancer asks for in a second',
+    'maximum number of block lists that the balancer requests per second',
     { inert: true },
   ),
   'dfs.balancer.movedWinWidth': ms(
     5_400_000,
-    'time for which the balancer does not move a block again',
+    'how long the balancer waits before moving the same block again',
     { inert: true },
   ),
-  'dfs.balancer.moverThreads': int(1_000, 'blocks that the balancer moves at the same time'),
+  'dfs.balancer.moverThreads': int(1_000, 'number of blocks that the balancer moves concurrently'),
   'dfs.balancer.dispatcherThreads': int(
     200,
-    'DataNodes from which the balancer takes blocks at the same time',
+    'number of DataNodes that the balancer takes blocks from concurrently',
     { inert: true },
   ),
-  'dfs.balancer.getBlocks.size': size('2147483648', 'bytes in one list of blocks for the balancer'),
+  'dfs.balancer.getBlocks.size': size('2147483648', 'total bytes in each block list that the balancer requests'),
   'dfs.balancer.getBlocks.min-block-size': size(
     '10485760',
     'size of the smallest block that the balancer moves',
   ),
   'dfs.balancer.max-size-to-move': size(
     '10737418240',
-    'bytes that a DataNode gives or takes in one iteration of the balancer',
+    'maximum bytes that a DataNode sends or receives per balancer iteration',
   ),
   'dfs.balancer.block-move.timeout': intMs(
     0,
-    'time in which the balancer must have moved a block; 0 is no limit',
+    'timeout for the balancer to move a block; 0 means no timeout',
   ),
   'dfs.balancer.max-no-move-interval': intMs(
     60_000,
-    'time without a move after which the balancer leaves a DataNode until the next iteration',
+    'time without a move after which the balancer skips a DataNode until the next iteration',
   ),
   'dfs.balancer.max-iteration-time': ms(
     1_200_000,
-    'time after which an iteration of the balancer ends',
+    'maximum duration of a balancer iteration',
   ),
   'dfs.balancer.service.interval': duration(
     '5m',
     'ms',
-    'time between two runs of `hdfs balancer -asService`',
+    'interval between runs of `hdfs balancer -asService`',
   ),
   'dfs.balancer.service.retries.on.exception': int(
     5,
-    'failed runs after which `hdfs balancer -asService` ends',
+    'number of failed runs after which `hdfs balancer -asService` exits',
   ),
-  'dfs.mover.moverThreads': int(1_000, 'blocks that the mover moves at the same time', {
+  'dfs.mover.moverThreads': int(1_000, 'number of blocks that the mover moves concurrently', {
     readBy: ['NameNode', 'clients'],
   }),
   'dfs.mover.retry.max.attempts': int(
     10,
-    'rounds of the mover in which all moves fail, before it gives up',
+    'number of rounds in which every move fails before the mover gives up',
   ),
 });

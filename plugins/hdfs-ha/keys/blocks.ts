@@ -49,48 +49,48 @@ const RELOADS_REPLICATION = { since: '3.1.3', except: [{ since: '3.2', before: '
 const USUAL_FACTS: HadoopFacts = { readBy: NAMESYSTEM, reloadedBy: NO_DAEMON };
 
 export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
-  'dfs.replication': int(3, 'replicas of a block, unless the file has a number of its own', {
+  'dfs.replication': int(3, 'default number of replicas per block; individual files can override it', {
     readBy: [...HDFS_USERS, 'SecondaryNameNode'],
     onChange: [rule.lessProtection(), rule.fullerDisks(({ is }) => is > 3)],
   }),
-  'dfs.replication.max': int(512, 'most replicas that a client may ask for', {
+  'dfs.replication.max': int(512, 'maximum replication factor that a client may request', {
     onChange: rule.tighterLimit(),
   }),
-  'dfs.namenode.replication.min': int(1, 'replicas that make a block complete', {
+  'dfs.namenode.replication.min': int(1, 'number of replicas required to complete a block', {
     onChange: rule.lessProtection(rule.raised),
   }),
-  'dfs.blocksize': size('134217728', 'block size of new files', {
+  'dfs.blocksize': size('134217728', 'block size for new files', {
     readBy: [...HDFS_USERS, 'SecondaryNameNode'],
     onChange: rule.tighterLimit(),
   }),
   'dfs.namenode.fs-limits.min-block-size': size(
     '1048576',
-    'smallest block size that a client may ask for',
+    'minimum block size that a client may request',
     { onChange: rule.tighterLimit(rule.raised) },
   ),
-  'dfs.namenode.fs-limits.max-component-length': size('255', 'longest name in a path, in bytes', {
+  'dfs.namenode.fs-limits.max-component-length': size('255', 'maximum length of a path component, in bytes', {
     isInt: true,
     onChange: rule.tighterLimit(),
   }),
-  'dfs.namenode.fs-limits.max-directory-items': int(1_048_576, 'most entries of a directory', {
+  'dfs.namenode.fs-limits.max-directory-items': int(1_048_576, 'maximum number of entries in a directory', {
     onChange: rule.tighterLimit(),
     reloadedBy: { NameNode: { since: '3.5.0' } },
   }),
-  'dfs.namenode.fs-limits.max-blocks-per-file': int(10_000, 'most blocks of a file', {
+  'dfs.namenode.fs-limits.max-blocks-per-file': int(10_000, 'maximum number of blocks per file', {
     onChange: rule.tighterLimit(),
   }),
-  'dfs.namenode.accesstime.precision': ms(3_600_000, 'precision of access times; 0 keeps none'),
+  'dfs.namenode.accesstime.precision': ms(3_600_000, 'precision of access times; 0 disables them'),
   'dfs.permissions.enabled': bool(true, 'whether permissions are checked', {
     onChange: rule.rights,
     readBy: [...NAMESYSTEM, 'DataNode'],
   }),
   'dfs.namenode.xattrs.enabled': bool(true, 'whether files can have extended attributes'),
-  'dfs.namenode.fs-limits.max-xattrs-per-inode': int(32, 'most extended attributes of a file', {
+  'dfs.namenode.fs-limits.max-xattrs-per-inode': int(32, 'maximum number of extended attributes per file', {
     onChange: rule.tighterLimit(),
   }),
   'dfs.namenode.fs-limits.max-xattr-size': size(
     '16384',
-    'most bytes of the name and the value of an extended attribute',
+    "maximum combined size of an extended attribute's name and value, in bytes",
     { isInt: true, onChange: rule.tighterLimit() },
   ),
   'dfs.namenode.acls.enabled': bool(true, 'whether files can have ACLs', {
@@ -101,31 +101,31 @@ export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     'whether a default ACL replaces the umask for new files and directories',
     { onChange: rule.rights, releases: [{ before: '3.0', default: 'false', isMissing: true }] },
   ),
-  'dfs.permissions.superusergroup': text('supergroup', 'group of the superusers', {
+  'dfs.permissions.superusergroup': text('supergroup', 'name of the superuser group', {
     onChange: rule.rights,
     readBy: [...NAMESYSTEM, 'DataNode'],
   }),
-  'dfs.ls.limit': int(1_000, 'entries in one part of a listing'),
+  'dfs.ls.limit': int(1_000, 'maximum number of entries per batch of a directory listing'),
 
   'dfs.namenode.safemode.threshold-pct': float(
     '0.999f',
-    'part of the blocks that must be reported before safe mode ends',
+    'fraction of blocks that must be reported before safe mode ends',
     { onChange: rule.lessProtection() },
   ),
   'dfs.namenode.safemode.min.datanodes': int(
     0,
-    'DataNodes that must be alive before safe mode ends',
+    'number of live DataNodes required before safe mode ends',
     { onChange: rule.lessProtection(rule.raised) },
   ),
   'dfs.namenode.safemode.extension': duration(
     30_000,
     'ms',
-    'time for which safe mode goes on after that',
+    'how long safe mode continues after its thresholds are reached',
   ),
 
   'dfs.namenode.heartbeat.recheck-interval': intMs(
     300_000,
-    'time between two searches for dead DataNodes; a DataNode is dead after twice this time and ten heartbeats',
+    'interval between checks for dead DataNodes; a DataNode is declared dead after twice this interval plus ten heartbeats',
     {
       floor: {
         value: 30_000,
@@ -143,89 +143,89 @@ export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   ),
   'dfs.namenode.avoid.read.stale.datanode': bool(
     false,
-    'whether stale DataNodes come last in the list for readers',
+    'whether stale DataNodes are listed last for readers',
   ),
-  'dfs.namenode.avoid.write.stale.datanode': bool(false, 'whether writers get no stale DataNodes'),
+  'dfs.namenode.avoid.write.stale.datanode': bool(false, 'whether to avoid stale DataNodes for writes'),
   'dfs.namenode.redundancy.considerLoad': bool(
     true,
-    'whether a DataNode with more than twice the average load gets no new replicas',
+    'whether to avoid placing new replicas on DataNodes with more than twice the average load',
     {
       safe: ANY,
     },
   ),
   'dfs.namenode.max.full.block.report.leases': int(
     6,
-    'DataNodes that may send a full block report at the same time',
+    'number of DataNodes that may send a full block report concurrently',
   ),
   'dfs.namenode.full.block.report.lease.length.ms': ms(
     300_000,
-    'time that such a DataNode has for it',
+    "how long a DataNode's lease for a full block report lasts",
   ),
-  'dfs.hosts': text(undefined, 'file that lists the DataNodes that may join; without it, all may'),
-  'dfs.hosts.exclude': text(undefined, 'file that lists the DataNodes that must leave'),
+  'dfs.hosts': text(undefined, 'file that lists the DataNodes allowed to register; if unset, all are allowed'),
+  'dfs.hosts.exclude': text(undefined, 'file that lists the DataNodes to decommission'),
   'dfs.namenode.hosts.provider.classname': className(
     TEXT_HOSTS_PROVIDER,
-    'format of the lists of DataNodes; with `CombinedHostFileManager`, `dfs.hosts` is in JSON and also has their states',
+    'format of the DataNode lists; with `CombinedHostFileManager`, `dfs.hosts` is JSON and includes admin states',
     { classes: [TEXT_HOSTS_PROVIDER, JSON_HOSTS_PROVIDER], loadedAtStartBy: ['NameNode'] },
   ),
   'dfs.namenode.maintenance.replication.min': int(
     1,
-    'live replicas that each block needs elsewhere, before and while a DataNode is in maintenance',
+    'number of live replicas that each block needs elsewhere, before and while a DataNode is in maintenance',
     { onChange: rule.untried },
   ),
   'dfs.namenode.decommission.interval': duration(
     30,
     's',
-    'time between two checks of the DataNodes that are decommissioning or in maintenance',
+    'interval between checks on DataNodes that are decommissioning or in maintenance',
     { onChange: rule.untried },
   ),
   'dfs.namenode.datanode.registration.ip-hostname-check': bool(
     true,
-    'whether a DataNode may join only if the NameNode finds a name for its address',
+    'whether a DataNode may register only if the NameNode can resolve its address to a hostname',
     { safe: ANY },
   ),
 
   'dfs.namenode.corrupt.block.delete.immediately.enabled': bool(
     true,
-    'whether a corrupt replica is deleted even if DataNodes have sent no block report since a failover',
+    'whether to delete a corrupt replica even if some DataNodes have not sent a block report since the last failover',
     { onChange: rule.untried, releases: [{ before: '3.2.3', default: 'false', isMissing: true }] },
   ),
   'dfs.namenode.redundancy.interval.seconds': duration(
     3,
     's',
-    'time between two rounds in which missing replicas are ordered',
+    'interval between rounds of scheduling re-replication',
   ),
   'dfs.namenode.reconstruction.pending.timeout-sec': intSeconds(
     300,
-    'time after which an ordered replica is ordered again',
+    'time after which a pending replication is rescheduled',
     { reloadedBy: { NameNode: { since: '3.4.0' } } },
   ),
   'dfs.namenode.replication.max-streams': int(
     2,
-    'copies that one DataNode makes at the same time',
+    'maximum number of concurrent replication streams per DataNode',
     { safe: [2, 20], reloadedBy: { NameNode: RELOADS_REPLICATION } },
   ),
   'dfs.namenode.replication.max-streams-hard-limit': int(
     4,
-    'the same limit for the most urgent copies',
+    'maximum number of concurrent replication streams per DataNode for the most urgent blocks',
     { safe: [4, 40], reloadedBy: { NameNode: RELOADS_REPLICATION } },
   ),
   'dfs.namenode.replication.work.multiplier.per.iteration': int(
     2,
-    'copies ordered in one round, for each live DataNode',
+    'number of replications scheduled per round for each live DataNode',
     { safe: [2, 10], reloadedBy: { NameNode: RELOADS_REPLICATION } },
   ),
   'dfs.namenode.invalidate.work.pct.per.iteration': float(
     '0.32f',
-    'part of the DataNodes that get deletions in one round',
+    'fraction of DataNodes that are sent deletions in each round',
   ),
-  'dfs.block.invalidate.limit': int(1_000, 'deletions that one DataNode gets in one round', {
+  'dfs.block.invalidate.limit': int(1_000, 'maximum number of deletions sent to a DataNode per round', {
     reloadedBy: { NameNode: { since: '3.3.5' } },
   }),
 
   'dfs.namenode.lease-hard-limit-sec': seconds(
     1_200,
-    'time after which a silent writer loses its lease',
+    'time after which an unresponsive writer loses its lease',
     {
       releases: [{ ...WITHOUT_BACKPORTS, default: '3600', isMissing: true }],
       floor: {
@@ -236,5 +236,5 @@ export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
       readBy: [...HDFS_USERS, 'SecondaryNameNode'],
     },
   ),
-  'dfs.namenode.lease-recheck-interval-ms': ms(2_000, 'time between two checks of the leases'),
+  'dfs.namenode.lease-recheck-interval-ms': ms(2_000, 'interval between lease checks'),
 });

@@ -32,24 +32,24 @@ const USUAL_FACTS: HadoopFacts = { readBy: HDFS_USERS, reloadedBy: NO_DAEMON };
 export const clientKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   'dfs.client.failover.max.attempts': int(
     15,
-    'failovers to another NameNode before a client gives up',
+    'number of NameNode failovers before a client gives up',
     { onChange: SEARCHING },
   ),
   'dfs.client.failover.sleep.base.millis': intMs(
     500,
-    'first pause between two failovers; it doubles each time',
+    'initial delay between failovers; it doubles each time',
     { onChange: SEARCHING },
   ),
-  'dfs.client.failover.sleep.max.millis': intMs(15_000, 'longest pause between two failovers', {
+  'dfs.client.failover.sleep.max.millis': intMs(15_000, 'maximum delay between failovers', {
     onChange: SEARCHING,
   }),
   'dfs.client.failover.connection.retries': int(
     0,
-    'retries at one NameNode after a refused connection',
+    'number of retries on the same NameNode after a refused connection',
   ),
   'dfs.client.failover.connection.retries.on.timeouts': int(
     0,
-    'retries at one NameNode after a connection attempt that timed out',
+    'number of retries on the same NameNode after a connection timeout',
   ),
   'dfs.client.failover.random.order': bool(
     false,
@@ -70,69 +70,69 @@ export const clientKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   'dfs.client.failover.observer.auto-msync-period': duration(
     -1,
     'ms',
-    'age at which a client renews its state id before it reads from an observer; 0 is always, and -1 never. It needs the suffix',
+    'age at which a client refreshes its state ID before reading from an observer; 0 means always, and -1 never. Requires the nameservice suffix',
     { suffixed: 'nameservice', onChange: rule.untried },
   ),
   'dfs.client.failover.observer.probe.retry.period': duration(
     600_000,
     'ms',
-    'time for which a client that has found no observer reads from the active NameNode',
+    'how long a client reads from the active NameNode after finding no observer',
   ),
-  'dfs.client.retry.max.attempts': int(10, 'retries at a NameNode that answers but is not ready'),
+  'dfs.client.retry.max.attempts': int(10, 'number of retries on a NameNode that responds but is not ready'),
 
-  'dfs.bytes-per-checksum': int(512, 'bytes that one checksum covers', {
+  'dfs.bytes-per-checksum': int(512, 'number of bytes per checksum', {
     onChange: rule.mixed,
     readBy: [...HDFS_USERS, 'SecondaryNameNode'],
   }),
-  'dfs.client-write-packet-size': int(65_536, 'size of a packet in bytes', {
+  'dfs.client-write-packet-size': int(65_536, 'packet size in bytes', {
     readBy: [...HDFS_USERS, 'SecondaryNameNode'],
   }),
-  'dfs.client.write.max-packets-in-flight': int(80, 'packets that may wait for an acknowledgement'),
-  'dfs.client.block.write.retries': int(3, 'retries of a new block on other DataNodes'),
+  'dfs.client.write.max-packets-in-flight': int(80, 'maximum number of unacknowledged packets'),
+  'dfs.client.block.write.retries': int(3, 'number of times to retry a new block on other DataNodes'),
   'dfs.client.block.write.locateFollowingBlock.retries': int(
     5,
-    'checks whether the last block has enough replicas',
+    'number of times to check whether the last block has enough replicas',
   ),
   'dfs.client.block.write.locateFollowingBlock.initial.delay.ms': intMs(
     400,
-    'first pause between two of these checks; it doubles each time',
+    "initial delay between checks of the last block's replicas",
   ),
   'dfs.client.block.write.locateFollowingBlock.max.delay.ms': intMs(
     60_000,
-    'longest pause between two of these checks',
+    "maximum delay between checks of the last block's replicas",
   ),
   'dfs.client.block.write.replace-datanode-on-failure.enable': bool(
     true,
-    'whether a pipeline that lost a DataNode may get a new one',
+    'whether a failed DataNode in a write pipeline may be replaced',
     { onChange: rule.lessProtection() },
   ),
   'dfs.client.block.write.replace-datanode-on-failure.policy': choice(
     ['DEFAULT', 'ALWAYS', 'NEVER'],
     'DEFAULT',
-    'when a pipeline gets a new DataNode',
+    'when to replace a failed DataNode in a write pipeline',
     { onChange: rule.lessProtection(rule.becomes('NEVER')) },
   ),
   'dfs.client.block.write.replace-datanode-on-failure.best-effort': bool(
     false,
-    'whether writing goes on when no new DataNode is found',
+    'whether to keep writing if no replacement DataNode is found',
     { safe: ANY },
   ),
   'dfs.client.block.write.replace-datanode-on-failure.min-replication': int(
     0,
-    'DataNodes in the pipeline with which writing goes on in any case; 0 turns this off',
+    'writing always continues if the pipeline has at least this many DataNodes; 0 disables this',
     { onChange: rule.lessProtection(rule.raised) },
   ),
   'dfs.client.write.exclude.nodes.cache.expiry.interval.millis': ms(
     600_000,
-    'time for which a writer avoids a DataNode that failed',
+    'how long a writer avoids a failed DataNode',
   ),
   'dfs.client.datanode-restart.timeout': duration(
     30,
     's',
-    'time for which a writer waits for its own or its only DataNode, if that stops for an upgrade',
+    'how long a writer waits for its local or only DataNode to restart for an upgrade',
     { onChange: rule.untried },
   ),
-  'dfs.client.socket-timeout': intMs(60_000, 'time limit of a read from a DataNode', {
+  'dfs.client.socket-timeout': intMs(60_000, 'timeout for reading from a DataNode', {
     floor: {
       value: 10_000,
       reason: 'A DataNode with busy disks can take seconds to acknowledge a packet.',
@@ -140,12 +140,12 @@ export const clientKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
       pauses: ['DataNode'],
     },
   }),
-  'dfs.client.max.block.acquire.failures': int(3, 'failures after which a read is given up', {
+  'dfs.client.max.block.acquire.failures': int(3, 'number of failures before a read gives up', {
     onChange: rule.untried,
   }),
   'dfs.client.retry.window.base': int(
     3_000,
-    'base of the pause between these failures, in milliseconds',
+    'base delay between read attempts, in milliseconds',
     { onChange: rule.untried },
   ),
 });

@@ -21,41 +21,41 @@ import {
 const USUAL_FACTS: HadoopFacts = { readBy: ALL_READERS, reloadedBy: NO_DAEMON };
 
 export const nameserviceKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
-  'dfs.nameservices': list('', 'names of the nameservices'),
+  'dfs.nameservices': list('', 'list of nameservices'),
   'dfs.internal.nameservices': list(
     '',
-    'nameservices of this cluster, if `dfs.nameservices` also has others; default: all',
+    'the nameservices that belong to this cluster, if `dfs.nameservices` also lists others; default: all',
   ),
-  'dfs.nameservice.id': text(undefined, 'nameservice of this host, where no address tells it'),
-  'dfs.ha.namenodes': list('', '`dfs.ha.namenodes.<nameservice>`: ids of its NameNodes', {
+  'dfs.nameservice.id': text(undefined, "this host's nameservice, if it cannot be inferred from an address"),
+  'dfs.ha.namenodes': list('', "`dfs.ha.namenodes.<nameservice>`: the IDs of the nameservice's NameNodes", {
     suffixed: 'nameservice',
   }),
   'dfs.ha.namenode.id': text(
     undefined,
-    'id of the NameNode of this host, where no address tells it',
+    "ID of this host's NameNode, if it cannot be inferred from an address",
     { readBy: HDFS_DAEMONS },
   ),
   'dfs.namenode.rpc-address': text(
     undefined,
-    'address of a NameNode for clients; the default port is 8020',
+    "a NameNode's client RPC address; the default port is 8020",
     { suffixed: 'namenode' },
   ),
-  'dfs.namenode.rpc-bind-host': text(undefined, 'address on which that server listens', {
+  'dfs.namenode.rpc-bind-host': text(undefined, 'address that the RPC server binds to', {
     suffixed: 'namenode',
     readBy: [...NAMESYSTEM, 'DFSZKFailoverController'],
   }),
   'dfs.namenode.servicerpc-address': text(
     undefined,
-    'separate address for DataNodes and failover controllers',
+    'separate RPC address for DataNodes and failover controllers',
     { suffixed: 'namenode' },
   ),
-  'dfs.namenode.servicerpc-bind-host': text(undefined, 'address on which that server listens', {
+  'dfs.namenode.servicerpc-bind-host': text(undefined, 'address that the RPC server binds to', {
     suffixed: 'namenode',
     readBy: [...NAMESYSTEM, 'DFSZKFailoverController'],
   }),
   'dfs.namenode.lifeline.rpc-address': text(
     undefined,
-    'separate address for health checks and lifelines',
+    'separate RPC address for health checks and lifeline messages',
     { suffixed: 'namenode', readBy: HDFS_DAEMONS },
   ),
   'dfs.namenode.lifeline.rpc-bind-host': text(
@@ -106,12 +106,12 @@ export const nameserviceKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   }),
   'dfs.ha.zkfc.nn.http.timeout.ms': intMs(
     20_000,
-    'time limit for the thread dump of an unhealthy NameNode; 0 asks for none',
+    "timeout for fetching an unhealthy NameNode's thread dump; 0 skips the dump",
     { onChange: rule.untried, readBy: ['DFSZKFailoverController'] },
   ),
   'dfs.ha.fencing.methods': text(
     undefined,
-    'how the old active NameNode is fenced: `sshfence` or `shell(command)`, one a line, tried in order',
+    'how to fence the old active NameNode: `sshfence` or `shell(command)`, one per line, tried in order',
     {
       suffixed: 'namenode',
       readBy: ['DFSZKFailoverController'],

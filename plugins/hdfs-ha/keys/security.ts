@@ -20,7 +20,7 @@ const USUAL_FACTS: HadoopFacts = { readBy: ALL_READERS, reloadedBy: NO_DAEMON };
 export const securityKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   'dfs.namenode.keytab.file': text(
     undefined,
-    'key table with which NameNodes and their failover controllers log in to Kerberos',
+    'Kerberos keytab for NameNodes and their failover controllers',
     {
       suffixed: 'namenode',
       onChange: rule.login,
@@ -29,34 +29,34 @@ export const securityKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   ),
   'dfs.namenode.kerberos.principal': text(
     undefined,
-    'their principal; `_HOST` stands for the name of the host: `nn/_HOST@LAB`',
+    'Kerberos principal for NameNodes, such as `nn/_HOST@LAB`; `_HOST` is replaced by the hostname',
     { suffixed: 'namenode', onChange: rule.login },
   ),
-  'dfs.datanode.keytab.file': text(undefined, 'key table with which DataNodes log in to Kerberos', {
+  'dfs.datanode.keytab.file': text(undefined, 'Kerberos keytab for DataNodes', {
     onChange: rule.login,
     readBy: ['DataNode'],
   }),
-  'dfs.datanode.kerberos.principal': text(undefined, 'principal of the DataNodes: `dn/_HOST@LAB`', {
+  'dfs.datanode.kerberos.principal': text(undefined, 'Kerberos principal for DataNodes, such as `dn/_HOST@LAB`', {
     onChange: rule.login,
   }),
   'dfs.secondary.namenode.keytab.file': text(
     undefined,
-    'key table with which the SecondaryNameNode logs in to Kerberos',
+    'Kerberos keytab for the SecondaryNameNode',
     { onChange: rule.login, readBy: NAMESYSTEM },
   ),
   'dfs.secondary.namenode.kerberos.principal': text(
     undefined,
-    'principal of the SecondaryNameNode',
+    'Kerberos principal for the SecondaryNameNode',
     { onChange: rule.login, readBy: [...NAMESYSTEM, 'JournalNode'] },
   ),
   'dfs.cluster.administrators': text(
     undefined,
-    'users, a space, and groups who may transfer images and ask for a failover',
+    'the users and groups, separated by a space, who may transfer images and request a failover',
     { onChange: rule.rights, readBy: HDFS_DAEMONS },
   ),
   'dfs.block.access.token.enable': bool(
     false,
-    'whether DataNodes ask for block tokens; with Kerberos, NameNodes and DataNodes need it to start',
+    'whether DataNodes require block tokens; with Kerberos, NameNodes and DataNodes do not start unless this is enabled',
     {
       onChange: rule.agreement({
         usual: 'false',
@@ -69,7 +69,7 @@ export const securityKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   ),
   'dfs.data.transfer.protection': text(
     undefined,
-    'protection of data transfer: `authentication`, `integrity` or `privacy`. With Kerberos, DataNodes need it and `dfs.http.policy: HTTPS_ONLY`, or ports below 1024',
+    'data transfer protection: `authentication`, `integrity` or `privacy`. With Kerberos, DataNodes need either this and `dfs.http.policy: HTTPS_ONLY`, or ports below 1024',
     {
       ignoredBy: ['clients'],
       onChange: rule.agreement({
@@ -83,18 +83,18 @@ export const securityKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   ),
   'dfs.namenode.delegation.token.renew-interval': ms(
     86_400_000,
-    'time after which a delegation token ends, unless somebody renews it',
+    'time after which a delegation token expires unless it is renewed',
     { onChange: rule.slowEffect(), readBy: NAMESYSTEM },
   ),
   'dfs.namenode.delegation.token.max-lifetime': ms(
     604_800_000,
-    'time after which a delegation token ends for good',
+    'maximum lifetime of a delegation token, including renewals',
     { onChange: rule.slowEffect(), readBy: NAMESYSTEM },
   ),
   'dfs.http.policy': choice(
     ['HTTP_ONLY', 'HTTPS_ONLY', 'HTTP_AND_HTTPS'],
     'HTTP_ONLY',
-    'whether web pages use TLS; here they never do',
+    'whether the web UIs use TLS; in the simulation, they never do',
     {
       ignoredBy: [...NAMESYSTEM, 'JournalNode'],
       onChange: rule.agreement({
@@ -108,21 +108,21 @@ export const securityKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   ),
   'ignore.secure.ports.for.testing': bool(
     false,
-    'whether DataNodes start with Kerberos on any port, without protection',
+    'whether Kerberized DataNodes may start on any port without protection',
     { onChange: rule.rights, readBy: ['DataNode'] },
   ),
-  'dfs.web.authentication.kerberos.principal': text(undefined, 'principal of web pages', {
+  'dfs.web.authentication.kerberos.principal': text(undefined, 'Kerberos principal for the web UIs', {
     onChange: rule.login,
     readBy: HDFS_DAEMONS,
   }),
   'dfs.web.authentication.kerberos.keytab': text(
     undefined,
-    'key table of web pages; must exist if they ask for tickets',
+    'keytab for the web UIs; it must exist if they require tickets',
     { onChange: rule.login, readBy: HDFS_DAEMONS },
   ),
   'dfs.namenode.kerberos.internal.spnego.principal': text(
     '${dfs.web.authentication.kerberos.principal}',
-    'principal of the web pages of NameNodes',
+    'Kerberos principal for the NameNode web UI',
     { inert: true, onChange: rule.login, readBy: HDFS_DAEMONS },
   ),
 });

@@ -14,7 +14,7 @@ interface StaleReads {
 }
 
 export const staleReads = defineMeasure<StaleReads>({
-  about: 'reads answered by a NameNode that was not active',
+  about: 'reads served by a NameNode that was not active',
   unit: 'count',
   isHarm: true,
   start: () => ({

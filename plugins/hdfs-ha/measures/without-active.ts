@@ -4,6 +4,6 @@ import { timeWithoutLeader } from '../../zookeeper/api.ts';
 
 export const withoutActive = timeWithoutLeader(
   'NameNode',
-  'the longest time without an active NameNode that runs and reaches most of its JournalNodes',
+  'the longest time without an active NameNode that is running and can reach a majority of its JournalNodes',
   'active NameNode',
 );

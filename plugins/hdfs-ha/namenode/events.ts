@@ -22,7 +22,7 @@ export const namesystemEvents: Readonly<Record<string, EventDefinition>> = {
       state,
       allowed: t.bool({ about: 'whether this state allows it' }),
       aligned: t.bool({
-        about: 'true if an observer has gone by the state id of the client',
+        about: 'true if an observer has gone by the state ID of the client',
         optional: true,
       }),
     },
@@ -44,7 +44,7 @@ export const namesystemEvents: Readonly<Record<string, EventDefinition>> = {
   'block-removed': t.event(
     {
       pool: t.text({ about: 'the block pool' }),
-      block: t.int({ about: 'the id of the block' }),
+      block: t.int({ about: 'the ID of the block' }),
     },
     ({ block }) => `no longer has a file with block ${block}`,
     { importance: 'low' },
@@ -54,7 +54,7 @@ export const namesystemEvents: Readonly<Record<string, EventDefinition>> = {
   ),
   'replica-corrupt': t.event(
     {
-      block: t.int({ about: 'the id of the block' }),
+      block: t.int({ about: 'the ID of the block' }),
       stamp: t.int({ about: 'its generation stamp, as the NameNode knows it' }),
       datanode: t.text({ about: 'the host of the replica' }),
       why: t.text({ about: 'what does not fit' }),

@@ -2,7 +2,7 @@
 
 import { type EventDefinition, t } from '../../../core/plugin/index.ts';
 
-const nn = t.text({ about: 'the id of the NameNode' });
+const nn = t.text({ about: 'the ID of the NameNode' });
 const txid = t.int({ about: 'the transaction' });
 const digest = t.text({ about: 'a digest of the contents' });
 

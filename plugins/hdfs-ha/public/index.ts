@@ -27,21 +27,21 @@ export interface Hdfs {
     path: string,
     options?: { favoredNodes?: readonly string[] | undefined },
   ): Promise<HdfsWriter>;
-  /** Undefined if there is no such path. */
+  /** Returns the path's status, or undefined if it does not exist. */
   status(path: string): Promise<HdfsStatus | undefined>;
   /** The entries of a directory, sorted by name. */
   list(path: string): Promise<HdfsStatus[]>;
   /** Creates a directory and any missing parents. */
   mkdirs(path: string): Promise<void>;
-  /** Atomic. False if `from` is missing or the file `to` exists. */
+  /** Renames a path atomically. Returns false if `from` is missing or the file `to` exists. */
   rename(from: string, to: string): Promise<boolean>;
-  /** False if there is no such path. */
+  /** Deletes a path. Returns false if it does not exist. */
   delete(path: string, options?: { recursive?: boolean }): Promise<boolean>;
   /** Returns false if `path` is not a file. */
   setReplication(path: string, replicas: number): Promise<boolean>;
   /** Starts lease recovery, which fences the file's writer. Returns true once the file is closed; poll until then. */
   recoverLease(path: string): Promise<boolean>;
-  /** Makes later reads from an observer show all that any client has changed so far. */
+  /** Ensures that later reads from an observer see every change that any client has made so far. */
   msync(): Promise<void>;
   /** Closes this client; close or abort its writers first. A process's last client closes the NameNode connections. */
   close(): void;
@@ -50,7 +50,7 @@ export interface Hdfs {
 export interface HdfsWriter {
   /** Buffers the content. A string is encoded as UTF-8. */
   write(content: Uint8Array | string): Promise<void>;
-  /** Waits until new readers see all that was written. */
+  /** Waits until all written data is visible to new readers. */
   hflush(): Promise<void>;
   /** Waits until all written data is synced to the DataNodes' disks. */
   hsync(): Promise<void>;
@@ -80,8 +80,8 @@ export interface HdfsStatus {
 }
 
 /**
- * Returns a client of `fs.defaultFS`, configured by this host's site files. It connects at its
- * first call. @throws JavaException if the files name no HDFS
+ * Returns a client for `fs.defaultFS`, configured by this host's site files. It connects on its first call.
+ * @throws JavaException if the files do not configure HDFS
  */
 export function connectHdfs(sys: System, keys: SiteKeys = {}): Hdfs {
   const { conf } = new HadoopProcess(sys, HDFS_SITE).with(keys);

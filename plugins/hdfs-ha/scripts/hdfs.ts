@@ -61,7 +61,7 @@ export const SUBCOMMANDS: Subcommands = {
 
 export const hdfs = hadoopScript({
   name: 'hdfs',
-  summary: 'Runs daemons and tools of HDFS',
+  summary: 'Runs HDFS daemons and tools',
   subcommands: SUBCOMMANDS,
   hasDaemons: true,
   variables: ({ home }) => ({

@@ -43,7 +43,7 @@ export const sbinScripts = {
   }),
 
   'refresh-namenodes.sh': sbinScript({
-    summary: 'Makes all NameNodes read their lists of hosts again',
+    summary: 'Makes all NameNodes reload their host lists',
     usage: 'refresh-namenodes.sh',
     program: 'hdfs',
     async run(script, sys) {

@@ -3,8 +3,8 @@
 import type { CommandDefinition } from '../../../core/plugin/index.ts';
 import { runChild, type StartMode, sbinScript } from '../../hadoop-common/api.ts';
 
-export const startAll = scriptOfAll('start', 'Starts all daemons of HDFS and YARN');
-export const stopAll = scriptOfAll('stop', 'Stops all daemons of HDFS and YARN');
+export const startAll = scriptOfAll('start', 'Starts all HDFS and YARN daemons');
+export const stopAll = scriptOfAll('stop', 'Stops all HDFS and YARN daemons');
 
 /** Users other than root get these warnings, and ten seconds to abort. */
 const WARNINGS = {

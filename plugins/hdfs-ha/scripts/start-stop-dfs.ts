@@ -5,7 +5,7 @@ import { StartScript, sbinScript } from '../../hadoop-common/api.ts';
 const START_USAGE = 'start-dfs.sh [-upgrade|-rollback] [-clusterId]';
 
 export const startDfs = sbinScript({
-  summary: 'Starts all daemons of HDFS',
+  summary: 'Starts all HDFS daemons',
   usage: START_USAGE,
   program: 'hdfs',
   async run(script, sys) {
@@ -16,7 +16,7 @@ export const startDfs = sbinScript({
 });
 
 export const stopDfs = sbinScript({
-  summary: 'Stops all daemons of HDFS',
+  summary: 'Stops all HDFS daemons',
   usage: 'stop-dfs.sh',
   program: 'hdfs',
   run: (script) => new DfsScript(script, 'stop').run(),

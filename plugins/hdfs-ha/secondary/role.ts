@@ -16,7 +16,7 @@ export const secondaryNameNode = daemon({
   command: 'hdfs secondarynamenode',
   logger: SECONDARY_LOGGER,
   sites: HDFS_FILES,
-  summary: 'makes checkpoints of a NameNode that has no standby',
+  summary: 'writes checkpoints for a NameNode that has no standby',
   states: ['checkpointing'],
   startup: { minMs: 900, maxMs: 1_400 },
   webPort(host) {

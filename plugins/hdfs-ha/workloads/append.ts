@@ -27,7 +27,7 @@ export const append = defineWorkload({
     path: orHdfsUri(
       t.path({
         about:
-          'the file or its URI; further hosts or workloads with the same one write `path_2` and so on',
+          "the file's path or URI; other hosts or workloads with the same path write to `path_2` and so on",
         default: '/appended.log',
       }),
     ),
@@ -38,38 +38,38 @@ export const append = defineWorkload({
       optional: true,
     }),
     replicas: t.int({
-      about: 'of each file; default: `dfs.replication`',
+      about: 'the replication factor of each file; default: `dfs.replication`',
       min: 1,
       optional: true,
     }),
     'one-file-on': t.list(t.host(), {
       about:
-        'in place of `files`: a file for each of these DataNodes, which gets a replica of it. The first lines are written at once',
+        'instead of `files`: one file for each of these DataNodes, with a replica on that node. The first lines are written immediately',
       optional: true,
     }),
     pipelines: t.list(t.list(t.host()), {
       about:
-        'in place of `files` and `replicas`: the DataNodes of each file, in the order of its pipeline. All files are written at the same moments, and a failed append is retried once without a pause',
+        "instead of `files` and `replicas`: each file's DataNodes, in pipeline order. All files are written simultaneously, and a failed append is retried once without delay",
       optional: true,
     }),
     'also-in': t.list(orHdfsUri(t.path({})), {
-      about: 'more directories, such as `hdfs://ns2/`, that each get one file with its own client',
+      about: 'additional directories, such as `hdfs://ns2/`; each gets one file with its own client',
       optional: true,
     }),
     reads: t.bool({
       about:
-        'whether each append first asks for the status of its file, which an observer can answer',
+        "whether each append first requests the file's status, which an observer can serve",
       optional: true,
     }),
     every: t.duration({
-      about: 'average time between two lines of a file',
+      about: 'average interval between appends to a file',
       positive: true,
       default: '100ms',
     }),
   },
   example: { workload: 'hdfs-ha/append', host: 'm3', path: '/orders.log', every: '100ms' },
   measures: {
-    'took-place': { about: 'lines without an answer that were written', unit: 'count' },
+    'took-place': { about: 'lines that were written although the client got no response', unit: 'count' },
     twice: { about: 'lines that were written more than once', unit: 'count', isHarm: true },
   },
   placeOfKeys: ({ path }, host, cluster) => placeOf(path, host, cluster),

@@ -19,9 +19,9 @@ import { logInWorkload } from './workload-login.ts';
 export const names = defineWorkload({
   summary: 'A client creates, renames and deletes files; no acknowledged change may be lost',
   options: {
-    path: orHdfsUri(t.path({ about: 'the directory or its URI', default: '/names' })),
+    path: orHdfsUri(t.path({ about: "the directory's path or URI", default: '/names' })),
     every: t.duration({
-      about: 'average time between two changes',
+      about: 'average interval between changes',
       positive: true,
       default: '100ms',
     }),
@@ -29,7 +29,7 @@ export const names = defineWorkload({
   example: { workload: 'hdfs-ha/names', host: 'm3', path: '/names', every: '100ms' },
   measures: {
     'not-done': {
-      about: 'changes that a NameNode refused without a reason',
+      about: 'changes that a NameNode rejected without giving a reason',
       unit: 'count',
     },
   },

@@ -8,10 +8,10 @@ import { fileSystemOf, orHdfsUri } from '../path-option.ts';
 import { logInWorkload } from './workload-login.ts';
 
 export const reads = defineWorkload({
-  summary: 'A client asks for the status of a path; `hdfs-ha.stale-reads` counts old answers',
+  summary: 'A client polls the status of a path; `hdfs-ha.stale-reads` counts stale responses',
   options: {
-    path: orHdfsUri(t.path({ about: 'the file or directory, or its URI', default: '/' })),
-    every: t.duration({ about: 'average time between two reads', positive: true, default: '1s' }),
+    path: orHdfsUri(t.path({ about: 'the path or URI of the file or directory', default: '/' })),
+    every: t.duration({ about: 'average interval between reads', positive: true, default: '1s' }),
   },
   example: { workload: 'hdfs-ha/reads', host: 'm3', every: '1s' },
   async main(sys, { path, every }, operations) {

@@ -37,7 +37,7 @@ class DFSHAAdmin extends HAAdmin {
 }
 
 export const haAdmin = {
-  summary: 'Shows and changes the states of NameNodes: hdfs haadmin',
+  summary: 'Shows and changes NameNode HA states: hdfs haadmin',
   usage: 'DFSHAAdmin [-ns <nameserviceId>] COMMAND [ARGS]',
   jvm: true,
   startup: { minMs: 500, maxMs: 1_000 },

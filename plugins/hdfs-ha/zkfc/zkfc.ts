@@ -21,7 +21,7 @@ export const zkfc = daemon({
   logger: ZKFC_LOGGER,
   sites: HDFS_FILES,
   numbers: { keys: /^(ha\.(zookeeper|health-monitor)|dfs\.ha\.zkfc\.port)/ },
-  summary: 'Monitors the NameNode of its host, and makes it active if it wins the election',
+  summary: 'Monitors the local NameNode, and makes it active on winning the election',
   states: ['initializing', 'active', 'standby', 'withdrawn'],
   next: {
     initializing: ['active', 'standby', 'withdrawn'],

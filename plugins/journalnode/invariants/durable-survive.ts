@@ -74,7 +74,7 @@ function finalize(state: State, event: TraceEvent, fail: Fail): void {
 }
 
 export const durableSurvive = defineInvariant({
-  summary: 'a finalized segment contains all edits that were on a majority',
+  summary: 'a finalized segment contains every edit that reached a majority',
   start: (): State => new Map(),
   on: {
     formatted: (state, event) => {

@@ -56,7 +56,7 @@ export const journalNode = daemon({
   logger: LOGGER.node,
   sites: JOURNALNODE_FILES,
   numbers: { keys: /^dfs\.journalnode/ },
-  summary: 'stores the edits of NameNodes, as part of a quorum',
+  summary: 'stores NameNode edits as a member of a quorum',
   states: ['idle', 'writing'],
   rankIs: 'epoch',
   hooks: Object.fromEntries(

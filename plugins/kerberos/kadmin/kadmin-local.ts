@@ -12,7 +12,7 @@ const NAME = 'kadmin.local';
 const PROMPT = `${NAME}:  `;
 
 export const kadminLocal: CommandDefinition = {
-  summary: 'Changes the database of the KDC: principals, passwords and key tables',
+  summary: "Manages the KDC's principals, passwords and keytabs",
   usage: `${NAME} [-q REQUEST] [REQUEST...]`,
   repl: { prompt: /kadmin(\.local)?: / },
   startup: { minMs: 5, maxMs: 20 },

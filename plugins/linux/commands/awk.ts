@@ -9,7 +9,7 @@ import { linesOf, orStdin, readText } from '../lib/files.ts';
 
 export const awk = command({
   name: 'awk',
-  summary: 'Selects and computes with the fields of lines',
+  summary: 'Processes text by lines and fields',
   usage: 'awk [-F SEPARATOR] [-v NAME=VALUE]... PROGRAM [FILE]...',
   options: { values: 'Fvf', ordered: true },
   async main(sys, options) {

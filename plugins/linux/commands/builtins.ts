@@ -15,7 +15,7 @@ export const echo = rawCommand({
 
 export const printf = rawCommand({
   name: 'printf',
-  summary: 'Prints arguments in a format',
+  summary: 'Prints formatted text',
   usage: 'printf FORMAT [ARG]...',
   main(sys, args) {
     const [format = '', ...rest] = expectOperands(args[0] === '--' ? args.slice(1) : args, 1);

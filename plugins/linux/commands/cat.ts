@@ -36,7 +36,7 @@ export const cat = command({
 
 export const tac = command({
   name: 'tac',
-  summary: 'Prints files with their last line first',
+  summary: 'Prints the lines of files in reverse order',
   usage: 'tac [FILE]...',
   async main(sys, { operands }) {
     let code = 0;

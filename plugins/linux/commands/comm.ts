@@ -10,7 +10,7 @@ import { expectOperands } from '../lib/options.ts';
 
 export const comm = command({
   name: 'comm',
-  summary: 'Prints the lines that two sorted files have in common, and the others',
+  summary: 'Compares two sorted files line by line',
   usage: 'comm [-123] FILE1 FILE2',
   options: { flags: '123' },
   async main(sys, options) {

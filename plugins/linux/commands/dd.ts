@@ -15,7 +15,7 @@ const OPERANDS = ['if', 'of', 'bs', 'count', 'skip', 'status', 'conv', 'oflag'];
 const FLAGS = ['direct', 'dsync', 'sync', 'fdatasync', 'fsync'];
 export const dd = rawCommand({
   name: 'dd',
-  summary: 'Copies blocks, and measures how long it takes',
+  summary: 'Copies blocks, and reports how long it took',
   usage:
     'dd [if=FILE] [of=FILE] [bs=BYTES] [count=BLOCKS] [skip=BLOCKS] [oflag=dsync] [conv=fsync] [status=none]',
   async main(sys, args) {

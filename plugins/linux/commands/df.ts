@@ -10,7 +10,7 @@ const TYPE = 'ext4';
 
 export const df = command({
   name: 'df',
-  summary: 'Prints the size and the free space of the disk',
+  summary: "Prints the disk's size and free space",
   usage: 'df [-hkmPT] [FILE]...',
   options: {
     flags: 'hkmPT',

@@ -17,7 +17,7 @@ const contextLength = integer((text) => usageError(`invalid context length '${te
 
 export const diff = rawCommand({
   name: 'diff',
-  summary: 'Compares files or folders',
+  summary: 'Compares files or directories',
   usage: 'diff [-Nbiqrsuw] [-U LINES] [-L LABEL] FILE1 FILE2',
   main(sys, args) {
     const options = parseOptions(args, {

@@ -9,7 +9,7 @@ import { type WalkEntry, walk } from '../lib/walk.ts';
 
 export const du = command({
   name: 'du',
-  summary: 'Prints the disk space of files and directories',
+  summary: 'Prints the disk usage of files and directories',
   usage: 'du [-achkms] [-d DEPTH] [FILE]...',
   options: {
     flags: 'achkms',

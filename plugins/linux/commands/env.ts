@@ -5,7 +5,7 @@ import { execAsChild } from '../lib/relay.ts';
 
 export const env = command({
   name: 'env',
-  summary: 'Prints the environment, or runs a command with other variables',
+  summary: 'Prints the environment, or runs a command in a modified environment',
   usage: 'env [-i] [-u NAME] [NAME=VALUE]... [COMMAND [ARG]...]',
   options: {
     flags: 'i',
@@ -31,7 +31,7 @@ export const env = command({
 
 export const printenv = command({
   name: 'printenv',
-  summary: 'Prints variables of the environment',
+  summary: 'Prints environment variables',
   usage: 'printenv [NAME]...',
   options: { usageCode: 2 },
   main(sys, { operands }) {

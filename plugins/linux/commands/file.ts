@@ -17,7 +17,7 @@ const SCRIPTS: readonly (readonly [RegExp, string])[] = [
 
 export const file = command({
   name: 'file',
-  summary: 'Tells the kind of files',
+  summary: 'Identifies file types',
   usage: 'file [-bL] FILE...',
   options: { flags: 'bL', long: { brief: 'b', dereference: 'L' } },
   main(sys, options) {

@@ -25,7 +25,7 @@ interface Search {
 
 export const find = rawCommand({
   name: 'find',
-  summary: 'Finds files by name, path, kind or size',
+  summary: 'Finds files by name, path, type or size',
   usage:
     'find [DIR]... [-name P] [-iname P] [-path P] [-type f|d|l] [-maxdepth N] [-mindepth N] [-print|-delete|-exec COMMAND {} ;|+]',
   async main(sys, args) {

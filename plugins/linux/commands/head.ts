@@ -21,7 +21,7 @@ export const head = rawCommand({
 
 export const tail = rawCommand({
   name: 'tail',
-  summary: 'Prints the end of files, and follows them',
+  summary: 'Prints the end of files, and optionally follows them',
   usage: 'tail [-f] [-n [+]NUMBER | -c [+]NUMBER] [FILE]...',
   async main(sys, args) {
     const { follows, others } = takeFollow(args);

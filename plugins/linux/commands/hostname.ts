@@ -6,7 +6,7 @@ import { NotModelled, strerror } from '../lib/errors.ts';
 
 export const hostname = command({
   name: 'hostname',
-  summary: 'Prints the name of this host',
+  summary: 'Prints the hostname',
   usage: 'hostname [-fsiI]',
   options: {
     flags: 'fsiI',
@@ -29,7 +29,7 @@ export const hostname = command({
 
 export const hostnamectl = command({
   name: 'hostnamectl',
-  summary: 'Prints the name of this host; it can be set only to what it is',
+  summary: 'Prints the hostname; changing it is not supported',
   usage: 'hostnamectl [--static] [status | hostname [NAME] | set-hostname NAME]',
   options: { long: { static: 's' } },
   main(sys, options) {

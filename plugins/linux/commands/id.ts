@@ -34,7 +34,7 @@ export const id = command({
 
 export const groups = command({
   name: 'groups',
-  summary: 'Prints the groups of a user',
+  summary: "Prints a user's groups",
   usage: 'groups [USER]',
   main(sys, { operands }) {
     const [name] = operands;
@@ -45,7 +45,7 @@ export const groups = command({
 
 export const whoami = command({
   name: 'whoami',
-  summary: 'Prints the name of the user',
+  summary: 'Prints the current user name',
   usage: 'whoami',
   main(sys, { operands }) {
     expectOperands(operands, 0, 0);

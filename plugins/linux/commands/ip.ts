@@ -7,7 +7,7 @@ const FOREVER = '       valid_lft forever preferred_lft forever';
 
 export const ip = rawCommand({
   name: 'ip',
-  summary: 'Prints the addresses of this host',
+  summary: "Prints this host's addresses",
   usage: 'ip [-4] [-br] addr [show] [dev DEVICE]',
   main(sys, args) {
     const options = args.filter((word) => word.startsWith('-'));
@@ -56,7 +56,7 @@ export const ip = rawCommand({
 /** Omits the packet counters, which are not modelled. */
 export const ifconfig = command({
   name: 'ifconfig',
-  summary: 'Prints the addresses of this host',
+  summary: "Prints this host's addresses",
   usage: 'ifconfig [-a] [DEVICE]',
   options: { flags: 'a' },
   main(sys, { operands }) {

@@ -10,7 +10,7 @@ const CLASS_PATH_OPTIONS = ['-cp', '-classpath'];
 
 export const jps = command({
   name: 'jps',
-  summary: 'Lists the Java processes of this host',
+  summary: 'Lists the Java processes on this host',
   usage: 'jps [-q] [-mlv]',
   jvm: true,
   startup: { minMs: 150, maxMs: 400 },

@@ -38,7 +38,7 @@ export const kill = rawCommand({
 
 export const killall = rawCommand({
   name: 'killall',
-  summary: 'Signals all processes of a program',
+  summary: 'Sends a signal to all processes running a program',
   usage: 'killall [-q] [-SIGNAL | -s SIGNAL] NAME...',
   main(sys, args) {
     const isSignal = (arg: string) => SIGNAL_OPTION.test(arg);
@@ -66,7 +66,7 @@ export const killall = rawCommand({
 
 export const pidof = command({
   name: 'pidof',
-  summary: 'Prints the pids of a program',
+  summary: "Prints a program's process IDs",
   usage: 'pidof [-s] NAME...',
   options: { flags: 's' },
   main(sys, options) {

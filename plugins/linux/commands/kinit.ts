@@ -13,7 +13,7 @@ const HOST_KEYTAB = '/etc/krb5.keytab';
 
 export const kinit = command({
   name: 'kinit',
-  summary: 'Gets a Kerberos ticket; without a KDC, every principal exists, with any password',
+  summary: 'Obtains a Kerberos ticket; without a KDC, any principal and password are accepted',
   usage: 'kinit [-V] [-l LIFE] [-r RENEWABLE_LIFE] [-R] [-k] [-t KEYTAB] [-c CACHE] [PRINCIPAL]',
   options: { flags: 'kVfFpPaARv', values: 'tlrcS', usageCode: 2 },
   async main(sys, options) {
@@ -47,7 +47,7 @@ export const kinit = command({
 
 export const kdestroy = command({
   name: 'kdestroy',
-  summary: 'Removes the Kerberos ticket of the user',
+  summary: "Destroys the user's Kerberos ticket",
   usage: 'kdestroy [-q] [-c CACHE]',
   options: { flags: 'qA', values: 'c' },
   main(sys, options) {

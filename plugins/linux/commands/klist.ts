@@ -22,7 +22,7 @@ const CIPHER = 'aes256-cts-hmac-sha1-96';
 
 export const klist = command({
   name: 'klist',
-  summary: 'Prints the Kerberos tickets of the user, or the entries of a key table',
+  summary: "Lists the user's Kerberos tickets, or the entries in a keytab",
   usage: 'klist [-s] [-e] [-c] [CACHE] | klist -k [-t] [-e] [KEYTAB]',
   options: { flags: 'scefanktK' },
   main(sys, options) {

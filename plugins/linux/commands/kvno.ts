@@ -6,7 +6,7 @@ import { command } from '../lib/command.ts';
 
 export const kvno = command({
   name: 'kvno',
-  summary: 'Gets the Kerberos tickets for services, and prints the versions of their keys',
+  summary: 'Obtains Kerberos service tickets, and prints their key version numbers',
   usage: 'kvno [-q] [-c CACHE] SERVICE...',
   options: { flags: 'q', values: 'c' },
   async main(sys, options) {

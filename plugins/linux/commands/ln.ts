@@ -9,7 +9,7 @@ import { baseName, joinPath, resolvePath } from '../lib/paths.ts';
 
 export const ln = command({
   name: 'ln',
-  summary: 'Makes symbolic links',
+  summary: 'Creates symbolic links',
   usage: 'ln -s [-fnv] TARGET... LINK|DIRECTORY',
   options: {
     flags: 'sfnTv',

@@ -28,7 +28,7 @@ const seconds = (what: string) =>
 
 export const ping = command({
   name: 'ping',
-  summary: 'Asks a host for answers',
+  summary: 'Tests whether a host is reachable',
   usage: 'ping [-q] [-c COUNT] [-i SECONDS] [-W SECONDS] HOST',
   options: {
     flags: 'qn4',

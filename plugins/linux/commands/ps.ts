@@ -23,7 +23,7 @@ const FORMATS = {
 
 export const ps = rawCommand({
   name: 'ps',
-  summary: 'Lists the processes of this host',
+  summary: 'Lists the processes on this host',
   usage: 'ps [-e | aux | -p PID | -u USER | -C NAME] [-f | -o COLUMN,...] [--no-headers]',
   main(sys, [first, ...rest]) {
     // `-aux` and `-ax` are read as if they had no dash.

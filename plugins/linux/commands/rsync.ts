@@ -53,7 +53,7 @@ const STREAM_IO = 12;
 
 export const rsync = command({
   name: 'rsync',
-  summary: 'Copies the files that differ, also between hosts',
+  summary: 'Copies changed files, locally or between hosts',
   usage: 'rsync [-aglopqrvz] [--delete] [--exclude PATTERN] SOURCE... TARGET',
   startup: { minMs: 50, maxMs: 100 },
   options: {

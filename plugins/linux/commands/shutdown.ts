@@ -46,14 +46,14 @@ function powerCommand(name: PowerAction, summary: string): Command {
 
 export const reboot = powerCommand(
   'reboot',
-  'Reboots the host, as the fault `reboot` does; with `-f`, no daemon is stopped first',
+  'Reboots the host, like the `reboot` fault; with `-f`, daemons are not stopped first',
 );
-export const poweroff = powerCommand('poweroff', 'Shuts the host down, until `heal: all`');
-export const halt = powerCommand('halt', 'Shuts the host down, as poweroff does');
+export const poweroff = powerCommand('poweroff', 'Shuts down the host until `heal: all`');
+export const halt = powerCommand('halt', 'Shuts down the host, like poweroff');
 
 export const shutdown = command({
   name: 'shutdown',
-  summary: 'Shuts the host down or reboots it, by default in a minute',
+  summary: 'Shuts down or reboots the host, after one minute by default',
   usage: 'shutdown [-r | -h | -P | -H] [now | +MINUTES | HH:MM] [MESSAGE...] | -c',
   options: {
     flags: 'rhPHcafF',

@@ -39,7 +39,7 @@ const CANNOT_RUN = 125;
 /** Signals the command and its descendants when the timeout expires. */
 export const timeout = command({
   name: 'timeout',
-  summary: 'Runs a command, and ends it after a time',
+  summary: 'Runs a command with a time limit',
   usage: 'timeout [-v] [--preserve-status] [-s SIGNAL] [-k DURATION] DURATION COMMAND [ARG]...',
   options: {
     flags: 'v',

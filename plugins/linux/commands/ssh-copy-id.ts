@@ -17,7 +17,7 @@ const APPEND =
 
 export const sshCopyId = command({
   name: 'ssh-copy-id',
-  summary: 'Allows logins with a key on another host',
+  summary: 'Installs a public key on another host for ssh logins',
   usage: 'ssh-copy-id [-fn] [-i FILE] [-p PORT] [-o OPTION] [USER@]HOST',
   startup: { minMs: 100, maxMs: 200 },
   options: { flags: 'fn', values: 'iop' },

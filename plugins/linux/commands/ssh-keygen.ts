@@ -25,7 +25,7 @@ const FAILED = 255;
 
 export const sshKeygen = command({
   name: 'ssh-keygen',
-  summary: 'Makes a pair of keys for ssh, or converts a private key',
+  summary: 'Generates an ssh key pair, or converts a private key',
   usage:
     'ssh-keygen [-q] [-t rsa|ecdsa|ed25519] [-m PEM] [-f FILE] [-N PASSPHRASE] [-b BITS] [-C COMMENT] [-p|-y] [-P OLD]',
   startup: { minMs: 100, maxMs: 400 },

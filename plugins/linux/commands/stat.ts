@@ -28,7 +28,7 @@ const KIND_BITS = { directory: 0o40000, file: 0o100000, link: 0o120000 };
 
 export const stat = command({
   name: 'stat',
-  summary: 'Prints size, owner, mode and time of files',
+  summary: "Prints a file's size, owner, mode and timestamp",
   usage: 'stat [-L] [-c FORMAT | --printf=FORMAT] FILE...',
   options: {
     flags: 'L',

@@ -11,7 +11,7 @@ const PROGRAM_FOLDER = /^(\/usr)?\/s?bin\//;
 
 export const sync = command({
   name: 'sync',
-  summary: 'Writes files to the disk',
+  summary: 'Flushes file data to disk',
   usage: 'sync [FILE...]',
   async main(sys, { operands }) {
     if (operands.length === 0) {

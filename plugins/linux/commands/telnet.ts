@@ -12,7 +12,7 @@ const ESCAPES = ['\x1d', '^]'];
 
 export const telnet = command({
   name: 'telnet',
-  summary: 'Tests a TCP port, or types lines to it',
+  summary: 'Tests a TCP port, or sends lines to it',
   usage: 'telnet HOST [PORT]',
   options: { flags: '4' },
   main(sys, { operands }) {

@@ -8,7 +8,7 @@ import { resolvePath } from '../lib/paths.ts';
 
 export const touch = command({
   name: 'touch',
-  summary: 'Creates empty files, or updates their time stamps',
+  summary: 'Creates empty files, or updates their timestamps',
   usage: 'touch [-c] FILE...',
   options: { flags: 'c', long: { 'no-create': 'c' } },
   main(sys, options) {

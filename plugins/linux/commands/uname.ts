@@ -4,7 +4,7 @@ import { command, rawCommand } from '../lib/command.ts';
 
 export const uname = command({
   name: 'uname',
-  summary: 'Prints the name of the system',
+  summary: 'Prints system information',
   usage: 'uname [-amnorsv]',
   options: {
     flags: 'amnoprsvi',

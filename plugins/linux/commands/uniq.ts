@@ -12,7 +12,7 @@ const countOf = (what: string) =>
 
 export const uniq = command({
   name: 'uniq',
-  summary: 'Joins or counts equal lines that follow each other',
+  summary: 'Removes or counts adjacent duplicate lines',
   usage: 'uniq [-cdui] [-f FIELDS] [-s CHARS] [-w CHARS] [INPUT [OUTPUT]]',
   options: {
     flags: 'cdui',

@@ -11,7 +11,7 @@ const COLUMNS = 80;
 
 export const watch = command({
   name: 'watch',
-  summary: 'Runs a command again and again',
+  summary: 'Runs a command repeatedly',
   usage: 'watch [-egt] [-n SECONDS] COMMAND [ARG]...',
   options: {
     flags: 'egt',

@@ -33,7 +33,7 @@ function tries(text: string): number {
 
 export const wget = rawCommand({
   name: 'wget',
-  summary: 'Fetches files and archives by URL',
+  summary: 'Downloads files and archives',
   usage:
     'wget [-q | -nv] [-S] [--spider] [-O FILE | -P DIRECTORY] [-T SECONDS] [-t TRIES] [--header=LINE] [--post-data=TEXT] URL...',
   startup: { minMs: 5, maxMs: 15 },

@@ -5,7 +5,7 @@ import { lookUpCommand } from '../shell/lookup.ts';
 
 export const which = command({
   name: 'which',
-  summary: 'Prints where a command is found',
+  summary: 'Prints the path of a command',
   usage: 'which NAME...',
   options: { usageCode: 2 },
   main(sys, { operands }) {

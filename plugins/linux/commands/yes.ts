@@ -7,7 +7,7 @@ const PIPE_BYTES = 65_536;
 
 export const yes = rawCommand({
   name: 'yes',
-  summary: 'Prints `y` or a text again and again, 64 KiB in all',
+  summary: 'Prints `y` or a string repeatedly, up to 64 KiB',
   usage: 'yes [TEXT]...',
   main(sys, args) {
     const line = `${args.length > 0 ? args.join(' ') : 'y'}\n`;

@@ -41,16 +41,16 @@ interface Defect {
 
 export const cluster = defineExpectation({
   summary:
-    'Checks that each role has a leader, that all daemons are ready or in sync, or that clients could write',
+    'Checks that each role has a leader, that all daemons are ready or in sync, or that clients can write',
   options: {
     cluster: t.oneOf(['whole', 'led', 'serving', 'redundant'], {
       about:
-        '`led`: each role that can lead has a leader that is not paused and reaches its quorum, in each ensemble or nameservice; `whole`: also, each daemon runs and has found its place; `redundant`: also, quorum members are in sync, standby NameNodes read edits, and blocks and workers have a spare in service; it tries no failover; `serving`: a client of each system could write now',
+        '`led`: in each ensemble or nameservice, every role that can lead has a leader that is not paused and can reach its quorum. `whole`: in addition, every daemon is running and has joined the cluster. `redundant`: in addition, quorum members are in sync, standby NameNodes are tailing edits, and blocks and workers have a spare in service (no failover is attempted). `serving`: a client of each system could write right now',
     }),
   },
   example: { cluster: 'whole' },
   noCommand:
-    'No command covers all systems. An operator would type those of the checks `process` and `role` for each daemon.',
+    'No single command covers all systems. An operator would run the commands for the `process` and `role` checks on each daemon.',
   kinds: () => [],
   probes({ cluster }, world) {
     if (cluster === 'serving') return askSystems(world, 'writes');

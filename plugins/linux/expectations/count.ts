@@ -17,9 +17,9 @@ export const count = defineExpectation({
   options: {
     count: t.selector({ about: 'the processes to count, such as `leader QuorumPeerMain`' }),
     is: t.quantity(t.int(), { about: 'the expected number: `1`, `at least 2`, `1..3`' }),
-    host: t.selector({ about: 'only on these hosts', optional: true }),
+    host: t.selector({ about: 'applies only to these hosts', optional: true }),
     except: t.selector({
-      about: 'not on these hosts, such as that of the old leader',
+      about: "excludes these hosts, such as the old leader's",
       optional: true,
     }),
   },
@@ -27,7 +27,7 @@ export const count = defineExpectation({
   commands: {
     'On each host': 'jps',
   },
-  noCommand: '`jps` shows no states. For those, see the commands of the check `role`.',
+  noCommand: '`jps` does not show states. For those, see the commands for the `role` check.',
   conflict({ count }) {
     if (count.kind !== 'role' || isUncounted(count)) return undefined;
     return msg`[count-counts-all] it counts all matches; omit \`any\`, \`majority of\` and similar, and put the number under \`is\``;

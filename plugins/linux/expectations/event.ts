@@ -28,19 +28,19 @@ interface EventFilter {
 const MAX_TRIED_COUNTS = 20;
 
 export const event = defineExpectation({
-  summary: 'Counts how often an event happened',
+  summary: 'Counts how many times an event occurred',
   options: {
     event: t.text({ about: 'the kind of event, such as `process/exited`' }),
-    host: t.selector({ about: 'only on these hosts', optional: true }),
+    host: t.selector({ about: 'applies only to these hosts', optional: true }),
     since: t.handle({
       about:
-        'counts from the end of this step or the start of this fault, instead of from the start of the window',
+        'counts from the end of the named step or the start of the named fault, instead of from the start of the window',
       optional: true,
     }),
     times: t.quantity(t.int(), { about: 'the expected number', default: 'at least 1' }),
   },
   example: { event: 'process/exited', host: 'm1', times: '1' },
-  noCommand: 'No command shows events. They are in the trace, which only the simulator has.',
+  noCommand: "No command shows events. They exist only in the simulator's trace.",
   kinds: ({ event }) => [event],
   selectors: ({ host }) => [host && filterOf(host)],
   check(options, world) {

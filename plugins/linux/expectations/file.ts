@@ -21,12 +21,12 @@ import { absenceConflict, CONTAINS_OPTION, noPower, textMatcher } from './subjec
 import { scanAnswer, type TextScan } from './text-scan.ts';
 
 export const file = defineExpectation({
-  summary: 'Checks a file on the disk of a host: whether it exists, its text, and what is synced',
+  summary: 'Checks whether a file exists on a host, what it contains, and what has been synced',
   options: {
     file: t.path({ about: 'its absolute path' }),
     ...HOST_OPTIONS,
     exists: t.bool({ about: 'whether it exists', optional: true }),
-    is: t.matcher(undefined, { about: 'its whole text', optional: true }),
+    is: t.matcher(undefined, { about: 'its full content', optional: true }),
     contains: CONTAINS_OPTION,
     synced: t.bool({ about: 'check only the part that survives a power loss', default: 'false' }),
   },
@@ -34,7 +34,7 @@ export const file = defineExpectation({
   commands: {
     'On the host': 'cat <file>',
   },
-  noCommand: 'No command tells what is `synced`; only a loss of power shows it.',
+  noCommand: 'No command shows what is `synced`; only a power failure reveals it.',
   conflict: (options) =>
     hostConflict(options, true) ?? absenceConflict(options, ['is', 'contains', 'synced']),
   kinds: () => [],

@@ -7,19 +7,19 @@ import { CONTAINS_OPTION, noPower, roleOf, subjectConflict, textMatcher } from '
 import { scanAnswer } from './text-scan.ts';
 
 export const log = defineExpectation({
-  summary: 'Checks the log of a process, even if the process has ended',
+  summary: "Checks a process's log, even after the process has exited",
   options: {
     log: t.selector({ about: 'the program, as `jps` prints it' }),
     ...HOST_OPTIONS,
     contains: CONTAINS_OPTION,
-    is: t.matcher(undefined, { about: 'its whole text', optional: true }),
+    is: t.matcher(undefined, { about: 'its full content', optional: true }),
   },
   example: { log: 'QuorumPeerMain', host: 'm2', contains: 'LEADING' },
   commands: {
     'On the host': "grep -F '<contains>' LOGFILE",
   },
   noCommand:
-    'If the file is moved or deleted while the process runs, the check still reads what the process writes.',
+    'If the file is moved or deleted while the process is running, the check still sees what the process writes.',
   conflict: (options) =>
     subjectConflict(options.log) ?? hostConflict(options, !narrowsHosts(options.log)),
   kinds: () => [],

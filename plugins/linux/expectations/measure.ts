@@ -11,17 +11,17 @@ import {
 } from '../../../core/plugin/internal.ts';
 
 export const measure = defineExpectation({
-  summary: 'Checks a measure of a workload or a plugin, for the timeline or a part of it',
+  summary: 'Checks a workload or plugin measure, over all or part of the timeline',
   options: {
     measure: t.text({ about: 'its name, such as `writer.p99` or `zookeeper.without-leader`' }),
     is: t.quantity(t.int(), { about: 'the expected value: `at most 500ms`, `0`' }),
-    during: t.handle({ about: 'only while this fault was active', optional: true }),
-    outside: t.handle({ about: 'only while this fault was not active', optional: true }),
-    since: t.handle({ about: 'only after this step ended or this fault began', optional: true }),
+    during: t.handle({ about: 'covers only the time when this fault was active', optional: true }),
+    outside: t.handle({ about: 'covers only the time when this fault was not active', optional: true }),
+    since: t.handle({ about: 'covers only the time after this step ended or this fault began', optional: true }),
   },
   example: { measure: 'writer.p99', is: 'at most 500ms', outside: 'cut' },
   noCommand:
-    'No command shows a measure. It is computed from what clients and daemons did over a time.',
+    'No command shows a measure. It is computed from client and daemon activity over a period.',
   kinds: () => ['workload/ended', 'workload/verified', 'workload/measured'],
   check({ measure, is, during, outside, since }, world) {
     const found = world.measure(measure, { during, outside, since });

@@ -31,7 +31,7 @@ export const process = defineExpectation({
     ...HOST_OPTIONS,
     host: t.selector({ about: `${HOST_OPTIONS.host.about} (default: all)`, optional: true }),
     is: t.oneOf(['running', 'paused', 'gone', 'stopped'], {
-      about: 'the expected state; `stopped` is an older word for `paused`',
+      about: 'the expected state; `stopped` is an older alias for `paused`',
       default: 'running',
     }),
   },
@@ -52,7 +52,7 @@ export const role = defineExpectation({
     ...HOST_OPTIONS,
     is: t.matcher(undefined, { about: 'the expected state' }),
     ready: t.bool({
-      about: 'whether it has also found its place, as `cluster: whole` demands',
+      about: 'whether it has also joined the cluster, as `cluster: whole` requires',
       optional: true,
     }),
   },
@@ -64,7 +64,7 @@ export const role = defineExpectation({
     HMaster: "curl -s '<host>:16010/jmx?qry=Hadoop:service=HBase,name=Master,sub=Server'",
   },
   noCommand:
-    'Other roles tell their state only in their logs. A process that is paused or cut off answers no command; the check then has the state in which it believes to be.',
+    'Other roles report their state only in their logs. A paused or partitioned process does not respond to commands, so the check uses the state that the process last reported for itself.',
   conflict: (options) =>
     subjectConflict(options.role) ??
     hostConflict(options, !listedRoles(options.role)?.every(narrowsHosts)),

@@ -12,19 +12,19 @@ import { msg, type Text } from '../../../core/plugin/internal.ts';
 
 const CALL_OPTIONS = {
   process: t.selector({
-    about: 'the caller; without it, any process or command on `host`',
+    about: 'the calling process; defaults to any process or command on `host`',
     optional: true,
   }),
-  host: t.selector({ about: 'the host of the caller', optional: true }),
+  host: t.selector({ about: "the caller's host", optional: true }),
   method: t.text({
-    about: 'the method, such as `setData`, or with its protocol: `zookeeper/create`',
+    about: 'the method, such as `setData`, optionally with its protocol: `zookeeper/create`',
   }),
-  path: t.text({ about: 'only calls with this path; `*` stands for any text', optional: true }),
+  path: t.text({ about: 'matches only calls with this path; `*` is a wildcard', optional: true }),
   in: t.text({
-    about: 'only calls that this function of your plugin makes or awaits',
+    about: 'matches only calls that this function in your plugin makes or awaits',
     optional: true,
   }),
-  nth: t.int({ about: 'which of these calls, counted from this step', min: 1, default: '1' }),
+  nth: t.int({ about: 'which matching call to affect, counting from this step', min: 1, default: '1' }),
 } as const;
 
 type CallValues = Values<typeof CALL_OPTIONS>;
@@ -62,20 +62,20 @@ function atCall(
 }
 
 export const failCall = defineFault({
-  summary: 'Resets the connection of one call, before the request arrives',
+  summary: "Resets a call's connection before the request arrives",
   example: { fault: 'fail-call', host: 'm1', method: 'create', path: '/jobs/*' },
   ...atCall('fail'),
 });
 
 export const holdCall = defineFault({
-  summary: 'Holds the request of one call in the network, with all that follows on its connection',
+  summary: "Holds a call's request in the network, along with everything after it on the same connection",
   example: { fault: 'hold-call', host: 'm1', method: 'setData', for: '5s' },
   ...atCall('hold'),
   end: (world) => world.releaseCall(),
 });
 
 export const loseAnswer = defineFault({
-  summary: 'Resets the connection of one call that has succeeded, before the answer arrives',
+  summary: "Resets a successful call's connection before the response arrives",
   example: { fault: 'lose-answer', host: 'm1', method: 'setData', nth: '2' },
   ...atCall('lose-answer'),
 });

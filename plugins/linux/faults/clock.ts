@@ -7,13 +7,13 @@ import { defineFault, t } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const clock = defineFault({
-  summary: 'Changes the wall clock of a host, or makes its clocks run fast or slow',
+  summary: "Steps a host's wall clock, or makes its clocks run fast or slow",
   options: {
     host: t.selector({ about: 'the host' }),
-    offset: t.duration({ about: 'how far the wall clock is set ahead', optional: true }),
-    behind: t.duration({ about: 'how far the wall clock is set back', optional: true }),
+    offset: t.duration({ about: 'how far to set the wall clock ahead', optional: true }),
+    behind: t.duration({ about: 'how far to set the wall clock back', optional: true }),
     rate: t.int({
-      about: 'how much too fast the clocks run, in parts per million; negative for too slow',
+      about: 'clock drift in parts per million; negative values make the clocks run slow',
       optional: true,
     }),
   },

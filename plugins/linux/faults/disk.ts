@@ -20,16 +20,16 @@ function faultOf({
 }
 
 export const disk = defineFault({
-  summary: 'Makes the disk of a host, or of one directory, full, slow, hung or failing',
+  summary: "Makes a host's disk, or a single directory, fill up, slow down, hang or fail",
   options: {
     host: t.selector({ about: 'the host' }),
     is: t.oneOf(['full', 'slow', 'hung', 'failing'], { about: 'the state of the disk' }),
     dir: t.text({
-      about: 'only this directory, as if it were on a disk of its own',
+      about: 'affects only this directory, as if it were on a separate disk',
       optional: true,
     }),
-    free: t.bytes({ about: 'for `full`: the space that is left', default: '0B' }),
-    factor: t.int({ about: 'for `slow`: how many times slower', default: '100' }),
+    free: t.bytes({ about: 'for `full`: the remaining free space', default: '0B' }),
+    factor: t.int({ about: 'for `slow`: the slowdown factor', default: '100' }),
   },
   example: { fault: 'disk', host: 'm1', is: 'hung', for: '20s' },
   draw: (random) => ({

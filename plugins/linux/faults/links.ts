@@ -18,7 +18,7 @@ const LINK_OPTIONS = {
   }),
   from: t.selector({ about: 'affects one direction only: the sending hosts', optional: true }),
   to: t.selector({ about: 'affects one direction only: the receiving hosts', optional: true }),
-  ports: t.list(t.int(), { about: 'only connections to these ports', optional: true }),
+  ports: t.list(t.int(), { about: 'affects only connections to these ports', optional: true }),
 } as const;
 
 type LinkValues = Values<typeof LINK_OPTIONS>;
@@ -76,11 +76,11 @@ function endLinks(world: FaultWorld): void {
  * acknowledgements of the other direction.
  */
 export const partition = defineFault({
-  summary: 'Cuts the network between groups of hosts, in both directions or in one',
+  summary: 'Partitions the network between groups of hosts, in one or both directions',
   options: {
     ...LINK_OPTIONS,
     'only-new': t.bool({
-      about: 'blocks only new TCP connections, as a firewall rule does; open ones go on',
+      about: 'blocks only new TCP connections, like a firewall rule; established ones keep working',
       optional: true,
     }),
   },
@@ -108,9 +108,9 @@ export const delay = defineFault({
   summary: 'Adds latency to links',
   options: {
     ...LINK_OPTIONS,
-    by: t.duration({ about: 'the delay of each packet in one direction' }),
+    by: t.duration({ about: 'the one-way delay added to each packet' }),
     jitter: t.duration({
-      about: 'the maximum random delay that is added for each packet',
+      about: 'the maximum random delay added to each packet',
       default: '0ms',
     }),
   },
@@ -131,7 +131,7 @@ export const delay = defineFault({
 /** TCP retransmits lost packets, so data is late but complete. */
 export const loss = defineFault({
   summary: 'Drops a percentage of the packets on links',
-  options: { ...LINK_OPTIONS, rate: t.percent({ about: 'the percentage of lost packets' }) },
+  options: { ...LINK_OPTIONS, rate: t.percent({ about: 'the percentage of packets to drop' }) },
   example: { fault: 'loss', between: ['m1', 'rest'], rate: '5%', for: '10s' },
   draw: (random) => ({ ...drawLinks(random), rate: random.pick(['5%', '20%', '40%']) }),
   noEffect(world, options) {

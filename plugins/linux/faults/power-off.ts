@@ -7,12 +7,12 @@ import { defineFault, t } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const SYNCED_OPTION = t.bool({
-  about: 'the disk keeps all that was written, as when a pod is deleted',
+  about: 'the disk keeps all written data, as when a pod is deleted',
   optional: true,
 });
 
 export const powerOff = defineFault({
-  summary: 'Turns off the power of a host; healing turns it on again',
+  summary: "Cuts a host's power; healing restores it",
   options: {
     host: t.selector({ about: 'the host' }),
     torn: t.bool({

@@ -5,7 +5,7 @@ import { powerOff } from './power-off.ts';
 
 export const reboot = defineFault({
   summary:
-    'Stops the daemons of a host in order, syncs its disk, and boots it a minute later, or when `for` ends; the step ends when it is off',
+    "Stops a host's daemons in order, syncs its disk, and boots it again after a minute or when `for` expires. The step ends once the host is off",
   options: { host: t.selector({ about: 'the host' }) },
   example: { fault: 'reboot', host: 'm2' },
   // Storms stop daemons and cut the power in separate steps.

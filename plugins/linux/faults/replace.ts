@@ -14,12 +14,12 @@ const HOST_ADDRESS = new RegExp(
 );
 
 export const replace = defineFault({
-  summary: 'Turns off a host; healing boots it with another address, as a replaced pod',
+  summary: 'Turns off a host; healing boots it with a new address, like a replaced pod',
   options: {
     host: t.selector({ about: 'the host' }),
-    ip: t.text({ about: 'its new address; by default one that no host has had', optional: true }),
+    ip: t.text({ about: 'the new address; defaults to one that no host has used', optional: true }),
     dns: t.oneOf(['removed', 'stale'], {
-      about: 'while it is gone, its names do not resolve, or resolve to the old address',
+      about: "whether the host's names stop resolving while it is gone, or still resolve to the old address",
       default: 'removed',
     }),
     synced: SYNCED_OPTION,

@@ -11,7 +11,7 @@ import { msg } from '../../../core/plugin/internal.ts';
 
 const PROCESS_OPTIONS = {
   process: t.selector({ about: 'the process, such as `leader QuorumPeerMain`' }),
-  host: t.selector({ about: 'only on this host', optional: true }),
+  host: t.selector({ about: 'selects only processes on this host', optional: true }),
 } as const;
 
 function sendToTargets(signal: Signal) {
@@ -43,7 +43,7 @@ export const kill = defineFault({
 });
 
 export const stop = defineFault({
-  summary: 'Ends a process with SIGTERM',
+  summary: 'Stops a process with SIGTERM',
   options: PROCESS_OPTIONS,
   example: { fault: 'stop', process: 'QuorumPeerMain', host: 'm1' },
   draw: (random) => random.process(),
@@ -53,7 +53,7 @@ export const stop = defineFault({
 
 export const restart = defineFault({
   summary:
-    'Ends a daemon with SIGTERM and starts it again; the step ends when it runs, not when it is ready',
+    'Stops a daemon with SIGTERM and starts it again. The step ends once the daemon is running, without waiting for it to be ready',
   options: {
     ...PROCESS_OPTIONS,
     process: t.selector({

@@ -4,7 +4,7 @@ import { defineFault, t } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const unresolvable = defineFault({
-  summary: 'Makes the names of a host unresolvable on all other hosts',
+  summary: "Makes a host's names unresolvable from all other hosts",
   options: { host: t.selector({ about: 'the host whose names do not resolve' }) },
   example: { fault: 'unresolvable', host: 'm2', for: '1m' },
   noEffect: (world) =>

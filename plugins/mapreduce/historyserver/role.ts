@@ -25,7 +25,7 @@ export const jobHistoryServer = daemon({
   logger: LOGGER,
   sites: HISTORY_SERVER_FILES,
   logsPauses: true,
-  summary: 'keeps the history of finished MapReduce jobs, and answers clients about them',
+  summary: 'stores the history of finished MapReduce jobs, and serves it to clients',
   states: ['waiting', 'serving'],
   standing: { waiting: 'seeks' },
   webPort: (host) =>

@@ -30,7 +30,7 @@ export const SUBCOMMANDS: Subcommands = {
 
 export const mapred = hadoopScript({
   name: 'mapred',
-  summary: 'Runs tools of MapReduce',
+  summary: 'Runs MapReduce tools',
   subcommands: SUBCOMMANDS,
   hasDaemons: true,
   takesClass: true,

@@ -21,7 +21,7 @@ const MAX_RETRIES = 3;
 const REPORTS = 100;
 
 export const yarnChild: RoleDefinition = {
-  summary: 'A map or reduce task of a MapReduce job',
+  summary: 'A map or reduce task in a MapReduce job',
   states: ['map', 'reduce'],
   jvm: true,
   startup: { minMs: 800, maxMs: 1_400 },

@@ -25,16 +25,16 @@ const RESULT = 'each\t1\njob\t1\nends\t1\nonce\t1\n';
 const AGAIN_MS = 1_000;
 
 export const jobs = defineWorkload({
-  summary: 'A client runs MapReduce jobs; each accepted one must end exactly once',
+  summary: 'A client runs MapReduce jobs; each accepted job must finish exactly once',
   options: {
-    path: t.path({ about: 'the folder in HDFS for input and results', default: '/jobs' }),
-    every: t.duration({ about: 'average pause between two jobs', positive: true, default: '1s' }),
+    path: t.path({ about: 'the HDFS directory for input and output', default: '/jobs' }),
+    every: t.duration({ about: 'average pause between jobs', positive: true, default: '1s' }),
   },
   example: { workload: 'yarn-ha/jobs', host: 'm3', path: '/jobs', every: '1s' },
   measures: {
-    'ended-twice': { about: 'jobs that ran again after their end', unit: 'count', isHarm: true },
+    'ended-twice': { about: 'jobs that ran again after they had finished', unit: 'count', isHarm: true },
     forgotten: {
-      about: 'accepted jobs that no ResourceManager knows',
+      about: 'accepted jobs that no ResourceManager knows about',
       unit: 'count',
       isHarm: true,
     },

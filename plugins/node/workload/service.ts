@@ -59,21 +59,21 @@ function workloadOf({ name, http }: ProgramPlan, plan: WorkloadPlan) {
       }),
       keys: t.int({ about: 'the number of keys', min: 1, default: `${plan.keys}` }),
       every: t.duration({
-        about: 'the average pause of a client',
+        about: "the average pause between a client's operations",
         positive: true,
         default: `${plan.every}us`,
       }),
       timeout: t.duration({
-        about: 'how long a client waits for an answer',
+        about: 'how long a client waits for a response',
         positive: true,
         default: `${plan.timeout}us`,
       }),
       servers: t.list(t.host(), {
-        about: 'the hosts that clients ask; default: all with the role',
+        about: 'the hosts that clients send requests to; default: all hosts with the role',
         optional: true,
       }),
       staying: t.bool({
-        about: 'adds a client for each server, which asks no other',
+        about: 'adds one client pinned to each server',
         optional: true,
       }),
     },

@@ -5,13 +5,13 @@ import { defineFault, t } from '../../../core/plugin/index.ts';
 const HOOK = 'careless';
 
 export const ignoreLostLock = defineFault({
-  summary: 'A holder of a lock, or a master, goes on working after it has lost it',
+  summary: 'Makes a lock holder or master keep working after it has lost its lock',
   options: {
     process: t.selector({
       about: 'the `lock-user` or `master-candidate`',
       default: 'holding lock-user',
     }),
-    host: t.selector({ about: 'on this host only', optional: true }),
+    host: t.selector({ about: 'selects only processes on this host', optional: true }),
   },
   example: { fault: 'recipes/ignore-lost-lock', process: 'master of master-candidate', for: '15s' },
   draw: () => undefined,

@@ -9,20 +9,20 @@ type NewestZxids = Map<string, bigint>;
 
 export const invariants = {
   'one-master': defineWorkOrderInvariant(
-    'No job of a master is done after one of a later master',
+    'A master never completes a job after a later master has completed one',
     'master-worked',
   ),
   'one-holder': defineWorkOrderInvariant(
-    'No work under the lock is done after that of a later holder',
+    'A lock holder never does work after a later holder has',
     'lock-used',
   ),
   'one-writer': defineWorkOrderInvariant(
-    'No writer of the shared lock writes after a later one',
+    'A writer never writes under the shared lock after a later writer has',
     'shared-written',
   ),
 
   'readers-undisturbed': defineInvariant({
-    summary: 'Nothing is written while a reader has the shared lock',
+    summary: 'Nothing is written while a reader holds the shared lock',
     start: () => undefined,
     on: {
       'shared-read'(_, { host, data: { first, last } }, fail) {
@@ -33,7 +33,7 @@ export const invariants = {
   }),
 
   'names-unique': defineInvariant({
-    summary: 'No name is given twice',
+    summary: 'No name is issued twice',
     start: () => new Map<string, string>(),
     on: {
       named(owners, { host, data }, fail) {
@@ -47,7 +47,7 @@ export const invariants = {
   }),
 
   'configuration-moves-on': defineInvariant<NewestZxids>({
-    summary: 'No reader returns to an older configuration',
+    summary: 'No reader reverts to an older configuration',
     start: () => new Map(),
     on: {
       'config-read'(newest, { host, pid, data }, fail) {
@@ -61,7 +61,7 @@ export const invariants = {
   }),
 
   'messages-in-order': defineInvariant({
-    summary: 'Each listener hears every message once, in order',
+    summary: 'Each listener receives every message exactly once, in order',
     start: () => new Map<string, number>(),
     on: {
       heard(last, { host, pid, data }, fail) {
@@ -76,7 +76,7 @@ export const invariants = {
   }),
 
   'missed-are-gone': defineInvariant({
-    summary: 'A member is missed only after its session has ended',
+    summary: 'A member is reported missing only after its session has ended',
     start: () => new Set<bigint>(),
     on: {
       'zookeeper/session-closed'(closed, { data }) {
@@ -90,7 +90,7 @@ export const invariants = {
   }),
 
   'progress-grows': defineInvariant({
-    summary: 'The progress of a worker never shrinks within a session',
+    summary: "A worker's progress never decreases within a session",
     start: () => new Map<string, number>(),
     on: {
       'progress-seen'(seen, { host, pid, data: { member, session, percent } }, fail) {

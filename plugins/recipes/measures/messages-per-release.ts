@@ -16,7 +16,7 @@ function message({ messages }: Seen, { process, time }: TraceEvent): void {
 }
 
 export const messagesPerRelease = defineMeasure<Seen>({
-  about: 'the average number of messages between ZooKeeper and its clients per release of a lock',
+  about: 'the average number of messages between ZooKeeper and its clients per lock release',
   unit: 'count',
   start: () => ({ messages: [], releases: [] }),
   on: {

@@ -7,7 +7,7 @@ import { followData } from '../../../core/plugin/zookeeper.ts';
 import { connectToZooKeeper, type Sys } from '../connection.ts';
 
 export const configReader = {
-  summary: 'Uses the configuration in `/config`, and hears of each change',
+  summary: 'Reads the configuration in `/config`, and watches it for changes',
   states: ['waiting', 'configured'],
   standing: { waiting: 'seeks' },
   // The reader waits until the timeline writes a configuration.

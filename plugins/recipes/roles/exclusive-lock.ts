@@ -7,10 +7,10 @@ import { connectToZooKeeper, processName, publishWaitingAsIdle, type Sys } from 
 type LockUserSys = Sys<'waiting' | 'holding', 'careless'>;
 
 export const lockUser = {
-  summary: 'Works under the lock `/exclusive_lock`, again and again',
+  summary: 'Repeatedly acquires the lock `/exclusive_lock` and does work',
   states: ['waiting', 'holding'],
   standing: { waiting: 'seeks', holding: 'leads' },
-  hooks: { careless: 'goes on working when it no longer has the lock' },
+  hooks: { careless: 'keeps working after it has lost the lock' },
   async main(sys: LockUserSys) {
     const { clients } = sys.conf('recipes.properties');
     sys.state('waiting');

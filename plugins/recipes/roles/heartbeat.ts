@@ -7,7 +7,7 @@ import { followChildren } from '../../../core/plugin/zookeeper.ts';
 import { connectToZooKeeper, processName, type Sys } from '../connection.ts';
 
 export const heartbeat = {
-  summary: 'Is a member of `/members` for as long as it lives',
+  summary: 'Stays registered under `/members` for as long as it runs',
   states: ['joining', 'member'],
   standing: { joining: 'seeks' },
   async main(sys: Sys<'joining' | 'member'>) {
@@ -28,7 +28,7 @@ export const heartbeat = {
 } as const;
 
 export const heartbeatMonitor = {
-  summary: 'Says which members of `/members` come and go',
+  summary: 'Reports members that join and leave `/members`',
   states: ['watching'],
   async main(sys: Sys<'watching'>) {
     const zk = await connectToZooKeeper(sys);

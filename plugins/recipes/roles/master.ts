@@ -8,12 +8,12 @@ import { ensembleInReach, zooKeeperPeers } from '../../zookeeper/api.ts';
 import { connectToZooKeeper, processName, type Sys } from '../connection.ts';
 
 export const masterCandidate = {
-  summary: 'Is the master while it owns `/master/lock`',
+  summary: 'Acts as the master while it owns `/master/lock`',
   aliases: ['candidate'],
   states: ['backup', 'master'],
   standing: { master: 'leads' },
   quorum: ensembleInReach,
-  hooks: { careless: 'goes on working when it is no longer the master' },
+  hooks: { careless: 'keeps working after it has stopped being the master' },
   async main(sys: Sys<'backup' | 'master', 'careless'>) {
     const { every, quorum } = sys.conf('recipes.properties');
     const zk = await connectToZooKeeper(sys);

@@ -4,7 +4,7 @@ import { isOutage } from '../../zookeeper/api.ts';
 import { connectToZooKeeper, type Sys } from '../connection.ts';
 
 export const idMaker = {
-  summary: 'Takes a new unique name below `/names` every now and then',
+  summary: 'Periodically allocates a unique name under `/names`',
   states: ['naming'],
   async main(sys: Sys<'naming'>) {
     const { every } = sys.conf('recipes.properties');

@@ -4,7 +4,7 @@ import { followChildren } from '../../../core/plugin/zookeeper.ts';
 import { connectToZooKeeper, type Sys } from '../connection.ts';
 
 export const listener = {
-  summary: 'Hears each message below `/messages`, in order',
+  summary: 'Receives each message under `/messages`, in order',
   states: ['listening'],
   async main(sys: Sys<'listening'>) {
     const zk = await connectToZooKeeper(sys);

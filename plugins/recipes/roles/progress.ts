@@ -10,7 +10,7 @@ import { connectToZooKeeper, processName, type Sys } from '../connection.ts';
 const STEP_PERCENT = 10;
 
 export const taskWorker = {
-  summary: 'Works on a task, and writes its progress below `/tasks`',
+  summary: 'Works on a task, and writes its progress under `/tasks`',
   states: ['working', 'done'],
   async main(sys: Sys<'working' | 'done'>) {
     const { every } = sys.conf('recipes.properties');
@@ -37,7 +37,7 @@ export const taskWorker = {
 } as const;
 
 export const taskMonitor = {
-  summary: 'Says how far each worker below `/tasks` is',
+  summary: 'Reports the progress of each worker under `/tasks`',
   states: ['watching'],
   async main(sys: Sys<'watching'>) {
     const zk = await connectToZooKeeper(sys);

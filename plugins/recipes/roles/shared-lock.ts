@@ -10,7 +10,7 @@ const VALUE = '/shared_value';
 type TurnSys = Sys<'waiting' | 'holding'>;
 
 export const sharedReader = {
-  summary: 'Reads `/shared_value` twice under a shared lock, again and again',
+  summary: 'Repeatedly takes a shared lock and reads `/shared_value` twice',
   states: ['waiting', 'holding'],
   standing: { waiting: 'seeks', holding: 'leads' },
   async main(sys: TurnSys) {
@@ -38,7 +38,7 @@ export const sharedReader = {
 } as const;
 
 export const sharedWriter = {
-  summary: 'Adds to `/shared_value` under an exclusive lock, again and again',
+  summary: 'Repeatedly takes an exclusive lock and adds to `/shared_value`',
   states: ['waiting', 'holding'],
   standing: { waiting: 'seeks', holding: 'leads' },
   async main(sys: TurnSys) {

@@ -8,7 +8,7 @@ const SCHEDULER = yarnKeys['yarn.resourcemanager.scheduler.class'];
 const ACLS = yarnKeys['yarn.acl.enable'];
 
 export const unmodelledSettings: AdviceDefinition = {
-  summary: 'a setting asks for a part of YARN that is not simulated',
+  summary: 'a setting enables a YARN feature that is not simulated',
   *check(cluster): Iterable<Advice> {
     for (const planned of plannedHosts(cluster, YARN_FILES)) {
       if (planned.get(ACLS) === 'true') {
@@ -36,7 +36,7 @@ const LIMIT =
 const NO_LIMIT = /^\s*(100|1)(\.0*)?\s*$/;
 
 export const queueCapacities: AdviceDefinition = {
-  summary: 'capacities of queues are not enforced',
+  summary: 'queue capacities are not enforced',
   *check({ hosts }): Iterable<Advice> {
     for (const { name: host, conf } of hosts) {
       const keys = Object.entries(conf[FILE]?.keys ?? {});

@@ -24,7 +24,7 @@ function haHosts(cluster: ClusterPlan): { planned: PlannedConf; ids: readonly st
 }
 
 export const tooFewManagerIds: AdviceDefinition = {
-  summary: 'high availability with fewer than two ResourceManagers, so none starts',
+  summary: 'high availability is enabled with fewer than two ResourceManagers, so none starts',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     for (const { planned, ids } of haHosts(cluster)) {
@@ -72,7 +72,7 @@ export const sameAddress: AdviceDefinition = {
 };
 
 export const election: AdviceDefinition = {
-  summary: 'the election of the active ResourceManager lacks a cluster id or ZooKeeper servers',
+  summary: 'the ResourceManager election has no cluster ID or no ZooKeeper servers',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     const needed = [
@@ -95,7 +95,7 @@ export const election: AdviceDefinition = {
 };
 
 export const recoveryOff: AdviceDefinition = {
-  summary: 'recovery is off, so a failover ends all applications',
+  summary: 'recovery is disabled, so a failover loses all applications',
   *check(cluster): Iterable<Advice> {
     for (const { planned, ids } of haHosts(cluster)) {
       if (ids.length < 2 || planned.get(RECOVERY) === 'true') continue;
@@ -110,7 +110,7 @@ export const recoveryOff: AdviceDefinition = {
 };
 
 export const unfencedStore: AdviceDefinition = {
-  summary: 'the state store does not fence an old active ResourceManager',
+  summary: 'the state store does not fence a formerly active ResourceManager',
   *check(cluster): Iterable<Advice> {
     for (const { planned, ids } of haHosts(cluster)) {
       const store = planned.get(STORE) ?? STORE.default ?? '';
@@ -126,7 +126,7 @@ export const unfencedStore: AdviceDefinition = {
 };
 
 export const noManager: AdviceDefinition = {
-  summary: 'there are NodeManagers and no ResourceManager, so `start: running` does not start YARN',
+  summary: 'the cluster has NodeManagers but no ResourceManager, so `start: running` does not start YARN',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     const [host] = hostsOf(cluster, 'NodeManager');

@@ -3,7 +3,7 @@
 import { defineYarnTool, notModelled } from './cli/tool.ts';
 
 export const clusterCli = defineYarnTool({
-  summary: 'Lists the node labels of the cluster: yarn cluster',
+  summary: "Lists the cluster's node labels: yarn cluster",
   usage: 'yarn cluster -lnl',
   run({ sys }, args) {
     const [option] = args;

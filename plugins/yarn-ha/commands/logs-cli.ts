@@ -28,7 +28,7 @@ general options are:
 ${optionHelp(LOGS_OPTIONS)}`;
 
 export const logsCli = defineYarnTool({
-  summary: 'Prints the logs of an application: yarn logs',
+  summary: "Prints an application's logs: yarn logs",
   usage: 'yarn logs -applicationId APPLICATION',
   async run(context, args) {
     const { sys } = context;

@@ -21,7 +21,7 @@ const STATES = `The valid node state can be one of the following: ${NODE_STATES.
 const COLUMNS = [16, 15, 17, 28];
 
 export const nodeCli = defineYarnTool({
-  summary: 'Shows the nodes of the cluster: yarn node',
+  summary: "Shows the cluster's nodes: yarn node",
   usage: 'yarn node -list [-all | -states STATES] [-showDetails] | -status NODE',
   async run(context, args) {
     const { sys } = context;

@@ -17,16 +17,16 @@ const REMOVED = 'yarn-ha/application-removed';
 
 export const application = defineExpectation({
   summary:
-    'Checks the state or the final status of an application, as the active ResourceManager knows it',
+    "Checks an application's state or final status, as reported by the active ResourceManager",
   options: {
-    application: t.text({ about: 'its name or its id; of several with one name, the newest' }),
+    application: t.text({ about: "the application's name or ID; if several have the same name, the newest is used" }),
     is: t.matcher(t.oneOf(...APPLICATION_STATES, 'SUCCEEDED'), {
       about:
-        'its state: `ACCEPTED`, `RUNNING`, `FINISHED`, …; a job that fails is `FINISHED` too. `SUCCEEDED` is short for that `status`',
+        'its state, such as `ACCEPTED`, `RUNNING` or `FINISHED`; a failed job is also `FINISHED`. `SUCCEEDED` is shorthand for that `status`',
       optional: true,
     }),
     status: t.matcher(t.oneOf(...FINAL_STATUSES), {
-      about: 'its final status: `SUCCEEDED`, `FAILED`, `KILLED`, or `UNDEFINED` before the end',
+      about: 'its final status: `SUCCEEDED`, `FAILED`, `KILLED`, or `UNDEFINED` until it finishes',
       optional: true,
     }),
   },

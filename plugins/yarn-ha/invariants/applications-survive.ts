@@ -13,7 +13,7 @@ interface Applications {
 }
 
 export const applicationsSurvive = defineInvariant<Applications>({
-  summary: 'an accepted application survives failovers, and ends once',
+  summary: 'an accepted application survives failovers, and finishes only once',
   start: (cluster) => ({ known: new Map(), deletions: new StoreDeletions(cluster) }),
   dataOf: 'ResourceManager',
   background: TRACK_DELETIONS,

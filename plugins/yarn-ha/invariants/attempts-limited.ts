@@ -4,7 +4,7 @@ import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const attemptsLimited = defineInvariant({
-  summary: 'an application gets no more attempts than its limit',
+  summary: 'an application never exceeds its attempt limit',
   start: () => undefined,
   on: {
     'attempt-begun'(_, { data }, fail) {

@@ -5,7 +5,7 @@ import { msg } from '../../../core/plugin/internal.ts';
 import { attemptIdText, parseContainerId } from '../records/ids.ts';
 
 export const containersOnce = defineInvariant({
-  summary: 'every container id is given out once',
+  summary: 'no container ID is issued twice',
   start: () => ({ byAttempt: new Map<unknown, Set<unknown>>(), launched: new Set<unknown>() }),
   background: {
     attempt({ launched }, { data }) {

@@ -4,7 +4,7 @@ import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const containersRunOn = defineInvariant({
-  summary: 'containers run on while another ResourceManager takes over',
+  summary: 'containers keep running while another ResourceManager takes over',
   start: () => undefined,
   on: {
     'container-stopped'(_, { host, data }, fail) {

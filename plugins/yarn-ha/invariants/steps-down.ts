@@ -16,7 +16,7 @@ function check(actives: Actives, { time }: TraceEvent, fail: (why: Text) => void
 }
 
 export const stepsDown = defineInvariant<Actives>({
-  summary: 'a ResourceManager without ZooKeeper is standby after the session time-out',
+  summary: 'a ResourceManager that loses ZooKeeper becomes standby after the session timeout',
   start: () => new Map(),
   on: {
     'contact-lost'(actives, { host, time, data }) {

@@ -7,7 +7,7 @@ import { msg } from '../../../core/plugin/internal.ts';
 type Nodes = Map<unknown, Map<unknown, number>>;
 
 export const withinCapacity = defineInvariant({
-  summary: 'the containers of a node need no more memory than it has',
+  summary: "a node's containers never need more memory than the node has",
   start: (): Nodes => new Map(),
   on: {
     // Resets on failover: earlier allocations may never have started, and nodes report running containers again.

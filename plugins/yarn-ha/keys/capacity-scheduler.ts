@@ -22,25 +22,25 @@ const USUAL_FACTS: HadoopFacts = {
 const UNENFORCED = { inert: true } as const;
 
 export const capacityKeys = keysWith(USUAL_FACTS, 'capacity-scheduler.xml', {
-  'yarn.scheduler.capacity.maximum-applications': int(10_000, 'most applications at a time', {
+  'yarn.scheduler.capacity.maximum-applications': int(10_000, 'maximum number of concurrent applications', {
     inert: true,
     onChange: [rule.allowsMore, rule.unenforced],
   }),
   'yarn.scheduler.capacity.maximum-am-resource-percent': float(
     0.1,
-    'part of the cluster that ApplicationMasters may use; further applications wait',
+    'fraction of the cluster that ApplicationMasters may use; additional applications wait',
     { onChange: rule.tighterLimit(({ was, is }) => is < was || is > 0.5), safe: [0.1, 0.5] },
   ),
-  'yarn.scheduler.capacity.root.queues': list('default', 'queues below `root`', {
+  'yarn.scheduler.capacity.root.queues': list('default', 'child queues of `root`', {
     onChange: rule.tighterLimit(rule.losesItem()),
   }),
   'yarn.scheduler.capacity.node-locality-delay': int(
     40,
-    'heartbeats that a task waits for a node with its data',
+    'number of heartbeats that a task waits for a node that holds its data',
   ),
   'yarn.scheduler.capacity.resource-calculator': className(
     'org.apache.hadoop.yarn.util.resource.DefaultResourceCalculator',
-    'whether cores are counted too (`DominantResourceCalculator`)',
+    'resource calculator; `DominantResourceCalculator` also counts cores',
     {
       classes: hadoopClasses(
         'yarn.util.resource',
@@ -52,26 +52,26 @@ export const capacityKeys = keysWith(USUAL_FACTS, 'capacity-scheduler.xml', {
   ),
   'yarn.scheduler.capacity.application.fail-fast': bool(
     false,
-    'whether recovery fails if the queue of an application is gone; else the application is killed',
+    "whether recovery fails if an application's queue no longer exists; otherwise, the application is killed",
     { reloadedBy: NO_DAEMON },
   ),
-  'yarn.scheduler.capacity.root.*.queues': list('', 'queues below this one', {
+  'yarn.scheduler.capacity.root.*.queues': list('', 'child queues of this queue', {
     onChange: rule.tighterLimit(rule.losesItem()),
   }),
-  'yarn.scheduler.capacity.root.*.state': text('RUNNING', 'a `STOPPED` queue takes no jobs', {
+  'yarn.scheduler.capacity.root.*.state': text('RUNNING', 'queue state; a `STOPPED` queue accepts no jobs', {
     onChange: rule.tighterLimit(rule.becomes('STOPPED')),
   }),
   'yarn.scheduler.capacity.root.*.capacity': float(
     0,
-    'promised part of its parent in percent; checked, but not enforced',
+    'guaranteed percentage of the parent queue; validated, but not enforced',
     { onChange: rule.unenforced },
   ),
   'yarn.scheduler.capacity.root.*.maximum-capacity': float(
     100,
-    'largest part; checked, but not enforced',
+    'maximum percentage of the parent queue; validated, but not enforced',
     { onChange: [rule.allowsMore, rule.unenforced] },
   ),
-  'yarn.scheduler.capacity.root.*.user-limit-factor': float(1, 'part of one user', {
+  'yarn.scheduler.capacity.root.*.user-limit-factor': float(1, "multiple of the queue's capacity that one user may use", {
     inert: true,
     onChange: [rule.allowsMore, rule.unenforced],
   }),
@@ -80,17 +80,17 @@ export const capacityKeys = keysWith(USUAL_FACTS, 'capacity-scheduler.xml', {
 /** Unmodelled keys in the file that Hadoop ships. They are declared so that a copy of that file causes no warnings. */
 const SHIPPED: Readonly<Record<string, string>> = {
   'root.*.acl_submit_applications': 'who may submit applications',
-  'root.*.acl_administer_queue': 'who may change applications of others',
+  'root.*.acl_administer_queue': "who may manage other users' applications",
   'root.*.acl_application_max_priority': 'who may set priorities',
-  'root.*.maximum-application-lifetime': 'seconds after which an application is killed',
-  'root.*.default-application-lifetime': 'the same, for applications that set none',
-  'rack-locality-additional-delay': 'heartbeats that a task waits for its rack',
-  'queue-mappings': 'queues of users and groups',
-  'queue-mappings-override.enable': 'whether these count for applications that name a queue',
-  'per-node-heartbeat.maximum-offswitch-assignments': 'containers far from their data',
+  'root.*.maximum-application-lifetime': 'maximum application lifetime in seconds',
+  'root.*.default-application-lifetime': 'default application lifetime in seconds',
+  'rack-locality-additional-delay': 'number of heartbeats that a task waits for a node in its rack',
+  'queue-mappings': 'mappings from users and groups to queues',
+  'queue-mappings-override.enable': 'whether queue mappings override the queue that an application specifies',
+  'per-node-heartbeat.maximum-offswitch-assignments': 'maximum number of off-switch containers assigned per heartbeat',
 
-  'workflow-priority-mappings': 'priorities of workflows',
-  'workflow-priority-mappings-override.enable': 'whether these count for all applications',
+  'workflow-priority-mappings': 'mappings from workflows to priorities',
+  'workflow-priority-mappings-override.enable': 'whether workflow priorities apply to all applications',
 };
 
 export const inertCapacityKeys = keysWith(

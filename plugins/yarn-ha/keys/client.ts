@@ -39,7 +39,7 @@ export const yarnClientKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   ),
   'yarn.resourcemanager.connect.retry-interval.ms': ms(
     30_000,
-    'average pause before the next ResourceManager is tried',
+    'average delay before trying the next ResourceManager',
     {
       floor: {
         value: 2_000,
@@ -49,17 +49,17 @@ export const yarnClientKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
       },
     },
   ),
-  'yarn.client.failover-max-attempts': int(-1, 'failovers of one call; -1 means as many as fit'),
-  'yarn.client.failover-sleep-base-ms': ms(undefined, 'pause after the second failover'),
-  'yarn.client.failover-sleep-max-ms': ms(undefined, 'longest pause between two failovers'),
-  'yarn.client.failover-retries': int(0, 'connection retries before a failover'),
+  'yarn.client.failover-max-attempts': int(-1, 'maximum number of failovers per call; -1 allows as many as fit in the maximum wait'),
+  'yarn.client.failover-sleep-base-ms': ms(undefined, 'delay after the second failover'),
+  'yarn.client.failover-sleep-max-ms': ms(undefined, 'maximum delay between failovers'),
+  'yarn.client.failover-retries': int(0, 'number of connection retries before a failover'),
   'yarn.client.failover-retries-on-socket-timeouts': int(
     0,
-    'connection retries after a timeout before a failover',
+    'number of retries after a connection timeout before a failover',
   ),
   'yarn.client.nodemanager-connect.max-wait-ms': ms(
     180_000,
-    'sum of the pauses after which a call to a NodeManager is given up; -1 means never',
+    'total retry delay after which a call to a NodeManager fails; -1 means never',
     {
       readBy: ['ResourceManager', 'clients'],
       floor: {
@@ -71,15 +71,15 @@ export const yarnClientKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   ),
   'yarn.client.nodemanager-connect.retry-interval-ms': ms(
     10_000,
-    'pause before a NodeManager is tried again',
+    'delay before retrying a NodeManager',
     { readBy: ['ResourceManager', 'clients'] },
   ),
-  'yarn.rpc.nm-command-timeout': intMs(60_000, 'time that a NodeManager has for an answer', {
+  'yarn.rpc.nm-command-timeout': intMs(60_000, 'timeout for a NodeManager to respond', {
     readBy: ['ResourceManager', 'NodeManager', 'clients'],
   }),
   'yarn.application.classpath': list(
     '$HADOOP_CONF_DIR,$HADOOP_COMMON_HOME/share/hadoop/common/*,$HADOOP_COMMON_HOME/share/hadoop/common/lib/*,$HADOOP_HDFS_HOME/share/hadoop/hdfs/*,$HADOOP_HDFS_HOME/share/hadoop/hdfs/lib/*,$HADOOP_YARN_HOME/share/hadoop/yarn/*,$HADOOP_YARN_HOME/share/hadoop/yarn/lib/*',
-    'class path of containers',
+    'classpath for containers',
     { inert: true, onChange: rule.passedOn, readBy: ['clients'] },
   ),
 });

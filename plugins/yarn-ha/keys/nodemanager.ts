@@ -21,20 +21,20 @@ import {
 const USUAL_FACTS: HadoopFacts = { readBy: ['NodeManager'], reloadedBy: NO_DAEMON };
 
 export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
-  'yarn.nodemanager.hostname': text('0.0.0.0', 'host of the NodeManager', {
+  'yarn.nodemanager.hostname': text('0.0.0.0', "the NodeManager's hostname", {
     onChange: rule.untried,
     readBy: ['NodeManager', 'JobHistoryServer'],
   }),
   'yarn.nodemanager.address': text(
     '${yarn.nodemanager.hostname}:0',
-    'address for containers; port 0 means any free port, so that each start gives another node id',
+    'container manager address; port 0 picks any free port, so the node ID changes on every start',
   ),
   'yarn.nodemanager.keytab': text(
     '/etc/krb5.keytab',
-    'key table with which NodeManagers log in to Kerberos',
+    'Kerberos keytab for NodeManagers',
     { onChange: rule.login },
   ),
-  'yarn.nodemanager.principal': text(undefined, 'principal of the NodeManagers: `nm/_HOST@LAB`', {
+  'yarn.nodemanager.principal': text(undefined, 'Kerberos principal for NodeManagers, such as `nm/_HOST@LAB`', {
     onChange: rule.login,
     readBy: ['ResourceManager', 'NodeManager'],
   }),
@@ -44,20 +44,20 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   ),
   'yarn.nodemanager.webapp.address': text(
     '${yarn.nodemanager.hostname}:8042',
-    'address of the web pages',
+    'address of the web UI',
     { readBy: ['NodeManager', 'JobHistoryServer'] },
   ),
-  'yarn.nodemanager.resource.memory-mb': int(-1, 'memory for containers in MB; -1 means 8192', {
+  'yarn.nodemanager.resource.memory-mb': int(-1, 'memory available to containers, in MB; -1 means 8192', {
     onChange: [rule.tighterLimit(), rule.hostCapacity],
     ifNegative: 8_192,
   }),
-  'yarn.nodemanager.resource.cpu-vcores': int(-1, 'cores for containers; -1 means 8', {
+  'yarn.nodemanager.resource.cpu-vcores': int(-1, 'virtual cores available to containers; -1 means 8', {
     onChange: [rule.tighterLimit(), rule.hostCapacity],
     ifNegative: 8,
   }),
   'yarn.nodemanager.local-dirs': list(
     '${hadoop.tmp.dir}/nm-local-dir',
-    'folders for the files of containers',
+    'directories for container files',
     {
       onChange: [rule.addedDirectories, rule.path],
       folder: localFolder('NodeManager', 'unhealthy'),
@@ -65,7 +65,7 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   ),
   'yarn.nodemanager.log-dirs': list(
     '${yarn.log.dir}/userlogs',
-    'folders for the logs of containers',
+    'directories for container logs',
     {
       onChange: [rule.addedDirectories, rule.path],
       folder: localFolder('NodeManager', 'unhealthy'),
@@ -73,12 +73,12 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   ),
   'yarn.nodemanager.aux-services': list(
     '',
-    'services for containers; MapReduce needs `mapreduce_shuffle`',
+    'auxiliary services for containers; MapReduce needs `mapreduce_shuffle`',
     { onChange: rule.classes, readBy: ['NodeManager', 'clients'] },
   ),
   'yarn.nodemanager.aux-services.mapreduce_shuffle.class': className(
     'org.apache.hadoop.mapred.ShuffleHandler',
-    'class of that service',
+    'class that implements the shuffle service',
     { classes: hadoopClasses('mapred', 'ShuffleHandler'), inert: true },
   ),
   'yarn.nodemanager.sleep-delay-before-sigkill.ms': ms(
@@ -98,17 +98,17 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   ),
   'yarn.nodemanager.recovery.enabled': bool(
     false,
-    'whether containers survive a NodeManager that is killed, and belong to the next one; its address needs a port',
+    "whether containers survive a NodeManager crash and are recovered on restart; requires a fixed port in the NodeManager's address",
     { ignoredBy: ['clients'], onChange: rule.lessProtection(), readBy: ['NodeManager', 'clients'] },
   ),
   'yarn.nodemanager.recovery.dir': text(
     '${hadoop.tmp.dir}/yarn-nm-recovery',
-    'folder for what the next NodeManager must know',
+    "directory for the NodeManager's recovery state",
     { onChange: rule.path, folder: localFolder('NodeManager', 'ends') },
   ),
   'yarn.nodemanager.recovery.supervised': bool(
     false,
-    'whether containers also survive a NodeManager that is stopped',
+    'whether containers also survive a clean NodeManager stop',
   ),
   'yarn.nodemanager.env-whitelist': list(
     'JAVA_HOME,HADOOP_COMMON_HOME,HADOOP_HDFS_HOME,HADOOP_CONF_DIR,CLASSPATH_PREPEND_DISTCACHE,HADOOP_YARN_HOME,HADOOP_HOME,PATH,LANG,TZ',
@@ -117,25 +117,25 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   ),
   'yarn.nodemanager.disk-health-checker.enable': bool(
     true,
-    'whether a node with a full disk gets no containers',
+    'whether a node with a full disk stops receiving containers',
     { onChange: rule.lessProtection() },
   ),
   'yarn.nodemanager.disk-health-checker.interval-ms': ms(
     120_000,
-    'time between two looks at the disk',
+    'interval between disk checks',
   ),
   'yarn.nodemanager.disk-health-checker.max-disk-utilization-per-disk-percentage': float(
     90,
-    'how full the disk may be, in percent',
+    'maximum disk utilization, in percent',
     { onChange: rule.fullerDisks() },
   ),
   'yarn.nodemanager.disk-health-checker.min-healthy-disks': float(
     0.25,
-    'share of the local folders, and of the log folders, that must be good',
+    'minimum fraction of local directories, and of log directories, that must be healthy',
   ),
   'yarn.nodemanager.disk-health-checker.min-free-space-per-disk-mb': int(
     0,
-    'how much space must be free',
+    'minimum free space per disk',
     { onChange: rule.fullerDisks(rule.raised) },
   ),
   'yarn.nodemanager.health-checker.scripts': list('script', 'names of the health scripts', {
@@ -143,12 +143,12 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   }),
   'yarn.nodemanager.health-checker.interval-ms': ms(
     600_000,
-    'time between two runs of a health script',
+    'interval between runs of a health script',
     { onChange: rule.untried },
   ),
   'yarn.nodemanager.health-checker.timeout-ms': ms(
     1_200_000,
-    'time after which a health script makes its node unhealthy',
+    'timeout for a health script, after which its node is marked unhealthy',
     { onChange: rule.untried },
   ),
   'yarn.nodemanager.health-checker.run-before-startup': bool(
@@ -156,27 +156,27 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
     'whether the NodeManager runs its health script before it registers',
     { onChange: rule.untried },
   ),
-  'yarn.nodemanager.health-checker.*.path': text(undefined, 'the health script of this name', {
+  'yarn.nodemanager.health-checker.*.path': text(undefined, 'path to the named health script', {
     onChange: rule.untried,
   }),
   'yarn.nodemanager.health-checker.*.opts': text(
     undefined,
-    'its arguments, with commas between them',
+    'comma-separated arguments for the named health script',
     { onChange: rule.untried },
   ),
-  'yarn.nodemanager.health-checker.*.interval-ms': ms(undefined, 'its own time between two runs', {
+  'yarn.nodemanager.health-checker.*.interval-ms': ms(undefined, 'interval between runs of the named health script', {
     onChange: rule.untried,
   }),
-  'yarn.nodemanager.health-checker.*.timeout-ms': ms(undefined, 'its own time limit', {
+  'yarn.nodemanager.health-checker.*.timeout-ms': ms(undefined, 'timeout for the named health script', {
     onChange: rule.untried,
   }),
   'yarn.nodemanager.resource.memory.enforced': bool(
     true,
-    'whether limits of memory are left to cgroups, which are not modelled; only with `false` does the NodeManager check them',
+    'whether cgroups, which are not modelled, enforce memory limits; the NodeManager checks the limits only if this is `false`',
   ),
   'yarn.nodemanager.vmem-check-enabled': bool(
     true,
-    'whether a container is killed whose JVM reserves more virtual memory than it may',
+    'whether to kill a container whose JVM exceeds its virtual memory limit',
     {
       onChange: [
         rule.tighterLimit(rule.raised),
@@ -185,8 +185,8 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
       safe: ANY,
     },
   ),
-  'yarn.nodemanager.pmem-check-enabled': bool(true, 'whether memory is limited', { inert: true }),
-  'yarn.nodemanager.vmem-pmem-ratio': float(2.1, 'virtual memory for each MB of memory', {
+  'yarn.nodemanager.pmem-check-enabled': bool(true, 'whether physical memory limits are enforced', { inert: true }),
+  'yarn.nodemanager.vmem-pmem-ratio': float(2.1, 'virtual memory allowed per MB of physical memory', {
     onChange: [rule.allowsMore, rule.tighterLimit()],
   }),
 });

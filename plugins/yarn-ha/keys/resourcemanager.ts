@@ -28,7 +28,7 @@ const PER_ID = { suffixed: 'id' } as const;
 const USUAL_FACTS: HadoopFacts = { readBy: YARN_USERS, reloadedBy: NO_DAEMON };
 
 export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
-  'yarn.resourcemanager.hostname': text('0.0.0.0', 'host of the ResourceManager', { ...PER_ID }),
+  'yarn.resourcemanager.hostname': text('0.0.0.0', "the ResourceManager's hostname", { ...PER_ID }),
   'yarn.resourcemanager.address': text(undefined, 'address for clients; port 8032', { ...PER_ID }),
   'yarn.resourcemanager.scheduler.address': text(
     undefined,
@@ -43,28 +43,28 @@ export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   'yarn.resourcemanager.admin.address': text(undefined, 'address for `yarn rmadmin`; port 8033', {
     ...PER_ID,
   }),
-  'yarn.resourcemanager.webapp.address': text(undefined, 'address of the web pages; port 8088', {
+  'yarn.resourcemanager.webapp.address': text(undefined, 'address of the web UI; port 8088', {
     ...PER_ID,
   }),
 
   'yarn.resourcemanager.keytab': text(
     '/etc/krb5.keytab',
-    'key table with which ResourceManagers log in to Kerberos',
+    'Kerberos keytab for ResourceManagers',
     { onChange: rule.login, readBy: ['ResourceManager'] },
   ),
   'yarn.resourcemanager.principal': text(
     undefined,
-    'principal of the ResourceManagers: `rm/_HOST@LAB`; clients need it too',
+    'Kerberos principal for ResourceManagers, such as `rm/_HOST@LAB`; clients also need this setting',
     { onChange: rule.login },
   ),
 
-  'yarn.resourcemanager.ha.enabled': bool(false, 'whether there are several ResourceManagers'),
-  'yarn.resourcemanager.ha.rm-ids': list('', 'ids of the ResourceManagers, such as `rm1,rm2`'),
+  'yarn.resourcemanager.ha.enabled': bool(false, 'whether ResourceManager high availability is enabled'),
+  'yarn.resourcemanager.ha.rm-ids': list('', 'IDs of the ResourceManagers, such as `rm1,rm2`'),
   'yarn.resourcemanager.ha.id': text(
     undefined,
-    'id of the ResourceManager on this host; by default found by its address',
+    "ID of this host's ResourceManager; inferred from its address by default",
   ),
-  'yarn.resourcemanager.cluster-id': text(undefined, 'name of the cluster in the election'),
+  'yarn.resourcemanager.cluster-id': text(undefined, 'cluster ID used in the election'),
   'yarn.resourcemanager.ha.automatic-failover.enabled': bool(
     true,
     'whether ZooKeeper elects the active ResourceManager',
@@ -72,32 +72,32 @@ export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   ),
   'yarn.resourcemanager.ha.automatic-failover.embedded': bool(
     true,
-    'whether the elector is part of the ResourceManager; there is no other',
+    'whether the elector is embedded in the ResourceManager; no other elector exists',
     { inert: true, readBy: ['ResourceManager', 'clients'] },
   ),
   'yarn.resourcemanager.ha.automatic-failover.zk-base-path': text(
     '/yarn-leader-election',
-    'parent znode of the election',
+    'parent znode for the election',
     { readBy: ['ResourceManager'] },
   ),
   'yarn.resourcemanager.recovery.enabled': bool(
     false,
-    'whether applications survive a restart or a failover of the ResourceManager',
+    'whether applications survive a ResourceManager restart or failover',
     { onChange: rule.lessProtection(), readBy: ['ResourceManager'] },
   ),
   'yarn.fail-fast': bool(
     false,
-    'whether a single ResourceManager ends when a write to its store fails',
+    'whether a non-HA ResourceManager exits when a write to its state store fails',
     { onChange: rule.untried, readBy: ['ResourceManager'] },
   ),
   'yarn.resourcemanager.fail-fast': text(
     '${yarn.fail-fast}',
-    'takes the place of `yarn.fail-fast`',
+    'overrides `yarn.fail-fast`',
     { onChange: rule.untried, readBy: ['ResourceManager'] },
   ),
   'yarn.resourcemanager.store.class': className(
     'org.apache.hadoop.yarn.server.resourcemanager.recovery.FileSystemRMStateStore',
-    'the state store; only `ZKRMStateStore` fences an old active ResourceManager',
+    'the state store; only `ZKRMStateStore` fences a formerly active ResourceManager',
     {
       classes: hadoopClasses(
         'yarn.server.resourcemanager.recovery',
@@ -116,17 +116,17 @@ export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   ),
   'yarn.resourcemanager.zk-state-store.parent-path': text(
     '/rmstore',
-    'parent znode of the state store',
+    'parent znode for the state store',
     { readBy: ['ResourceManager'] },
   ),
   'yarn.resourcemanager.zk-state-store.root-node.acl': text(
     undefined,
-    'ACL of the root of the state store; by default one that only the active ResourceManager has',
+    "ACL for the state store's root znode; by default, one that is exclusive to the active ResourceManager",
     { onChange: rule.rights, readBy: ['ResourceManager'] },
   ),
   'yarn.resourcemanager.fs.state-store.uri': text(
     '${hadoop.tmp.dir}/yarn/system/rmstore',
-    'folder of `FileSystemRMStateStore`',
+    'directory for `FileSystemRMStateStore`',
     {
       onChange: rule.path,
       folder: hdfsFolder('ResourceManager', 'ends'),
@@ -135,35 +135,35 @@ export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   ),
   'yarn.resourcemanager.work-preserving-recovery.enabled': bool(
     true,
-    'whether containers run on during a failover',
+    'whether containers keep running during a failover',
     { onChange: rule.lessProtection(), readBy: ['ResourceManager', 'NodeManager'] },
   ),
   'yarn.resourcemanager.work-preserving-recovery.scheduling-wait-ms': ms(
     10_000,
-    'time after a failover in which no new containers are started',
+    'how long to wait after a failover before starting new containers',
     { readBy: ['ResourceManager'] },
   ),
-  'yarn.resourcemanager.am.max-attempts': int(2, 'attempts of an application', {
+  'yarn.resourcemanager.am.max-attempts': int(2, 'default maximum number of attempts per application', {
     readBy: ['ResourceManager'],
     onChange: rule.lessProtection(rule.becomes('1')),
   }),
   'yarn.resourcemanager.am.global.max-attempts': int(
     undefined,
-    'most attempts that an application may ask for; by default the key above',
+    'maximum number of attempts that an application may request; defaults to `yarn.resourcemanager.am.max-attempts`',
     { onChange: rule.lessProtection(rule.becomes('1')), readBy: ['ResourceManager'] },
   ),
   'yarn.resourcemanager.rm.container-allocation.expiry-interval-ms': intMs(
     600_000,
-    'how long the token of a container is valid, by the clock of its node',
+    "how long a container token is valid, measured by its node's clock",
     { readBy: ['ResourceManager', 'NodeManager'] },
   ),
-  'yarn.cluster.max-application-priority': int(0, 'highest priority of an application', {
+  'yarn.cluster.max-application-priority': int(0, 'maximum application priority', {
     readBy: ['ResourceManager'],
     onChange: rule.tighterLimit(() => true),
   }),
   'yarn.resourcemanager.max-completed-applications': int(
     1_000,
-    'ended applications that the ResourceManager remembers',
+    'number of completed applications that the ResourceManager keeps',
     {
       readBy: ['ResourceManager'],
       onChange: rule.allowsMore,
@@ -171,12 +171,12 @@ export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   ),
   'yarn.resourcemanager.nodemanagers.heartbeat-interval-ms': ms(
     1_000,
-    'time between two heartbeats of a NodeManager',
+    'interval between NodeManager heartbeats',
     { readBy: ['ResourceManager'] },
   ),
   'yarn.nm.liveness-monitor.expiry-interval-ms': intMs(
     600_000,
-    'time without heartbeats after which a node is lost',
+    'time without a heartbeat after which a node is marked lost',
     {
       floor: {
         value: 60_000,
@@ -190,19 +190,19 @@ export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
   ),
   'yarn.am.liveness-monitor.expiry-interval-ms': intMs(
     600_000,
-    'time without heartbeats after which an attempt has failed',
+    'time without a heartbeat after which an attempt is marked failed',
     {
       onChange: rule.tighterLimit(),
       readBy: ['ResourceManager', 'NodeManager'],
     },
   ),
-  'yarn.resourcemanager.nodes.include-path': text('', 'file with the hosts that may register', {
+  'yarn.resourcemanager.nodes.include-path': text('', 'file that lists the hosts allowed to register', {
     readBy: ['ResourceManager'],
     reloadedBy: { ResourceManager: ANY_RELEASE },
   }),
   'yarn.resourcemanager.nodes.exclude-path': text(
     '',
-    'file with the hosts that are decommissioned',
+    'file that lists the hosts to decommission',
     { readBy: ['ResourceManager'], reloadedBy: { ResourceManager: ANY_RELEASE } },
   ),
   'yarn.resourcemanager.scheduler.class': className(
@@ -218,37 +218,37 @@ export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
       readBy: ['ResourceManager'],
     },
   ),
-  'yarn.scheduler.minimum-allocation-mb': int(1_024, 'least memory of a container', {
+  'yarn.scheduler.minimum-allocation-mb': int(1_024, 'minimum memory per container', {
     onChange: rule.tighterLimit(rule.raised),
     readBy: ['ResourceManager', 'clients'],
   }),
-  'yarn.scheduler.maximum-allocation-mb': int(8_192, 'most memory of a container', {
+  'yarn.scheduler.maximum-allocation-mb': int(8_192, 'maximum memory per container', {
     readBy: ['ResourceManager'],
     onChange: rule.tighterLimit(),
     reloadedBy: { ResourceManager: REREADS_YARN_SITE },
   }),
-  'yarn.scheduler.minimum-allocation-vcores': int(1, 'least cores of a container', {
+  'yarn.scheduler.minimum-allocation-vcores': int(1, 'minimum virtual cores per container', {
     readBy: ['ResourceManager'],
     onChange: rule.tighterLimit(rule.raised),
   }),
-  'yarn.scheduler.maximum-allocation-vcores': int(4, 'most cores of a container', {
+  'yarn.scheduler.maximum-allocation-vcores': int(4, 'maximum virtual cores per container', {
     readBy: ['ResourceManager'],
     onChange: rule.tighterLimit(),
     reloadedBy: { ResourceManager: REREADS_YARN_SITE },
   }),
-  'yarn.acl.enable': bool(false, 'whether users need permissions', {
+  'yarn.acl.enable': bool(false, 'whether ACLs are enforced', {
     inert: true,
     onChange: rule.rights,
   }),
   'yarn.log-aggregation-enable': bool(
     false,
-    'whether the logs of an application are copied to HDFS when it has ended',
+    "whether an application's logs are copied to HDFS when it finishes",
   ),
-  'yarn.nodemanager.remote-app-log-dir': text('/tmp/logs', 'folder in HDFS for these logs', {
+  'yarn.nodemanager.remote-app-log-dir': text('/tmp/logs', 'HDFS directory for aggregated logs', {
     onChange: rule.path,
     folder: hdfsFolder('NodeManager', 'files-stay'),
   }),
-  'yarn.nodemanager.remote-app-log-dir-suffix': text('logs', 'folder below that of the user', {
+  'yarn.nodemanager.remote-app-log-dir-suffix': text('logs', "subdirectory for aggregated logs within each user's directory", {
     onChange: rule.path,
   }),
 });
@@ -263,8 +263,8 @@ const ZOOKEEPER_FACTS: HadoopFacts = { readBy: ['ResourceManager'], reloadedBy: 
 
 /** Read with `yarn-site.xml`; the default values are in `core-default.xml`. */
 export const zooKeeperKeys = keysWith(ZOOKEEPER_FACTS, 'core-site.xml', {
-  'hadoop.zk.address': text(undefined, 'ZooKeeper servers: `host:port`, separated by commas'),
-  'hadoop.zk.timeout-ms': intMs(10_000, 'session timeout of the election and of the state store', {
+  'hadoop.zk.address': text(undefined, 'ZooKeeper servers, as a comma-separated list of `host:port`'),
+  'hadoop.zk.timeout-ms': intMs(10_000, 'ZooKeeper session timeout for the election and the state store', {
     cappedBy: capOfSession,
     floor: {
       value: 10_000,
@@ -273,12 +273,12 @@ export const zooKeeperKeys = keysWith(ZOOKEEPER_FACTS, 'core-site.xml', {
       pauses: ['ResourceManager'],
     },
   }),
-  'hadoop.zk.num-retries': int(1_000, 'retries of an operation of the state store', {
+  'hadoop.zk.num-retries': int(1_000, 'number of times to retry a state store operation', {
     onChange: RETRYING,
   }),
-  'hadoop.zk.retry-interval-ms': intMs(1_000, 'pause before a retry', { onChange: RETRYING }),
-  'hadoop.zk.acl': text('world:anyone:rwcda', 'ACL of new znodes', { onChange: rule.rights }),
-  'hadoop.zk.auth': text(undefined, 'authentication of the sessions: `digest:user:password`', {
+  'hadoop.zk.retry-interval-ms': intMs(1_000, 'delay before each retry', { onChange: RETRYING }),
+  'hadoop.zk.acl': text('world:anyone:rwcda', 'ACL for new znodes', { onChange: rule.rights }),
+  'hadoop.zk.auth': text(undefined, 'credentials for the ZooKeeper sessions: `digest:user:password`', {
     onChange: rule.rights,
   }),
 });

@@ -11,7 +11,7 @@ interface Jobs {
 const ENDS: readonly unknown[] = ['FINISHING', 'FINISHED', 'FAILED', 'KILLED'];
 
 export const jobDuration = defineMeasure<Jobs>({
-  about: 'the longest time from the submission of an application to its end',
+  about: "the longest time from an application's submission to its completion",
   unit: 'duration',
   start: () => ({ running: new Map(), ended: [] }),
   on: {

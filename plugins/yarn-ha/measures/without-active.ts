@@ -4,6 +4,6 @@ import { timeWithoutLeader } from '../../zookeeper/api.ts';
 
 export const withoutActive = timeWithoutLeader(
   'ResourceManager',
-  'the longest time without an active ResourceManager that runs and reaches the ZooKeeper that elected it',
+  'the longest time without an active ResourceManager that is running and can reach the ZooKeeper ensemble that elected it',
   'active ResourceManager',
 );

@@ -12,7 +12,7 @@ export const JAVA_COMMAND = '_CONTAINER_JAVA';
 
 /** Its arguments: the file for the exit code, the program, and the command line of the program. */
 export const containerExecutor: CommandDefinition = {
-  summary: 'Runs the program of a container',
+  summary: "Launches a container's program",
   usage: 'default_container_executor.sh',
   async main(sys, [exitCodeFile = '', program = '', ...argv]) {
     const code = await run();

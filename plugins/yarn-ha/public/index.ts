@@ -10,7 +10,7 @@ import type { ApplicationMaster, MasterAddress, Yarn } from './types.ts';
 
 export type * from './types.ts';
 
-/** Returns a client configured by this host's `yarn-site.xml`. It connects at its first call. */
+/** Returns a client configured by this host's `yarn-site.xml`. It connects on its first call. */
 export function connectYarn(sys: System, keys: SiteKeys = {}): Yarn {
   return new YarnClient(processOf(sys, keys));
 }

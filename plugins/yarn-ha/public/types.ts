@@ -73,9 +73,9 @@ export interface ApplicationStatus {
 export interface Yarn {
   /** Returns when the ResourceManager has stored the application. */
   submit(application: Application): Promise<ApplicationStatus>;
-  /** Returns the application's status, or undefined if the ResourceManager does not know the id. */
+  /** Returns the application's status, or undefined if the ResourceManager does not know the ID. */
   status(applicationId: string): Promise<ApplicationStatus | undefined>;
-  /** Waits until the application has ended. Throws if the ResourceManager no longer knows the id. */
+  /** Waits until the application has finished. Throws if the ResourceManager no longer knows the ID. */
   ended(applicationId: string): Promise<ApplicationStatus>;
   /** All applications, or those of these types. */
   list(types?: readonly string[]): Promise<readonly ApplicationStatus[]>;
@@ -94,7 +94,7 @@ export interface MasterAddress {
 }
 
 export interface ContainerRequest extends ContainerSize {
-  /** Hosts that are preferred. */
+  /** The preferred hosts. */
   readonly hosts?: readonly string[];
   /** Lower numbers are allocated first. Requests with the same priority must have the same size. Default: 1. */
   readonly priority?: number;
@@ -126,7 +126,7 @@ export interface Completed<T> extends Assigned<T> {
 export interface Heartbeat<T> {
   /** Newly allocated containers. The caller must start or release each one. */
   readonly allocated: readonly Assigned<T>[];
-  /** Containers that have ended. Request another to repeat a task. */
+  /** Containers that have exited. To retry a task, request a new container. */
   readonly completed: readonly Completed<T>[];
 }
 
@@ -136,16 +136,17 @@ export interface ApplicationMaster<T> {
   readonly applicationId: string;
   /** The attempt number, starting at 1. A later attempt starts without containers. */
   readonly attempt: number;
-  /** Asks for a container with the next heartbeat. */
+  /** Requests a container in the next heartbeat. */
   request(task: T, request?: ContainerRequest): void;
-  /** Cancels the requests of a task that have no container yet. */
+  /** Cancels a task's requests that have not been allocated a container yet. */
   cancel(task: T): void;
   /**
-   * Call it about once a second, with the progress from 0 to 1. After a failover it registers again, and
-   * repeats the open requests. @throws JavaException if this attempt is over, or no ResourceManager is found
+   * Call this about once a second, with the progress from 0 to 1. After a failover, it re-registers and resends the
+   * outstanding requests.
+   * @throws JavaException if this attempt is over, or no ResourceManager is found
    */
   heartbeat(progress: number): Promise<Heartbeat<T>>;
-  /** Starts a container, and does not wait. If that fails, a heartbeat reports it as completed. */
+  /** Starts a container without waiting. If the start fails, a heartbeat reports the container as completed. */
   start(container: Container, launch: Launch): void;
   /** Releases a container, which kills its process. Later heartbeats do not report the container. */
   release(container: Container): void;

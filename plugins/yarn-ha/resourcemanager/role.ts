@@ -39,7 +39,7 @@ export const resourceManager = daemon({
   sites: RESOURCEMANAGER_FILES,
   numbers: { keys: /^(yarn\.(resourcemanager\.(?!connect)|scheduler|[an]m\.)|hadoop\.zk)/ },
   logsPauses: true,
-  summary: 'shares out the nodes of the cluster among applications; one ResourceManager is active',
+  summary: 'allocates cluster resources to applications; one ResourceManager is active',
   states: ['initializing', 'standby', 'active'],
   next: { initializing: ['standby'], standby: ['active'], active: ['standby'] },
   standing: { initializing: 'seeks', active: 'leads' },
@@ -48,7 +48,7 @@ export const resourceManager = daemon({
   hooks: Object.fromEntries([
     ...Object.entries<HistoricalBug>(BUGS).map(([name, { usual }]) => [
       bugHookName(name),
-      `behaves as ${usual === 'old' ? 'since' : 'before'} ${name}`,
+      `behaves as it does ${usual === 'old' ? 'with' : 'without'} the fix for ${name}`,
     ]),
     ...Object.entries(MUTANTS).map(([name, about]) => [`mutant:${name}`, about]),
   ]),

@@ -50,7 +50,7 @@ export const SUBCOMMANDS: Subcommands = {
 
 export const yarn = hadoopScript({
   name: 'yarn',
-  summary: 'Runs daemons and tools of YARN',
+  summary: 'Runs YARN daemons and tools',
   subcommands: SUBCOMMANDS,
   hasDaemons: true,
   takesClass: true,

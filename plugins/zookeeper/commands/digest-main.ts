@@ -10,7 +10,7 @@ const ALGORITHM = `zookeeper.${NAME}.digestAlg`;
 
 export const digestMain = javaProgram({
   name: NAME,
-  summary: 'Prints the id that a user and a password have in an ACL of the scheme `digest`',
+  summary: 'Prints the `digest` ACL ID for a user name and password',
   usage: `${NAME} user:password...`,
   main(sys) {
     if (jvmFlags(sys, 'JVMFLAGS').has(ALGORITHM)) return refuse(sys, NAME, ALGORITHM);

@@ -35,7 +35,7 @@ export const java: Command = {
   name: 'java',
   kind: 'command',
   jvm: false,
-  summary: 'Prints the version of Java, or starts a main class of ZooKeeper',
+  summary: 'Prints the Java version, or runs a ZooKeeper main class',
   usage: 'java -version | [-cp PATH] [OPTION]... CLASS [ARG]...',
   startup: { minMs: 40, maxMs: 80 },
   main(sys) {

@@ -22,7 +22,7 @@ export const openssl: Command = {
   kind: 'command',
   jvm: false,
   startup: { minMs: 2, maxMs: 6 },
-  summary: 'Prints certificates: those in files, and those of servers',
+  summary: 'Prints certificates from files or servers',
   usage: USAGE,
   main(sys) {
     const [word = '', ...options] = sys.argv.slice(1);

@@ -14,7 +14,7 @@ PurgeTxnLog dataLogDir [snapDir] -n count
 
 export const purgeTxnLogMain = javaProgram({
   name: 'PurgeTxnLog',
-  summary: 'Removes old logs and snapshots of a ZooKeeper server',
+  summary: "Removes a ZooKeeper server's old logs and snapshots",
   usage: 'PurgeTxnLog dataLogDir [snapDir] -n count',
   main(sys) {
     const args = sys.argv.slice(1);

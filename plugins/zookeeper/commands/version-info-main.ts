@@ -5,7 +5,7 @@ import { javaProgram } from './java-tool.ts';
 
 export const versionInfoMain = javaProgram({
   name: 'VersionInfoMain',
-  summary: 'Prints the version of ZooKeeper',
+  summary: 'Prints the ZooKeeper version',
   usage: 'VersionInfoMain',
   main(sys) {
     sys.stdout.write(`Apache ZooKeeper, version ${VERSION} ${BUILD_DATE}\n`);

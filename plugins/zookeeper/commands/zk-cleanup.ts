@@ -6,7 +6,7 @@ import { grepValues } from './zk-server-script.ts';
 
 export const zkCleanup = shellScript({
   name: 'zkCleanup.sh',
-  summary: 'Removes old logs and snapshots of the ZooKeeper server on this host',
+  summary: "Removes the local ZooKeeper server's old logs and snapshots",
   usage: 'zkCleanup.sh -n count',
   async main(sys, env) {
     const dataDir = grepValues(sys, env.cfg, /^\s*dataDir=/);

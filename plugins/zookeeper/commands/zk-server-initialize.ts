@@ -15,7 +15,7 @@ interface Options {
 
 export const zkServerInitialize = shellScript({
   name: 'zkServer-initialize.sh',
-  summary: 'Prepares the directories of a ZooKeeper server for its first start',
+  summary: "Initializes a ZooKeeper server's directories before its first start",
   usage: 'zkServer-initialize.sh [--configfile=F] [--myid=N] [--force]',
   main(sys, env) {
     const options = readOptions(sys, env);

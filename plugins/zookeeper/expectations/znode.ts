@@ -41,7 +41,7 @@ const COMMITTED = 'zookeeper/committed';
 const count = (about: string) => t.quantity(t.int(), { about, optional: true });
 
 export const znode = defineExpectation({
-  summary: 'Checks a znode: whether it exists, its data, children, versions and owner',
+  summary: "Checks a znode's existence, data, children, versions and owner",
   options: {
     znode: t.path({ about: 'its path' }),
     exists: t.bool({ about: 'whether it exists', optional: true }),
@@ -50,16 +50,16 @@ export const znode = defineExpectation({
     children: t.list(t.text(), { about: 'the names of all children', optional: true }),
     owner: t.holder({
       about:
-        'the owner of an ephemeral znode: a session id (`0x0` for none), a terminal or a process',
+        'the owner of an ephemeral znode: a session ID (`0x0` for none), a terminal or a process',
       optional: true,
     }),
-    dataVersion: count('how often its data was set'),
-    cversion: count('how often its children changed'),
-    aclVersion: count('how often its ACL was set'),
-    numChildren: count('how many children it has'),
-    dataLength: count('bytes of data'),
+    dataVersion: count('the number of changes to its data'),
+    cversion: count('the number of changes to its children'),
+    aclVersion: count('the number of changes to its ACL'),
+    numChildren: count('the number of children'),
+    dataLength: count('the length of its data in bytes'),
     'seen-from': t.selector({
-      about: 'reads the znode from the servers on these hosts; it must hold on each',
+      about: 'reads the znode from the servers on these hosts; the check must hold on each',
       optional: true,
     }),
   },

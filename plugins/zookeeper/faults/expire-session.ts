@@ -20,15 +20,15 @@ const EXPIRING_STATES: ReadonlySet<string> = new Set(['leader', 'standalone']);
 
 const OPTIONS = {
   session: t.text({
-    about: 'its id, hexadecimal (`0x200001aa5540000`) or decimal; default: the newest session',
+    about: 'the session ID, in hexadecimal (`0x200001aa5540000`) or decimal; default: the newest session',
     optional: true,
   }),
   process: t.selector({ about: 'expires all open sessions of this process', optional: true }),
-  host: t.selector({ about: 'only sessions of processes on this host', optional: true }),
+  host: t.selector({ about: 'expires only the sessions of processes on this host', optional: true }),
 } as const;
 
 export const expireSession = defineFault({
-  summary: 'Expires a session, as the leader does after its timeout',
+  summary: 'Expires a session, as the leader would after a timeout',
   options: OPTIONS,
   example: { fault: 'expire-session', session: '0x200001aa5540000' },
   draw: () => ({}),

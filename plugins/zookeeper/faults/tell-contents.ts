@@ -8,7 +8,7 @@ import { CONTENTS_HOOK } from '../../../core/plugin/zookeeper.ts';
 
 export const tellContents = defineFault({
   summary:
-    'Records the contents of transactions, so that invariants can check every answer to clients',
+    'Records transaction contents, so that invariants can check every response to clients',
   options: {},
   example: { fault: 'tell-contents' },
   draw: () => undefined,

@@ -25,7 +25,7 @@ function checkAndExtend(longest: LongestHistory, event: TraceEvent, fail: Fail):
 }
 
 export const agreement = defineInvariant({
-  summary: 'of two servers, one has applied everything that the other has',
+  summary: 'for any two servers, one has applied every transaction that the other has',
   start: (): LongestHistory => ({ servers: new ServerHistories(), end: 0 }),
   on: {
     established: (longest, event, fail) => {

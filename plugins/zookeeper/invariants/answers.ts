@@ -115,7 +115,7 @@ function checkWrite(
 }
 
 export const answers = defineInvariant({
-  summary: 'every answer matches the committed history at that time',
+  summary: 'every response matches the committed history at that time',
   start: (): Answers => ({ reference: new ReferenceModel(), waiting: new Map() }),
   on: {
     ...TRACK_REFERENCE,

@@ -8,7 +8,7 @@ import { epochOf, hex, ServerHistories, TRACK_SERVERS, zxidOf } from './history.
 import { defineWithLedger, type LedgerFactory } from './ledger.ts';
 
 export const integrity = defineWithLedger({
-  summary: 'a server applies only proposed transactions, unchanged and once',
+  summary: 'a server applies only proposed transactions, unmodified and only once',
   start: (open: LedgerFactory) => ({ servers: new ServerHistories(), digests: open<string>() }),
   on: {
     ...TRACK_SERVERS,

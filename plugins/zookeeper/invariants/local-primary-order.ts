@@ -8,7 +8,7 @@ import { counterOf, epochOf, hex, ServerHistories, TRACK_SERVERS, zxidOf } from 
 import { defineWithLedger, type LedgerFactory } from './ledger.ts';
 
 export const localPrimaryOrder = defineWithLedger({
-  summary: 'a server applies the proposals of a leader in their order',
+  summary: "a server applies a leader's proposals in the order in which they were proposed",
   start: (open: LedgerFactory) => ({
     servers: new ServerHistories(),
     /** By epoch: the last proposal. */

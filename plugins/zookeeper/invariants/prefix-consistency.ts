@@ -28,7 +28,7 @@ function compare({ seen, servers }: Trees, event: TraceEvent, fail: Fail): void 
 }
 
 export const prefixConsistency = defineWithLedger({
-  summary: 'of two histories, one is a prefix of the other; equal zxids mean equal trees',
+  summary: 'for any two histories, one is a prefix of the other; equal zxids imply equal trees',
   start: (open: LedgerFactory): Trees => ({ seen: open(), servers: new ServerHistories() }),
   on: {
     recovered: compare,

@@ -8,7 +8,7 @@ import { ServerHistories, zxidOf } from './history.ts';
 import { SurvivalCheck } from './survival.ts';
 
 export const primaryIntegrity = defineInvariant({
-  summary: 'a new leader has every transaction of earlier epochs that any server applies',
+  summary: 'a new leader has every transaction from earlier epochs that any server applies',
   start: () => ({ survival: new SurvivalCheck(), servers: new ServerHistories() }),
   on: {
     established: ({ survival }, event, fail) => survival.established(event, fail),

@@ -88,7 +88,7 @@ class SessionEnds {
 
 export const sessionEnds = defineInvariant({
   summary:
-    'only the client or the leader ends a session; its ephemerals are deleted in the same transaction',
+    'only the client or the leader ends a session, and its ephemeral znodes are deleted in the same transaction',
   start: () => new SessionEnds(),
   on: {
     'client-identified': ({ reference }, event) => reference.recordIdentity(event),

@@ -26,7 +26,7 @@ function checkNotOlder({ seen }: Sessions, session: string, zxid: number, fail: 
 }
 
 export const sessionOrder = defineInvariant({
-  summary: 'a session gets its answers in the order of its requests, and never sees an older state',
+  summary: 'a session receives responses in request order, and never sees an older state',
   start: (): Sessions => ({ seen: new Map(), waiting: new Map() }),
   on: {
     // Session ids may be reused after a reboot. The new session has seen nothing yet.

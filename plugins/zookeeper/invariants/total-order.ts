@@ -8,7 +8,7 @@ import { hex, ServerHistories, TRACK_SERVERS, zxidOf } from './history.ts';
 import { defineWithLedger, type LedgerFactory } from './ledger.ts';
 
 export const totalOrder = defineWithLedger({
-  summary: 'all servers apply transactions in the order of their zxids',
+  summary: 'all servers apply transactions in zxid order',
   start: (open: LedgerFactory) => ({ servers: new ServerHistories(), before: open<number>() }),
   on: {
     ...TRACK_SERVERS,

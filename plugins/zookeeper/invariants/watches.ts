@@ -122,7 +122,7 @@ function checkReply(state: WatchState, event: TraceEvent, fail: Fail): void {
 }
 
 export const watches = defineInvariant({
-  summary: 'watch events match the changes, arrive in order, and come before the new data',
+  summary: 'watch events match the changes, arrive in order, and are delivered before the new data',
   start: (): WatchState => ({
     reference: new ReferenceModel(),
     connections: new Map(),

@@ -5,6 +5,6 @@ import { ROLE } from '../zoo-cfg.ts';
 
 export const withoutLeader = timeWithoutLeader(
   ROLE,
-  'the longest time without a leader that runs and reaches a quorum',
+  'the longest time without a leader that is running and can reach a quorum',
   'leader of ZooKeeper',
 );

@@ -16,7 +16,7 @@ export function connectionOptions(timeout: string) {
       default: timeout,
     }),
     servers: t.list(t.text(), {
-      about: 'the addresses of the servers; default: all of the first ensemble',
+      about: 'the server addresses; default: all servers in the first ensemble',
       optional: true,
     }),
   };

@@ -16,16 +16,16 @@ import { clientAddresses, clientCount, connectionOptions, isOutage } from './cli
 const RETRY_MS = 1_000;
 
 export const idle = defineWorkload({
-  summary: 'Clients keep a session and an ephemeral znode, and do nothing else',
+  summary: 'Clients hold a session and an ephemeral znode, and otherwise stay idle',
   options: {
     clients: clientCount('the number of clients on each host'),
-    path: t.path({ about: 'the parent of the ephemeral znodes', default: '/idle' }),
+    path: t.path({ about: "the parent of the clients' ephemeral znodes", default: '/idle' }),
     ...connectionOptions('30s'),
   },
   example: { workload: 'zookeeper/idle', host: 'm1', timeout: '60s' },
   measures: {
     granted: {
-      about: 'the shortest session timeout that a server granted; for one host',
+      about: 'the shortest session timeout that a server granted, for one host',
       unit: 'duration',
     },
     expired: { about: 'sessions that expired', unit: 'count' },

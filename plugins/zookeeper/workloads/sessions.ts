@@ -16,15 +16,15 @@ import { randomOperation } from './random-operations.ts';
 import { withTracedConnections } from './wire/tap.ts';
 
 export const sessions = defineWorkload({
-  summary: 'Sessions read, write and watch at random; invariants check every answer',
+  summary: 'Sessions read, write and watch at random; invariants check every response',
   options: {
     sessions: clientCount('the number of sessions on each host'),
     every: t.duration({
-      about: 'the average time between two bursts of operations of a session',
+      about: "the average interval between a session's bursts of operations",
       positive: true,
       default: '100ms',
     }),
-    path: t.path({ about: 'the parent of all znodes that it uses', default: '/sessions' }),
+    path: t.path({ about: 'the parent of all znodes that the workload uses', default: '/sessions' }),
     ...connectionOptions('6s'),
   },
   example: { workload: 'zookeeper/sessions', host: 'm1', every: '100ms' },

@@ -14,17 +14,17 @@ export interface LinkRule {
   readonly from: readonly string[];
   /** The receiving hosts. */
   readonly to: readonly string[];
-  /** Only connections to these ports; all if empty. */
+  /** Restricts the rule to connections to these ports. Empty means all ports. */
   readonly ports: readonly number[];
   /** Whether all packets are dropped. */
   readonly cut?: boolean;
-  /** Whether attempts to connect are dropped, while open connections go on. */
+  /** Whether new connection attempts are dropped while established connections keep working. */
   readonly blocksNew?: boolean;
   /** Added to the latency of each packet. */
   readonly delayMs?: number;
-  /** The most that is added to that at random. */
+  /** The maximum random delay that is added on top. */
   readonly jitterMs?: number;
-  /** The packets that are lost, in parts per million. */
+  /** The packet loss rate, in parts per million. */
   readonly lossPpm?: number;
 }
 

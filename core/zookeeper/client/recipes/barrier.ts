@@ -32,7 +32,7 @@ export class Barrier {
     await this.#zk.ensure(this.#path);
   }
 
-  /** Deletes the znode, so that they go on. */
+  /** Deletes the znode, which releases the waiting callers. */
   async lower(): Promise<void> {
     await deleteIfExists(this.#zk, this.#path);
   }

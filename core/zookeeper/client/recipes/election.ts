@@ -7,7 +7,7 @@ import { WaitQueue } from './wait-queue.ts';
 export interface Leader extends NodeData {
   /** The znode of the leader. */
   readonly path: string;
-  /** The number of the term, higher than that of all earlier leaders. */
+  /** The term number, which is higher than that of any earlier leader. */
   readonly token: bigint;
 }
 

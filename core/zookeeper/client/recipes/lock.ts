@@ -47,7 +47,7 @@ export interface SideOfLock {
 export class ReadWriteLock {
   /** Held by any number of readers at once. */
   readonly read: SideOfLock;
-  /** Held by one writer, and then by no reader. */
+  /** Held by one writer, to the exclusion of all readers. */
   readonly write: SideOfLock;
 
   constructor(zk: Client, path: string) {

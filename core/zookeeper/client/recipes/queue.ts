@@ -107,7 +107,7 @@ interface Claim {
 }
 
 export class Taken {
-  /** The item, as it was put. */
+  /** The item, as it was enqueued. */
   readonly data: Uint8Array | null;
   /** The item as UTF-8. */
   readonly text: string;

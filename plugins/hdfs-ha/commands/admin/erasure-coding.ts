@@ -44,7 +44,7 @@ async function isEmpty(namenode: NameNode, src: string): Promise<boolean> {
 
 export const erasureCoding = adminTool({
   name: 'ec',
-  summary: 'Shows and sets which files are erasure-coded',
+  summary: 'Shows and sets erasure coding policies',
   help: helpTable({
     '[-listPolicies]': 'Lists the policies, and whether each is enabled.',
     '[-addPolicies -policyFile <file>]': 'Adds the policies of an XML file.',

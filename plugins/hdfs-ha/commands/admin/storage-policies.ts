@@ -8,7 +8,7 @@ const PATH_TO_SET = 'Please specify the path for setting the storage policy.';
 
 export const storagePolicies = adminTool({
   name: 'storagepolicies',
-  summary: 'Shows and sets on which types of storage files are kept',
+  summary: 'Shows and sets the storage policies of files',
   help: helpTable({
     '[-listPolicies]': 'Lists the policies.',
     '[-setStoragePolicy -path <path> -policy <policy>]':

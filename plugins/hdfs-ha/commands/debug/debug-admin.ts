@@ -20,7 +20,7 @@ const COMMANDS: Readonly<Record<string, DebugCommand>> = {
 };
 
 export const debugAdmin = hdfsTool({
-  summary: 'Recovers leases, and checks the files of replicas: hdfs debug',
+  summary: 'Recovers leases, and verifies replica files: hdfs debug',
   usage: 'hdfs debug recoverLease|verifyMeta|computeMeta|verifyEC|help [OPTION]...',
   run,
 });

@@ -26,7 +26,7 @@ const MINUTE_MS = 60_000;
 const WRONG_CALL: readonly string[] = [JAVA.illegalArgument, JAVA.hadoopIllegalArgument];
 
 export const fsShell = hdfsTool({
-  summary: 'Runs commands on files: hdfs dfs, hadoop fs',
+  summary: 'Runs file system commands: hdfs dfs, hadoop fs',
   usage: 'hdfs dfs [generic options] -command [options] [arguments]',
   run,
 });

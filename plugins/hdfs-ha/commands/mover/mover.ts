@@ -19,7 +19,7 @@ const USAGE = `Usage: hdfs mover [-p <files/dirs> | -f <local file>]
 const MAX_IDLE_ITERATIONS = 5;
 
 export const mover = hdfsTool({
-  summary: 'Moves replicas to the types of storage that their policies want: hdfs mover',
+  summary: 'Moves replicas to the storage types that their policies require: hdfs mover',
   usage: 'hdfs mover [-p PATH... | -f FILE]',
   help: USAGE,
   run,

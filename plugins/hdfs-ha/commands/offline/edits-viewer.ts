@@ -38,7 +38,7 @@ ${shown.join('')}</EDITS>
 };
 
 export const editsViewer = viewerCommand({
-  summary: 'Shows the operations of an edit log file: hdfs oev',
+  summary: 'Shows the operations in an edit log file: hdfs oev',
   usage: 'hdfs oev [-p xml|stats] -i FILE -o FILE',
   needsOutput: true,
   usualProcessor: 'xml',

@@ -31,7 +31,7 @@ const PROCESSORS: Readonly<Record<string, (processed: Processed) => string>> = {
 };
 
 export const imageViewer = viewerCommand({
-  summary: 'Shows the namespace of an image: hdfs oiv',
+  summary: 'Shows the namespace in an image file: hdfs oiv',
   usage: 'hdfs oiv -p XML|Delimited|FileDistribution -i FILE [-o FILE]',
   needsOutput: false,
   usualProcessor: 'Web',

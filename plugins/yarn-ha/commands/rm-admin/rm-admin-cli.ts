@@ -98,7 +98,7 @@ class RMAdminCLI extends HAAdmin {
 }
 
 export const rmAdminCli = defineYarnTool({
-  summary: 'Shows and changes the states of ResourceManagers: yarn rmadmin',
+  summary: 'Shows and changes ResourceManager HA states: yarn rmadmin',
   usage: 'yarn rmadmin COMMAND [ARGS]',
   run: (context, args) => new RMAdminCLI(context).run(args),
 });

@@ -12,7 +12,7 @@ export const ABSENT_COMMANDS = `-changealias, -genseckey, -importpass, -keypassw
 
 export const keytool: Command = javaProgram({
   name: 'keytool',
-  summary: 'Makes key stores and certificates for TLS',
+  summary: 'Creates key stores and certificates for TLS',
   usage: `keytool -{${NAMES.join('|')}} [OPTION]...`,
   async main(sys) {
     const [word = '', ...rest] = sys.argv.slice(1);

@@ -86,7 +86,7 @@ describe('hover', () => {
       `${HEAD}  - host: m1\n    wi|thin: 5s\n    run: jps`,
     );
     expect(shown).toContain('#### within');
-    expect(shown).toContain('How long it may take to become true');
+    expect(shown).toContain('How long to wait for the expected result');
     expect(shown).toContain('```yaml\nwithin: 1s..6s\n```');
   });
 
@@ -96,7 +96,7 @@ describe('hover', () => {
       'hosts: [m1]\nconf:\n  zoo.cfg:\n    tick|Time: 2000',
     );
     expect(shown).toContain('#### tickTime');
-    expect(shown).toMatch(/Length of a tick, the unit of the other time limits/);
+    expect(shown).toMatch(/Length of a tick, the unit for the other timeouts/);
     expect(shown).toContain('In milliseconds. Default: `3000`.');
   });
 
@@ -105,7 +105,7 @@ describe('hover', () => {
     expect(fault).toContain('* `kill`: Kills a process with SIGKILL.');
     const option = `${HEAD}  - { fault: delay, b|y: 5ms, between: [m1, rest] }`;
     expect(await editor.hover('scenario', option)).toContain(
-      'The delay of each packet in one direction.',
+      'The one-way delay added to each packet.',
     );
   });
 
