@@ -85,6 +85,8 @@ export function findSinglePoints(
         ? msg`[spread-over-racks] Spread them over more racks or sites`
         : msg`[place-them-apart] Put them on separate hosts`;
     const add = lost.length > 1 ? spread : more;
-    return [render({ role, advice: msg`[so-no-key] ${what}, so no configuration change helps. ${add}.` })];
+    return [
+      render({ role, advice: msg`[so-no-key] ${what}, so no configuration change helps. ${add}.` }),
+    ];
   });
 }

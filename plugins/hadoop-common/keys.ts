@@ -71,24 +71,32 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
       ...HBASE_SERVERS,
     ],
   }),
-  'jvm.pause.warn-threshold.ms': int(10_000, 'daemon pauses longer than this are logged as warnings, in ms', {
-    onChange: rule.onlyLogs,
-    readBy: [
-      'NameNode',
-      'DataNode',
-      'ResourceManager',
-      'NodeManager',
-      'JobHistoryServer',
-      ...HBASE_SERVERS,
-    ],
-  }),
+  'jvm.pause.warn-threshold.ms': int(
+    10_000,
+    'daemon pauses longer than this are logged as warnings, in ms',
+    {
+      onChange: rule.onlyLogs,
+      readBy: [
+        'NameNode',
+        'DataNode',
+        'ResourceManager',
+        'NodeManager',
+        'JobHistoryServer',
+        ...HBASE_SERVERS,
+      ],
+    },
+  ),
   'fs.permissions.umask-mode': text('022', 'umask for new files and directories', {
     onChange: rule.rights,
   }),
-  'hadoop.http.staticuser.user': text('dr.who', 'default user for web requests that do not specify one', {
-    onChange: rule.rights,
-    readBy: WEB_SERVERS,
-  }),
+  'hadoop.http.staticuser.user': text(
+    'dr.who',
+    'default user for web requests that do not specify one',
+    {
+      onChange: rule.rights,
+      readBy: WEB_SERVERS,
+    },
+  ),
   'hadoop.http.authentication.type': text(
     'simple',
     'with `kerberos`, WebHDFS requires a ticket; with `simple`, it trusts `user.name`. Not enforced if the cluster has no KDC',
@@ -132,15 +140,11 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
     'whether daemons expose Prometheus metrics at `/prom` on their web port',
     { readBy: HADOOP_WEB_SERVERS },
   ),
-  'hadoop.security.groups.cache.secs': seconds(
-    300,
-    "how long a user's groups are cached",
-    {
-      ignoredBy: ['DataNode', 'DFSZKFailoverController'],
-      onChange: rule.rights,
-      readBy: ALL_READERS,
-    },
-  ),
+  'hadoop.security.groups.cache.secs': seconds(300, "how long a user's groups are cached", {
+    ignoredBy: ['DataNode', 'DFSZKFailoverController'],
+    onChange: rule.rights,
+    readBy: ALL_READERS,
+  }),
   'hadoop.security.groups.negative-cache.secs': seconds(
     30,
     'how long a lookup that found no groups is cached',
@@ -204,11 +208,9 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
       },
     },
   ),
-  'ipc.client.connect.retry.interval': intMs(
-    1_000,
-    'delay before retrying a refused connection',
-    { onChange: CONNECTING },
-  ),
+  'ipc.client.connect.retry.interval': intMs(1_000, 'delay before retrying a refused connection', {
+    onChange: CONNECTING,
+  }),
   'ipc.client.connect.timeout': intMs(20_000, 'timeout for each connection attempt', {
     floor: {
       value: 3_000,
@@ -221,7 +223,10 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
     'idle time after which a client closes a connection',
   ),
   'ipc.client.ping': bool(true, 'whether a waiting client pings the server', { safe: ANY }),
-  'ipc.ping.interval': intMs(60_000, 'interval between pings, or the read timeout if pings are disabled'),
+  'ipc.ping.interval': intMs(
+    60_000,
+    'interval between pings, or the read timeout if pings are disabled',
+  ),
   'ipc.client.rpc-timeout.ms': intMs(0, 'timeout for each call; 0 means no timeout', {
     releases: [
       {
@@ -257,21 +262,24 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
       pauses: ['DFSZKFailoverController'],
     },
   }),
-  'ha.zookeeper.parent-znode': text(
-    '/hadoop-ha',
-    'parent znode, with one child per nameservice',
-    { suffixed: 'namenode', readBy: ['DFSZKFailoverController'] },
-  ),
+  'ha.zookeeper.parent-znode': text('/hadoop-ha', 'parent znode, with one child per nameservice', {
+    suffixed: 'namenode',
+    readBy: ['DFSZKFailoverController'],
+  }),
   'ha.zookeeper.acl': text(
     'world:anyone:rwcda',
     'ACL for the znodes, or `@` followed by the path to a file that contains it',
     { suffixed: 'namenode', onChange: rule.rights, readBy: ['DFSZKFailoverController'] },
   ),
-  'ha.zookeeper.auth': text(undefined, 'credentials for the ZooKeeper session: `digest:user:password`', {
-    suffixed: 'namenode',
-    onChange: rule.rights,
-    readBy: ['DFSZKFailoverController'],
-  }),
+  'ha.zookeeper.auth': text(
+    undefined,
+    'credentials for the ZooKeeper session: `digest:user:password`',
+    {
+      suffixed: 'namenode',
+      onChange: rule.rights,
+      readBy: ['DFSZKFailoverController'],
+    },
+  ),
   'ha.failover-controller.active-standby-elector.zk.op.retries': int(
     3,
     'number of times to retry a ZooKeeper operation after a connection loss',
@@ -283,9 +291,13 @@ export const commonKeys = keysWith(USUAL_FACTS, 'core-site.xml', {
   'ha.health-monitor.sleep-after-disconnect.ms': ms(1_000, 'delay after a failed health check', {
     readBy: ['DFSZKFailoverController'],
   }),
-  'ha.health-monitor.rpc.connect.max.retries': int(1, 'number of connection retries per health check', {
-    readBy: ['DFSZKFailoverController'],
-  }),
+  'ha.health-monitor.rpc.connect.max.retries': int(
+    1,
+    'number of connection retries per health check',
+    {
+      readBy: ['DFSZKFailoverController'],
+    },
+  ),
   'ha.health-monitor.rpc-timeout.ms': intMs(
     45_000,
     'timeout for a health check, which determines how soon a hung service is detected',

@@ -8,8 +8,7 @@ export const MUTANTS = {
   'ignore-state-id': 'an observer serves a read before it has the edits that the client has seen',
   'forget-retry-cache': 'a NameNode executes a retried call a second time',
   'hdfs-16987': 'a standby keeps queued reports for a replica after newer ones arrive (HDFS-16987)',
-  'hdfs-17368':
-    'a NameNode stays in low-resources safe mode after it becomes standby (HDFS-17368)',
+  'hdfs-17368': 'a NameNode stays in low-resources safe mode after it becomes standby (HDFS-17368)',
   'trust-stale-storages':
     'a new active NameNode deletes excess replicas before all storages have reported again',
   'tail-undurable-edits': 'a standby applies edits that are not on a majority yet',
@@ -19,7 +18,8 @@ export const MUTANTS = {
   'roll-without-finalize': 'rolling the log leaves the old segment open in the journals',
   'ignore-lost-journal': 'a NameNode continues after a required journal has failed',
   'accept-any-image': 'a NameNode accepts an image from any checkpointer',
-  'hdfs-4176': 'a standby cannot take over while it is asking a hung active NameNode to roll its log',
+  'hdfs-4176':
+    'a standby cannot take over while it is asking a hung active NameNode to roll its log',
   'hdfs-16689':
     'the final catch-up reads in-progress edits, and can miss some if a JournalNode lags',
   'obey-standby': 'a DataNode executes commands from a NameNode that it does not consider active',

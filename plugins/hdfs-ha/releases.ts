@@ -30,7 +30,8 @@ export const releases: ReleaseTable = {
     {
       ...WITHOUT_BACKPORTS,
       behaviour: EARLY_OBSERVER_READS,
-      about: 'a run that uses `ObserverReadProxyProvider` notes that the release may not include it',
+      about:
+        'a run that uses `ObserverReadProxyProvider` notes that the release may not include it',
       source: '`GlobalStateIdContext` in the jars of 2.9.2, 2.10.2, 3.0.3, 3.1.4 and 3.2.4',
     },
     {

@@ -39,31 +39,42 @@ export const journalKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     onChange: rule.tighterLimit(),
   }),
 
-  'dfs.journalnode.edits.dir': text('/tmp/hadoop/dfs/journalnode/', 'directory where journals are stored', {
-    suffixed: 'nameservice',
-    onChange: rule.path,
-    folder: localFolder('JournalNode', 'ends'),
-    readBy: ['JournalNode'],
-  }),
+  'dfs.journalnode.edits.dir': text(
+    '/tmp/hadoop/dfs/journalnode/',
+    'directory where journals are stored',
+    {
+      suffixed: 'nameservice',
+      onChange: rule.path,
+      folder: localFolder('JournalNode', 'ends'),
+      readBy: ['JournalNode'],
+    },
+  ),
   'dfs.journalnode.rpc-address': text('0.0.0.0:8485', 'RPC address of a JournalNode', {
     readBy: ['JournalNode'],
   }),
-  'dfs.journalnode.rpc-bind-host': text(undefined, "address that the JournalNode's RPC server binds to", {
-    readBy: ['JournalNode'],
-  }),
+  'dfs.journalnode.rpc-bind-host': text(
+    undefined,
+    "address that the JournalNode's RPC server binds to",
+    {
+      readBy: ['JournalNode'],
+    },
+  ),
   'dfs.journalnode.http-address': text(
     '0.0.0.0:8480',
     'HTTP address from which segments are fetched',
     { readBy: ['JournalNode'] },
   ),
-  'dfs.journalnode.http-bind-host': text(undefined, "address that the JournalNode's HTTP server binds to", {
+  'dfs.journalnode.http-bind-host': text(
+    undefined,
+    "address that the JournalNode's HTTP server binds to",
+    {
+      readBy: ['JournalNode'],
+    },
+  ),
+  'dfs.journalnode.keytab.file': text(undefined, 'Kerberos keytab for JournalNodes', {
+    onChange: rule.login,
     readBy: ['JournalNode'],
   }),
-  'dfs.journalnode.keytab.file': text(
-    undefined,
-    'Kerberos keytab for JournalNodes',
-    { onChange: rule.login, readBy: ['JournalNode'] },
-  ),
   'dfs.journalnode.kerberos.principal': text(
     undefined,
     'Kerberos principal for JournalNodes, such as `jn/_HOST@LAB`',
@@ -86,9 +97,13 @@ export const journalKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   'dfs.journalnode.sync.interval': ms(120_000, 'interval between checks for missing segments', {
     readBy: ['JournalNode'],
   }),
-  'dfs.journalnode.edit-cache-size.bytes': int(1_048_576, 'size of the in-memory cache for in-progress edits', {
-    readBy: ['JournalNode'],
-  }),
+  'dfs.journalnode.edit-cache-size.bytes': int(
+    1_048_576,
+    'size of the in-memory cache for in-progress edits',
+    {
+      readBy: ['JournalNode'],
+    },
+  ),
 
   'dfs.qjournal.start-segment.timeout.ms': intMs(
     20_000,
@@ -141,11 +156,9 @@ export const journalKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     'maximum size of the edits queued for one JournalNode, in MB',
     { readBy: ['NameNode'], onChange: rule.tighterLimit() },
   ),
-  'dfs.qjournal.http.open.timeout.ms': intMs(
-    60_000,
-    'connection timeout for fetching a segment',
-    { readBy: ['NameNode'] },
-  ),
+  'dfs.qjournal.http.open.timeout.ms': intMs(60_000, 'connection timeout for fetching a segment', {
+    readBy: ['NameNode'],
+  }),
   'dfs.qjournal.http.read.timeout.ms': intMs(60_000, 'read timeout for fetching a segment', {
     readBy: ['NameNode'],
   }),

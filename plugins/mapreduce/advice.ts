@@ -29,7 +29,8 @@ export const noShuffle: AdviceDefinition = {
 };
 
 export const mapredHome: AdviceDefinition = {
-  summary: '`HADOOP_MAPRED_HOME` is not set for containers, so they cannot find the MapReduce classes',
+  summary:
+    '`HADOOP_MAPRED_HOME` is not set for containers, so they cannot find the MapReduce classes',
   stopsService: true,
   symptoms: ['Could not find or load main class'],
   *check(cluster): Iterable<Advice> {

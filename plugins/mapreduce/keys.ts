@@ -65,7 +65,9 @@ export const mapredKeys = keysWith(USUAL_FACTS, 'mapred-site.xml', {
     onChange: rule.passedOn,
   }),
   'mapreduce.map.env': text('', 'environment variables for map tasks', { onChange: rule.passedOn }),
-  'mapreduce.reduce.env': text('', 'environment variables for reduce tasks', { onChange: rule.passedOn }),
+  'mapreduce.reduce.env': text('', 'environment variables for reduce tasks', {
+    onChange: rule.passedOn,
+  }),
   'mapreduce.application.classpath': list(
     '$HADOOP_MAPRED_HOME/share/hadoop/mapreduce/*,$HADOOP_MAPRED_HOME/share/hadoop/mapreduce/lib/*',
     'classpath for tasks; the ApplicationMaster class is not found unless HADOOP_MAPRED_HOME is set',
@@ -132,18 +134,21 @@ export const mapredKeys = keysWith(USUAL_FACTS, 'mapred-site.xml', {
   'mapreduce.jobhistory.address': text('0.0.0.0:10020', 'address of the JobHistoryServer', {
     readBy: ['JobHistoryServer', 'clients'],
   }),
-  'mapreduce.jobhistory.keytab': text(
-    undefined,
-    'Kerberos keytab for the JobHistoryServer',
-    { onChange: rule.login, readBy: ['JobHistoryServer'] },
-  ),
+  'mapreduce.jobhistory.keytab': text(undefined, 'Kerberos keytab for the JobHistoryServer', {
+    onChange: rule.login,
+    readBy: ['JobHistoryServer'],
+  }),
   'mapreduce.jobhistory.principal': text(undefined, 'Kerberos principal for the JobHistoryServer', {
     onChange: rule.login,
     readBy: ['JobHistoryServer', 'clients'],
   }),
-  'mapreduce.jobhistory.webapp.address': text('0.0.0.0:19888', "address of the JobHistoryServer's web UI", {
-    readBy: ['JobHistoryServer', 'clients'],
-  }),
+  'mapreduce.jobhistory.webapp.address': text(
+    '0.0.0.0:19888',
+    "address of the JobHistoryServer's web UI",
+    {
+      readBy: ['JobHistoryServer', 'clients'],
+    },
+  ),
   'mapreduce.jobhistory.done-dir': text(
     '${yarn.app.mapreduce.am.staging-dir}/history/done',
     'HDFS directory where the JobHistoryServer keeps finished jobs',
@@ -167,7 +172,9 @@ export const mapredKeys = keysWith(USUAL_FACTS, 'mapred-site.xml', {
     'interval between scans for finished jobs; a query about a job also triggers a scan',
     { readBy: ['JobHistoryServer'] },
   ),
-  'mapreduce.map.speculative': bool(true, 'whether slow map tasks are run speculatively', { inert: true }),
+  'mapreduce.map.speculative': bool(true, 'whether slow map tasks are run speculatively', {
+    inert: true,
+  }),
   'yarn.app.mapreduce.am.command-opts': text(
     '-Xmx1024m',
     "Java options for the ApplicationMaster; `-Xmx` counts toward the container's virtual memory",

@@ -153,7 +153,8 @@ const addressTwice: AdviceDefinition = {
 };
 
 const serversAlone: AdviceDefinition = {
-  summary: 'several hosts have the same `zoo.cfg` without server lines, so each server runs standalone',
+  summary:
+    'several hosts have the same `zoo.cfg` without server lines, so each server runs standalone',
   symptoms: ['Parent znode does not exist', 'NoNode for /hbase'],
   *check(cluster): Iterable<Advice> {
     const alone = serverHosts(cluster).filter(

@@ -56,7 +56,8 @@ export const releases: ReleaseTable = {
     {
       since: '3.9.3',
       behaviour: BEHAVIOURS.clientExpiresSession,
-      about: 'a client treats its session as expired after 4/3 of its timeout without hearing from a server',
+      about:
+        'a client treats its session as expired after 4/3 of its timeout without hearing from a server',
       source: '`ClientCnxn` of 3.9.2 and 3.9.3',
     },
     {

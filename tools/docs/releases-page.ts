@@ -82,9 +82,7 @@ function rangeOf({
   before,
   except = [],
 }: Pick<ReleaseDifference, 'since' | 'before' | 'except'>): string {
-  const range = [since && `≥ ${since}`, before && `< ${before}`]
-    .filter(Boolean)
-    .join(' and ');
+  const range = [since && `≥ ${since}`, before && `< ${before}`].filter(Boolean).join(' and ');
   return except.length === 0 ? range : `${range} (except ${except.map(rangeOf).join('; ')})`;
 }
 

@@ -100,7 +100,11 @@ const YARN: readonly Znode[] = [
   storeRecord('RMVersionNode', "the store's version"),
   storeRecord('EpochNode', 'the epoch used in container IDs', 'Epochs restart at 0'),
   storeRecord('RMDTSecretManagerRoot', 'delegation tokens and their keys', 'It is recreated empty'),
-  storeRecord('AMRMTokenSecretManagerRoot', 'the key for ApplicationMasters', 'A new key is generated'),
+  storeRecord(
+    'AMRMTokenSecretManagerRoot',
+    'the key for ApplicationMasters',
+    'A new key is generated',
+  ),
   storeRecord('ReservationSystemRoot', 'reservations', 'It is recreated empty'),
   storeRecord('ProxyCARoot', "the web proxy's certificate"),
 ];
@@ -189,7 +193,8 @@ const HBASE: readonly Znode[] = [
     holds: 'decommissioned servers, which are assigned no regions',
     daemons: MASTER,
     read: WATCHED,
-    running: '**They are assigned regions again.** No server can be decommissioned until a master starts',
+    running:
+      '**They are assigned regions again.** No server can be decommissioned until a master starts',
     down: '**They are assigned regions again**',
   },
   hbaseSwitch('balancer', 'the balancer'),

@@ -21,7 +21,8 @@ export const CLUSTER_KEYWORDS = {
     example: 'extends: ../zk-ensemble/cluster.yaml',
   },
   source: {
-    about: "A real cluster's configuration files, which every command imports. Settings in this file override the imported ones",
+    about:
+      "A real cluster's configuration files, which every command imports. Settings in this file override the imported ones",
     takes: 'path',
     example: 'source: ./etc',
   },
@@ -42,7 +43,8 @@ export const CLUSTER_KEYWORDS = {
     example: 'programs: { Api: { script: ./server.js, env: { PORT: 8080 } } }',
   },
   hosts: {
-    about: 'The hosts, by name or as a range such as `"w[1:20]"`. The `all` selector uses this order',
+    about:
+      'The hosts, by name or as a range such as `"w[1:20]"`. The `all` selector uses this order',
     takes: 'hosts',
     example: 'hosts: { m1: { ip: 192.168.0.2 }, m2: {}, m3: {} }',
   },
@@ -53,7 +55,8 @@ export const CLUSTER_KEYWORDS = {
     example: 'conf: { zoo.cfg: { tickTime: 2000 } }',
   },
   network: {
-    about: 'Latency, jitter and bandwidth between hosts, and how a powered-off host appears to its peers',
+    about:
+      'Latency, jitter and bandwidth between hosts, and how a powered-off host appears to its peers',
     takes: 'network',
     example: 'network: { latency: 500us, jitter: 100us, bandwidth: 1Gbit/s }',
   },
@@ -68,7 +71,8 @@ export const CLUSTER_KEYWORDS = {
     example: 'systemd: { restart: on-failure, after: 5s }',
   },
   'restart-policies': {
-    about: 'Treats hosts as containers, which Docker or Kubernetes restarts when their daemon exits',
+    about:
+      'Treats hosts as containers, which Docker or Kubernetes restarts when their daemon exits',
     takes: 'restartPolicies',
     example: 'restart-policies: [{ hosts: [m1], runtime: kubernetes }]',
   },
@@ -148,7 +152,8 @@ export const HOST_KEYWORDS = {
     example: 'rack: /r1',
   },
   site: {
-    about: "The host's data centre or zone. Used by the `site east` selector, `assess` and cross-site latencies",
+    about:
+      "The host's data centre or zone. Used by the `site east` selector, `assess` and cross-site latencies",
     takes: 'text',
     example: 'site: east',
   },

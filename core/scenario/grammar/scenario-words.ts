@@ -61,7 +61,8 @@ export const SCENARIO_KEYWORDS = {
     example: 'params: { cut: { type: duration, default: 90s } }',
   },
   matrix: {
-    about: 'Creates one scenario for each combination of these values. Reference them as `${{ matrix.name }}`',
+    about:
+      'Creates one scenario for each combination of these values. Reference them as `${{ matrix.name }}`',
     takes: 'matrix',
     example: 'matrix: { hit: [pause, kill], n: [3, 5] }',
   },
@@ -92,7 +93,8 @@ export const SCENARIO_KEYWORDS = {
     example: 'never: { event: zookeeper/session-expired }',
   },
   whenever: {
-    about: 'Each time `when` becomes true during the timeline, `then` must become true before `within` expires',
+    about:
+      'Each time `when` becomes true during the timeline, `then` must become true before `within` expires',
     takes: wheneverType,
     example: WHENEVER_EXAMPLE,
   },
@@ -120,12 +122,14 @@ export const SCENARIO_KEYWORDS = {
     example: 'without: { invariant: zookeeper/agreement, because: the test breaks it }',
   },
   nemesis: {
-    about: 'The rules for the fault schedules (storms) that `quorate explore` runs after the timeline',
+    about:
+      'The rules for the fault schedules (storms) that `quorate explore` runs after the timeline',
     takes: 'nemesis',
     example: 'nemesis: { except: clock, spare: majority of QuorumPeerMain }',
   },
   exercise: {
-    about: 'A task for a learner, who takes over at the step marked `as: fix` and must make `eventually` hold',
+    about:
+      'A task for a learner, who takes over at the step marked `as: fix` and must make `eventually` hold',
     takes: exerciseType,
     example: 'exercise: { task: The DataNodes serve again, hints: Read the log of a DataNode }',
   },

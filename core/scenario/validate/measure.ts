@@ -38,7 +38,10 @@ export function measureOptions(
     return scope.report('language/misplaced', parameters, period.keyAt);
   }
   const number = unit === 'duration' ? t.duration() : t.int();
-  return { ...declared, is: t.quantity(number, { about: 'the expected value: `at most 500ms`, `0`' }) };
+  return {
+    ...declared,
+    is: t.quantity(number, { about: 'the expected value: `at most 500ms`, `0`' }),
+  };
 }
 
 export interface NamedMeasure {

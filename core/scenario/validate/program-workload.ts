@@ -92,7 +92,11 @@ export const workloadType = createMapType('`workload`', {
   operations: t.map(operation(), { about: 'how each operation of the model is sent' }),
   clients: t.int({ about: 'the number of clients', min: 1, max: most, default: '3' }),
   keys: t.int({ about: 'the number of keys', min: 1, max: most, default: '3' }),
-  every: t.duration({ about: "the average pause between a client's operations", positive: true, default: '1s' }),
+  every: t.duration({
+    about: "the average pause between a client's operations",
+    positive: true,
+    default: '1s',
+  }),
   timeout: t.duration({
     about: 'how long a client waits for a response',
     positive: true,

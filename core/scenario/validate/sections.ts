@@ -23,7 +23,8 @@ export const NETWORK_OPTIONS = {
   }),
   bandwidth: t.bandwidth({ about: 'bandwidth of each link', default: '1Gbit/s' }),
   unreachable: t.oneOf(['silent', 'neighbour'], {
-    about: 'how a powered-off host appears to its peers: no response, or "No route to host" after 3 s',
+    about:
+      'how a powered-off host appears to its peers: no response, or "No route to host" after 3 s',
     default: 'silent',
   }),
 };
@@ -46,7 +47,8 @@ export const DISK_OPTIONS = {
 export const SYSTEMD_OPTIONS = {
   enabled: t.bool({ about: 'whether a host starts its daemons at boot', default: 'true' }),
   restart: t.oneOf(['no', 'on-failure', 'always'], {
-    about: 'when to restart a daemon that exits; `on-failure` does not restart it after a clean stop',
+    about:
+      'when to restart a daemon that exits; `on-failure` does not restart it after a clean stop',
     default: 'on-failure',
   }),
   after: t.duration({ about: 'the delay before a daemon is restarted', default: '5s' }),

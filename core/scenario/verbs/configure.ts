@@ -16,7 +16,8 @@ import { host } from './modifiers.ts';
 import { readStepHost } from './place.ts';
 
 export const configure = defineVerb({
-  about: "Sets or removes properties in one of the cluster's XML or properties files, without restarting anything",
+  about:
+    "Sets or removes properties in one of the cluster's XML or properties files, without restarting anything",
   takes: 'text',
   example: '{ configure: zoo.cfg, host: all, set: { syncLimit: 2 } }',
   beside: {

@@ -20,7 +20,8 @@ export interface ExpectStepFields {
 }
 
 export const expect = defineVerb({
-  about: 'Checks the state of the cluster, either immediately or over time using `within`, `for` or both',
+  about:
+    'Checks the state of the cluster, either immediately or over time using `within`, `for` or both',
   takes: 'checks',
   example: '{ expect: { count: leader QuorumPeerMain, is: 1 }, within: 30s }',
   beside: {

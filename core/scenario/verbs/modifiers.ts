@@ -24,7 +24,8 @@ export const atOnce = {
 };
 
 export const within = {
-  about: 'How long to wait for the expected result. A range also sets the earliest time at which it may occur',
+  about:
+    'How long to wait for the expected result. A range also sets the earliest time at which it may occur',
   takes: t.durationRange({ single: 'zero' }),
   example: 'within: 1s..6s',
 };

@@ -42,7 +42,8 @@ export const steps = defineVerb({
       example: 'never: { event: zookeeper/session-expired }',
     },
     whenever: {
-      about: 'Each time `when` becomes true during the group, `then` must become true before `within` expires',
+      about:
+        'Each time `when` becomes true during the group, `then` must become true before `within` expires',
       takes: wheneverType,
       example: WHENEVER_EXAMPLE,
     },
@@ -65,7 +66,8 @@ export const steps = defineVerb({
       example: 'batch: 2',
     },
     choose: {
-      about: 'Runs only this many of the steps, in their original order. The seed chooses which ones',
+      about:
+        'Runs only this many of the steps, in their original order. The seed chooses which ones',
       takes: t.int({ min: 1 }),
       example: 'choose: 1',
     },

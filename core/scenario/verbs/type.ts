@@ -9,8 +9,7 @@ import { expectOutput, host, readTimeLimit, since, terminal, within } from './mo
 import { readStepTerminal } from './place.ts';
 
 export const type = defineVerb({
-  about:
-    'Sends a line, `^C` or `^D` to the shell or the foreground program in a terminal',
+  about: 'Sends a line, `^C` or `^D` to the shell or the foreground program in a terminal',
   takes: t.text(),
   example: '{ terminal: alice, type: ls -w /lock, expect: "[]" }',
   handle: 'run',

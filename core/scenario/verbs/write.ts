@@ -34,7 +34,8 @@ export const write = defineVerb({
       example: 'append: hello',
     },
     from: {
-      about: "Set to `conf` to write the content that the cluster's configuration defines for this file",
+      about:
+        "Set to `conf` to write the content that the cluster's configuration defines for this file",
       takes: t.oneOf('conf'),
       example: 'from: conf',
     },

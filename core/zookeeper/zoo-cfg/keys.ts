@@ -119,7 +119,10 @@ const FILE_KEYS = from('file', {
     text('Address on which secureClientPort listens; default: all'),
   ),
   observerMasterPort: int('Port on which followers serve observers', undefined, 'port'),
-  clientPortListenBacklog: int('Listen backlog for the client port; -1 uses the system default', -1),
+  clientPortListenBacklog: int(
+    'Listen backlog for the client port; -1 uses the system default',
+    -1,
+  ),
   maxClientCnxns: safe(
     [60, 2_000],
     judged('limit', int('Maximum connections from one client address; 0 is unlimited', 60)),
@@ -148,9 +151,15 @@ const FILE_KEYS = from('file', {
     [3, 100],
     int('Number of snapshots that the purge task keeps; at least 3', 3),
   ),
-  'autopurge.purgeInterval': safe([1, 168], int('Interval between purges; 0 disables purging', 0, 'hours')),
+  'autopurge.purgeInterval': safe(
+    [1, 168],
+    int('Interval between purges; 0 disables purging', 0, 'hours'),
+  ),
   sslQuorum: judged('tls', bool('Use TLS between servers', false)),
-  portUnification: bool('Accept both TLS and plaintext connections from other servers, for a rolling migration', false),
+  portUnification: bool(
+    'Accept both TLS and plaintext connections from other servers, for a rolling migration',
+    false,
+  ),
   sslQuorumReloadCertFiles: judged(
     'tls',
     bool('Reload server-to-server certificates without a restart', false),
@@ -169,8 +178,14 @@ const FILE_KEYS = from('file', {
   'multiAddress.enabled': inert(bool('Allow several addresses per server', false)),
   oraclePath: inert(path('Path to the oracle file for a two-server ensemble')),
   'jvm.pause.monitor': bool('Log JVM pauses', false),
-  'jvm.pause.info-threshold.ms': judged('logs', int('JVM pauses longer than this are logged', 1000, 'ms')),
-  'jvm.pause.warn-threshold.ms': judged('logs', int('JVM pauses longer than this are logged as warnings', 10_000, 'ms')),
+  'jvm.pause.info-threshold.ms': judged(
+    'logs',
+    int('JVM pauses longer than this are logged', 1000, 'ms'),
+  ),
+  'jvm.pause.warn-threshold.ms': judged(
+    'logs',
+    int('JVM pauses longer than this are logged as warnings', 10_000, 'ms'),
+  ),
 });
 
 /** Builds the TLS keys for client connections (`ssl`) or for connections between servers (`ssl.quorum`). */
@@ -250,7 +265,11 @@ const PROPERTY_KEYS = from('property', {
     200,
     'ms',
   ),
-  'fastleader.maxNotificationInterval': int('Maximum timeout for an election notification', 60_000, 'ms'),
+  'fastleader.maxNotificationInterval': int(
+    'Maximum timeout for an election notification',
+    60_000,
+    'ms',
+  ),
   'fsync.warningthresholdms': int('Log a warning if an fsync takes longer than this', 1000, 'ms'),
   extendedTypesEnabled: bool('Allow znodes with a time to live', false),
   enforceQuota: judged('clients', bool('Reject writes that exceed a hard quota', false)),
@@ -265,10 +284,7 @@ const PROPERTY_KEYS = from('property', {
   ),
   superUser: judged('clients', text('A `sasl` user with superuser privileges')),
   'SASLAuthenticationProvider.superPassword': text('The password of the SASL user `super`'),
-  letAnySaslUserDoX: judged(
-    'clients',
-    text('A `sasl` ID that matches every SASL user in ACLs'),
-  ),
+  letAnySaslUserDoX: judged('clients', text('A `sasl` ID that matches every SASL user in ACLs')),
   allowSaslFailedClients: judged(
     'clients',
     bool("Keep a client's connection open if its SASL login fails", false),
@@ -305,7 +321,10 @@ const PROPERTY_KEYS = from('property', {
     bool('Start the admin server, which accepts commands over HTTP', true),
   ),
   'admin.serverPort': int('Port of the admin server', 8080, 'port'),
-  'admin.serverAddress': text('Address of the admin server; 0.0.0.0 listens on all interfaces', '0.0.0.0'),
+  'admin.serverAddress': text(
+    'Address of the admin server; 0.0.0.0 listens on all interfaces',
+    '0.0.0.0',
+  ),
   'admin.commandURL': text('URL path for admin server commands', '/commands'),
   'admin.idleTimeout': int('Idle timeout for admin server connections', 30_000, 'ms'),
   'audit.enable': inert(bool('Write an audit log', false)),
@@ -315,16 +334,19 @@ const PROPERTY_KEYS = from('property', {
       'The class that handles client connections. `secureClientPort` requires `org.apache.zookeeper.server.NettyServerCnxnFactory`',
     ),
   ),
-  'client.portUnification': judged(
-    'tls',
-    bool('Also accept TLS clients on clientPort', false),
-  ),
+  'client.portUnification': judged('tls', bool('Also accept TLS clients on clientPort', false)),
   'ssl.protocol': judged(
     'tls',
     text('The TLS version for real clients of `quorate serve`', 'TLSv1.2'),
   ),
-  'ssl.enabledProtocols': judged('tls', text('Comma-separated list of TLS versions for real clients of `quorate serve`')),
-  'ssl.authProvider': judged('tls', text('The authentication scheme for clients that present a certificate', 'x509')),
+  'ssl.enabledProtocols': judged(
+    'tls',
+    text('Comma-separated list of TLS versions for real clients of `quorate serve`'),
+  ),
+  'ssl.authProvider': judged(
+    'tls',
+    text('The authentication scheme for clients that present a certificate', 'x509'),
+  ),
   'X509AuthenticationProvider.superUser': judged(
     'clients',
     text('The superuser, as a certificate subject such as `CN=admin,O=Lab`'),

@@ -3,7 +3,8 @@
 import type { System } from '../../../core/plugin/index.ts';
 
 export const HA_MUTANTS = {
-  'breadcrumb-before-fencing': 'the new active service writes its breadcrumb before it fences the old one',
+  'breadcrumb-before-fencing':
+    'the new active service writes its breadcrumb before it fences the old one',
   'skip-fencing': 'the election winner does not fence the old active service',
   'accept-stale-results': 'the elector processes events from a session that it has closed',
   'keep-lock-when-unhealthy': 'a controller keeps the lock when its service is unhealthy',

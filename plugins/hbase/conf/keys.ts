@@ -45,11 +45,10 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
     'Kerberos principal for masters, such as `hbase/_HOST@LAB`',
     { onChange: rule.login },
   ),
-  'hbase.regionserver.keytab.file': text(
-    undefined,
-    'Kerberos keytab for RegionServers',
-    { onChange: rule.login, readBy: HBASE_SERVERS },
-  ),
+  'hbase.regionserver.keytab.file': text(undefined, 'Kerberos keytab for RegionServers', {
+    onChange: rule.login,
+    readBy: HBASE_SERVERS,
+  }),
   'hbase.regionserver.kerberos.principal': text(undefined, 'Kerberos principal for RegionServers', {
     onChange: rule.login,
   }),
@@ -58,9 +57,13 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
     'whether masters and RegionServers run as separate processes; only `true` is modelled',
     { readBy: HBASE_SERVERS },
   ),
-  'hbase.rootdir': text(undefined, 'HBase root directory in HDFS, such as `hdfs://mycluster/hbase`', {
-    folder: hdfsFolder('HMaster', 'ends'),
-  }),
+  'hbase.rootdir': text(
+    undefined,
+    'HBase root directory in HDFS, such as `hdfs://mycluster/hbase`',
+    {
+      folder: hdfsFolder('HMaster', 'ends'),
+    },
+  ),
 
   'hbase.zookeeper.quorum': text('localhost', 'comma-separated list of ZooKeeper servers'),
   'hbase.zookeeper.property.clientPort': int(2_181, 'ZooKeeper client port'),
@@ -75,9 +78,13 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   'hbase.zookeeper.property.ssl.keyStore.password': text(undefined, 'its password', {
     onChange: rule.login,
   }),
-  'hbase.zookeeper.property.ssl.keyStore.type': text(undefined, "the store's type, if it cannot be inferred from the file name", {
-    onChange: rule.login,
-  }),
+  'hbase.zookeeper.property.ssl.keyStore.type': text(
+    undefined,
+    "the store's type, if it cannot be inferred from the file name",
+    {
+      onChange: rule.login,
+    },
+  ),
   'hbase.zookeeper.property.ssl.trustStore.location': text(undefined, 'trust store for TLS', {
     onChange: rule.login,
   }),
@@ -107,10 +114,17 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
     3,
     'number of times to retry a ZooKeeper request after a connection loss; clients use 30',
   ),
-  'zookeeper.recovery.retry.intervalmill': intMs(1_000, 'delay before the first retry of a ZooKeeper request'),
-  'zookeeper.recovery.retry.maxsleeptime': intMs(60_000, 'maximum delay between retries of a ZooKeeper request', {
-    readBy: HBASE_SERVERS,
-  }),
+  'zookeeper.recovery.retry.intervalmill': intMs(
+    1_000,
+    'delay before the first retry of a ZooKeeper request',
+  ),
+  'zookeeper.recovery.retry.maxsleeptime': intMs(
+    60_000,
+    'maximum delay between retries of a ZooKeeper request',
+    {
+      readBy: HBASE_SERVERS,
+    },
+  ),
   'zookeeper.registry.async.get.timeout': intMs(
     10_000,
     "timeout for a client's ZooKeeper request, including retries",
@@ -137,11 +151,15 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   'hbase.regionserver.info.port': int(16_030, 'web port of a RegionServer', {
     readBy: HBASE_SERVERS,
   }),
-  'hbase.regionserver.handler.count': int(30, 'number of calls that a server handles concurrently', {
-    onChange: [rule.allowsMore, rule.tighterLimit()],
-    safe: [30, 256],
-    readBy: HBASE_SERVERS,
-  }),
+  'hbase.regionserver.handler.count': int(
+    30,
+    'number of calls that a server handles concurrently',
+    {
+      onChange: [rule.allowsMore, rule.tighterLimit()],
+      safe: [30, 256],
+      readBy: HBASE_SERVERS,
+    },
+  ),
 
   'hbase.master.wait.on.regionservers.mintostart': int(
     1,
@@ -206,9 +224,13 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
     'whether write-ahead log splitting is coordinated through `/hbase/splitWAL` instead of procedures',
     { onChange: rule.mixed, readBy: HBASE_SERVERS },
   ),
-  'hbase.regionserver.wal.max.splitters': int(2, 'number of logs that a RegionServer splits concurrently', {
-    readBy: HBASE_SERVERS,
-  }),
+  'hbase.regionserver.wal.max.splitters': int(
+    2,
+    'number of logs that a RegionServer splits concurrently',
+    {
+      readBy: HBASE_SERVERS,
+    },
+  ),
   'hbase.splitlog.manager.timeout': intMs(
     120_000,
     'how long a RegionServer may go without reporting progress on a ZooKeeper-coordinated log split',
@@ -219,10 +241,14 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
     'interval between progress reports on a log split; defaults to a third of the split timeout',
     { onChange: rule.untried, readBy: ['HRegionServer'] },
   ),
-  'hbase.splitlog.max.resubmit': long(3, 'how many times a log split is reassigned from an unresponsive RegionServer', {
-    onChange: rule.untried,
-    readBy: ['HMaster'],
-  }),
+  'hbase.splitlog.max.resubmit': long(
+    3,
+    'how many times a log split is reassigned from an unresponsive RegionServer',
+    {
+      onChange: rule.untried,
+      readBy: ['HMaster'],
+    },
+  ),
   'hbase.splitlog.manager.timeoutmonitor.period': intMs(
     1_000,
     'interval between checks of the tasks in `/hbase/splitWAL`',
@@ -280,14 +306,17 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
     { readBy: ['HMaster'] },
   ),
 
-  'hbase.quota.enabled': bool(false, 'whether to enforce request quotas and namespace table quotas', {
+  'hbase.quota.enabled': bool(
+    false,
+    'whether to enforce request quotas and namespace table quotas',
+    {
+      readBy: HBASE_SERVERS,
+    },
+  ),
+  'hbase.quota.refresh.period': intMs(300_000, 'interval at which RegionServers reload quotas', {
+    onChange: rule.untried,
     readBy: HBASE_SERVERS,
   }),
-  'hbase.quota.refresh.period': intMs(
-    300_000,
-    'interval at which RegionServers reload quotas',
-    { onChange: rule.untried, readBy: HBASE_SERVERS },
-  ),
 
   'hfile.block.cache.size': float(
     0.4,
@@ -303,10 +332,14 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
     'whether the master rejects tables with extreme attribute values',
     { onChange: rule.untried, readBy: HBASE_SERVERS },
   ),
-  'hbase.hregion.memstore.flush.size': long(134_217_728, 'memstore size in bytes that triggers a flush', {
-    onChange: rule.tighterLimit(),
-    readBy: HBASE_SERVERS,
-  }),
+  'hbase.hregion.memstore.flush.size': long(
+    134_217_728,
+    'memstore size in bytes that triggers a flush',
+    {
+      onChange: rule.tighterLimit(),
+      readBy: HBASE_SERVERS,
+    },
+  ),
   'hbase.hregion.memstore.block.multiplier': int(
     4,
     'multiple of the flush size above which a region rejects writes',
@@ -347,10 +380,14 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
     onChange: rule.lessProtection(),
     readBy: ['HMaster', 'HRegionServer'],
   }),
-  'hbase.regionserver.wal.slowsync.ms': intMs(100, 'write-ahead log syncs that take longer than this are logged', {
-    onChange: rule.onlyLogs,
-    readBy: HBASE_SERVERS,
-  }),
+  'hbase.regionserver.wal.slowsync.ms': intMs(
+    100,
+    'write-ahead log syncs that take longer than this are logged',
+    {
+      onChange: rule.onlyLogs,
+      readBy: HBASE_SERVERS,
+    },
+  ),
   'hbase.regionserver.logroll.period': ms(3_600_000, 'age at which a write-ahead log is rolled', {
     readBy: HBASE_SERVERS,
   }),
@@ -379,14 +416,22 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
     'whether a RegionServer compacts store files',
     { onChange: rule.slowEffect(), readBy: HBASE_SERVERS },
   ),
-  'hbase.hstore.compactionThreshold': int(3, 'number of store files in a column family that triggers a compaction', {
-    onChange: rule.untried,
-    readBy: HBASE_SERVERS,
-    reloadedBy: { HRegionServer: ANY_RELEASE },
-  }),
-  'hbase.server.thread.wakefrequency': intMs(10_000, 'interval at which background threads check for work', {
-    readBy: HBASE_SERVERS,
-  }),
+  'hbase.hstore.compactionThreshold': int(
+    3,
+    'number of store files in a column family that triggers a compaction',
+    {
+      onChange: rule.untried,
+      readBy: HBASE_SERVERS,
+      reloadedBy: { HRegionServer: ANY_RELEASE },
+    },
+  ),
+  'hbase.server.thread.wakefrequency': intMs(
+    10_000,
+    'interval at which background threads check for work',
+    {
+      readBy: HBASE_SERVERS,
+    },
+  ),
 
   'hbase.client.pause': ms(100, 'base delay between client retries', {
     ignoredBy: HBASE_SERVERS,

@@ -8,7 +8,9 @@ export const regions = defineExpectation({
   summary: "Checks how many of a table's regions are open",
   options: {
     regions: t.text({ about: 'the table, or `all`' }),
-    open: t.quantity(t.int(), { about: 'the number of its regions that are open on a RegionServer' }),
+    open: t.quantity(t.int(), {
+      about: 'the number of its regions that are open on a RegionServer',
+    }),
   },
   example: { regions: 'orders', open: 4 },
   commands: {

@@ -13,7 +13,10 @@ export const row = defineExpectation({
   options: {
     row: t.text({ about: 'its key' }),
     table: t.text({ about: 'the table, such as `orders` or `shop:orders`' }),
-    column: t.text({ about: 'checks only this column, written as `family:qualifier`', optional: true }),
+    column: t.text({
+      about: 'checks only this column, written as `family:qualifier`',
+      optional: true,
+    }),
     exists: t.bool({ about: 'whether the row has a cell', default: 'true' }),
     is: t.matcher(undefined, { about: "the cell's latest value", optional: true }),
     contains: CONTAINS_OPTION,

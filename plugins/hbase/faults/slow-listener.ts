@@ -5,7 +5,10 @@ import { defineFault, t } from '../../../core/plugin/index.ts';
 export const slowListener = defineFault({
   summary: 'Makes each listener on the ZooKeeper watcher take 5 s, which delays the others',
   options: {
-    process: t.oneOf(['HMaster', 'HRegionServer'], { about: 'the process whose watcher is slowed down', default: 'HMaster' }),
+    process: t.oneOf(['HMaster', 'HRegionServer'], {
+      about: 'the process whose watcher is slowed down',
+      default: 'HMaster',
+    }),
     host: t.selector({ about: 'the host that runs the process', default: 'active HMaster' }),
   },
   example: { fault: 'hbase/slow-listener', host: 'm1', for: '30s' },

@@ -50,7 +50,10 @@ export const master = daemon({
   quorum: ensembleInReach,
   hooks: {
     ...Object.fromEntries(
-      Object.keys(BUGS).map((name) => [bugHookName(name), `Behaves as it does without the fix for ${name}`]),
+      Object.keys(BUGS).map((name) => [
+        bugHookName(name),
+        `Behaves as it does without the fix for ${name}`,
+      ]),
     ),
     'slow-listener': 'Makes each listener on the ZooKeeper watcher take five seconds',
     ...Object.fromEntries(MASTER_MUTANTS.map(([name, about]) => [`mutant:${name}`, about])),

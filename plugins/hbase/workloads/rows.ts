@@ -38,7 +38,10 @@ export const rows = defineWorkload({
       positive: true,
       default: '200ms',
     }),
-    master: t.bool({ about: 'adds a client that asks the master to list the tables', optional: true }),
+    master: t.bool({
+      about: 'adds a client that asks the master to list the tables',
+      optional: true,
+    }),
     bulk: t.bool({
       about:
         'adds a client that writes enough to `TABLE_bulk` to make its server flush and roll its log',

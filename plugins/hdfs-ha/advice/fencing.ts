@@ -28,7 +28,8 @@ function fencedIn(cluster: ClusterPlan) {
 }
 
 export const noFencing: AdviceDefinition = {
-  summary: 'automatic failover is enabled without a fencing method, so no failover controller starts',
+  summary:
+    'automatic failover is enabled without a fencing method, so no failover controller starts',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     for (const { planned, nameservice, methods } of fencedIn(cluster)) {

@@ -66,7 +66,8 @@ export const envElsewhere: AdviceDefinition = {
 };
 
 export const overriddenByDefault: AdviceDefinition = {
-  summary: '`core-site.xml` sets a property that `hdfs-default.xml` overrides, because that file is loaded later',
+  summary:
+    '`core-site.xml` sets a property that `hdfs-default.xml` overrides, because that file is loaded later',
   *check({ hosts }): Iterable<Advice> {
     const defaults = Object.values(hdfsKeys).filter((key) => (key.default ?? '') !== '');
     for (const { name: host, conf, release } of hosts) {

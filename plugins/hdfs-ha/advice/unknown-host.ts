@@ -46,7 +46,8 @@ export const noNameNode: AdviceDefinition = {
 };
 
 export const noDataNode: AdviceDefinition = {
-  summary: 'the workers have YARN configuration files but no `hdfs-site.xml`, so they do not run a DataNode',
+  summary:
+    'the workers have YARN configuration files but no `hdfs-site.xml`, so they do not run a DataNode',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     const worker = cluster.hosts.find((host) => isWorker(host) && !host.conf['hdfs-site.xml']);

@@ -10,7 +10,9 @@ export const datanode = defineExpectation({
   summary:
     'Checks how the active NameNode sees a DataNode: live, dead, decommissioned or in maintenance',
   options: {
-    datanode: t.selector({ about: "the DataNode's host; with several hosts, the check must hold for each" }),
+    datanode: t.selector({
+      about: "the DataNode's host; with several hosts, the check must hold for each",
+    }),
     is: t.oneOf(
       [
         'live',

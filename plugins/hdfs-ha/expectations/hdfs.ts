@@ -42,7 +42,10 @@ const OPTIONS = {
   replication: t.quantity(t.int(), { about: 'its target replication factor', optional: true }),
   owner: t.matcher(undefined, { about: 'its owner', optional: true }),
   group: t.matcher(undefined, { about: 'its group', optional: true }),
-  permission: t.matcher(undefined, { about: 'its permissions, such as `rwxr-xr-x`', optional: true }),
+  permission: t.matcher(undefined, {
+    about: 'its permissions, such as `rwxr-xr-x`',
+    optional: true,
+  }),
   is: t.matcher(undefined, { about: 'its full content, which must be readable', optional: true }),
   contains: CONTAINS_OPTION,
   readable: t.bool({

@@ -35,7 +35,8 @@ function compare(state: State, event: TraceEvent, poolId: string | undefined, fa
 }
 
 export const oneIdentity = defineInvariant({
-  summary: 'all storage directories in a namespace have the same namespace ID, cluster ID and block pool ID',
+  summary:
+    'all storage directories in a namespace have the same namespace ID, cluster ID and block pool ID',
   start: (): State => new Map(),
   on: {
     'storage-ids': (state, event, fail) => compare(state, event, event.data.poolId as string, fail),

@@ -35,7 +35,10 @@ export const balancerKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     'number of DataNodes that the balancer takes blocks from concurrently',
     { inert: true },
   ),
-  'dfs.balancer.getBlocks.size': size('2147483648', 'total bytes in each block list that the balancer requests'),
+  'dfs.balancer.getBlocks.size': size(
+    '2147483648',
+    'total bytes in each block list that the balancer requests',
+  ),
   'dfs.balancer.getBlocks.min-block-size': size(
     '10485760',
     'size of the smallest block that the balancer moves',
@@ -52,10 +55,7 @@ export const balancerKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     60_000,
     'time without a move after which the balancer skips a DataNode until the next iteration',
   ),
-  'dfs.balancer.max-iteration-time': ms(
-    1_200_000,
-    'maximum duration of a balancer iteration',
-  ),
+  'dfs.balancer.max-iteration-time': ms(1_200_000, 'maximum duration of a balancer iteration'),
   'dfs.balancer.service.interval': duration(
     '5m',
     'ms',

@@ -49,10 +49,14 @@ const RELOADS_REPLICATION = { since: '3.1.3', except: [{ since: '3.2', before: '
 const USUAL_FACTS: HadoopFacts = { readBy: NAMESYSTEM, reloadedBy: NO_DAEMON };
 
 export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
-  'dfs.replication': int(3, 'default number of replicas per block; individual files can override it', {
-    readBy: [...HDFS_USERS, 'SecondaryNameNode'],
-    onChange: [rule.lessProtection(), rule.fullerDisks(({ is }) => is > 3)],
-  }),
+  'dfs.replication': int(
+    3,
+    'default number of replicas per block; individual files can override it',
+    {
+      readBy: [...HDFS_USERS, 'SecondaryNameNode'],
+      onChange: [rule.lessProtection(), rule.fullerDisks(({ is }) => is > 3)],
+    },
+  ),
   'dfs.replication.max': int(512, 'maximum replication factor that a client may request', {
     onChange: rule.tighterLimit(),
   }),
@@ -68,14 +72,22 @@ export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     'minimum block size that a client may request',
     { onChange: rule.tighterLimit(rule.raised) },
   ),
-  'dfs.namenode.fs-limits.max-component-length': size('255', 'maximum length of a path component, in bytes', {
-    isInt: true,
-    onChange: rule.tighterLimit(),
-  }),
-  'dfs.namenode.fs-limits.max-directory-items': int(1_048_576, 'maximum number of entries in a directory', {
-    onChange: rule.tighterLimit(),
-    reloadedBy: { NameNode: { since: '3.5.0' } },
-  }),
+  'dfs.namenode.fs-limits.max-component-length': size(
+    '255',
+    'maximum length of a path component, in bytes',
+    {
+      isInt: true,
+      onChange: rule.tighterLimit(),
+    },
+  ),
+  'dfs.namenode.fs-limits.max-directory-items': int(
+    1_048_576,
+    'maximum number of entries in a directory',
+    {
+      onChange: rule.tighterLimit(),
+      reloadedBy: { NameNode: { since: '3.5.0' } },
+    },
+  ),
   'dfs.namenode.fs-limits.max-blocks-per-file': int(10_000, 'maximum number of blocks per file', {
     onChange: rule.tighterLimit(),
   }),
@@ -85,9 +97,13 @@ export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     readBy: [...NAMESYSTEM, 'DataNode'],
   }),
   'dfs.namenode.xattrs.enabled': bool(true, 'whether files can have extended attributes'),
-  'dfs.namenode.fs-limits.max-xattrs-per-inode': int(32, 'maximum number of extended attributes per file', {
-    onChange: rule.tighterLimit(),
-  }),
+  'dfs.namenode.fs-limits.max-xattrs-per-inode': int(
+    32,
+    'maximum number of extended attributes per file',
+    {
+      onChange: rule.tighterLimit(),
+    },
+  ),
   'dfs.namenode.fs-limits.max-xattr-size': size(
     '16384',
     "maximum combined size of an extended attribute's name and value, in bytes",
@@ -145,7 +161,10 @@ export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     false,
     'whether stale DataNodes are listed last for readers',
   ),
-  'dfs.namenode.avoid.write.stale.datanode': bool(false, 'whether to avoid stale DataNodes for writes'),
+  'dfs.namenode.avoid.write.stale.datanode': bool(
+    false,
+    'whether to avoid stale DataNodes for writes',
+  ),
   'dfs.namenode.redundancy.considerLoad': bool(
     true,
     'whether to avoid placing new replicas on DataNodes with more than twice the average load',
@@ -161,7 +180,10 @@ export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     300_000,
     "how long a DataNode's lease for a full block report lasts",
   ),
-  'dfs.hosts': text(undefined, 'file that lists the DataNodes allowed to register; if unset, all are allowed'),
+  'dfs.hosts': text(
+    undefined,
+    'file that lists the DataNodes allowed to register; if unset, all are allowed',
+  ),
   'dfs.hosts.exclude': text(undefined, 'file that lists the DataNodes to decommission'),
   'dfs.namenode.hosts.provider.classname': className(
     TEXT_HOSTS_PROVIDER,
@@ -219,9 +241,13 @@ export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     '0.32f',
     'fraction of DataNodes that are sent deletions in each round',
   ),
-  'dfs.block.invalidate.limit': int(1_000, 'maximum number of deletions sent to a DataNode per round', {
-    reloadedBy: { NameNode: { since: '3.3.5' } },
-  }),
+  'dfs.block.invalidate.limit': int(
+    1_000,
+    'maximum number of deletions sent to a DataNode per round',
+    {
+      reloadedBy: { NameNode: { since: '3.3.5' } },
+    },
+  ),
 
   'dfs.namenode.lease-hard-limit-sec': seconds(
     1_200,

@@ -78,7 +78,10 @@ export const clientKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     'ms',
     'how long a client reads from the active NameNode after finding no observer',
   ),
-  'dfs.client.retry.max.attempts': int(10, 'number of retries on a NameNode that responds but is not ready'),
+  'dfs.client.retry.max.attempts': int(
+    10,
+    'number of retries on a NameNode that responds but is not ready',
+  ),
 
   'dfs.bytes-per-checksum': int(512, 'number of bytes per checksum', {
     onChange: rule.mixed,
@@ -88,7 +91,10 @@ export const clientKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     readBy: [...HDFS_USERS, 'SecondaryNameNode'],
   }),
   'dfs.client.write.max-packets-in-flight': int(80, 'maximum number of unacknowledged packets'),
-  'dfs.client.block.write.retries': int(3, 'number of times to retry a new block on other DataNodes'),
+  'dfs.client.block.write.retries': int(
+    3,
+    'number of times to retry a new block on other DataNodes',
+  ),
   'dfs.client.block.write.locateFollowingBlock.retries': int(
     5,
     'number of times to check whether the last block has enough replicas',
@@ -143,9 +149,7 @@ export const clientKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   'dfs.client.max.block.acquire.failures': int(3, 'number of failures before a read gives up', {
     onChange: rule.untried,
   }),
-  'dfs.client.retry.window.base': int(
-    3_000,
-    'base delay between read attempts, in milliseconds',
-    { onChange: rule.untried },
-  ),
+  'dfs.client.retry.window.base': int(3_000, 'base delay between read attempts, in milliseconds', {
+    onChange: rule.untried,
+  }),
 });

@@ -34,9 +34,13 @@ export const datanodeKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
       reloadedBy: { DataNode: ANY_RELEASE },
     },
   ),
-  'dfs.datanode.data.dir.perm': text('700', 'permissions that a DataNode sets on its data directories at startup', {
-    onChange: rule.rights,
-  }),
+  'dfs.datanode.data.dir.perm': text(
+    '700',
+    'permissions that a DataNode sets on its data directories at startup',
+    {
+      onChange: rule.rights,
+    },
+  ),
   'dfs.datanode.address': text('0.0.0.0:9866', 'address for data transfer', {
     readBy: [...NAMESYSTEM, 'DataNode', ...HBASE_SERVERS],
   }),
@@ -89,9 +93,13 @@ export const datanodeKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   'dfs.datanode.socket.write.timeout': intMs(480_000, 'timeout for writing to a socket', {
     readBy: HDFS_USERS,
   }),
-  'dfs.datanode.du.reserved': size('0', 'disk space per directory that is reserved for non-HDFS use', {
-    onChange: rule.fullerDisks(rule.raised),
-  }),
+  'dfs.datanode.du.reserved': size(
+    '0',
+    'disk space per directory that is reserved for non-HDFS use',
+    {
+      onChange: rule.fullerDisks(rule.raised),
+    },
+  ),
   'dfs.datanode.balance.bandwidthPerSec': size(
     '100m',
     'maximum bandwidth that a DataNode uses for balancing, in bytes per second',

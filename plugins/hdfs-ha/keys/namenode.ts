@@ -26,11 +26,15 @@ const USUAL_FACTS: HadoopFacts = { readBy: NAMESYSTEM, reloadedBy: NO_DAEMON };
 const NAMENODE_FOLDER = { ...localFolder('NameNode', 'ends'), mustExist: true };
 
 export const namenodeKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
-  'dfs.namenode.name.dir': list('file://${hadoop.tmp.dir}/dfs/name', 'directories where namespace images are stored', {
-    suffixed: 'namenode',
-    onChange: rule.path,
-    folder: NAMENODE_FOLDER,
-  }),
+  'dfs.namenode.name.dir': list(
+    'file://${hadoop.tmp.dir}/dfs/name',
+    'directories where namespace images are stored',
+    {
+      suffixed: 'namenode',
+      onChange: rule.path,
+      folder: NAMENODE_FOLDER,
+    },
+  ),
   'dfs.namenode.name.dir.restore': bool(
     false,
     'whether to try a failed directory again at the next checkpoint or edit log segment',
@@ -89,7 +93,10 @@ export const namenodeKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     'number of consecutive failed merges that a SecondaryNameNode tolerates',
     { readBy: ['NameNode', 'SecondaryNameNode'], onChange: rule.untried },
   ),
-  'dfs.namenode.checkpoint.txns': long(1_000_000, 'number of transactions that triggers a checkpoint'),
+  'dfs.namenode.checkpoint.txns': long(
+    1_000_000,
+    'number of transactions that triggers a checkpoint',
+  ),
   'dfs.namenode.checkpoint.check.period': duration(
     60,
     's',
@@ -123,9 +130,13 @@ export const namenodeKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     'free disk space below which the NameNode enters safe mode',
     { onChange: rule.lessProtection() },
   ),
-  'dfs.namenode.resource.checked.volumes.minimum': int(1, 'minimum number of volumes that must have the reserved space free', {
-    onChange: rule.lessProtection(rule.raised),
-  }),
+  'dfs.namenode.resource.checked.volumes.minimum': int(
+    1,
+    'minimum number of volumes that must have the reserved space free',
+    {
+      onChange: rule.lessProtection(rule.raised),
+    },
+  ),
   'dfs.ha.log-roll.period': duration(
     120,
     's',

@@ -26,10 +26,17 @@ export const nameserviceKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     '',
     'the nameservices that belong to this cluster, if `dfs.nameservices` also lists others; default: all',
   ),
-  'dfs.nameservice.id': text(undefined, "this host's nameservice, if it cannot be inferred from an address"),
-  'dfs.ha.namenodes': list('', "`dfs.ha.namenodes.<nameservice>`: the IDs of the nameservice's NameNodes", {
-    suffixed: 'nameservice',
-  }),
+  'dfs.nameservice.id': text(
+    undefined,
+    "this host's nameservice, if it cannot be inferred from an address",
+  ),
+  'dfs.ha.namenodes': list(
+    '',
+    "`dfs.ha.namenodes.<nameservice>`: the IDs of the nameservice's NameNodes",
+    {
+      suffixed: 'nameservice',
+    },
+  ),
   'dfs.ha.namenode.id': text(
     undefined,
     "ID of this host's NameNode, if it cannot be inferred from an address",

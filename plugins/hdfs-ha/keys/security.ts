@@ -36,9 +36,13 @@ export const securityKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     onChange: rule.login,
     readBy: ['DataNode'],
   }),
-  'dfs.datanode.kerberos.principal': text(undefined, 'Kerberos principal for DataNodes, such as `dn/_HOST@LAB`', {
-    onChange: rule.login,
-  }),
+  'dfs.datanode.kerberos.principal': text(
+    undefined,
+    'Kerberos principal for DataNodes, such as `dn/_HOST@LAB`',
+    {
+      onChange: rule.login,
+    },
+  ),
   'dfs.secondary.namenode.keytab.file': text(
     undefined,
     'Kerberos keytab for the SecondaryNameNode',
@@ -111,10 +115,14 @@ export const securityKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     'whether Kerberized DataNodes may start on any port without protection',
     { onChange: rule.rights, readBy: ['DataNode'] },
   ),
-  'dfs.web.authentication.kerberos.principal': text(undefined, 'Kerberos principal for the web UIs', {
-    onChange: rule.login,
-    readBy: HDFS_DAEMONS,
-  }),
+  'dfs.web.authentication.kerberos.principal': text(
+    undefined,
+    'Kerberos principal for the web UIs',
+    {
+      onChange: rule.login,
+      readBy: HDFS_DAEMONS,
+    },
+  ),
   'dfs.web.authentication.kerberos.keytab': text(
     undefined,
     'keytab for the web UIs; it must exist if they require tickets',

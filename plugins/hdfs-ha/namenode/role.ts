@@ -27,7 +27,8 @@ export const nameNode = daemon({
   logger: NAMENODE_LOGGER,
   sites: HDFS_FILES,
   logsPauses: true,
-  summary: 'stores the HDFS namespace; one NameNode is active, and the others are standbys or observers',
+  summary:
+    'stores the HDFS namespace; one NameNode is active, and the others are standbys or observers',
   states: ['initializing', 'standby', 'active', 'observer'],
   next: {
     initializing: ['standby', 'active', 'observer'],

@@ -53,12 +53,12 @@ export const append = defineWorkload({
       optional: true,
     }),
     'also-in': t.list(orHdfsUri(t.path({})), {
-      about: 'additional directories, such as `hdfs://ns2/`; each gets one file with its own client',
+      about:
+        'additional directories, such as `hdfs://ns2/`; each gets one file with its own client',
       optional: true,
     }),
     reads: t.bool({
-      about:
-        "whether each append first requests the file's status, which an observer can serve",
+      about: "whether each append first requests the file's status, which an observer can serve",
       optional: true,
     }),
     every: t.duration({
@@ -69,7 +69,10 @@ export const append = defineWorkload({
   },
   example: { workload: 'hdfs-ha/append', host: 'm3', path: '/orders.log', every: '100ms' },
   measures: {
-    'took-place': { about: 'lines that were written although the client got no response', unit: 'count' },
+    'took-place': {
+      about: 'lines that were written although the client got no response',
+      unit: 'count',
+    },
     twice: { about: 'lines that were written more than once', unit: 'count', isHarm: true },
   },
   placeOfKeys: ({ path }, host, cluster) => placeOf(path, host, cluster),

@@ -22,7 +22,8 @@ function checkPromisedEpoch(state: Writers, event: TraceEvent, fail: Fail): void
 }
 
 export const oneWriter = defineInvariant({
-  summary: 'each epoch has one writer, and a JournalNode rejects epochs lower than the one it promised',
+  summary:
+    'each epoch has one writer, and a JournalNode rejects epochs lower than the one it promised',
   start: (): Writers => ({ writers: new Map(), promises: new Map() }),
   on: {
     'writer-epoch': ({ writers }, event, fail) => {

@@ -7,7 +7,9 @@ import { directoryName, resolvePath } from '../lib/paths.ts';
 function resolver(name: string, usage: string, isReadlink: boolean): Command {
   return command({
     name,
-    summary: isReadlink ? 'Prints the target of a symbolic link' : 'Prints a path with all symbolic links resolved',
+    summary: isReadlink
+      ? 'Prints the target of a symbolic link'
+      : 'Prints a path with all symbolic links resolved',
     usage,
     options: {
       flags: 'fenmqs',

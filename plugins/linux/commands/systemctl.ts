@@ -26,7 +26,8 @@ const OPTIONS = ['--now', '--quiet', '-q', '--no-pager', '--full', '-l', '--no-w
 
 export const systemctl = rawCommand({
   name: 'systemctl',
-  summary: 'Controls services: sshd, krb5kdc on a KDC, and the daemons in a cluster that uses `systemd`',
+  summary:
+    'Controls services: sshd, krb5kdc on a KDC, and the daemons in a cluster that uses `systemd`',
   usage:
     'systemctl start|stop|restart|status|is-active|is-enabled|enable|disable [--now] [--quiet] UNIT... | reboot|poweroff|halt',
   async main(sys, args) {

@@ -6,8 +6,14 @@ import { every, memoize, msg, setOf, some, type Text } from '../../../core/plugi
 import { planOf } from '../leaders.ts';
 
 export const HOST_OPTIONS = {
-  host: t.selector({ about: 'the hosts to check; the check must hold on all of them', optional: true }),
-  'any-host': t.selector({ about: 'instead of `host`: the check must hold on at least one of these hosts', optional: true }),
+  host: t.selector({
+    about: 'the hosts to check; the check must hold on all of them',
+    optional: true,
+  }),
+  'any-host': t.selector({
+    about: 'instead of `host`: the check must hold on at least one of these hosts',
+    optional: true,
+  }),
 };
 
 export interface HostOptions {

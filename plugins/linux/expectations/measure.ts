@@ -16,8 +16,14 @@ export const measure = defineExpectation({
     measure: t.text({ about: 'its name, such as `writer.p99` or `zookeeper.without-leader`' }),
     is: t.quantity(t.int(), { about: 'the expected value: `at most 500ms`, `0`' }),
     during: t.handle({ about: 'covers only the time when this fault was active', optional: true }),
-    outside: t.handle({ about: 'covers only the time when this fault was not active', optional: true }),
-    since: t.handle({ about: 'covers only the time after this step ended or this fault began', optional: true }),
+    outside: t.handle({
+      about: 'covers only the time when this fault was not active',
+      optional: true,
+    }),
+    since: t.handle({
+      about: 'covers only the time after this step ended or this fault began',
+      optional: true,
+    }),
   },
   example: { measure: 'writer.p99', is: 'at most 500ms', outside: 'cut' },
   noCommand:

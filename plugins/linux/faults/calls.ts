@@ -24,7 +24,11 @@ const CALL_OPTIONS = {
     about: 'matches only calls that this function in your plugin makes or awaits',
     optional: true,
   }),
-  nth: t.int({ about: 'which matching call to affect, counting from this step', min: 1, default: '1' }),
+  nth: t.int({
+    about: 'which matching call to affect, counting from this step',
+    min: 1,
+    default: '1',
+  }),
 } as const;
 
 type CallValues = Values<typeof CALL_OPTIONS>;
@@ -68,7 +72,8 @@ export const failCall = defineFault({
 });
 
 export const holdCall = defineFault({
-  summary: "Holds a call's request in the network, along with everything after it on the same connection",
+  summary:
+    "Holds a call's request in the network, along with everything after it on the same connection",
   example: { fault: 'hold-call', host: 'm1', method: 'setData', for: '5s' },
   ...atCall('hold'),
   end: (world) => world.releaseCall(),

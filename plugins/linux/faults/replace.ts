@@ -19,7 +19,8 @@ export const replace = defineFault({
     host: t.selector({ about: 'the host' }),
     ip: t.text({ about: 'the new address; defaults to one that no host has used', optional: true }),
     dns: t.oneOf(['removed', 'stale'], {
-      about: "whether the host's names stop resolving while it is gone, or still resolve to the old address",
+      about:
+        "whether the host's names stop resolving while it is gone, or still resolve to the old address",
       default: 'removed',
     }),
     synced: SYNCED_OPTION,

@@ -57,7 +57,8 @@ const INTERRUPTED =
   'Job commit from a prior MRAppMaster attempt is potentially in progress. Preventing multiple commit executions';
 
 export const mrAppMaster: RoleDefinition = {
-  summary: 'The ApplicationMaster of a MapReduce job, which requests containers and runs tasks in them',
+  summary:
+    'The ApplicationMaster of a MapReduce job, which requests containers and runs tasks in them',
   states: ['running', 'committing', 'ended'],
   jvm: true,
   startup: { minMs: 1_500, maxMs: 2_500 },

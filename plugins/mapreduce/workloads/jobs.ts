@@ -32,7 +32,11 @@ export const jobs = defineWorkload({
   },
   example: { workload: 'yarn-ha/jobs', host: 'm3', path: '/jobs', every: '1s' },
   measures: {
-    'ended-twice': { about: 'jobs that ran again after they had finished', unit: 'count', isHarm: true },
+    'ended-twice': {
+      about: 'jobs that ran again after they had finished',
+      unit: 'count',
+      isHarm: true,
+    },
     forgotten: {
       about: 'accepted jobs that no ResourceManager knows about',
       unit: 'count',

@@ -126,7 +126,8 @@ export const unfencedStore: AdviceDefinition = {
 };
 
 export const noManager: AdviceDefinition = {
-  summary: 'the cluster has NodeManagers but no ResourceManager, so `start: running` does not start YARN',
+  summary:
+    'the cluster has NodeManagers but no ResourceManager, so `start: running` does not start YARN',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
     const [host] = hostsOf(cluster, 'NodeManager');

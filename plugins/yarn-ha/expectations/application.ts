@@ -19,7 +19,9 @@ export const application = defineExpectation({
   summary:
     "Checks an application's state or final status, as reported by the active ResourceManager",
   options: {
-    application: t.text({ about: "the application's name or ID; if several have the same name, the newest is used" }),
+    application: t.text({
+      about: "the application's name or ID; if several have the same name, the newest is used",
+    }),
     is: t.matcher(t.oneOf(...APPLICATION_STATES, 'SUCCEEDED'), {
       about:
         'its state, such as `ACCEPTED`, `RUNNING` or `FINISHED`; a failed job is also `FINISHED`. `SUCCEEDED` is shorthand for that `status`',

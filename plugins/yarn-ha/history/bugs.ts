@@ -39,7 +39,8 @@ export const BUGS = {
     role: 'ResourceManager',
     code: `${PACKAGE}.AdminService`,
     story: 'no ResourceManager was active after `-transitionToStandby --forcemanual`',
-    wrong: 'the ResourceManager became standby but kept the lock, so no other one could win the election',
+    wrong:
+      'the ResourceManager became standby but kept the lock, so no other one could win the election',
     afterFix: 'it releases the lock, and another one takes over',
     fixedIn: [],
     usual: 'old',

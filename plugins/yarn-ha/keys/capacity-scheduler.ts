@@ -22,10 +22,14 @@ const USUAL_FACTS: HadoopFacts = {
 const UNENFORCED = { inert: true } as const;
 
 export const capacityKeys = keysWith(USUAL_FACTS, 'capacity-scheduler.xml', {
-  'yarn.scheduler.capacity.maximum-applications': int(10_000, 'maximum number of concurrent applications', {
-    inert: true,
-    onChange: [rule.allowsMore, rule.unenforced],
-  }),
+  'yarn.scheduler.capacity.maximum-applications': int(
+    10_000,
+    'maximum number of concurrent applications',
+    {
+      inert: true,
+      onChange: [rule.allowsMore, rule.unenforced],
+    },
+  ),
   'yarn.scheduler.capacity.maximum-am-resource-percent': float(
     0.1,
     'fraction of the cluster that ApplicationMasters may use; additional applications wait',
@@ -58,9 +62,13 @@ export const capacityKeys = keysWith(USUAL_FACTS, 'capacity-scheduler.xml', {
   'yarn.scheduler.capacity.root.*.queues': list('', 'child queues of this queue', {
     onChange: rule.tighterLimit(rule.losesItem()),
   }),
-  'yarn.scheduler.capacity.root.*.state': text('RUNNING', 'queue state; a `STOPPED` queue accepts no jobs', {
-    onChange: rule.tighterLimit(rule.becomes('STOPPED')),
-  }),
+  'yarn.scheduler.capacity.root.*.state': text(
+    'RUNNING',
+    'queue state; a `STOPPED` queue accepts no jobs',
+    {
+      onChange: rule.tighterLimit(rule.becomes('STOPPED')),
+    },
+  ),
   'yarn.scheduler.capacity.root.*.capacity': float(
     0,
     'guaranteed percentage of the parent queue; validated, but not enforced',
@@ -71,10 +79,14 @@ export const capacityKeys = keysWith(USUAL_FACTS, 'capacity-scheduler.xml', {
     'maximum percentage of the parent queue; validated, but not enforced',
     { onChange: [rule.allowsMore, rule.unenforced] },
   ),
-  'yarn.scheduler.capacity.root.*.user-limit-factor': float(1, "multiple of the queue's capacity that one user may use", {
-    inert: true,
-    onChange: [rule.allowsMore, rule.unenforced],
-  }),
+  'yarn.scheduler.capacity.root.*.user-limit-factor': float(
+    1,
+    "multiple of the queue's capacity that one user may use",
+    {
+      inert: true,
+      onChange: [rule.allowsMore, rule.unenforced],
+    },
+  ),
 });
 
 /** Unmodelled keys in the file that Hadoop ships. They are declared so that a copy of that file causes no warnings. */
@@ -86,11 +98,14 @@ const SHIPPED: Readonly<Record<string, string>> = {
   'root.*.default-application-lifetime': 'default application lifetime in seconds',
   'rack-locality-additional-delay': 'number of heartbeats that a task waits for a node in its rack',
   'queue-mappings': 'mappings from users and groups to queues',
-  'queue-mappings-override.enable': 'whether queue mappings override the queue that an application specifies',
-  'per-node-heartbeat.maximum-offswitch-assignments': 'maximum number of off-switch containers assigned per heartbeat',
+  'queue-mappings-override.enable':
+    'whether queue mappings override the queue that an application specifies',
+  'per-node-heartbeat.maximum-offswitch-assignments':
+    'maximum number of off-switch containers assigned per heartbeat',
 
   'workflow-priority-mappings': 'mappings from workflows to priorities',
-  'workflow-priority-mappings-override.enable': 'whether workflow priorities apply to all applications',
+  'workflow-priority-mappings-override.enable':
+    'whether workflow priorities apply to all applications',
 };
 
 export const inertCapacityKeys = keysWith(

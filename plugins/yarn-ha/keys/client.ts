@@ -49,7 +49,10 @@ export const yarnClientKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
       },
     },
   ),
-  'yarn.client.failover-max-attempts': int(-1, 'maximum number of failovers per call; -1 allows as many as fit in the maximum wait'),
+  'yarn.client.failover-max-attempts': int(
+    -1,
+    'maximum number of failovers per call; -1 allows as many as fit in the maximum wait',
+  ),
   'yarn.client.failover-sleep-base-ms': ms(undefined, 'delay after the second failover'),
   'yarn.client.failover-sleep-max-ms': ms(undefined, 'maximum delay between failovers'),
   'yarn.client.failover-retries': int(0, 'number of connection retries before a failover'),

@@ -29,15 +29,17 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
     '${yarn.nodemanager.hostname}:0',
     'container manager address; port 0 picks any free port, so the node ID changes on every start',
   ),
-  'yarn.nodemanager.keytab': text(
-    '/etc/krb5.keytab',
-    'Kerberos keytab for NodeManagers',
-    { onChange: rule.login },
-  ),
-  'yarn.nodemanager.principal': text(undefined, 'Kerberos principal for NodeManagers, such as `nm/_HOST@LAB`', {
+  'yarn.nodemanager.keytab': text('/etc/krb5.keytab', 'Kerberos keytab for NodeManagers', {
     onChange: rule.login,
-    readBy: ['ResourceManager', 'NodeManager'],
   }),
+  'yarn.nodemanager.principal': text(
+    undefined,
+    'Kerberos principal for NodeManagers, such as `nm/_HOST@LAB`',
+    {
+      onChange: rule.login,
+      readBy: ['ResourceManager', 'NodeManager'],
+    },
+  ),
   'yarn.nodemanager.localizer.address': text(
     '${yarn.nodemanager.hostname}:8040',
     'address of the localizer',
@@ -47,14 +49,22 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
     'address of the web UI',
     { readBy: ['NodeManager', 'JobHistoryServer'] },
   ),
-  'yarn.nodemanager.resource.memory-mb': int(-1, 'memory available to containers, in MB; -1 means 8192', {
-    onChange: [rule.tighterLimit(), rule.hostCapacity],
-    ifNegative: 8_192,
-  }),
-  'yarn.nodemanager.resource.cpu-vcores': int(-1, 'virtual cores available to containers; -1 means 8', {
-    onChange: [rule.tighterLimit(), rule.hostCapacity],
-    ifNegative: 8,
-  }),
+  'yarn.nodemanager.resource.memory-mb': int(
+    -1,
+    'memory available to containers, in MB; -1 means 8192',
+    {
+      onChange: [rule.tighterLimit(), rule.hostCapacity],
+      ifNegative: 8_192,
+    },
+  ),
+  'yarn.nodemanager.resource.cpu-vcores': int(
+    -1,
+    'virtual cores available to containers; -1 means 8',
+    {
+      onChange: [rule.tighterLimit(), rule.hostCapacity],
+      ifNegative: 8,
+    },
+  ),
   'yarn.nodemanager.local-dirs': list(
     '${hadoop.tmp.dir}/nm-local-dir',
     'directories for container files',
@@ -63,14 +73,10 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
       folder: localFolder('NodeManager', 'unhealthy'),
     },
   ),
-  'yarn.nodemanager.log-dirs': list(
-    '${yarn.log.dir}/userlogs',
-    'directories for container logs',
-    {
-      onChange: [rule.addedDirectories, rule.path],
-      folder: localFolder('NodeManager', 'unhealthy'),
-    },
-  ),
+  'yarn.nodemanager.log-dirs': list('${yarn.log.dir}/userlogs', 'directories for container logs', {
+    onChange: [rule.addedDirectories, rule.path],
+    folder: localFolder('NodeManager', 'unhealthy'),
+  }),
   'yarn.nodemanager.aux-services': list(
     '',
     'auxiliary services for containers; MapReduce needs `mapreduce_shuffle`',
@@ -120,10 +126,7 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
     'whether a node with a full disk stops receiving containers',
     { onChange: rule.lessProtection() },
   ),
-  'yarn.nodemanager.disk-health-checker.interval-ms': ms(
-    120_000,
-    'interval between disk checks',
-  ),
+  'yarn.nodemanager.disk-health-checker.interval-ms': ms(120_000, 'interval between disk checks'),
   'yarn.nodemanager.disk-health-checker.max-disk-utilization-per-disk-percentage': float(
     90,
     'maximum disk utilization, in percent',
@@ -164,12 +167,20 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
     'comma-separated arguments for the named health script',
     { onChange: rule.untried },
   ),
-  'yarn.nodemanager.health-checker.*.interval-ms': ms(undefined, 'interval between runs of the named health script', {
-    onChange: rule.untried,
-  }),
-  'yarn.nodemanager.health-checker.*.timeout-ms': ms(undefined, 'timeout for the named health script', {
-    onChange: rule.untried,
-  }),
+  'yarn.nodemanager.health-checker.*.interval-ms': ms(
+    undefined,
+    'interval between runs of the named health script',
+    {
+      onChange: rule.untried,
+    },
+  ),
+  'yarn.nodemanager.health-checker.*.timeout-ms': ms(
+    undefined,
+    'timeout for the named health script',
+    {
+      onChange: rule.untried,
+    },
+  ),
   'yarn.nodemanager.resource.memory.enforced': bool(
     true,
     'whether cgroups, which are not modelled, enforce memory limits; the NodeManager checks the limits only if this is `false`',
@@ -185,8 +196,14 @@ export const nodeManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
       safe: ANY,
     },
   ),
-  'yarn.nodemanager.pmem-check-enabled': bool(true, 'whether physical memory limits are enforced', { inert: true }),
-  'yarn.nodemanager.vmem-pmem-ratio': float(2.1, 'virtual memory allowed per MB of physical memory', {
-    onChange: [rule.allowsMore, rule.tighterLimit()],
+  'yarn.nodemanager.pmem-check-enabled': bool(true, 'whether physical memory limits are enforced', {
+    inert: true,
   }),
+  'yarn.nodemanager.vmem-pmem-ratio': float(
+    2.1,
+    'virtual memory allowed per MB of physical memory',
+    {
+      onChange: [rule.allowsMore, rule.tighterLimit()],
+    },
+  ),
 });

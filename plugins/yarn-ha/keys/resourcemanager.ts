@@ -47,18 +47,20 @@ export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
     ...PER_ID,
   }),
 
-  'yarn.resourcemanager.keytab': text(
-    '/etc/krb5.keytab',
-    'Kerberos keytab for ResourceManagers',
-    { onChange: rule.login, readBy: ['ResourceManager'] },
-  ),
+  'yarn.resourcemanager.keytab': text('/etc/krb5.keytab', 'Kerberos keytab for ResourceManagers', {
+    onChange: rule.login,
+    readBy: ['ResourceManager'],
+  }),
   'yarn.resourcemanager.principal': text(
     undefined,
     'Kerberos principal for ResourceManagers, such as `rm/_HOST@LAB`; clients also need this setting',
     { onChange: rule.login },
   ),
 
-  'yarn.resourcemanager.ha.enabled': bool(false, 'whether ResourceManager high availability is enabled'),
+  'yarn.resourcemanager.ha.enabled': bool(
+    false,
+    'whether ResourceManager high availability is enabled',
+  ),
   'yarn.resourcemanager.ha.rm-ids': list('', 'IDs of the ResourceManagers, such as `rm1,rm2`'),
   'yarn.resourcemanager.ha.id': text(
     undefined,
@@ -90,11 +92,10 @@ export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
     'whether a non-HA ResourceManager exits when a write to its state store fails',
     { onChange: rule.untried, readBy: ['ResourceManager'] },
   ),
-  'yarn.resourcemanager.fail-fast': text(
-    '${yarn.fail-fast}',
-    'overrides `yarn.fail-fast`',
-    { onChange: rule.untried, readBy: ['ResourceManager'] },
-  ),
+  'yarn.resourcemanager.fail-fast': text('${yarn.fail-fast}', 'overrides `yarn.fail-fast`', {
+    onChange: rule.untried,
+    readBy: ['ResourceManager'],
+  }),
   'yarn.resourcemanager.store.class': className(
     'org.apache.hadoop.yarn.server.resourcemanager.recovery.FileSystemRMStateStore',
     'the state store; only `ZKRMStateStore` fences a formerly active ResourceManager',
@@ -143,10 +144,14 @@ export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
     'how long to wait after a failover before starting new containers',
     { readBy: ['ResourceManager'] },
   ),
-  'yarn.resourcemanager.am.max-attempts': int(2, 'default maximum number of attempts per application', {
-    readBy: ['ResourceManager'],
-    onChange: rule.lessProtection(rule.becomes('1')),
-  }),
+  'yarn.resourcemanager.am.max-attempts': int(
+    2,
+    'default maximum number of attempts per application',
+    {
+      readBy: ['ResourceManager'],
+      onChange: rule.lessProtection(rule.becomes('1')),
+    },
+  ),
   'yarn.resourcemanager.am.global.max-attempts': int(
     undefined,
     'maximum number of attempts that an application may request; defaults to `yarn.resourcemanager.am.max-attempts`',
@@ -196,15 +201,18 @@ export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
       readBy: ['ResourceManager', 'NodeManager'],
     },
   ),
-  'yarn.resourcemanager.nodes.include-path': text('', 'file that lists the hosts allowed to register', {
+  'yarn.resourcemanager.nodes.include-path': text(
+    '',
+    'file that lists the hosts allowed to register',
+    {
+      readBy: ['ResourceManager'],
+      reloadedBy: { ResourceManager: ANY_RELEASE },
+    },
+  ),
+  'yarn.resourcemanager.nodes.exclude-path': text('', 'file that lists the hosts to decommission', {
     readBy: ['ResourceManager'],
     reloadedBy: { ResourceManager: ANY_RELEASE },
   }),
-  'yarn.resourcemanager.nodes.exclude-path': text(
-    '',
-    'file that lists the hosts to decommission',
-    { readBy: ['ResourceManager'], reloadedBy: { ResourceManager: ANY_RELEASE } },
-  ),
   'yarn.resourcemanager.scheduler.class': className(
     'org.apache.hadoop.yarn.server.resourcemanager.scheduler.capacity.CapacityScheduler',
     'the scheduler',
@@ -248,9 +256,13 @@ export const resourceManagerKeys = keysWith(USUAL_FACTS, 'yarn-site.xml', {
     onChange: rule.path,
     folder: hdfsFolder('NodeManager', 'files-stay'),
   }),
-  'yarn.nodemanager.remote-app-log-dir-suffix': text('logs', "subdirectory for aggregated logs within each user's directory", {
-    onChange: rule.path,
-  }),
+  'yarn.nodemanager.remote-app-log-dir-suffix': text(
+    'logs',
+    "subdirectory for aggregated logs within each user's directory",
+    {
+      onChange: rule.path,
+    },
+  ),
 });
 
 const RETRYING = rule.product(
@@ -263,22 +275,33 @@ const ZOOKEEPER_FACTS: HadoopFacts = { readBy: ['ResourceManager'], reloadedBy: 
 
 /** Read with `yarn-site.xml`; the default values are in `core-default.xml`. */
 export const zooKeeperKeys = keysWith(ZOOKEEPER_FACTS, 'core-site.xml', {
-  'hadoop.zk.address': text(undefined, 'ZooKeeper servers, as a comma-separated list of `host:port`'),
-  'hadoop.zk.timeout-ms': intMs(10_000, 'ZooKeeper session timeout for the election and the state store', {
-    cappedBy: capOfSession,
-    floor: {
-      value: 10_000,
-      reason: 'A shorter session would expire during a ZooKeeper leader election.',
-      source: "Apache's default",
-      pauses: ['ResourceManager'],
+  'hadoop.zk.address': text(
+    undefined,
+    'ZooKeeper servers, as a comma-separated list of `host:port`',
+  ),
+  'hadoop.zk.timeout-ms': intMs(
+    10_000,
+    'ZooKeeper session timeout for the election and the state store',
+    {
+      cappedBy: capOfSession,
+      floor: {
+        value: 10_000,
+        reason: 'A shorter session would expire during a ZooKeeper leader election.',
+        source: "Apache's default",
+        pauses: ['ResourceManager'],
+      },
     },
-  }),
+  ),
   'hadoop.zk.num-retries': int(1_000, 'number of times to retry a state store operation', {
     onChange: RETRYING,
   }),
   'hadoop.zk.retry-interval-ms': intMs(1_000, 'delay before each retry', { onChange: RETRYING }),
   'hadoop.zk.acl': text('world:anyone:rwcda', 'ACL for new znodes', { onChange: rule.rights }),
-  'hadoop.zk.auth': text(undefined, 'credentials for the ZooKeeper sessions: `digest:user:password`', {
-    onChange: rule.rights,
-  }),
+  'hadoop.zk.auth': text(
+    undefined,
+    'credentials for the ZooKeeper sessions: `digest:user:password`',
+    {
+      onChange: rule.rights,
+    },
+  ),
 });

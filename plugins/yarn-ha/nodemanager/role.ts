@@ -61,7 +61,8 @@ export const nodeManager = daemon({
   membership,
   numbers: NUMBERS,
   logsPauses: true,
-  summary: 'starts and monitors the containers on its host, and reports them to the ResourceManager',
+  summary:
+    'starts and monitors the containers on its host, and reports them to the ResourceManager',
   states: ['connecting', 'registered', 'stopping'],
   next: { connecting: ['registered', 'stopping'], registered: ['connecting', 'stopping'] },
   standing: { connecting: 'seeks', stopping: 'seeks' },

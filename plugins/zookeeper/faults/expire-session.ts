@@ -20,11 +20,15 @@ const EXPIRING_STATES: ReadonlySet<string> = new Set(['leader', 'standalone']);
 
 const OPTIONS = {
   session: t.text({
-    about: 'the session ID, in hexadecimal (`0x200001aa5540000`) or decimal; default: the newest session',
+    about:
+      'the session ID, in hexadecimal (`0x200001aa5540000`) or decimal; default: the newest session',
     optional: true,
   }),
   process: t.selector({ about: 'expires all open sessions of this process', optional: true }),
-  host: t.selector({ about: 'expires only the sessions of processes on this host', optional: true }),
+  host: t.selector({
+    about: 'expires only the sessions of processes on this host',
+    optional: true,
+  }),
 } as const;
 
 export const expireSession = defineFault({

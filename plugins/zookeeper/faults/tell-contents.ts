@@ -7,8 +7,7 @@ import { defineFault } from '../../../core/plugin/index.ts';
 import { CONTENTS_HOOK } from '../../../core/plugin/zookeeper.ts';
 
 export const tellContents = defineFault({
-  summary:
-    'Records transaction contents, so that invariants can check every response to clients',
+  summary: 'Records transaction contents, so that invariants can check every response to clients',
   options: {},
   example: { fault: 'tell-contents' },
   draw: () => undefined,

@@ -39,7 +39,8 @@ function acknowledge(state: Writes, event: TraceEvent, { after }: Waiting, fail:
 }
 
 export const linearizableWrites = defineInvariant({
-  summary: 'each write is executed once, as requested, in an order consistent with zxids and real time',
+  summary:
+    'each write is executed once, as requested, in an order consistent with zxids and real time',
   start: (): Writes => ({ reference: new ReferenceModel(), waiting: new Map(), acknowledged: 0 }),
   on: {
     ...TRACK_REFERENCE,

@@ -32,7 +32,8 @@ function checkNewest({ inForce }: State, version: number, host: string, fail: Fa
 }
 
 export const membership = defineInvariant({
-  summary: 'a membership change takes effect only after it is committed, and only its voters can lead',
+  summary:
+    'a membership change takes effect only after it is committed, and only its voters can lead',
   start: (): State => ({
     memberships: new MembershipHistory(),
     inForce: new Set([0]),

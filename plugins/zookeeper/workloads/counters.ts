@@ -26,7 +26,10 @@ export const counters = defineWorkload({
   },
   example: { workload: 'zookeeper/counters', host: 'm1', every: '100ms' },
   measures: {
-    'took-place': { about: 'increments that were applied although the client got no response', unit: 'count' },
+    'took-place': {
+      about: 'increments that were applied although the client got no response',
+      unit: 'count',
+    },
     unexplained: { about: 'increments that no client requested', unit: 'count', isHarm: true },
   },
   fromCluster: (_, cluster) => ({ servers: clientAddresses(cluster) }),

@@ -24,7 +24,10 @@ export const sessions = defineWorkload({
       positive: true,
       default: '100ms',
     }),
-    path: t.path({ about: 'the parent of all znodes that the workload uses', default: '/sessions' }),
+    path: t.path({
+      about: 'the parent of all znodes that the workload uses',
+      default: '/sessions',
+    }),
     ...connectionOptions('6s'),
   },
   example: { workload: 'zookeeper/sessions', host: 'm1', every: '100ms' },

@@ -29,7 +29,8 @@ const SUBJECTS: Readonly<Record<string, Subject>> = {
 };
 
 export const applicationCli = defineYarnTool({
-  summary: 'Shows, moves and kills applications, and shows their attempts and containers: yarn application',
+  summary:
+    'Shows, moves and kills applications, and shows their attempts and containers: yarn application',
   usage: 'yarn application|applicationattempt|container -list | -status ID | -kill ID…',
   run(context, [word = '', ...args]) {
     const title = word === 'app' ? 'application' : word;

@@ -46,7 +46,11 @@ const STANDBY = 'Transitioned to standby state';
 const LISTENS = 'IPC Server listener on 8033: starting';
 
 test.each([
-  ['loses its election', [CONNECTED, STANDBY, LISTENS, 'Already in standby state'], '- - - standby'],
+  [
+    'loses its election',
+    [CONNECTED, STANDBY, LISTENS, 'Already in standby state'],
+    '- - - standby',
+  ],
   [
     'wins its election and steps down',
     [CONNECTED, STANDBY, LISTENS, 'Transitioned to active state', STANDBY],
