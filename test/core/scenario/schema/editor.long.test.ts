@@ -29,7 +29,7 @@ describe('completion', () => {
     expect(labels).toEqual(expect.arrayContaining(['expect', 'wait', 'fault', 'heal', 'use']));
     const run = items.find(({ label }) => label === 'run');
     expect(run).toMatchObject({ insertText: 'run: ' });
-    expect(JSON.stringify(run?.documentation)).toContain('Types command lines');
+    expect(JSON.stringify(run?.documentation)).toContain('Runs shell commands');
   });
 
   test("completion offers only the current verb's modifiers, and no second verb", async () => {
