@@ -16,4 +16,9 @@
     <name>zookeeper.session.timeout</name>
     <value>30000</value>
   </property>
+  <!-- A WAL avoids each failed DataNode for six hours. With three of them, it could be left with one replica -->
+  <property>
+    <name>hbase.regionserver.async.wal.max.exclude.datanode.count</name>
+    <value>1</value>
+  </property>
 </configuration>
