@@ -39,7 +39,7 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   },
   'a job waits for a task that died with its NodeManager [timeout: 30000]': {
     at: ['7 output'],
-    why: 'the real message of the failed cleanup has a stack trace, and the simulated shell says that the job in the background is done',
+    why: 'the real message of the failed cleanup has a stack trace',
   },
   "the start script speeds up recovery by deleting a crashed RegionServer's znode": {
     at: ['end.2 measure', 'end.2 measure'],

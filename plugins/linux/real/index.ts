@@ -71,7 +71,9 @@ export default {
   },
   // Masks background job notices: bash prints them only on a terminal, which shells in real runs do not have.
   masks: [
+    // Only an interactive bash reports its background jobs.
     [/^\[\d+\] \d+$/, ''],
+    [/^\[\d+\][+-]? +Done .*/, ''],
     // Without a terminal, bash adds the pid and the command.
     [/^bash: +\d+ Killed .*/, 'Killed'],
     // A simulated archive is a stub of one line.
