@@ -75,9 +75,17 @@ export default {
       ],
     },
     HRegionServer: {
-      up: /reportForDuty to master=|HBase metrics system started|IPC.* Bind to/,
+      // Without a master it never reports for duty, and its web server is the last thing that it starts.
+      up: /reportForDuty to master=|server\.Server: Started @/,
       first: 'starting',
       states: { online: /Serving as .*RpcServer on/, stopping: /: STOPPED: / },
+      // The master gives it no region before its first report.
+      confirmations: [
+        {
+          state: 'online',
+          line: /call: RegionServerReport, .* status: successful|Call: RegionServerReport,/,
+        },
+      ],
       events: [
         ABORTED,
         {

@@ -60,6 +60,7 @@ export default {
         connecting:
           /Node is out of sync with ResourceManager|FailoverProxyProvider: Failing over to/,
         registered: /Registered with ResourceManager as/,
+        stopping: /Applications still running : /,
       },
     },
     JobHistoryServer: {

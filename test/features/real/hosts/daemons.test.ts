@@ -119,3 +119,26 @@ test('the client of a workload is no daemon, or it would never get the command t
   daemons.handleEvent({ kind: EVENT_KIND.started, pid: 2, data: { program: 'hdfs-ha/append' } });
   expect([1, 2].map((pid) => daemons.isDaemon(pid))).toEqual([true, false]);
 });
+
+test('a RegionServer is online only after the master has accepted a report', () => {
+  const report = (status: string) =>
+    `ipc.AbstractRpcClient: CallId: 1, call: RegionServerReport, startTime: 9ms, callTime: 4ms, status: ${status}`;
+  const lines = [
+    'Serving as w1,16020,7, RpcServer on w1/192.168.0.4:16020, sessionid=0x1',
+    report('failed'),
+    report('successful'),
+    'regionserver.HRegionServer: STOPPED: Shutdown hook',
+    report('successful'),
+  ];
+  expect(statesOf(hbase.roles.HRegionServer, lines)).toBe('- - online stopping -');
+});
+
+test('commands do not wait for a RegionServer that has started and finds no master', () => {
+  const program = 'HRegionServer';
+  const daemons = new DaemonStates(new Map([[program, hbase.roles[program] as RealRole]]), () => 0);
+  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program } });
+  daemons.handleLogLine(1, 'INFO  [main] ipc.NettyRpcServer: Bind to /192.168.0.4:16020');
+  expect(daemons.isStarting(Infinity)).toBe(true);
+  daemons.handleLogLine(1, 'INFO  [main] server.Server: Started @9310ms');
+  expect(daemons.isStarting(Infinity)).toBe(false);
+});
