@@ -1,0 +1,11 @@
+name: "hbase-02: a rolling restart of the DataNodes (gate: sleep)"
+cluster: {"hosts":{"n1":{"roles":["NameNode","QuorumPeerMain","HMaster"]},"n2":{"roles":["HMaster"]},"w1":{"roles":["DataNode","HRegionServer"]},"w2":{"roles":["DataNode","HRegionServer"]},"c1":{}},"conf":{"hdfs-site.xml":{"dfs.replication":2}}}
+workloads: {"users":{"workload":"hbase/rows","host":"c1","every":"1s","regions":4}}
+eventually: [{"measure":"users.lost","is":0},{"measure":"users.longest-outage","is":"at most 30s"}]
+timeline:
+  - {"expect":{"measure":"users.acknowledged","is":"at least 5"},"within":"1m"}
+  - {"fault":"restart","process":"DataNode","host":"w2"}
+  - {"wait":"5s"}
+  - {"fault":"restart","process":"DataNode","host":"w1"}
+  - {"wait":"5s"}
+  - {"wait":"20s"}
