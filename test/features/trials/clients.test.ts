@@ -323,7 +323,7 @@ test("start times of the command line win over the cluster's, and must name a ro
     'A restart takes 60 s for Desk, 2 s for Store; other daemons restart within seconds. More.',
   );
   expect(describeStartTimes(times)).toMatch(/within seconds\.$/);
-  expect(describeStartTimes({ Desk: 2_000, Store: 2_000 })).toContain('2 s for Desk and Store,');
+  expect(describeStartTimes({ Desk: 2_000, Store: 2_000 })).toContain('2 s for Desk and Store;');
   expect(describeStartTimes({})).toMatch(/^Daemons restart within seconds/);
   expect(() => resolveStartTimes(model, { Dusk: 1 })).toThrow(/Dusk/);
 });
