@@ -26,7 +26,7 @@ timeline:
   - { expect: { process: YarnChild, host: m1, is: running }, within: 30s }
   - { wait: 5s }
   - { fault: "${{ matrix.restart.hit }}", process: NodeManager }
-  - { expect: { process: NodeManager, host: m1, is: gone }, within: 10s }
+  - { expect: { process: NodeManager, host: m1, is: gone }, within: 20s } # a stop waits 17 s for the logs of its applications
   - { host: m1, run: yarn --daemon start nodemanager }
   - host: m1
     run: cat /root/job.txt

@@ -111,7 +111,7 @@ describe('each service has its own explanation', () => {
 });
 
 test.each([
-  ['is only our guess leaves the cell unknown', {}, expect.stringContaining('Supply')],
+  ['is only our guess leaves the cell unknown', {}, expect.stringContaining('Provide')],
   ['follows from the lists of hosts fails', { 'etc/regionservers': 'w1\nw2\n' }, undefined],
 ])('a single point that %s', async (_, lists, doubt) => {
   const here = project({
