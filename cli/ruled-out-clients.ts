@@ -22,7 +22,6 @@ import {
 import { fatalWarnings } from '../features/trials/user-keys.ts';
 import { yamlLines } from '../features/trials/yaml-text.ts';
 import { boot, describeWarning, loadInMemory, MAX_HOSTS } from './first-boot.ts';
-import { printProgress } from './source-argument.ts';
 
 /**
  * A fatal warning only makes clients suspect, since it may concern a host that they do not need. A run decides.
@@ -36,7 +35,6 @@ export async function findRuledOutClients(
   const suspects = services.filter((service) => warningsAgainst(service, cluster).length > 0);
   if (suspects.length === 0 || services.length === 1 || imported.hosts.length > MAX_HOSTS)
     return undefined;
-  printProgress('trying the clients that a warning concerns');
   const { files, scenario } = await loadInMemory(imported, clientsScenario(suspects, imported));
   const failure = scenario && (await boot(scenario)).failure;
   const failed = failure ? servicesWithFailedClients(suspects, failure) : [];

@@ -125,8 +125,7 @@ test('jobs stay in the scenario if they work in spite of a fatal warning', async
       ...filesOf('elm', { ...yarn, 'yarn.nodemanager.aux-services': 'mapreduce_shuffle' }),
     ]),
   );
-  const { stderr } = await cli('init', '--conf', 'etc');
-  expect(stderr).toContain('trying the clients');
+  await cli('init', '--conf', 'etc');
   expect(readFileSync(join(folder, 'reboot-masters.yaml'), 'utf8')).toContain('yarn-ha/jobs');
 });
 
