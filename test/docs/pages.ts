@@ -161,8 +161,10 @@ function type(
     GITHUB_ACTIONS: undefined,
     ...environment,
   };
+  // Node's pipes are sockets, so bash may take itself for a remote shell and read the user's .bashrc.
+  const parameters = ['--norc', '-c', `${line} 2>&1`];
   return new Promise((resolve) => {
-    const { stdin } = execFile('bash', ['-c', `${line} 2>&1`], { cwd: folder, env }, (_, stdout) =>
+    const { stdin } = execFile('bash', parameters, { cwd: folder, env }, (_, stdout) =>
       resolve(withoutSlowRunNote(stdout)),
     );
     // A quick command can end before its input is written. Its output tells whether that matters.
