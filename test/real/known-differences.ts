@@ -91,7 +91,7 @@ export const MATCHING_UPTIMES_MS: Readonly<Record<string, number>> = {
   'round-0/hbase-02': 35_000,
   'round-0/hdfs-01': 35_000,
   // The real NameNode's entry had expired, but not yet the master's.
-  'round-2/hbase-02': 15_250,
+  'round-2/hbase-02': 12_500,
 };
 
 /**
