@@ -83,7 +83,7 @@ export interface Guess {
   readonly roles: readonly string[];
   readonly hosts: readonly string[];
   readonly keys: readonly { readonly file: string; readonly key: string }[];
-  /** The input that would make the guess unnecessary, as a phrase to follow "Supply", such as "the file `workers`". */
+  /** The input that would make the guess unnecessary, as a phrase to follow "Provide", such as "the file `workers`". */
   readonly supply: string;
 }
 

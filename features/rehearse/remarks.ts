@@ -179,7 +179,7 @@ export function listUncertainties(
     ),
     ...refused.map((name) => `The plan uses \`${name}\`, which is not simulated.`),
     guess &&
-      `The outage depends on the number of ${role}s, which is a guess. Supply ${guess.supply}.`,
+      `The outage depends on the number of ${role}s, which is a guess. Provide ${guess.supply}.`,
   ]);
   const unsimulated = listAccounts(changes).filter(({ account }) =>
     account.is === 'unknown'

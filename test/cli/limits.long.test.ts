@@ -38,7 +38,7 @@ describe('--max-time', () => {
     expect(code).toBe(3);
     expect(failure).toMatchObject({
       kind: 'kernel/too-long',
-      message: 'the run reached the virtual time limit of 1 s',
+      message: 'the run reached the limit of 1 s of virtual time',
       replay: `npx quorate run ${file}:9 --seed 1 --max-time 1s`,
     });
     expect(virtualTimeMs).toBe(1_000);

@@ -33,7 +33,7 @@ const PROGRAMS: Record<string, { kind: string; message: RegExp }> = {
   },
   babbles: {
     kind: 'kernel/too-long',
-    message: /^the run reached the virtual time limit of 5 s$/,
+    message: /^the run reached the limit of 5 s of virtual time$/,
   },
   throws: { kind: 'machine/program-threw', message: /^stumble .*on m2 threw TypeError: / },
   foreign: {

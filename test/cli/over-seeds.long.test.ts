@@ -62,7 +62,7 @@ describe('reports of several shards', () => {
     const merged = await quorate(['merge-reports', reports]);
     // A JSON report does not say what runs where.
     expect(still(merged.stdout)).toBe(still(whole.stdout).replace('   z1: QuorumPeerMain\n', ''));
-    expect(whole.stdout).toMatch(/highest value of writer.ops over 4 seeds is out of range/);
+    expect(whole.stdout).toMatch(/highest value of writer.ops across 4 seeds is out of range/);
     expect(whole.stdout).toMatch(/writer.ops .* seed \d/);
     expect([merged.code, whole.code]).toEqual([1, 1]);
   });

@@ -43,7 +43,7 @@ export const ERRORS = {
     exit: 3,
   },
   'kernel/too-long': {
-    message: 'the run reached the virtual time limit of {limit}',
+    message: 'the run reached the limit of {limit} of virtual time',
     hint: 'Shorten the scenario, or raise `limits.time` in the cluster file, or `--max-time`.',
     exit: 3,
   },

@@ -7,7 +7,7 @@ export interface Assumption {
   readonly summary?: string;
   /** The verdicts that may be wrong if the assumption is. Default: every verdict. */
   readonly affects?: AffectedVerdicts;
-  /** What would settle it, as a phrase to follow "Supply". Default: the URL of the running cluster. */
+  /** What would settle it, as a phrase to follow "Provide". Default: the URL of the running cluster. */
   readonly supply?: string;
   /** For a stand-in or a guess: the services, by name, that it may keep from working at all. */
   readonly touches?: readonly string[];

@@ -40,7 +40,9 @@ export function compareVersions(a: string, b: string): number {
 }
 
 export interface VersionRange {
+  /** The first release in the range. */
   readonly since?: string;
+  /** The first release after the range. */
   readonly before?: string;
   /** Releases in the range that got the change as a backport. */
   readonly except?: readonly VersionRange[];

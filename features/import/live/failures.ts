@@ -6,7 +6,7 @@ const TUNNEL = '`--connect-to`, if it is behind a tunnel';
 const WEB_PORT = 'the URL of its web UI, including the path if it is behind a gateway';
 const LATER = 'its URL again once it is working';
 
-/** What the daemon does, and a phrase to follow "Supply". */
+/** What the daemon does, and a phrase to follow "Provide". */
 const FAILURES: Readonly<Record<NoAnswer['failure'], readonly [does: string, supply: string]>> = {
   refused: [
     'refuses connections, so it is either down or listening on another port',

@@ -36,7 +36,7 @@ export interface SandboxOutcome {
 export interface Obstacle {
   /** Why the real container may do something else, as a clause. */
   readonly obstacle: string;
-  /** What the user can add to the source to remove it, as a phrase to follow "Supply". */
+  /** What the user can add to the source to remove it, as a phrase to follow "Provide". */
   readonly supply?: string;
 }
 

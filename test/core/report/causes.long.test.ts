@@ -178,7 +178,7 @@ test('--why lists a property that has a wrong value but cannot be omitted', asyn
     hdfs-site.xml: { dfs.permissions.superusergroup: admnis }
 timeline: [{ host: m1, run: hdfs dfs -ls -d /, expect: { output: { contains: admins } } }]`;
   const report = await reportOf(scenario, '', '--why', '-j', '1');
-  expect(report).toMatch(/check the value +dfs.permissions.superusergroup: .*s.yaml:5\n +without/);
+  expect(report).toMatch(/check the value +dfs.permissions.superusergroup: .*s.yaml:5\n +removing/);
 });
 
 test("a daemon's start is not reported as the cause of its timeouts", async () => {

@@ -127,7 +127,7 @@ const zookeeper: readonly Row[] = [
       { host: 'm1', run: 'zkServer.sh stop' },
       { host: 'c1', run: 'zkCli.sh -server m1:2181 ls /' },
     ],
-    first: /^m1 QuorumPeerMain ends/,
+    first: /^m1 QuorumPeerMain is killed/,
     last: /^run: zkServer.sh stop/,
   },
   {
@@ -181,7 +181,7 @@ const hdfs: readonly Row[] = [
     why: 'm2',
     first: /^m2 \w+ is active/,
     last: /^run: hdfs --daemon stop namenode/,
-    through: [/won .*Lock/, /gave up .*Lock/, /SERVICE_NOT_RESPONDING/, /m1 NameNode exits/],
+    through: [/won .*Lock/, /released .*Lock/, /SERVICE_NOT_RESPONDING/, /m1 NameNode exits/],
   },
   {
     name: 'the active NameNode is killed',
@@ -309,7 +309,7 @@ const hdfs: readonly Row[] = [
     ],
     first: /^m1 NameNode exits with status 1/,
     last: /^start: run: hdfs --daemon stop journalnode/,
-    through: [/JournalNode ends/],
+    through: [/JournalNode exits/],
   },
   {
     name: 'a DataNode is dead',

@@ -50,7 +50,7 @@ test('a start script that cannot be run leaves a row unknown, and names the way 
   const { rows, passed } = await here.assess('.', '--only', 'is replaced', '--wait', '2m');
   expect([passed, rows[0]!.cells[0]!.unknown]).toEqual([
     false,
-    expect.stringContaining('Supply the URL'),
+    expect.stringContaining('provide the URL'),
   ]);
 });
 

@@ -84,7 +84,7 @@ test('the file gives a service its own limit, with a reason, and a flag replaces
   const assess = desks('limits: { Desks: { limit: 5m, reason: Nobody waits. } }');
   const { code, stdout } = await assess('--limit', '10s');
   expect(code).toBe(0);
-  expect(stdout).toMatch(/5 min for Desks: Nobody waits\..*above 10 s \(Desks: 5 min\)/s);
+  expect(stdout).toMatch(/5 min for Desks: Nobody waits\..*over 10 s \(Desks: 5 min\)/s);
   expect((await assess('--limit', 'desks=100s')).code).toBe(1);
 });
 
@@ -114,7 +114,7 @@ test('an accepted risk passes, and stays in the report with its service, length 
 test.each([
   [
     'limits: { Desk: 5m }',
-    /`Desk`, but the cluster has no such service.*config\.yaml:1:11.*did you mean `Desks`/is,
+    /config\.yaml:1:11.*`Desk`, but the cluster has no such service.*did you mean `Desks`/is,
   ],
   [
     'acceptedRisks: { one Desk pause: x }',

@@ -156,7 +156,7 @@ test('a secret, which no report keeps, is a note', async () => {
   await here.store();
   expect(await here.gate('old.json')).toMatchObject({
     code: 0,
-    stdout: expect.stringContaining('reports do not store secrets'),
+    stdout: expect.stringContaining('Reports do not store secrets'),
   });
 });
 

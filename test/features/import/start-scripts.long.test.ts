@@ -267,7 +267,7 @@ test.each([
   const named = await imported(files, 'compose.yaml');
   expect(doubts(named).filter((why) => why.includes('`image/tune.sh` writes'))).toHaveLength(count);
   const { assumptions } = await imported(files);
-  expect(assumptions.join().includes('Supply the Compose file')).toBe(count === 0);
+  expect(assumptions.join().includes('provide the Compose file')).toBe(count === 0);
 });
 
 test('a hook that writes a file is not run, and leaves its verdicts unknown', async () => {

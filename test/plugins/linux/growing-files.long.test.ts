@@ -108,5 +108,5 @@ test('a long file that lacks a text shows its nearest line', async () => {
   const run = await watching(
     '{ expect: { file: /tmp/f, host: m1, contains: Turn 17 of }, within: 30s }',
   );
-  expect(run.result.failure?.actual).toMatch(/^[^\n]*lines is line 17: turn 17 of[^\n]*$/);
+  expect(run.result.failure?.actual).toMatch(/^[^\n]*lines\) is line 17: turn 17 of[^\n]*$/);
 });

@@ -18,9 +18,9 @@ const KEYS = `hbase-site.xml: { zookeeper.session.timeout: 90000 },
 
 test('each key that asks for a session gets a warning, also with a suffix or a former name', async () => {
   expect((await warningsOf(KEYS)).sort()).toEqual([
-    expect.stringMatching(/^hadoop-common.* 1000 ms, but 4000 ms .*minSessionTimeout/),
-    expect.stringMatching(/^hbase.* 90000 ms, but 40000 ms .*maxSessionTimeout/),
-    expect.stringMatching(/^yarn-ha.* 60000 ms, but 40000 ms/),
+    expect.stringMatching(/^hadoop-common.* 1000 ms, but .* be 4000 ms.*minSessionTimeout/),
+    expect.stringMatching(/^hbase.* 90000 ms, but .* be 40000 ms.*maxSessionTimeout/),
+    expect.stringMatching(/^yarn-ha.* 60000 ms, but .* be 40000 ms/),
   ]);
   const limits = 'zoo.cfg: { minSessionTimeout: 1000, maxSessionTimeout: 90000 }';
   expect(await warningsOf(`${KEYS}, ${limits}`)).toEqual([]);
@@ -37,8 +37,8 @@ eventually: { measure: users.lost, is: 0 }
 test('a run says what a client got in place of its timeout, and still passes with --strict', async () => {
   const { stdout, code } = await project({ 'a.yaml': CLIENT }).run('run', 'a.yaml', '--strict');
   expect(stdout.replace(/\s+/g, ' ').match(/timeout of .*?Timeout`/g)).toEqual([
-    'timeout of 1 s and got 4 s, the limit of `minSessionTimeout`',
-    'timeout of 90 s and got 40 s, the limit of `maxSessionTimeout`',
+    'timeout of 1 s but got 4 s, the limit set by `minSessionTimeout`',
+    'timeout of 90 s but got 40 s, the limit set by `maxSessionTimeout`',
   ]);
   expect(code).toBe(0);
 });
@@ -50,5 +50,5 @@ timeline:
   - { host: m1, configure: hbase-site.xml, set: { zookeeper.session.timeout: 90000 } }
 `;
   const { stdout } = await project({ 'a.yaml': text }).run('run', 'a.yaml');
-  expect(stdout.replace(/\s+/g, ' ')).toMatch(/timeout of 90 s .* and got 40 s/);
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(/timeout of 90 s .* but got 40 s/);
 });

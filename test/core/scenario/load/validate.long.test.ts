@@ -75,7 +75,7 @@ const MISTAKES: readonly (readonly [string, Files, string, string])[] = [
     'a NameNode that no list has',
     hdfs('    dfs.namenode.rpc-address.ns.nn9: m2:9001\n'),
     'cluster.yaml:11:5',
-    '`dfs.ha.namenodes.ns` has `nn1`, `nn2`, not `nn9`',
+    '`dfs.ha.namenodes.ns` contains `nn1`, `nn2`, but not `nn9`',
   ],
   [
     'a default that is not there',
