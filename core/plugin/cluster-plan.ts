@@ -39,7 +39,7 @@ export interface HostPlan {
   readonly roles: readonly string[];
   /** How the releases under `software:` differ from the modelled releases. Unset if the cluster has no `software:`. */
   readonly release?: Release;
-  /** Set only during a rollout: the files as each role's daemon last loaded them, if known. */
+  /** For each role, the configuration files that its daemon last loaded, if known. Set only during a rollout. */
   readonly loaded?: Readonly<Record<string, HostPlan['conf'] | undefined>>;
 }
 

@@ -1,4 +1,4 @@
-/** Three-valued logic. What nobody observed is unknown, and unknown is neither true nor false. */
+/** Three-valued logic. A condition that was not observed is `unknown`, which is neither true nor false. */
 
 export type Truth = boolean | 'unknown';
 

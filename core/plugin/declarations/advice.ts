@@ -8,14 +8,20 @@ import type { ClusterPlan } from '../cluster-plan.ts';
 export interface AdviceDefinition {
   /** The mistake that the rule detects: one sentence without a full stop. */
   readonly summary: string;
-  /** The mistake stops the service from working at all, so `assess` cites it as the cause if the service is down. */
+  /**
+   * True if the mistake prevents the service from working at all. `assess` then cites it as the cause if the service is
+   * down.
+   */
   readonly stopsService?: boolean;
   /**
-   * With `stopsService`: some clusters work despite the mistake, so it counts as the cause only if the log confirms
-   * it.
+   * With `stopsService`: true if some clusters work despite the mistake. The mistake is then cited as the cause only if
+   * the log confirms it.
    */
   readonly needsLog?: boolean;
-  /** Substrings of the errors that the mistake causes. A failure with one of these errors repeats the warning. */
+  /**
+   * Substrings of the errors that the mistake causes. If a failure includes one of these errors, its report repeats the
+   * warning.
+   */
   readonly symptoms?: readonly string[];
   /** Checks the whole cluster and returns each finding once. */
   check(cluster: ClusterPlan): Iterable<Advice>;

@@ -47,15 +47,21 @@ export interface ConfigurationFile {
   readonly known?: () => readonly string[];
   /** Returns a key's default in the real software, even if the key is not declared. */
   defaultOf?(key: string): string | undefined;
-  /** Returns the keys for which the versions under `software:` differ from `known` and `defaultOf`. */
+  /**
+   * Returns the keys whose existence or default in the versions under `software:` differs from what `known` and
+   * `defaultOf` report.
+   */
   inRelease?(versions?: Readonly<Record<string, string>>): ReadonlyMap<string, KeyInRelease>;
   /** Returns which roles read an undeclared key, and what changing it means. */
   factsOf?(key: string): KeyFacts;
   /**
-   * In a properties file: what the programs take a value for, if it seems to mean something else. It gets a warning. */
+   * For a properties file: returns how the programs interpret a value, if that differs from its apparent meaning. Such
+   * a value causes a warning.
+   */
   misread?(key: string, value: string, release?: Release): string | undefined;
-  /** Whether an unmodelled key may affect recovery on a real cluster. Reports list such keys. `value` is passed only
-   * for keys that the product knows.
+  /**
+   * Whether an unmodelled key may affect recovery on a real cluster. Reports list such keys. `value` is passed only for
+   * keys that the real software recognises.
    */
   bearsOnRecovery?(key: string, value?: string): boolean;
   /**
@@ -74,7 +80,7 @@ export interface ConfigurationFile {
   /** Validates the file as a whole. Returns one sentence per problem. */
   check?(keys: ReadonlyMap<string, string>): readonly string[];
   /**
-   * Returns the keys that list an ensemble's servers, and which of the host's files contains them. The number of
+   * Returns the keys that list an ensemble's servers, and the file on this host that contains those keys. The number of
    * servers is limited.
    */
   ensemble?(conf: HostPlan['conf']): { readonly file: string; readonly keys: readonly string[] };

@@ -56,9 +56,9 @@ export interface PluginDefinition {
   readonly summary: string;
   /** The plugin version, for `requires` in other plugins; default: `1.0.0`. */
   readonly version?: string;
-  /** Maps plugin names (or `quorate`) to required semver ranges. Those plugins' roles start first. */
+  /** Maps plugin names (or `quorate`) to required semver ranges. The roles of the required plugins start first. */
   readonly requires?: Readonly<Record<string, string>>;
-  /** Maps each file name to its keys or its full declaration. */
+  /** Maps each configuration file name to the file's keys or its full declaration. */
   readonly configuration?: Readonly<Record<string, ConfigurationSpec>>;
   /** Returns the hosts that the plugin's configuration files mention, for [an import](docs/import.md). */
   namedHosts?(host: HostPlan): readonly NamedHost[];
@@ -84,7 +84,10 @@ export interface PluginDefinition {
   ): Pick<PluginDefinition, 'workloads' | 'service' | 'storms'>;
   /** Shell commands, by name. */
   readonly commands?: Readonly<Record<string, CommandDefinition>>;
-  /** Protocol -> the methods that [a fault at a call](docs/reference/calls.md) can name, such as `{ rpc: ['put', 'get'] }`. */
+  /**
+   * Maps each protocol to the methods that [a fault at a call](docs/reference/calls.md) can name, such as
+   * `{ rpc: ['put', 'get'] }`.
+   */
   readonly calls?: Readonly<Record<string, readonly string[]>>;
   /** Faults for `fault:`. */
   readonly faults?: Readonly<Record<string, FaultDefinition>>;
@@ -98,9 +101,13 @@ export interface PluginDefinition {
   readonly measures?: Readonly<Record<string, MeasureDefinition>>;
   /** Describes the plugin's clients and master daemons to `quorate assess`. */
   readonly service?: ServiceDefinition;
-  /** Decides whether a client could write now, for `cluster: serving`. If omitted, that check is unknown. */
+  /**
+   * Decides whether a client could write now, for `cluster: serving`. If omitted, the result of that check is unknown.
+   */
   readonly writes?: WritesDefinition;
-  /** Decides whether the daemons are in sync, for `cluster: redundant`. If omitted, that check is unknown. */
+  /**
+   * Decides whether the daemons are in sync, for `cluster: redundant`. If omitted, the result of that check is unknown.
+   */
   readonly redundancy?: RedundancyDefinition;
   /** Adds clients, operator commands and settings to the storms that `quorate explore` generates. */
   readonly storms?: StormsDefinition;
@@ -111,7 +118,7 @@ export interface PluginDefinition {
   readonly procedures?: Readonly<Record<string, Procedure>>;
   /** The known ways in which the software fails, each with its fix. Their IDs have the form `plugin/key`. */
   readonly failureModes?: Readonly<Record<string, FailureMode>>;
-  /** Warnings about valid but probably wrong clusters, named `plugin/rule`. */
+  /** Rules that warn about configurations that are valid but probably wrong. Their IDs have the form `plugin/rule`. */
   readonly advice?: Readonly<Record<string, AdviceDefinition>>;
   /** Substrings of the warnings and errors that even a healthy cluster logs. Failure reports omit these entries. */
   readonly routineErrors?: readonly string[];
@@ -125,16 +132,17 @@ export interface PluginDefinition {
     configured?(host: HostPlan, cluster: ClusterPlan): FileTree;
   };
   /**
-   * The default configuration, as a map from file name to keys or text, computed from `roles:` (`host.roles`, which
-   * may be empty). Keys in the cluster file override it; a file given as text replaces it.
+   * The default configuration, as a map from file name to keys or text, computed from `roles:` (`host.roles`, which may
+   * be empty). Keys in the cluster file override the default keys, and a file given as text replaces the default file.
    */
   conf?(
     cluster: ClusterPlan,
     written: WrittenKeys,
   ): Readonly<Record<string, string | Readonly<Record<string, string>>>>;
   /**
-   * Returns the keys that connect the daemons. Called if `roles:` includes one of this plugin's roles. The hosts
-   * already have the files from the cluster and from lower-level plugins. Return undefined to rely on those files.
+   * Returns the configuration keys that connect the daemons to each other. Called if `roles:` includes one of this
+   * plugin's roles. At that point, the hosts already have the files that the cluster and lower-level plugins provide.
+   * Return undefined to use those files unchanged.
    */
   wiring?(cluster: ClusterPlan): Wiring | undefined;
   /** Returns the scenario steps that take a cluster from the `configured` stage to `formatted`. */
@@ -156,7 +164,10 @@ export interface EventDefinition extends EventHints {
 
 // --- faults ----------------------------------------------------------------------------------
 
-/** A fault. If it defines `end`, it lasts until `for` expires or a `heal` step. Otherwise it is instantaneous. */
+/**
+ * A fault. If it defines `end`, it lasts until its `for` duration has elapsed or a `heal` step ends it. Otherwise it is
+ * instantaneous.
+ */
 export interface FaultDefinition<O extends Options = Options> {
   /** One sentence without a full stop. */
   readonly summary: string;
@@ -214,15 +225,21 @@ export interface ExpectationDefinition<O extends Options = Options> {
   /** Explains, in full sentences, why no command is equivalent to the check or to part of it. */
   readonly noCommand?: string;
   /**
-   * Declares that the check's functions depend only on their arguments. They are then called again only when the data
-   * that they read changes.
+   * Declares that the check's functions depend only on their arguments. Quorate then calls them again only when the
+   * data that they read changes.
    */
   readonly tracked?: boolean;
   /** Returns the event kinds that this check reads. Default: all events from the check's plugin. */
   kinds?(options: Values<O>): readonly string[];
-  /** Returns why these options cannot be combined. The file is then rejected, so that no option is silently ignored. */
+  /**
+   * Returns the reason why these options cannot be combined, if any. The scenario file is then rejected, so that no
+   * option is silently ignored.
+   */
   conflict?(options: Values<O>): Text | undefined;
-  /** Returns the host selectors to resolve when the window opens. Others are resolved on first use. */
+  /**
+   * Returns the host selectors to resolve when the check's time window opens. Other selectors are resolved on first
+   * use.
+   */
   selectors?(options: BoundValues<O>): readonly (Selector | undefined)[];
   /** Returns the queries to send to hosts. Each query is repeated whenever its answer may have changed. */
   probes?(options: BoundValues<O>, world: CheckWorld): readonly Probe[];
@@ -255,9 +272,15 @@ export interface InvariantDefinition<S = unknown> {
   start(cluster?: ClusterPlan): S;
   /** Maps each event kind (this plugin's own, or prefixed with its plugin) to a handler that updates the state. */
   readonly on: Readonly<Record<string, InvariantHandler<NoInfer<S>>['handle']>>;
-  /** Like `on`, but called first. Use it for events that give the invariant nothing to check by themselves. */
+  /**
+   * Like `on`, but these handlers are called first. Use it for events that only provide context and are not themselves
+   * checked.
+   */
   readonly background?: Readonly<Record<string, InvariantHandler<NoInfer<S>>['handle']>>;
-  /** The role whose data the invariant tracks. `accept-loss` for any other role then leaves its state unchanged. */
+  /**
+   * The role whose data the invariant tracks. If set, `accept-loss` for any other role leaves the invariant's state
+   * unchanged.
+   */
   readonly dataOf?: string;
   /**
    * Removes these hosts' data from the state when `accept-loss` names one of the plugin's roles. Default: the state

@@ -3,8 +3,8 @@
 import type { ClusterPlan } from '../cluster-plan.ts';
 
 /**
- * A failure mode explains a failed run if `matches` returns true and applying `change` prevents that failure.
- * In `explore`, a mode without `change` instead requires the run to pass without the faults that `needs` selects.
+ * A failure mode explains a failed run if `matches` returns true and applying `change` prevents that failure. In
+ * `explore`, if the mode has no `change`, the run must instead pass once the faults that `needs` selects are removed.
  */
 export interface FailureMode {
   /** Whether a failure looks like this mode. */
@@ -19,11 +19,11 @@ export interface FailureMode {
   readonly cost?: string;
   /** A safe alternative, if `change` weakens safety. `assess` then leaves the decision to the user. */
   readonly saferFix?: string;
-  /** The role that has too few processes. If an import guessed the count, the verdict is unknown. */
+  /** The role that has too few processes. If an import had to guess the number of processes, the verdict is unknown. */
   readonly tooFew?: string;
   /**
-   * Returns the keys that the fix sets on all hosts, or none if the failure cannot occur here. Returns undefined if
-   * configuration alone cannot fix it.
+   * Returns the keys that the fix sets on all hosts, or an empty list if the failure cannot occur in this cluster.
+   * Returns undefined if configuration alone cannot fix the failure.
    */
   change?(cluster: ClusterPlan): readonly KeyChange[] | undefined;
 }
@@ -64,7 +64,7 @@ export interface FailureFacts {
   readonly noRecovery: 'before-faults' | 'during-fault' | 'after-healing' | undefined;
   /** True if an outage lasted longer than the limit given to `assess`. */
   readonly isOverLimit: boolean;
-  /** The workload that waited, lost data or could not verify it: `hbase/rows`. */
+  /** The workload that had to wait, lost data or could not verify its data. Example: `hbase/rows`. */
   readonly workload: string | undefined;
   /** The first daemon that is down or not ready. */
   readonly daemon: { readonly role: string; readonly state: string } | undefined;

@@ -11,17 +11,18 @@ export interface Procedure {
   /** The daemon's configuration directory. If omitted, runbooks use the paths that the files declare. */
   confFolder?(host: HostPlan): ConfFolder;
   /**
-   * How scripts build the daemon's Java options. If set, a script edit is judged by the options that the daemon ends
-   * up with.
+   * How scripts build the daemon's Java options. If set, Quorate evaluates a change to a script by the daemon's
+   * resulting Java options.
    */
   launch?(host: HostPlan): JavaLaunch;
-  /** The information needed to judge a change to the daemon's logging. */
+  /** The information that Quorate needs to evaluate a change to the daemon's logging. */
   readonly logging?: Logging;
   /** The name of a file that holds only the daemon's ID, and is therefore added and removed with its host. */
   readonly idFile?: string;
   /**
-   * The keys that determine whether the commands work: the commands in any `step` for this role, and those that add
-   * or remove `members`. If one is set but has no effect in the simulation, the rehearsal's verdict is unknown.
+   * The keys that the procedure's commands depend on. `step` lists the keys for any step of this role, and `members`
+   * lists the keys for adding or removing members. If one of these keys is set but has no effect in the simulation, the
+   * rehearsal's verdict is unknown.
    */
   readonly reliesOn?: Partial<Record<'step' | 'members', readonly string[]>>;
   /** What the operator must provide before the first step of the rollout from `old` to `next`. */
@@ -29,8 +30,8 @@ export interface Procedure {
   /** Whether a running daemon must restart or refresh to use a new value of this setting. */
   reads(setting: Setting & Partial<SettingChange>, host: HostPlan): boolean;
   /**
-   * Reports what the simulation cannot show about a change. Default: simulated if the key is declared, otherwise
-   * unknown.
+   * Classifies a change, to report effects that the simulation cannot show. Default: `simulated` if the key is
+   * declared, otherwise `unknown`.
    */
   judges?(change: SettingChange, host: HostPlan): ChangeJudgement | undefined;
   /** Whether this setting lists the role's daemons. While membership changes, only `add` and `remove` edit it. */
@@ -44,8 +45,8 @@ export interface Procedure {
     cluster: ClusterPlan,
   ): string | ShellCommand | undefined;
   /**
-   * Commands that succeed once it is safe to change the files from `before` to `after`. They run first in an edit or
-   * a restore.
+   * Commands that succeed once it is safe to change the files from `before` to `after`. They run at the start of each
+   * step that edits or restores the files.
    */
   checksBeforeEdit?(before: ClusterPlan, after: ClusterPlan): readonly ShellCommand[];
   /** Commands that succeed if the cluster can tolerate losing this daemon. They run first in each step that stops it. */
@@ -60,7 +61,7 @@ export interface Procedure {
   afterRevival?(host: HostPlan, cluster: ClusterPlan): readonly ShellCommand[];
   /**
    * Returns a command, run on the host `on`, that verifies that the running daemon has these values. `keys` lists the
-   * keys that it covers. The runbook lists the rest as not published.
+   * keys that it covers. The runbook lists the remaining keys as not published.
    */
   readBack?(
     values: readonly SettingEdit[],
@@ -75,8 +76,8 @@ export interface Procedure {
   /** Plans a restart. Default: a single step that stops, starts and checks the daemon. */
   restart?(host: HostPlan, rollout: Rollout): void;
   /**
-   * If a `role` daemon on the same host must also restart, one step restarts both, and this daemon stays down in
-   * between.
+   * If the daemon of `role` on the same host must also restart, a single step restarts both daemons. This daemon stays
+   * down while the other one restarts.
    */
   readonly around?: {
     readonly role: string;
@@ -109,7 +110,10 @@ export interface Logging {
   readonly busyLoggers?: RegExp;
   /** The variables that set the root logger, each with its default, such as `INFO,console`. */
   readonly rootLoggers?: Readonly<Record<string, string>>;
-  /** The variables whose Java options also apply to commands. Garbage collection logging would corrupt their output. */
+  /**
+   * The variables whose Java options also apply to commands. Enabling garbage collection logging there would corrupt
+   * the commands' output.
+   */
   readonly commandOptions?: readonly string[];
 }
 
@@ -121,8 +125,8 @@ export interface ConfFolder {
   /** The directory on the real host, if its files specify it. */
   readonly named: string | undefined;
   /**
-   * The file that every daemon using this directory loads. Those daemons are assumed to read any unknown files next
-   * to it as well.
+   * The file that every daemon using this directory loads. Quorate assumes that those daemons also read any unknown
+   * files next to it.
    */
   readonly commonFile?: string;
 }
@@ -142,14 +146,14 @@ export interface Prerequisite {
   readonly isDoubtful?: boolean;
 }
 
-/** `why` is a clause in lower case, without a full stop. */
+/** The classification of a configuration change. `why` is a clause in lower case, without a full stop. */
 export type ChangeJudgement =
   /** For an unknown change, `why` says what could go wrong, and `check` how to find out. */
   | {
       readonly is: 'simulated' | 'harmless' | 'unknown';
       readonly why: string;
       readonly check?: string;
-      /** Set if an unknown change is ordinary tuning, which `assess --against` passes with a note. */
+      /** Set if an unknown change is ordinary tuning. `assess --against` then accepts it with a note. */
       readonly isTuning?: boolean;
     }
   /** Daemons of these roles with the old value cannot work with those that have the new one. */
@@ -210,13 +214,13 @@ export interface Rollout {
   /** The `checks` of a daemon, for `step`. */
   checks(host: string, role: string): readonly ShellCommand[];
   /**
-   * Appends a step that edits the files on all hosts. `wanted` is the host as it appears in `target`, or `host` if it
-   * does not.
+   * Appends a step that edits the files on all hosts. `wanted` is the host as it appears in `target`, or the same as
+   * `host` if `target` does not include that host.
    */
   edit(title: string, edits: (host: HostPlan, wanted: HostPlan) => readonly SettingEdit[]): void;
   /**
-   * Records edits that the last step's commands made, and that take effect without a restart. `undo` reverts them. If
-   * it is omitted, the runbook says that the step cannot be undone.
+   * Records edits that were made by the last step's commands and take effect without a restart. `undo` lists the
+   * commands that revert the edits. If `undo` is omitted, the runbook says that the step cannot be undone.
    */
   edited(
     edits: (host: HostPlan, wanted: HostPlan) => readonly SettingEdit[],

@@ -21,17 +21,25 @@ export interface RoleDefinition {
   /** The category of each state, for `start: running`, `cluster: whole` and chart colours. Default: `follows`. */
   readonly standing?: Readonly<Record<string, Standing>>;
   /**
-   * A state that normally counts as `seeks`, but in which this host's daemon is ready because it is not meant to
-   * lead.
+   * Returns a state that normally counts as `seeks` (not ready), but counts as ready on this host because its daemon is
+   * not meant to lead.
    */
   idleState?(host: HostPlan): string | undefined;
   /** Names the host's election group. `cluster: whole` fails while a group has two leaders. */
   electorate?(host: HostPlan): string | undefined;
-  /** Names the host's ensemble, nameservice or shard, until its daemon publishes one. `cluster: led` needs a leader in each. Default: `electorate`. */
+  /**
+   * Names the host's ensemble, nameservice or shard. The name applies until the daemon publishes its own.
+   * `cluster: led` requires a leader in each group. Default: `electorate`.
+   */
   group?(host: HostPlan, cluster: ClusterPlan): string | undefined;
-  /** What a process needs in order to lead, for `cluster: led`. Default: a link to any other host with a daemon. */
+  /**
+   * What a process needs in order to lead, for `cluster: led`. Default: a working link to any other host that runs a
+   * daemon.
+   */
   readonly quorum?: Quorum;
-  /** How a daemon is decommissioned, after which `cluster: whole` and `heal` no longer expect it to run. */
+  /**
+   * Describes how a daemon is decommissioned. `cluster: whole` and `heal` do not expect a decommissioned daemon to run.
+   */
   readonly membership?: Membership;
   /** What a daemon can hold, for selectors such as `HRegionServer of hbase:meta`. */
   readonly holders?: Holders;
@@ -49,7 +57,7 @@ export interface RoleDefinition {
   readonly startedWith?: string;
   /**
    * The files whose keys the daemon merges, in load order. Each file, including its defaults, overrides the earlier
-   * ones. In a cluster defined by roles, a key counts as set only if the daemons can see it.
+   * ones. In a cluster defined by roles, a key counts as set only if its value reaches the daemons after this merge.
    */
   readonly files?: readonly string[];
   /** Whether the configuration assigns this role to the host. Return undefined to let the `roles:` key decide. */
@@ -76,8 +84,8 @@ export interface RoleDefinition {
   /** Returns the daemon's ID in this host's configuration, such as `nn1`. Scenarios read it as `${{ name.id }}`. */
   id?(host: HostPlan): string | undefined;
   /**
-   * A check in the scenario language that holds once the role is ready, for `start: running`.
-   * Default: no process is in a `seeks` state. If all other states are `leads`, one leader is enough.
+   * A check in the scenario language that holds once the role is ready, for `start: running`. By default, the role is
+   * ready when no process is in a `seeks` state. If the role has only `seeks` and `leads` states, one leader is enough.
    */
   readonly ready?: Readonly<Record<string, unknown>>;
   /** Runs the daemon and returns its exit code (0 if it returns nothing). `args` excludes `argv[0]`. */
@@ -104,8 +112,9 @@ export interface Holders {
     probes: readonly Probe[],
   ): readonly string[];
   /**
-   * Returns why the answers do not reveal who holds the subject, which makes checks unknown. `wasHeld` says whether
-   * it has had a holder in this run. Holders are also unknown while all other queried roles are down or paused.
+   * Returns the reason why the holder cannot be determined from the answers. The result of a check is then unknown.
+   * `wasHeld` is true if the subject has had a holder in this run. Holders are also unknown while all other queried
+   * roles are down or paused.
    */
   whyUnknown?(
     subject: string,
@@ -146,7 +155,7 @@ export interface Quorum {
   readonly kinds?: readonly string[];
   /** Whether the leader can reach enough running daemons to get a write accepted. */
   isInReach(leader: ProcessView, world: QuorumWorld): boolean;
-  /** Names the members that are out of sync, if the leader would have its quorum with them. */
+  /** Names the members that are out of sync, if the leader would have a quorum once they caught up. */
   describeLag?(leader: ProcessView, world: QuorumWorld): Text | undefined;
   /** True if the leader closes idle connections to its quorum, and keeps its state while it cannot open new ones. */
   readonly needsNewConnections?: boolean;
@@ -177,7 +186,9 @@ export interface RoleServing {
   readonly stop: string;
   /** The fault that `expire(session)` injects. The fault must have a `session` option. */
   readonly expiryFault: string;
-  /** Rewrites the bytes sent to a real client, replacing simulated addresses with each port's local `address`. */
+  /**
+   * Rewrites the bytes sent to a real client, replacing each simulated address with the local `address` of its port.
+   */
   rewriteReplies(
     bytes: Uint8Array,
     endpoints: readonly {
@@ -187,8 +198,8 @@ export interface RoleServing {
     }[],
   ): Uint8Array;
   /**
-   * Decodes the connection of a real client that has a simulated host, so that call faults and the call log see its
-   * calls.
+   * Decodes the traffic of a real client that is assigned to a simulated host, so that its calls are visible to call
+   * faults and the call log.
    */
   readonly createRelay?: RelayFactory;
 }
@@ -198,7 +209,7 @@ export interface RoleTls {
   readonly ports: readonly { readonly port: number; readonly isShared: boolean }[];
   /** True if the role has no plaintext client port. */
   readonly isRequired: boolean;
-  /** Whether clients must, may or cannot present a certificate. */
+  /** Whether a client certificate is required, optional or not accepted. */
   readonly clientAuth: 'need' | 'want' | 'none';
   /** The enabled versions, such as `TLSv1.2`. */
   readonly protocols: readonly string[];
@@ -213,9 +224,9 @@ export interface ReplDefinition {
   readonly prompt: RegExp;
   /** Matches argument lists (joined by spaces) that always open the prompt. Speeds up exercises. */
   readonly opensWith?: RegExp;
-  /** The commands that Tab completes at the prompt. */
+  /** The commands that tab completion offers at the prompt. */
   readonly commands?: readonly string[];
-  /** The role and view that Tab queries to complete absolute paths. The view returns the `children` of a path. */
+  /** The role and the view to query for tab completion of absolute paths. The view returns the `children` of a path. */
   readonly paths?: { readonly role: string; readonly view: string };
 }
 

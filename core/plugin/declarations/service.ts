@@ -13,9 +13,9 @@ export interface ServiceDefinition {
    */
   workload?(cluster: ClusterPlan): Readonly<Record<string, unknown>> | undefined;
   /**
-   * Replaces `workload` in half of the runs that power off or partition `lost`. Returns similar clients, with options
-   * that provoke a rare worst case, or undefined if the cluster has no such case. Also called, with
-   * `isAtWorstMoment`, for the run at the service's `worstMoment`.
+   * Replaces `workload` in half of the runs that power off or partition the host `lost`. Returns similar clients, with
+   * options that provoke a rare worst case, or undefined if the cluster has no such case. It is also called for the run
+   * that uses the service's `worstMoment`, with `isAtWorstMoment` set to true.
    */
   worstCaseWorkload?(
     lost: HostPlan,
@@ -24,7 +24,7 @@ export interface ServiceDefinition {
   ): Readonly<Record<string, unknown>> | undefined;
   /**
    * How many processes of each master role the service needs. `assess` tries killing and pausing each of these roles.
-   * Default: `one` for each role with a state that `leads`.
+   * Default: `one` for each role that has a `leads` state.
    */
   readonly masters?: Readonly<Record<string, 'one' | 'majority'>>;
   /** Returns a host's vote in a master role. Default: weight 1, in a single group. */
@@ -38,28 +38,32 @@ export interface ServiceDefinition {
   readonly isBatch?: boolean;
   /** The service's worker roles. The service needs at least one process of each role. */
   readonly workers?: readonly string[];
-  /** When a master that polls for heartbeats declares a worker dead. Failure reports name this timeout while it is pending. */
+  /**
+   * Returns the timeout after which a master that polls for heartbeats declares a worker dead. Failure reports name
+   * this timeout while it is pending.
+   */
   workerTimeout?(cluster: ClusterPlan): { key: string; limitMs: number; checkIntervalMs: number };
   /**
-   * How many workers store each piece of data. `assess --against` flags a change that leaves fewer workers. Default:
-   * 3.
+   * How many workers store each piece of data. `assess --against` flags a change that leaves fewer workers than this.
+   * Default: 3.
    */
   replicas?(cluster: ClusterPlan): number;
   /** Returns checks that pass once the service has given up on some work, such as an unresponsive worker's tasks. */
   lostWork?(): readonly Readonly<Record<string, unknown>>[];
-  /** Returns steps that run before the clients start, and set up the worst case for the failure of the host `lost`. */
+  /** Returns steps that set up the worst case for a failure of the host `lost`. They run before the clients start. */
   arrange?(lost: HostPlan, cluster: ClusterPlan): readonly unknown[];
-  /** Returns steps that run under load and trigger the moment that `busy` then waits for. */
+  /** Returns steps that run under load and bring about the condition that `busy` then waits for. */
   beforeBusy?(lost: readonly HostPlan[], cluster: ClusterPlan): readonly unknown[];
   /**
-   * Returns steps that end at a rare worst-case moment for `lost` to lose power or be partitioned while it `leads`
-   * these roles. Also called for pausing a single daemon, in which case `lost` has only that role. One run of the row
-   * uses these steps instead of `arrange` and `busy`. If they fail, another seed is tried.
+   * Returns steps that lead up to a rare worst-case moment for the host `lost` to lose power or be partitioned. `leads`
+   * lists the roles in which that host is the leader. Also called when a single daemon is to be paused, in which case
+   * `lost` has only that daemon's role. For each such row of the `assess` table, one run uses these steps instead of
+   * `arrange` and `busy`. If the steps fail, another seed is tried.
    */
   worstMoment?(lost: HostPlan, leads: readonly string[], cluster: ClusterPlan): readonly unknown[];
   /**
-   * Returns a check that passes at the worst moment for a fault. The fault is injected only then. `lost` lists the
-   * hosts that the fault affects, and is empty if the fault affects a single daemon.
+   * Returns a check that passes at the worst moment for a fault. The fault is injected only once the check passes.
+   * `lost` lists the hosts that the fault affects, and is empty if the fault affects a single daemon.
    */
   busy?(lost: readonly HostPlan[]): Readonly<Record<string, unknown>>;
   /**
@@ -68,8 +72,9 @@ export interface ServiceDefinition {
    */
   handOver?(handOver: HandOver, cluster: ClusterPlan): readonly unknown[] | undefined;
   /**
-   * Returns the clients for `--session`, given the regular workload's entry. The workload takes `timeout`, and has
-   * the `granted` and `expired` measures. Its `longest-outage` is the longest time without a connection.
+   * Returns the clients for `--session`, given the regular workload's entry. The returned workload must accept a
+   * `timeout` option, and report the `granted` and `expired` measures. Its `longest-outage` is the longest time without
+   * a connection.
    */
   idleSessions?(usual: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>>;
   /** The configuration key that sets the ZooKeeper session timeout of the service's daemons, for reports. */
@@ -87,14 +92,17 @@ export interface Vote {
 }
 
 export interface KnownRisk {
-  /** What the real software does in that case, as a clause. */
+  /** What the real software does when the bug is triggered, as a clause. */
   readonly what: string;
   /**
    * Whether this fault can trigger the bug. The fault affects `roles`, and takes down the leaders of the roles in
    * `leads`.
    */
   isMetBy(fault: FaultFacts, hit: Readonly<Record<'roles' | 'leads', readonly string[]>>): boolean;
-  /** Set this if the bug loses data, or if a setting avoids it. Otherwise `assess` lists it as a risk. */
+  /**
+   * True if the bug fails the affected row of the `assess` table. Set this if the bug loses data, or if a setting
+   * avoids it. Otherwise `assess` only lists the bug as a risk.
+   */
   readonly failsRow?: boolean;
 }
 

@@ -35,7 +35,7 @@ export interface OperatorCommand {
   readonly undo?: YamlMap;
   /** Whether the command takes the service down until its daemons are restarted. */
   readonly stops?: boolean;
-  /** The `conf:` that the command needs. */
+  /** The configuration that the command needs, in the form of a cluster's `conf:`. */
   readonly conf?: YamlMap;
 }
 

@@ -104,7 +104,7 @@ export interface PluginSystem<
   ): void;
   /**
    * Reads the current contents of a configuration file on this host, with the declared defaults.
-   * @throws ProgramError if a value is missing or invalid; if uncaught, the daemon exits
+   * @throws ProgramError if a value is missing or invalid. If the error is not caught, the daemon exits
    */
   conf<F extends keyof C & string>(file: F): ConfValues<C[F]>;
   /** Reports one of the role's states. `rank` orders processes with the same state. */

@@ -10,21 +10,21 @@ export interface Wiring {
   /** Maps each file name to its keys or its text. Each value applies only to hosts where the cluster does not set it. */
   readonly conf?: WiredFiles;
   /**
-   * Replaces `conf` if the keys depend on a host's own files. It is called for one of the hosts that share those
-   * files.
+   * Use this instead of `conf` if the keys depend on a host's own files. If several hosts share the same files, it is
+   * called for only one of them.
    */
   confOf?(host: HostPlan): WiredFiles;
   /**
-   * Settings from a daemon's own host, such as its port, in the form that other hosts need. They replace the keys in
-   * `conf` on each host that does not set them, and count as essential.
+   * Settings from a daemon's own host, such as its port, in the form that other hosts need. They override the keys in
+   * `conf` on each host that does not set them itself, and are treated as if listed in `essential`.
    */
   readonly shared?: WiredFiles;
   /**
-   * The files in which the cluster itself names the masters, if any. If one is given as a whole file, no keys are
-   * generated.
+   * The files in which the user's configuration already names the masters, if any. If the user provides one of them as
+   * a complete file, no keys are generated.
    */
   readonly placedIn?: readonly string[];
-  /** The keys that are generated even if the cluster's own keys place every daemon. */
+  /** The keys that are generated even if the user's configuration already assigns every daemon to a host. */
   readonly essential?: readonly string[];
   /** The missing roles that these daemons depend on. */
   readonly missing?: readonly MissingRole[];
@@ -33,7 +33,7 @@ export interface Wiring {
    * automatically.
    */
   readonly conflicts?: readonly KeyConflict[];
-  /** Warnings that do not apply to these keys. */
+  /** The codes of warnings to disable because they do not apply to the generated keys. */
   readonly without?: readonly string[];
 }
 
@@ -49,12 +49,12 @@ export interface KeyConflict {
 export interface MissingRole {
   /** Its name, as `jps` prints it. */
   readonly role: string;
-  /** The role that needs it. The message points to it in the cluster file. */
+  /** The role that needs the missing role. The message points to its entry in the cluster file. */
   readonly neededBy: string;
   /** Set if the role must run on this host. */
   readonly host?: string;
   /** Why it is needed, without a full stop. */
   readonly why: Text;
-  /** The cluster works without it, so its absence is a warning instead of an error. */
+  /** True if the cluster works without the role. Its absence then causes a warning instead of an error. */
   readonly isOptional?: boolean;
 }

@@ -69,20 +69,20 @@ export interface WorkloadDefinition<O extends Options = Options> {
   /** Custom measures, in addition to `STANDARD_MEASURES`. Reported with {@link Operations.measure}. */
   readonly measures?: Readonly<Record<string, MeasureSpec>>;
   /**
-   * The run fails unless the operations that record their input are [linearizable](#histories) under this
-   * model: `register`, `key-value`, `counter`, `queue`, a custom model, or a function from options to a model.
+   * The consistency model: `register`, `key-value`, `counter`, `queue`, a custom model, or a function from options to a
+   * model. The run fails unless the operations that record their input are [linearizable](#histories) under this model.
    */
   readonly model?: ModelName | Model | ModelOf<O>['modelOf'];
   /** Derives omitted options from the cluster. */
   fromCluster?(options: Values<O>, cluster: ClusterPlan): Partial<Values<O>>;
   /**
-   * Names the place where this host's process stores its keys, such as its table. Only processes that share a place
-   * get a {@link Operations.keySuffix}. Default: all processes share one place.
+   * Names the place where this host's process stores its keys, such as its table. Only processes that share a place get
+   * an {@link Operations.keySuffix}. Default: all processes share one place.
    */
   placeOfKeys?(options: Values<O>, host: string, cluster: ClusterPlan): string;
   /**
-   * Runs the client until it is asked to stop, after which it may verify its results. The client is a normal process,
-   * so it can be killed, paused or partitioned. Durations in options are in milliseconds.
+   * Runs the client until it is asked to stop. It may then verify its results. The client is a normal process, so it
+   * can be killed, paused or partitioned. Durations in options are in milliseconds.
    */
   main(
     sys: System,
@@ -133,7 +133,10 @@ export interface Operations {
   ): Operation;
   /** Returns a number that is unique across the workload's hosts, so that `model` can match a read to its write. */
   uniqueValue(): number;
-  /** Reports how many acknowledged results are missing. Call it after the last operation, unless there is a `model`. */
+  /**
+   * Reports how many acknowledged results are missing. Call it after the last operation, unless the workload has a
+   * `model`.
+   */
   verified(lost: number): void;
   /** Sets one of the workload's custom measures, replacing any earlier value. */
   measure(name: string, value: number): void;
@@ -148,8 +151,8 @@ export interface Operation {
   /** There was no response. The operation may have succeeded. */
   unknown(why: string): void;
   /**
-   * Attributes this operation to `lost` or to a custom measure, so that failure reports can show it. Call this
-   * before `verified` or `measure`. It does not change the measure's value.
+   * Attributes this operation to the `lost` measure or to a custom measure, so that failure reports can show the
+   * operation. Call this before `verified` or `measure`. It does not change the measure's value.
    */
   countsAs(measure: string): void;
 }
@@ -178,7 +181,7 @@ export interface MeasureDefinition<S = unknown> extends MeasureSpec {
   readonly on: Readonly<Record<string, MeasureHandler<NoInfer<S>>['handle']>>;
   /** Called after each change to a daemon, and after each fault and heal. `time` is when the change occurred. */
   onChange?(state: S, world: CheckWorld, time: number): void;
-  /** If true, `onChange` is called only when data that it has read from `world` changes. */
+  /** If true, `onChange` is called only after a change to the data that it has read from `world`. */
   readonly tracked?: boolean;
   /** Returns the value over these periods, which are in order, do not overlap, and end by `now`. */
   value(state: S, periods: readonly Period[], now: number): MeasureValue;

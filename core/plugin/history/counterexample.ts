@@ -7,7 +7,10 @@ import { isEqual } from './value-key.ts';
 export interface Counterexample<Input = unknown, Output = unknown> {
   /** The first operation that does not fit any valid order. */
   readonly operation: HistoryOperation<Input, Output>;
-  /** Up to four operations from the longest valid order that rule out `operation`, with the state after each. */
+  /**
+   * Up to four operations that rule out `operation`, each with its resulting state. They are taken from the longest
+   * valid order.
+   */
   readonly before: readonly OrderedOperation<Input, Output>[];
 }
 

@@ -9,11 +9,14 @@ export interface Model<State = unknown, Input = unknown, Output = unknown> {
    * are compared by value. The output of an operation that timed out is `undefined`.
    */
   step(state: State, input: Input, output: Output | undefined): State | undefined;
-  /** Operations with different keys are checked separately, each key from `init()`. This is much faster. */
+  /**
+   * Returns an operation's key. Each key is checked separately, starting from `init()`, which is much faster than
+   * checking all operations together.
+   */
   keyOf?(input: Input): unknown;
   /**
-   * Whether the request is a read, in which case an `undefined` response is passed to `step` as `null`. Default:
-   * whether another operation with the same `op` has an output.
+   * Whether the request is a read. For a read, an `undefined` response is passed to `step` as `null`. By default, a
+   * request is a read if another operation with the same `op` has an output.
    */
   isRead?(input: Input): boolean | undefined;
   /** Optionally returns a model with fewer states that gives the same verdict for these operations. */
@@ -28,7 +31,10 @@ export interface SearchModel extends Model {
 
 /** An operation that timed out has neither `output` nor `endMs`. It may take effect later, or never. */
 export interface HistoryOperation<Input = unknown, Output = unknown> {
-  /** The client that sent the request. A client's operations stay ordered even if one starts as the previous ends. */
+  /**
+   * The client that sent the request. A client's operations stay ordered even if one starts at the instant that the
+   * previous one ends.
+   */
   readonly client: string | number;
   /** The request. */
   readonly input: Input;

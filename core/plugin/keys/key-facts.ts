@@ -13,22 +13,22 @@ export interface KeyFacts {
   /** Describes what a change means. The first rule that returns a result applies. */
   readonly onChange?: ChangeRule | readonly ChangeRule[];
   /**
-   * The amounts that are safe regardless of how far they are from the old value and the default. If 0 is included,
-   * the setting may be disabled.
+   * The range of amounts (see `KeyUpdate`) that are safe, however far they are from the old value and the default. If
+   * the range includes 0, it is also safe to disable the setting.
    */
   readonly safe?: readonly [lowest: number, highest: number];
   /** For a key that names Java classes: all classes that the product ships for it. A misspelt class causes a warning. */
   readonly classes?: readonly string[];
-  /** The amount that a negative value represents. */
+  /** The effective amount when the key is set to a negative value. */
   readonly ifNegative?: number;
   /**
-   * If the key is unset, clients work locally instead of using the cluster. `run --why` does not count such a run as
-   * evidence.
+   * True if clients work locally instead of using the cluster when the key is unset. `run --why` does not treat a run
+   * without the key as evidence.
    */
   readonly isLocalIfUnset?: boolean;
   /** The lowest sensible value for a limit, with the reason. */
   readonly floor?: Omit<KeyFloor, 'present' | 'unit'> & { readonly value: number };
-  /** For a key that names directories: which role opens them, and what happens if they fail. */
+  /** For a key that names directories: which role opens them, and what happens if they are unusable. */
   readonly folder?: KeyFolder;
 }
 
@@ -47,8 +47,9 @@ export interface KeyFolder {
 export type ChangeRule = (change: KeyUpdate) => ChangeJudgement | undefined;
 
 /**
- * A change to one key on one host. If either side does not set the key, its default is used. An amount is a number, a
- * time in milliseconds, a size in bytes, or 0 or 1 for a boolean; anything else is NaN.
+ * A change to one key on one host. If the old or the new files do not set the key, its default is used. An *amount* is
+ * a value converted to a number: durations are in milliseconds, sizes are in bytes, booleans are 0 or 1, and any other
+ * non-numeric value is NaN.
  */
 export interface KeyUpdate {
   /** The name of the key. */
@@ -65,6 +66,8 @@ export interface KeyUpdate {
   readonly was: number;
   /** The new amount. */
   readonly is: number;
-  /** Returns any key's amount in the old files, in the new files, and by default. */
+  /**
+   * Functions that return any key's amount in the old files (`old`), in the new files (`next`) or by default (`usual`).
+   */
   readonly amounts: Readonly<Record<'old' | 'next' | 'usual', (key: string) => number>>;
 }

@@ -24,7 +24,9 @@ export interface TraceEvent<D = Readonly<Record<string, TraceValue>>> {
   readonly kind: string;
   /** The fields that the event declares. */
   readonly data: D;
-  /** For `process/exited` and `terminal/waits`: what the command has deleted since its previous such event. */
+  /**
+   * For `process/exited` and `terminal/waits`: what the command has deleted since its previous event of either kind.
+   */
   readonly deletion?: Deletion;
   /** The event that was being handled when this one was created. */
   readonly cause: { readonly hostIndex: number; readonly sequence: number } | undefined;

@@ -39,7 +39,7 @@ export interface Trace {
 export interface CheckWorld extends Trace {
   /** Virtual time in microseconds. */
   readonly now: number;
-  /** A check that counts events ignores those before this time, in microseconds. */
+  /** The start of the check's time window, in microseconds. A check that counts events ignores earlier events. */
   readonly windowStart: number;
   /** All hosts, with their configuration and roles. */
   readonly cluster: ClusterPlan;
@@ -52,8 +52,8 @@ export interface CheckWorld extends Trace {
   /** The running processes of one role or command on one host, ordered by pid. */
   processesOn(host: string, program: string): readonly ProcessView[];
   /**
-   * Returns a role's groups, each of which needs a leader. Uses the groups that its daemons have published, or else
-   * its `group`.
+   * Returns a role's groups, each of which needs a leader. These are the groups that the role's daemons have published,
+   * or else the groups from the role's `group` function.
    */
   groupsOf(role: string): readonly RoleGroup[];
   /** Returns the latest start, state change or exit of a program, on the given host or on any host. */
@@ -81,11 +81,14 @@ export interface CheckWorld extends Trace {
   /** Returns the host's clock error. */
   clockOf(host: string): { readonly offsetMs: number; readonly ratePpm: number };
   /**
-   * Returns the hosts that the selector matched when the window opened. @throws SelectionError if the selector
-   * cannot be satisfied
+   * Returns the hosts that the selector matched when the check's time window opened. @throws SelectionError if the
+   * selector cannot be satisfied
    */
   hosts(selector: Selector): readonly string[];
-  /** Whether a host is in the selector's rack, site or group, and currently holds its subject. */
+  /**
+   * Whether a host is in the selector's rack, site or group, and currently holds the selector's subject (the part after
+   * `of`).
+   */
   isAmong(selector: Selector, host: string): boolean;
   /** Returns one group of hosts per selector. `rest` selects the remaining hosts. */
   groups(selectors: readonly Selector[]): readonly (readonly string[])[];
@@ -103,8 +106,8 @@ export interface CheckWorld extends Trace {
   /** Compares several values of one object, so that all captures come from the same match. */
   testAll(pairs: readonly (readonly [Matcher, TraceValue])[]): boolean;
   /**
-   * Returns when the step with this handle ended, or its fault began, in microseconds. Returns infinity if that has
-   * not happened.
+   * Returns the time at which the step with this handle ended, or its fault began, in microseconds. Returns infinity if
+   * that has not happened.
    */
   endOf(handle: string): number;
   /** Returns the current disk fault of the host or of this directory, if any. */
@@ -135,8 +138,9 @@ export interface WritesDefinition {
   /** Returns what `attempt` needs to know about the cluster, as JSON data: addresses or table names, for example. */
   target?(world: CheckWorld): TraceValue;
   /**
-   * Writes once with the real client, as a process on a client host in a replay of the run. A client error, or five
-   * minutes without a result, makes the check false. Return `unknown` if the client is not permitted to write.
+   * Performs one write with the real client. It runs as a process on a client host, in a replay of the run. The check
+   * is false if the client reports an error or there is no result within five minutes. Return `unknown` if the client
+   * is not permitted to write.
    */
   attempt?(sys: System, target: TraceValue): Promise<Verdict<Truth>>;
 }
@@ -147,7 +151,10 @@ export interface RedundancyDefinition {
   readonly kinds?: readonly string[];
   /** A view to request from this role's daemons. */
   readonly asks?: { readonly role: string; readonly view: string };
-  /** Whether all members, standbys and replicas are in sync. Called only while the cluster is whole. Must have no side effects. */
+  /**
+   * Whether all members, standbys and replicas are in sync. Called only while `cluster: whole` holds. Must have no side
+   * effects.
+   */
   check(world: CheckWorld, answerOf: (daemon: ProcessView) => TraceValue): Verdict<Truth>;
 }
 
@@ -155,9 +162,9 @@ export interface RedundancyDefinition {
 export interface RunningSystem {
   /** The name of the plugin. */
   readonly name: string;
-  /** Undefined if it cannot tell whether its clients could write. */
+  /** Undefined if the plugin cannot determine whether its clients could write. */
   readonly writes: WritesDefinition | undefined;
-  /** Undefined if it cannot tell whether its daemons are in sync. */
+  /** Undefined if the plugin cannot determine whether its daemons are in sync. */
   readonly redundancy?: RedundancyDefinition | undefined;
 }
 
@@ -167,11 +174,14 @@ export interface Verdict<H extends Truth = boolean> extends Translatable {
   readonly holds: H;
   /** Set if `holds` is literally correct, but probably not what the check's author meant. */
   readonly doubt?: Doubt | undefined;
-  /** For a check on several hosts: the hosts on which it holds. Each new one opens a `whenever` window. */
+  /**
+   * For a check on several hosts: the hosts on which it holds. Each host that joins this list opens a `whenever`
+   * window.
+   */
   readonly holdsOn?: readonly string[] | undefined;
   /** True if the check holds because of a log line, regardless of that line's age. */
   readonly restsOnLogLine?: boolean;
-  /** True if it does not hold and never will, as when a count is already too high. */
+  /** True if the check does not hold and never will, for example because a count is already too high. */
   readonly isFinal?: boolean | undefined;
   /** Describes the observed value, for the report. */
   readonly saw: string;
@@ -233,7 +243,10 @@ type Bound<T> = [T] extends [Matcher | undefined] ? BoundMatcher | Extract<T, un
 export interface FaultWorld extends CheckWorld {
   /** Unique for this fault in the run. Used to name its link rules. */
   readonly id: string;
-  /** Sends a signal, like `kill`. A process that several faults have stopped resumes on the last `CONT`. */
+  /**
+   * Sends a signal, like `kill`. If several faults have stopped a process, it resumes when the last of them sends
+   * `CONT`.
+   */
   signal(process: ProcessView, signal: 'TERM' | 'KILL' | 'STOP' | 'CONT' | 'INT' | 'HUP'): void;
   /** Sends SIGTERM to a daemon, and restarts it once it has exited. */
   restart(process: ProcessView): void;
@@ -243,8 +256,8 @@ export interface FaultWorld extends CheckWorld {
    */
   power(host: string, on: boolean, tears?: boolean): void;
   /**
-   * Stops a host's processes in order, syncs its disk and powers it off. The step waits until this is done. Unless it
-   * has `for`, the fault ends a minute later. Its `end` must power the host on.
+   * Stops a host's processes in order, syncs its disk and powers it off. The step waits until this is done. Unless the
+   * step sets `for`, the fault ends a minute later. The fault's `end` method must power the host on.
    */
   reboot(host: string): void;
   /** Immediately writes all of a host's unsynced data to disk, unless the disk is hung or failing. */
@@ -253,7 +266,7 @@ export interface FaultWorld extends CheckWorld {
   setAddress(host: string, address?: string): void;
   /** Makes the host's names unresolvable for all other hosts, or reverts this fault's change. */
   setResolvable(host: string, isResolvable: boolean): void;
-  /** Adds a rule to links until `unlink`. */
+  /** Adds a link rule, which applies until `unlink` removes it. */
   link(rule: LinkRule): void;
   /** Removes the rule with this ID. */
   unlink(id: string): void;

@@ -136,7 +136,7 @@ export interface DurationSpec extends TypeSpec {
   readonly positive?: boolean;
 }
 
-/** `1m30s`, always with a unit. The value is in whole microseconds. */
+/** A duration such as `1m30s`, always with a unit. The value is in whole microseconds. */
 function duration<const S extends DurationSpec = DurationSpec>(spec?: S): Declared<number, S> {
   const parse = (text: string): Parsed<number> => {
     const parsed = parseDuration(text, spec?.signed);
@@ -165,7 +165,7 @@ export interface DurationRangeSpec extends TypeSpec {
   readonly single?: 'same' | 'zero';
 }
 
-/** `1s..6s`, in microseconds. */
+/** A range of durations such as `1s..6s`. The values are in microseconds. */
 function durationRange<const S extends DurationRangeSpec = DurationRangeSpec>(
   spec?: S,
 ): Declared<DurationRange, S> {

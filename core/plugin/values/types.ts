@@ -228,8 +228,8 @@ function optional<T>(inner: Type<T>): Type<T | undefined> {
 }
 
 /**
- * Declares an event by its fields and a typed function that describes it in reports. `hints` sets the event's
- * importance in a chain of causes.
+ * Declares an event, given its fields and a typed function that describes the event in reports. `hints` sets the
+ * event's importance in a chain of causes.
  */
 function event<const F extends Readonly<Record<string, Type<unknown>>>>(
   fields: F,

@@ -12,7 +12,9 @@ export interface Mistake {
   readonly spelling?: { readonly given: string; readonly known: readonly string[] };
   /** The name to suggest, if the caller knows a better one than the closest spelling. */
   readonly meant?: string | undefined;
-  /** The note is informational and passes `--strict`, unless `spelling` reveals what was meant. */
+  /**
+   * If true, the note is informational and does not fail `--strict`, unless `spelling` identifies the intended name.
+   */
   readonly isMinor?: boolean;
 }
 

@@ -44,7 +44,7 @@ export interface VersionRange {
   readonly since?: string;
   /** The first release after the range. */
   readonly before?: string;
-  /** Releases in the range that got the change as a backport. */
+  /** Releases to exclude from the range, because the change was backported to them. */
   readonly except?: readonly VersionRange[];
 }
 

@@ -92,7 +92,7 @@ export interface HostIdentity {
 export interface Clock {
   /** `CLOCK_REALTIME` in whole milliseconds since 1970, with the offset and rate of this host. */
   wall(): number;
-  /** `CLOCK_MONOTONIC` in milliseconds since boot (fractional), with the rate error, no offset. */
+  /** `CLOCK_MONOTONIC` in milliseconds since boot (fractional), with this host's rate error but without its offset. */
   monotonic(): number;
   /** `settimeofday`: sets the wall clock. Timers are not affected. @throws SystemError EPERM */
   set(wallMs: number): void;
@@ -116,7 +116,7 @@ export interface TimerOrigin {
   readonly limitMs?: number;
   /** The peers that the timer waits for. Failure reports look for a fault that explains why they did not respond. */
   readonly awaits?: AwaitedPeer | readonly AwaitedPeer[];
-  /** The wait continues after this timer fires, so its expiry is not traced. */
+  /** True if the wait continues after this timer fires. The timer's expiry is then not traced. */
   readonly isInterim?: boolean;
 }
 
@@ -320,10 +320,10 @@ export interface SymbolicLink {
 }
 
 /**
- * The host's file system. Paths are absolute. Reads and writes use the page cache and take no time.
- * `fsync` and `rename` wait in the disk's single queue and complete in a new event, so a crash can interrupt them.
- * Both take a callback or return a promise. `kill -9` loses no written data; power loss keeps only a prefix of the
- * unsynced writes.
+ * The host's file system. Paths are absolute. Reads and writes use the page cache and take no time. `fsync` and
+ * `rename` wait in the disk's single queue and complete in a new event, so a crash can interrupt them. Both methods
+ * accept a callback, and return a promise if none is given. `kill -9` loses no written data; power loss keeps only a
+ * prefix of the unsynced writes.
  */
 export interface Disk {
   exists(path: string): boolean;
@@ -336,7 +336,7 @@ export interface Disk {
   readText(path: string): string;
   /** Creates or truncates a file. @throws SystemError ENOENT (no such directory), EISDIR, ENOSPC */
   write(path: string, content: Uint8Array | string, options?: { executable?: boolean }): void;
-  /** Creates the file if missing. A full disk accepts what fits, then throws ENOSPC. */
+  /** Creates the file if missing. If the disk fills up, writes as much as fits and then throws ENOSPC. */
   append(path: string, content: Uint8Array | string): void;
   /** Truncates the file to `size`, or extends it with zeros. */
   truncate(path: string, size: number): void;
@@ -352,9 +352,9 @@ export interface Disk {
   /** @throws SystemError ENOENT, ENOTEMPTY, EISDIR */
   remove(path: string, options?: { recursive?: boolean }): void;
   /**
-   * If it fails, the writes that it should have synced stay readable but never reach the disk, even if a later
-   * `fsync` succeeds. After a power loss, the file has old data or zeros in their place, even where later writes
-   * survived.
+   * Syncs a file to disk. If the call fails, the writes that it should have synced stay readable but never reach the
+   * disk, even if a later `fsync` succeeds. After a power loss, the file has old data or zeros in their place, even
+   * where later writes survived.
    * @throws SystemError EIO
    */
   fsync(path: string): Promise<void>;
@@ -363,7 +363,7 @@ export interface Disk {
   resync(path: string, done: (error?: SystemError) => void): void;
   /** Opens a file for writing, and creates it if it is missing. @throws SystemError EACCES, ENOENT, EISDIR */
   open(path: string): FileHandle;
-  /** Atomic. Replaces the target, and is durable when it completes. */
+  /** Renames atomically, replacing the target. The rename is durable once it completes. */
   rename(from: string, to: string): Promise<void>;
   rename(from: string, to: string, done: (error?: SystemError) => void): void;
   /** Returns the free space on the disk. Pass `path` to account for a fault that fills only one directory. */
@@ -379,7 +379,7 @@ export interface Disk {
 export interface FileHandle {
   /** Replaces the content. @throws SystemError ENOSPC */
   write(content: Uint8Array | string): void;
-  /** A full disk accepts what fits, then throws ENOSPC. */
+  /** If the disk fills up, writes as much as fits and then throws ENOSPC. */
   append(content: Uint8Array | string): void;
   truncate(size: number): void;
   /** Waits until all written data is on disk. */
@@ -493,7 +493,10 @@ export interface SpawnOptions {
   readonly detached?: boolean;
   /** While the child is running, it receives all signals sent to its parent, including SIGKILL, as after `exec`. */
   readonly takesSignals?: boolean;
-  /** Collects the programs and features that the child or its descendants needed, but that the host lacks. */
+  /**
+   * Collects the programs and features that the child or its descendants tried to use, but that are missing on the
+   * host.
+   */
   readonly missing?: Set<string>;
 }
 
@@ -563,30 +566,30 @@ export interface System {
   conf(file: string): Readonly<Record<string, unknown>>;
 
   /**
-   * Adds an event to the trace. `kind` is an event of the plugin, or the full name `plugin/event`.
-   * The plugin declares the data. `awaits` names the peers that did not respond, such as `m1:8485`.
-   * Failure reports look for a fault on those peers.
+   * Adds an event to the trace. `kind` is an event of the plugin, or the full name `plugin/event`. `data` must match
+   * the plugin's declaration of the event. `awaits` names the peers that did not respond, such as `m1:8485`. Failure
+   * reports look for a fault on those peers.
    */
   observe(kind: string, data?: TraceData, awaits?: readonly string[]): void;
   /**
-   * Records in the result that the run has reached a known bug or an unmodelled feature. It changes neither the
-   * verdict nor the trace, except with `isRefused`. Each name is listed once.
+   * Records in the result that the run has reached a known bug or an unmodelled feature. This call changes neither the
+   * verdict nor the trace, unless `isRefused` is set. The result lists each bug or feature once.
    */
   caveat(caveat: Caveat): void;
   /**
    * Records that the program gave up because it reached the limit that this key sets, such as a retry count.
-   * `run --why` then tries a higher value. Timers with a `key` are recorded automatically. It changes neither the
-   * verdict nor the trace.
+   * `run --why` then tries a higher value. Timers with a `key` are recorded automatically. This call changes neither
+   * the verdict nor the trace.
    */
   ranOut(key: string, amount: number): void;
   /**
    * Records in the result that this program was granted a different timeout than it requested. The ZooKeeper client
-   * does this for its sessions. It changes neither the verdict nor the trace.
+   * does this for its sessions. This call changes neither the verdict nor the trace.
    */
   reportCapped(capped: CappedTime): void;
   /**
    * Records in the result that this program has misused a client. The ZooKeeper client does this for unknown options.
-   * It does not change the trace, but can fail `--strict`.
+   * This call does not change the trace, but can fail a run with `--strict`.
    */
   reportMistake(mistake: Mistake): void;
   /**
@@ -595,8 +598,8 @@ export interface System {
    */
   show(shown: Shown): void;
   /**
-   * Reports that this command has deleted a path in a store such as `hdfs`. Invariants receive it as an event's
-   * `deletion`, which lets them distinguish a fresh start from data loss. Files on the host's disk need not be
+   * Reports that this command has deleted a path in a store such as `hdfs`. Invariants receive the report in an event's
+   * `deletion` field, which lets them distinguish a fresh start from data loss. Files on the host's disk need not be
    * reported.
    */
   reportDeletion(store: string, path: string): void;
@@ -606,17 +609,23 @@ export interface System {
    */
   state(name: string, rank?: number): void;
   /**
-   * Publishes the values that the daemon is running with, for `cluster: led` and `cluster: whole`. Omitted fields
-   * keep their values. It does not change the trace.
+   * Publishes the values that the daemon is running with, for `cluster: led` and `cluster: whole`. Omitted fields keep
+   * their values. This call does not change the trace.
    */
   publish(values: Published): void;
-  /** Registers a read-only view for probes, such as `znode`. `read` runs between events, and may only read the clock and the disk. If it reads the clock, a check reads it again at least every 100 ms. */
+  /**
+   * Registers a read-only view for probes, such as `znode`. `read` runs between events, and may only read the clock and
+   * the disk. If `read` uses the clock, a check queries the view again at least every 100 ms.
+   */
   expose(view: string, read: (argument: string) => TraceValue): void;
   /** Registers a command that faults can send, such as `expire-session`. The handler runs in a separate event. */
   onCommand(name: string, handler: (argument: TraceValue) => void): void;
   /** Returns the `origin` for a {@link RemoteCall}. Undefined in a built-in program. */
   callOrigin(): CallOrigin | undefined;
-  /** A client calls this just before it writes a request to an open connection, which a fault may then reset or hold. */
+  /**
+   * A client calls this just before it writes a request to an open connection. A fault may then reset the connection or
+   * hold the request.
+   */
   beginCall(call: RemoteCall, connection: Connection): void;
   /**
    * A client calls this when it reads a successful response. If it returns false, a fault has dropped the response,
@@ -651,7 +660,10 @@ export interface System {
   pipe(): Pipe;
   /** @throws SystemError ESRCH */
   kill(pid: number, signal: Signal): void;
-  /** For a program that stands for both a script and its JVM: sets {@link SpawnOptions.java}, unless its parent has. */
+  /**
+   * For a program that represents both a script and its JVM: sets {@link SpawnOptions.java} for this process, unless
+   * its parent has already set it.
+   */
   setJavaCommand(java: readonly string[]): void;
   /** The processes of this host. */
   processes(): ProcessInfo[];
@@ -683,9 +695,12 @@ export interface Terminal {
   typed(line: TypedLine, prompt: string, text: string): void;
   /** Reports that the command line has finished. `prompt` is the next prompt to display. */
   ended(line: TypedLine, exitCode: number, prompt: string): void;
-  /** Shares the shell's state with commands from parallel branches that are typed while it is busy. */
+  /** Shares the shell's state with commands that parallel branches enter while the shell is busy. */
   share?(state: object): void;
-  /** Set in the process for such a command, which runs one line against the shared state and exits. */
+  /**
+   * The state passed to `share`. Set only in a process that runs an overlapping command from a parallel branch. That
+   * process runs one line against the shared state and exits.
+   */
   readonly sharedState?: object | undefined;
   /** Whether another command has run in the same shell during the current line. */
   hasOverlapped?(): boolean;

@@ -5,7 +5,7 @@ import { hexId } from '../../stdlib/java/index.ts';
 import { javaAddress } from '../server/logger.ts';
 import type { ServerAddress } from './host-list.ts';
 
-/** Takes the simple name of the Java class that logs, the message, and the text of an exception. */
+/** A log callback. Its arguments are the simple name of the logging Java class, the message, and the exception text. */
 export type ClientLogger = Record<
   'warn' | 'error',
   (place: string, message: string, cause?: string) => void

@@ -139,8 +139,8 @@ export class Client extends ZooKeeper {
   }
 
   /**
-   * Increments a counter and returns its value, starting at 1. With `guard`, does so only if the guard's znode exists.
-   * Returns undefined if that znode is missing or the outcome is unknown, so no number is ever returned twice.
+   * Increments a counter and returns the new value, starting at 1. With `guard`, increments only if the guard's znode
+   * exists. Returns undefined if that znode is missing or the outcome is unknown, so no number is ever returned twice.
    */
   increment(path: string, guard?: Guard): Promise<number | undefined> {
     return guardedAdd(this, path, 1, guard);

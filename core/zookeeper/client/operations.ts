@@ -25,7 +25,7 @@ export interface CreateOptions {
 }
 
 /**
- * An operation of a {@link ZooKeeper.multi}. Its first key selects the type. An ephemeral znode is
+ * An operation of a {@link ZooKeeper.multi}. Its first key determines the operation type. An ephemeral znode is
  * `{ create: path, options: { mode: 'ephemeral' } }`.
  */
 export type MultiOp =

@@ -9,7 +9,7 @@ export interface ClientOptions {
   readonly timeoutMs?: number;
   /** The default watcher. Receives session events, and the events of watches set by passing `true`. */
   readonly watcher?: Watcher;
-  /** If true, the next call after an expired session opens a new one. */
+  /** If true, the first call after the session has expired opens a new session. */
   readonly renew?: boolean;
   /**
    * Allows connecting to a server without a quorum (`canBeReadOnly`). Such a server serves possibly stale reads, and

@@ -297,7 +297,7 @@ export class ZooKeeper {
     );
   }
 
-  /** Several reads at the same point in time. A failed read does not affect the others. */
+  /** Performs several reads at the same point in time. A failed read does not affect the others. */
   async multiRead(operations: readonly ReadOp[]): Promise<readonly ReadOpResult[]> {
     for (const operation of operations) checkRead(this.sys, operation);
     const records = operations.map((operation) => readOperation(this.chroot, operation));
@@ -314,8 +314,8 @@ export class ZooKeeper {
   }
 
   /**
-   * Watches a path, which need not exist, until {@link removeWatches}. `persistent` reports the
-   * znode and its list of children. `recursive` reports the znode and its descendants, but no child-list events.
+   * Watches a path, which need not exist, until {@link removeWatches}. `persistent` reports changes to the znode and
+   * its list of children. `recursive` reports changes to the znode and its descendants, but sends no child-list events.
    */
   async addWatch(
     path: string,

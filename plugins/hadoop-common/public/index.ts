@@ -33,7 +33,10 @@ export interface Elector {
 
 /** A period of leadership. */
 export interface Term {
-  /** Settles once this candidate can no longer be sure that it leads. A paused process finds out late. */
+  /**
+   * Settles once this candidate can no longer be sure that it leads. In a paused process, this notification can arrive
+   * late.
+   */
   readonly lost: Lost;
   /** A fencing token: higher than that of any earlier leader. */
   readonly token: bigint;

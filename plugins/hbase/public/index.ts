@@ -37,9 +37,9 @@ export interface HBaseTable {
   get(row: string): Promise<Row | undefined>;
   /** Writes columns of a row atomically. */
   put(row: string, values: Readonly<Record<string, Uint8Array | string>>): Promise<void>;
-  /** Deletes these columns or families of a row; by default all. */
+  /** Deletes the given columns or column families of a row, or the whole row by default. */
   delete(row: string, columns?: readonly string[]): Promise<void>;
-  /** Adds `by` (default 1) to an 8-byte counter and returns the new value. Retries do not add twice. */
+  /** Adds `by` (default 1) to an 8-byte counter and returns the new value. A retried increment is applied only once. */
   increment(row: string, column: string, by?: number): Promise<number>;
   /** Reads rows in key order. */
   scan(range?: RowRange): Promise<Row[]>;

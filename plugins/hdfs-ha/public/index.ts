@@ -43,7 +43,10 @@ export interface Hdfs {
   recoverLease(path: string): Promise<boolean>;
   /** Ensures that later reads from an observer see every change that any client has made so far. */
   msync(): Promise<void>;
-  /** Closes this client; close or abort its writers first. A process's last client closes the NameNode connections. */
+  /**
+   * Closes this client; close or abort its writers first. Closing a process's last client also closes the NameNode
+   * connections.
+   */
   close(): void;
 }
 

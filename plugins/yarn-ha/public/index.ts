@@ -15,7 +15,9 @@ export function connectYarn(sys: System, keys: SiteKeys = {}): Yarn {
   return new YarnClient(processOf(sys, keys));
 }
 
-/** Registers this process, which YARN has started for an application, as its master. @throws JavaException */
+/**
+ * Registers this process as the ApplicationMaster of the application for which YARN started it. @throws JavaException
+ */
 export async function registerMaster<T>(
   sys: System,
   address: MasterAddress = {},

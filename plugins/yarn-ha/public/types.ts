@@ -116,7 +116,10 @@ export interface Assigned<T> {
 }
 
 export interface Completed<T> extends Assigned<T> {
-  /** The exit code. -100: released, or lost with its node. -1000: it did not start. */
+  /**
+   * The exit code. -100 means that the container was released or its node was lost. -1000 means that the container did
+   * not start.
+   */
   readonly exitStatus: number;
   /** Why the container failed. */
   readonly diagnostics: string;
@@ -130,7 +133,7 @@ export interface Heartbeat<T> {
   readonly completed: readonly Completed<T>[];
 }
 
-/** An ApplicationMaster's connection to YARN. `T`: the caller's type for a task. */
+/** An ApplicationMaster's connection to YARN. `T` is the caller's task type. */
 export interface ApplicationMaster<T> {
   /** The application of this master. */
   readonly applicationId: string;
@@ -150,6 +153,6 @@ export interface ApplicationMaster<T> {
   start(container: Container, launch: Launch): void;
   /** Releases a container, which kills its process. Later heartbeats do not report the container. */
   release(container: Container): void;
-  /** Ends the application and waits until that is stored. The caller should then exit. @throws JavaException */
+  /** Ends the application and waits until the result is stored. The caller should then exit. @throws JavaException */
   finish(status: FinalStatus, diagnostics?: string): Promise<void>;
 }

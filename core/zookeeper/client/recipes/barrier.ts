@@ -52,11 +52,11 @@ export interface Inside {
 }
 
 /**
- * Synchronizes the start and end of common work: `enter` waits for `parties` participants, `leave`
- * until all have left.
- * Limitations: a participant that loses its session counts as gone, and the others do not wait for
- * it. The barrier can be reused for the same `parties`. An additional participant enters
- * immediately and disturbs the next round.
+ * Synchronizes the start and end of a shared task: `enter` waits for `parties` participants, and `leave` waits until
+ * all have left.
+ * Limitations: a participant that loses its session counts as gone, and the others do not wait for it. The barrier can
+ * be reused with the same number of participants. An additional participant enters immediately and disturbs the next
+ * round.
  */
 export class DoubleBarrier {
   readonly #zk: Client;
@@ -71,7 +71,7 @@ export class DoubleBarrier {
     this.#parties = parties;
   }
 
-  /** Waits until enough participants have entered. Undefined if that takes longer than `waitMs`. */
+  /** Waits until enough participants have entered. Returns undefined if that takes longer than `waitMs`. */
   async enter(data: Data = null, waitMs?: number): Promise<Inside | undefined> {
     const deadline = new Deadline(this.#zk.sys, waitMs);
     for (;;) {

@@ -5,12 +5,12 @@ import type { Held } from './held.ts';
 import { WaitQueue } from './wait-queue.ts';
 
 /**
- * A lock with one holder at a time: `new Mutex(zk, '/locks/report')`. Fair; a release wakes only
- * one waiting session.
- * Limitations: after a pause or partition, a holder may learn late that its session expired, while
- * the next one already holds the lock. Check `held.lost` before each piece of work, and protect
- * writes with `held.check` (in ZooKeeper) or `held.token` (elsewhere). Lost replies leave no znode
- * behind. A session that expires while waiting goes to the end of the line.
+ * A lock with one holder at a time: `new Mutex(zk, '/locks/report')`. The lock is fair, and releasing it wakes only one
+ * waiting session.
+ * Limitations: after a pause or partition, a holder may learn late that its session expired, when another session
+ * already holds the lock. Check `held.lost` before each piece of work, and protect writes with `held.check` (in
+ * ZooKeeper) or `held.token` (elsewhere). Lost replies leave no znode behind. A session that expires while waiting
+ * moves to the back of the queue.
  */
 export class Mutex {
   readonly #line: WaitQueue;

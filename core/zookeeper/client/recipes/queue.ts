@@ -18,10 +18,10 @@ const PRIORITY_MAX = 10 ** PRIORITY_DIGITS - 1;
 
 /**
  * A queue for many producers and consumers: `new Queue(zk, '/jobs')`.
- * Limitations: items are delivered at least once. If a session is lost before {@link Taken.done},
- * another consumer gets the item, which may be half done; `done` then returns false. Items are
- * added exactly once, even if a reply is lost, while the process lives. Each new item wakes all
- * waiting consumers, so the queue suits tens of them, not thousands.
+ * Limitations: items are delivered at least once. If a session is lost before {@link Taken.done}, another consumer gets
+ * the item, which may be partly processed; `done` then returns false. As long as the producer's process is running,
+ * items are added exactly once, even if a reply is lost. Each new item wakes all waiting consumers, so the queue suits
+ * tens of consumers, not thousands.
  */
 export class Queue {
   readonly #zk: Client;
@@ -118,7 +118,7 @@ export class Taken {
     zk: Client,
     claim: Claim,
     node: NodeData,
-    /** Settles as soon as the claim may be lost, which would let another consumer take the item. */
+    /** Settles as soon as the claim may have been lost, in which case another consumer can take the item. */
     readonly lost: Lost,
   ) {
     this.#zk = zk;
