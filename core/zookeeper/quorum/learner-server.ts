@@ -25,8 +25,8 @@ interface PendingSync {
 }
 
 export class LearnerServer extends ZooKeeperServer {
-  /** Proposed but not committed, oldest first. */
   private readonly forwarded = new JuteWriter();
+  /** Proposed but not committed, oldest first. */
   private readonly proposals: Request[] = [];
   private readonly syncs: PendingSync[] = [];
   /** Set on a follower that serves observers. */
