@@ -335,9 +335,9 @@ function describeLostFiles(record: TraceRecord): Text {
 /** Describes an unfinished operation or workload, given its start event. */
 export function describeUnfinished({ kind, data }: TraceRecord): Text | undefined {
   if (kind === WORKLOAD_KIND.started)
-    return msg`[still-prepares-checks] ${data.workload} is still preparing or verifying its data`;
+    return msg`[still-prepares-checks] workload \`${data.workload}\` is still preparing or verifying its data`;
   return kind === WORKLOAD_KIND.begun
-    ? msg`[waits] \`${data.what}\` in workload ${data.workload} is still waiting`
+    ? msg`[waits] \`${data.what}\` in workload \`${data.workload}\` is still waiting`
     : undefined;
 }
 

@@ -48,6 +48,15 @@ const ORIGINAL_WORDING: Readonly<Record<string, (...facts: string[]) => string>>
   'names-no-process': () => 'names no process',
   'finds-no-holder': (selector, role, subject) =>
     `\`${selector}\` finds nothing; no such ${role} is known to hold ${subject} now`,
+  'workload-did-not': (workload, seconds) =>
+    `the workload \`${workload}\` did not end within ${seconds} s of being asked to`,
+  'disk-voters-needed': (what, holding, needed) =>
+    `${what}, on disk at ${holding} voters of ${needed} needed`,
+  'epoch-began-without': (epoch, last, zxid) => `epoch ${epoch} began at ${last}, without ${zxid}`,
+  'ends-had-neither': (zxid, session) =>
+    `${zxid} ends 0x${session}, which had neither expired nor been closed`,
+  'ends-whose-own': (zxid, session, paths, own) =>
+    `${zxid} ends 0x${session} with [${paths}], whose own are [${own}]`,
 };
 
 export function tracedMessage(text: Text): string {

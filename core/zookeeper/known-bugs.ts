@@ -43,7 +43,7 @@ export const KNOWN_BUGS = {
   ),
   tornLogHeader: bug(
     'torn-log-header',
-    msg`[header-not-repaired] it cannot load its database, because it repairs a log without a header only if that is the last one and empty`,
+    msg`[header-not-repaired] it cannot load its database, because it repairs a headerless log only if that log is the last one and is empty`,
     { affects: { since: '3.9.3' }, source: '`FileTxnLog` of 3.9.3 and 3.10.0' },
   ),
   wildcardCallBack: bug(
@@ -79,7 +79,7 @@ export const KNOWN_BUGS = {
   ),
   tornRecord: bug(
     'torn-record',
-    msg`[after-failed-write] after a failed write it appends after the torn record, and what follows is lost at the next start`,
+    msg`[after-failed-write] if a write fails, it keeps appending after the torn record, and the later records are lost at the next start`,
     POSSIBLE,
   ),
   loneCheck: bug(

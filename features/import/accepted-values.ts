@@ -19,7 +19,7 @@ export function withAcceptedValues(
       const usual = systems.defaultInsteadOf(copy.name, key, value);
       if (usual === undefined) continue;
       text = systems.withKey(copy.name, text, key, usual);
-      const why = `\`${key}\` is neither \`true\` nor \`false\`. The daemons take its default, \`${usual}\`.`;
+      const why = `\`${key}\` is neither \`true\` nor \`false\`. The daemons use its default, \`${usual}\`.`;
       assumptions.push(stated(why));
     }
     return withText(input, copy, text);

@@ -276,7 +276,7 @@ function knownRacks(
 
 function askedByName(subject: string): Assumption {
   return {
-    why: `${subject} tells racks for the names of hosts. The real cluster passes it addresses, and may learn no racks.`,
+    why: `${subject} maps host names to racks. The real cluster passes it IP addresses, so it may not find any racks.`,
     affects: { verdicts: 'racks' },
     supply: 'a copy of `/etc/hosts` with addresses that the script knows',
   };

@@ -203,7 +203,7 @@ function masters(cluster: DraftCluster): Placement | undefined {
   return (
     first && {
       hosts: [first, ...known],
-      why: `No file names the first HBase master. It is placed on \`${first.name}\`.`,
+      why: `The files do not identify the first HBase master. It is placed on \`${first.name}\`.`,
     }
   );
 }

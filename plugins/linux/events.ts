@@ -1,6 +1,7 @@
 /** Trace events of the operating system, for reports and checks. */
 
 import { type EventDefinition, t } from '../../core/plugin/index.ts';
+import { inCurrentWording } from './former-phrases.ts';
 
 const program = t.text({ about: 'the name of the program', among: 'programs' });
 const terminal = t.text({ about: 'the name of the terminal' });
@@ -46,7 +47,8 @@ export const events: Readonly<Record<string, EventDefinition>> = {
       key: t.text({ about: 'the configuration key that sets the time' }),
       ms: t.int({ about: 'the time in milliseconds; 0 is no limit' }),
     },
-    ({ label, ms }) => (ms === 0 ? `${label}: waits indefinitely` : `${label}: timed out`),
+    ({ label, ms }) =>
+      inCurrentWording(ms === 0 ? `${label}: waits indefinitely` : `${label}: timed out`),
     { importance: 'high' },
   ),
   'role/state': t.event(
@@ -110,7 +112,9 @@ export const events: Readonly<Record<string, EventDefinition>> = {
     },
     ({ workload, id, end, why }) => {
       const how = { unknown: 'gets no response', failed: 'fails' }[end] ?? `is ${end}`;
-      return `operation ${id} of ${workload} ${how}${why && `: ${why}`}`;
+      return inCurrentWording(
+        `operation ${id} in workload \`${workload}\` ${how}${why && `: ${why}`}`,
+      );
     },
   ),
   'workload/stopping': t.event({ workload }, ({ workload }) => `${workload} is asked to stop`),

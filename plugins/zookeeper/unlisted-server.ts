@@ -32,7 +32,7 @@ function lacksOwnLine(host: HostPlan): string | undefined {
       ?.text.trim() ?? '';
   if (!/^\d+$/.test(id) || serverEntries(host).length < 2 || lists(host, Number(id)))
     return undefined;
-  return `\`${host.name}\` has the id ${id}, and its \`zoo.cfg\` has no \`server.${id}\`: it ends with "My id ${id} not in the peer list"`;
+  return `\`${host.name}\` has id ${id}, but its \`zoo.cfg\` has no \`server.${id}\` line, so the server exits with "My id ${id} not in the peer list"`;
 }
 
 /** A server without any line may be meant to stand alone, unless the ensemble counts on it. */
@@ -44,7 +44,7 @@ function lacksOthers(host: HostPlan, others: readonly HostPlan[]): string | unde
   );
   return (
     member &&
-    `the \`zoo.cfg\` of \`${host.name}\` lists no other server, so it runs alone with its own data, beside the ensemble of \`${member.name}\``
+    `\`zoo.cfg\` on \`${host.name}\` lists no other server, so that server runs standalone with its own data, outside the ensemble that \`${member.name}\` belongs to`
   );
 }
 
@@ -56,7 +56,7 @@ function isUnknownTo(host: HostPlan, others: readonly HostPlan[]): string | unde
   const peer = others.find((other) => serverEntries(other).length > 1 && names(host, other));
   return (
     peer &&
-    `only \`${host.name}\` itself has the line \`server.${id}\`, so the ensemble of \`${peer.name}\` does not count its vote`
+    `only \`${host.name}\` itself has the line \`server.${id}\`, so the ensemble that \`${peer.name}\` belongs to does not count its vote`
   );
 }
 

@@ -324,7 +324,7 @@ export const FILE_ERRORS = {
   },
   'cluster/java-too-old': {
     message: '{product} {version} needs Java {minimum} or later, and does not start on Java {java}',
-    hint: 'Name a newer Java or an older release. If your products run on different Javas, leave `java` out.',
+    hint: 'Specify a newer Java version or an older release. If your products use different Java versions, omit `java`.',
   },
   'cluster/bad-version': {
     message: 'this is not a valid version of `{name}`',

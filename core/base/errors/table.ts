@@ -44,7 +44,7 @@ export const ERRORS = {
   },
   'kernel/too-long': {
     message: 'the run reached the limit of {limit} of virtual time',
-    hint: 'Shorten the scenario, or raise `limits.time` in the cluster file, or `--max-time`.',
+    hint: 'Shorten the scenario, or raise the limit with `--max-time` or with `limits.time` in the cluster file.',
     exit: 3,
   },
   'kernel/too-many-bytes': {

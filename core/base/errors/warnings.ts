@@ -54,7 +54,7 @@ export const WARNINGS = {
   },
   'conf/misread-value': {
     message: 'the real software reads `{key}={text}` as `{meaning}`',
-    hint: 'To change the setting, write the opposite of `{meaning}` in lower case.',
+    hint: 'To change the setting, use the opposite of `{meaning}`, in lowercase.',
   },
   'conf/deprecated': {
     message: '{old} is deprecated. Instead, use {current}',
@@ -242,7 +242,7 @@ export const WARNINGS = {
   'check/same-restart-times': {
     message:
       'every seed restarted {roles} in about the same time, so a wait that is too short may go unnoticed',
-    hint: 'Give the cluster a range: `{setting}`.',
+    hint: 'Set a range in the cluster definition: `{setting}`.',
   },
   'check/loss-excused': {
     message: 'it allows a data loss that the scenario causes on purpose: {why}',

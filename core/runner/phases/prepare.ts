@@ -140,7 +140,7 @@ function endAtLimit(runner: TimelineRunner): void {
       message: msg`[run-reached-limit] the run reached the limit of ${time / 1e6} s of virtual time`,
       at: runner.currentAt,
       exit: 3,
-      hint: msg`[shorten-scenario-raise] Shorten the scenario, or raise \`limits.time\` in the cluster file, or \`--max-time\`.`,
+      hint: msg`[shorten-scenario-raise] Shorten the scenario, or raise the limit with \`--max-time\` or with \`limits.time\` in the cluster file.`,
     }),
   );
 }

@@ -163,7 +163,7 @@ export class Workloads {
     if (endless) throw stillWaits(model, endless);
     const where = workers.filter((worker) => !worker.exitedAt).map(({ host }) => host);
     const seconds = STOP_TIMEOUT_US / 1e6;
-    const message = msg`[workload-did-not] the workload \`${model.name}\` did not end within ${seconds} s of being asked to`;
+    const message = msg`[workload-did-not] the workload \`${model.name}\` did not finish within ${seconds} s of being asked to stop`;
     throw new StepFailure(message, {
       at: model.at,
       violations: [{ kind: 'stuck-workload', workload: model.name }],

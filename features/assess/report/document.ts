@@ -56,6 +56,7 @@ import {
 
 const MAX_NAMED_GUESSES = 6;
 const MAX_NAMED_RISK_ROWS = 2;
+const MAX_NAMED_NOTE_ROWS = 4;
 const TIME_TITLE = 'Where the time went';
 
 /** Builds the report. Scenario paths are relative to the folder `root`. */
@@ -129,7 +130,7 @@ function sectionsOf(assessment: Assessment, options: ExplainOptions): Section[] 
       ignoredKeyBlocks(assessment),
       'appendix',
     ),
-    ...section('Notes on the runs', list(prefixTextsWithRowNames(rows, notesOf)), 'appendix'),
+    ...section('Notes on the runs', list(notesWithRowNames(rows)), 'appendix'),
     ...section('Other outages with the same causes', similar, 'appendix'),
     ...section('All services with the changes', changedTable, 'appendix'),
   ];
@@ -168,7 +169,7 @@ function briefOf(assessment: Assessment, options: ExplainOptions): ReportDocumen
       ...section('Properties with no effect in the simulation', ignored),
       ...limitReasonsSection(assessment),
       ...section('Warnings', list(warnings)),
-      ...section('Notes on the runs', list(prefixTextsWithRowNames(rows, notesOf))),
+      ...section('Notes on the runs', list(notesWithRowNames(rows))),
     ],
     summary: [
       ...section('Releases', list(describeReleases(assessment))),
@@ -249,7 +250,10 @@ function knownBugsSection({ risks = [] }: Assessment): Section[] {
     ({ bug, service, what, rows }) =>
       `${bug} can affect ${service} ${whenAny(rows, MAX_NAMED_RISK_ROWS)}: ${what}.`,
   );
-  return section('Risks: known bugs that cannot be configured away, but lose no data', list(texts));
+  return section(
+    'Risks: known bugs that cause no data loss and have no configuration fix',
+    list(texts),
+  );
 }
 
 function problemsSection(rows: readonly Row[]): Section[] {
@@ -260,8 +264,15 @@ function problemsSection(rows: readonly Row[]): Section[] {
 function notesOf(row: Row): readonly string[] {
   const down = downDaemonNames(row);
   return down.length > 0
-    ? [`an operator must restart ${joinNames(down)}.`, ...row.notes]
+    ? [`An operator must restart ${joinNames(down)}.`, ...row.notes]
     : row.notes;
+}
+
+function notesWithRowNames(rows: readonly Row[]): string[] {
+  return [...new Set(rows.flatMap(notesOf))].map((note) => {
+    const names = rows.filter((row) => notesOf(row).includes(note)).map(({ name }) => name);
+    return `${note} This applies ${whenAny(names, MAX_NAMED_NOTE_ROWS)}.`;
+  });
 }
 
 function brokenTitle({ service, isNotSimulated }: BrokenService): string {

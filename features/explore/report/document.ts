@@ -66,7 +66,7 @@ export function explorationDocument(
     name: cluster ? `Cluster ${cluster}` : basename(path),
     status: passed ? 'pass' : open.length > 0 || harmed.length > 0 ? 'fail' : 'unknown',
     verdict: verdictOf(exploration),
-    scope: `A storm is a run with several overlapping faults; ${failed} of them failed. Seed ${exploration.seed}, ${humanDuration(exploration.wallTimeMs)}.`,
+    scope: `A storm is a run with several overlapping faults. ${pluralize(failed, 'storm')} failed. Seed ${exploration.seed}, ${humanDuration(exploration.wallTimeMs)}.`,
     scores:
       storms > 0 && !untested
         ? [{ label: 'storms survived', value: Math.max(0, storms - failed), total: storms }]

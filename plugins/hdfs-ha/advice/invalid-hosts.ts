@@ -14,10 +14,11 @@ const ADDRESSES =
 const PLACEHOLDER = /[${<%]/;
 
 const RULE =
-  'Use only letters, digits and `-` in the name, and start its part after the last dot with a letter.';
+  'Use only letters, digits and `-` in the name, and make sure that its last dot-separated part starts with a letter.';
 
 export const invalidHost: AdviceDefinition = {
-  summary: 'Java finds no host in a URI or an address, as with an underscore in a nameservice',
+  summary:
+    'a URI or address has a host name that Java rejects, such as a nameservice with an underscore',
   stopsService: true,
   needsLog: true,
   symptoms: ['Incomplete HDFS URI', 'valid host:port authority', 'Syntax error in URI'],
@@ -49,13 +50,13 @@ function problemOf(key: string, value: string): Advice | undefined {
   if (scheme === 'qjournal' && !isLegalAuthority(authority)) {
     return {
       reason: 'Java cannot parse this URI, so the edits never reach a JournalNode',
-      fix: 'Separate the servers with `;` alone, without spaces or line breaks.',
+      fix: 'Separate the servers with `;` only, without spaces or line breaks.',
     };
   }
   if (scheme === 'qjournal') return journalServersIn(value).map(addressProblem).find(Boolean);
   if (scheme !== 'hdfs' || authority === '' || serverAuthority(authority)) return undefined;
   return {
-    reason: `Java finds no host in \`${authority}\`: its clients end with "Incomplete HDFS URI, no host"`,
+    reason: `Java cannot parse a host name from \`${authority}\`, so clients fail with "Incomplete HDFS URI, no host"`,
     fix: fixFor(authority),
   };
 }
@@ -63,7 +64,7 @@ function problemOf(key: string, value: string): Advice | undefined {
 function addressProblem(address: string): Advice | undefined {
   if (serverAuthority(address)) return undefined;
   return {
-    reason: `Java finds no host in \`${address}\`: programs end with "Does not contain a valid host:port authority"`,
+    reason: `Java cannot parse a host name from \`${address}\`, so programs fail with "Does not contain a valid host:port authority"`,
     fix: fixFor(address),
   };
 }

@@ -68,7 +68,7 @@ export const event = defineExpectation({
         ).at(-1);
     const seconds = (time: number) => (time / 1e6).toFixed(3);
     const when = last
-      ? msg`[last] , last on ${last.host} at ${seconds(last.time)} s`
+      ? msg`[last] , most recently on ${last.host} at ${seconds(last.time)} s`
       : before &&
         msg`[before-window] ; the one at ${seconds(before.time)} s occurred before the window`;
     const narrowed = options.host ?? options.since ?? Object.keys(fields)[0];
@@ -95,6 +95,6 @@ function filterOf(host: Selector): Selector {
 }
 
 function howOften(times: number): Text {
-  if (times === 0) return msg`[never] never`;
-  return times === 1 ? msg`[saw-once] once` : msg`[saw-times] ${times} times`;
+  if (times === 0) return msg`[never] never occurred`;
+  return times === 1 ? msg`[saw-once] occurred once` : msg`[saw-times] occurred ${times} times`;
 }

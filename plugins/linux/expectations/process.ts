@@ -167,7 +167,9 @@ function checkStates(
   });
   const wrong = seen.filter(({ holds }) => !holds);
   const isAbsent = seen.every(({ state }) => state === 'gone');
-  const states = seen.map(({ host, state }) => msg`[process-state] ${program} on ${host} ${state}`);
+  const states = seen.map(
+    ({ host, state }) => msg`[process-state] ${program} on ${host} is ${state}`,
+  );
   const result = {
     ...overHosts(options, withoutBystanders(seen, program, options, world), subject),
     absent: isAbsent

@@ -39,7 +39,7 @@ function checkQuorum(logs: Logs, event: TraceEvent, fail: Fail): void {
     const count = quorums.get(event.data.epoch as number) ?? 1;
     if (holding.length < count) {
       fail(
-        msg`[disk-voters-needed] ${what}, on disk at ${holding.length} voters of ${count} needed`,
+        msg`[disk-voters-needed] ${what} when only ${holding.length} of the ${count} required voters had it on disk`,
       );
     }
     return;

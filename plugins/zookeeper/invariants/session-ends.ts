@@ -75,12 +75,12 @@ class SessionEnds {
     const own = this.reference.tree.ephemeralsOf(session);
     if (own.join() !== [...paths].sort().join()) {
       this.violations.push(
-        msg`[ends-whose-own] ${hex(zxid)} ends 0x${session} with [${paths}], whose own are [${own}]`,
+        msg`[ends-whose-own] transaction ${hex(zxid)} ends session 0x${session} and deletes [${paths}], but the session owns [${own}]`,
       );
     }
     if (this.held.has(session) && !this.due.has(session)) {
       this.violations.push(
-        msg`[ends-had-neither] ${hex(zxid)} ends 0x${session}, which had neither expired nor been closed`,
+        msg`[ends-had-neither] transaction ${hex(zxid)} ends session 0x${session}, which had neither expired nor been closed`,
       );
     }
   }

@@ -35,7 +35,7 @@ export class SurvivalCheck {
     const begun = epoch * 2 ** 32;
     if (this.histories.contains(begun, zxid)) return;
     fail(
-      msg`[epoch-began-without] epoch ${epoch} began at ${hex(this.histories.last(begun))}, without ${hex(zxid)}`,
+      msg`[epoch-began-without] epoch ${epoch} began at ${hex(this.histories.last(begun))} and is missing transaction ${hex(zxid)}`,
     );
   }
 }

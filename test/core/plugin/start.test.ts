@@ -56,5 +56,7 @@ test('an event under `never` is not reported as expected', async () => {
   const timeline = [{ host: 'm1', run: 'ls' }];
   const never = { event: 'process/started' };
   const { result } = await play({ cluster: { plugins: [], hosts: ['m1'] }, never, timeline });
-  expect(result.failure?.actual).toMatch(/^process\/started once, last on m1 at [\d.]+ s$/);
+  expect(result.failure?.actual).toMatch(
+    /^process\/started occurred once, most recently on m1 at [\d.]+ s$/,
+  );
 });

@@ -18,3 +18,9 @@ test.each([
 ])('an entry of `settled` in %s matches only the same assumption', (_, entry, matches) => {
   expect(isSettled({ why }, { ...NO_CORRECTIONS, settled: [entry] })).toBe(matches);
 });
+
+test('an entry of `settled` still matches an assumption that was reworded twice', () => {
+  const settled = ['No file names the first master of HBase. It is put on `m1`.'];
+  const why = 'The files do not identify the first HBase master. It is placed on `m1`.';
+  expect(isSettled({ why }, { ...NO_CORRECTIONS, settled })).toBe(true);
+});

@@ -40,7 +40,7 @@ test.each([
 test.each([
   [`[{ fault: kill, process: ${BOTH}, host: m2 }]`, '`Back on m2` matches nothing'],
   [`[{ fault: kill, process: ${BOTH}, host: [m1, c1] }]`, '`Front on c1` matches nothing'],
-  [`[{ expect: { process: ${BOTH}, host: m2 } }]`, 'Back on m2 gone'],
+  [`[{ expect: { process: ${BOTH}, host: m2 } }]`, 'Back on m2 is gone'],
 ])('fails: %s', async (timeline, why) => {
   expect(JSON.stringify((await resultOf(timeline)).failure)).toContain(why);
 });
