@@ -29,7 +29,7 @@ export const IMPORT_ERRORS = {
   },
   'import/too-many-hosts': {
     message: '`{name}` has {count} hosts, but at most {most} can be imported',
-    hint: 'Lower the number in a copy of the file.',
+    hint: 'Copy the file, reduce the number of hosts, and import the copy.',
   },
   'import/archive': {
     message: '`{path}` is an archive',

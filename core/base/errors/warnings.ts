@@ -241,7 +241,7 @@ export const WARNINGS = {
   },
   'check/same-restart-times': {
     message:
-      'every seed restarted {roles} in about the same time, so a wait that is too short may go unnoticed',
+      '{roles} took about as long to restart with every seed, so a wait that is too short may go unnoticed',
     hint: 'Set a range in the cluster definition: `{setting}`.',
   },
   'check/loss-excused': {

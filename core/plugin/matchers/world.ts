@@ -256,7 +256,7 @@ export interface FaultWorld extends CheckWorld {
    */
   power(host: string, on: boolean, tears?: boolean): void;
   /**
-   * Stops a host's processes in order, syncs its disk and powers it off. The step waits until this is done. Unless the
+   * Stops a host's processes gracefully, syncs its disk and powers it off. The step waits until this is done. Unless the
    * step sets `for`, the fault ends a minute later. The fault's `end` method must power the host on.
    */
   reboot(host: string): void;

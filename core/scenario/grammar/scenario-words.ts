@@ -73,7 +73,7 @@ export const SCENARIO_KEYWORDS = {
   },
   workloads: {
     about:
-      'Clients that run, and are measured, throughout the timeline. With `slow-after: 90s`, a workload pauses four times as long while only other workloads have been stalled for that time, which makes long outages cheaper to simulate',
+      'Clients that run, and are measured, throughout the timeline. With `slow-after: 90s`, a workload that is not stalled waits four times as long between operations once another workload has been stalled for 90 s. This makes long outages cheaper to simulate',
     takes: 'workloads',
     example: 'workloads: { counters: { workload: zookeeper/counters, host: c1 } }',
   },

@@ -66,7 +66,7 @@ export function explorationDocument(
     name: cluster ? `Cluster ${cluster}` : basename(path),
     status: passed ? 'pass' : open.length > 0 || harmed.length > 0 ? 'fail' : 'unknown',
     verdict: verdictOf(exploration),
-    scope: `A storm is a run with several overlapping faults. ${pluralize(failed, 'storm')} failed. Seed ${exploration.seed}, ${humanDuration(exploration.wallTimeMs)}.`,
+    scope: `A storm is a run with several overlapping faults. ${pluralize(failed, 'run')} failed. Seed ${exploration.seed}, took ${humanDuration(exploration.wallTimeMs)}.`,
     scores:
       storms > 0 && !untested
         ? [{ label: 'storms survived', value: Math.max(0, storms - failed), total: storms }]
@@ -271,7 +271,7 @@ function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'rea
     head: ['', 'states', 'transitions'],
     rows: rows.map((row) => row.map((text) => ({ text }))),
   };
-  const text = `${share(kinds)} fault types were injected, covering ${pluralize(Object.keys(pairs).length, 'fault/state pair')}.`;
+  const text = `${share(kinds)} fault types were injected, covering ${pluralize(Object.keys(pairs).length, 'combination')} of a fault and a daemon state.`;
   return {
     overview: [{ text }, ...(rows.length > 0 ? [table] : [])],
     missed: pairsBlock([

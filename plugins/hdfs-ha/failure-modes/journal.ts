@@ -23,7 +23,7 @@ export const journalModes: Readonly<Record<string, FailureMode>> = {
       facts.daemon.state === 'gone' &&
       logsMatch(facts, /There appears to be a gap in the edit log/),
     needs: ({ variant }) => variant === 'failing',
-    why: 'A NameNode without JournalNodes starts with an edit that it could not sync. A later power failure loses that edit and leaves a gap in the edit log.',
+    why: 'On startup, a NameNode without JournalNodes loads an edit that it had failed to sync. A later power failure loses that edit and leaves a gap in the edit log.',
     fix: 'Run `hdfs dfsadmin -saveNamespace` after a disk error, or keep the edits on JournalNodes.',
   },
   'stale-journal-cache': {

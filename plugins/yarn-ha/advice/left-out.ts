@@ -45,7 +45,7 @@ export const queueCapacities: AdviceDefinition = {
       // One piece of advice is enough, even if each host has its own file.
       yield {
         reason: 'queues accept jobs, but their capacities and limits are not enforced',
-        fix: 'Keep them if the real cluster needs them.',
+        fix: 'Keep these settings if the real cluster needs them.',
         at: { host, file: FILE, key: found[0] },
       };
       return;
