@@ -57,7 +57,7 @@ async function execute({ command, stdin, readyAt }: Invocation, build: string, c
 
 const DURATION = String.raw`(?:[\d.]+ s|\d+ min(?: \d+ s)?)`;
 const REAL_TIME = new RegExp(
-  String.raw`(?<=virtual time in |simulated in |Solved in |Seed \d+, )${DURATION}`,
+  String.raw`(?<=virtual time in |simulated in |Solved in |Seed \d+, (?:took )?)${DURATION}`,
   'g',
 );
 
