@@ -7,8 +7,8 @@ import { globSync } from 'tinyglobby';
 
 const require = createRequire(import.meta.url);
 
-/** The command and the page's worker export nothing, and importing them would start them. */
-const PROGRAMS = /(cli\/main|ui\/engine\/worker)\.js$/;
+/** The command, the page's worker and the keeper of real processes export nothing, and importing them would start them. */
+const PROGRAMS = /(cli\/main\.js|ui\/engine\/worker\.js|services\/keeper\.cjs)$/;
 
 /** Paths relative to `dist`. Leaves out the benchmarks, and the bundles that only Quorate itself loads. */
 export function entryFilesIn(dist: string): string[] {
