@@ -41,6 +41,7 @@ import {
   explainCells,
   groupByCause,
   prefixTextsWithRowNames,
+  textsWithRowNames,
 } from './explanations.ts';
 import { briefFailureTable, downDaemonNames, failureTable } from './grid.ts';
 import { describeReleases } from './releases.ts';
@@ -269,10 +270,9 @@ function notesOf(row: Row): readonly string[] {
 }
 
 function notesWithRowNames(rows: readonly Row[]): string[] {
-  return [...new Set(rows.flatMap(notesOf))].map((note) => {
-    const names = rows.filter((row) => notesOf(row).includes(note)).map(({ name }) => name);
-    return `${note} This applies ${whenAny(names, MAX_NAMED_NOTE_ROWS)}.`;
-  });
+  return textsWithRowNames(rows, notesOf).map(
+    ({ text, names }) => `${text} This applies ${whenAny(names, MAX_NAMED_NOTE_ROWS)}.`,
+  );
 }
 
 function brokenTitle({ service, isNotSimulated }: BrokenService): string {

@@ -172,8 +172,17 @@ export function prefixTextsWithRowNames(
   rows: readonly Row[],
   textsOf: (row: Row) => readonly string[],
 ): string[] {
-  return [...new Set(rows.flatMap(textsOf))].map((text) => {
-    const names = rows.flatMap((row) => (textsOf(row).includes(text) ? row.name : []));
-    return `${joinNames(names, MAX_NAMED_ROWS)}: ${text}`;
-  });
+  return textsWithRowNames(rows, textsOf).map(
+    ({ text, names }) => `${joinNames(names, MAX_NAMED_ROWS)}: ${text}`,
+  );
+}
+
+export function textsWithRowNames(
+  rows: readonly Row[],
+  textsOf: (row: Row) => readonly string[],
+): { readonly text: string; readonly names: string[] }[] {
+  return [...new Set(rows.flatMap(textsOf))].map((text) => ({
+    text,
+    names: rows.filter((row) => textsOf(row).includes(text)).map(({ name }) => name),
+  }));
 }
