@@ -27,7 +27,9 @@ export interface MeasureExtent {
 export class OperationLog {
   /** `source/measure` -> the event that reported the value of `lost` or of a workload-defined measure. */
   private readonly reported = new Map<string, TraceRecord>();
-  private readonly operations = new Map<string, LoggedOperation>();
+  private readonly operations: LoggedOperation[] = [];
+  /** `source/id` -> an operation whose end has not been reported. */
+  private readonly pending = new Map<string, LoggedOperation>();
   /** In the order of their ends. Watched measures that grow with time read it after every event. */
   private readonly acknowledged: LoggedOperation[] = [];
   private readonly subjects = new Map<string, OperationSubject>();
@@ -50,12 +52,16 @@ export class OperationLog {
     const subject = this.findOrAddSubject(source, name);
     // If the client was slow to prepare, count its wait from when its first operation was due.
     if (dueAt !== undefined) subject.waitFrom(dueAt);
-    this.operations.set(`${source}/${data.id}`, subject.begin(time, { lane, sequence }));
+    const operation = subject.begin(time, { lane, sequence });
+    this.operations.push(operation);
+    this.pending.set(`${source}/${data.id}`, operation);
   }
 
   ended(source: string, { time, data, lane, sequence }: TraceRecord): void {
-    const operation = this.operations.get(`${source}/${data.id}`);
+    const key = `${source}/${data.id}`;
+    const operation = this.pending.get(key);
     if (!operation) return;
+    this.pending.delete(key);
     operation.answer = { why: data.why as string, event: { lane, sequence } };
     operation.subject.end(operation, data.end as LoggedOperation['end'], time);
     if (isAcknowledged(operation)) this.acknowledged.push(operation);
@@ -196,7 +202,7 @@ export class OperationLog {
   }
 
   private operationsIn(extent: MeasureExtent): readonly LoggedOperation[] {
-    return inExtent([...this.operations.values()], extent);
+    return inExtent(this.operations, extent);
   }
 
   private eventsOf(name: string): TraceRecord[] {

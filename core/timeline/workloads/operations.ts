@@ -1,6 +1,6 @@
 /** Runs a workload on its host. Records its operations in the trace, whose timestamps are free of clock skew. */
 
-import { english, messageToNotes } from '../../base/errors/message.ts';
+import { english, messageToNotes, type Text } from '../../base/errors/message.ts';
 import type {
   Operation,
   Operations,
@@ -74,6 +74,7 @@ class ProcessOperations implements Operations {
   private readonly onStop = new Set<() => void>();
   /** Measure -> the id of the earliest operation that it counts. */
   private readonly counted = new Map<string, number>();
+  private readonly knownSubjects = new Set<string>();
   stopping = false;
   private isSlow = false;
   private minPauseMs = 0;
@@ -129,15 +130,20 @@ class ProcessOperations implements Operations {
 
   begin(what: string, subject?: string, call?: Call): Operation {
     // Attach the subject as a note, not a field: notes are not hashed, so old recordings keep their trace hash.
-    const notes =
-      subject === undefined
-        ? []
-        : [`${SUBJECT_PREFIX}${english(subject)}`, ...messageToNotes(subject)];
-    return this.record(what, notes, call);
+    return this.record(what, subject === undefined ? [] : this.subjectNotes(subject), call);
   }
 
   beginForHistory(what: string, call?: Call): Operation {
     return this.record(what, [HISTORY_ONLY], call);
+  }
+
+  /** Only a subject's first operation carries its translatable message, which the timeline remembers. */
+  private subjectNotes(subject: Text): string[] {
+    const name = english(subject);
+    const note = `${SUBJECT_PREFIX}${name}`;
+    if (this.knownSubjects.has(name)) return [note];
+    this.knownSubjects.add(name);
+    return [note, ...messageToNotes(subject)];
   }
 
   private record(what: string, beginNotes: string[], call: Call): Operation {
@@ -161,10 +167,13 @@ class ProcessOperations implements Operations {
       acknowledged: (output) => end('acknowledged', '', output),
       failed: (why) => end('failed', why),
       unknown: (why) => end('unknown', why),
-      countsAs: (measure) => {
-        this.counted.set(measure, Math.min(id, this.counted.get(measure) ?? id));
-      },
+      // Workloads may keep this function until they verify. A closure would also keep the variables above.
+      countsAs: this.count.bind(this, id),
     };
+  }
+
+  private count(id: number, measure: string): void {
+    this.counted.set(measure, Math.min(id, this.counted.get(measure) ?? id));
   }
 
   verified(lost: number): void {

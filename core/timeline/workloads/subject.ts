@@ -14,7 +14,7 @@ export interface LoggedOperation {
   endedAt: number | undefined;
   end: 'acknowledged' | 'failed' | 'unknown' | 'open';
   /** The error message, if any, and the end event. */
-  answer?: { readonly why: string; readonly event: EventRef };
+  answer: { readonly why: string; readonly event: EventRef } | undefined;
 }
 
 /** The period from the start of an operation until the next success on the same subject. */
@@ -87,6 +87,7 @@ export class OperationSubject {
       begin,
       endedAt: undefined,
       end: 'open',
+      answer: undefined,
     };
     this.operations.push(operation);
     this.open.add(operation);

@@ -429,7 +429,7 @@ export class Workloads {
       const dueAt = record.time + 1_500 * (Number(model.options.every) || 0);
       log.started(sourceOf(worker), dueAt, record);
     });
-    // Every operation repeats the message that names its subject.
+    // Only a subject's first operation has the message that names it.
     const subjects = new Map<string, Text>();
     this.onWorkerEvent(WORKLOAD_KIND.begun, (record, worker, { log }) => {
       if (record.awaits[0] === HISTORY_ONLY) return;

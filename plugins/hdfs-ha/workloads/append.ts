@@ -122,7 +122,8 @@ class Appender {
   private number = 0;
   private readonly acknowledged: string[] = [];
   private readonly unanswered: string[] = [];
-  private readonly operations = new Map<string, Operation>();
+  /** How to attribute each written line to a measure. */
+  private readonly attributions = new Map<string, Operation['countsAs']>();
 
   constructor(
     private readonly sys: System,
@@ -152,7 +153,7 @@ class Appender {
     if (delayMs > 0) await this.sys.sleep(delayMs);
     const stream = await this.open(operation);
     if (!stream) return false;
-    this.operations.set(line, operation);
+    this.attributions.set(line, operation.countsAs);
     try {
       await stream.write(`${line}\n`);
       await stream.close();
@@ -207,8 +208,8 @@ class Appender {
     for (const line of text.split('\n')) counts.set(line, (counts.get(line) ?? 0) + 1);
     const lost = acknowledged.filter((line) => !counts.has(line));
     const twice = [...acknowledged, ...unanswered].filter((line) => (counts.get(line) ?? 0) > 1);
-    for (const line of lost) this.operations.get(line)?.countsAs('lost');
-    for (const line of twice) this.operations.get(line)?.countsAs('twice');
+    for (const line of lost) this.attributions.get(line)?.('lost');
+    for (const line of twice) this.attributions.get(line)?.('twice');
     const tookPlace = unanswered.filter((line) => counts.has(line)).length;
     return { lost: lost.length, tookPlace, twice: twice.length };
   }

@@ -28,7 +28,7 @@ export const measure = defineExpectation({
   example: { measure: 'writer.p99', is: 'at most 500ms', outside: 'cut' },
   noCommand:
     'No command shows a measure. It is computed from client and daemon activity over a period.',
-  kinds: () => ['workload/ended', 'workload/verified', 'workload/measured'],
+  kinds: () => [],
   check({ measure, is, during, outside, since }, world) {
     const found = world.measure(measure, { during, outside, since });
     const violations = (value?: number) =>

@@ -19,15 +19,15 @@ export class Increments {
   private known = 0;
   /** Number of later increments without a reply. */
   private open = 0;
-  /** Acknowledged increments, indexed by the client's count before each increment. */
-  private readonly operations: (Operation | undefined)[] = [];
+  /** How to attribute each acknowledged increment to a measure, indexed by the client's count before it. */
+  private readonly attributions: (Operation['countsAs'] | undefined)[] = [];
 
   constructor(private readonly findings: IncrementCounts) {}
 
   /** Records an acknowledged increment. `share` is this client's count in the counter before the increment. */
   acknowledged(share: number, operation?: Operation): void {
     this.settle(share);
-    this.operations[share] = operation;
+    this.attributions[share] = operation?.countsAs;
     this.known = share + 1;
   }
 
@@ -45,7 +45,7 @@ export class Increments {
     const more = share - this.known;
     if (more < 0) {
       this.findings.lost -= more;
-      for (const operation of this.operations.splice(share)) operation?.countsAs('lost');
+      for (const countsAs of this.attributions.splice(share)) countsAs?.('lost');
     } else {
       const tookPlace = Math.min(more, this.open);
       this.findings.tookPlace += tookPlace;
