@@ -191,7 +191,13 @@ export class Explainer {
     const { kind } = record;
     if (NOISE.has(kind)) return false;
     const isProcess = kind === EVENT_KIND.started || kind === EVENT_KIND.exited;
-    return !isProcess || allProcesses || this.history.isDaemon(record);
+    return !isProcess || allProcesses || this.history.isDaemon(record) || this.isGivingUp(record);
+  }
+
+  /** Whether the event is the exit of a workload that has failed by itself. */
+  private isGivingUp({ kind, data }: TraceRecord): boolean {
+    const hasFailed = kind === EVENT_KIND.exited && data.signal === '' && data.code !== 0;
+    return hasFailed && this.sources.registry.workloads.has(String(data.program));
   }
 
   /** Builds a chain link. Adds a repeat count if `isRepeated`, or if `isFirst` and the event is a failed operation. */

@@ -44,6 +44,8 @@ export async function linkedWarning(
     const log = await unusualLog({ lane: runner.timeline.laneOf(host), program }, sources);
     logs.push(...log.map(([, text]) => text));
   }
+  // If a workload has failed, the quoted log is its own.
+  if (runner.workloads.failedProcesses.length > 0) logs.push(...(failure.log?.lines ?? []));
   const failed: FailedPrograms = {
     errors: [...logs, ...quotedErrors(failure, command)].join('\n'),
     ownPlugins: pluginsOf(daemons, registry),

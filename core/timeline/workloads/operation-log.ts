@@ -35,13 +35,14 @@ export class OperationLog {
   private readonly subjects = new Map<string, OperationSubject>();
   /** Process -> when its first operation was due. The entry is removed when that operation begins. */
   private readonly dueAt = new Map<string, number>();
-  private readonly starts = new Map<string, EventRef>();
+  /** Process -> its start, or its exit if it gave up. This explains a wait without any operation. */
+  private readonly lastChanges = new Map<string, EventRef>();
 
   constructor(private readonly ownMeasures: Readonly<Record<string, MeasureSpec>> = {}) {}
 
   /** Records the start of a workload process. `source` identifies the process within the workload. */
   started(source: string, dueAt: number, event: EventRef): void {
-    this.starts.set(source, event);
+    this.lastChanges.set(source, event);
     this.dueAt.set(source, dueAt);
     this.findOrAddSubject(source, '').waitFrom(dueAt);
   }
@@ -68,7 +69,8 @@ export class OperationLog {
   }
 
   /** Records a process's exit. If it failed (`gaveUp`), its clients, files or regions are in an outage from now on. */
-  exited(source: string, time: number, gaveUp: boolean): void {
+  exited(source: string, { time, lane, sequence }: TraceRecord, gaveUp: boolean): void {
+    if (gaveUp) this.lastChanges.set(source, { lane, sequence });
     for (const subject of this.subjects.values()) {
       if (subject.source !== source) continue;
       subject.abandon(time);
@@ -160,7 +162,7 @@ export class OperationLog {
       const answers = outageEvidence(outage);
       const { operations, source } = outage.subject;
       const waiting =
-        operations.find(({ end }) => end === 'open')?.begin ?? this.starts.get(source);
+        operations.find(({ end }) => end === 'open')?.begin ?? this.lastChanges.get(source);
       return answers.length > 0 || !waiting ? answers : [waiting];
     }
     const selected = this.operationsIn(extent);

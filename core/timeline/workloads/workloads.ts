@@ -451,11 +451,12 @@ export class Workloads {
     this.onWorkerEvent(WORKLOAD_KIND.measured, (record, worker, { log }) =>
       log.measured(sourceOf(worker), record.data.measure as string, record),
     );
-    this.onWorkerEvent(EVENT_KIND.exited, ({ time, data }, worker, running) => {
+    this.onWorkerEvent(EVENT_KIND.exited, (record, worker, running) => {
+      const { time, data } = record;
       worker.exitedAt = time;
       if (data.signal === '' && data.code !== 0) worker.errorCode = Number(data.code);
       const gaveUp = running.stoppedAt === undefined && data.signal === '' && data.code !== 0;
-      running.log.exited(sourceOf(worker), time, gaveUp);
+      running.log.exited(sourceOf(worker), record, gaveUp);
       if (running.stoppedAt === undefined || data.signal !== '') {
         worker.early = describeExit(data);
         worker.hasEndedByItself = !data.signal;

@@ -106,6 +106,20 @@ test('jobs that a fatal warning rules out move to a skipped scenario, and the ot
   expect((await cli('validate')).code).toBe(0);
 });
 
+const UNDERSCORE = {
+  'etc/core-site.xml': site(core).replaceAll('lake', 'main_store'),
+  'etc/hdfs-site.xml': site(hdfs).replaceAll('lake', 'main_store'),
+};
+
+test('a workload that exits before its first operation is reported with the warning that explains it', async () => {
+  const { stdout } = await runOnSource(UNDERSCORE, {
+    workloads: { w: { workload: 'hdfs-ha/append', host: 'client' } },
+    timeline: [{ expect: { measure: 'w.unserved', is: 0 }, within: '10s' }],
+  });
+  expect(stdout).toMatch(/FAIL.*Java cannot parse a host name/s);
+  expect(stdout).not.toContain('still preparing');
+});
+
 test('jobs stay in the scenario if they work in spite of a fatal warning', async () => {
   const yarn = { 'yarn.resourcemanager.hostname': 'ash' };
   const shared = {
