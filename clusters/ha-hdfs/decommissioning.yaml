@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # A live DataNode is decommissioned once its blocks have enough replicas elsewhere, and a dead one immediately.
-name: live, dying and dead DataNodes can all be decommissioned
+name: decommissioning completes for live and dead DataNodes, but stalls when too few remain
 cluster:
   plugins: [hadoop-common, hdfs-ha]
   hosts:

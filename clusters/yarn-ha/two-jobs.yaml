@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # ApplicationMasters may use a tenth of the cluster (maximum-am-resource-percent), which is enough for one
 # here. The second job waits for the first, although most of the cluster is free.
-name: a second job waits when only one ApplicationMaster fits
+name: a second job waits when the queue has reached its ApplicationMaster resource limit
 cluster: ./cluster.yaml
 timeline:
   - host: m3

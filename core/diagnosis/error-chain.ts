@@ -109,7 +109,7 @@ export class ErrorChain {
 
   private errorLink({ kind, actor, time, message, place }: Symptom): CauseLink {
     return {
-      ...this.link(actor.lane, time, msg`[fails-with] fails with ${message}`),
+      ...this.link(actor.lane, time, msg`[fails-with] reports an error: ${message}`),
       process: actor.program,
       place,
       ...(kind === 'attempt' && { isInferred: true }),

@@ -335,7 +335,7 @@ function describeLostFiles(record: TraceRecord): Text {
   if (files.length === 0) return '';
   const more =
     files.length > MAX_FILES ? msg`[more-files]  and ${files.length - MAX_FILES} more` : '';
-  return msg`[unsynced-data] , losing unsynced data in ${files.slice(0, MAX_FILES).join(', ')}${more}`;
+  return msg`[unsynced-data] , which discards unsynced data in ${files.slice(0, MAX_FILES).join(', ')}${more}`;
 }
 
 /** Describes an unfinished operation or workload, given its start event. */

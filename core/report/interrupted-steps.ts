@@ -17,6 +17,6 @@ export function withInterruptedSteps({
 export function markedPlace({ kind, at, remark, during }: Failure): Pick<Failure, 'at' | 'remark'> {
   const step = during?.findLast(({ setup }) => !setup);
   return kind === 'invariant' && step
-    ? { at: step.at, remark: 'an invariant broke during this step' }
+    ? { at: step.at, remark: 'an invariant was violated during this step' }
     : { at, remark };
 }

@@ -21,7 +21,7 @@ export function formatOutage(outage: OutageResult): string[] {
 }
 
 export function describeWait({ subject, fromMs, toMs, isOpen }: OutageResult): string {
-  return `${subject} waited ${humanDuration(toMs - fromMs)}${isOpen ? ', and is still waiting' : ''}`;
+  return `${subject} ${isOpen ? 'is still waiting after' : 'waited'} ${humanDuration(toMs - fromMs)}`;
 }
 
 /** Returns the parts of an outage, each as its duration and what the client waited for. */

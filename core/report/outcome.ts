@@ -137,7 +137,7 @@ export function runNotes(scenario: ScenarioReport, isWhole = true): Note[] {
       const { how, atMs } = same[0]!;
       const hosts = same.map(({ host }) => host).join(', ');
       addNote(
-        `the workload ${name} ended early on ${hosts}, at ${formatTimestamp(atMs)} s: ${how}`,
+        `workload \`${name}\` ended early on ${hosts} at ${formatTimestamp(atMs)} s (${how})`,
       );
     }
   }

@@ -74,15 +74,15 @@ function describeBroken(
 /** Such as `2 more daemons are broken, 9 are running`. */
 function countDaemons(moreBroken: number, healthy: number, unstarted: number): string {
   const counts = [
-    [moreBroken, 'more daemon', 'broken'],
-    [healthy, 'daemon', 'running'],
-    [unstarted, 'daemon', 'not started'],
+    [moreBroken, 'more daemon', 'is broken', 'are broken'],
+    [healthy, 'daemon', 'is running', 'are running'],
+    [unstarted, 'daemon', 'has not been started', 'have not been started'],
   ] as const;
   return counts
     .filter(([count]) => count > 0)
-    .map(([count, noun, state], at) => {
+    .map(([count, noun, singular, plural], at) => {
       const subject = at === 0 ? pluralize(count, noun) : count;
-      return `${subject} ${count === 1 ? 'is' : 'are'} ${state}`;
+      return `${subject} ${count === 1 ? singular : plural}`;
     })
     .join(', ');
 }

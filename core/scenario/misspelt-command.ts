@@ -35,7 +35,7 @@ export function misspeltCommands({ model, cluster }: LoadedScenario): Problem[] 
 export function hintForNotFound(output = '', registry: Registry): Text | undefined {
   const word = /(\S+): command not found/.exec(output)?.[1];
   const meant = word ? suggestCommand(word, registry) : commandOfService(output, registry);
-  return meant ? msg`[failure-write] Write \`${meant}\`.` : undefined;
+  return meant ? msg`[failure-write] Use \`${meant}\` instead.` : undefined;
 }
 
 /** For a failed `systemctl start hadoop-hdfs-namenode`, returns the command that starts the role in the simulation. */

@@ -104,7 +104,7 @@ export const KNOWN_BUGS = {
   ),
   quotaOfRoot: bug(
     'quota-of-root',
-    msg`[limits-directly-below] limits directly below /zookeeper/quota crash the server`,
+    msg`[limits-directly-below] a zookeeper_limits znode directly under /zookeeper/quota crashes the server`,
     QUOTA_UNCHECKED,
   ),
   quotaCounts: bug(

@@ -45,7 +45,7 @@ export function accountOf(
     workers.length > 0 && {
       kind: 'worker',
       what: `killing or pausing a single ${workers.join(' or ')}`,
-      why: 'it is only tested by failing its whole host',
+      why: 'this is covered only by host failures',
     },
     only !== undefined && {
       kind: 'unselected',

@@ -21,6 +21,6 @@ export function assumedDisk(
   const [largest] = reserves.filter(({ bytes }) => bytes > 0).sort((a, b) => b.bytes - a.bytes);
   if (!largest) return undefined;
   const capacityGb = Math.max(DEFAULT_DISK_GB, Math.ceil((DISK_PER_RESERVE * largest.bytes) / GB));
-  const why = `Each disk is assumed to have ${capacityGb} GB, which leaves room in addition to \`${largest.key}\`. Set the real size with \`disk: { capacity: … }\` in the cluster file.`;
+  const why = `Each disk is assumed to have ${capacityGb} GB, which leaves space for blocks after subtracting \`${largest.key}\`. Set the real size with \`disk: { capacity: … }\` in the cluster file.`;
   return { capacityGb, assumption: { ...weighedAsGuess(why), summary: `${capacityGb} GB disks` } };
 }

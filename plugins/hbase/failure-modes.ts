@@ -30,7 +30,7 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
     // The loss of a NameNode alone ends a server with the same line.
     needs: ({ role }) => role !== 'NameNode',
     why: "A server's write-ahead logs avoid up to three failed DataNodes for six hours (HBASE-26347). When no other DataNode is left, the server aborts.",
-    fix: 'With three DataNodes or fewer, configure the logs not to exclude any.',
+    fix: 'With three or fewer DataNodes, disable DataNode exclusion for the write-ahead logs.',
     cost: 'The log retries a slow or dead DataNode at every roll.',
     change: (cluster) =>
       hostsOf(cluster, 'DataNode').length > 3

@@ -36,7 +36,7 @@ export function missingScripts(
     const runs = text !== undefined && /^#!.*sh\b/.test(text);
     if (hasFile(host, path) || (!runs && path === racks)) return [];
     const assumption: Assumption = runs
-      ? stated(`\`${path}\` is a script from the source directory.`)
+      ? stated(`\`${path}\` is copied from the imported directory.`)
       : {
           why: `\`${path}\` is not in the directory, or is not a shell script. Its substitute always succeeds.`,
           summary: `that the fencing script \`${path}\` succeeds`,

@@ -48,7 +48,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
       ms: t.int({ about: 'the time in milliseconds; 0 is no limit' }),
     },
     ({ label, ms }) =>
-      inCurrentWording(ms === 0 ? `${label}: waits indefinitely` : `${label}: timed out`),
+      inCurrentWording(ms === 0 ? `waits indefinitely (${label})` : `times out (${label})`),
     { importance: 'high' },
   ),
   'role/state': t.event(

@@ -9,6 +9,7 @@ const FORMER_PHRASES: readonly (readonly [string, string])[] = [
   ['no word from a quorum', 'no response from a quorum'],
   ['no word on a client connection', 'no traffic on a client connection'],
   ['no notification of a vote', 'no vote notification'],
+  ['no heartbeat of', 'no heartbeat from'],
   ['no contact to ZooKeeper', 'no contact with ZooKeeper'],
   ['fails: not read:', 'fails while reading:'],
 ];

@@ -53,7 +53,7 @@ function checkSystem(
 ): Verdict<Truth> {
   if (redundancy) return redundancy.check(world, answerOf);
   return unknown(
-    msg`[plugin-cannot-tell-redundancy] the plugin \`${name}\` does not declare \`redundancy\`. Without it, wait for \`cluster: whole\` and your own checks`,
+    msg`[plugin-cannot-tell-redundancy] the plugin \`${name}\` does not declare \`redundancy\`, so this check cannot pass. Use \`cluster: whole\` and your own checks instead`,
   );
 }
 

@@ -80,7 +80,7 @@ export default definePlugin({
       startup: quorumPeerMain.startup,
       hooks: { [CONTENTS_HOOK]: 'records the changes that each transaction makes' },
       runsOn: runsServer,
-      decidedBy: '`server.1: m1:2888:3888` and so on in `zoo.cfg`',
+      decidedBy: 'entries such as `server.1: m1:2888:3888` in `zoo.cfg`',
       port: clientPort,
       ports: serverPorts,
       webPort: adminPort,

@@ -26,7 +26,7 @@ const EXITS = `## Exit codes
 |---|---|
 | 0 | everything passed |
 | 1 | a check failed, or an invariant was violated |
-| 2 | invalid input: flags, files, or nothing matched |
+| 2 | a flag or file is invalid, or no scenario matched |
 | 3 | an error in Quorate, a plugin or a reporter; two runs with different traces; or a run reached a limit. \`assess\` and \`rehearse\` report such a run as UNKNOWN, and exit with 1 |
 | 130, 143 | stopped by Ctrl-C or SIGTERM; the report contains the results so far |
 

@@ -29,7 +29,7 @@ export const LANGUAGE_ERRORS = {
     hint: 'Write {wanted}.',
   },
   'language/missing-key': {
-    message: '{where} has no `{key}`',
+    message: '{where} is missing `{key}`',
     hint: 'Add `{key}: {example}`.',
   },
   'language/both': {
@@ -116,7 +116,7 @@ export const LANGUAGE_ERRORS = {
   },
   'language/too-many': {
     message: '{what} expands to {count} {things}, but the limit is {limit}',
-    hint: 'Use fewer values, or split the scenario into several files.',
+    hint: 'Use fewer values or iterations, or split the scenario into several files.',
   },
   'language/cyclic-use': {
     message: 'circular `use`: {chain}',
@@ -168,7 +168,7 @@ export const LANGUAGE_ERRORS = {
   // --- the language: names ---------------------------------------------------------------------
   'language/bad-selector': {
     message: '{text} is not a valid selector',
-    hint: 'Use a host, a list of hosts, `all`, a bound name, or `[each] [state] Role`.',
+    hint: 'Use a host, a list of hosts, `all`, a name from `let`, or a role selector such as `active NameNode` or `each DataNode`.',
   },
   'language/unknown-host': {
     message: 'there is no host, bound name or role `{text}`',

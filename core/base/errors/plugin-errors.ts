@@ -75,7 +75,7 @@ export const PLUGIN_ERRORS = {
     hint: 'Remove it.',
   },
   'plugin/missing-key': {
-    message: 'the plugin `{plugin}`: {where} has no `{key}`',
+    message: 'the plugin `{plugin}`: {where} is missing `{key}`',
     hint: 'Add `{key}`: {wanted}.',
   },
   'plugin/wrong-shape': {

@@ -9,7 +9,7 @@ export const REHEARSE_ERRORS = {
   },
   'rehearse/nothing-to-accept': {
     message: '`--accept` names `{name}`, which is not an unknown difference',
-    hint: 'Use a name from the section "Not known" of the report. A difference that fails cannot be accepted.',
+    hint: 'Use a name from the section "Not known" of the report. A change that is known to cause a failure cannot be accepted.',
   },
   'rehearse/bad-patch': {
     message: '{patch} cannot be applied: {why}',

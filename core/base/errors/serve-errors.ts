@@ -45,7 +45,7 @@ export const SERVE_ERRORS = {
   },
   'serve/other-cluster': {
     message: 'the scenario `{timeline}` uses a different cluster from `{file}`',
-    hint: 'Serve the cluster of the scenario, or the scenario itself.',
+    hint: 'Run `quorate serve` with the scenario file or its cluster file.',
   },
   'serve/no-timeline': {
     message: '`{file}` has no timeline',

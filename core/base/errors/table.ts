@@ -53,7 +53,7 @@ export const ERRORS = {
     exit: 3,
   },
   'machine/no-such-directory': {
-    message: 'the fault `disk` names `{directory}`, which does not exist on {host}',
+    message: 'cannot inject the `disk` fault: `{directory}` does not exist on {host}',
     hint: 'Correct `dir`, or create the directory in an earlier step.',
     exit: 3,
   },

@@ -57,7 +57,7 @@ export type Selector =
       readonly among?: HostGroup;
       /** Limits the selection to the current holders of this subject, as in `HRegionServer of hbase:meta`. */
       readonly holds?: string;
-      /** True for `each member of Role`, false for `each running Role`. If unset, it depends on where `each` is used. */
+      /** True for `each member of Role`, false for `each running Role`. If unset, the context decides whether dead daemons count. */
       readonly includesDead?: boolean;
     };
 

@@ -137,7 +137,7 @@ function planEach(
       source.claims.set(`${name} ${role}`, node.at);
       if (roles.includes(role)) continue;
       const keys = registry.roles.get(role)?.definition.decidedBy;
-      const hint = keys && msg`[runs-where-says] it runs where ${keys} says`;
+      const hint = keys && msg`[runs-where-says] its hosts are determined by ${keys}`;
       report(reporter, 'cluster/claim-denied', { role, host: name }, node.at, hint);
     }
     const planned = { ...bare, roles };

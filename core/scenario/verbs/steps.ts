@@ -54,7 +54,7 @@ export const steps = defineVerb({
     },
     each: {
       about:
-        'Runs the group once for each combination of values, referenced as `${{ n }}`. Use a selector instead of a list to iterate over its hosts',
+        'Runs the group once for each combination of values. Reference each value by its key, such as `${{ n }}`. Use a selector instead of a list to iterate over its hosts',
       takes: 'each',
       example: 'each: { n: [3, 4, 5] }',
     },

@@ -18,6 +18,6 @@ export function describeMiss(miss: Miss, { start, earliest, deadline }: Window):
     case 'late':
       if (miss.at !== undefined)
         return msg`[held-after-later] the check passed too late: after ${after(miss.at)}, but the limit is ${after(deadline)}`;
-      return msg`[not-as-expected] the check failed${deadline > start ? msg`[time-limit]  to hold within ${formatPlainSeconds(deadline - start)}` : ''}`;
+      return msg`[not-as-expected] the check failed${deadline > start ? msg`[time-limit]  to become true within ${formatPlainSeconds(deadline - start)}` : ''}`;
   }
 }

@@ -63,7 +63,11 @@ export function briefAdvice(assessment: Assessment): Record<'details' | 'summary
   const costs = changes.flatMap((change, at) => {
     const readers = readersOf(change);
     const cost = change.price && `Cost: ${change.price}`;
-    const text = compact([describeGain(change), cost, readers && `Read by ${readers}.`]).join(' ');
+    const text = compact([
+      describeGain(change),
+      cost,
+      readers && `The new configuration is read by ${readers}.`,
+    ]).join(' ');
     return text ? `(${at + 1}) ${text}` : [];
   });
   const effects = pairsBlock([
@@ -92,7 +96,7 @@ function describeGain({ why, shortens }: AdvisedChange): string {
   if (!shortens) return why ?? '';
   const { service, fault, ms, isWholeOutage } = shortens;
   const what = isWholeOutage ? 'one part of an outage' : 'a wait';
-  const gain = `For ${service}, it shortens ${what} of ${formatWholeDuration(ms, Math.round)} when ${fault}.`;
+  const gain = `For ${service}, this change shortens ${what} of ${formatWholeDuration(ms, Math.round)} when ${fault}.`;
   return compact([why, gain]).join(' ');
 }
 

@@ -271,7 +271,7 @@ function notesOf(row: Row): readonly string[] {
 
 function notesWithRowNames(rows: readonly Row[]): string[] {
   return textsWithRowNames(rows, notesOf).map(
-    ({ text, names }) => `${text} This applies ${whenAny(names, MAX_NAMED_NOTE_ROWS)}.`,
+    ({ text, names }) => `${text} This was seen ${whenAny(names, MAX_NAMED_NOTE_ROWS)}.`,
   );
 }
 

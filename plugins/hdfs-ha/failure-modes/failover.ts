@@ -59,7 +59,7 @@ export const failoverModes: Readonly<Record<string, FailureMode>> = {
     needs: ({ kind, role }) => kind === 'pause' && role === 'NameNode',
     why: 'A fencing method that always succeeds leaves a hung NameNode running. Each new process of a job contacts it first and waits, and an ApplicationMaster can expire in the meantime.',
     fix: 'List `sshfence` first, so that the hung NameNode is killed.',
-    cost: 'Each failover controller needs `fuser` and an SSH key for the other host. If your files name no key, `/root/.ssh/id_rsa` is assumed; replace it with the path to yours. A failover from an unresponsive host waits for `sshfence` to time out.',
+    cost: 'Each failover controller needs `fuser` and an SSH key for the other host. If no SSH key is configured, `/root/.ssh/id_rsa` is assumed; replace it with the path to your key. A failover from an unresponsive host waits for `sshfence` to time out.',
     change: sshfenceFirst,
   },
   'manual-failover': {

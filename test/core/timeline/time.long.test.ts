@@ -125,7 +125,7 @@ timeline:
   - { wait: 1s }
   - { let: { where: ${host} } }
   - { expect: { file: /tmp/f, host: where }, within: 2s, since: mark }`;
-  expect(await verdictOf(rebound('m2'))).toBe('the check failed to hold within 2 s');
+  expect(await verdictOf(rebound('m2'))).toBe('the check failed to become true within 2 s');
   expect(await verdictOf(rebound('m1'))).toBe('passed');
 });
 

@@ -11,6 +11,6 @@ test('a disk fault for a directory that does not exist is an error', async () =>
     'run',
     'test/fixtures/changes/no-directory.yaml',
   ]);
-  expect(stdout + stderr).toContain('`/dta`, which does not exist on m1');
+  expect(stdout + stderr).toContain('`/dta` does not exist on m1');
   expect(code).toBe(3);
 });

@@ -44,7 +44,7 @@ export function FailurePanel({
   const remark =
     at === failure.at
       ? translateField(failure, 'remark')
-      : t('an invariant broke during this step');
+      : t('an invariant was violated during this step');
   const names = useHostNames();
   const events = (title: PageText, links: readonly CauseLink[], note?: string) =>
     links.length > 0 && (

@@ -286,6 +286,6 @@ test('a command under `eventually` can fail a run, and an invalid goal is reject
   const { code, stdout } = await run('{ goal: a, point: 2 }');
   expect([code, stdout]).toEqual([
     2,
-    expect.stringMatching(/has no `holds`[\s\S]*`points`|`points`[\s\S]*has no `holds`/),
+    expect.stringMatching(/is missing `holds`[\s\S]*`points`|`points`[\s\S]*is missing `holds`/),
   ]);
 });

@@ -83,9 +83,9 @@ test('an exercise needs a step where the student takes over, and a goal', async 
     return quorate(['validate', file]);
   };
   const { stdout: told } = await wrong('');
-  expect(told).toContain('the timeline of an exercise has no `as: fix`');
+  expect(told).toContain('the timeline of an exercise is missing `as: fix`');
   expect(told).toContain('Add `{ as: fix, host: m3, run: jps }`.');
-  expect(told).toContain('an exercise has no `eventually`');
+  expect(told).toContain('an exercise is missing `eventually`');
   const { code, stdout } = await quorate(['practise', 'zk-myid-mising']);
   expect([code, stdout]).toEqual([2, '']);
 });

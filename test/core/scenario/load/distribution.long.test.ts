@@ -98,7 +98,9 @@ conf:
   });
   const said = stdout + stderr;
   expect(code, said).toBe(2);
-  expect(said).toMatch(/`NameNode` runs on m1, but .*\n[\s\S]*it runs where `fs\.defaultFS/);
+  expect(said).toMatch(
+    /`NameNode` runs on m1, but .*\n[\s\S]*its hosts are determined by `fs\.defaultFS/,
+  );
   expect(said).not.toContain('`HRegionServer` runs on');
   expect(said).toContain('nothing listens at `m2`: m2 does not run a ZooKeeper server');
 });

@@ -86,7 +86,7 @@ describe('logs and reports', () => {
     const typo = EVERYWHERE.replace(/ {2}- \{ expect.*/, '  - { host: a, run: zkSever.sh status }');
     const { code, stdout } = await run({ 'typo.yaml': typo });
     expect(code).toBe(1);
-    expect(stdout).toContain('Write `zkServer.sh`.');
+    expect(stdout).toContain('Use `zkServer.sh` instead.');
   });
 });
 

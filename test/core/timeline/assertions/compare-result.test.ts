@@ -224,7 +224,7 @@ test.each<[Miss, number, string]>([
     6e6,
     'the check passed too late: after 7.000 s, but the limit is 5.000 s',
   ],
-  [{ kind: 'late', at: undefined }, 6e6, 'the check failed to hold within 5 s'],
+  [{ kind: 'late', at: undefined }, 6e6, 'the check failed to become true within 5 s'],
   [{ kind: 'late', at: undefined }, 1e6, 'the check failed'],
 ])(
   'the missed window %j is described for a check with the deadline %i',

@@ -26,7 +26,7 @@ describe('`expect`', () => {
   });
 
   test.each([
-    ['off off on', 'within: 1s', 'the check failed to hold within 1 s'],
+    ['off off on', 'within: 1s', 'the check failed to become true within 1 s'],
     ['off on', 'within: 2s..3s', 'the check passed too early: after 1 s, but the minimum is 2 s'],
     ['on on off', 'for: 3s', 'the check failed after holding for only 2 s'],
     ['off on off on', 'within: 4s, for: 2s', 'passed'],
@@ -56,7 +56,7 @@ describe('`expect`', () => {
     ['on off on', 'the check passed too early: after 2 s'],
     ['on on on off on', 'the check passed too early: after 0 s'],
     ['on hidden hidden on', 'the check passed too early: after 0 s'],
-    ['on off', 'the check failed to hold within 5 s'],
+    ['on off', 'the check failed to become true within 5 s'],
   ])('`expect` with a range evaluates a lamp that was already on: %s', async (states, verdict) => {
     const late = `{ expect: ${LIT}, within: 2500ms..5s, since: start }`;
     const steps = ['{ host: m1, run: turn on }', turning(states), '{ wait: 1500ms }', late];
@@ -313,13 +313,13 @@ describe('`whenever`', () => {
       'on on off',
       LIT,
       turned('off'),
-      '`lamp/lit: m1` became true at 0 s, and then: the check failed to hold within 1.5 s',
+      '`lamp/lit: m1` became true at 0 s, and then: the check failed to become true within 1.5 s',
     ],
     [
       'off on off off',
       turned('off'),
       LIT,
-      '`event: lamp/turned, to: off` became true at 2 s, and then: the check failed to hold within 1.5 s',
+      '`event: lamp/turned, to: off` became true at 2 s, and then: the check failed to become true within 1.5 s',
     ],
   ])(
     '`whenever` evaluates a lamp that is %s, with `when` %s and `then` %s',

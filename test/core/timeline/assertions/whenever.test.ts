@@ -22,7 +22,7 @@ test.each([
     );
     expect(failure).toMatchObject({ kind: 'whenever', at: { line: 2 } });
     expect(failure?.message).toMatch(
-      / at 13\.\d+ s, and then: the check failed to hold within 5 s$/,
+      / at 13\.\d+ s, and then: the check failed to become true within 5 s$/,
     );
   },
 );
@@ -33,7 +33,9 @@ test('a group waits for a pending `then`', async () => {
     whenever: { when: ${EXIT}, then: { cluster: led }, within: ${limit} }
   - { expect: { cluster: led } }`;
   expect(await verdictOf(text('15s'), ENSEMBLE)).toBe('passed');
-  expect(await verdictOf(text('5s'), ENSEMBLE)).toMatch(/the check failed to hold within 5 s$/);
+  expect(await verdictOf(text('5s'), ENSEMBLE)).toMatch(
+    /the check failed to become true within 5 s$/,
+  );
 });
 
 test('`fails` can expect a `whenever` failure', async () => {

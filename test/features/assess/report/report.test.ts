@@ -259,10 +259,10 @@ test.each(['pretty', 'markdown', 'html'])('%s shows all of the advice', async (f
       '30 s instead of 45 s',
     ],
     ...[
-      'For HDFS, it shortens a wait of 180 s when ash pauses',
+      'For HDFS, this change shortens a wait of 180 s when ash pauses',
       'This value was tested only on an empty cluster',
     ],
-    'For YARN, it shortens one part of an outage of 240 s',
+    'For YARN, this change shortens one part of an outage of 240 s',
     ...['a.risky.key', 'Cut the power.', '--limit HDFS=1m35s', '≥ 9 s', '500 ms'],
   ];
   expect(expected.filter((part) => !text.includes(part))).toEqual([]);

@@ -669,7 +669,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'hdfs-no-active': '{1} 上没有能写入编辑日志的活跃 NameNode',
   'hdfs-in-safe-mode': '{1} 上的 NameNode 处于安全模式',
   'plugin-cannot-tell-redundancy':
-    '插件 `{1}` 没有声明 `redundancy`。没有它时，请等待 `cluster: whole` 和你自己的检查',
+    '插件 `{1}` 没有声明 `redundancy`，所以这项检查无法通过。请改用 `cluster: whole` 和你自己的检查',
   'client-failed': '{2} 上新的 `{1}` 客户端无法写入：{3}',
   'client-hangs': '{2} 上新的 `{1}` 客户端在 {3} 分钟后仍未完成写入',
   'plugin-has-no-client': '插件 `{1}` 没有声明 `writes.attempt`',

@@ -192,7 +192,7 @@ export const PAGE = {
   '{subject} has waited {time} and is still waiting': '{subject} 等待了 {time}，并且仍在等待',
   'retry delays and processing time': '重试之间的间隔，以及工作本身',
   'All of these happened before the first check.': '这些都发生在第一次检查之前。',
-  'an invariant broke during this step': '不变式在这一步执行期间被破坏',
+  'an invariant was violated during this step': '不变式在这一步执行期间被破坏',
   'Last events': '最后的事件',
   'Last warnings from {who}': '{who} 最后的警告',
   'Cluster state': '集群状态',
