@@ -80,7 +80,7 @@ const { output } = await bundle.write({
 });
 
 for (const { fileName, code, isEntry, name, exports } of output) {
-  if (code) writeFileSync(join(folder, fileName), rewriteDynamicImports(code));
+  if (code) writeFileSync(join(folder, fileName), escapeNonAscii(rewriteDynamicImports(code)));
   if (!isEntry) continue;
   for (const path of [name, RELEASED_PATHS[name] ?? []].flat())
     writeEntry(path, { name, script: basename(fileName), names: exports });
@@ -113,6 +113,12 @@ function rewriteDynamicImports(code) {
   if (!code.match(IMPORTS)) return code;
   const own = 'const $import = require.importModule ?? ((url) => import(url)); ';
   return own + code.replace(IMPORTS, '$import(');
+}
+
+/** `charset` leaves out tagged templates, such as our messages. So `String.raw` must contain only ASCII. */
+function escapeNonAscii(code) {
+  const escaped = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return code.replace(/[\u0080-\uffff]/g, escaped);
 }
 
 function writeEntry(entryPath, { name, script, names }) {
