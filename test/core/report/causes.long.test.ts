@@ -76,7 +76,7 @@ test.each([
   const scenario = `cluster: { plugins: [./p.ts], hosts: { a: { roles: App } } }
 timeline: [{ expect: { cluster: whole }, for: 5s }]`;
   const report = await reportOf(scenario, appThat(body));
-  expect(report.includes('fails with no licence'), report).toBe(isError);
+  expect(report.includes('reports an error: no licence'), report).toBe(isError);
 });
 
 test("the report shows the fault that fired, and a custom role's rare events and warnings with their lines", async () => {
@@ -117,7 +117,7 @@ timeline:
   - { host: c1, run: "hdfs dfs -touchz /first &" }
   - { wait: 10s }
   - { expect: { cluster: whole } }`);
-  expect(report).toMatch(/<- .*fails with IOException.*\n +edits .*-format.*\n +log /);
+  expect(report).toMatch(/<- .*reports an error: IOException.*\n +edits .*-format.*\n +log /);
   expect(report).not.toContain('   later');
 });
 
@@ -145,7 +145,7 @@ timeline:
   - { fault: kill, process: ${leader} }
   - { wait: 20s }
 eventually: { measure: ${system}.${measure}, is: at most 5s }`);
-    expect(report).toMatch(/<[-~] .*timed out/);
+    expect(report).toMatch(/<[-~] .*times out/);
     expect(report).toMatch(/<[-~] .*fault: power-off/);
     expect(report).not.toMatch(/<[-~] .*fault: kill/);
   },

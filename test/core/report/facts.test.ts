@@ -133,7 +133,7 @@ test('the step that is running when an invariant breaks is shown, and marked ins
   const { failure, screen } = await failedRun(scenarioOf(APPS, ...steps), plugins);
   expect(failure).toMatchObject({ step: undefined, during: [{ path: '3', passed: false }] });
   expect(screen).toMatch(/✓ .*wait: 5s\n✗ .*heal: everything/);
-  expect(screen).toMatch(/> 5 \|.*heal: everything.*\n.*broke during this step/);
+  expect(screen).toMatch(/> 5 \|.*heal: everything.*\n.*violated during this step/);
   expect(screen.match(/too late/g)).toHaveLength(1);
 });
 

@@ -63,7 +63,7 @@ describe("a user's own role", () => {
     const words = [resolve('clusters/custom-role/cluster.yaml'), '--only', 'Scheduler is killed'];
     const { rows } = await here.assess(...words, '--limit', '2s');
     expect(rows[0]?.problems).toEqual([
-      expect.stringContaining('another Scheduler takes over: the check failed to hold'),
+      expect.stringContaining('another Scheduler takes over: the check failed to become true'),
     ]);
   });
 
