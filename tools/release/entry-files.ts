@@ -10,9 +10,9 @@ const require = createRequire(import.meta.url);
 /** The command, the page's worker and the keeper of real processes export nothing, and importing them would start them. */
 const PROGRAMS = /(cli\/main\.js|ui\/engine\/worker\.js|services\/keeper\.cjs)$/;
 
-/** Paths relative to `dist`. Leaves out the benchmarks, and the bundles that only Quorate itself loads. */
+/** Paths relative to `dist`. Leaves out the benchmarks, cached bytecode, and the bundles that only Quorate itself loads. */
 export function entryFilesIn(dist: string): string[] {
-  const ignore = ['bench/**', 'core/shared/**', 'ui/*.js', '**/real/agent.cjs'];
+  const ignore = ['bench/**', 'bytecode/**', 'core/shared/**', 'ui/*.js', '**/real/agent.cjs'];
   return globSync('**/*.{js,cjs}', { cwd: dist, ignore }).sort();
 }
 
