@@ -44,7 +44,7 @@ export async function linkedWarning(
     const log = await unusualLog({ lane: runner.timeline.laneOf(host), program }, sources);
     logs.push(...log.map(([, text]) => text));
   }
-  // If a workload has failed, the quoted log is its own.
+  // The error of a workload that has exited appears only in the quoted log.
   if (runner.workloads.failedProcesses.length > 0) logs.push(...(failure.log?.lines ?? []));
   const failed: FailedPrograms = {
     errors: [...logs, ...quotedErrors(failure, command)].join('\n'),
