@@ -2,7 +2,7 @@
 
 import type { WarningCode } from '../base/errors/warnings.ts';
 
-export const STRICT_LEVELS = [1, 2, 3] as const;
+export const STRICT_LEVELS = [1, 2, 3, 4] as const;
 
 export type StrictLevel = (typeof STRICT_LEVELS)[number];
 

@@ -88,7 +88,7 @@ test.each<[string[], string | undefined, string, number]>([
   [['--strict-level', '1'], '2', 'strictLevel: 2', 0],
   [['--no-strict'], '2', 'strictLevel: 2', 0],
   [[], undefined, 'strictLevel: 2\nstrict: false', 0],
-  [['--strict-level', '4'], undefined, '', 2],
+  [['--strict-level', '5'], undefined, '', 2],
   [[], 'two', '', 2],
   [[], undefined, 'strictLevel: 0', 2],
 ])(
@@ -102,14 +102,14 @@ test.each<[string[], string | undefined, string, number]>([
     expect(ended.code, ended.stdout + ended.stderr).toBe(code);
     if (code === 0) expect(ended.stdout).toContain('proves nothing');
     if (code === 1) expect(ended.stdout).toMatch(/quorate run .*--strict-level 2/);
-    if (code === 2) expect(ended.stderr).toContain('1, 2 or 3');
+    if (code === 2) expect(ended.stderr).toContain('1, 2, 3 or 4');
   },
 );
 
 test('`play` accepts a strict level, and rejects an unknown one', async () => {
   expect((await play(FAILS_LEVEL_2, { strict: true })).passed).toBe(true);
   expect((await play(FAILS_LEVEL_2, { strictLevel: 2 })).passed).toBe(false);
-  await expect(play(FAILS_LEVEL_2, { strictLevel: 4 as 3 })).rejects.toThrow('1, 2 or 3');
+  await expect(play(FAILS_LEVEL_2, { strictLevel: 5 as 4 })).rejects.toThrow('1, 2, 3 or 4');
 });
 
 test('merged shards keep their strict level, and a shard without one counts as level 1', async () => {
