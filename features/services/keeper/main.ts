@@ -3,7 +3,7 @@
  * the run closes, for whatever reason, it kills them and removes their directories. Arguments: the run's id and directory.
  */
 
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
@@ -11,7 +11,8 @@ import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
 import { ProcessTree } from './process-tree.ts';
-import { type KeeperMessage, type KeeperRequest, type Launch, MARKER } from './protocol.ts';
+import type { KeeperMessage, KeeperRequest, Launch } from './protocol.ts';
+import { spawnShell } from './spawn.ts';
 
 const MAX_LINE_LENGTH = 65_536;
 /** How long to wait for the last output, in case a process that was not found keeps the pipe open. */
@@ -50,18 +51,10 @@ function signal(target: Kept | undefined, name: NodeJS.Signals): void {
 }
 
 async function start(id: number, launch: Launch): Promise<void> {
-  const { command, args, cwd, env } = launch;
   const marker = `${run}/${id}/`;
   try {
     writeFiles(launch);
-    const line = args.length > 0 ? `${command.trimEnd()} "$@"` : command;
-    const child = spawn('/bin/sh', ['-c', line, 'sh', ...args], {
-      cwd,
-      env: { ...env, [MARKER]: marker },
-      detached: true,
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
-    if (child.pid === undefined) await once(child, 'spawn');
+    const child = await spawnShell(launch, marker);
     kept.set(id, { tree: new ProcessTree(marker, child.pid), isStopping: false });
     forwardLines(id, 'stdout', child.stdout);
     forwardLines(id, 'stderr', child.stderr);

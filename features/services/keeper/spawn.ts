@@ -1,0 +1,25 @@
+/** Starts a command line. Every real process of a run begins here. */
+
+import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import type { Readable } from 'node:stream';
+import { type Launch, MARKER } from './protocol.ts';
+
+export type Shell = ChildProcessByStdio<null, Readable, Readable>;
+
+/** The shell leads a new session and process group. Rejects if it cannot start. */
+export async function spawnShell(launch: Launch, marker: string): Promise<Shell> {
+  const { args, cwd, env } = launch;
+  const child = spawn('/bin/sh', ['-c', scriptOf(launch), 'sh', ...args], {
+    cwd,
+    env: { ...env, [MARKER]: marker },
+    detached: true,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
+  if (child.pid === undefined) await once(child, 'spawn');
+  return child;
+}
+
+function scriptOf({ command, args }: Launch): string {
+  return args.length > 0 ? `${command.trimEnd()} "$@"` : command;
+}
