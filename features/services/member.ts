@@ -27,7 +27,7 @@ export function launchOf(program: ProgramPlan, member: Member, typed: readonly s
     expandPlaceholders(text, (name, field = '') =>
       name === 'port' ? String(ports.get(field)) : values[name]!,
     );
-  const { line, cwd, files } = program.command!;
+  const { line, cwd, files, writeFiles, stop } = program.command!;
   const { args, env } = settingsOn(host, program);
   return {
     command: fill(line),
@@ -36,6 +36,8 @@ export function launchOf(program: ProgramPlan, member: Member, typed: readonly s
     env: { ...DEFAULT_ENV, ...process.env, ...mapValues(env, fill) },
     directory,
     files: mapValues(files, fill),
+    keepsExistingFiles: writeFiles === 'once',
+    stopsMainProcessOnly: stop === 'main-process',
   };
 }
 

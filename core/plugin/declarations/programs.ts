@@ -36,6 +36,10 @@ export interface CommandPlan {
   readonly cwd: string;
   /** The content of files, by their path in the scratch directory. */
   readonly files: Readonly<Record<string, string>>;
+  /** With `once`, a file that exists is left as it is. */
+  readonly writeFiles?: 'each-start' | 'once' | undefined;
+  /** Which processes get SIGTERM. */
+  readonly stop?: 'all-processes' | 'main-process' | undefined;
   readonly at: Span;
 }
 

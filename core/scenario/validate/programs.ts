@@ -21,6 +21,7 @@ import { checkName, entryOf, mapAt, reportNameTaken } from './shape.ts';
 const OTHER_LANGUAGES =
   /\.(py|rb|go|rs|java|jar|class|kt|scala|clj|c|cc|cpp|cs|php|pl|lua|erl|exs?|sh|bash|ps1|exe)$/i;
 const HEAD_BYTES = 200;
+const KEYS_OF_COMMANDS = ['write-files', 'stop'];
 
 const START = {
   args: t.list(t.text(), { about: 'the arguments of the script or command', optional: true }),
@@ -40,6 +41,14 @@ export const PROGRAM_OPTIONS = {
   }),
   files: t.map(t.text(), {
     about: 'with `command`: the content of files in its scratch directory, by name',
+    optional: true,
+  }),
+  'write-files': t.oneOf(['each-start', 'once'], {
+    about: 'with `command`: `once` writes only the `files` that are missing; default: `each-start`',
+    optional: true,
+  }),
+  stop: t.oneOf(['all-processes', 'main-process'], {
+    about: 'with `command`: which processes get SIGTERM; default: `all-processes`',
     optional: true,
   }),
   ...START,
@@ -128,8 +137,16 @@ function readProgram(
   const command = isReal ? readCommand(value, context) : undefined;
   if (isReal ? written : !written || entryOf(value, 'files'))
     report(context, 'cluster/script-or-command', { name }, keyAt);
+  if (!isReal) rejectKeysOfCommands(value, context);
   if (!values) return undefined;
-  const { workload: clients, command: _line, files: _files, ...others } = values;
+  const {
+    workload: clients,
+    command: _line,
+    files: _files,
+    'write-files': writeFiles,
+    stop,
+    ...others
+  } = values;
   const plan =
     clients &&
     planWorkload(clients, {
@@ -137,7 +154,20 @@ function readProgram(
       program: value,
       findScript: (node) => findScript(node, context),
     });
-  return { ...others, name, script, ...(command && { command }), ...(plan && { workload: plan }) };
+  return {
+    ...others,
+    name,
+    script,
+    ...(command && { command: { ...command, writeFiles, stop } }),
+    ...(plan && { workload: plan }),
+  };
+}
+
+function rejectKeysOfCommands(program: MapNode, reporter: ProblemSink): void {
+  for (const { key, keyAt } of program.entries) {
+    if (KEYS_OF_COMMANDS.includes(key))
+      report(reporter, 'language/needs', { key, other: '`command`' }, keyAt);
+  }
 }
 
 function keysOf(map: MapNode, key: string): readonly MapEntry[] {

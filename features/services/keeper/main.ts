@@ -5,14 +5,14 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
 import { ProcessTree } from './process-tree.ts';
 import type { KeeperMessage, KeeperRequest, Launch } from './protocol.ts';
-import { spawnShell } from './spawn.ts';
+import { scriptOf, spawnShell } from './spawn.ts';
 
 const MAX_LINE_LENGTH = 65_536;
 /** How long to wait for the last output, in case a process that was not found keeps the pipe open. */
@@ -20,6 +20,7 @@ const DRAIN_MS = 1_000;
 const CANNOT_START = 127;
 
 interface Kept {
+  readonly launch: Launch;
   readonly tree: ProcessTree;
   /** After a signal to end, children may finish their own shutdown although their parent has exited. */
   isStopping: boolean;
@@ -45,9 +46,12 @@ async function handle(request: KeeperRequest): Promise<void> {
 
 function signal(target: Kept | undefined, name: NodeJS.Signals): void {
   if (!target) return;
+  const { launch, tree } = target;
+  if (name === 'SIGTERM' && launch.stopsMainProcessOnly)
+    return tree.signalMain(name, scriptOf(launch));
   if (name === 'SIGTERM' || name === 'SIGINT') target.isStopping = true;
-  if (name === 'SIGKILL') kills = Promise.all([kills, target.tree.kill()]);
-  else target.tree.signal(name);
+  if (name === 'SIGKILL') kills = Promise.all([kills, tree.kill()]);
+  else tree.signal(name);
 }
 
 async function start(id: number, launch: Launch): Promise<void> {
@@ -55,7 +59,7 @@ async function start(id: number, launch: Launch): Promise<void> {
   try {
     writeFiles(launch);
     const child = await spawnShell(launch, marker);
-    kept.set(id, { tree: new ProcessTree(marker, child.pid), isStopping: false });
+    kept.set(id, { launch, tree: new ProcessTree(marker, child.pid), isStopping: false });
     forwardLines(id, 'stdout', child.stdout);
     forwardLines(id, 'stderr', child.stderr);
     void reportExit(id, child);
@@ -65,10 +69,11 @@ async function start(id: number, launch: Launch): Promise<void> {
   }
 }
 
-function writeFiles({ directory, files }: Launch): void {
+function writeFiles({ directory, files, keepsExistingFiles }: Launch): void {
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   for (const [name, content] of Object.entries(files)) {
     const path = join(directory, name);
+    if (keepsExistingFiles && existsSync(path)) continue;
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, content, { mode: content.startsWith('#!') ? 0o755 : 0o644 });
   }

@@ -4,6 +4,7 @@
  */
 
 import { readdirSync, readFileSync } from 'node:fs';
+import { constants } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import { MARKER } from './protocol.ts';
 
@@ -36,6 +37,19 @@ export class ProcessTree {
   signal(signal: NodeJS.Signals): void {
     if (signal === 'SIGSTOP' || signal === 'SIGKILL') this.freeze();
     if (signal !== 'SIGSTOP') for (const pid of this.find()) send(pid, signal);
+  }
+
+  /** Signals only what the shell with this script has started, since a shell without a trap would die and pass nothing on. */
+  signalMain(signal: NodeJS.Signals, script: string): void {
+    if (this.leader === undefined) return;
+    const all = HAS_PROC ? listProcesses() : [];
+    const signalOrDescend = (pid: number): void => {
+      const children = all.filter(({ ppid }) => ppid === pid);
+      const isWrapper = children.length > 0 && runsScript(pid, script) && !catches(pid, signal);
+      if (isWrapper) for (const child of children) signalOrDescend(child.pid);
+      else send(pid, signal);
+    };
+    signalOrDescend(this.leader);
   }
 
   /** Sends SIGKILL at once, and resolves when all processes are gone. */
@@ -100,10 +114,20 @@ function readProcess(pid: number): RunningProcess | undefined {
   return { pid, ppid: Number(ppid), session: Number(session), startTime: Number(startTime) };
 }
 
+function runsScript(pid: number, script: string): boolean {
+  return readProc(pid, 'cmdline').includes(`\0-c\0${script}\0`);
+}
+
+function catches(pid: number, signal: NodeJS.Signals): boolean {
+  const [, mask = '0'] = /^SigCgt:\s*(\w+)/m.exec(readProc(pid, 'status')) ?? [];
+  const bit = 1n << BigInt(constants.signals[signal] - 1);
+  return (BigInt(`0x${mask}`) & bit) !== 0n;
+}
+
 /** Empty if the process has ended, or belongs to another user. */
 function readProc(pid: number, file: string): string {
   try {
-    return readFileSync(`/proc/${pid}/${file}`, 'latin1');
+    return readFileSync(`/proc/${pid}/${file}`, 'utf8');
   } catch {
     return '';
   }

@@ -14,6 +14,8 @@ export interface Launch {
   /** The scratch directory, and the content of its files by their relative paths. */
   readonly directory: string;
   readonly files: Readonly<Record<string, string>>;
+  readonly keepsExistingFiles: boolean;
+  readonly stopsMainProcessOnly: boolean;
 }
 
 export type KeeperRequest =

@@ -20,6 +20,6 @@ export async function spawnShell(launch: Launch, marker: string): Promise<Shell>
   return child;
 }
 
-function scriptOf({ command, args }: Launch): string {
+export function scriptOf({ command, args }: Launch): string {
   return args.length > 0 ? `${command.trimEnd()} "$@"` : command;
 }

@@ -7,23 +7,10 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { definePlugin } from '../../../core/plugin/index.ts';
 import { play } from '../../../features/test-api/index.ts';
 import { quorate } from '../../support/cli.ts';
+import { IDLE, logs, ONE, playMember, TWO } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-members-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-
-const IDLE = { command: 'echo is up; sleep 600', states: { up: 'is up' } };
-const ONE = { s1: { roles: 'Member' } };
-const TWO = { 's[1:2]': { roles: 'Member' }, c1: {} };
-
-function playMember(member: object, timeline: readonly object[], hosts: object = ONE, more = {}) {
-  const cluster = { plugins: [], programs: { Member: member }, hosts };
-  return play({ cluster, timeline, ...more }, { allowCommands: true, folder });
-}
-
-const logs = (contains: string) => ({
-  expect: { log: 'Member', host: 's1', contains },
-  within: '1m',
-});
 
 test('a member keeps its ports, files and directory across `restart` and `kill`', async () => {
   const script = `#!/bin/sh
