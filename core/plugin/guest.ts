@@ -22,9 +22,9 @@ export {
   isBroadcast,
   RECEIVE_BUFFER_BYTES,
 } from '../simulator/host/network/datagrams.ts';
-export { attachStandIn } from '../simulator/host/outside/stand-ins.ts';
+export { attachStandIn, type PollAnswer } from '../simulator/host/outside/stand-ins.ts';
 export { withoutTraps } from '../workers/traps.ts';
-export type * from './declarations/programs.ts';
+export * from './declarations/programs.ts';
 export { loadModel } from './history/load-model.ts';
 export { HttpError, request } from './http.ts';
 export { testMatcher } from './matchers/match.ts';

@@ -4,10 +4,10 @@ import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { mapValues } from '../../core/base/util/records.ts';
-import type { ProgramPlan } from '../../core/plugin/declarations/programs.ts';
+import type { PollPlan, ProgramPlan } from '../../core/plugin/declarations/programs.ts';
 import { expandPlaceholders, findPlaceholders } from '../../core/plugin/values/placeholders.ts';
 import { listenOnLoopback } from '../serve/listen.ts';
-import type { Launch } from './keeper/protocol.ts';
+import type { Launch, Poll } from './keeper/protocol.ts';
 
 export interface Member {
   readonly host: string;
@@ -27,7 +27,7 @@ export function launchOf(program: ProgramPlan, member: Member, typed: readonly s
     expandPlaceholders(text, (name, field = '') =>
       name === 'port' ? String(ports.get(field)) : values[name]!,
     );
-  const { line, cwd, files, writeFiles, stop } = program.command!;
+  const { line, cwd, files, writeFiles, stop, poll } = program.command!;
   const { args, env } = settingsOn(host, program);
   return {
     command: fill(line),
@@ -38,6 +38,20 @@ export function launchOf(program: ProgramPlan, member: Member, typed: readonly s
     files: mapValues(files, fill),
     keepsExistingFiles: writeFiles === 'once',
     stopsMainProcessOnly: stop === 'main-process',
+    poll: poll && pollOf(poll, fill),
+  };
+}
+
+/** A URL is fetched by a process too, so that the request comes from wherever the member runs. */
+const FETCH_URL = "curl --disable --silent --show-error --fail --globoff --noproxy '*' --url";
+
+function pollOf(plan: PollPlan, fill: (text: string) => string): Poll {
+  const { command = FETCH_URL, url, every, timeout } = plan;
+  return {
+    command: fill(command),
+    args: url === undefined ? [] : [fill(url)],
+    everyMs: every / 1_000,
+    timeoutMs: timeout / 1_000,
   };
 }
 
@@ -51,9 +65,15 @@ export async function choosePorts(
   host: string,
   taken: Set<number>,
 ): Promise<Member['ports']> {
-  const { line, files } = program.command!;
+  const { line, files, poll } = program.command!;
   const { args, env } = settingsOn(host, program);
-  const used = [line, ...args, ...Object.values(env), ...Object.values(files)]
+  const used = [
+    line,
+    poll?.command ?? poll?.url ?? '',
+    ...args,
+    ...Object.values(env),
+    ...Object.values(files),
+  ]
     .flatMap(findPlaceholders)
     .filter(({ name }) => name === 'port');
   const ports = new Map<string, number>();

@@ -7,6 +7,18 @@ const text = t.text({ about: 'the line' });
 
 export const events = {
   printed: t.event({ role, text }, ({ text }) => `prints "${text}"`, { importance: 'low' }),
+  polled: t.event(
+    {
+      role,
+      outcome: t.oneOf(['answered', 'failed', 'timeout'], { about: 'how the poll ended' }),
+      text: t.text({ about: 'the line that shows the new state, or else the start of the answer' }),
+    },
+    ({ outcome, text }) => {
+      if (outcome === 'timeout') return 'does not answer the poll in time';
+      return outcome === 'answered' ? `answers "${text}"` : `fails the poll${text && `: ${text}`}`;
+    },
+    { importance: 'low' },
+  ),
   acted: t.event(
     { role, state: t.text({ about: 'the state under `exclusive`' }), text },
     ({ state, text }) => `acts as ${state}: "${text}"`,

@@ -4,22 +4,24 @@ import {
   attachStandIn,
   loginEnvironment,
   type ProgramPlan,
-  type StatePatterns,
-  testMatcher,
+  UNKNOWN_STATE,
 } from '../../core/plugin/guest.ts';
 import type { RoleDefinition, System } from '../../core/plugin/index.ts';
 import { startNode } from './runtime/start.ts';
+import { answerReader, lineReader } from './states.ts';
 
 /** The only state of a program that declares none. */
 const STARTED = 'started';
 
 export function programRole(program: ProgramPlan): RoleDefinition {
   const { script, http } = program;
-  const states = Object.keys(program.states ?? {});
+  const unknownState = program.command?.poll && UNKNOWN_STATE;
+  const states = Object.keys(program.states ?? {}).concat(unknownState ?? []);
   return {
     summary: script === undefined ? 'A real process' : 'A Node program',
     states: states.length > 0 ? states : [STARTED],
     standing: standingOf(program),
+    ...(unknownState && { unknownState }),
     ready: readyOf(program),
     jvm: false,
     startup: { minMs: 40, maxMs: 120 },
@@ -27,6 +29,7 @@ export function programRole(program: ProgramPlan): RoleDefinition {
     main(sys, typed) {
       const onStarted = () => {
         if (states.length === 0) sys.state(STARTED);
+        else if (unknownState) sys.state(unknownState);
       };
       if (script === undefined) startCommand(sys, program, typed, onStarted);
       else startScript(sys, { ...program, script }, typed, onStarted);
@@ -60,14 +63,15 @@ function startCommand(
   onStarted: () => void,
 ): void {
   const standIn = attachStandIn(sys);
-  standIn.start(typed, lineReader(sys, program));
+  standIn.start(typed, { onLine: lineReader(sys, program), onAnswer: answerReader(sys, program) });
   if (program.http !== undefined) standIn.expose(program.http);
   onStarted();
 }
 
 function standingOf(program: ProgramPlan): NonNullable<RoleDefinition['standing']> {
   const leading = Object.keys(program.exclusive ?? {}).map((state) => [state, 'leads']);
-  return { ...Object.fromEntries(leading), ...program.standing };
+  const unanswered = program.command?.poll && { [UNKNOWN_STATE]: 'seeks' };
+  return { ...Object.fromEntries(leading), ...program.standing, ...unanswered };
 }
 
 /** A program with a leader state is ready only when it has a leader: in Raft, all start as followers. */
@@ -89,24 +93,4 @@ function environmentOf(sys: System, declared: Record<string, string>): Record<st
   const login = loginEnvironment(sys.host.name);
   const typed = [...sys.env].filter(([name, value]) => login.get(name) !== value);
   return { ...Object.fromEntries(sys.env), ...declared, ...Object.fromEntries(typed) };
-}
-
-function lineReader(sys: System, program: ProgramPlan): (text: string) => void {
-  const { name: role, states = {}, exclusive = {} } = program;
-  let current: string | undefined;
-  return (text) => {
-    const state = stateOf(text, states);
-    const action = stateOf(text, exclusive);
-    sys.observe('printed', { role, text });
-    // An action alone must not count as entering the state again.
-    if (state !== undefined && (state !== current || state !== action)) sys.state(state);
-    current = state ?? current;
-    if (action !== undefined) sys.observe('acted', { role, state: action, text });
-  };
-}
-
-function stateOf(text: string, lines: StatePatterns): string | undefined {
-  return Object.keys(lines).find((state) =>
-    lines[state]!.some((matcher) => testMatcher(matcher, text)),
-  );
 }

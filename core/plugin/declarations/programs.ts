@@ -40,8 +40,22 @@ export interface CommandPlan {
   readonly writeFiles?: 'each-start' | 'once' | undefined;
   /** Which processes get SIGTERM. */
   readonly stop?: 'all-processes' | 'main-process' | undefined;
+  readonly poll?: PollPlan | undefined;
   readonly at: Span;
 }
+
+/** Asks a real process for its state. It has either `command` or `url`, which may have placeholders. */
+export interface PollPlan {
+  readonly command?: string | undefined;
+  readonly url?: string | undefined;
+  /** In microseconds. */
+  readonly every: number;
+  /** In microseconds. */
+  readonly timeout: number;
+}
+
+/** The state of a polled process whose last poll showed none of its declared states. */
+export const UNKNOWN_STATE = 'unknown';
 
 export interface WorkloadPlan {
   /** The name of a built-in model, or the absolute path of a script. */

@@ -20,6 +20,8 @@ export interface RoleDefinition {
   readonly states: readonly string[];
   /** The category of each state, for `start: running`, `cluster: whole` and chart colours. Default: `follows`. */
   readonly standing?: Readonly<Record<string, Standing>>;
+  /** One of `states`, which means that the real state cannot be observed. A check that depends on it is unknown. */
+  readonly unknownState?: string;
   /**
    * Returns a state that normally counts as `seeks` (not ready), but counts as ready on this host because its daemon is
    * not meant to lead.

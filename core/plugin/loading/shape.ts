@@ -56,6 +56,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       aliases: 'texts',
       states: 'texts!',
       standing: 'texts by name',
+      unknownState: 'text',
       idleState: 'function',
       electorate: 'function',
       group: 'function',

@@ -33,7 +33,8 @@ export function readCommand(
   context: ProblemSink & { readonly sources: Sources },
 ): CommandPlan | undefined {
   const texts = KEYS_WITH_PLACEHOLDERS.flatMap((key) => scalarsIn(entryOf(program, key)?.value));
-  for (const text of texts) checkPlaceholders(text, true, context);
+  const polled = scalarsIn(entryOf(program, 'poll')?.value);
+  for (const text of [...texts, ...polled]) checkPlaceholders(text, true, context);
   const patterns = ['states', 'exclusive'].flatMap((key) =>
     scalarsIn(entryOf(program, key)?.value),
   );
@@ -74,7 +75,7 @@ function checkPlaceholders(node: ScalarNode, isFilled: boolean, reporter: Proble
 
 function placeholdersHint(): Text {
   const names = formatList([...PLACEHOLDERS, 'port.NAME']);
-  return msg`[command-placeholders] \`command\`, \`args\`, \`env\` and \`files\` can use ${names}`;
+  return msg`[command-placeholders] \`command\`, \`args\`, \`env\`, \`files\` and \`poll\` can use ${names}`;
 }
 
 function scalarsIn(node: SourceNode | undefined): ScalarNode[] {

@@ -14,6 +14,7 @@ import type { Files } from '../load/files.ts';
 import type { Sources } from '../load/sources.ts';
 import { toHostMap } from './merge.ts';
 import { commandContext, readCommand } from './program-command.ts';
+import { checkPoll, pollType } from './program-poll.ts';
 import { createMapType, linePatterns } from './program-types.ts';
 import { planWorkload, workloadType } from './program-workload.ts';
 import { checkName, entryOf, mapAt, reportNameTaken } from './shape.ts';
@@ -21,7 +22,7 @@ import { checkName, entryOf, mapAt, reportNameTaken } from './shape.ts';
 const OTHER_LANGUAGES =
   /\.(py|rb|go|rs|java|jar|class|kt|scala|clj|c|cc|cpp|cs|php|pl|lua|erl|exs?|sh|bash|ps1|exe)$/i;
 const HEAD_BYTES = 200;
-const KEYS_OF_COMMANDS = ['write-files', 'stop'];
+const KEYS_OF_COMMANDS = ['write-files', 'stop', 'poll'];
 
 const START = {
   args: t.list(t.text(), { about: 'the arguments of the script or command', optional: true }),
@@ -55,6 +56,10 @@ export const PROGRAM_OPTIONS = {
   hosts: t.map(start(), { about: '`args` and `env` for individual hosts', optional: true }),
   states: t.map(linePatterns(), {
     about: 'its states, each with the output lines that mark its start',
+    optional: true,
+  }),
+  poll: pollType({
+    about: 'with `command`: a command or URL whose answer is matched against `states`',
     optional: true,
   }),
   exclusive: t.map(linePatterns(), {
@@ -137,7 +142,8 @@ function readProgram(
   const command = isReal ? readCommand(value, context) : undefined;
   if (isReal ? written : !written || entryOf(value, 'files'))
     report(context, 'cluster/script-or-command', { name }, keyAt);
-  if (!isReal) rejectKeysOfCommands(value, context);
+  if (isReal) checkPoll(value, context);
+  else rejectKeysOfCommands(value, context);
   if (!values) return undefined;
   const {
     workload: clients,
@@ -145,6 +151,7 @@ function readProgram(
     files: _files,
     'write-files': writeFiles,
     stop,
+    poll,
     ...others
   } = values;
   const plan =
@@ -158,7 +165,7 @@ function readProgram(
     ...others,
     name,
     script,
-    ...(command && { command: { ...command, writeFiles, stop } }),
+    ...(command && { command: { ...command, writeFiles, stop, poll } }),
     ...(plan && { workload: plan }),
   };
 }

@@ -10,6 +10,7 @@ import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
+import { Poller } from './poller.ts';
 import { ProcessTree } from './process-tree.ts';
 import type { KeeperMessage, KeeperRequest, Launch } from './protocol.ts';
 import { scriptOf, spawnShell } from './spawn.ts';
@@ -22,6 +23,7 @@ const CANNOT_START = 127;
 interface Kept {
   readonly launch: Launch;
   readonly tree: ProcessTree;
+  readonly poller: Poller | undefined;
   /** After a signal to end, children may finish their own shutdown although their parent has exited. */
   isStopping: boolean;
 }
@@ -59,10 +61,12 @@ async function start(id: number, launch: Launch): Promise<void> {
   try {
     writeFiles(launch);
     const child = await spawnShell(launch, marker);
-    kept.set(id, { launch, tree: new ProcessTree(marker, child.pid), isStopping: false });
+    const poller = launch.poll && new Poller(launch, launch.poll, `${run}/poll-${id}/`);
+    kept.set(id, { launch, poller, tree: new ProcessTree(marker, child.pid), isStopping: false });
     forwardLines(id, 'stdout', child.stdout);
     forwardLines(id, 'stderr', child.stderr);
     void reportExit(id, child);
+    void poller?.run((answer) => tell({ kind: 'polled', id, answer }));
   } catch (error) {
     tell({ kind: 'printed', id, stream: 'stderr', lines: [String(error)] });
     tell({ kind: 'exited', id, code: CANNOT_START });
@@ -95,8 +99,9 @@ function forwardLines(id: number, stream: 'stdout' | 'stderr', source: Readable)
 async function reportExit(id: number, child: ChildProcess): Promise<void> {
   const closed = once(child, 'close');
   const [code, name] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
-  const { tree, isStopping } = kept.get(id)!;
+  const { tree, poller, isStopping } = kept.get(id)!;
   await (isStopping ? tree.untilEmpty() : tree.kill());
+  await poller?.stop();
   kept.delete(id);
   await Promise.race([closed, setTimeout(DRAIN_MS)]);
   if (code !== null) tell({ kind: 'exited', id, code });
@@ -107,7 +112,9 @@ async function close(): Promise<void> {
   if (isClosing) return;
   isClosing = true;
   try {
-    await Promise.all([...kept.values()].map(({ tree }) => tree.kill()));
+    await Promise.all(
+      [...kept.values()].flatMap(({ tree, poller }) => [tree.kill(), poller?.stop()]),
+    );
     rmSync(root, { recursive: true, force: true });
   } finally {
     process.exit();

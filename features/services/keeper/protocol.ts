@@ -1,5 +1,6 @@
 /** The messages between a run and its keeper, the process that starts, signals and cleans up the real processes. */
 
+import type { PollAnswer } from '../../../core/simulator/host/outside/stand-ins.ts';
 import type { Signal } from '../../../core/simulator/host/system.ts';
 
 /** The variable that marks every process of a run. Its value is `RUN/ID/`. */
@@ -16,6 +17,13 @@ export interface Launch {
   readonly files: Readonly<Record<string, string>>;
   readonly keepsExistingFiles: boolean;
   readonly stopsMainProcessOnly: boolean;
+  readonly poll?: Poll | undefined;
+}
+
+/** A command that runs again and again while a process lives, with the other settings of its launch. */
+export interface Poll extends Pick<Launch, 'command' | 'args'> {
+  readonly everyMs: number;
+  readonly timeoutMs: number;
 }
 
 export type KeeperRequest =
@@ -29,6 +37,7 @@ export type KeeperEvent =
       readonly stream: 'stdout' | 'stderr';
       readonly lines: readonly string[];
     }
+  | { readonly kind: 'polled'; readonly id: number; readonly answer: PollAnswer }
   /** `code` is 128 + n after signal n, as in a shell. `signal` has no `SIG`. */
   | {
       readonly kind: 'exited';

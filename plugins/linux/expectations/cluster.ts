@@ -27,6 +27,7 @@ import { checkRedundant } from '../redundant.ts';
 import { checkServing } from '../serving.ts';
 import { answersByDaemon, askSystems } from '../system-views.ts';
 import { lastChangeOfCandidate, processesOf } from './subject.ts';
+import { unobservedProcesses } from './unobserved.ts';
 
 interface Defect {
   readonly violation: Extract<Violation, { role: string }>;
@@ -66,7 +67,10 @@ export const cluster = defineExpectation({
       ...leaderlessRoles(world),
     ];
     if (hasUnready) return withUnreadyDaemons(world, others);
-    if (others.length > 0) return failureOf(others);
+    if (others.length > 0) {
+      const isOpen = others.every((defect) => mayHaveUnobservedLeader(defect, world));
+      return isOpen ? { ...failureOf(others), holds: 'unknown' as const } : failureOf(others);
+    }
     if (cluster === 'redundant') return checkRedundant(world, answerOf);
     const lockedOut =
       world.linkRules().some(({ blocksNew }) => blocksNew) &&
@@ -80,6 +84,11 @@ export const cluster = defineExpectation({
     return render({ holds: true, saw, violations: [], evidence: [] });
   },
 });
+
+function mayHaveUnobservedLeader({ violation }: Defect, world: CheckWorld): boolean {
+  const candidates = unobservedProcesses(violation.role, world);
+  return violation.kind === 'no-leader' && candidates.some(({ stopped }) => !stopped);
+}
 
 function failureOf(defects: readonly Defect[]): Verdict {
   return render({

@@ -5,12 +5,15 @@ import {
   defineExpectation,
   describeSelector,
   type Matcher,
+  type ProcessView,
+  type Truth,
   t,
   type Verdict,
 } from '../../../core/plugin/index.ts';
 import { concat, joinTexts, msg, render, setOf, term } from '../../../core/plugin/internal.ts';
 import { deposedDoubt } from '../leaders.ts';
 import { lastChangeOfCandidate, listedRoles, processesOf, type RoleSelector } from './subject.ts';
+import { possibleMatches, testCount } from './unobserved.ts';
 
 export const count = defineExpectation({
   summary: 'Counts the running processes that match a selector',
@@ -53,7 +56,9 @@ export const count = defineExpectation({
       role === undefined
         ? world.hosts(count).filter((name) => world.isPowered(name) && isIncluded(name)).length
         : counted.length;
-    const holds = world.test(is, seen);
+    const unobserved = count.kind === 'role' ? possibleMatches(count, world) : [];
+    const possible = unobserved.filter((view) => isIncluded(view.host)).length;
+    const holds = testCount(is, seen, possible, world);
     const isLeading = role && wanted && world.roles.get(role)?.standing?.[wanted] === 'leads';
     // With one host, the author asks about that process, whether it works or not.
     const isAnywhere = !host || world.hosts(host).length > 1;
@@ -105,17 +110,25 @@ function countRoles(
   is: Matcher,
   isIncluded: (host: string) => boolean,
   world: CheckWorld,
-): Verdict {
+): Verdict<Truth> {
   const matching = roles.flatMap((selector) =>
     processesOf(world, selector.role).filter(
       ({ host, state }) =>
         isIncluded(host) && world.isAmong(selector, host) && (selector.state ?? state) === state,
     ),
   );
-  const seen = new Set(matching.map(({ host, pid }) => `${host} ${pid}`)).size;
+  const unobserved = roles
+    .flatMap((selector) => possibleMatches(selector, world))
+    .filter(({ host }) => isIncluded(host));
+  const seen = countDistinct(matching);
+  const possible = countDistinct([...matching, ...unobserved]) - seen;
   return {
-    holds: world.test(is, seen),
+    holds: testCount(is, seen, possible, world),
     saw: `${seen} ${describeSelector({ kind: 'list', items: roles })}`,
     evidence: roles.flatMap(({ role }) => world.lastChange(role) ?? []),
   };
+}
+
+function countDistinct(processes: readonly ProcessView[]): number {
+  return new Set(processes.map(({ host, pid }) => `${host} ${pid}`)).size;
 }

@@ -10,7 +10,14 @@ import {
   t,
   type Verdict,
 } from '../../../core/plugin/index.ts';
-import { joinTexts, msg, render, withEvidence } from '../../../core/plugin/internal.ts';
+import {
+  every,
+  joinTexts,
+  msg,
+  render,
+  some,
+  withEvidence,
+} from '../../../core/plugin/internal.ts';
 import { deposedDoubt, planOf } from '../leaders.ts';
 import { defectOf } from '../readiness.ts';
 import {
@@ -23,6 +30,7 @@ import {
   overHosts,
 } from './hosts.ts';
 import { listedRoles, overRoles, roleOf, subjectConflict } from './subject.ts';
+import { testState } from './unobserved.ts';
 
 export const process = defineExpectation({
   summary: 'Checks whether a process is running, paused or gone',
@@ -103,12 +111,12 @@ function checkRole(
   const { is, ready } = options;
   const stateOf = (view: ProcessView) => {
     const state = view.state ?? 'starting';
-    if (ready === undefined) return state;
+    if (ready === undefined || state === world.roles.get(view.program)?.unknownState) return state;
     const defect = defectOf(view, world);
     return ready === (defect === undefined) ? state : `${state} (${defect ?? 'ready'})`;
   };
   const { result, evidence } = checkStates(world, role, options, stateOf, (state) =>
-    world.test(is, state),
+    testState(is, state, roleOf(role), world),
   );
   const doubt = result.doubt ?? deposedLeader(world, roleOf(role), result);
   return withEvidence(render({ ...result, doubt }), evidence);
@@ -149,7 +157,7 @@ function checkStates(
   subject: Selector,
   options: HostOptions,
   stateOf: (view: ProcessView) => string,
-  isWanted: (state: string) => boolean,
+  isWanted: (state: string) => Truth,
 ) {
   const program = roleOf(subject);
   const quantifier = subject.kind === 'role' ? subject.quantifier : 'one';
@@ -162,10 +170,10 @@ function checkStates(
     const isOneGone = found.length === 0 || (isOfEachProcess && found.length < planned);
     const states = isOneGone ? [...found, 'gone'] : found;
     const isOfAll = quantifier === 'each' && subject.kind === 'role' && !subject.state;
-    const holds = isOfAll ? states.every(isWanted) : states.some(isWanted);
+    const holds = isOfAll ? every(states.map(isWanted)) : some(states.map(isWanted));
     return { host, state: states.join(', '), holds, isOneGone };
   });
-  const wrong = seen.filter(({ holds }) => !holds);
+  const wrong = seen.filter(({ holds }) => holds !== true);
   const isAbsent = seen.every(({ state }) => state === 'gone');
   const states = seen.map(
     ({ host, state }) => msg`[process-state] ${program} on ${host} is ${state}`,
@@ -183,7 +191,7 @@ function checkStates(
 }
 
 /** A daemon is always gone from a host that never had it. That says nothing about "any host". */
-function withoutBystanders<T extends { readonly host: string; readonly holds: boolean }>(
+function withoutBystanders<T extends { readonly host: string; readonly holds: Truth }>(
   results: readonly T[],
   program: string,
   options: HostOptions,

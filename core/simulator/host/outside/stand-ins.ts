@@ -22,6 +22,17 @@ export type StandInGateway = ConnectionGateway;
 
 export type StandInInput = ConnectionInput | RealProcessEvent;
 
+/** `text` is the command's stdout, or what it printed about its failure. */
+export type PollAnswer = {
+  readonly outcome: 'answered' | 'failed' | 'timeout';
+  readonly text: string;
+};
+
+interface RealProcessListener {
+  onLine(text: string): void;
+  onAnswer(answer: PollAnswer): void;
+}
+
 /** `pid` is that of the stand-in. */
 type RealProcessEvent = { readonly pid: number } & (
   | {
@@ -29,6 +40,7 @@ type RealProcessEvent = { readonly pid: number } & (
       readonly stream: 'stdout' | 'stderr';
       readonly lines: readonly string[];
     }
+  | { readonly kind: 'polled'; readonly answer: PollAnswer }
   | { readonly kind: 'exited'; readonly code: number; readonly signal?: string }
 );
 
@@ -114,7 +126,7 @@ function gatewayOf(machine: Host, name: string): StandInGateway {
 class StandIn {
   private readonly gate: StandInGateway;
   private readonly connections: ExternalConnections;
-  private onLine: (text: string) => void = () => {};
+  private listener: RealProcessListener | undefined;
   private dialled = 0;
   private isStopped = false;
   private hasExited = false;
@@ -131,10 +143,10 @@ class StandIn {
   }
 
   /** Starts the real process. It gets the signals of this one, and this one gets its output and exit status. */
-  start(args: readonly string[], onLine: (text: string) => void): void {
+  start(args: readonly string[], listener: RealProcessListener): void {
     const { name, sys } = this;
     const { process, pid } = sys;
-    this.onLine = onLine;
+    this.listener = listener;
     this.request({
       kind: 'start',
       name,
@@ -171,6 +183,7 @@ class StandIn {
       case 'refused':
         return this.connections.handle({ kind: 'reset', connection: input.connection });
       case 'printed':
+      case 'polled':
       case 'exited':
         return this.onProcessEvent(input);
       default:
@@ -196,6 +209,7 @@ class StandIn {
     const { sys } = this;
     // The last words of a killed process can arrive after its successor has started.
     if (event.pid !== sys.pid) return;
+    if (event.kind === 'polled') return this.listener?.onAnswer(event.answer);
     if (event.kind === 'exited') {
       this.hasExited = true;
       const signal = FATAL_SIGNALS.find((known) => known === event.signal);
@@ -203,7 +217,7 @@ class StandIn {
     }
     for (const line of event.lines) {
       sys[event.stream].write(`${line}\n`);
-      this.onLine(line);
+      this.listener?.onLine(line);
     }
   }
 

@@ -583,7 +583,11 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'still-active-without': '{1} 失去 ZooKeeper 后仍是 active',
   'member-exited-at-start': '{2} 上的 {1} 在时间线开始之前就以状态 {3} 退出了',
   'command-stays-in-foreground': '该命令必须一直在前台运行。',
-  'command-placeholders': '`command`、`args`、`env` 和 `files` 可以使用 {1}',
+  'poll-too-late':
+    '新的领导者可能在下一次轮询之前就开始动作，所以 `exclusive` 需要来自输出行的状态',
+  'http-url': '以 `http://` 或 `https://` 开头的 URL',
+  'state-of-failed-poll': '轮询失败后的状态',
+  'command-placeholders': '`command`、`args`、`env`、`files` 和 `poll` 可以使用 {1}',
   'real-processes-not-replayable': '带有真实进程的运行无法重放；请加上 `for`，证明该检查一直成立',
   'stopped-undecided': '运行在这个检查得出结论之前就被停止了：{1}',
   'stopped-because-failover': '{1} 因故障转移而停止了 {2}',

@@ -1,0 +1,47 @@
+/** Derives the state and the actions of a program from its output lines, or its state from the answers to polls. */
+
+import {
+  type PollAnswer,
+  type ProgramPlan,
+  type StatePatterns,
+  testMatcher,
+  UNKNOWN_STATE,
+} from '../../core/plugin/guest.ts';
+import type { System } from '../../core/plugin/index.ts';
+
+const MAX_QUOTED_LENGTH = 200;
+
+export function lineReader(sys: System, program: ProgramPlan): (text: string) => void {
+  const { name: role, exclusive = {} } = program;
+  const states = program.command?.poll ? {} : (program.states ?? {});
+  let current: string | undefined;
+  return (text) => {
+    const state = stateOf(text, states);
+    const action = stateOf(text, exclusive);
+    sys.observe('printed', { role, text });
+    // An action alone must not count as entering the state again.
+    if (state !== undefined && (state !== current || state !== action)) sys.state(state);
+    current = state ?? current;
+    if (action !== undefined) sys.observe('acted', { role, state: action, text });
+  };
+}
+
+export function answerReader(sys: System, program: ProgramPlan): (answer: PollAnswer) => void {
+  const { name: role, states = {} } = program;
+  let current = UNKNOWN_STATE;
+  return ({ outcome, text }) => {
+    const state = (outcome === 'answered' && stateOf(text, states)) || UNKNOWN_STATE;
+    if (state === current && state !== UNKNOWN_STATE) return;
+    const decisive = text.split('\n').find((line) => stateOf(line, states) === state) ?? text;
+    const quoted = decisive.replaceAll('\n', ' ').slice(0, MAX_QUOTED_LENGTH);
+    sys.observe('polled', { role, outcome, text: quoted });
+    if (state !== current) sys.state(state);
+    current = state;
+  };
+}
+
+function stateOf(text: string, lines: StatePatterns): string | undefined {
+  return Object.keys(lines).find((state) =>
+    lines[state]!.some((matcher) => testMatcher(matcher, text)),
+  );
+}
