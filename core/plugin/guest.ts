@@ -10,6 +10,7 @@ import type { DatagramSocket, Datagrams } from '../simulator/host/network/datagr
 import type { Socket } from '../simulator/host/network/socket.ts';
 import type { Process } from '../simulator/host/process/process.ts';
 import type { ProcessSystem } from '../simulator/host/process/process-system.ts';
+import type { StartChange } from '../simulator/host/process/start-changes.ts';
 import type { Connection, System } from '../simulator/host/system.ts';
 
 export { localizeTemporal } from '../base/util/temporal-locale.ts';
@@ -23,12 +24,17 @@ export {
   RECEIVE_BUFFER_BYTES,
 } from '../simulator/host/network/datagrams.ts';
 export { attachStandIn, type PollAnswer } from '../simulator/host/outside/stand-ins.ts';
+export { withoutRemovedVariables } from '../simulator/host/process/start-changes.ts';
 export { withoutTraps } from '../workers/traps.ts';
 export * from './declarations/programs.ts';
 export { loadModel } from './history/load-model.ts';
 export { HttpError, request } from './http.ts';
 export { testMatcher } from './matchers/match.ts';
 export { expandPlaceholders } from './values/placeholders.ts';
+
+export function startChangeOf(sys: System): StartChange | undefined {
+  return (sys as ProcessSystem).process.startChange;
+}
 
 export class GuestSystem {
   private readonly machine: Host;

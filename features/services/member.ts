@@ -4,8 +4,14 @@ import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { mapValues } from '../../core/base/util/records.ts';
-import type { PollPlan, ProgramPlan } from '../../core/plugin/declarations/programs.ts';
+import {
+  type PollPlan,
+  type ProgramPlan,
+  startSettings,
+} from '../../core/plugin/declarations/programs.ts';
 import { expandPlaceholders, findPlaceholders } from '../../core/plugin/values/placeholders.ts';
+import type { StartRequest } from '../../core/simulator/host/outside/stand-ins.ts';
+import { withoutRemovedVariables } from '../../core/simulator/host/process/start-changes.ts';
 import { listenOnLoopback } from '../serve/listen.ts';
 import type { Launch, Poll } from './keeper/protocol.ts';
 
@@ -14,13 +20,13 @@ export interface Member {
   readonly connectString: string;
   readonly directory: string;
   /** By the name in `${{ port.NAME }}`. That of `${{ port }}` is empty. */
-  readonly ports: ReadonlyMap<string, number>;
+  ports: ReadonlyMap<string, number>;
 }
 
 /** Python would otherwise keep its output in a buffer, so that states would change late. */
 const DEFAULT_ENV = { PYTHONUNBUFFERED: '1' };
 
-export function launchOf(program: ProgramPlan, member: Member, typed: readonly string[]): Launch {
+export function launchOf(program: ProgramPlan, member: Member, request: StartRequest): Launch {
   const { host, connectString, directory, ports } = member;
   const values: Record<string, string> = { host, dir: directory, zookeeper: connectString };
   const fill = (text: string) =>
@@ -28,12 +34,16 @@ export function launchOf(program: ProgramPlan, member: Member, typed: readonly s
       name === 'port' ? String(ports.get(field)) : values[name]!,
     );
   const { line, cwd, files, writeFiles, stop, poll } = program.command!;
-  const { args, env } = settingsOn(host, program);
+  const { args, env } = startSettings(program, host, request.change);
   return {
     command: fill(line),
-    args: [...args.map(fill), ...typed],
+    args: [...args.map(fill), ...request.args],
     cwd,
-    env: { ...DEFAULT_ENV, ...process.env, ...mapValues(env, fill) },
+    env: withoutRemovedVariables({
+      ...DEFAULT_ENV,
+      ...process.env,
+      ...mapValues(env, (value) => value && fill(value)),
+    }),
     directory,
     files: mapValues(files, fill),
     keepsExistingFiles: writeFiles === 'once',
@@ -55,28 +65,28 @@ function pollOf(plan: PollPlan, fill: (text: string) => string): Poll {
   };
 }
 
-function settingsOn(host: string, { args = [], env, hosts }: ProgramPlan) {
-  return { args: hosts?.[host]?.args ?? args, env: { ...env, ...hosts?.[host]?.env } };
-}
-
-/** Finds a free port for each name that the program uses. None is in `taken`, to which they are added. */
+/**
+ * Finds a free port for each name that the program uses. None is in `taken`, to which they are added.
+ * @param earlier the ports of the member's earlier starts, which it keeps
+ */
 export async function choosePorts(
   program: ProgramPlan,
-  host: string,
+  { host, change }: Pick<StartRequest, 'host' | 'change'>,
   taken: Set<number>,
+  earlier?: Member['ports'],
 ): Promise<Member['ports']> {
   const { line, files, poll } = program.command!;
-  const { args, env } = settingsOn(host, program);
+  const { args, env } = startSettings(program, host, change);
   const used = [
     line,
-    poll?.command ?? poll?.url ?? '',
+    poll?.command ?? poll?.url,
     ...args,
     ...Object.values(env),
     ...Object.values(files),
   ]
-    .flatMap(findPlaceholders)
+    .flatMap((text) => findPlaceholders(text ?? ''))
     .filter(({ name }) => name === 'port');
-  const ports = new Map<string, number>();
+  const ports = new Map(earlier);
   for (const { field = '' } of used) if (!ports.has(field)) ports.set(field, await freePort(taken));
   return ports;
 }

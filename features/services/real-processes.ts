@@ -5,7 +5,7 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { ProgramPlan } from '../../core/plugin/declarations/programs.ts';
 import type { ServedRunApi } from '../../core/runner/modes/served-controller.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
-import type { ProcessRequest } from '../../core/simulator/host/outside/stand-ins.ts';
+import type { ProcessRequest, StartRequest } from '../../core/simulator/host/outside/stand-ins.ts';
 import { connectString } from '../serve/endpoints.ts';
 import { Gateway } from '../serve/gateway.ts';
 import { LOOPBACK } from '../serve/listen.ts';
@@ -15,8 +15,6 @@ import type { KeeperEvent } from './keeper/protocol.ts';
 import { KeeperLink } from './keeper-link.ts';
 import { choosePorts, launchOf, type Member } from './member.ts';
 import { ProcessPacer } from './pace.ts';
-
-type StartRequest = Extract<ProcessRequest, { kind: 'start' }>;
 
 export class RealProcesses {
   private readonly clock: RealTimeClock;
@@ -69,28 +67,37 @@ export class RealProcesses {
   }
 
   private start(request: StartRequest, nowUs: number): void {
-    const { name, host, args } = request;
+    const { name, host } = request;
     const program = this.cluster.programs!.find(({ name }) => name === request.program)!;
     const id = this.started.push(request) - 1;
     if (!this.gateway.standIns.has(name)) this.gateway.createStandInGate(name, host);
     this.pace.holdFor(async () => {
-      const member = this.members.get(name) ?? (await this.createMember(request, program));
-      await this.keeper.request({ kind: 'start', id, launch: launchOf(program, member, args) });
+      const member = this.members.get(name) ?? (await this.createMember(request));
+      await this.assignPorts(request, program, member);
+      await this.keeper.request({ kind: 'start', id, launch: launchOf(program, member, request) });
       // Until its first real process, the cluster runs as fast as it can.
       if (id === 0) this.clock.begin(nowUs);
     });
   }
 
-  private async createMember({ name, host }: StartRequest, program: ProgramPlan): Promise<Member> {
+  private async createMember({ name, host }: StartRequest): Promise<Member> {
     const gate = this.gateway.standIns.get(name)!;
     const endpoints = await gate.listen(this.servers.map((server) => ({ ...server, at: 0 })));
-    const ports = await choosePorts(program, host, this.takenPorts);
-    const [port, at] = [program.http, ports.get('')];
-    if (port !== undefined && at !== undefined) gate.routes = [{ port, at, address: LOOPBACK }];
     const directory = join(this.keeper.directory, name.replaceAll('/', '.'));
-    const member = { host, connectString: connectString(endpoints), directory, ports };
+    const member = { host, connectString: connectString(endpoints), directory, ports: new Map() };
     this.members.set(name, member);
     return member;
+  }
+
+  private async assignPorts(
+    request: StartRequest,
+    program: ProgramPlan,
+    member: Member,
+  ): Promise<void> {
+    member.ports = await choosePorts(program, request, this.takenPorts, member.ports);
+    const gate = this.gateway.standIns.get(request.name)!;
+    const [port, at] = [program.http, member.ports.get('')];
+    if (port !== undefined && at !== undefined) gate.routes = [{ port, at, address: LOOPBACK }];
   }
 
   private onEvent({ id, ...event }: KeeperEvent): void {

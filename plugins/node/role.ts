@@ -4,7 +4,10 @@ import {
   attachStandIn,
   loginEnvironment,
   type ProgramPlan,
+  startChangeOf,
+  startSettings,
   UNKNOWN_STATE,
+  withoutRemovedVariables,
 } from '../../core/plugin/guest.ts';
 import type { RoleDefinition, System } from '../../core/plugin/index.ts';
 import { startNode } from './runtime/start.ts';
@@ -45,12 +48,12 @@ function startScript(
   onLoaded: () => void,
 ): void {
   const { name, script } = program;
-  const here = program.hosts?.[sys.host.name];
+  const { args, env } = startSettings(program, sys.host.name, startChangeOf(sys));
   startNode(sys, {
     name,
     script,
-    args: [...(here?.args ?? program.args ?? []), ...typed],
-    env: environmentOf(sys, { ...program.env, ...here?.env }),
+    args: [...args, ...typed],
+    env: environmentOf(sys, env),
     onLine: lineReader(sys, program),
     onLoaded,
   });
@@ -89,8 +92,15 @@ export function leadingStatesOf(program: ProgramPlan): string[] {
 }
 
 /** Merges environment variables. By rising precedence: login defaults, the cluster file, the command line. */
-function environmentOf(sys: System, declared: Record<string, string>): Record<string, string> {
+function environmentOf(
+  sys: System,
+  declared: Record<string, string | null>,
+): Record<string, string> {
   const login = loginEnvironment(sys.host.name);
   const typed = [...sys.env].filter(([name, value]) => login.get(name) !== value);
-  return { ...Object.fromEntries(sys.env), ...declared, ...Object.fromEntries(typed) };
+  return withoutRemovedVariables({
+    ...Object.fromEntries(sys.env),
+    ...declared,
+    ...Object.fromEntries(typed),
+  });
 }

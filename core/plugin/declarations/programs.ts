@@ -1,5 +1,6 @@
 /** The scripts and commands under `programs:` of a cluster. A plugin turns each of them into a role. */
 
+import type { StartChange } from '../../simulator/host/process/start-changes.ts';
 import type { Matcher } from '../matchers/matcher.ts';
 import type { Span } from '../values/source.ts';
 import type { Standing } from './role.ts';
@@ -26,6 +27,19 @@ export interface ProgramPlan extends ProgramStart {
   readonly standing?: Readonly<Record<string, Standing>> | undefined;
   readonly http?: number | undefined;
   readonly workload?: WorkloadPlan | undefined;
+}
+
+/** Returns the arguments and variables of a program on a host, after the changes that steps have made there. */
+export function startSettings(
+  program: ProgramPlan,
+  host: string,
+  change: StartChange | undefined,
+): Required<StartChange> {
+  const here = program.hosts?.[host];
+  return {
+    args: change?.args ?? here?.args ?? program.args ?? [],
+    env: { ...program.env, ...here?.env, ...change?.env },
+  };
 }
 
 /** `line` and the content of `files` may have placeholders, as may the program's `args` and `env`. */

@@ -12,7 +12,7 @@ import {
   substringSpan,
 } from '../../plugin/values/problem.ts';
 import type { MapNode, ScalarNode, SourceNode } from '../../plugin/values/source.ts';
-import { plainContext, type ReadContext } from '../../plugin/values/type.ts';
+import { plainContext, type ReadContext, type Type } from '../../plugin/values/type.ts';
 import type { Sources } from '../load/sources.ts';
 import { entryOf } from './shape.ts';
 
@@ -26,6 +26,21 @@ export function commandContext(reporter: ProblemSink): ReadContext {
     bound: new Set(PLACEHOLDERS),
     absent: (name) => didYouMean(name, PLACEHOLDERS) ?? placeholdersHint(),
   };
+}
+
+/** Reads the `args` or `env` of a step for a real process. They can use the step's names, and those of a launch. */
+export function readWithLaunchNames<T>(
+  type: Type<T>,
+  node: SourceNode,
+  step: ReadContext,
+): T | undefined {
+  const ofLaunch = PLACEHOLDERS.filter((name) => !step.bound.has(name));
+  for (const text of scalarsIn(node)) checkPlaceholders(text, true, step, ofLaunch);
+  return type.read(node, {
+    ...plainContext(step),
+    bound: new Set([...step.bound, ...ofLaunch]),
+    boundKind: (name) => step.boundKind?.(name),
+  });
 }
 
 export function readCommand(
@@ -63,10 +78,15 @@ function readFiles(files: SourceNode | undefined, reporter: ProblemSink): Comman
 }
 
 /** The names are checked when the values are read. Only `port` has fields, and only a launch has values to fill in. */
-function checkPlaceholders(node: ScalarNode, isFilled: boolean, reporter: ProblemSink): void {
+function checkPlaceholders(
+  node: ScalarNode,
+  isFilled: boolean,
+  reporter: ProblemSink,
+  names = PLACEHOLDERS,
+): void {
   for (const { name, field, start, end } of findPlaceholders(node.text)) {
     const isValid = isFilled && (name === 'port' || field === undefined);
-    if (isValid || !PLACEHOLDERS.includes(name)) continue;
+    if (isValid || !names.includes(name)) continue;
     const at = substringSpan(node, start, end - start);
     const written = node.text.slice(start, end);
     report(reporter, 'language/unknown-value', { written }, at, placeholdersHint());

@@ -1,24 +1,43 @@
-/** `configure`: sets or removes keys in a configuration file during a run. */
+/** `configure`: sets or removes keys in a configuration file during a run, or changes how a program starts. */
 
 import { msg } from '../../base/errors/message.ts';
 import { mayBeSecret, SECRET_MASK } from '../../base/util/secret-names.ts';
 import type { ConfigurationFile } from '../../plugin/declarations/define.ts';
-import { unknownNameHint } from '../../plugin/values/names.ts';
+import { didYouMean, unknownNameHint } from '../../plugin/values/names.ts';
 import { checkPlaceholders } from '../../plugin/values/placeholders.ts';
-import { createScalarNode } from '../../plugin/values/problem.ts';
-import type { MapNode, Problem, ScalarNode, SourceNode } from '../../plugin/values/source.ts';
+import { createScalarNode, formatList } from '../../plugin/values/problem.ts';
+import type {
+  MapEntry,
+  MapNode,
+  Problem,
+  ScalarNode,
+  SourceNode,
+} from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
+import type { StartChange } from '../../simulator/host/process/start-changes.ts';
 import { stepTitle } from '../step-title.ts';
 import { checkChangedKeys } from '../validate/conf.ts';
 import type { Scope } from '../validate/scope.ts';
 import { entryOf, formatOneLine, scalarsAt } from '../validate/shape.ts';
-import { defineVerb } from './define-verb.ts';
+import { readStartChange } from './configure-program.ts';
+import { defineVerb, type StepParseInput } from './define-verb.ts';
 import { host } from './modifiers.ts';
 import { readStepHost } from './place.ts';
 
+const FILE_KEYS = ['set', 'unset'];
+const PROGRAM_KEYS = ['args', 'env', 'unset'];
+
+interface Edit {
+  readonly set: Readonly<Record<string, string>>;
+  readonly unset: string[];
+  readonly warnings: Problem[];
+  /** Set if the step's `file` is the name of a program. */
+  readonly start?: StartChange;
+}
+
 export const configure = defineVerb({
   about:
-    "Sets or removes properties in one of the cluster's XML or properties files, without restarting anything",
+    "Sets or removes properties in one of the cluster's XML or properties files, or changes the arguments and environment of one of its `programs`. It restarts nothing",
   takes: 'text',
   example: '{ configure: zoo.cfg, host: all, set: { syncLimit: 2 } }',
   beside: {
@@ -29,9 +48,19 @@ export const configure = defineVerb({
       example: 'set: { syncLimit: 2 }',
     },
     unset: {
-      about: 'The properties to remove. Missing ones are ignored',
+      about: 'The properties or environment variables to remove. Missing ones are ignored',
       takes: 'texts',
       example: 'unset: [server.3]',
+    },
+    args: {
+      about: 'For a program: the arguments that replace its `args` from the next start on',
+      takes: 'texts',
+      example: 'args: [--join]',
+    },
+    env: {
+      about: 'For a program: the environment variables to set from the next start on',
+      takes: 'text map',
+      example: 'env: { BUILD: /opt/new }',
     },
   },
   read(step, scope) {
@@ -39,19 +68,13 @@ export const configure = defineVerb({
     const selector = readStepHost(step, scope);
     const wanted = msg`[name-conf-file] the name of a configuration file`;
     const name = scope.scalar(verb.value, '`configure`', wanted);
-    const file = name && findFile(name, scope);
-    const changes = ['set', 'unset'].flatMap((key) => entryOf(map, key) ?? []);
-    if (changes.length === 0) {
-      scope.report('language/needs', { key: verb.key, other: '`set` or `unset`' }, verb.keyAt);
-    }
-    const keys = readKeys(map, scope);
+    const program = scope.cluster.programs?.find((one) => one.name === name?.text);
+    const file = program?.name ?? (name && findFile(name, scope));
     if (!file) return undefined;
-    const warnings: Problem[] = [];
-    const context = { registry: scope.registry, release: scope.cluster.hosts[0]?.release };
-    checkChangedKeys(file, keys, context, {
-      problem: (problem) => scope.problem(problem),
-      warning: (warning) => void warnings.push(warning),
-    });
+    const changes = changesOf(step, program ? PROGRAM_KEYS : FILE_KEYS, scope);
+    const edit: Edit = program
+      ? { set: {}, unset: [], warnings: [], start: readStartChange(map, program, scope) }
+      : { set: step.beside.set ?? {}, ...readFileEdit(map, file, scope) };
     if (!selector) return undefined;
     const details = changes.map(
       ({ key, value }) => `${key} ${formatOneLine(withoutSecrets(value))}`,
@@ -60,12 +83,37 @@ export const configure = defineVerb({
       ...stepTitle('configure', [base.subject, ...details].join(', ')),
       host: selector,
       file,
-      set: step.beside.set ?? {},
-      unset: keys.flatMap(({ key, value }) => (value ? [] : key.text)),
-      warnings,
+      ...edit,
     };
   },
 });
+
+/** Returns the entries with these keys, of which the step needs one. The keys for the other kind of target are errors. */
+function changesOf(
+  { verb, map }: Pick<StepParseInput, 'verb' | 'map'>,
+  keys: readonly string[],
+  scope: Scope,
+): MapEntry[] {
+  const given = map.entries.filter(({ key }) => [...FILE_KEYS, ...PROGRAM_KEYS].includes(key));
+  const other = formatList(keys, 'or');
+  if (given.length === 0) scope.report('language/needs', { key: verb.key, other }, verb.keyAt);
+  for (const { key, keyAt } of given.filter(({ key }) => !keys.includes(key))) {
+    const both = `\`configure: ${formatOneLine(verb.value)}\` and \`${key}\``;
+    scope.report('language/both', { keys: both }, keyAt, msg`[write-one-of] write ${other}`);
+  }
+  return keys.flatMap((key) => entryOf(map, key) ?? []);
+}
+
+function readFileEdit(step: MapNode, file: string, scope: Scope): Pick<Edit, 'unset' | 'warnings'> {
+  const keys = readKeys(step, scope);
+  const warnings: Problem[] = [];
+  const context = { registry: scope.registry, release: scope.cluster.hosts[0]?.release };
+  checkChangedKeys(file, keys, context, {
+    problem: (problem) => scope.problem(problem),
+    warning: (warning) => void warnings.push(warning),
+  });
+  return { unset: keys.flatMap(({ key, value }) => (value ? [] : key.text)), warnings };
+}
 
 function withoutSecrets(keys: SourceNode): SourceNode {
   if (keys.kind !== 'map') return keys;
@@ -93,7 +141,9 @@ function findFile({ text, at }: ScalarNode, scope: Scope): string | undefined {
     return scope.report('language/wrong-shape', parameters, at, hint);
   }
   const names = files.flatMap(([name, { definition }]) => (hasKeys(definition) ? name : []));
-  return scope.report('cluster/no-conf', { name: text }, at, unknownNameHint(text, names, 'files'));
+  const programs = (scope.cluster.programs ?? []).map(({ name }) => name);
+  const hint = didYouMean(text, programs) ?? unknownNameHint(text, names, 'files');
+  return scope.report('cluster/no-conf', { name: text }, at, hint);
 }
 
 /** Returns the keys of `set` with their values, followed by the keys of `unset`. */

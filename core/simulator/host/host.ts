@@ -10,6 +10,7 @@ import type { NetworkOptions, PeerHost } from './network/peers.ts';
 import type { NetworkStack } from './network/stack.ts';
 import type { RelayFactory } from './outside/external-connections.ts';
 import type { Process } from './process/process.ts';
+import type { StartChange } from './process/start-changes.ts';
 import type { Sink, Source } from './process/streams.ts';
 import type { HostAudit } from './records/audit.ts';
 import type { CallRecorder } from './records/call-recorder.ts';
@@ -80,6 +81,8 @@ export interface HostProcesses {
   readonly logs: Map<string, string>;
   /** Start-up times by program name. They override `MachineOptions.startup`. */
   readonly startTimes: Map<string, Program['startup']>;
+  /** By program name. Like a unit file, they survive a reboot. */
+  readonly startChanges: Map<string, StartChange>;
   start(name: string, argv: readonly string[], options: StartOptions): Process;
   /** Starts a process without a parent, and discards its output. */
   startService(

@@ -1,8 +1,9 @@
-/** `configure`: reads a configuration file from each host, changes keys, and saves it. */
+/** `configure`: reads a configuration file from each host, changes keys, and saves it. For a program, tells each host how to start it. */
 
 import { msg } from '../../base/errors/message.ts';
 import type { ConfigurationFile } from '../../plugin/declarations/define.ts';
 import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
+import type { StartChange } from '../../simulator/host/process/start-changes.ts';
 import type { Release } from '../../simulator/host/release.ts';
 import {
   removeProperty,
@@ -21,6 +22,7 @@ type Change = readonly [key: string, value?: string];
 
 export async function runConfigure(running: RunningStep<'configure'>): Promise<StepOutcome> {
   const { context, step, scope } = running;
+  if (step.start) return changeStart(running, step.start);
   const file = context.registry.configurationFiles.get(step.file)!.definition;
   const fill = (text: string) => expandPlaceholders(text, scope.names.text);
   const changes = [
@@ -39,6 +41,23 @@ export async function runConfigure(running: RunningStep<'configure'>): Promise<S
       }
     });
   }
+  return { hosts };
+}
+
+function changeStart(running: RunningStep<'configure'>, { args, env }: StartChange): StepOutcome {
+  const { context, step, scope } = running;
+  // The other placeholders, such as `dir`, are filled in when a real process starts.
+  const fill = (text: string) =>
+    expandPlaceholders(text, (name, field) =>
+      scope.names.has(name)
+        ? scope.names.text(name, field)
+        : `\${{ ${field ? `${name}.${field}` : name} }}`,
+    );
+  const variables = Object.entries(env).map(([name, value]) => [fill(name), value && fill(value)]);
+  const change = { ...(args && { args: args.map(fill) }), env: Object.fromEntries(variables) };
+  const hosts = selectHosts(running);
+  for (const host of hosts)
+    context.timeline.send(host, { verb: 'change-start', program: step.file, change });
   return { hosts };
 }
 

@@ -118,7 +118,9 @@ function toPlainSteps(
         }),
       );
     case 'configure': {
-      const edit = Object.entries(plain).filter(([key]) => /^(configure|set|unset)$/.test(key));
+      const edit = Object.entries(plain).filter(([key]) =>
+        /^(configure|set|unset|args|env)$/.test(key),
+      );
       return onHosts(step.host, () => [names.fillAll(Object.fromEntries(edit)) as TypedStepData]);
     }
     case 'fault': {

@@ -12,7 +12,7 @@ const PROGRAM = stub<ProgramPlan>({ command: { line: `app \${{ port }}`, files: 
 test('a port that another member has is not chosen again', async () => {
   const taken = new Set<number>();
   const isTaken = vi.spyOn(taken, 'has').mockReturnValueOnce(true);
-  const ports = await choosePorts(PROGRAM, 'm1', taken);
+  const ports = await choosePorts(PROGRAM, { host: 'm1' }, taken);
   expect(isTaken.mock.calls.length).toBeGreaterThan(1);
   expect(isTaken).toHaveBeenLastCalledWith(ports.get(''));
 });
@@ -24,7 +24,7 @@ test('a port that is in use is skipped', async () => {
     process.nextTick(() => this.emit('error', Object.assign(new Error(), { code: 'EADDRINUSE' })));
     return this;
   });
-  await choosePorts(PROGRAM, 'm1', new Set());
+  await choosePorts(PROGRAM, { host: 'm1' }, new Set());
   expect(listen.mock.calls.length).toBeGreaterThan(1);
 });
 

@@ -7,6 +7,7 @@ import type { PlainValue } from '../../kernel/codec.ts';
 import type { DiskFault } from '../disk/device.ts';
 import type { AddressChange } from '../network/address-change.ts';
 import type { LinkRule } from '../network/links.ts';
+import type { StartChange } from '../process/start-changes.ts';
 import type { Signal } from '../system.ts';
 import type { CallFault } from './call-faults.ts';
 
@@ -50,6 +51,7 @@ export type HostCommand =
       readonly minMs: number;
       readonly maxMs: number;
     }
+  | { readonly verb: 'change-start'; readonly program: string; readonly change: StartChange }
   | { readonly verb: 'signal'; readonly pid: number; readonly signal: Signal }
   | { readonly verb: 'power'; readonly on: boolean; readonly tears?: boolean }
   | { readonly verb: 'link'; readonly rule: LinkRule }

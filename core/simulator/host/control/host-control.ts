@@ -8,6 +8,7 @@ import type { Host } from '../host.ts';
 import { EVENT_KIND } from '../kinds.ts';
 import { type AddressChange, HOSTS_FILE, updateHostsFile } from '../network/address-change.ts';
 import type { Process } from '../process/process.ts';
+import { mergeStartChanges } from '../process/start-changes.ts';
 import { type Caveat, CERTAIN_BUG, describeCaveat } from '../records/caveat.ts';
 import { type HitCall, hitCallToWords } from '../records/hit-call.ts';
 import { annotateMistake, type Mistake, SCRIPT_INCOMPLETE } from '../records/mistakes.ts';
@@ -58,6 +59,10 @@ export class HostControl {
           : undefined;
       case 'startup':
         return void table.startTimes.set(control.program, control);
+      case 'change-start': {
+        const merged = mergeStartChanges(table.startChanges.get(control.program), control.change);
+        return void table.startChanges.set(control.program, merged);
+      }
       case 'signal': {
         const process = table.living.get(control.pid);
         return process && table.signal(process, control.signal);

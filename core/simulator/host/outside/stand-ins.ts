@@ -9,6 +9,7 @@ import { EVENT_KIND } from '../kinds.ts';
 import type { Socket } from '../network/socket.ts';
 import type { Process } from '../process/process.ts';
 import type { ProcessSystem } from '../process/process-system.ts';
+import type { StartChange } from '../process/start-changes.ts';
 import type { Program, Signal, System, TraceData } from '../system.ts';
 import {
   type ConnectionGateway,
@@ -51,9 +52,12 @@ export type ProcessRequest = { readonly name: string; readonly pid: number } & (
       readonly host: string;
       readonly program: string;
       readonly args: readonly string[];
+      readonly change?: StartChange;
     }
   | { readonly kind: 'signal'; readonly signal: Signal }
 );
+
+export type StartRequest = Extract<ProcessRequest, { kind: 'start' }>;
 
 const FATAL_SIGNALS: readonly Signal[] = ['TERM', 'KILL', 'INT', 'HUP'];
 
@@ -154,6 +158,7 @@ class StandIn {
       host: sys.host.name,
       program: process.program.name,
       args,
+      ...(process.startChange && { change: process.startChange }),
     });
     process.forwardSignal = (signal) => this.forward(signal);
     process.onExit.push(() => {

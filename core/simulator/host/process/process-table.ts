@@ -15,6 +15,7 @@ import {
 } from '../system.ts';
 import { Process } from './process.ts';
 import { ProcessSystem } from './process-system.ts';
+import type { StartChange } from './start-changes.ts';
 import { type Sink, textSource } from './streams.ts';
 
 const FIRST_PID = 1_000;
@@ -31,6 +32,7 @@ export class ProcessTable implements HostProcesses {
   readonly living = new Map<number, Process>();
   readonly logs = new Map<string, string>();
   readonly startTimes = new Map<string, Program['startup']>();
+  readonly startChanges = new Map<string, StartChange>();
   private readonly hooks = new Map<string, Set<string>>();
   private nextPid = FIRST_PID;
 
@@ -46,6 +48,7 @@ export class ProcessTable implements HostProcesses {
     assert(machine.powered, 'only a host with power starts processes');
     const { ppid, user = ROOT } = options;
     const process = new Process(this.nextPid++, ppid, program, argv, user);
+    process.startChange = this.startChanges.get(name);
     process.java = options.java;
     process.mainClass = options.mainClass;
     process.startedMicros = machine.lane.now;

@@ -15,6 +15,7 @@ import type {
   SocketAddress,
   TraceValue,
 } from '../system.ts';
+import type { StartChange } from './start-changes.ts';
 import { TimerList } from './timer-list.ts';
 
 /** Thrown by system calls of a dead process to unwind it. Programs never see it. */
@@ -51,6 +52,8 @@ export interface HeldSocket {
 export class Process {
   java: readonly string[] | undefined;
   mainClass: string | undefined;
+  /** The changes that were in effect when it was started. */
+  startChange: StartChange | undefined;
   startedMicros = 0;
   dnsCache: JavaDnsCache | undefined;
   /** Name in reports: `QuorumPeerMain (pid 1203)`. */
