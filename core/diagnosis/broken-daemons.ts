@@ -23,8 +23,11 @@ export async function daemonHealth(
       const state = brokenState(runner, host, role);
       if (state === undefined) healthy++;
       else if (state === 'gone' && sources.history.changesOf(daemon).length === 0) unstarted++;
-      else
-        broken.push({ host: host.name, role, state, ...(await reasonOf(daemon, state, sources)) });
+      else {
+        const nextStart = runner.supervisor.nextStartOf(host, role);
+        const reason = await reasonOf(daemon, state, sources);
+        broken.push({ host: host.name, role, state, ...reason, ...(nextStart && { nextStart }) });
+      }
     }
   }
   return { broken, healthy, unstarted };

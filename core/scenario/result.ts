@@ -482,6 +482,8 @@ export interface BrokenDaemon {
   readonly error?: string;
   /** For a daemon that is `gone`. */
   readonly ending?: DaemonEnding;
+  /** Set if a supervisor is about to start it, or will do so when its host boots. */
+  readonly nextStart?: 'pending' | 'at-boot';
 }
 
 export interface DaemonEnding {

@@ -2,9 +2,11 @@
 
 import { NOT_MODELLED_FAILURE } from '../../../core/scenario/fails.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../../core/scenario/model.ts';
-import type { Failure, StepResult } from '../../../core/scenario/result.ts';
+import type { BrokenDaemon, Failure, StepResult } from '../../../core/scenario/result.ts';
 
 const COMMAND_NOT_FOUND = 127;
+
+type Daemon = Pick<BrokenDaemon, 'host' | 'role'>;
 
 export function isPastWaiting(
   failure: Failure,
@@ -15,29 +17,50 @@ export function isPastWaiting(
   const isRefused =
     failure.by === NOT_MODELLED_FAILURE || failed?.commands.at(-1)?.exit === COMMAND_NOT_FOUND;
   if (failure.isFinal || isRefused) return true;
-  return !mayRestart(scenario, results) && needsGoneDaemon(failure, scenario, failed);
+  if (isInParallel(scenario, failed)) return false;
+  const staysDown = (daemon: Daemon) => !mayRestart(daemon, failure, scenario, results);
+  return needsGoneDaemon(failure, scenario, failed, staysDown);
 }
 
-function mayRestart({ cluster, timeline }: ScenarioModel, results: readonly StepResult[]): boolean {
-  return (
-    cluster.systemd !== undefined ||
-    cluster.restartPolicies !== undefined ||
-    results.some(({ verb, setup }) => verb === 'heal' && !setup) ||
-    allSteps(timeline).some(({ verb }) => verb === 'parallel')
+/** Another branch may yet start the daemon. */
+function isInParallel({ timeline }: ScenarioModel, failed: StepResult | undefined): boolean {
+  const outermost = failed && timeline[Number.parseInt(failed.path, 10) - 1];
+  return allSteps(outermost ? [outermost] : timeline).some(
+    (step) => step.verb === 'parallel' || (step.verb === 'steps' && step.batch !== undefined),
   );
 }
 
-/** Whether the check names a daemon that is gone, or the chain starts at a role whose daemons have all failed. */
+function mayRestart(
+  { host, role }: Daemon,
+  { daemons }: Failure,
+  { timeline }: ScenarioModel,
+  results: readonly StepResult[],
+): boolean {
+  const broken = daemons?.broken.find((one) => one.host === host && one.role === role);
+  // A daemon that has never run is not listed.
+  if (!broken) return results.some(({ verb, setup }) => verb === 'heal' && !setup);
+  if (broken.nextStart === 'at-boot') return allSteps(timeline).some(mayBootHost);
+  return broken.nextStart === 'pending' || broken.state === 'starting';
+}
+
+/** Any command may have run `reboot`. */
+function mayBootHost(step: Step): boolean {
+  if (step.verb === 'run' || step.verb === 'type') return true;
+  return step.verb === 'fault' && (step.fault === 'reboot' || step.lasts !== undefined);
+}
+
+/** Whether the check names a daemon that stays down, or the chain starts at a role whose daemons have all failed. */
 function needsGoneDaemon(
   { violations = [], daemons, causes: [first] }: Failure,
   { cluster, timeline }: ScenarioModel,
   failed: StepResult | undefined,
+  staysDown: (daemon: Daemon) => boolean,
 ): boolean {
-  if (violations.some((violation) => violation.kind === 'daemon' && violation.state === 'gone'))
+  if (violations.some((one) => one.kind === 'daemon' && one.state === 'gone' && staysDown(one)))
     return true;
-  const gone = daemons?.broken.filter(
-    ({ role, state }) => role === first?.process && state === 'gone',
-  );
+  const gone = daemons?.broken
+    .filter(({ role, state }) => role === first?.process && state === 'gone')
+    .filter(staysDown);
   if (!gone?.some(({ host }) => host === first?.host)) return false;
   const hosts = cluster.hosts.filter(({ roles }) => roles.includes(first!.process));
   if (gone.length === hosts.length && gone.every(({ error }) => error)) return true;

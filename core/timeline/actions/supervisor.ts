@@ -4,6 +4,7 @@ import { getOrCreate } from '../../base/util/maps.ts';
 import type { HostPlan } from '../../plugin/cluster-plan.ts';
 import type { ProcessView } from '../../plugin/declarations/define.ts';
 import type { Systemd } from '../../scenario/cluster-model.ts';
+import type { BrokenDaemon } from '../../scenario/result.ts';
 import { sortByDependencies, startCommand } from '../../scenario/validate/start-roles.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
@@ -35,6 +36,11 @@ interface RestartRule {
   readonly window: number;
 }
 
+interface PendingStart {
+  readonly host: HostPlan;
+  isWanted(role: string): boolean;
+}
+
 /** systemd's defaults for `StartLimitBurst` and `StartLimitIntervalSec`. */
 const START_LIMIT = { maxStarts: 5, window: 10_000_000 };
 const AFTER_HEALING: RestartRule = {
@@ -54,6 +60,8 @@ export class Supervisor {
   private readonly enabled = new Map<string, boolean>();
   /** By `m1 NameNode`. */
   private readonly containers = new Map<string, ContainerRestarts>();
+  /** The starts that are scheduled, queued or running. */
+  private readonly pendingStarts = new Set<PendingStart>();
   /** The roles that have started again. Empty if the run cannot set how long that takes. */
   restartedRoles: ReadonlySet<string> = new Set();
   private isHealing = false;
@@ -89,11 +97,25 @@ export class Supervisor {
     timeline.on(EVENT_KIND.booted, (record) => {
       const host = this.hostOf(record);
       if (!host) return;
-      const isEnabled = (role: string) =>
-        hasUnit(this.systemd, host, role) &&
-        (this.enabled.get(`${host.name} ${role}`) ?? this.systemd!.enabled);
+      const isEnabled = (role: string) => this.startsAtBoot(host, role);
       if (host.roles.some(isEnabled)) this.start(host, isEnabled);
     });
+  }
+
+  /** When a daemon that is down will start without a further step. Undefined if it will not. */
+  nextStartOf(host: HostPlan, role: string): BrokenDaemon['nextStart'] {
+    const { view, shutdowns } = this.context;
+    const isOff = !view.isPowered(host.name) || shutdowns.isGoingDown(host.name);
+    if (isOff) return this.startsAtBoot(host, role) ? 'at-boot' : undefined;
+    const isPending = [...this.pendingStarts].some(
+      (start) => start.host.name === host.name && start.isWanted(role),
+    );
+    return isPending ? 'pending' : undefined;
+  }
+
+  private startsAtBoot(host: HostPlan, role: string): boolean {
+    if (!hasUnit(this.systemd, host, role)) return false;
+    return this.enabled.get(`${host.name} ${role}`) ?? this.systemd!.enabled;
   }
 
   private unitControlled(record: TraceRecord): void {
@@ -157,9 +179,16 @@ export class Supervisor {
     const recent = (this.restarts.get(key) ?? []).filter((at) => timeline.now - at < rule.window);
     if (recent.length >= rule.maxStarts) return;
     this.restarts.set(key, [...recent, timeline.now]);
-    void timeline.sleepUntil(timeline.now + rule.after).then(() => {
-      const isWanted = rule === AFTER_HEALING ? this.isHealing : !this.stopped.has(key);
-      if (isWanted) this.start(host, (name) => name === role);
+    const isStillDue = () => (rule === AFTER_HEALING ? this.isHealing : !this.stopped.has(key));
+    this.startAt(timeline.now + rule.after, host, role, isStillDue);
+  }
+
+  private startAt(timeUs: number, host: HostPlan, role: string, isStillDue = () => true): void {
+    const pending = { host, isWanted: (name: string) => name === role };
+    this.pendingStarts.add(pending);
+    void this.context.timeline.sleepUntil(timeUs).then(() => {
+      this.pendingStarts.delete(pending);
+      if (isStillDue()) this.start(host, pending.isWanted);
     });
   }
 
@@ -173,8 +202,7 @@ export class Supervisor {
       () => new ContainerRestarts(policy),
     );
     const atUs = restarts.nextStartUs(data.signal || data.code, timeline.now);
-    if (atUs === undefined) return;
-    void timeline.sleepUntil(atUs).then(() => this.start(host, (name) => name === role));
+    if (atUs !== undefined) this.startAt(atUs, host, role);
   }
 
   private ruleFor(host: HostPlan, role: string, { data }: TraceRecord): RestartRule | undefined {
@@ -217,6 +245,9 @@ export class Supervisor {
     };
     const queue = startInOrder(this.queues.get(host.name));
     this.queues.set(host.name, queue);
+    const pending = { host, isWanted };
+    this.pendingStarts.add(pending);
+    void queue.then(() => this.pendingStarts.delete(pending));
     return queue;
   }
 

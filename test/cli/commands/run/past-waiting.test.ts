@@ -6,10 +6,28 @@ import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 const KILL = '{ fault: kill, process: QuorumPeerMain, host: m2 }';
+const WHOLE = '{ expect: { cluster: whole } }';
+const NO_RESTART = 'systemd: { restart: "no" },';
 
 test.each([
   [`${KILL}, { expect: { cluster: whole } }`, '', true],
   [`${KILL}, { expect: { cluster: whole } }`, 'systemd: {},', false],
+  [`${KILL}, ${WHOLE}`, NO_RESTART, true],
+  [`${KILL}, ${WHOLE}`, 'systemd: { hosts: [m1] },', true],
+  [
+    `{ fault: stop, process: QuorumPeerMain, host: m2 }, { wait: 5s }, ${WHOLE}`,
+    'systemd: {},',
+    true,
+  ],
+  [`{ fault: reboot, host: m2 }, ${WHOLE}`, NO_RESTART, false],
+  [`{ fault: reboot, host: m2 }, ${WHOLE}`, '', true],
+  [`{ fault: power-off, host: m2, for: 1m }, ${WHOLE}`, NO_RESTART, false],
+  [`{ fault: power-off, host: m2 }, ${WHOLE}`, NO_RESTART, true],
+  [`${KILL}, { heal: daemons }, ${WHOLE}`, '', false],
+  [`{ heal: everything }, ${KILL}, ${WHOLE}`, '', true],
+  [`{ host: m1, run: ssh m2 reboot, exit: any }, { wait: 20s }, ${WHOLE}`, NO_RESTART, false],
+  [`{ parallel: [${KILL}, { wait: 1s }] }, ${WHOLE}`, '', true],
+  [`${KILL}, { parallel: [${WHOLE}, { steps: [{ wait: 9s }, { heal: daemons }] }] }`, '', false],
   [`${KILL}, { expect: { cluster: led } }`, '', false],
   [`${KILL}, { expect: { process: QuorumPeerMain, host: m2, is: running } }`, '', true],
   [`${KILL}, { expect: { event: process/exited, times: 0 } }`, '', true],
