@@ -6,7 +6,7 @@
 import type { TraceReader } from '../diagnosis/trace/trace-reader.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import type { ScenarioResult } from '../scenario/result.ts';
-import type { ClientOutcome } from '../timeline/assertions/client-evidence.ts';
+import type { ProbeOutcome } from './clients/client-probe.ts';
 import type { Collected } from './collectors/collector.ts';
 import type { SimulationOptions } from './options.ts';
 import { collect } from './phases/collect.ts';
@@ -20,7 +20,7 @@ export interface SimulationResult extends Collected {
   readonly result: ScenarioResult;
   readonly reader: TraceReader;
   /** What the clients of a replay have found. Undefined if it ended before they did. */
-  readonly clients: ClientOutcome | undefined;
+  readonly clients: ProbeOutcome | undefined;
 }
 
 /** @throws QuorateError if loading a plugin or running a host fails */

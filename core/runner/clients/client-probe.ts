@@ -12,6 +12,7 @@ import type { ClientOutcome } from '../../timeline/assertions/client-evidence.ts
 import { type Instant, spread } from '../../timeline/temporal/client-moments.ts';
 import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
 import { ATTEMPT_ENDED, clientProgramName } from './client-program.ts';
+import { SERVER_CHOSEN } from './server-choice.ts';
 
 /** Long enough for an HDFS client to time out on three unresponsive DataNodes. */
 const PATIENCE_MINUTES = 5;
@@ -26,16 +27,29 @@ interface Attempts {
   readonly target: string;
   readonly unstarted: string[];
   readonly outcomes: ClientOutcome[];
+  servers: number;
+}
+
+export interface ProbeOutcome extends ClientOutcome {
+  /** For a client that has failed: the number of servers among which it chose at random. */
+  readonly servers?: number;
 }
 
 export class ClientProbe {
-  outcome: ClientOutcome | undefined;
+  outcome: ProbeOutcome | undefined;
   private readonly systems = new Map<string, Attempts>();
   private hosts: readonly string[] = [];
 
-  constructor(private readonly runner: TimelineRunner) {
+  constructor(
+    private readonly runner: TimelineRunner,
+    private readonly firstServer: number | undefined,
+  ) {
     const { timeline } = runner;
     timeline.on(ATTEMPT_ENDED, (record) => this.onEnded(record));
+    timeline.on(SERVER_CHOSEN, ({ data }) => {
+      const attempts = this.systems.get(String(data.system))!;
+      attempts.servers = Math.max(attempts.servers, Number(data.servers));
+    });
     timeline.on(FAILED_EVENT, ({ data }) => {
       const error = errorOfFailedEvent(data);
       const holds = SIMULATOR_LIMITS.includes(error.code) ? 'unknown' : false;
@@ -76,7 +90,7 @@ export class ClientProbe {
     for (const { name, writes } of world.systems) {
       if (!writes?.attempt) continue;
       const target = JSON.stringify(writes.target?.(world) ?? null);
-      this.systems.set(name, { target, unstarted: [...this.hosts], outcomes: [] });
+      this.systems.set(name, { target, unstarted: [...this.hosts], outcomes: [], servers: 0 });
       this.start(name, 1);
       timeline.lane.at(timeline.now + HEAD_START_US, () => this.start(name));
     }
@@ -88,8 +102,13 @@ export class ClientProbe {
     const { target, unstarted, outcomes } = this.systems.get(system)!;
     if (outcomes.some(({ holds }) => holds === true)) return;
     const program = clientProgramName(system);
+    const argv = [
+      program,
+      target,
+      ...(this.firstServer === undefined ? [] : [`${this.firstServer}`]),
+    ];
     for (const host of unstarted.splice(0, count))
-      this.runner.timeline.deliver(host, { verb: 'start', program, argv: [program, target] });
+      this.runner.timeline.deliver(host, { verb: 'start', program, argv });
   }
 
   private onEnded({ lane, data }: TraceRecord): void {
@@ -109,7 +128,7 @@ export class ClientProbe {
     this.outcome ??= firstWith(outcomes, false, 'unknown', true);
   }
 
-  private outcomeOf(system: string): ClientOutcome {
+  private outcomeOf(system: string): ProbeOutcome {
     const attempts = this.systems.get(system);
     if (!attempts) {
       const why = msg`[plugin-has-no-client] the plugin \`${system}\` does not declare \`writes.attempt\``;
@@ -117,14 +136,12 @@ export class ClientProbe {
       return { holds: BUILT_IN_PLUGINS.includes(system) || 'unknown', why };
     }
     const why = msg`[client-hangs] a new \`${system}\` client on ${this.hosts.join(', ')} did not complete a write within ${PATIENCE_MINUTES} minutes`;
-    return firstWith(attempts.outcomes, true, 'unknown', false) ?? { holds: false, why };
+    const outcome = firstWith(attempts.outcomes, true, 'unknown', false) ?? { holds: false, why };
+    return outcome.holds === false ? { ...outcome, servers: attempts.servers } : outcome;
   }
 }
 
-function firstWith(
-  outcomes: readonly ClientOutcome[],
-  ...order: Truth[]
-): ClientOutcome | undefined {
+function firstWith(outcomes: readonly ProbeOutcome[], ...order: Truth[]): ProbeOutcome | undefined {
   return order.flatMap((truth) => outcomes.filter(({ holds }) => holds === truth))[0];
 }
 

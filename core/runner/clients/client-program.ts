@@ -3,6 +3,7 @@
 import type { WritesDefinition } from '../../plugin/matchers/world.ts';
 import { type Program, ProgramError } from '../../simulator/host/system.ts';
 import { properVerdict } from '../../timeline/assertions/answers.ts';
+import { steerServerChoice } from './server-choice.ts';
 
 /** Fields: `{ system, holds, saw }`. Only replays have this event. */
 export const ATTEMPT_ENDED = 'client/attempt-ended';
@@ -11,7 +12,7 @@ export function clientProgramName(system: string): string {
   return `${system} client`;
 }
 
-/** Its argument is the plugin's `target`, as JSON. */
+/** Its arguments are the plugin's `target`, as JSON, and optionally the index of the server to try first. */
 export function clientProgram(
   system: string,
   attempt: () => NonNullable<WritesDefinition['attempt']>,
@@ -22,8 +23,10 @@ export function clientProgram(
     jvm: false,
     startup: { minMs: 1, maxMs: 1 },
     async main(sys) {
+      const [, target, firstServer] = sys.argv;
+      steerServerChoice(sys, system, firstServer === undefined ? undefined : Number(firstServer));
       try {
-        const verdict = await attempt()(sys, JSON.parse(sys.argv[1]!));
+        const verdict = await attempt()(sys, JSON.parse(target!));
         const { holds, saw = '' } = properVerdict('writes.attempt', verdict);
         sys.observe(ATTEMPT_ENDED, { system, holds, saw });
       } catch (error) {

@@ -10,11 +10,12 @@ import type {
   ServingClaim,
 } from '../../timeline/assertions/client-evidence.ts';
 import { CheckNotes } from '../../timeline/assertions/notes.ts';
-import type { Instant } from '../../timeline/temporal/client-moments.ts';
 import { selectMode } from '../modes/select-mode.ts';
 import type { SimulationOptions } from '../options.ts';
+import type { RunClients } from '../replay/replay.ts';
 import { type SimulationResult, simulate } from '../simulate.ts';
 import { conclude } from '../verdict/verdict.ts';
+import type { ProbeOutcome } from './client-probe.ts';
 import {
   type ClientFindings,
   Confirmation,
@@ -23,6 +24,8 @@ import {
 } from './confirmation.ts';
 
 const NOTE = 'check/serving-unconfirmed';
+/** Enough to get past a minority of seven servers. Each costs a replay. */
+const MAX_FIRST_SERVERS = 4;
 
 interface ConfirmedResult extends SimulationResult {
   /** Undefined if no client was asked. */
@@ -37,8 +40,10 @@ export async function simulateConfirmed(
   if (!selectMode(options).isReplayable) return simulateLive(scenario, options);
   if (options.clientFindings) return simulateWith(options.clientFindings, scenario, options);
   const startedAt = performance.now();
-  const confirmation: Confirmation = new Confirmation((instant) =>
-    tryClients(scenario, options, confirmation.changes, instant),
+  const confirmation: Confirmation = new Confirmation((until) =>
+    tryEachServerFirst((firstServer) =>
+      tryClients(scenario, options, confirmation.changes, { until, firstServer }),
+    ),
   );
   let reportedSteps = 0;
   // A client that contradicts the run adds a change, and the whole run is repeated with it.
@@ -116,16 +121,28 @@ function notesWithoutClients(
   return notes.map((note) => ({ ...note, isMinor: true }));
 }
 
+/** Every replay draws the same random numbers, so one unlucky choice of a server would fail the clients at all times. */
+async function tryEachServerFirst(
+  probe: (firstServer?: number) => Promise<ProbeOutcome>,
+): Promise<ClientOutcome> {
+  const { servers = 0, ...outcome } = await probe();
+  for (let server = 0; server < Math.min(servers, MAX_FIRST_SERVERS); server++) {
+    const other = await probe(server);
+    if (other.holds === true) return other;
+  }
+  return outcome;
+}
+
 async function tryClients(
   scenario: ScenarioModel,
   options: SimulationOptions,
   changes: readonly ClientChange[],
-  until: Instant,
-): Promise<ClientOutcome> {
+  probe: Omit<RunClients, 'next'>,
+): Promise<ProbeOutcome> {
   const { budget: _budget, tracker: _tracker, replays = [], ...shared } = options;
   const { clients } = await simulate(scenario, {
     ...shared,
-    replays: [...replays, { until, next: 'run-clients' }],
+    replays: [...replays, { ...probe, next: 'run-clients' }],
     collect: {},
     onStep: () => {},
     onRunnerCreated: (runner) => runner.clientEvidence.schedule(changes),

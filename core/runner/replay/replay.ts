@@ -40,6 +40,8 @@ export interface AwaitJobs {
 export interface RunClients {
   readonly until: Instant;
   readonly next: 'run-clients';
+  /** The index of the server that each client tries first. Default: the client's own random choice. */
+  readonly firstServer?: number | undefined;
 }
 
 /** Hands the run to its interactive client, even in the middle of a step. */

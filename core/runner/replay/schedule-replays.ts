@@ -19,9 +19,9 @@ export function scheduleReplays(
     const { until, next } = replay;
     if (replay.next === 'watch') runner.watch = new CheckWatch(runner, replay.until, replay);
     if (next === 'pause') lane.at(until.timeUs, () => runner.hooks.pause?.());
-    if (next === 'run-clients') {
-      clients = new ClientProbe(runner);
-      clients.schedule(until);
+    if (replay.next === 'run-clients') {
+      clients = new ClientProbe(runner, replay.firstServer);
+      clients.schedule(replay.until);
     }
   }
   return clients;
