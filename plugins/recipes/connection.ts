@@ -1,7 +1,7 @@
 /** Shared by all programs of `recipes`: the type of their system, and their connection to ZooKeeper. */
 
 import type { PluginSystem } from '../../core/plugin/index.ts';
-import { type Client, connect } from '../../core/plugin/zookeeper.ts';
+import { type Client, connect, KeeperState } from '../../core/plugin/zookeeper.ts';
 import { withTracedConnections } from '../zookeeper/api.ts';
 import type { configuration } from './configuration.ts';
 import type { events } from './events.ts';
@@ -24,9 +24,11 @@ export function connectToZooKeeper(sys: Sys, wire = withTracedConnections(sys)):
 
 /** A client that waits for its turn at a lock is healthy, provided that it is connected. */
 export function publishWaitingAsIdle(sys: Pick<Sys, 'publish'>, zk: Client): void {
-  const publish = () => sys.publish({ idleState: zk.state === 'CONNECTED' ? 'waiting' : null });
-  publish();
-  zk.onSession(publish);
+  const publish = (isConnected: boolean) =>
+    sys.publish({ idleState: isConnected ? 'waiting' : null });
+  publish(zk.state === 'CONNECTED');
+  // `zk.state` remains CONNECTED until the next attempt to connect.
+  zk.onSession(({ state }) => publish(state !== KeeperState.disconnected && zk.isAlive));
 }
 
 /** A unique name for this process. Includes the pid, because one host can run several. */

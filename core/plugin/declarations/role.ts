@@ -27,6 +27,11 @@ export interface RoleDefinition {
    * not meant to lead.
    */
   idleState?(host: HostPlan): string | undefined;
+  /**
+   * Names the lock at which the role's daemons take turns, if its `leads` state means holding that lock.
+   * `cluster: whole` then needs no holder, and `cluster: led` accepts a holder of any role that names the same lock.
+   */
+  readonly takesTurnsAt?: string;
   /** Names the host's election group. `cluster: whole` fails while a group has two leaders. */
   electorate?(host: HostPlan): string | undefined;
   /**

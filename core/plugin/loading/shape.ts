@@ -58,6 +58,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       standing: 'texts by name',
       unknownState: 'text',
       idleState: 'function',
+      takesTurnsAt: 'text',
       electorate: 'function',
       group: 'function',
       quorum: 'map',

@@ -64,7 +64,9 @@ export const cluster = defineExpectation({
     const hasUnready = cluster !== 'led' && hasUnreadyDaemon(world, searchOf(options));
     const others = [
       ...(cluster !== 'led' ? duplicateLeaders(world) : []),
-      ...leaderlessRoles(world),
+      ...leaderlessRoles(world).filter(
+        (defect) => cluster === 'led' || !isBetweenTurns(defect, world),
+      ),
     ];
     if (hasUnready) return withUnreadyDaemons(world, others);
     if (others.length > 0) {
@@ -218,6 +220,19 @@ const plannedRoles = memoize(
   ({ hosts }: ClusterPlan) => new Set(hosts.flatMap(({ roles }) => roles)),
 );
 
+/** A lock is free for a moment whenever it changes hands. */
+function isBetweenTurns({ violation, deposed = [] }: Defect, world: CheckWorld): boolean {
+  return deposed.length === 0 && world.roles.get(violation.role)?.takesTurnsAt !== undefined;
+}
+
+function isTurnOfOtherRole(role: string, world: CheckWorld): boolean {
+  const lock = world.roles.get(role)?.takesTurnsAt;
+  if (lock === undefined) return false;
+  return [...world.roles]
+    .filter(([other, { takesTurnsAt }]) => other !== role && takesTurnsAt === lock)
+    .some(([other]) => world.processes(other).some((process) => world.leads(process)));
+}
+
 function leaderlessRoles(world: CheckWorld): Defect[] {
   return [...world.roles].flatMap(([role, { standing = {} }]) => {
     const [leading] = Object.keys(standing).filter((state) => standing[state] === 'leads');
@@ -225,6 +240,7 @@ function leaderlessRoles(world: CheckWorld): Defect[] {
     const leaders = processesOf(world, role).filter(
       ({ state = '' }) => standing[state] === 'leads',
     );
+    if (leaders.length === 0 && isTurnOfOtherRole(role, world)) return [];
     const groups = world.groupsOf(role);
     return groups.flatMap(({ hosts: among }): Defect[] => {
       const own = leaders.filter(({ host }) => among.includes(host));

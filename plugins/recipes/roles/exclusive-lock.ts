@@ -4,12 +4,15 @@ import { type Client, Mutex, NaiveMutex } from '../../../core/plugin/zookeeper.t
 import { withTracedConnections } from '../../zookeeper/api.ts';
 import { connectToZooKeeper, processName, publishWaitingAsIdle, type Sys } from '../connection.ts';
 
+const LOCK = '/exclusive_lock';
+
 type LockUserSys = Sys<'waiting' | 'holding', 'careless'>;
 
 export const lockUser = {
   summary: 'Repeatedly acquires the lock `/exclusive_lock` and does work',
   states: ['waiting', 'holding'],
   standing: { waiting: 'seeks', holding: 'leads' },
+  takesTurnsAt: LOCK,
   hooks: { careless: 'keeps working after it has lost the lock' },
   async main(sys: LockUserSys) {
     const { clients } = sys.conf('recipes.properties');
@@ -22,7 +25,7 @@ export const lockUser = {
 
 async function takeTurns(sys: LockUserSys, zk: Client): Promise<never> {
   const { every, lock } = sys.conf('recipes.properties');
-  const mutex = new (lock === 'naive' ? NaiveMutex : Mutex)(zk, '/exclusive_lock');
+  const mutex = new (lock === 'naive' ? NaiveMutex : Mutex)(zk, LOCK);
   publishWaitingAsIdle(sys, zk);
   for (;;) {
     const held = await mutex.acquire(processName(sys));

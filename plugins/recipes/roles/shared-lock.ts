@@ -13,6 +13,7 @@ export const sharedReader = {
   summary: 'Repeatedly takes a shared lock and reads `/shared_value` twice',
   states: ['waiting', 'holding'],
   standing: { waiting: 'seeks', holding: 'leads' },
+  takesTurnsAt: LOCK,
   async main(sys: TurnSys) {
     const { every } = sys.conf('recipes.properties');
     const zk = await connectToZooKeeper(sys);
@@ -41,6 +42,7 @@ export const sharedWriter = {
   summary: 'Repeatedly takes an exclusive lock and adds to `/shared_value`',
   states: ['waiting', 'holding'],
   standing: { waiting: 'seeks', holding: 'leads' },
+  takesTurnsAt: LOCK,
   async main(sys: TurnSys) {
     const { every } = sys.conf('recipes.properties');
     const zk = await connectToZooKeeper(sys);
