@@ -1,4 +1,4 @@
-/** ZooKeeper's part of `cluster: redundant`: each voter is in sync with its leader. */
+/** ZooKeeper's part of `cluster: redundant`: each voter is in sync with its leader, and no daemon's session has expired. */
 
 import type {
   CheckWorld,
@@ -6,11 +6,13 @@ import type {
   ProcessView,
   RedundancyDefinition,
 } from '../../core/plugin/index.ts';
-import { msg } from '../../core/plugin/internal.ts';
+import { msg, type Text } from '../../core/plugin/internal.ts';
 import { indispensableMember, redundantUnless } from '../linux/api.ts';
+import { daemonWithExpiredSession, SESSION_ENDINGS } from './expired-sessions.ts';
 import { ROLE } from './zoo-cfg.ts';
 
 export const redundancy: RedundancyDefinition = {
+  kinds: SESSION_ENDINGS,
   check(world) {
     const leaders = world.processes(ROLE).filter(({ state }) => state === 'leader');
     const [voter] = leaders.flatMap((leader) => missingVoters(leader, world));
@@ -20,10 +22,18 @@ export const redundancy: RedundancyDefinition = {
     return redundantUnless(
       voter
         ? msg`[zookeeper-voter-behind] the voter on ${voter.host} is not in sync with the leader`
-        : noSpare,
+        : (noSpare ?? sessionProblem(world)),
     );
   },
 };
+
+function sessionProblem(world: CheckWorld): Text | undefined {
+  const daemon = daemonWithExpiredSession(world);
+  return (
+    daemon &&
+    msg`[zookeeper-daemon-session-expired] the ZooKeeper session of the ${daemon.program} on ${daemon.host} has expired`
+  );
+}
 
 /** A server reports `follower` only once it has the leader's history. */
 function missingVoters(leader: ProcessView, world: CheckWorld): Peer[] {

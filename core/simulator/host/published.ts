@@ -35,6 +35,26 @@ export interface Published {
     readonly group?: string;
     readonly at: readonly Peer[];
   }[];
+  /** Its ZooKeeper sessions, as far as it knows. Set by `sys.reportSession`. */
+  readonly sessions?: {
+    /** The IDs, in decimal. */
+    readonly open: readonly string[];
+    /** True if a session has expired since it last opened one. */
+    readonly hasExpired: boolean;
+  };
+}
+
+export type SessionChange = 'opened' | 'closed' | 'expired';
+
+/** Returns what a daemon publishes after one of its sessions has changed. */
+export function afterSessionChange(
+  { sessions = { open: [], hasExpired: false } }: Published,
+  id: string,
+  change: SessionChange,
+): Published {
+  const others = sessions.open.filter((other) => other !== id);
+  if (change === 'opened') return { sessions: { open: [...others, id], hasExpired: false } };
+  return { sessions: { open: others, hasExpired: sessions.hasExpired || change === 'expired' } };
 }
 
 export interface Peer {

@@ -10,7 +10,7 @@
 
 import type { Text } from '../../base/errors/message.ts';
 import type { PlainValue } from '../kernel/plain-value.ts';
-import type { Published } from './published.ts';
+import type { Published, SessionChange } from './published.ts';
 import type { CappedTime } from './records/capped.ts';
 import type { Caveat } from './records/caveat.ts';
 import type { Shown } from './records/diagram.ts';
@@ -589,6 +589,11 @@ export interface System {
    * does this for its sessions. This call changes neither the verdict nor the trace.
    */
   reportCapped(capped: CappedTime): void;
+  /**
+   * Tells `cluster: redundant` which ZooKeeper sessions a daemon relies on. The ZooKeeper client does this. This call
+   * does not change the trace.
+   */
+  reportSession(id: bigint, change: SessionChange): void;
   /**
    * Records in the result that this program has misused a client. The ZooKeeper client does this for unknown options.
    * This call does not change the trace, but can fail a run with `--strict`.

@@ -4,6 +4,7 @@
  * were tried, 100 ms for clean-up. Requests fail with ConnectionLoss if the connection breaks.
  */
 
+import type { SessionChange } from '../../simulator/host/published.ts';
 import { SESSION_TIMEOUT } from '../../simulator/host/records/capped.ts';
 import type { System } from '../../simulator/host/system.ts';
 import { Code, errorCodeName } from '../protocol/codes.ts';
@@ -49,6 +50,7 @@ export class ClientCnxn {
   readonly #probe: ReadWriteProbe;
   readonly #events: EventThread;
   readonly #watches = new Watches();
+  readonly #isOnDemand: boolean;
   readonly #auth: Identity[] = [];
 
   readonly session: ClientSession;
@@ -73,6 +75,7 @@ export class ClientCnxn {
   constructor(sys: System, connect: ConnectString, options: ClientOptions) {
     const { timeoutMs = DEFAULT_TIMEOUT_MS, readOnly = false, watcher = () => {} } = options;
     this.#sys = sys;
+    this.#isOnDemand = options.onDemand ?? false;
     this.#lastReceivedMs = sys.clock.monotonic();
     this.chroot = connect.chroot;
     this.session = new ClientSession(timeoutMs, readOnly, options.session);
@@ -133,6 +136,7 @@ export class ClientCnxn {
   close(done: () => void): void {
     if (!this.isAlive || this.#closing) return this.#events.add(done);
     this.#closed = done;
+    this.#reportSession('closed');
     this.request({ type: Op.closeSession, done: () => this.#disconnect() });
   }
 
@@ -178,6 +182,11 @@ export class ClientCnxn {
     this.#outgoing.unshift(...[...watches, ...this.#auth.map(authPacket)].reverse());
   }
 
+  #reportSession(change: SessionChange): void {
+    const { id } = this.session;
+    if (id !== 0n && !this.#isOnDemand && !this.#closing) this.#sys.reportSession(id, change);
+  }
+
   #reportCappedTimeout(): void {
     const { requestedTimeoutMs: askedMs, timeoutMs: grantedMs } = this.session;
     if (askedMs === grantedMs) return;
@@ -198,8 +207,13 @@ export class ClientCnxn {
     this.#calls.handshake?.end('answered');
     this.#hosts.connected();
     const held = { session: response.sessionId, timeoutMs: response.timeoutMs };
+    // The session of a read-only server is given up for the new one.
+    if (response.sessionId !== this.session.id) this.#reportSession('closed');
     // Trace only a new session, not one that moved to another server.
-    if (this.session.accept(response)) this.#sys.observe('zookeeper/session-held', held);
+    if (this.session.accept(response)) {
+      this.#sys.observe('zookeeper/session-held', held);
+      this.#reportSession('opened');
+    }
     this.#reportCappedTimeout();
     const readOnly = response.readOnly === true;
     this.#state = readOnly ? 'CONNECTEDREADONLY' : 'CONNECTED';
@@ -306,6 +320,7 @@ export class ClientCnxn {
   /** Ends the session locally, without sending further requests to the server. */
   #endSession(state: ClientState, event: number): void {
     this.#state = state;
+    this.#reportSession(event === KeeperState.expired ? 'expired' : 'closed');
     this.#events.queueEvent(sessionEvent(event));
     this.#dropConnection();
   }

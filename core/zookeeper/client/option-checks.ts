@@ -17,6 +17,7 @@ function namesOf<T>(all: Record<keyof T, true>): readonly string[] {
 
 const SHARED = {
   watcher: true,
+  onDemand: true,
   readOnly: true,
   requestTimeoutMs: true,
   maxReplyBytes: true,

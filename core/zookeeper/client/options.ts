@@ -11,6 +11,8 @@ export interface ClientOptions {
   readonly watcher?: Watcher;
   /** If true, the first call after the session has expired opens a new session. */
   readonly renew?: boolean;
+  /** If true, the daemon needs no session between its requests, so `cluster: redundant` ignores an expiry. */
+  readonly onDemand?: boolean;
   /**
    * Allows connecting to a server without a quorum (`canBeReadOnly`). Such a server serves possibly stale reads, and
    * rejects writes (NotReadOnly). The client keeps looking for a read-write server.

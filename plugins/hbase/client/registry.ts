@@ -101,7 +101,7 @@ export class ZooKeeperRegistry {
   private connect(): ZooKeeper {
     const { sys, timeoutMs } = this;
     const properties = clientProperties(sys, this.conf);
-    return new ZooKeeper(sys, this.quorum, { timeoutMs, renew: true, properties });
+    return new ZooKeeper(sys, this.quorum, { timeoutMs, renew: true, onDemand: true, properties });
   }
 
   /** @throws JavaException DoNotRetryIOException after the time limit, which usually ends before the retries do */

@@ -6,7 +6,13 @@ import { isImmutable } from '../control/view-answers.ts';
 import { parseProgramHeader } from '../disk/image.ts';
 import type { Host, ProcessStreams, StartOptions } from '../host.ts';
 import { EVENT_KIND } from '../kinds.ts';
-import { type Published, sendPublished, withHostNames } from '../published.ts';
+import {
+  afterSessionChange,
+  type Published,
+  type SessionChange,
+  sendPublished,
+  withHostNames,
+} from '../published.ts';
 import { type CappedTime, toCappedAnnotation } from '../records/capped.ts';
 import type { Caveat } from '../records/caveat.ts';
 import { MAX_DIAGRAM_ANNOTATIONS, type Shown, toDiagramAnnotation } from '../records/diagram.ts';
@@ -256,6 +262,12 @@ export class ProcessSystem implements System {
       process.lastStateEvent = event;
       if (line) machine.callLog.emitted(process, EVENT_KIND.state, event.sequence, line);
     });
+  }
+
+  reportSession(id: bigint, change: SessionChange): void {
+    const { process } = this;
+    if (process.program.kind !== 'role') return;
+    process.whenRunning(() => this.publish(afterSessionChange(process.published, `${id}`, change)));
   }
 
   publish(values: Published): void {

@@ -81,6 +81,7 @@ export class ZkBackend implements StateBackend {
     this.client = new ZooKeeper(sys, requiredQuorum(conf), {
       timeoutMs: conf.read(yarnKeys['hadoop.zk.timeout-ms']),
       renew: true,
+      onDemand: true,
       logger: zooKeeperLoggerOf(sys),
     });
     for (const { scheme, auth } of parseAuths(conf.read(yarnKeys['hadoop.zk.auth']) ?? '')) {

@@ -686,6 +686,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'link-has-fault': '从 {1} 到 {2} 的链路有故障',
   'name-has-fault': '主机名 {1} 无法解析',
   'disk-has-fault': '{1} 的一块磁盘有故障',
+  'zookeeper-daemon-session-expired': '{2} 上的 {1} 的 ZooKeeper 会话已过期',
   'zookeeper-voter-behind': '{1} 上的投票成员尚未与 leader 同步',
   'yarn-node-not-running': 'active ResourceManager 没有把 {1} 列为 RUNNING',
   'hbase-region-in-transition': '{1} 有一个 region 正在迁移',
