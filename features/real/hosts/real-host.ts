@@ -7,7 +7,6 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import type { RunSpecification } from '../../../core/runner/specification.ts';
-import type { ClusterModel } from '../../../core/scenario/model.ts';
 import type { DaemonErrors } from '../../../core/scenario/result.ts';
 import {
   decodeHostCommand,
@@ -16,7 +15,6 @@ import {
 import type { FileTree } from '../../../core/simulator/host/disk/image.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { AddressChange } from '../../../core/simulator/host/network/address-change.ts';
-import type { LinkRule } from '../../../core/simulator/host/network/links.ts';
 import {
   type Published,
   sendPublished,
@@ -36,18 +34,13 @@ import {
 import { Disks } from '../machine/disks.ts';
 import type { IsolatedNetwork } from '../machine/isolated-network.ts';
 import type { Mounts } from '../machine/sandbox.ts';
+import { HostNetwork } from '../network/host-network.ts';
+import { EPHEMERAL_PORTS_SCRIPT } from '../network/scripts.ts';
 import type { RealPlugin } from '../plugins.ts';
 import { AgentConnection } from './agent-link.ts';
 import { complaintsIn, LastErrors } from './complaints.ts';
 import type { DaemonStates } from './daemons.ts';
 import type { Equipment } from './equipment.ts';
-import {
-  addressScript,
-  connectScript,
-  disconnectScript,
-  EPHEMERAL_PORTS_SCRIPT,
-  firewallScript,
-} from './network.ts';
 import { PendingActions } from './pending-actions.ts';
 
 /** The time in which the views of daemons show what a command has done. */
@@ -70,7 +63,7 @@ export class RealHost {
   readonly lane: Lane;
   /** Undefined while the host is powered off. */
   private agent: AgentConnection | undefined;
-  private readonly rules = new Map<string, LinkRule>();
+  private readonly network: HostNetwork;
   private readonly pending: PendingActions;
   /** Maps the id of each running command line to its terminal. */
   private readonly typed = new Map<number, string>();
@@ -79,8 +72,6 @@ export class RealHost {
   private readonly starts = new Map<number, { role: string; event: EventRef }>();
   private readonly complaints = new LogWarnings();
   private readonly lastErrors = new Map<string, LastErrors>();
-  /** The cluster, with one `hosts` entry for each address that a host has had. */
-  private cluster: ClusterModel;
   /** Changes that are not in `/etc/hosts` yet, because the host is off. */
   private readonly pendingChanges: AddressChange[] = [];
   /** Only in a run with a fault of a disk. */
@@ -88,12 +79,12 @@ export class RealHost {
   private typing = Promise.resolve();
 
   constructor(
-    private plan: HostPlan,
+    plan: HostPlan,
     readonly daemons: DaemonStates,
     private readonly context: RealRunContext,
   ) {
     const { index, name } = plan;
-    this.cluster = context.spec.cluster;
+    this.network = new HostNetwork(context.isolation, plan, context.spec.cluster);
     this.lane = new Lane({ index, name, lookahead: context.spec.lookahead, limits: LIMITS });
     this.pending = new PendingActions(this.lane);
     this.lane.receive = ({ body }) => {
@@ -106,6 +97,10 @@ export class RealHost {
           executing.catch((error) => this.reportLost(error)).then(() => this.pending.runAll()),
         );
     };
+  }
+
+  private get plan(): HostPlan {
+    return this.network.plan;
   }
 
   get errors(): DaemonErrors[] {
@@ -124,7 +119,7 @@ export class RealHost {
         isolation,
         plan.name,
         disks,
-        this.cluster.disk.capacityBytes,
+        this.network.cluster.disk.capacityBytes,
       );
     const agent: AgentConnection = new AgentConnection(isolation, plan.name, mounts, (report) => {
       if (this.agent === agent) this.onReport(report);
@@ -134,9 +129,8 @@ export class RealHost {
     await agent.execute({ verb: 'place', files: image ?? {} });
     const pid = await agent.pid;
     if (pid === undefined) throw new Error('bubblewrap did not name its first process');
-    await this.applyFirewall();
-    await isolation.configure(['ip', '-batch', '-'], connectScript(plan, pid));
-    await this.applyAddresses();
+    await this.network.connect(pid);
+    await this.updateHostsFile();
     await isolation.configure(['bash'], EPHEMERAL_PORTS_SCRIPT, pid);
     const scripts = (image ? ['install.sh', 'boot.sh'] : ['boot.sh']).flatMap((script) =>
       plugins
@@ -192,11 +186,11 @@ export class RealHost {
         // A real host loses no unsynced data, since this machine keeps its page cache.
         return undefined;
       case 'link':
-        this.rules.set(control.rule.id, control.rule);
-        return this.applyFirewall();
+        this.network.addRule(control.rule);
+        return this.network.apply();
       case 'unlink':
-        this.rules.delete(control.id);
-        return this.applyFirewall();
+        this.network.removeRule(control.id);
+        return this.network.apply();
       case 'address':
         return this.changeAddress(control.change);
       default:
@@ -249,8 +243,7 @@ export class RealHost {
   }
 
   private async powerOff(): Promise<void> {
-    // Disconnect the network first. Otherwise the kernel would notify peers when it closes the killed sockets.
-    await this.context.isolation.configure(['ip', '-batch', '-'], disconnectScript(this.plan));
+    await this.network.disconnect();
     await this.kill();
     this.emitAll(this.daemons.powerOff());
     this.endLines();
@@ -266,39 +259,19 @@ export class RealHost {
   }
 
   private async changeAddress(change: AddressChange): Promise<void> {
-    const { hosts } = this.cluster;
-    if (change.address !== change.previous) {
-      const moved = { ...hosts.find(({ name }) => name === change.host)!, address: change.address };
-      this.cluster = { ...this.cluster, hosts: [...hosts, moved] };
-      if (moved.name === this.plan.name) {
-        if (this.agent) await this.powerOff();
-        this.plan = moved;
-      }
-      await this.applyFirewall();
-    }
+    const hasMoved = change.host === this.plan.name && change.address !== change.previous;
+    if (hasMoved && this.agent) await this.powerOff();
+    this.network.changeAddress(change);
     this.pendingChanges.push(change);
-    await this.applyAddresses();
+    await this.network.apply();
+    await this.updateHostsFile();
   }
 
-  private async applyAddresses(): Promise<void> {
-    const { agent, context, plan } = this;
-    const pid = await agent?.pid;
-    if (!agent || pid === undefined) return;
-    await context.isolation.configure(
-      ['ip', '-batch', '-'],
-      addressScript(plan, this.cluster),
-      pid,
-    );
+  private async updateHostsFile(): Promise<void> {
+    const { agent } = this;
+    if (!agent) return;
     for (const change of this.pendingChanges.splice(0))
       await agent.execute({ verb: 'address', change });
-  }
-
-  private async applyFirewall(): Promise<void> {
-    const { isolation } = this.context;
-    const pid = await this.agent?.pid;
-    if (pid === undefined) return;
-    const rules = firewallScript(this.plan, this.cluster, this.rules.values());
-    await isolation.configure(['nft', '-f', '-'], rules, pid);
   }
 
   private onReport(report: Exclude<AgentReport, { done: number }>): void {
@@ -358,7 +331,7 @@ export class RealHost {
     const nameOf = (written: string) =>
       written === 'localhost'
         ? this.plan.name
-        : (this.cluster.hosts.find(({ address }) => address === written)?.name ?? written);
+        : (this.network.cluster.hosts.find(({ address }) => address === written)?.name ?? written);
     if (published) sendPublished(this.lane, { pid, role, event }, withHostNames(published, nameOf));
   }
 

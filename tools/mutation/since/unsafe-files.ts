@@ -10,6 +10,7 @@ const UNSAFE_PATHS = [
   'features/real/agent/',
   'features/real/hosts/',
   'features/real/machine/',
+  'features/real/network/',
   'features/serve/listen.ts',
   'features/services/keeper/',
 ];

@@ -1,0 +1,69 @@
+/** The network of one real host: its link to the bridge, its addresses and its link faults, which outlast a reboot. */
+
+import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { ClusterModel } from '../../../core/scenario/model.ts';
+import type { AddressChange } from '../../../core/simulator/host/network/address-change.ts';
+import type { LinkRule } from '../../../core/simulator/host/network/links.ts';
+import type { IsolatedNetwork } from '../machine/isolated-network.ts';
+import { addressScript, connectScript, disconnectScript, firewallScript } from './scripts.ts';
+
+const IP = ['ip', '-batch', '-'];
+const NFT = ['nft', '-f', '-'];
+
+/** Changes take effect at the next `connect` or `apply`. Its promises reject with `real/no-isolation`. */
+export class HostNetwork {
+  rules: readonly LinkRule[] = [];
+  /** A process in the host's network namespace. Undefined while the host is disconnected. */
+  private pid: number | undefined;
+  /** The last script that each tool has run in that namespace. */
+  private readonly applied = new Map<readonly string[], string>();
+
+  constructor(
+    private readonly isolation: IsolatedNetwork,
+    public plan: HostPlan,
+    /** Its `hosts` gets one more entry for each new address. */
+    public cluster: ClusterModel,
+  ) {}
+
+  addRule(rule: LinkRule): void {
+    this.rules = [...this.rules, rule];
+  }
+
+  removeRule(id: string): void {
+    this.rules = this.rules.filter((rule) => rule.id !== id);
+  }
+
+  changeAddress({ host, address, previous }: AddressChange): void {
+    if (address === previous) return;
+    const { hosts } = this.cluster;
+    const moved = { ...hosts.find(({ name }) => name === host)!, address };
+    this.cluster = { ...this.cluster, hosts: [...hosts, moved] };
+    if (host === this.plan.name) this.plan = moved;
+  }
+
+  /** Attaches the new network namespace of process `pid` to the bridge. */
+  async connect(pid: number): Promise<void> {
+    await this.isolation.configure(IP, connectScript(this.plan, pid));
+    this.pid = pid;
+    this.applied.clear();
+    await this.apply();
+  }
+
+  /** Call before killing the host's processes. Otherwise the kernel would notify peers when it closes their sockets. */
+  async disconnect(): Promise<void> {
+    this.pid = undefined;
+    await this.isolation.configure(IP, disconnectScript(this.plan));
+  }
+
+  /** The firewall comes first, so that no packet slips through a new link or route. */
+  async apply(): Promise<void> {
+    await this.runIfChanged(NFT, firewallScript(this.plan, this.cluster, this.rules));
+    await this.runIfChanged(IP, addressScript(this.plan, this.cluster));
+  }
+
+  private async runIfChanged(tool: readonly string[], script: string): Promise<void> {
+    if (this.pid === undefined || this.applied.get(tool) === script) return;
+    await this.isolation.configure(tool, script, this.pid);
+    this.applied.set(tool, script);
+  }
+}
