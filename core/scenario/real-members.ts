@@ -5,6 +5,7 @@ import type { CommandPlan, ProgramPlan } from '../plugin/declarations/programs.t
 import type { Registry } from '../plugin/loading/registry.ts';
 import type { Selector } from '../plugin/matchers/selector.ts';
 import type { ClusterModel } from './cluster-model.ts';
+import type { FaultEffect, GroupResolver, HostEffect, LinkEffect } from './fault-effects.ts';
 
 export type CommandProgram = ProgramPlan & { readonly command: CommandPlan };
 
@@ -18,30 +19,13 @@ export function rejectCommands(cluster: ClusterModel, what: string): void {
   if (program) throw new QuorateError('services/unsupported', { name: program.name, what });
 }
 
-/** A fault that is rejected, or that gets a note, because part of its effect would be outside the simulation. */
-export type MissedEffect =
-  | { readonly error: 'cluster/real-host-fault' | 'cluster/member-traffic'; readonly host: string }
-  | { readonly note: 'check/member-traffic' | 'check/real-disk'; readonly host: string };
-
-/** Resolves selectors to groups of hosts, as a fault does. Undefined if they are not known yet. */
-export type GroupResolver = (
-  selectors: readonly Selector[],
-) => readonly (readonly string[])[] | undefined;
-
-interface FaultOptions {
-  readonly host?: Selector;
-  readonly synced?: boolean;
-  readonly between?: readonly Selector[];
-  readonly from?: Selector;
-  readonly to?: Selector;
-  readonly ports?: readonly number[];
+/** An effect that the real process on `host` does not feel. */
+export interface MissedEffect {
+  readonly kind: FaultEffect['kind'];
+  readonly host: string;
+  /** Set if a note is not enough, because nothing of the effect is left. */
+  readonly error?: 'cluster/real-host-fault' | 'cluster/member-traffic';
 }
-
-type Link = readonly [from: string, to: string];
-
-const HOST_FAULTS = ['disk', 'clock'];
-const POWER_FAULTS = ['power-off', 'replace'];
-const LINK_FAULTS = ['partition', 'delay', 'loss'];
 
 export class RealMembers {
   private readonly roles: readonly string[];
@@ -49,27 +33,17 @@ export class RealMembers {
   constructor(
     private readonly cluster: ClusterModel,
     private readonly registry: Registry,
+    /** Hosts that run a real process as a command, whatever their roles are. */
+    private readonly commandHosts: ReadonlySet<string> = new Set(),
   ) {
     this.roles = commandPrograms(cluster).map(({ name }) => name);
   }
 
-  findMissedEffect(
-    fault: string,
-    options: FaultOptions,
-    resolve: GroupResolver,
-  ): MissedEffect | undefined {
-    if (this.roles.length === 0) return undefined;
-    if (LINK_FAULTS.includes(fault))
-      return this.judgeLinks(linksOf(options, resolve), options.ports);
-    const losesData = POWER_FAULTS.includes(fault) && !options.synced;
-    if (!options.host || !(losesData || HOST_FAULTS.includes(fault))) return undefined;
-    const host = resolve([options.host])
-      ?.flat()
-      .find((name) => this.hasMember(name));
-    if (host === undefined) return undefined;
-    return losesData
-      ? { note: 'check/real-disk', host }
-      : { error: 'cluster/real-host-fault', host };
+  findMissedEffects(effects: readonly FaultEffect[]): MissedEffect[] {
+    const links = effects.filter((effect) => effect.kind === 'link');
+    const others = effects.filter((effect) => effect.kind !== 'link');
+    const missed = [this.judgeLinks(links), ...others.map((effect) => this.judgeHost(effect))];
+    return missed.filter((effect) => effect !== undefined);
   }
 
   /** A resolver for the time before the run. A role stands for all its hosts, if they are alike in having real members. */
@@ -93,20 +67,28 @@ export class RealMembers {
     return kinds.size === 1 ? names : undefined;
   }
 
-  private judgeLinks(
-    links: readonly Link[],
-    ports: readonly number[] = [],
-  ): MissedEffect | undefined {
-    const [host] = links.find((link) => link.every((end) => this.hasMember(end))) ?? [];
-    if (host === undefined) return undefined;
+  private judgeHost(effect: HostEffect): MissedEffect | undefined {
+    const { kind, host } = effect;
+    if (!this.hasMember(host)) return undefined;
+    if (kind === 'data-loss') return effect;
+    if (kind !== 'names') return { ...effect, error: 'cluster/real-host-fault' };
+    const hasPeer = this.cluster.hosts.some(({ name }) => name !== host && this.hasMember(name));
+    return hasPeer ? effect : undefined;
+  }
+
+  private judgeLinks(links: readonly LinkEffect[]): MissedEffect | undefined {
     const serverPorts = this.serverPorts();
-    if (ports.length > 0 && ports.every((port) => serverPorts.includes(port))) return undefined;
     const simulated = [...serverPorts, ...commandPrograms(this.cluster).map(({ http }) => http)];
-    const hasOnlyRealPorts = ports.length > 0 && !ports.some((port) => simulated.includes(port));
-    const isUnseen = (link: Link) => link.every((end) => this.hasOnlyMembers(end));
-    return hasOnlyRealPorts || links.every(isUnseen)
-      ? { error: 'cluster/member-traffic', host }
-      : { note: 'check/member-traffic', host };
+    const hasRealTraffic = ({ ends, ports }: LinkEffect) =>
+      ends.every((end) => this.hasMember(end)) &&
+      (ports.length === 0 || ports.some((port) => !serverPorts.includes(port)));
+    const hasSimulatedTraffic = ({ ends, ports }: LinkEffect) =>
+      ends.some((end) => !this.hasOnlyMembers(end)) &&
+      (ports.length === 0 || ports.some((port) => simulated.includes(port)));
+    const [host] = links.find(hasRealTraffic)?.ends ?? [];
+    if (host === undefined) return undefined;
+    if (links.some(hasSimulatedTraffic)) return { kind: 'link', host };
+    return { kind: 'link', host, error: 'cluster/member-traffic' };
   }
 
   /** The ports of the simulated daemons. */
@@ -120,7 +102,9 @@ export class RealMembers {
   }
 
   private hasMember(host: string): boolean {
-    return this.rolesOn(host).some((role) => this.roles.includes(role));
+    return (
+      this.commandHosts.has(host) || this.rolesOn(host).some((role) => this.roles.includes(role))
+    );
   }
 
   private hasOnlyMembers(host: string): boolean {
@@ -130,13 +114,4 @@ export class RealMembers {
   private rolesOn(host: string): readonly string[] {
     return this.cluster.hosts.find(({ name }) => name === host)?.roles ?? [];
   }
-}
-
-/** One direction of each link is enough here. */
-function linksOf({ between, from, to }: FaultOptions, resolve: GroupResolver): Link[] {
-  const groups = resolve(between ?? (from && to ? [from, to] : [])) ?? [];
-  return groups.flatMap((group, at) => {
-    const others = groups.slice(at + 1).flat();
-    return group.flatMap((a) => others.filter((b) => a !== b).map((b): Link => [a, b]));
-  });
 }

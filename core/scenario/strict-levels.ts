@@ -73,6 +73,9 @@ export const STRICT_RULES = {
   'check/unused-matrix': 3,
   'check/unused-param': 3,
 
+  'check/member-traffic:by-effect': 4,
+  'check/real-disk:by-effect': 4,
+
   'check/cached-address': 'informs',
   'check/finding-diverged': 'informs',
   'check/host-list-misread': 'informs',

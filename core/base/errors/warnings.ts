@@ -133,8 +133,8 @@ export const WARNINGS = {
     hint: 'If only ZooKeeper traffic matters, write `between: [{host}, each QuorumPeerMain]`.',
   },
   'check/real-disk': {
-    message: 'the real process on {host} is killed, but loses no unsynced data',
-    hint: 'If the check does not depend on such a loss, add `synced: true`.',
+    message: 'the real process on {host} {outcome}',
+    hint: '{fix}',
   },
   'check/machine-too-slow': {
     message:

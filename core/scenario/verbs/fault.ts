@@ -4,7 +4,8 @@ import { createMessage, msg } from '../../base/errors/message.ts';
 import { faultLasts } from '../../plugin/declarations/define.ts';
 import { readOptions } from '../../plugin/values/options.ts';
 import { t } from '../../plugin/values/types.ts';
-import { RealMembers } from '../real-members.ts';
+import { predictEffects } from '../fault-effects.ts';
+import { commandPrograms, RealMembers } from '../real-members.ts';
 import type { StepTitle } from '../step-title.ts';
 import { entryOf } from '../validate/shape.ts';
 import { readCallTrigger } from './call-trigger.ts';
@@ -75,10 +76,13 @@ export const fault = defineVerb({
     const messages = { title: createMessage('step/fault', facts, titled.title) };
     const title: StepTitle = { ...titled, messages };
     if (!options) return undefined;
-    const members = new RealMembers(scope.cluster, scope.registry);
-    const missed = members.findMissedEffect(name.text, options, members.resolveStatically);
-    if (missed && 'error' in missed)
-      scope.report(missed.error, { fault: name.text, host: missed.host }, name.at);
+    if (commandPrograms(scope.cluster).length > 0) {
+      const members = new RealMembers(scope.cluster, scope.registry);
+      const effects = predictEffects(name.text, options, members.resolveStatically);
+      const [missed] = members.findMissedEffects(effects);
+      if (missed?.error)
+        scope.report(missed.error, { fault: name.text, host: missed.host }, name.at);
+    }
     return {
       ...title,
       fault: name.text,

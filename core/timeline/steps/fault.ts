@@ -1,15 +1,14 @@
 /** `fault`: injects a fault. The step fails if the fault would have no effect in the current state. */
 
-import { createMessage, messageAt, msg, type Text } from '../../base/errors/message.ts';
-import { QuorateError } from '../../base/errors/quorate-error.ts';
+import { createMessage, msg, type Text } from '../../base/errors/message.ts';
 import { unique } from '../../base/util/lists.ts';
 import { mapValues } from '../../base/util/records.ts';
 import { type FaultDefinition, faultLasts } from '../../plugin/declarations/define.ts';
 import { withHostsResolved } from '../../plugin/matchers/host-matcher.ts';
 import { bindMatchers } from '../../plugin/matchers/verdict.ts';
 import { expandOptionPlaceholders } from '../../plugin/values/bound-options.ts';
+import type { SentCommand } from '../../scenario/fault-effects.ts';
 import type { Step } from '../../scenario/model.ts';
-import { RealMembers } from '../../scenario/real-members.ts';
 import type { HostCommand } from '../../simulator/host/control/control.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { encodeEventFilter } from '../actions/event-filter.ts';
@@ -23,6 +22,7 @@ import { affectedHosts } from '../view/affected-hosts.ts';
 import type { StepHandle } from '../view/names.ts';
 import { SelectionError } from '../view/selection.ts';
 import { failOnHungStart } from './hanging.ts';
+import { checkMissedEffects } from './missed-effects.ts';
 import type { RunningStep, StepContext } from './step-context.ts';
 
 export async function runFault(running: RunningStep<'fault'>): Promise<StepOutcome> {
@@ -47,7 +47,11 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   const { context, step, scope } = running;
   const { definition, plugin } = context.registry.faults.get(step.fault)!;
   const { timeline } = context;
-  const send = (host: string, control: HostCommand) => timeline.send(host, control);
+  const sent: SentCommand[] = [];
+  const send = (host: string, control: HostCommand) => {
+    sent.push({ host, control });
+    timeline.send(host, control);
+  };
   const injector = new FaultInjector(context.viewSources, scope.names, id, send).forPlugin(plugin);
   const options = boundOptions(step, definition, injector);
   const noEffectReason = definition.noEffect?.(injector, options);
@@ -55,7 +59,6 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
     const message = msg`[fault-would-no] the fault \`${step.fault}\` would have no effect: ${noEffectReason}`;
     throw new StepFailure(message, { kind: 'fault' });
   }
-  checkRealMembers(running, options, injector);
   const lasts = faultLasts(definition);
   const handle: StepHandle = { endedAt: undefined, beganAt: undefined };
   const end = () => definition.end?.(injector, options);
@@ -84,6 +87,7 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   handle.beganAt = timeline.now;
   timeline.lane.emit('timeline/fault', { id, fault: step.fault, lasts });
   definition.begin(injector, options);
+  checkMissedEffects(running, sent, handle);
   keepHandle();
   trackFault(running, id, handle);
   if (!scope.outside) context.effects.began(id, step, scope.path, options);
@@ -94,25 +98,6 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   if (injector.restarted.length > 0)
     await failOnHungStart(context, await startAgain(context, injector));
   return injector.targetHosts();
-}
-
-/** Rejects or notes a fault that misses real processes. @throws QuorateError, which `if possible` does not excuse */
-function checkRealMembers(
-  { context, step, scope }: RunningStep<'fault'>,
-  options: object,
-  injector: FaultInjector,
-): void {
-  const members = new RealMembers(context.scenario.cluster, context.registry);
-  const missed = members.findMissedEffect(step.fault, options, (selectors) =>
-    injector.groups(selectors),
-  );
-  if (!missed) return;
-  const facts = { fault: step.fault, host: missed.host };
-  if ('note' in missed) return context.notes.add(missed.note, facts, step, []);
-  const error = new QuorateError(missed.error, facts);
-  const [message, hint] = [messageAt(error, 'message'), messageAt(error, 'hint')];
-  context.fail({ kind: error.code, message, hint, at: step.at, step: scope.path, exit: 2 });
-  throw error;
 }
 
 async function shutDown(
@@ -183,13 +168,14 @@ function arm(
   const { timeline } = context;
   const { when, subject, nth, fields, isAtCall } = step.armed!;
   const { plugin } = context.registry.faults.get(step.fault)!;
-  const planned: { host: string; control: HostCommand }[] = [];
+  const planned: SentCommand[] = [];
   const planner = new FaultInjector(context.viewSources, scope.names, id, (host, control) =>
     planned.push({ host, control }),
   ).forPlugin(plugin);
   const options = boundOptions(step, definition, planner);
   const matchers = fields && mapValues(fields, (matcher) => withHostsResolved(matcher, planner));
   definition.begin(planner, options);
+  checkMissedEffects(running, planned, handle);
   // Checks and other faults must not see its changes before the trigger has fired.
   const restoreChanges = context.faultState.suspend(id);
   const [place] = planner.touched;

@@ -605,10 +605,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '它不影响真实进程之间的流量，所以 {host} 上的进程仍然能连上其他进程',
     '如果只关心 ZooKeeper，请写明：`between: [{host}, each QuorumPeerMain]`。',
   ],
-  'check/real-disk': [
-    '{host} 上的真实进程会被杀死，但不会丢失未同步的数据',
-    '如果检查不依赖这种丢失，请加上 `synced: true`。',
-  ],
+  'check/real-disk': ['{host} 上的真实进程{outcome}', '{fix}'],
   'check/machine-too-slow': [
     '这台机器太慢，没能跟上：模拟比真实进程落后了 {lag}，所以它们得到的时间比时限所写的多',
     '请在不那么繁忙的机器上重新运行。',

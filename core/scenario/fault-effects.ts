@@ -1,0 +1,86 @@
+/** The effects of a fault that a real process may not feel. */
+
+import type { Selector } from '../plugin/matchers/selector.ts';
+import type { HostCommand } from '../simulator/host/control/control.ts';
+
+export interface LinkEffect {
+  readonly kind: 'link';
+  readonly ends: readonly [from: string, to: string];
+  /** Empty for all ports. */
+  readonly ports: readonly number[];
+}
+
+export interface HostEffect {
+  readonly kind: 'disk' | 'clock' | 'data-loss' | 'names';
+  readonly host: string;
+}
+
+export type FaultEffect = LinkEffect | HostEffect;
+
+export interface SentCommand {
+  readonly host: string;
+  readonly control: HostCommand;
+}
+
+/** Derives the effects of any fault from the commands that it has sent to hosts. */
+export function effectsOf(sent: readonly SentCommand[]): FaultEffect[] {
+  const wasSent = (host: string, verb: HostCommand['verb']) =>
+    sent.some((other) => other.host === host && other.control.verb === verb);
+  return sent.flatMap(({ host, control }): FaultEffect[] => {
+    switch (control.verb) {
+      case 'link': {
+        const { from, to, ports } = control.rule;
+        return from.includes(host) ? linksBetween([host], to, ports) : [];
+      }
+      case 'disk':
+      case 'clock':
+        return [{ kind: control.verb, host }];
+      case 'power':
+        return control.on || wasSent(host, 'write-back') ? [] : [{ kind: 'data-loss', host }];
+      case 'address':
+        // A host without power is unreachable, whatever becomes of its names.
+        if (control.change.host !== host || wasSent(host, 'power')) return [];
+        return [{ kind: 'names', host }];
+      default:
+        return [];
+    }
+  });
+}
+
+interface FaultOptions {
+  readonly host?: Selector;
+  readonly between?: readonly Selector[];
+  readonly from?: Selector;
+  readonly to?: Selector;
+  readonly ports?: readonly number[];
+}
+
+/** Resolves selectors to groups of hosts. Undefined if they are not known yet. */
+export type GroupResolver = (
+  selectors: readonly Selector[],
+) => readonly (readonly string[])[] | undefined;
+
+/** Predicts the effects of some built-in faults, so that validation can reject them before anything is started. */
+export function predictEffects(
+  fault: string,
+  { host, between, from, to, ports = [] }: FaultOptions,
+  resolve: GroupResolver,
+): FaultEffect[] {
+  if (host && (fault === 'disk' || fault === 'clock'))
+    return (resolve([host]) ?? []).flat().map((name) => ({ kind: fault, host: name }));
+  if (!['partition', 'delay', 'loss'].includes(fault)) return [];
+  const groups = resolve(between ?? (from && to ? [from, to] : [])) ?? [];
+  return groups.flatMap((group, at) => linksBetween(group, groups.slice(at + 1).flat(), ports));
+}
+
+function linksBetween(
+  senders: readonly string[],
+  receivers: readonly string[],
+  ports: readonly number[],
+): LinkEffect[] {
+  return senders.flatMap((from) =>
+    receivers
+      .filter((to) => to !== from)
+      .map((to): LinkEffect => ({ kind: 'link', ends: [from, to], ports })),
+  );
+}

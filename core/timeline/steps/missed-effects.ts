@@ -1,0 +1,76 @@
+/** Rejects or notes a fault whose effects miss real processes. */
+
+import { messageAt, msg, type Text } from '../../base/errors/message.ts';
+import { QuorateError } from '../../base/errors/quorate-error.ts';
+import { BASE_PLUGIN } from '../../plugin/loading/plugin-source.ts';
+import { effectsOf, type SentCommand } from '../../scenario/fault-effects.ts';
+import { commandPrograms, type MissedEffect, RealMembers } from '../../scenario/real-members.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { StepHandle } from '../view/names.ts';
+import type { RunningStep } from './step-context.ts';
+
+/** @throws QuorateError, which `if possible` does not excuse */
+export function checkMissedEffects(
+  running: RunningStep<'fault'>,
+  sent: readonly SentCommand[],
+  handle: StepHandle,
+): void {
+  const { registry, scenario, timeline, view } = running.context;
+  const programs = commandPrograms(scenario.cluster).map(({ name }) => name);
+  if (programs.length === 0) return;
+  const effects = effectsOf(sent);
+  const findMissed = (commandHosts?: ReadonlySet<string>) =>
+    new RealMembers(scenario.cluster, registry, commandHosts).findMissedEffects(effects);
+
+  // Scenarios with the other cases passed at strict level 3, and must keep passing there.
+  if (registry.faults.get(running.step.fault)!.plugin === BASE_PLUGIN) {
+    for (const missed of findMissed().filter(({ kind }) => kind !== 'names')) {
+      if (missed.error) reject(running, missed.error, missed.host);
+      addNote(running, missed, 3);
+    }
+  }
+
+  const processes = programs.flatMap((program) => view.running(program));
+  const commandHosts = new Set(processes.map(({ host }) => host));
+  for (const missed of findMissed(commandHosts)) addNote(running, missed, 4);
+  timeline.on(EVENT_KIND.started, ({ lane, data }) => {
+    const host = view.hostOf(lane);
+    const isHealed = handle.heal !== undefined && handle.endedAt !== undefined;
+    if (isHealed || commandHosts.has(host) || !programs.includes(String(data.program))) return;
+    for (const missed of findMissed(commandHosts.add(host))) addNote(running, missed, 4);
+  });
+}
+
+function reject(
+  { context, step, scope }: RunningStep<'fault'>,
+  code: NonNullable<MissedEffect['error']>,
+  host: string,
+): never {
+  const error = new QuorateError(code, { fault: step.fault, host });
+  const [message, hint] = [messageAt(error, 'message'), messageAt(error, 'hint')];
+  context.fail({ kind: code, message, hint, at: step.at, step: scope.path, exit: 2 });
+  throw error;
+}
+
+function addNote(
+  { context, step }: RunningStep<'fault'>,
+  { kind, host }: MissedEffect,
+  strictLevel: 3 | 4,
+): void {
+  const isTraffic = kind === 'link' || kind === 'names';
+  const code = isTraffic ? 'check/member-traffic' : 'check/real-disk';
+  const facts = { fault: step.fault, host, ...(!isTraffic && explainHostEffect(kind)) };
+  context.notes.add(code, facts, step, [], strictLevel === 4 ? { rule: `${code}:by-effect` } : {});
+}
+
+function explainHostEffect(kind: MissedEffect['kind']): { outcome: Text; fix: Text } {
+  if (kind === 'data-loss')
+    return {
+      outcome: msg`[keeps-unsynced-data] is killed, but loses no unsynced data`,
+      fix: msg`[add-synced] If the check does not depend on such a loss, add \`synced: true\`.`,
+    };
+  return {
+    outcome: msg`[uses-real-disk-and-clock] is not affected, because it uses your machine's disk and clock`,
+    fix: msg`[inject-on-simulated-host] Inject the fault on a host that runs no real process.`,
+  };
+}
