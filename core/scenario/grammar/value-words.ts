@@ -9,7 +9,7 @@ export const MATCHER_KEYWORDS = {
     example: 'contains: Connection refused',
   },
   matches: {
-    about: 'The value matches this JavaScript regular expression',
+    about: 'The value matches this JavaScript regular expression, in which `^` and `$` match at every line',
     takes: 'text',
     example: "matches: 'Mode: (leader|follower)'",
   },

@@ -1,5 +1,6 @@
 /** Classifies responses for the history. An ambiguous response is `unknown`, which cannot cause a false alarm. */
 
+import { type Matcher } from '../../../core/plugin/index.ts';
 import { type AnswerPattern, type OperationPlan, testMatcher } from '../../../core/plugin/guest.ts';
 import type { Answer } from './send.ts';
 
@@ -21,7 +22,7 @@ export function outcomeOf(answer: Answer, operation: OperationPlan, model: strin
     patterns.some(
       (pattern) =>
         (!pattern.code || testMatcher(pattern.code, code)) &&
-        (!pattern.text || pattern.text.some((part) => testMatcher(part, text + errors))),
+        (!pattern.text || pattern.text.some((part) => matchesText(part, text + errors))),
     );
   const quoted = (errors || text).trim().replace(/\s+/g, ' ').slice(0, MAX_QUOTED_LENGTH);
   const why = `${isHttp ? 'status' : 'exit code'} ${code}${quoted && `: ${quoted}`}`;
@@ -45,6 +46,13 @@ export function outcomeOf(answer: Answer, operation: OperationPlan, model: strin
   }
   const found = field.split('.').reduce<unknown>((holder, key) => Object(holder)[key], content);
   return acknowledged(normalized(found));
+}
+
+/** `^` and `$` match at every line, so a pattern for an empty answer would also match after the newline of `7\n`. */
+function matchesText(pattern: Matcher, text: string): boolean {
+  if (!testMatcher(pattern, '')) return testMatcher(pattern, text);
+  const lines = text.split(/[\r\n]/).filter((line) => line.trim() !== '');
+  return testMatcher(pattern, lines.join('\n'));
 }
 
 function parsed(text: string): unknown {
