@@ -13,7 +13,7 @@ import { setTimeout } from 'node:timers/promises';
 import { Poller } from './poller.ts';
 import { ProcessTree } from './process-tree.ts';
 import type { KeeperMessage, KeeperRequest, Launch } from './protocol.ts';
-import { scriptOf, spawnShell } from './spawn.ts';
+import { spawnShell } from './spawn.ts';
 
 const MAX_LINE_LENGTH = 65_536;
 /** How long to wait for the last output, in case a process that was not found keeps the pipe open. */
@@ -33,6 +33,11 @@ const kept = new Map<number, Kept>();
 /** A new process waits for these, since it may need their ports and files. */
 let kills: Promise<unknown> = Promise.resolve();
 let isClosing = false;
+let markerCount = 0;
+
+function nextMarker(): string {
+  return `${run}/${markerCount++}/`;
+}
 
 function tell(message: KeeperMessage): void {
   if (process.connected) process.send!(message, () => {});
@@ -49,19 +54,18 @@ async function handle(request: KeeperRequest): Promise<void> {
 function signal(target: Kept | undefined, name: NodeJS.Signals): void {
   if (!target) return;
   const { launch, tree } = target;
-  if (name === 'SIGTERM' && launch.stopsMainProcessOnly)
-    return tree.signalMain(name, scriptOf(launch));
+  if (name === 'SIGTERM' && launch.stopsMainProcessOnly) return tree.signalMain(name);
   if (name === 'SIGTERM' || name === 'SIGINT') target.isStopping = true;
   if (name === 'SIGKILL') kills = Promise.all([kills, tree.kill()]);
   else tree.signal(name);
 }
 
 async function start(id: number, launch: Launch): Promise<void> {
-  const marker = `${run}/${id}/`;
+  const marker = nextMarker();
   try {
     writeFiles(launch);
     const child = await spawnShell(launch, marker);
-    const poller = launch.poll && new Poller(launch, launch.poll, `${run}/poll-${id}/`);
+    const poller = launch.poll && new Poller(launch, launch.poll, nextMarker());
     kept.set(id, { launch, poller, tree: new ProcessTree(marker, child.pid), isStopping: false });
     forwardLines(id, 'stdout', child.stdout);
     forwardLines(id, 'stderr', child.stderr);

@@ -1,12 +1,12 @@
 /**
  * Finds and signals a process with all its descendants. A process group is not enough: daemons such as PostgreSQL
- * start their own session and lose their parent. They still inherit the environment, which has a marker.
+ * start their own session and lose their parent. They still inherit a marker.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
-import { MARKER } from './protocol.ts';
+import { hasMarker, limitCommand } from './marker.ts';
 
 const POLL_MS = 20;
 /** A process of another user, or one that hangs in the kernel, may never end. */
@@ -39,13 +39,13 @@ export class ProcessTree {
     if (signal !== 'SIGSTOP') for (const pid of this.find()) send(pid, signal);
   }
 
-  /** Signals only what the shell with this script has started, since a shell without a trap would die and pass nothing on. */
-  signalMain(signal: NodeJS.Signals, script: string): void {
+  /** Signals only what our shell has started, since a shell without a trap would die and pass nothing on. */
+  signalMain(signal: NodeJS.Signals): void {
     if (this.leader === undefined) return;
     const all = HAS_PROC ? listProcesses() : [];
     const signalOrDescend = (pid: number): void => {
       const children = all.filter(({ ppid }) => ppid === pid);
-      const isWrapper = children.length > 0 && runsScript(pid, script) && !catches(pid, signal);
+      const isWrapper = children.length > 0 && this.isOurShell(pid) && !catches(pid, signal);
       if (isWrapper) for (const child of children) signalOrDescend(child.pid);
       else send(pid, signal);
     };
@@ -88,9 +88,14 @@ export class ProcessTree {
     return [...found].map(({ pid }) => pid);
   }
 
+  /** Also true for its subshells, but not once it has replaced itself with a program. */
+  private isOurShell(pid: number): boolean {
+    return readProc(pid, 'cmdline').includes(`\0-c\0${limitCommand(this.marker)}`);
+  }
+
   private isMember({ pid, session, startTime }: RunningProcess): boolean {
     if (session === this.leader || this.known.get(pid) === startTime) return true;
-    return `\0${readProc(pid, 'environ')}`.includes(`\0${MARKER}=${this.marker}`);
+    return hasMarker(this.marker, (file) => readProc(pid, file));
   }
 }
 
@@ -112,10 +117,6 @@ function readProcess(pid: number): RunningProcess | undefined {
   const [threads, startTime] = [fields[17], fields[19]];
   if (stat === '' || (state === 'Z' && threads === '1')) return undefined;
   return { pid, ppid: Number(ppid), session: Number(session), startTime: Number(startTime) };
-}
-
-function runsScript(pid: number, script: string): boolean {
-  return readProc(pid, 'cmdline').includes(`\0-c\0${script}\0`);
 }
 
 function catches(pid: number, signal: NodeJS.Signals): boolean {

@@ -3,9 +3,6 @@
 import type { PollAnswer } from '../../../core/simulator/host/outside/stand-ins.ts';
 import type { Signal } from '../../../core/simulator/host/system.ts';
 
-/** The variable that marks every process of a run. Its value is `RUN/ID/`. */
-export const MARKER = 'QUORATE_PROCESS';
-
 export interface Launch {
   /** A command line for `sh`. */
   readonly command: string;

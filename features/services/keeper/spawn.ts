@@ -3,14 +3,15 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
-import { type Launch, MARKER } from './protocol.ts';
+import { limitCommand, MARKER } from './marker.ts';
+import type { Launch } from './protocol.ts';
 
 export type Shell = ChildProcessByStdio<null, Readable, Readable>;
 
 /** The shell leads a new session and process group. Rejects if it cannot start. */
 export async function spawnShell(launch: Launch, marker: string): Promise<Shell> {
   const { args, cwd, env } = launch;
-  const child = spawn('/bin/sh', ['-c', scriptOf(launch), 'sh', ...args], {
+  const child = spawn('/bin/sh', ['-c', limitCommand(marker) + scriptOf(launch), 'sh', ...args], {
     cwd,
     env: { ...env, [MARKER]: marker },
     detached: true,
@@ -20,6 +21,6 @@ export async function spawnShell(launch: Launch, marker: string): Promise<Shell>
   return child;
 }
 
-export function scriptOf({ command, args }: Launch): string {
+function scriptOf({ command, args }: Launch): string {
   return args.length > 0 ? `${command.trimEnd()} "$@"` : command;
 }

@@ -7,10 +7,10 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { play } from '../../../features/test-api/index.ts';
 import { start } from '../../support/cli.ts';
 
-/** A child without the environment, and a daemon that has left its session and lost its parent. */
+/** A child without the environment, and a daemon that has also left its session and lost its parent, like Redis. */
 const COMMAND = `
 env -i sleep 600 & child=$!
-daemon=$(setsid sleep 600 >/dev/null 2>&1 & echo $!)
+daemon=$(env -i setsid sleep 600 >/dev/null 2>&1 & echo $!)
 echo \${{ dir }} $PPID $$ $child $daemon > pids.new; mv pids.new pids
 echo is up; wait`;
 const PAUSE = { fault: 'pause', process: 'Member' };

@@ -1,0 +1,39 @@
+/**
+ * Marks processes in two ways that their descendants inherit. A variable is not enough, since a daemon such as Redis
+ * overwrites its environment with its title. So the marker is also encoded in RLIMIT_RSS, which Linux does not enforce.
+ */
+
+import { createHash } from 'node:crypto';
+
+/** The variable that marks every process of a run. Its value, the marker, is `RUN/NUMBER/`. */
+export const MARKER = 'QUORATE_PROCESS';
+
+const NUMBERS_PER_RUN = 2 ** 20;
+/** Far more than any machine has, in case a program reads the limit. */
+const LOWEST_LIMIT_KIB = 2 ** 52;
+
+/** Returns the start of a shell script that sets the limit. It has no effect under a hard limit. */
+export function limitCommand(marker: string): string {
+  if (process.platform !== 'linux') return '';
+  return `ulimit -S -m ${limitsOf(marker).minKib} 2>/dev/null; `;
+}
+
+/**
+ * @param marker a whole marker, or `RUN/` for any process of the run
+ * @param readProc reads a file in the process's directory under `/proc`
+ */
+export function hasMarker(marker: string, readProc: (file: string) => string): boolean {
+  if (`\0${readProc('environ')}`.includes(`\0${MARKER}=${marker}`)) return true;
+  const [, bytes] = /^Max resident set +(\d+)/m.exec(readProc('limits')) ?? [];
+  if (bytes === undefined) return false;
+  const limitKib = Number(bytes) / 1_024;
+  const { minKib, maxKib } = limitsOf(marker);
+  return limitKib >= minKib && limitKib <= maxKib;
+}
+
+function limitsOf(marker: string): { minKib: number; maxKib: number } {
+  const [run = '', number = ''] = marker.split('/');
+  const runHash = createHash('sha256').update(run).digest().readUInt32BE();
+  const minKib = LOWEST_LIMIT_KIB + runHash * NUMBERS_PER_RUN + (Number(number) % NUMBERS_PER_RUN);
+  return { minKib, maxKib: number === '' ? minKib + NUMBERS_PER_RUN - 1 : minKib };
+}
