@@ -3,44 +3,89 @@
  * even a correct leader that was paused still believes that it leads when it resumes.
  */
 
+import type { ProgramPlan } from '../../core/plugin/guest.ts';
 import { defineInvariant, type TraceEvent } from '../../core/plugin/index.ts';
+import { msg, type Text } from '../../core/plugin/internal.ts';
 
+/** What is known about one state under `exclusive`. */
 interface ExclusiveState {
-  /** The processes allowed to act as leader: no other process has acted since they entered the leading state. */
-  readonly entitled: Set<string>;
+  readonly role: string;
+  readonly state: string;
+  /** The processes that are in this state. */
+  readonly holders: Set<string>;
+  /** The processes allowed to act as leader: no other process has acted since they announced the leading state. */
+  readonly entitled: Map<string, 'entered' | 'repeated'>;
+  hasRun?: boolean;
   last?: TraceEvent;
+  /** The first action that only a repeated line allowed. That line may or may not stand for a new election. */
+  doubtful?: TraceEvent;
 }
 
-export const exclusive = defineInvariant({
-  summary: 'Only one process at a time acts in an exclusive state',
-  start: () => new Map<string, ExclusiveState>(),
-  on: {
-    'role/state'(states, event) {
-      trackedState(states, event).entitled.add(processOf(event));
+export function exclusiveOf(programs: readonly ProgramPlan[]) {
+  return defineInvariant<readonly ExclusiveState[]>({
+    summary: 'Only one process at a time acts in an exclusive state',
+    start: () =>
+      programs.flatMap(({ name: role, exclusive = {} }) =>
+        Object.keys(exclusive).map((state) => ({
+          role,
+          state,
+          holders: new Set(),
+          entitled: new Map(),
+        })),
+      ),
+    on: {
+      'role/state'(states, event) {
+        for (const tracked of states) if (tracked.role === event.data.role) onState(tracked, event);
+      },
+      acted(states, event, fail) {
+        const { role, state } = event.data;
+        const tracked = states.find((one) => one.role === role && one.state === state);
+        if (tracked) onAction(tracked, event, fail);
+      },
     },
-    acted(states, event, fail) {
-      const tracked = trackedState(states, event);
-      const { entitled, last } = tracked;
-      const process = processOf(event);
-      if (last && !entitled.has(process)) {
-        const { role, state, text } = event.data;
-        const other = `${role} on ${last.host} has done so in the meantime ("${last.data.text}")`;
-        fail(`${role} on ${event.host} acts as ${state} ("${text}"), but ${other}`);
-      }
-      entitled.clear();
-      entitled.add(process);
-      tracked.last = event;
-    },
-  },
-});
+    notes: (states) => states.flatMap((tracked) => noteOn(tracked) ?? []),
+  });
+}
+
+function onState(tracked: ExclusiveState, event: TraceEvent): void {
+  const { holders, entitled } = tracked;
+  const process = processOf(event);
+  tracked.hasRun = true;
+  if (event.data.state !== tracked.state) return void holders.delete(process);
+  if (!holders.has(process)) entitled.set(process, 'entered');
+  else if (!entitled.has(process)) entitled.set(process, 'repeated');
+  holders.add(process);
+}
+
+function onAction(tracked: ExclusiveState, event: TraceEvent, fail: (why: Text) => void): void {
+  const { role, state, entitled, last } = tracked;
+  const process = processOf(event);
+  if (last && !entitled.has(process)) {
+    const other = `${role} on ${last.host} has done so in the meantime ("${last.data.text}")`;
+    fail(`${role} on ${event.host} acts as ${state} ("${event.data.text}"), but ${other}`);
+  }
+  if (entitled.get(process) === 'repeated') tracked.doubtful ??= event;
+  entitled.clear();
+  entitled.set(process, 'entered');
+  tracked.last = event;
+}
+
+function noteOn({ role, state, hasRun, last, doubtful }: ExclusiveState) {
+  if (doubtful) {
+    return {
+      code: 'check/deposed-leader',
+      why: msg`[leader-only-repeated] ${role} on ${doubtful.host} acted as ${state} ("${String(doubtful.data.text)}") after another process had, and never left that state in between`,
+      hint: msg`[log-stepping-down] This is a split brain, unless it was elected again. If it was, add the line with which it steps down to \`states\`.`,
+    } as const;
+  }
+  if (last || !hasRun) return undefined;
+  return {
+    code: 'check/nothing-to-check',
+    why: msg`[no-exclusive-action] no line of ${role} matched the pattern for \`${state}\` under \`exclusive\``,
+    hint: msg`[flush-actions] Check the pattern, and make sure that the program flushes each line.`,
+  } as const;
+}
 
 function processOf({ host, pid }: TraceEvent): string {
   return `${host}/${pid}`;
-}
-
-function trackedState(states: Map<string, ExclusiveState>, { data }: TraceEvent): ExclusiveState {
-  const name = `${data.state} ${data.role}`;
-  const tracked = states.get(name) ?? { entitled: new Set() };
-  states.set(name, tracked);
-  return tracked;
 }

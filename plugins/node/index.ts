@@ -2,7 +2,7 @@
 
 import { definePlugin } from '../../core/plugin/index.ts';
 import { events } from './events.ts';
-import { exclusive } from './exclusive.ts';
+import { exclusiveOf } from './exclusive.ts';
 import { programRole } from './role.ts';
 import { serviceOf } from './workload/service.ts';
 
@@ -12,6 +12,9 @@ export default definePlugin({
   version: '1.0.0',
   events,
   roleOf: programRole,
-  serviceOf,
-  invariants: { exclusive },
+  serviceOf: (programs) => ({
+    ...serviceOf(programs),
+    invariants: { exclusive: exclusiveOf(programs) },
+  }),
+  invariants: { exclusive: exclusiveOf([]) },
 });

@@ -78,10 +78,10 @@ export interface PluginDefinition {
   readonly roles?: Readonly<Record<string, RoleDefinition>>;
   /** Turns a script listed under a cluster's `programs:` into a role. Only the `node` plugin implements this. */
   roleOf?(program: ProgramPlan): RoleDefinition;
-  /** Returns the workloads and service definition for these scripts. Only the `node` plugin implements this. */
+  /** Returns the workloads, invariants and service definition for these scripts. Only the `node` plugin implements this. */
   serviceOf?(
     programs: readonly ProgramPlan[],
-  ): Pick<PluginDefinition, 'workloads' | 'service' | 'storms'>;
+  ): Pick<PluginDefinition, 'workloads' | 'service' | 'storms' | 'invariants'>;
   /** Shell commands, by name. */
   readonly commands?: Readonly<Record<string, CommandDefinition>>;
   /**
@@ -289,6 +289,14 @@ export interface InvariantDefinition<S = unknown> {
   afterLoss?(state: NoInfer<S>, hosts: readonly string[]): void;
   /** Called at the end of a run. Returns a note if the invariant accepted a loss because a step asked it to. */
   excused?(state: NoInfer<S>): Text | undefined;
+  /** Called at the end of a run. Returns what the invariant could not prove. Only the `node` plugin implements this. */
+  notes?(state: NoInfer<S>): readonly InvariantNote[];
+}
+
+interface InvariantNote {
+  readonly code: 'check/deposed-leader' | 'check/nothing-to-check';
+  readonly why: Text;
+  readonly hint: Text;
 }
 
 /** Declared as a method, so that definitions with different state types are assignable. */

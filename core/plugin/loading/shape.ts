@@ -143,6 +143,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       dataOf: 'text',
       afterLoss: 'function',
       excused: 'function',
+      notes: 'function',
     },
   },
   workloads: {

@@ -1,10 +1,12 @@
 /** Evaluates invariants, which are pure reducers over the trace. Skips those that the scenario lists in `without`. */
 
-import { concat, type Text } from '../../base/errors/message.ts';
+import { concat, render, type Text } from '../../base/errors/message.ts';
+import type { InvariantDefinition } from '../../plugin/declarations/define.ts';
 import { eventKind } from '../../plugin/loading/reserved.ts';
 import { warning } from '../../plugin/values/problem.ts';
 import type { VacuousCheck } from '../../scenario/result.ts';
 import { toNote } from '../../scenario/strict.ts';
+import type { StrictRule } from '../../scenario/strict-levels.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { RunContext } from '../run-context.ts';
 
@@ -13,7 +15,7 @@ export function monitorInvariants(context: RunContext): () => readonly VacuousCh
   const { registry, scenario, timeline, view } = context;
   const disabled = new Set(scenario.without.map(({ invariant }) => invariant));
   const silent = new Map<string, string>();
-  const excuses = new Map<string, () => Text | undefined>();
+  const noteSources: (() => VacuousCheck[])[] = [];
   const restarts: RunContext['onLossAccepted'][] = [];
   context.onLossAccepted = (role, hosts) => {
     for (const restart of restarts) restart(role, hosts);
@@ -33,7 +35,10 @@ export function monitorInvariants(context: RunContext): () => readonly VacuousCh
       if (definition.afterLoss) definition.afterLoss(state, hosts);
       else state = definition.start(scenario.cluster);
     });
-    excuses.set(name, () => definition.excused?.(state));
+    noteSources.push(
+      () => excuseNotes(name, definition.excused?.(state), context),
+      () => ownNotes(name, definition, state, context),
+    );
     const { background = {}, on } = definition;
     for (const [key, handler] of [...Object.entries(background), ...Object.entries(on)]) {
       const isChecked = key in on;
@@ -55,7 +60,7 @@ export function monitorInvariants(context: RunContext): () => readonly VacuousCh
     }
   }
   return () => [
-    ...[...excuses].flatMap(([name, excused]) => excuseNotes(name, excused(), context)),
+    ...noteSources.flatMap((notes) => notes()),
     ...[...silent].flatMap(([check, plugin]) =>
       active.has(plugin) ? [{ check, at: undefined, why: 'none of its events occurred' }] : [],
     ),
@@ -70,4 +75,18 @@ function excuseNotes(
   const code = 'check/loss-excused';
   if (why === undefined || scenario.silencedNotes?.includes(code)) return [];
   return [{ ...toNote(name, warning(code, { why }, scenario.at)), isMinor: true }];
+}
+
+function ownNotes(
+  check: string,
+  definition: InvariantDefinition,
+  state: unknown,
+  { scenario }: RunContext,
+): VacuousCheck[] {
+  return (definition.notes?.(state) ?? [])
+    .filter(({ code }) => !scenario.silencedNotes?.includes(code))
+    .map((note) => {
+      const rule: StrictRule = `${note.code}:invariant`;
+      return render({ ...note, check, at: scenario.at, rule });
+    });
 }
