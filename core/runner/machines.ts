@@ -86,6 +86,7 @@ export async function buildMachines(
       ],
       standIns: spec.outside[0] && {
         outsideLane: spec.outside[0].lane,
+        assignedRoles: new Set(spec.cluster.hosts.flatMap(({ roles }) => roles)),
         createRelay: servingDeclaration(registry)?.createRelay,
       },
     };

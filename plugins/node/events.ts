@@ -27,10 +27,16 @@ export const events = {
   crashed: t.event(
     {
       role,
-      error: t.text({ about: 'the name and the message of the error' }),
+      error: t.text({
+        about: 'the name and the message of the error, or the last error line of a real process',
+      }),
       place: t.text({ about: 'file and line; empty if the error has no stack' }),
+      status: t.int({ about: 'the exit status of a real process', optional: true }),
     },
-    ({ error, place }) => `does not catch ${error}${place && ` (${place})`}`,
+    ({ error, place, status }) =>
+      status === undefined
+        ? `does not catch ${error}${place && ` (${place})`}`
+        : `crashes with status ${status}${error && ` after "${error}"`}`,
     { importance: 'high' },
   ),
 };

@@ -1,7 +1,6 @@
 /** Turns a program from the cluster file into a role whose state is derived from the program's output. */
 
 import {
-  attachStandIn,
   loginEnvironment,
   type ProgramPlan,
   startChangeOf,
@@ -10,8 +9,9 @@ import {
   withoutRemovedVariables,
 } from '../../core/plugin/guest.ts';
 import type { RoleDefinition, System } from '../../core/plugin/index.ts';
+import { startCommand } from './command.ts';
 import { startNode } from './runtime/start.ts';
-import { answerReader, lineReader } from './states.ts';
+import { lineReader } from './states.ts';
 
 /** The only state of a program that declares none. */
 const STARTED = 'started';
@@ -34,8 +34,10 @@ export function programRole(program: ProgramPlan): RoleDefinition {
         if (states.length === 0) sys.state(STARTED);
         else if (unknownState) sys.state(unknownState);
       };
-      if (script === undefined) startCommand(sys, program, typed, onStarted);
-      else startScript(sys, { ...program, script }, typed, onStarted);
+      if (script === undefined) {
+        startCommand(sys, program, typed);
+        onStarted();
+      } else startScript(sys, { ...program, script }, typed, onStarted);
       return sys.forever();
     },
   };
@@ -57,18 +59,6 @@ function startScript(
     onLine: lineReader(sys, program),
     onLoaded,
   });
-}
-
-function startCommand(
-  sys: System,
-  program: ProgramPlan,
-  typed: readonly string[],
-  onStarted: () => void,
-): void {
-  const standIn = attachStandIn(sys);
-  standIn.start(typed, { onLine: lineReader(sys, program), onAnswer: answerReader(sys, program) });
-  if (program.http !== undefined) standIn.expose(program.http);
-  onStarted();
 }
 
 function standingOf(program: ProgramPlan): NonNullable<RoleDefinition['standing']> {

@@ -132,6 +132,10 @@ export const WARNINGS = {
       'it does not affect traffic between real processes, so the one on {host} still reaches the others',
     hint: 'If only ZooKeeper traffic matters, write `between: [{host}, each QuorumPeerMain]`.',
   },
+  'check/member-exited': {
+    message: '{role} on {host} exited with status {status}, although no step had stopped it',
+    hint: "Read its output with `--keep-logs`. If it is meant to exit, turn this note off in the cluster's `without`.",
+  },
   'check/real-disk': {
     message: 'the real process on {host} {outcome}',
     hint: '{fix}',

@@ -43,6 +43,8 @@ export interface MachineOptions {
 
 export interface StandInOptions {
   readonly outsideLane: number;
+  /** The roles that some host of the cluster has. Other programs are clients. */
+  readonly assignedRoles: ReadonlySet<string>;
   readonly createRelay: RelayFactory | undefined;
 }
 

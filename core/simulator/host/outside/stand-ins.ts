@@ -32,6 +32,8 @@ export type PollAnswer = {
 interface RealProcessListener {
   onLine(text: string): void;
   onAnswer(answer: PollAnswer): void;
+  /** Called if a daemon ends although nothing in the scenario has asked it to. */
+  onUnexpectedExit(code: number): void;
 }
 
 /** `pid` is that of the stand-in. */
@@ -133,6 +135,7 @@ class StandIn {
   private listener: RealProcessListener | undefined;
   private dialled = 0;
   private isStopped = false;
+  private readonly forwardedSignals = new Set<string | undefined>();
   private hasExited = false;
 
   constructor(
@@ -217,6 +220,8 @@ class StandIn {
     if (event.kind === 'polled') return this.listener?.onAnswer(event.answer);
     if (event.kind === 'exited') {
       this.hasExited = true;
+      if (this.isDaemon() && !this.wasAskedToEnd(event.signal))
+        this.listener?.onUnexpectedExit(event.code);
       const signal = FATAL_SIGNALS.find((known) => known === event.signal);
       return sys.machine.table.end(sys.process, { code: event.code, ...(signal && { signal }) });
     }
@@ -226,9 +231,22 @@ class StandIn {
     }
   }
 
+  /** A role's program can also run as a client, as in `run: Server --status`. */
+  private isDaemon(): boolean {
+    const { program, argv, logFile } = this.sys.process;
+    const { assignedRoles } = this.sys.machine.options.standIns!;
+    return assignedRoles.has(program.name) && (argv.length <= 1 || logFile !== undefined);
+  }
+
+  /** SIGHUP counts only if the process died of it, since it usually asks for a reload. */
+  private wasAskedToEnd(fatalSignal: string | undefined): boolean {
+    return ['TERM', 'INT', fatalSignal].some((signal) => this.forwardedSignals.has(signal));
+  }
+
   /** The stand-in keeps running in a pause, so that what the process did just before it is not reported as later. */
   private forward(signal: Signal): void {
     const { pid, process } = this.sys;
+    this.forwardedSignals.add(signal);
     if (signal === (this.isStopped ? 'CONT' : 'STOP')) {
       this.isStopped = !this.isStopped;
       const kind = this.isStopped ? EVENT_KIND.stopped : EVENT_KIND.continued;

@@ -605,6 +605,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '它不影响真实进程之间的流量，所以 {host} 上的进程仍然能连上其他进程',
     '如果只关心 ZooKeeper，请写明：`between: [{host}, each QuorumPeerMain]`。',
   ],
+  'check/member-exited': [
+    '{host} 上的 {role} 以状态 {status} 退出，但没有任何步骤停止过它',
+    '请用 `--keep-logs` 查看它的输出。如果它本来就该退出，请在集群的 `without` 中关闭这条提示。',
+  ],
   'check/real-disk': ['{host} 上的真实进程{outcome}', '{fix}'],
   'check/machine-too-slow': [
     '这台机器太慢，没能跟上：模拟比真实进程落后了 {lag}，所以它们得到的时间比时限所写的多',

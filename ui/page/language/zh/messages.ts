@@ -593,6 +593,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '除非它再次当选，否则这就是脑裂。如果它确实再次当选，请把它卸任时的输出行加入 `states`。',
   'no-exclusive-action': '{1} 没有任何一行匹配 `exclusive` 下 `{2}` 的模式',
   'flush-actions': '请检查模式，并确保程序每输出一行就刷新缓冲区。',
+  'member-did-not-start': '{2} 上的 {1} 未能启动，以状态 {3} 退出',
   'command-placeholders': '`command`、`args`、`env`、`files` 和 `poll` 可以使用 {1}',
   'keeps-unsynced-data': '会被杀死，但不会丢失未同步的数据',
   'add-synced': '如果检查不依赖这种丢失，请加上 `synced: true`。',

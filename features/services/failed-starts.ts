@@ -1,0 +1,71 @@
+/** Fails a run at once if a member cannot start. It would otherwise wait for a timeout, or pass without the member. */
+
+import { msg, type Text } from '../../core/base/errors/message.ts';
+import type { RunHooks } from '../../core/runner/modes/run-mode.ts';
+import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
+import { isPluginSpan } from '../../core/scenario/validate/stages.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { isAction } from '../../core/timeline/assertions/step-order.ts';
+import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+
+/** A member without `states` never says that it is ready, so it has started once it has survived this long. */
+const PROBATION_US = 2_000_000;
+/** The shell's statuses for a command that it cannot find or execute. */
+const CANNOT_RUN = [126, 127];
+
+export function failOnExitAtStart(
+  runner: TimelineRunner,
+): Pick<RunHooks, 'onStepBegin' | 'afterFinalChecks'> {
+  const { timeline, scenario, view } = runner;
+  const programOf = (role: unknown) =>
+    commandPrograms(scenario.cluster).find(({ name }) => name === role);
+  const mayExit = scenario.silencedNotes?.includes('check/member-exited');
+  /** When the probation of each process ends. */
+  const probationEndsUs = new Map<string, number>();
+  let startingStep: string | undefined;
+  let hasActed = false;
+
+  function fail({ command }: CommandProgram, about: TraceRecord, message: Text, hint?: Text): void {
+    runner.fail({ kind: 'expectation', message, at: command.at, step: startingStep, about, hint });
+  }
+
+  timeline.on(EVENT_KIND.state, (record) => {
+    const program = programOf(record.data.role);
+    if (program && !program.states && startingStep !== undefined && !mayExit)
+      probationEndsUs.set(processOf(record), record.time + PROBATION_US);
+  });
+  timeline.on(EVENT_KIND.exited, (record) => {
+    const program = programOf(record.data.program);
+    if (!program || startingStep === undefined) return;
+    const { code } = record.data;
+    const message = msg`[member-exited-at-start] ${program.name} on ${view.hostOf(record.lane)} exited with status ${String(code)} before the timeline began`;
+    const hint = msg`[command-stays-in-foreground] The command must keep running in the foreground.`;
+    fail(program, record, message, code === 0 ? hint : undefined);
+  });
+  timeline.on('node/crashed', (record) => {
+    const endUs = probationEndsUs.get(processOf(record));
+    if (endUs === undefined || startingStep !== undefined) return;
+    const { role, status } = record.data;
+    // After a step has acted, an exit may be the very reaction that the scenario tests.
+    const isFailedStart =
+      CANNOT_RUN.includes(Number(status)) || (!hasActed && record.time <= endUs);
+    if (!isFailedStart) return;
+    const message = msg`[member-did-not-start] ${String(role)} on ${view.hostOf(record.lane)} exited with status ${String(status)} instead of starting`;
+    fail(programOf(role)!, record, message);
+  });
+  return {
+    onStepBegin(step, { setup, path }) {
+      startingStep = setup && isPluginSpan(step.at) ? path : undefined;
+      hasActed ||= startingStep === undefined && isAction(step);
+    },
+    async afterFinalChecks() {
+      const lastEndUs = Math.max(...probationEndsUs.values());
+      if (!runner.failure && lastEndUs > timeline.now) await timeline.sleepUntil(lastEndUs);
+    },
+  };
+}
+
+function processOf({ lane, pid }: TraceRecord): string {
+  return `${lane}/${pid}`;
+}

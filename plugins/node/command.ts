@@ -1,0 +1,32 @@
+/** Runs the stand-in of a program with a `command`, and turns what the real process does into events. */
+
+import { attachStandIn, type ProgramPlan } from '../../core/plugin/guest.ts';
+import type { System } from '../../core/plugin/index.ts';
+import { answerReader, lineReader } from './states.ts';
+
+/** A stack trace often follows the line that explains a crash. */
+const MAX_LINES_AFTER_ERROR = 30;
+const ERROR_LINE = /error|exception|fatal|panic/i;
+
+export function startCommand(sys: System, program: ProgramPlan, typed: readonly string[]): void {
+  const standIn = attachStandIn(sys);
+  const readLine = lineReader(sys, program);
+  const lastLines: string[] = [];
+  standIn.start(typed, {
+    onLine(text) {
+      if (text !== '' && lastLines.push(text) > MAX_LINES_AFTER_ERROR) lastLines.shift();
+      readLine(text);
+    },
+    onAnswer: answerReader(sys, program),
+    onUnexpectedExit: (status) => reportExit(sys, program.name, status, lastLines),
+  });
+  if (program.http !== undefined) standIn.expose(program.http);
+}
+
+function reportExit(sys: System, role: string, status: number, lastLines: readonly string[]): void {
+  const facts = { role, host: sys.host.name, status: String(status) };
+  sys.reportMistake({ code: 'check/member-exited', facts });
+  if (status === 0) return;
+  const error = lastLines.findLast((line) => ERROR_LINE.test(line)) ?? lastLines.at(-1) ?? '';
+  sys.observe('crashed', { role, error, place: '', status });
+}

@@ -1,0 +1,64 @@
+/** A member that ends without being asked to is noticed. */
+
+import { expect, test } from 'vitest';
+import { play } from '../../../features/test-api/index.ts';
+import { IDLE, ONE, playMember } from './support.ts';
+
+const NO_CRASH = { never: { event: 'node/crashed' } };
+const GONE = { expect: { count: 'Member', is: 0 }, within: '1m' };
+
+/** Restarts a member whose second start runs `script`, and waits until that has ended. */
+function playRestart(script: string, more = {}) {
+  const member = { ...IDLE, command: `eval "$SCRIPT"; ${IDLE.command}` };
+  const timeline = [
+    { configure: 'Member', host: 's1', env: { SCRIPT: `echo again; ${script}` } },
+    { fault: 'restart', process: 'Member' },
+    { expect: { log: 'Member', host: 's1', contains: 'again' }, within: '1m' },
+    GONE,
+  ];
+  return playMember(member, timeline, ONE, more);
+}
+
+test.each([
+  ['echo is up; echo FATAL: corrupt; echo bye; exit 1', { status: 1, error: 'FATAL: corrupt' }],
+  ['kill -9 $$', { status: 137, error: 'again' }],
+])('`%s` is a crash', async (script, data) => {
+  const run = await playRestart(script, NO_CRASH);
+  expect(run.result.passed).toBe(false);
+  expect(run.events('node/crashed')).toMatchObject([{ data }]);
+});
+
+test.each([
+  ['exit 1', {}],
+  ['exit 0', NO_CRASH],
+])('`%s` gets a note', async (script, more) => {
+  const run = await playRestart(script, more);
+  run.expectPassed();
+  expect(run.result.vacuous.map(({ code }) => code)).toContain('check/member-exited');
+});
+
+test('neither a stopped member nor a failing client has crashed', async () => {
+  const programs = {
+    Member: { ...IDLE, command: `[ -z "$1" ] || exit 1; trap 'exit 1' TERM; ${IDLE.command}; :` },
+    Client: { command: 'false' },
+  };
+  const timeline = [
+    { host: 's1', run: 'Client > /tmp/out', exit: 1 },
+    { host: 's1', run: 'Member --status', exit: 1 },
+    { fault: 'stop', process: 'Member' },
+    GONE,
+  ];
+  const cluster = { plugins: [], programs, hosts: ONE };
+  const run = await play({ cluster, timeline, ...NO_CRASH }, { allowCommands: true });
+  run.expectPassed();
+  expect(run.result.vacuous.map(({ code }) => code)).not.toContain('check/member-exited');
+});
+
+test.each([
+  ['./no-such-program', [{ host: 's1', run: 'true' }, GONE]],
+  ['exit 3', [GONE]],
+  ['exit 4', [{ wait: '1ms' }]],
+])('a member without states fails the run if it is `%s`', async (command, timeline) => {
+  const { result } = await playMember({ command }, timeline);
+  expect(result.failure?.message).toContain('Member on s1 exited with status');
+});
