@@ -2,6 +2,7 @@
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { warning } from '../../core/plugin/values/problem.ts';
+import { SecretMask } from '../../core/redaction/secret-mask.ts';
 import { humanDuration } from '../../core/report/text/units.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import { type RunReport, runScenario } from '../../core/runner/run.ts';
@@ -9,6 +10,7 @@ import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { VacuousCheck } from '../../core/scenario/result.ts';
 import { toNote } from '../../core/scenario/strict.ts';
 import { inputSourceId } from '../serve/read-recording.ts';
+import { inheritedSecrets, maskedReport, withoutSecrets } from './output-secrets.ts';
 import { RealProcesses } from './real-processes.ts';
 import { servicesMode } from './services-mode.ts';
 
@@ -16,8 +18,18 @@ const TOO_SLOW = 'check/machine-too-slow';
 /** A smaller lag is within the noise of any limit that real processes can meet reliably. */
 const NOTED_LAG_MS = 200;
 
+/** For the command line, whose own mask knows only the secrets in the user's files. */
+export default async function runMasked(
+  scenario: ScenarioModel,
+  options: RunOptions,
+): Promise<RunReport> {
+  const known = new SecretMask(scenario, inheritedSecrets());
+  const onStep: RunOptions['onStep'] = (step) => options.onStep(withoutSecrets(step, known));
+  return maskedReport(await runWithCommands(scenario, { ...options, onStep }), known);
+}
+
 /** @throws QuorateError services/windows, services/keeper-ended */
-export default async function runWithCommands(
+export async function runWithCommands(
   scenario: ScenarioModel,
   options: RunOptions,
 ): Promise<RunReport> {

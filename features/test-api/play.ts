@@ -34,7 +34,8 @@ import type { UptimeSetting } from '../../core/scenario/uptime.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { keepingEnvironment } from '../../core/workers/process-globals.ts';
 import { loadProject } from '../import/load-project.ts';
-import runWithCommands from '../services/run.ts';
+import { inheritedSecrets } from '../services/output-secrets.ts';
+import { runWithCommands } from '../services/run.ts';
 import { objectPluginSource } from './object-plugins.ts';
 import { checkOptions, type SharedOptions, stringifyParams } from './options.ts';
 import {
@@ -248,7 +249,7 @@ async function runOne<P extends readonly PluginDefinition[]>(
     kinds: [...events],
     warnings: [...warnings, ...warnOfMistakes(result)],
     notes: noteSharedMemory(options.plugins ?? [], scenario),
-    inputs: [sources, scenario],
+    inputs: [sources, scenario, ...(result.realProcesses ? [inheritedSecrets(), result] : [])],
     readFile: (file) => sources.get(file),
   });
 }

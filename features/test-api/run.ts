@@ -190,7 +190,7 @@ export class PlayedRun<P extends readonly PluginDefinition[] = readonly []> {
   }
 
   #mask(): SecretMask {
-    return new SecretMask(this.#data.inputs);
+    return new SecretMask(...(this.#data.inputs ?? []));
   }
 
   #failureText(): string {

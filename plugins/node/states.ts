@@ -33,11 +33,16 @@ export function answerReader(sys: System, program: ProgramPlan): (answer: PollAn
     const state = (outcome === 'answered' && stateOf(text, states)) || UNKNOWN_STATE;
     if (state === current && state !== UNKNOWN_STATE) return;
     const decisive = text.split('\n').find((line) => stateOf(line, states) === state) ?? text;
-    const quoted = decisive.replaceAll('\n', ' ').slice(0, MAX_QUOTED_LENGTH);
-    sys.observe('polled', { role, outcome, text: quoted });
+    sys.observe('polled', { role, outcome, text: quote(decisive) });
     if (state !== current) sys.state(state);
     current = state;
   };
+}
+
+/** The ellipsis lets reports mask a secret that is cut short. */
+function quote(answer: string): string {
+  const start = answer.slice(0, MAX_QUOTED_LENGTH).replaceAll('\n', ' ');
+  return answer.length > MAX_QUOTED_LENGTH ? `${start}…` : start;
 }
 
 function stateOf(text: string, lines: StatePatterns): string | undefined {

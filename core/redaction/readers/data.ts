@@ -1,6 +1,8 @@
 /** Finds the secrets in nested data: a parsed YAML file, a loaded model or parameters. A field's name tells its format. */
 
 import { Passage } from './passage.ts';
+import { inArguments } from './program-options.ts';
+import { inServiceFile } from './service-files.ts';
 import { asSecret, inSetting, looksRandom, mayContainSecret, signOfName } from './settings.ts';
 import { inAnswers } from './shell.ts';
 import type { FormatReaders, Sighting } from './sighting.ts';
@@ -76,6 +78,8 @@ export class DataReader {
 
   private visitRecord(parent: string, record: Fields): void {
     this.addNames(record);
+    if (Array.isArray(record.args)) this.visitArguments(record.command, record.args);
+    if (parent === 'files') this.visitServiceFiles(record);
     const done = [...this.visitStep(record), ...this.visitHostFile(record)];
     const [key, given] = [passageOf(record.name ?? record.key), passageOf(record.value)];
     // Kubernetes lists variables like this, and a daemon its properties.
@@ -113,6 +117,21 @@ export class DataReader {
     if (typeof step.verb !== 'string') return [];
     if (step.verb === 'run') this.visit('run', step.text);
     return step.verb === 'run' ? ['text', ...STEP_TITLE_FIELDS] : STEP_TITLE_FIELDS;
+  }
+
+  /** An option and its value are separate items, and the command tells what the option means. */
+  private visitArguments(command: unknown, args: readonly unknown[]): void {
+    const line = passageOf(command) ?? passageOf((command as Fields | undefined)?.line);
+    // The command's own options are read with the rest of its line.
+    const names = line?.matches(/\S+/dg).filter(({ text }) => !text.startsWith('-')) ?? [];
+    this.sightings.push(inArguments([...names, ...args.flatMap((arg) => passageOf(arg) ?? [])]));
+  }
+
+  private visitServiceFiles(files: Fields): void {
+    for (const [path, content] of Object.entries(files)) {
+      const text = passageOf(content);
+      if (text) this.sightings.push(inServiceFile(path, text));
+    }
   }
 
   private visitHostFile(record: Fields): string[] {

@@ -25,6 +25,8 @@ const SECRET_OPTIONS: readonly SecretOption[] = [
   { program: /^mysql\w*$/, option: /^-p(?=.)/, read: secret('named') },
   { program: /^ldap[a-z]+$/, option: /^-w/, read: secret('named') },
   { program: /^redis-cli$/, option: /^-a$/, read: secret('named') },
+  { option: /^(--)?(requirepass|masterauth|sentinel-pass)$/, read: secret('named') },
+  { program: /^etcdctl$/, option: /^--user(=|$)/, read: inCurlLogin },
   { program: /^login$/, option: /^-p$/, read: secret('suspect') },
   { program: /^credential$/, option: /^-value$/, read: secret('typed') },
   {
@@ -78,6 +80,8 @@ function afterName(word: Passage, previous = '', beforePrevious = ''): Sighting[
     const found = password ? asSecret(password, 'typed') : [];
     return found.map((sighting) => ({ ...sighting, login: { user, part: 'password' } }));
   }
+  // Redis Sentinel has the master's name in between.
+  if (beforePrevious === 'auth-pass') return asSecret(word, 'named');
   if (beforePrevious === 'set') return inSetting(previous, word);
   if (COMPARISON.test(previous)) return inSetting(beforePrevious.replace(/^\$\{?|\}$/g, ''), word);
   if (previous.endsWith(':')) return asRemarks(inSetting(previous.slice(0, -1), word));

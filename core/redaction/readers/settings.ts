@@ -8,10 +8,10 @@ import type { SecretSign, Sighting } from './sighting.ts';
 
 /** Every form of a secret contains one of these. Most text has none, and needs no parser. */
 const CLUES = [
-  /passw|passphrase|pwd|secret|(access|api|account|private)[._-]?key|digest|user_/,
+  /passw|passphrase|pwd|secret|(access|api|account|private)[._-]?key|digest|user_|user \S+ on /,
   /(pass|pw|key|token|pin|salt|auth|credentials?)\b/,
   /:\/\/\S*[@=]|jdbc:|bearer|basic |:[\w+/]{27}=/,
-  /curl|ipmitool|fence_|kinit|mysql|beeline|sqlline|ldap|redis-cli|login .*-p|sudo\s+-S/,
+  /curl|ipmitool|fence_|kinit|mysql|beeline|sqlline|ldap|redis-cli|etcdctl|login .*-p|sudo\s+-S/,
 ];
 const CLUE = new RegExp(CLUES.map(({ source }) => source).join('|'), 'i');
 /** Quotes, backslashes and continued lines can interrupt a word anywhere. */

@@ -1,0 +1,42 @@
+/** What becomes of the output of real processes: in checks, in reports and in kept logs. */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { project } from '../../plugins/node/support.ts';
+import { quorate } from '../../support/cli.ts';
+import { IDLE, logs, ONE, playMember } from './support.ts';
+
+const TALKS = {
+  ...IDLE,
+  command: `echo "uses $DB_PASSWORD and $PAYMENT_KEY in $PWD"
+echo "admin password=Generated$((40 + 2))"; ${IDLE.command}`,
+};
+const INHERITED = { DB_PASSWORD: 'MadeUp4711', PAYMENT_KEY: 'MadeUp4712' };
+const ANY_SECRET = /MadeUp|Generated42/;
+const SHOW_LOG = { host: 's1', run: 'cat /var/log/Member.log', expect: 'nothing' };
+
+async function runMember(Member: object, timeline: readonly object[], flags: readonly string[]) {
+  const cluster = { plugins: [], programs: { Member }, hosts: ONE };
+  const folder = project({ 'test.yaml': JSON.stringify({ cluster, timeline }) });
+  const ran = await quorate(['run', 'test.yaml', '--allow-commands', ...flags], INHERITED, folder);
+  return { ...ran, folder, read: (path: string) => readFileSync(join(folder, path), 'utf8') };
+}
+
+test('no report has a secret that a process inherits or names', async () => {
+  const reporters = ['pretty', 'json=r.json', 'junit=r.xml'].flatMap((one) => ['--reporter', one]);
+  const flags = [...reporters, '-v', '--trace', 'r.jsonl'];
+  const { stdout, folder, read } = await runMember(TALKS, [SHOW_LOG], flags);
+  for (const text of [stdout, ...['r.json', 'r.xml', 'r.jsonl'].map(read)]) {
+    expect(text).toContain(`uses … and … in ${folder}`);
+    expect(text).not.toMatch(ANY_SECRET);
+  }
+});
+
+test('checks see a secret, which the report of `play` does not show', async () => {
+  for (const [name, value] of Object.entries(INHERITED)) vi.stubEnv(name, value);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const run = await playMember(TALKS, [logs('Up4711'), SHOW_LOG]);
+  expect(run.result.failure?.step).toBe('2');
+  expect(run.report()).not.toMatch(ANY_SECRET);
+});
