@@ -28,7 +28,11 @@ export interface ScenarioResult {
   /** Set for a run against real daemons. */
   readonly real?: RealRunResult;
   /** Set if some roles were real processes, so that the run is not deterministic. `lagMs`: how far the simulation fell behind them. */
-  readonly realProcesses?: { readonly lagMs: number };
+  readonly realProcesses?: {
+    readonly lagMs: number;
+    /** As they were at the failure, or else at the end. Absent if the run passed without a note. */
+    readonly members?: readonly MemberResult[];
+  };
   readonly passed: boolean;
   /** The reason why the scenario was skipped. Skipped scenarios count as passed. */
   readonly skipped: string | undefined;
@@ -81,6 +85,23 @@ export interface ScenarioResult {
   readonly traceEvents: number;
   readonly virtualTimeMs: number;
   readonly wallTimeMs: number;
+}
+
+/** The latest real process of a role on a host. */
+export interface MemberResult {
+  readonly host: string;
+  readonly role: string;
+  /** One of the role's states, or `starting`. A process that has exited keeps its last one. */
+  readonly state: string;
+  /** The output line behind the state, or the outcome and the answer of the poll. */
+  readonly evidence?:
+    | { readonly source: 'printed' | 'answered' | 'failed' | 'timeout'; readonly text: string }
+    | undefined;
+  readonly isPaused: boolean;
+  /** `signal` has no `SIG`. It is `POWER` after a power failure, and empty if the process ended by itself. */
+  readonly exit?: { readonly code: number; readonly signal: string };
+  /** Its last lines, oldest first. */
+  readonly output: readonly string[];
 }
 
 export interface RealRunResult {

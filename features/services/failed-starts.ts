@@ -8,6 +8,7 @@ import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { isAction } from '../../core/timeline/assertions/step-order.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import { processOf } from './member-states.ts';
 
 /** A member without `states` never says that it is ready, so it has started once it has survived this long. */
 const PROBATION_US = 2_000_000;
@@ -64,8 +65,4 @@ export function failOnExitAtStart(
       if (!runner.failure && lastEndUs > timeline.now) await timeline.sleepUntil(lastEndUs);
     },
   };
-}
-
-function processOf({ lane, pid }: TraceRecord): string {
-  return `${lane}/${pid}`;
 }

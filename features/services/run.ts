@@ -10,6 +10,7 @@ import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { VacuousCheck } from '../../core/scenario/result.ts';
 import { toNote } from '../../core/scenario/strict.ts';
 import { inputSourceId } from '../serve/read-recording.ts';
+import { MemberStates } from './member-states.ts';
 import { inheritedSecrets, maskedReport, withoutSecrets } from './output-secrets.ts';
 import { RealProcesses } from './real-processes.ts';
 import { servicesMode } from './services-mode.ts';
@@ -35,15 +36,18 @@ export async function runWithCommands(
 ): Promise<RunReport> {
   if (process.platform === 'win32') throw new QuorateError('services/windows', {});
   const processes = new RealProcesses(scenario.cluster, inputSourceId(scenario, []));
+  const members = new MemberStates();
   try {
     // Real processes cannot skip ahead, so an uptime would take as long as it says.
     const { result, ...collected } = await runScenario(
       { ...scenario, uptime: undefined },
-      { ...options, executor: 'inline', mode: servicesMode(processes) },
+      { ...options, executor: 'inline', mode: servicesMode(processes, members) },
     );
     const { lagMs } = processes;
     const vacuous = [...result.vacuous, ...notesOnLag(scenario, lagMs)];
-    return { ...collected, result: { ...result, vacuous, realProcesses: { lagMs } } };
+    const mayFail = !result.passed || vacuous.length > 0;
+    const realProcesses = { lagMs, ...(mayFail && { members: members.results }) };
+    return { ...collected, result: { ...result, vacuous, realProcesses } };
   } finally {
     await processes.close();
   }

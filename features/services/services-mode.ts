@@ -5,9 +5,10 @@ import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.t
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
 import { failOnExitAtStart } from './failed-starts.ts';
+import type { MemberStates } from './member-states.ts';
 import type { RealProcesses } from './real-processes.ts';
 
-export function servicesMode(processes: RealProcesses): RunMode {
+export function servicesMode(processes: RealProcesses, members: MemberStates): RunMode {
   const { gateway, pace } = processes;
   return {
     ...SIMULATED_MODE,
@@ -20,6 +21,7 @@ export function servicesMode(processes: RealProcesses): RunMode {
     attach({ runner }) {
       processes.servers = clientPorts(runner);
       gateway.serving = servingDeclaration(runner.registry);
+      members.attach(runner);
       return {
         ...failOnExitAtStart(runner),
         afterSetup: () => processes.beginTimeline(),

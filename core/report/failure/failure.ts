@@ -18,6 +18,7 @@ import { describeReason } from './daemon-reason.ts';
 import { formatExperiment } from './experiment-lines.ts';
 import { formatHistory } from './history.ts';
 import { markedPlace } from './interrupted-steps.ts';
+import { memberRows } from './members.ts';
 import { formatOutage, limitRemark, longOutages } from './outage.ts';
 import { INDENT, LABEL_WIDTH, type LabelledRow, labelled } from './screen.ts';
 
@@ -53,6 +54,7 @@ export function drawFailureStart(scenario: ScenarioReport, options: FailureOptio
     ['logged', eventLines(failure.daemonErrors ?? [], style)],
     ['pending', failure.pendingTimeouts?.map((wait) => wait.what + limitRemark(wait)) ?? []],
     ['state', packLines(failure.state, '     ', columns - INDENT.length - LABEL_WIDTH)],
+    ...memberRows(scenario.realProcesses?.members ?? [], style),
     ['warning', warningLines(failure, style)],
     ['fix', failure.cure === undefined ? [] : [failure.cure]],
   ];

@@ -10,7 +10,7 @@ export const INDENT = '   ';
 export const LABEL_WIDTH = 10;
 /** A short report has the same content in every terminal, so it is always measured at this width. */
 export const SCREEN_COLUMNS = 80;
-const ROOM = SCREEN_COLUMNS - INDENT.length - LABEL_WIDTH;
+export const ROOM = SCREEN_COLUMNS - INDENT.length - LABEL_WIDTH;
 
 /** A label and the lines printed beside it. A row without lines is omitted. */
 export type LabelledRow = readonly [label: string, lines: readonly string[]];

@@ -22,6 +22,7 @@ import {
 } from './failure.ts';
 import { formatHistory } from './history.ts';
 import { markedPlace } from './interrupted-steps.ts';
+import { memberParts } from './members.ts';
 import {
   clip,
   firstLines,
@@ -88,6 +89,7 @@ export function drawShortFailure(
   const wait = waitPart(failure, style);
   const calls = [awaitsPart(failure, style), callsPart(failure, style)];
   const broken = brokenPart(failure, style);
+  const members = memberParts(scenario.realProcesses?.members ?? []);
   const errors = errorsPart(failure, style);
   const events = eventsPart(failure, style);
   const advice = [
@@ -104,13 +106,28 @@ export function drawShortFailure(
   const ranked = hasReason
     ? [...result, wait, broken, ...advice, ...calls, errors, others, events, outage]
     : [...result, ...calls, wait, ...advice, errors, others, ...context, outage];
-  const inOrder = [...result, others, outage, wait, broken, ...calls, errors, events, ...advice];
+  const inOrder = [
+    ...result,
+    others,
+    outage,
+    wait,
+    broken,
+    ...members,
+    ...calls,
+    errors,
+    events,
+    ...advice,
+  ];
   const height =
     (options.awaitsExperiment ? HEIGHT_BEFORE_EXPERIMENT : HEIGHT) -
     fitLines(head, SCREEN_COLUMNS).length;
   // A detail that is no stack, such as the difference of two traces, is of no use in part.
   const whole: LabelledRow = ['detail', firstFrame < 0 ? details : []];
-  const shown = fitParts(ranked, height);
+  const shown = new Map([
+    ...fitParts(ranked, height),
+    // A run with real processes cannot be repeated with `-v`, so these come on top.
+    ...fitParts(members, 0),
+  ]);
   const rows = inOrder.map((part): LabelledRow => [part.label, shown.get(part) ?? []]);
   return [...head, ...labelled([...rows, whole], style)];
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { project } from '../../plugins/node/support.ts';
 import { quorate } from '../../support/cli.ts';
-import { IDLE, logs, ONE, playMember } from './support.ts';
+import { IDLE, logs, ONE, playMember, TWO } from './support.ts';
 
 const TALKS = {
   ...IDLE,
@@ -39,4 +39,30 @@ test('checks see a secret, which the report of `play` does not show', async () =
   const run = await playMember(TALKS, [logs('Up4711'), SHOW_LOG]);
   expect(run.result.failure?.step).toBe('2');
   expect(run.report()).not.toMatch(ANY_SECRET);
+});
+
+test.each([
+  [{}, 's1 Member up: 12:00 is up'],
+  [
+    { poll: { command: 'echo version 1; echo all is up', timeout: '1m' } },
+    's1 Member up, answered: all is up',
+  ],
+])('the failure of a member with %j shows "%s", and its last line', async (keys, state) => {
+  const member = { ...IDLE, command: 'echo 12:00 is up; echo last words; sleep 600', ...keys };
+  const { stdout } = await runMember(member, [logs('words'), { host: 's1', run: 'false' }], []);
+  expect(stdout).toContain(`members   ${state}\n   output    s1 Member: last words\n`);
+});
+
+test('a failure lists only the latest process of each member', async () => {
+  const timeline = [
+    { fault: 'restart', process: 'each Member' },
+    { expect: { count: 'up Member', is: 2 }, within: '1m' },
+    { fault: 'pause', process: 'Member', host: 's1' },
+    { fault: 'kill', process: 'Member', host: 's2' },
+    { host: 's1', run: 'false' },
+  ];
+  const report = (await playMember(IDLE, timeline, TWO)).report();
+  expect(report).toMatch(
+    /members +s1 Member up \(paused\): is up\s+s2 Member ended by SIGKILL\s+output/,
+  );
 });

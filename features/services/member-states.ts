@@ -1,0 +1,85 @@
+/** Follows the state and the last output of each member, for the report of a failure. */
+
+import { commandPrograms } from '../../core/scenario/real-members.ts';
+import type { MemberResult } from '../../core/scenario/result.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+
+const KEPT_LINES = 10;
+const MAX_LINE_LENGTH = 500;
+
+type Evidence = NonNullable<MemberResult['evidence']>;
+type Update = (data: TraceRecord['data'], member: MemberResult) => Partial<MemberResult>;
+
+export class MemberStates {
+  /** By lane and pid. */
+  private readonly members = new Map<string, MemberResult>();
+
+  get results(): MemberResult[] {
+    const nameOf = ({ role, host }: MemberResult) => `${role} ${host}`;
+    return [...this.members.values()].sort((a, b) =>
+      nameOf(a).localeCompare(nameOf(b), 'en', { numeric: true }),
+    );
+  }
+
+  attach(runner: TimelineRunner): void {
+    const on = (kind: string, update: Update) =>
+      runner.timeline.on(kind, (record) => {
+        const member = this.members.get(processOf(record));
+        if (member && !runner.failure)
+          this.members.set(processOf(record), { ...member, ...update(record.data, member) });
+      });
+    runner.timeline.on(EVENT_KIND.started, (record) => this.onStart(record, runner));
+    on('node/printed', ({ text }, { output }) =>
+      text === '' ? {} : { output: [...output.slice(1 - KEPT_LINES), shorten(String(text))] },
+    );
+    on('node/polled', ({ outcome, text }) => ({ evidence: { source: outcome, text } as Evidence }));
+    on(EVENT_KIND.state, ({ state }, member) => ({
+      state: String(state),
+      evidence: evidenceOfNewState(member),
+    }));
+    on(EVENT_KIND.stopped, () => ({ isPaused: true }));
+    on(EVENT_KIND.continued, () => ({ isPaused: false }));
+    on(EVENT_KIND.exited, ({ code, signal }) => ({
+      isPaused: false,
+      exit: { code: Number(code), signal: String(signal) },
+    }));
+  }
+
+  /** A process takes the place of one that has exited. If no place is free, it is a client. */
+  private onStart(
+    record: TraceRecord,
+    { scenario: { cluster }, view, failure }: TimelineRunner,
+  ): void {
+    const [role, host] = [String(record.data.program), view.hostOf(record.lane)];
+    if (failure || !commandPrograms(cluster).some(({ name }) => name === role)) return;
+    const { roles } = cluster.hosts.find(({ name }) => name === host)!;
+    const known = [...this.members].filter(([, one]) => one.host === host && one.role === role);
+    const [exited] = known.find(([, { exit }]) => exit) ?? [];
+    if (exited !== undefined) this.members.delete(exited);
+    else if (known.length >= roles.filter((one) => one === role).length) return;
+    this.members.set(processOf(record), {
+      host,
+      role,
+      state: 'starting',
+      isPaused: false,
+      output: [],
+    });
+  }
+}
+
+export function processOf({ lane, pid }: TraceRecord): string {
+  return `${lane}/${pid}`;
+}
+
+/** A change of state directly follows the poll or the line that shows it. */
+function evidenceOfNewState({ evidence, output }: MemberResult): Evidence | undefined {
+  const isPolled = evidence !== undefined && evidence.source !== 'printed';
+  const text = output.at(-1);
+  return isPolled || text === undefined ? evidence : { source: 'printed', text };
+}
+
+function shorten(line: string): string {
+  return line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)}…` : line;
+}
