@@ -6,6 +6,8 @@ import type { RealTimeClock } from '../serve/real-time.ts';
 
 export class ProcessPacer implements Pacer {
   private readonly tasks: (() => Promise<void>)[] = [];
+  /** In order. `inputUs` is the time of the last input to wait for, once it has been given one. */
+  private readonly waiters: { readonly onHandled: () => void; inputUs?: number }[] = [];
   private lastInputUs = 0;
 
   constructor(private readonly clock: RealTimeClock) {}
@@ -19,12 +21,21 @@ export class ProcessPacer implements Pacer {
     this.tasks.push(task);
   }
 
+  /** Calls back when the simulation has handled all inputs that have arrived so far. */
+  afterInputs(onHandled: () => void): void {
+    this.waiters.push({ onHandled });
+  }
+
   /** Gives each input a time of its own. At equal times, the lines of two processes would be ordered by their hosts. */
   take(executed: number, next: number): readonly LaneMessage[] {
-    return this.clock.take(executed, next).map((message) => {
+    const { waiters } = this;
+    while ((waiters[0]?.inputUs ?? next) < next) waiters.shift()!.onHandled();
+    const inputs = this.clock.take(executed, next).map((message) => {
       this.lastInputUs = Math.max(this.lastInputUs + 1, message.time);
       return { ...message, time: this.lastInputUs };
     });
+    for (const waiter of waiters) waiter.inputUs ??= this.lastInputUs;
+    return inputs;
   }
 
   due(next: number): Promise<void> | undefined {

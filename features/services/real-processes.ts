@@ -14,10 +14,12 @@ import { standInInput } from '../serve/recording.ts';
 import type { KeeperEvent } from './keeper/protocol.ts';
 import { KeeperLink } from './keeper-link.ts';
 import { choosePorts, launchOf, type Member } from './member.ts';
+import { RealOutput } from './output.ts';
 import { ProcessPacer } from './pace.ts';
 
 export class RealProcesses {
   private readonly clock: RealTimeClock;
+  readonly output = new RealOutput((error) => this.pace.holdFor(() => Promise.reject(error)));
   readonly pace: ProcessPacer;
   readonly gateway: Gateway;
   /** The client ports of the simulated servers. Set when the run starts. */
@@ -100,9 +102,13 @@ export class RealProcesses {
     if (port !== undefined && at !== undefined) gate.routes = [{ port, at, address: LOOPBACK }];
   }
 
-  private onEvent({ id, ...event }: KeeperEvent): void {
-    const { name, host, pid } = this.started[id]!;
+  private onEvent(raw: KeeperEvent): void {
+    const source = this.started[raw.id]!;
+    const { name, host, pid } = source;
+    const { id, ...event } = this.output.admit(raw, source, this.clock.wall());
     const { index } = this.cluster.hosts.find((plan) => plan.name === host)!;
     this.clock.push(standInInput(index, name, { ...event, pid }));
+    if (event.kind === 'printed' && event.wantsReceipt)
+      this.pace.afterInputs(() => void this.keeper.request({ kind: 'receipt', id }));
   }
 }

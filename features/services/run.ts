@@ -1,5 +1,6 @@
 /** Runs a scenario whose cluster has programs with a `command`. The caller must have the user's permission. */
 
+import { msg } from '../../core/base/errors/message.ts';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { warning } from '../../core/plugin/values/problem.ts';
 import { SecretMask } from '../../core/redaction/secret-mask.ts';
@@ -44,7 +45,7 @@ export async function runWithCommands(
       { ...options, executor: 'inline', mode: servicesMode(processes, members) },
     );
     const { lagMs } = processes;
-    const vacuous = [...result.vacuous, ...notesOnLag(scenario, lagMs)];
+    const vacuous = [...result.vacuous, ...notesOnLag(scenario, processes)];
     const mayFail = !result.passed || vacuous.length > 0;
     const realProcesses = { lagMs, ...(mayFail && { members: members.results }) };
     return { ...collected, result: { ...result, vacuous, realProcesses } };
@@ -53,7 +54,14 @@ export async function runWithCommands(
   }
 }
 
-function notesOnLag({ at, silencedNotes }: ScenarioModel, lagMs: number): VacuousCheck[] {
+function notesOnLag(
+  { at, silencedNotes }: ScenarioModel,
+  { lagMs, output }: RealProcesses,
+): VacuousCheck[] {
   if (lagMs < NOTED_LAG_MS || silencedNotes?.includes(TOO_SLOW)) return [];
-  return [toNote('timeline', warning(TOO_SLOW, { lag: humanDuration(lagMs) }, at))];
+  const noisy = output.noisySource;
+  const hint =
+    noisy &&
+    msg`[noisy-process] ${noisy.program} on ${noisy.host} printed a lot, which may be the cause. Lower its log level.`;
+  return [toNote('timeline', warning(TOO_SLOW, { lag: humanDuration(lagMs) }, at, hint))];
 }

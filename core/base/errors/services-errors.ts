@@ -15,6 +15,11 @@ export const SERVICES_ERRORS = {
     message: 'a program with a `command` cannot run on Windows',
     hint: 'Use WSL, or start the program yourself against `quorate serve --client`.',
   },
+  'services/endless-output': {
+    message: '`{name}` on {host} printed more than {limit} within a minute',
+    hint: 'Lower its log level, or redirect the output that no check needs to a file.',
+    exit: 3,
+  },
   'services/keeper-ended': {
     message: 'the process that supervises the real processes has ended',
     hint: 'Check that nothing kills it, and that the temporary directory is writable.',

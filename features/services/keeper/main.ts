@@ -8,14 +8,13 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
-import type { Readable } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
+import { OutputForwarder } from './output-forwarder.ts';
 import { Poller } from './poller.ts';
 import { ProcessTree } from './process-tree.ts';
 import type { KeeperMessage, KeeperRequest, Launch } from './protocol.ts';
 import { spawnShell } from './spawn.ts';
 
-const MAX_LINE_LENGTH = 65_536;
 /** How long to wait for the last output, in case a process that was not found keeps the pipe open. */
 const DRAIN_MS = 1_000;
 const CANNOT_START = 127;
@@ -23,6 +22,7 @@ const CANNOT_START = 127;
 interface Kept {
   readonly launch: Launch;
   readonly tree: ProcessTree;
+  readonly output: OutputForwarder;
   readonly poller: Poller | undefined;
   /** After a signal to end, children may finish their own shutdown although their parent has exited. */
   isStopping: boolean;
@@ -47,7 +47,8 @@ async function handle(request: KeeperRequest): Promise<void> {
   if (request.kind === 'start') {
     await kills;
     if (!isClosing) await start(request.id, request.launch);
-  } else signal(kept.get(request.id), `SIG${request.signal}`);
+  } else if (request.kind === 'receipt') kept.get(request.id)?.output.onReceipt();
+  else signal(kept.get(request.id), `SIG${request.signal}`);
   tell({ kind: 'done' });
 }
 
@@ -66,9 +67,16 @@ async function start(id: number, launch: Launch): Promise<void> {
     writeFiles(launch);
     const child = await spawnShell(launch, marker);
     const poller = launch.poll && new Poller(launch, launch.poll, nextMarker());
-    kept.set(id, { launch, poller, tree: new ProcessTree(marker, child.pid), isStopping: false });
-    forwardLines(id, 'stdout', child.stdout);
-    forwardLines(id, 'stderr', child.stderr);
+    const output = new OutputForwarder(child, (printed) =>
+      tell({ kind: 'printed', id, ...printed }),
+    );
+    kept.set(id, {
+      launch,
+      output,
+      poller,
+      tree: new ProcessTree(marker, child.pid),
+      isStopping: false,
+    });
     void reportExit(id, child);
     void poller?.run((answer) => tell({ kind: 'polled', id, answer }));
   } catch (error) {
@@ -87,25 +95,13 @@ function writeFiles({ directory, files, keepsExistingFiles }: Launch): void {
   }
 }
 
-function forwardLines(id: number, stream: 'stdout' | 'stderr', source: Readable): void {
-  let unfinished = '';
-  const print = (lines: string[]) =>
-    lines.length > 0 && tell({ kind: 'printed', id, stream, lines });
-  source.setEncoding('utf8');
-  source.on('data', (text: string) => {
-    const lines = (unfinished + text).split(/\r?\n/);
-    unfinished = lines.at(-1)!.length < MAX_LINE_LENGTH ? lines.pop()! : '';
-    print(lines);
-  });
-  source.on('end', () => print(unfinished === '' ? [] : [unfinished]));
-}
-
 async function reportExit(id: number, child: ChildProcess): Promise<void> {
   const closed = once(child, 'close');
   const [code, name] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
-  const { tree, poller, isStopping } = kept.get(id)!;
+  const { tree, output, poller, isStopping } = kept.get(id)!;
   await (isStopping ? tree.untilEmpty() : tree.kill());
   await poller?.stop();
+  output.drain();
   kept.delete(id);
   await Promise.race([closed, setTimeout(DRAIN_MS)]);
   if (code !== null) tell({ kind: 'exited', id, code });

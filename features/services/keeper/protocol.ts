@@ -25,15 +25,18 @@ export interface Poll extends Pick<Launch, 'command' | 'args'> {
 
 export type KeeperRequest =
   | { readonly kind: 'start'; readonly id: number; readonly launch: Launch }
+  | { readonly kind: 'receipt'; readonly id: number }
   | { readonly kind: 'signal'; readonly id: number; readonly signal: Signal };
 
+export interface PrintedLines {
+  readonly stream: 'stdout' | 'stderr';
+  readonly lines: readonly string[];
+  /** Asks for a `receipt` once the simulation has handled these lines. */
+  readonly wantsReceipt?: boolean;
+}
+
 export type KeeperEvent =
-  | {
-      readonly kind: 'printed';
-      readonly id: number;
-      readonly stream: 'stdout' | 'stderr';
-      readonly lines: readonly string[];
-    }
+  | ({ readonly kind: 'printed'; readonly id: number } & PrintedLines)
   | { readonly kind: 'polled'; readonly id: number; readonly answer: PollAnswer }
   /** `code` is 128 + n after signal n, as in a shell. `signal` has no `SIG`. */
   | {

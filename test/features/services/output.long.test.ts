@@ -66,3 +66,24 @@ test('a failure lists only the latest process of each member', async () => {
     /members +s1 Member up \(paused\): is up\s+s2 Member ended by SIGKILL\s+output/,
   );
 });
+
+test('states and checks see lines and answers without their colours', async () => {
+  const coloured = "printf '\\033[32mis\\033[0m up\\n'";
+  const member = { ...IDLE, command: `${coloured}; sleep 600`, poll: { command: coloured } };
+  (await playMember(member, [logs('is up')])).expectPassed();
+});
+
+test('no line is lost while a process has to wait for the run', async () => {
+  const step = { host: 's1', run: 'Member | wc -l', expect: '5000' };
+  (await playMember({ command: 'seq -f %0200g 5000' }, [step], { s1: {} })).expectPassed();
+});
+
+test('endless output ends the run, and names the program', async () => {
+  const { code, stdout } = await runMember(
+    { command: 'yes $(seq -f %09999g 1)' },
+    [{ wait: '10m' }],
+    [],
+  );
+  expect(stdout).toContain('`Member` on s1 printed more than');
+  expect(code).toBe(3);
+});

@@ -594,6 +594,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'no-exclusive-action': '{1} 没有任何一行匹配 `exclusive` 下 `{2}` 的模式',
   'flush-actions': '请检查模式，并确保程序每输出一行就刷新缓冲区。',
   'member-did-not-start': '{2} 上的 {1} 未能启动，以状态 {3} 退出',
+  'noisy-process': '{2} 上的 {1} 输出了大量内容，这可能就是原因。请降低它的日志级别。',
   'command-placeholders': '`command`、`args`、`env`、`files` 和 `poll` 可以使用 {1}',
   'keeps-unsynced-data': '会被杀死，但不会丢失未同步的数据',
   'add-synced': '如果检查不依赖这种丢失，请加上 `synced: true`。',

@@ -1,0 +1,76 @@
+/** The one place where the output of real processes enters a run. It is cleaned, limited and, on request, kept. */
+
+import { stripVTControlCharacters } from 'node:util';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { getOrCreate } from '../../core/base/util/maps.ts';
+import type { StartRequest } from '../../core/simulator/host/outside/stand-ins.ts';
+import type { KeeperEvent } from './keeper/protocol.ts';
+
+/** The most that one process may print in a minute. */
+const LIMITS = { lines: 1_500_000, characters: 150_000_000 };
+const MINUTE_US = 60_000_000;
+/** From this share of a limit on, output can slow a run down. */
+const NOISY_SHARE = 0.05;
+
+export type OutputSource = Pick<StartRequest, 'host' | 'program'>;
+
+interface Volume {
+  sinceUs: number;
+  lines: number;
+  characters: number;
+}
+
+export class RealOutput {
+  /** A process that has printed enough to explain a lag. */
+  noisySource: OutputSource | undefined;
+  /** Gets all lines, for `--keep-logs`. */
+  onLines: ((source: OutputSource, lines: readonly string[]) => void) | undefined;
+  /** By the id of the process, while it lives. */
+  private readonly volumes = new Map<number, Volume>();
+
+  constructor(private readonly abort: (error: QuorateError) => void) {}
+
+  /** Returns the event with the text that a user would see in a terminal. */
+  admit(event: KeeperEvent, source: OutputSource, nowUs: number): KeeperEvent {
+    switch (event.kind) {
+      case 'printed': {
+        this.count(event.id, event.lines, source, nowUs);
+        const lines = event.lines.map(withoutEscapes);
+        this.onLines?.(source, lines);
+        return { ...event, lines };
+      }
+      case 'polled':
+        return { ...event, answer: { ...event.answer, text: withoutEscapes(event.answer.text) } };
+      case 'exited':
+        this.volumes.delete(event.id);
+        return event;
+    }
+  }
+
+  private count(id: number, lines: readonly string[], source: OutputSource, nowUs: number): void {
+    if (nowUs - (this.volumes.get(id)?.sinceUs ?? nowUs) > MINUTE_US) this.volumes.delete(id);
+    const volume = getOrCreate(this.volumes, id, () => ({
+      sinceUs: nowUs,
+      lines: 0,
+      characters: 0,
+    }));
+    volume.lines += lines.length;
+    for (const line of lines) volume.characters += line.length;
+    for (const unit of ['lines', 'characters'] as const) {
+      if (volume[unit] > LIMITS[unit] * NOISY_SHARE) this.noisySource = source;
+      if (volume[unit] <= LIMITS[unit]) continue;
+      const limit = `${LIMITS[unit] / 1e6} million ${unit}`;
+      this.abort(
+        new QuorateError('services/endless-output', {
+          name: source.program,
+          host: source.host,
+          limit,
+        }),
+      );
+    }
+  }
+}
+
+function withoutEscapes(text: string): string {
+  return text.includes('\u001b') ? stripVTControlCharacters(text) : text;
+}
