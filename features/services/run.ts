@@ -11,6 +11,7 @@ import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { VacuousCheck } from '../../core/scenario/result.ts';
 import { toNote } from '../../core/scenario/strict.ts';
 import { inputSourceId } from '../serve/read-recording.ts';
+import { KeptOutput } from './kept-output.ts';
 import { MemberStates } from './member-states.ts';
 import { inheritedSecrets, maskedReport, withoutSecrets } from './output-secrets.ts';
 import { RealProcesses } from './real-processes.ts';
@@ -24,19 +25,27 @@ const NOTED_LAG_MS = 200;
 export default async function runMasked(
   scenario: ScenarioModel,
   options: RunOptions,
+  { keepLogs }: { readonly keepLogs?: string } = {},
 ): Promise<RunReport> {
   const known = new SecretMask(scenario, inheritedSecrets());
   const onStep: RunOptions['onStep'] = (step) => options.onStep(withoutSecrets(step, known));
-  return maskedReport(await runWithCommands(scenario, { ...options, onStep }), known);
+  const kept = keepLogs === undefined ? undefined : new KeptOutput(keepLogs, scenario.file);
+  try {
+    return maskedReport(await runWithCommands(scenario, { ...options, onStep }, kept), known);
+  } finally {
+    kept?.save(known);
+  }
 }
 
-/** @throws QuorateError services/windows, services/keeper-ended */
+/** @throws QuorateError services/windows, services/keeper-ended, services/endless-output */
 export async function runWithCommands(
   scenario: ScenarioModel,
   options: RunOptions,
+  kept?: KeptOutput,
 ): Promise<RunReport> {
   if (process.platform === 'win32') throw new QuorateError('services/windows', {});
   const processes = new RealProcesses(scenario.cluster, inputSourceId(scenario, []));
+  processes.output.onLines = (source, lines) => kept?.add(source, lines);
   const members = new MemberStates();
   try {
     // Real processes cannot skip ahead, so an uptime would take as long as it says.

@@ -7,6 +7,7 @@ import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
 import type { CustomRunner } from '../../../core/runner/pool/run-worker.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
+import { throwConflict } from '../../flags/conflict.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import type { Selection } from '../../selection/selection.ts';
 import { toFlagName } from './settings.ts';
@@ -14,8 +15,8 @@ import { toFlagName } from './settings.ts';
 /** These flags repeat or suspend a run. */
 const UNSUPPORTED = ['why', 'whyRuns', 'verifyDeterminism', 'break', 'pause'] as const;
 
-export function commandsRunner(): CustomRunner {
-  return { moduleUrl: compiledModule('features/services/run.js'), settings: undefined };
+export function commandsRunner(keepLogs: string | undefined): CustomRunner {
+  return { moduleUrl: compiledModule('features/services/run.js'), settings: { keepLogs } };
 }
 
 /** Replaces the runs that may not start their commands by problems. */
@@ -27,6 +28,17 @@ export function checkCommands(selection: Selection, flags: RunFlags): Selection 
     runs: selection.runs.filter((_, at) => refusals[at] === undefined),
     problems: [...selection.problems, ...uniqueBy(found, (refusal) => JSON.stringify(refusal))],
   };
+}
+
+/** @throws QuorateError command-line/together, if all the runs are simulated */
+export function checkKeepLogs(
+  { runs }: Selection,
+  { keepLogs, executor = 'threads' }: RunFlags,
+): void {
+  if (keepLogs === undefined || executor === 'real' || runs.length === 0) return;
+  if (runs.some(({ scenario }) => commandPrograms(scenario.cluster).length > 0)) return;
+  const why = 'it saves the logs of the real software';
+  throwConflict('--keep-logs', `--executor ${executor}`, why, 'Add `--executor real`.');
 }
 
 function refusalOf({ scenario }: PlannedRun, flags: RunFlags): Problem | undefined {

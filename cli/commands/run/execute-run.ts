@@ -81,11 +81,11 @@ export async function executeRun(
 /** Undefined for a simulation, which alone can be replayed. */
 function runnerFor(
   { scenario, recording }: PlannedRun,
-  { real }: RunSession,
+  { real, settings }: RunSession,
 ): CustomRunner | undefined {
   // `checkCommands` has not seen the scenario of a recording, so the simulation rejects its commands.
   const hasCommands = !recording && commandPrograms(scenario.cluster).length > 0;
-  return hasCommands ? commandsRunner() : real;
+  return hasCommands ? commandsRunner(settings.keepLogs) : real;
 }
 
 function requestFor(

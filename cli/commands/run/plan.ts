@@ -7,7 +7,7 @@ import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { allowEmptySelection, type Selection } from '../../selection/selection.ts';
 import type { AppliedConfig } from '../command.ts';
-import { checkCommands } from './commands.ts';
+import { checkCommands, checkKeepLogs } from './commands.ts';
 import type { Invocation } from './invocation.ts';
 import { selectShard } from './shard.ts';
 import { AffectedRuns, codeFilesOf } from './watch/affected.ts';
@@ -27,6 +27,7 @@ export async function planRuns(invocation: Invocation): Promise<RunPlan> {
   const watch = stateOfWatch();
   if (watch) sendToWatch({ list: watchList(loaded, config) });
   const chosen = narrowSelection(invocation.selection, loaded, flags);
+  checkKeepLogs(invocation.selection, flags);
   const affected = watch && new AffectedRuns(chosen, watch);
   const selected = checkCommands(affected?.selection ?? chosen, flags);
   const prepared =

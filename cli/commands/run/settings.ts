@@ -33,6 +33,8 @@ export interface RunSettings {
   readonly timeoutMs: number | undefined;
   /** The path to write the trace to. `{seed}` in it is replaced by the run's seed. */
   readonly traceFile: string | undefined;
+  /** The directory for the logs of real software or real processes. */
+  readonly keepLogs: string | undefined;
   readonly verifyDeterminism: boolean;
   readonly update: boolean;
   readonly verbose: boolean;
@@ -64,6 +66,7 @@ export function resolveRunSettings(flags: RunFlags, command: Command): RunSettin
     bail: flags.bail ?? false,
     strictLevel,
     traceFile: trace,
+    keepLogs: flags.keepLogs,
     verifyDeterminism: flags.verifyDeterminism ?? false,
     update: flags.update ?? false,
     verbose: flags.verbose ?? false,
@@ -115,14 +118,6 @@ function checkConflicts(flags: RunFlags, command: Command): void {
   }
   if (flags.executor === 'real') {
     rejectAny('--executor real', NOT_REAL, 'real software cannot be paused or repeated exactly');
-  } else if (flags.keepLogs !== undefined) {
-    const simulation = `--executor ${flags.executor ?? 'threads'}`;
-    throwConflict(
-      '--keep-logs',
-      simulation,
-      'it saves the logs of the real software',
-      'Add `--executor real`.',
-    );
   }
   const notReplayed = flags.replay === undefined ? undefined : NOT_REPLAYED.find(typed);
   if (notReplayed) {
@@ -157,6 +152,7 @@ function checkConflicts(flags: RunFlags, command: Command): void {
 const REPEATING = ['verifyDeterminism', 'why', 'whyRuns'] as const;
 const NOT_REAL = ['break', 'pause', 'replay', 'update', ...REPEATING] as const;
 const NOT_REPLAYED = [
+  'keepLogs',
   'name',
   'tag',
   'seed',

@@ -87,3 +87,18 @@ test('endless output ends the run, and names the program', async () => {
   expect(stdout).toContain('`Member` on s1 printed more than');
   expect(code).toBe(3);
 });
+
+test('`--keep-logs` saves the masked output of all starts', async () => {
+  const timeline = [
+    { fault: 'restart', process: 'Member' },
+    { expect: { count: 'up Member', is: 1 }, within: '1m' },
+  ];
+  const { read } = await runMember(TALKS, timeline, ['--keep-logs', 'logs']);
+  expect(read('logs/test/s1/Member.log').match(/is up/g)).toHaveLength(2);
+  expect(read('logs/test/s1/Member.log')).not.toMatch(ANY_SECRET);
+});
+
+test('`--keep-logs` is rejected if nothing is real', async () => {
+  const folder = project({ 'test.yaml': '{ cluster: { hosts: [s1] }, timeline: [wait: 1s] }' });
+  expect((await quorate(['run', 'test.yaml', '--keep-logs', 'logs'], {}, folder)).code).toBe(2);
+});
