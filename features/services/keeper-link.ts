@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { compiledModule } from '../../core/workers/compiled.ts';
 import { ProcessTree } from './keeper/process-tree.ts';
-import type { KeeperEvent, KeeperMessage, KeeperRequest } from './keeper/protocol.ts';
+import type { CloseRequest, KeeperEvent, KeeperMessage, KeeperRequest } from './keeper/protocol.ts';
 
 export class KeeperLink {
   private readonly run = randomBytes(8).toString('hex');
@@ -45,7 +45,8 @@ export class KeeperLink {
 
   /** Resolves when no process of the run is left, even if somebody has killed the keeper. */
   async close(): Promise<void> {
-    if (this.keeper.connected) this.keeper.disconnect();
+    // Node's `disconnect` never completes if it is called while half of a message has been read.
+    this.keeper.send({ kind: 'close' } satisfies CloseRequest, () => {});
     await this.ended;
     await new ProcessTree(`${this.run}/`).kill();
     await rm(this.directory, { recursive: true, force: true }).catch(() => {});

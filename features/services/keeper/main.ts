@@ -12,7 +12,7 @@ import { setTimeout } from 'node:timers/promises';
 import { OutputForwarder } from './output-forwarder.ts';
 import { Poller } from './poller.ts';
 import { ProcessTree } from './process-tree.ts';
-import type { KeeperMessage, KeeperRequest, Launch } from './protocol.ts';
+import type { CloseRequest, KeeperMessage, KeeperRequest, Launch } from './protocol.ts';
 import { spawnShell } from './spawn.ts';
 
 /** How long to wait for the last output, in case a process that was not found keeps the pipe open. */
@@ -43,7 +43,8 @@ function tell(message: KeeperMessage): void {
   if (process.connected) process.send!(message, () => {});
 }
 
-async function handle(request: KeeperRequest): Promise<void> {
+async function handle(request: KeeperRequest | CloseRequest): Promise<void> {
+  if (request.kind === 'close') return close();
   if (request.kind === 'start') {
     await kills;
     if (!isClosing) await start(request.id, request.launch);

@@ -28,6 +28,11 @@ export type KeeperRequest =
   | { readonly kind: 'receipt'; readonly id: number }
   | { readonly kind: 'signal'; readonly id: number; readonly signal: Signal };
 
+/** Tells the keeper to clean up and exit. */
+export interface CloseRequest {
+  readonly kind: 'close';
+}
+
 export interface PrintedLines {
   readonly stream: 'stdout' | 'stderr';
   readonly lines: readonly string[];
