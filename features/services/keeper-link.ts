@@ -1,6 +1,6 @@
 /** The run's handle to its keeper. */
 
-import { type ChildProcess, fork } from 'node:child_process';
+import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -10,24 +10,27 @@ import { compiledModule } from '../../core/workers/compiled.ts';
 import { ProcessTree } from './keeper/process-tree.ts';
 import type { CloseRequest, KeeperEvent, KeeperMessage, KeeperRequest } from './keeper/protocol.ts';
 
+export type KeeperSpawner = (command: readonly string[], stdio: StdioOptions) => ChildProcess;
+
+/** Detached, so that a signal to Quorate's process group does not reach the keeper. */
+const spawnDirectly: KeeperSpawner = ([program, ...args], stdio) =>
+  spawn(program!, args, { detached: true, env: {}, stdio });
+
 export class KeeperLink {
   private readonly run = randomBytes(8).toString('hex');
   /** Contains the scratch directories of the run. */
   readonly directory = join(tmpdir(), `quorate-${this.run}`);
   /** Resolves when the keeper has ended. */
   readonly ended: Promise<void>;
+  /** Whether the run has told it to end. */
+  isClosed = false;
   private readonly keeper: ChildProcess;
   private readonly waiting: (() => void)[] = [];
 
-  constructor(onEvent: (event: KeeperEvent) => void) {
+  constructor(onEvent: (event: KeeperEvent) => void, spawner = spawnDirectly) {
     const script = fileURLToPath(compiledModule('features/services/keeper.cjs'));
-    // Detached, so that a signal to Quorate's process group does not reach it.
-    this.keeper = fork(script, [this.run, this.directory], {
-      detached: true,
-      env: {},
-      execArgv: [],
-      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
-    });
+    const command = [process.execPath, script, this.run, this.directory];
+    this.keeper = spawner(command, ['ignore', 'ignore', 'ignore', 'ipc']);
     this.keeper.on('message', (message: KeeperMessage) => {
       if (message.kind === 'done') this.waiting.shift()!();
       else onEvent(message);
@@ -47,6 +50,7 @@ export class KeeperLink {
   async close(): Promise<void> {
     // Node's `disconnect` never completes if it is called while half of a message has been read.
     this.keeper.send({ kind: 'close' } satisfies CloseRequest, () => {});
+    this.isClosed = true;
     await this.ended;
     await new ProcessTree(`${this.run}/`).kill();
     await rm(this.directory, { recursive: true, force: true }).catch(() => {});

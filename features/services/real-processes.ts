@@ -6,14 +6,14 @@ import type { ProgramPlan } from '../../core/plugin/declarations/programs.ts';
 import type { ServedRunApi } from '../../core/runner/modes/served-controller.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
 import type { ProcessRequest, StartRequest } from '../../core/simulator/host/outside/stand-ins.ts';
-import { connectString } from '../serve/endpoints.ts';
 import { Gateway } from '../serve/gateway.ts';
-import { LOOPBACK } from '../serve/listen.ts';
 import { RealTimeClock } from '../serve/real-time.ts';
 import { standInInput } from '../serve/recording.ts';
-import type { KeeperEvent } from './keeper/protocol.ts';
-import { KeeperLink } from './keeper-link.ts';
+import type { KeeperEvent, KeeperRequest } from './keeper/protocol.ts';
+import { KeeperLink, type KeeperSpawner } from './keeper-link.ts';
 import { choosePorts, launchOf, type Member } from './member.ts';
+import type { NetworkContext, ProcessNetwork } from './network/process-network.ts';
+import { openSharedNetwork } from './network/shared-network.ts';
 import { RealOutput } from './output.ts';
 import { ProcessPacer } from './pace.ts';
 
@@ -24,7 +24,8 @@ export class RealProcesses {
   readonly gateway: Gateway;
   /** The client ports of the simulated servers. Set when the run starts. */
   servers: ServedRunApi['ports'] = [];
-  private readonly keeper = new KeeperLink((event) => this.onEvent(event));
+  /** Set by `open`. */
+  private network!: ProcessNetwork;
   /** By the name of the stand-in. */
   private readonly members = new Map<string, Member>();
   /** The keeper knows each process by its index here. */
@@ -41,9 +42,14 @@ export class RealProcesses {
     this.gateway = new Gateway((input) => this.clock.push(input), cluster.hosts);
     this.gateway.onProcessRequest = (request, nowUs) => this.onRequest(request, nowUs);
     this.clock.onPause = () => this.gateway.flush();
-    void this.keeper.ended.then(() =>
-      this.pace.holdFor(() => Promise.reject(new QuorateError('services/keeper-ended', {}))),
-    );
+  }
+
+  /** Call before the run. If it fails, there is nothing to close. */
+  async open(): Promise<void> {
+    const { cluster, gateway, pace, started } = this;
+    const startKeeper = (spawner?: KeeperSpawner) => this.startKeeper(spawner);
+    const context: NetworkContext = { cluster, gateway, pace, started, startKeeper };
+    this.network = openSharedNetwork(context);
   }
 
   /** The lag since the timeline began. No check depends on the time that the members took to start. */
@@ -57,15 +63,28 @@ export class RealProcesses {
   }
 
   async close(): Promise<void> {
-    await this.keeper.close();
+    await this.network.close();
     await this.gateway.close();
+  }
+
+  private startKeeper(spawner: KeeperSpawner | undefined): KeeperLink {
+    const keeper = new KeeperLink((event) => this.onEvent(event), spawner);
+    void keeper.ended.then(() => {
+      if (keeper.isClosed) return;
+      this.pace.holdFor(() => Promise.reject(new QuorateError('services/keeper-ended', {})));
+    });
+    return keeper;
+  }
+
+  private async tellKeeper(request: KeeperRequest): Promise<void> {
+    await this.network.keeperOf(this.started[request.id]!.host)?.request(request);
   }
 
   private onRequest(request: ProcessRequest, nowUs: number): void {
     if (request.kind === 'start') return this.start(request, nowUs);
     const { name, pid, signal } = request;
     const id = this.started.findLastIndex((one) => one.name === name && one.pid === pid);
-    this.pace.holdFor(() => this.keeper.request({ kind: 'signal', id, signal }));
+    this.pace.holdFor(() => this.tellKeeper({ kind: 'signal', id, signal }));
   }
 
   private start(request: StartRequest, nowUs: number): void {
@@ -76,17 +95,17 @@ export class RealProcesses {
     this.pace.holdFor(async () => {
       const member = this.members.get(name) ?? (await this.createMember(request));
       await this.assignPorts(request, program, member);
-      await this.keeper.request({ kind: 'start', id, launch: launchOf(program, member, request) });
+      await this.tellKeeper({ kind: 'start', id, launch: launchOf(program, member, request) });
       // Until its first real process, the cluster runs as fast as it can.
       if (id === 0) this.clock.begin(nowUs);
     });
   }
 
-  private async createMember({ name, host }: StartRequest): Promise<Member> {
-    const gate = this.gateway.standIns.get(name)!;
-    const endpoints = await gate.listen(this.servers.map((server) => ({ ...server, at: 0 })));
-    const directory = join(this.keeper.directory, name.replaceAll('/', '.'));
-    const member = { host, connectString: connectString(endpoints), directory, ports: new Map() };
+  private async createMember(request: StartRequest): Promise<Member> {
+    const { name, host } = request;
+    const connectString = await this.network.connectToServers(request, this.servers);
+    const directory = join(this.network.directory, name.replaceAll('/', '.'));
+    const member = { host, connectString, directory, ports: new Map() };
     this.members.set(name, member);
     return member;
   }
@@ -97,9 +116,8 @@ export class RealProcesses {
     member: Member,
   ): Promise<void> {
     member.ports = await choosePorts(program, request, this.takenPorts, member.ports);
-    const gate = this.gateway.standIns.get(request.name)!;
     const [port, at] = [program.http, member.ports.get('')];
-    if (port !== undefined && at !== undefined) gate.routes = [{ port, at, address: LOOPBACK }];
+    if (port !== undefined && at !== undefined) this.network.expose(request, port, at);
   }
 
   private onEvent(raw: KeeperEvent): void {
@@ -109,6 +127,6 @@ export class RealProcesses {
     const { index } = this.cluster.hosts.find((plan) => plan.name === host)!;
     this.clock.push(standInInput(index, name, { ...event, pid }));
     if (event.kind === 'printed' && event.wantsReceipt)
-      this.pace.afterInputs(() => void this.keeper.request({ kind: 'receipt', id }));
+      this.pace.afterInputs(() => void this.tellKeeper({ kind: 'receipt', id }));
   }
 }

@@ -47,6 +47,7 @@ export async function runWithCommands(
   const processes = new RealProcesses(scenario.cluster, inputSourceId(scenario, []));
   processes.output.onLines = (source, lines) => kept?.add(source, lines);
   const members = new MemberStates();
+  await processes.open();
   try {
     // Real processes cannot skip ahead, so an uptime would take as long as it says.
     const { result, ...collected } = await runScenario(

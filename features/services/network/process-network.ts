@@ -1,0 +1,30 @@
+/** Where the real processes of a run live, and how they exchange connections with the simulated hosts. */
+
+import type { ServedRunApi } from '../../../core/runner/modes/served-controller.ts';
+import type { ClusterModel } from '../../../core/scenario/model.ts';
+import type { StartRequest } from '../../../core/simulator/host/outside/stand-ins.ts';
+import type { Gateway } from '../../serve/gateway.ts';
+import type { KeeperLink, KeeperSpawner } from '../keeper-link.ts';
+import type { ProcessPacer } from '../pace.ts';
+
+export interface ProcessNetwork {
+  /** Contains the scratch and data directories of the run. */
+  readonly directory: string;
+  /** Undefined if the host has lost its keeper together with its power. */
+  keeperOf(host: string): KeeperLink | undefined;
+  /** Lets a new member reach the simulated servers, and returns its connect string. */
+  connectToServers(member: StartRequest, servers: ServedRunApi['ports']): Promise<string>;
+  /** Forwards the simulated connections that a member gets at `port` to its real port. */
+  expose(member: StartRequest, port: number, realPort: number): void;
+  /** Resolves when no process is left. */
+  close(): Promise<void>;
+}
+
+export interface NetworkContext {
+  readonly cluster: ClusterModel;
+  readonly gateway: Gateway;
+  readonly pace: ProcessPacer;
+  /** By the id under which a keeper knows the process. */
+  readonly started: readonly StartRequest[];
+  startKeeper(spawner?: KeeperSpawner): KeeperLink;
+}
