@@ -1,4 +1,4 @@
-/** Paces a run with real processes: by the wall clock, except that virtual time waits while a process is started or signalled. */
+/** Paces a run with real processes: by the wall clock, except that virtual time waits while a member starts or a fault takes effect. */
 
 import type { Pacer } from '../../core/simulator/kernel/coordinator.ts';
 import type { LaneMessage } from '../../core/simulator/kernel/message.ts';

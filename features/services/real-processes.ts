@@ -5,7 +5,11 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { ProgramPlan } from '../../core/plugin/declarations/programs.ts';
 import type { ServedRunApi } from '../../core/runner/modes/served-controller.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
-import type { ProcessRequest, StartRequest } from '../../core/simulator/host/outside/stand-ins.ts';
+import {
+  type ProcessRequest,
+  type StartRequest,
+  standInName,
+} from '../../core/simulator/host/outside/stand-ins.ts';
 import { Gateway } from '../serve/gateway.ts';
 import { RealTimeClock } from '../serve/real-time.ts';
 import { standInInput } from '../serve/recording.ts';
@@ -95,10 +99,21 @@ export class RealProcesses {
     this.pace.holdFor(async () => {
       const member = this.members.get(name) ?? (await this.createMember(request));
       await this.assignPorts(request, program, member);
-      await this.tellKeeper({ kind: 'start', id, launch: launchOf(program, member, request) });
+      const starting = this.tellKeeper({
+        kind: 'start',
+        id,
+        launch: launchOf(program, member, request),
+      });
+      // A client's start is part of its response time. Later signals still find it, since the keeper works in order.
+      if (id === 0 || this.isMember(request)) await starting;
       // Until its first real process, the cluster runs as fast as it can.
       if (id === 0) this.clock.begin(nowUs);
     });
+  }
+
+  private isMember({ name, host, program }: StartRequest): boolean {
+    const { roles } = this.cluster.hosts.find((plan) => plan.name === host)!;
+    return roles.includes(program) && name === standInName(host, program);
   }
 
   private async createMember(request: StartRequest): Promise<Member> {
