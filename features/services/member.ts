@@ -19,6 +19,8 @@ export interface Member {
   readonly host: string;
   readonly connectString: string;
   readonly directory: string;
+  /** Shared by all real processes of the host. */
+  readonly dataDirectory: string;
   /** By the name in `${{ port.NAME }}`. That of `${{ port }}` is empty. */
   ports: ReadonlyMap<string, number>;
 }
@@ -27,8 +29,13 @@ export interface Member {
 const DEFAULT_ENV = { PYTHONUNBUFFERED: '1' };
 
 export function launchOf(program: ProgramPlan, member: Member, request: StartRequest): Launch {
-  const { host, connectString, directory, ports } = member;
-  const values: Record<string, string> = { host, dir: directory, zookeeper: connectString };
+  const { host, connectString, directory, dataDirectory, ports } = member;
+  const values: Record<string, string> = {
+    host,
+    dir: directory,
+    data: dataDirectory,
+    zookeeper: connectString,
+  };
   const fill = (text: string) =>
     expandPlaceholders(text, (name, field = '') =>
       name === 'port' ? String(ports.get(field)) : values[name]!,
@@ -45,6 +52,7 @@ export function launchOf(program: ProgramPlan, member: Member, request: StartReq
       ...mapValues(env, (value) => value && fill(value)),
     }),
     directory,
+    dataDirectory,
     files: mapValues(files, fill),
     keepsExistingFiles: writeFiles === 'once',
     stopsMainProcessOnly: stop === 'main-process',

@@ -120,7 +120,8 @@ export class RealProcesses {
     const { name, host } = request;
     const connectString = await this.network.connectToServers(request, this.servers);
     const directory = join(this.network.directory, name.replaceAll('/', '.'));
-    const member = { host, connectString, directory, ports: new Map() };
+    const dataDirectory = join(this.network.directory, `${host}-data`);
+    const member = { host, connectString, directory, dataDirectory, ports: new Map() };
     this.members.set(name, member);
     return member;
   }

@@ -16,7 +16,7 @@ import { plainContext, type ReadContext, type Type } from '../../plugin/values/t
 import type { Sources } from '../load/sources.ts';
 import { entryOf } from './shape.ts';
 
-const PLACEHOLDERS = ['zookeeper', 'port', 'dir', 'host'];
+const PLACEHOLDERS = ['zookeeper', 'port', 'dir', 'data', 'host'];
 const KEYS_WITH_PLACEHOLDERS = ['command', 'args', 'env', 'files', 'hosts'];
 
 /** The context in which to read the values of a program with a `command`. */

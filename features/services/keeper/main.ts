@@ -65,6 +65,7 @@ function signal(target: Kept | undefined, name: NodeJS.Signals): void {
 async function start(id: number, launch: Launch): Promise<void> {
   const marker = nextMarker();
   try {
+    mkdirSync(launch.dataDirectory, { recursive: true, mode: 0o700 });
     writeFiles(launch);
     const child = await spawnShell(launch, marker);
     const poller = launch.poll && new Poller(launch, launch.poll, nextMarker());

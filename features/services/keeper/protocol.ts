@@ -9,6 +9,7 @@ export interface Launch {
   readonly args: readonly string[];
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
+  readonly dataDirectory: string;
   /** The scratch directory, and the content of its files by their relative paths. */
   readonly directory: string;
   readonly files: Readonly<Record<string, string>>;

@@ -23,3 +23,16 @@ require('node:http')
   const timeline = [{ host: 'c1', run, expect: { stdout: { contains: 'answers' } } }];
   (await play({ cluster, timeline }, { allowCommands: true })).expectPassed();
 });
+
+test('the programs of a host share its data directory', async () => {
+  const programs = {
+    Write: { command: 'touch ${{ data }}/a' },
+    List: { command: 'ls ${{ data }} | wc -l' },
+  };
+  const timeline = [
+    { host: 's1', run: 'Write; List', expect: '1' },
+    { host: 's2', run: 'List', expect: '0' },
+  ];
+  const cluster = { programs, hosts: ['s1', 's2'] };
+  (await play({ cluster, timeline }, { allowCommands: true })).expectPassed();
+});
