@@ -5,14 +5,16 @@ import type { ClusterModel } from '../../../core/scenario/model.ts';
 import type { AddressChange } from '../../../core/simulator/host/network/address-change.ts';
 import type { LinkRule } from '../../../core/simulator/host/network/links.ts';
 import type { IsolatedNetwork } from '../machine/isolated-network.ts';
-import { addressScript, connectScript, disconnectScript, firewallScript } from './scripts.ts';
+import { firewallScript, type InboundRule, inboundRules, type TcpEndpoint } from './firewall.ts';
+import { addressScript, connectScript, disconnectScript } from './scripts.ts';
 
 const IP = ['ip', '-batch', '-'];
 const NFT = ['nft', '-f', '-'];
 
 /** Changes take effect at the next `connect` or `apply`. Its promises reject with `real/no-isolation`. */
 export class HostNetwork {
-  rules: readonly LinkRule[] = [];
+  simulatedServers: readonly TcpEndpoint[] = [];
+  private rules: readonly LinkRule[] = [];
   /** A process in the host's network namespace. Undefined while the host is disconnected. */
   private pid: number | undefined;
   /** The last script that each tool has run in that namespace. */
@@ -24,6 +26,10 @@ export class HostNetwork {
     /** Its `hosts` gets one more entry for each new address. */
     public cluster: ClusterModel,
   ) {}
+
+  get inboundRules(): InboundRule[] {
+    return inboundRules(this.plan, this.cluster, this.rules);
+  }
 
   addRule(rule: LinkRule): void {
     this.rules = [...this.rules, rule];
@@ -57,7 +63,7 @@ export class HostNetwork {
 
   /** The firewall comes first, so that no packet slips through a new link or route. */
   async apply(): Promise<void> {
-    await this.runIfChanged(NFT, firewallScript(this.plan, this.cluster, this.rules));
+    await this.runIfChanged(NFT, firewallScript(this.inboundRules, this.simulatedServers));
     await this.runIfChanged(IP, addressScript(this.plan, this.cluster));
   }
 

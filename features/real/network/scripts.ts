@@ -1,11 +1,9 @@
-/** Generates `ip` and `nft` scripts that let a real host reach the cluster's other hosts, and nothing else. */
+/** Generates `ip` scripts that let a real host reach the cluster's other hosts, and nothing else. */
 
 import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
-import type { LinkRule } from '../../../core/simulator/host/network/links.ts';
 import { BRIDGE } from '../machine/isolated-network.ts';
 
-const MILLION = 1_000_000;
 /** `unreachable: neighbour` reports a dead host within seconds. By default, Linux trusts a recent peer for up to 50 s. */
 const FORGET_NEIGHBOURS_SOON =
   'ntable change name arp_cache dev eth0 base_reachable 1000 delay_probe 1000\n';
@@ -43,35 +41,6 @@ export function addressScript(host: HostPlan, { hosts, network }: ClusterModel):
   ].join('');
 }
 
-/** Returns an `nft` script that replaces the host's rules. Packets are dropped on arrival, so senders get no error. */
-export function firewallScript(
-  host: HostPlan,
-  { hosts }: ClusterModel,
-  rules: Iterable<LinkRule>,
-): string {
-  const owners = new Map(hosts.map((plan) => [plan.address, plan]));
-  const drops = [...rules].flatMap((rule) => {
-    const { from, to, ports } = rule;
-    const senders = [...owners.values()].filter(
-      ({ name }) => name !== host.name && from.includes(name),
-    );
-    if (!to.includes(host.name) || senders.length === 0) return [];
-    const source = `ip saddr { ${senders.map(({ address }) => address).join(', ')} }`;
-    const drop = `${droppedPackets(rule)}drop\n`;
-    if (ports.length === 0) return `${source} ${drop}`;
-    return ['dport', 'sport'].map((end) => `${source} tcp ${end} { ${ports.join(', ')} } ${drop}`);
-  });
-  return `flush ruleset
-table ip quorate {\nchain cuts {\ntype filter hook input priority 0\n${drops.join('')}}\n}\n`;
-}
-
-/** Returns the `nft` condition for the packets that a rule drops; none for a cut. */
-function droppedPackets({ blocksNew, lossPpm }: LinkRule): string {
-  if (blocksNew) return 'tcp flags & (syn | ack) == syn ';
-  const isSome = lossPpm !== undefined && lossPpm < MILLION;
-  return isSome ? `numgen random mod ${MILLION} < ${Math.round(lossPpm)} ` : '';
-}
-
-function macOf({ index }: HostPlan): string {
+export function macOf({ index }: HostPlan): string {
   return `02:00:00:00:${index.toString(16).padStart(4, '0').replace(/^../, '$&:')}`;
 }
