@@ -87,6 +87,7 @@ export async function buildMachines(
       standIns: spec.outside[0] && {
         outsideLane: spec.outside[0].lane,
         assignedRoles: new Set(spec.cluster.hosts.flatMap(({ roles }) => roles)),
+        hasRealNetwork: spec.cluster.network.isolated,
         createRelay: servingDeclaration(registry)?.createRelay,
       },
     };

@@ -44,6 +44,8 @@ export interface ClusterModel extends ClusterPlan {
     readonly bytesPerSecond: number;
     /** What connecting to a powered-off host gives: no response (`silent`), or "No route to host" after 3 s. */
     readonly unreachable: 'silent' | 'neighbour';
+    /** Set if the real processes of each host have a network of their own. */
+    readonly isolated?: true;
   };
   readonly disk: {
     readonly fsync: Micros;

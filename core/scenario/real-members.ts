@@ -73,10 +73,11 @@ export class RealMembers {
     if (kind === 'data-loss') return effect;
     if (kind !== 'names') return { ...effect, error: 'cluster/real-host-fault' };
     const hasPeer = this.cluster.hosts.some(({ name }) => name !== host && this.hasMember(name));
-    return hasPeer ? effect : undefined;
+    return hasPeer && !this.cluster.network.isolated ? effect : undefined;
   }
 
   private judgeLinks(links: readonly LinkEffect[]): MissedEffect | undefined {
+    if (this.cluster.network.isolated) return undefined;
     const serverPorts = this.serverPorts();
     const simulated = [...serverPorts, ...commandPrograms(this.cluster).map(({ http }) => http)];
     const hasRealTraffic = ({ ends, ports }: LinkEffect) =>

@@ -11,6 +11,7 @@ import type { RoleServing } from '../../core/plugin/declarations/role.ts';
 import type { WebPort } from '../../core/runner/modes/served-controller.ts';
 import type { ConnectionInput } from '../../core/simulator/host/outside/external-connections.ts';
 import type { OutsideGateway } from '../../core/simulator/host/outside/outside.ts';
+import type { NetworkCommand } from '../../core/simulator/host/outside/real-network.ts';
 import type {
   ProcessRequest,
   StandInGateway,
@@ -40,6 +41,8 @@ export class Gateway {
   onListening: () => void = () => {};
   /** Called when a stand-in wants its real process started or signalled. */
   onProcessRequest: OutsideGateway['request'] = () => {};
+  /** Called when the links, power or addresses of a host with a real network change. */
+  onNetworkCommand: OutsideGateway['changeNetwork'] = () => {};
   /** The role's hooks for rewriting replies to external clients. Set when the run starts. */
   serving: RoleServing | undefined;
 
@@ -68,6 +71,11 @@ export class Gateway {
     this.portsByHost.set(host, powered ? ports : 'silent');
     for (const gate of this.gates) gate.updateListeners(host);
     this.onListening();
+  }
+
+  listeningPorts(host: string): readonly number[] {
+    const ports = this.portsByHost.get(host) ?? [];
+    return ports === 'silent' ? [] : ports;
   }
 
   isOpen({ host, port }: PortForward): boolean {
@@ -104,6 +112,8 @@ class LaneGateway implements OutsideGateway {
   /** Connections whose TLS handshake failed. The simulated server is notified and closes them. */
   private readonly failedHandshakes = new Set<number>();
   private opened = 0;
+  /** Replaces `routes` for a program in another network namespace. Resolves with undefined if it refuses. */
+  connector: (() => Promise<Socket | undefined>) | undefined;
 
   constructor(
     private readonly gateway: Gateway,
@@ -147,6 +157,16 @@ class LaneGateway implements OutsideGateway {
     this.gateway.onProcessRequest(request, nowUs);
   }
 
+  changeNetwork(host: string, command: NetworkCommand): void {
+    this.gateway.onNetworkCommand(host, command);
+  }
+
+  /** Takes over a paused connection to a simulated port, which somebody else has accepted. */
+  adopt(socket: Socket, host: string, port: number): void {
+    this.connectionHandler({ host, port, at: port })(socket);
+    socket.resume();
+  }
+
   updateListeners(host: string): void {
     for (const listener of this.listeners) {
       if (listener.plan.host === host) this.updateListener(listener);
@@ -186,6 +206,8 @@ class LaneGateway implements OutsideGateway {
   }
 
   dial(connection: number, port: number): void {
+    if (this.connector)
+      return void this.connector().then((socket) => this.onDialled(connection, socket));
     const route = this.routes.find((known) => known.port === port);
     if (!route) return this.push({ kind: 'refused', connection });
     const socket = connect({
@@ -203,9 +225,15 @@ class LaneGateway implements OutsideGateway {
     socket.once('connect', () => {
       socket.off('error', refused);
       this.pending.delete(socket);
-      this.push({ kind: 'accepted', connection });
-      this.register(connection, socket);
+      this.onDialled(connection, socket);
     });
+  }
+
+  private onDialled(connection: number, socket: Socket | undefined): void {
+    if (!socket) return this.push({ kind: 'refused', connection });
+    socket.allowHalfOpen = true;
+    this.push({ kind: 'accepted', connection });
+    this.register(connection, socket);
   }
 
   data(connection: number, bytes: Uint8Array): void {

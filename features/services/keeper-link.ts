@@ -1,12 +1,14 @@
 /** The run's handle to its keeper. */
 
-import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process';
+import { type ChildProcess, type SendHandle, type StdioOptions, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { compiledModule } from '../../core/workers/compiled.ts';
+import { waitForExitError } from '../real/machine/isolated-network.ts';
+import type { NetworkAnswer, NetworkCall, NetworkRequest } from './keeper/network-protocol.ts';
 import { ProcessTree } from './keeper/process-tree.ts';
 import type { CloseRequest, KeeperEvent, KeeperMessage, KeeperRequest } from './keeper/protocol.ts';
 
@@ -15,6 +17,9 @@ export type KeeperSpawner = (command: readonly string[], stdio: StdioOptions) =>
 /** Detached, so that a signal to Quorate's process group does not reach the keeper. */
 const spawnDirectly: KeeperSpawner = ([program, ...args], stdio) =>
   spawn(program!, args, { detached: true, env: {}, stdio });
+
+/** Undefined if the keeper has ended. */
+type CallResult = (NetworkAnswer & { readonly handle: SendHandle }) | undefined;
 
 export class KeeperLink {
   private readonly run = randomBytes(8).toString('hex');
@@ -27,17 +32,46 @@ export class KeeperLink {
   private readonly keeper: ChildProcess;
   private readonly waiting: (() => void)[] = [];
 
+  private readonly openCalls = new Map<number, (result: CallResult) => void>();
+  private calls = 0;
+  /** Resolves with the keeper's error output if it fails. */
+  readonly failure: Promise<string | undefined>;
+
   constructor(onEvent: (event: KeeperEvent) => void, spawner = spawnDirectly) {
     const script = fileURLToPath(compiledModule('features/services/keeper.cjs'));
     const command = [process.execPath, script, this.run, this.directory];
-    this.keeper = spawner(command, ['ignore', 'ignore', 'ignore', 'ipc']);
-    this.keeper.on('message', (message: KeeperMessage) => {
+    this.keeper = spawner(command, ['ignore', 'ignore', 'pipe', 'ipc']);
+    this.keeper.on('message', (message: KeeperMessage, handle) => {
       if (message.kind === 'done') this.waiting.shift()!();
+      else if (message.kind === 'network') this.settle(message.call, { ...message, handle });
       else onEvent(message);
     });
     this.ended = new Promise((resolve) => {
       this.keeper.once('exit', () => resolve()).on('error', () => resolve());
     });
+    this.failure = waitForExitError(this.keeper);
+    void this.ended.then(() => {
+      for (const call of this.openCalls.keys()) this.settle(call, undefined);
+    });
+  }
+
+  get pid(): number {
+    return this.keeper.pid!;
+  }
+
+  call(request: NetworkRequest): Promise<CallResult> {
+    const call = this.calls++;
+    return new Promise((resolve) => {
+      this.openCalls.set(call, resolve);
+      this.keeper.send({ kind: 'network', call, request } satisfies NetworkCall, (error) => {
+        if (error) this.settle(call, undefined);
+      });
+    });
+  }
+
+  private settle(call: number, result: CallResult): void {
+    this.openCalls.get(call)?.(result);
+    this.openCalls.delete(call);
   }
 
   /** Resolves when the keeper has carried out the request, or has ended. */

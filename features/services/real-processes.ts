@@ -16,6 +16,7 @@ import { standInInput } from '../serve/recording.ts';
 import type { KeeperEvent, KeeperRequest } from './keeper/protocol.ts';
 import { KeeperLink, type KeeperSpawner } from './keeper-link.ts';
 import { choosePorts, launchOf, type Member } from './member.ts';
+import { IsolatedHosts } from './network/isolated-hosts.ts';
 import type { NetworkContext, ProcessNetwork } from './network/process-network.ts';
 import { openSharedNetwork } from './network/shared-network.ts';
 import { RealOutput } from './output.ts';
@@ -53,7 +54,9 @@ export class RealProcesses {
     const { cluster, gateway, pace, started } = this;
     const startKeeper = (spawner?: KeeperSpawner) => this.startKeeper(spawner);
     const context: NetworkContext = { cluster, gateway, pace, started, startKeeper };
-    this.network = openSharedNetwork(context);
+    this.network = cluster.network.isolated
+      ? await IsolatedHosts.open(context)
+      : openSharedNetwork(context);
   }
 
   /** The lag since the timeline began. No check depends on the time that the members took to start. */
@@ -131,6 +134,9 @@ export class RealProcesses {
     program: ProgramPlan,
     member: Member,
   ): Promise<void> {
+    // With a network of its own, a member can listen on the port that simulated clients know.
+    if (this.cluster.network.isolated && program.http !== undefined)
+      member.ports = new Map(member.ports).set('', program.http);
     member.ports = await choosePorts(program, request, this.takenPorts, member.ports);
     const [port, at] = [program.http, member.ports.get('')];
     if (port !== undefined && at !== undefined) this.network.expose(request, port, at);

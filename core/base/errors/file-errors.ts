@@ -179,7 +179,11 @@ export const FILE_ERRORS = {
   'cluster/member-traffic': {
     message:
       'the fault `{fault}` would affect only traffic between real processes, which does not pass through Quorate',
-    hint: 'Put ZooKeeper on one side, as in `between: [{host}, each QuorumPeerMain]`, or pause a member.',
+    hint: 'Add `network: { isolated: true }` to the cluster. See docs/partitions.md.',
+  },
+  'cluster/simulated-link-option': {
+    message: '`{key}` would not apply to the real traffic of an isolated network',
+    hint: 'Remove it. To slow down a link, inject the fault `delay`.',
   },
   'cluster/unknown-model': {
     message: 'there is no model `{name}`',

@@ -20,6 +20,18 @@ export const SERVICES_ERRORS = {
     hint: 'Lower its log level, or redirect the output that no check needs to a file.',
     exit: 3,
   },
+  'services/no-isolation': {
+    message: 'cannot give each host its own network: {why}',
+    hint: '{remedy} See docs/partitions.md.',
+  },
+  'services/no-delay': {
+    message: 'cannot `delay` real traffic on this machine: {why}',
+    hint: 'It needs two kernel modules. Run `sudo modprobe -a vxlan nft_fwd_netdev`.',
+  },
+  'services/port-conflict': {
+    message: 'a simulated daemon on {host} cannot offer port {port} to real processes: {why}',
+    hint: 'Give the real process on that host another port.',
+  },
   'services/keeper-ended': {
     message: 'the process that supervises the real processes has ended',
     hint: 'Check that nothing kills it, and that the temporary directory is writable.',

@@ -130,7 +130,7 @@ export const WARNINGS = {
   'check/member-traffic': {
     message:
       'it does not affect traffic between real processes, so the one on {host} still reaches the others',
-    hint: 'If only ZooKeeper traffic matters, write `between: [{host}, each QuorumPeerMain]`.',
+    hint: 'Add `network: { isolated: true }` to the cluster. If only ZooKeeper traffic matters, write `between: [{host}, each QuorumPeerMain]`.',
   },
   'check/member-exited': {
     message: '{role} on {host} exited with status {status}, although no step had stopped it',

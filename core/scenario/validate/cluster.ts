@@ -13,6 +13,7 @@ import { CLUSTER_KEYS, SCENARIO_KEYS } from '../grammar/index.ts';
 import type { ClusterModel } from '../model.ts';
 import { isClusterName } from '../named-clusters.ts';
 import { readHosts } from './hosts.ts';
+import { rejectSimulatedLinkOptions } from './isolated-network.ts';
 import { readSiteLatencies } from './locations.ts';
 import { filesWithKeys } from './origins.ts';
 import { type ClusterSource, planHosts } from './plan-hosts.ts';
@@ -48,6 +49,7 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   const nameEntry = entryOf(root, 'name');
   const name = nameEntry?.value.kind === 'scalar' ? nameEntry.value.text : source.fallbackName;
   if (hosts.length === 0 || !network || !disk || !limits) return undefined;
+  if (network.isolated) rejectSimulatedLinkOptions(root, reporter);
   const siteLatencies = readSiteLatencies(root, network, planned, reporter);
   const tunedBy = filesWithKeys(source.origins).find(isClusterName);
   return {
@@ -65,6 +67,7 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
       jitter: network.jitter,
       bytesPerSecond: network.bandwidth,
       unreachable: network.unreachable,
+      ...(network.isolated && { isolated: true }),
     },
     disk: {
       fsync: disk.fsync,

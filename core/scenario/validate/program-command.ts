@@ -14,6 +14,7 @@ import {
 import type { MapNode, ScalarNode, SourceNode } from '../../plugin/values/source.ts';
 import { plainContext, type ReadContext, type Type } from '../../plugin/values/type.ts';
 import type { Sources } from '../load/sources.ts';
+import { mayBeIsolated } from './isolated-network.ts';
 import { entryOf } from './shape.ts';
 
 const PLACEHOLDERS = ['zookeeper', 'port', 'dir', 'data', 'host'];
@@ -45,7 +46,7 @@ export function readWithLaunchNames<T>(
 
 export function readCommand(
   program: MapNode,
-  context: ProblemSink & { readonly sources: Sources },
+  context: ProblemSink & { readonly sources: Sources; readonly cluster: MapNode },
 ): CommandPlan | undefined {
   const texts = KEYS_WITH_PLACEHOLDERS.flatMap((key) => scalarsIn(entryOf(program, key)?.value));
   const polled = scalarsIn(entryOf(program, 'poll')?.value);
@@ -58,7 +59,8 @@ export function readCommand(
   const hasPort = texts
     .flatMap(({ text }) => findPlaceholders(text))
     .some(({ name, field }) => name === 'port' && field === undefined);
-  if (http && !hasPort) report(context, 'cluster/http-without-port', {}, http.keyAt);
+  if (http && !hasPort && !mayBeIsolated(context.cluster))
+    report(context, 'cluster/http-without-port', {}, http.keyAt);
   const files = readFiles(entryOf(program, 'files')?.value, context);
   const node = entryOf(program, 'command')!.value;
   if (node.kind !== 'scalar') return undefined;

@@ -27,6 +27,11 @@ export const NETWORK_OPTIONS = {
       'how a powered-off host appears to its peers: no response, or "No route to host" after 3 s',
     default: 'silent',
   }),
+  isolated: t.bool({
+    about:
+      'gives the real processes of each host their own network, so that network faults affect all their traffic',
+    optional: true,
+  }),
 };
 
 export const DEFAULT_DISK_GB = 100;

@@ -45,6 +45,8 @@ export interface StandInOptions {
   readonly outsideLane: number;
   /** The roles that some host of the cluster has. Other programs are clients. */
   readonly assignedRoles: ReadonlySet<string>;
+  /** Whether the host's real processes have a network of their own. */
+  readonly hasRealNetwork?: boolean | undefined;
   readonly createRelay: RelayFactory | undefined;
 }
 

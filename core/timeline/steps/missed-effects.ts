@@ -22,8 +22,9 @@ export function checkMissedEffects(
   const findMissed = (commandHosts?: ReadonlySet<string>) =>
     new RealMembers(scenario.cluster, registry, commandHosts).findMissedEffects(effects);
 
-  // Scenarios with the other cases passed at strict level 3, and must keep passing there.
-  if (registry.faults.get(running.step.fault)!.plugin === BASE_PLUGIN) {
+  // Only these cases fail below strict level 4, since released levels let the others pass.
+  const isBuiltIn = registry.faults.get(running.step.fault)!.plugin === BASE_PLUGIN;
+  if (isBuiltIn || scenario.cluster.network.isolated) {
     for (const missed of findMissed().filter(({ kind }) => kind !== 'names')) {
       if (missed.error) reject(running, missed.error, missed.host);
       addNote(running, missed, 3);

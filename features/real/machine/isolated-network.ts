@@ -41,7 +41,7 @@ export class IsolatedNetwork {
 
   private constructor(
     private readonly holder: ChildProcess,
-    private readonly directory: string,
+    readonly directory: string,
   ) {}
 
   /** @throws QuorateError real/no-isolation */
@@ -117,7 +117,8 @@ export class IsolatedNetwork {
     return root;
   }
 
-  private enter(args: readonly string[], stdio: StdioOptions): ChildProcess {
+  /** Runs `nsenter` with these arguments, as root of the private user namespace. */
+  enter(args: readonly string[], stdio: StdioOptions): ChildProcess {
     const user = [`--user=/proc/${this.holder.pid}/ns/user`, '--preserve-credentials'];
     return start('nsenter', [...user, ...args], stdio);
   }

@@ -4,12 +4,11 @@ import { accessSync, constants, existsSync, readFileSync, realpathSync } from 'n
 import { delimiter, dirname, join } from 'node:path';
 
 /** Program name -> the Debian package that provides it. */
-const SANDBOX_PROGRAMS = {
+const NETWORK_PROGRAMS = {
   unshare: 'util-linux',
   nsenter: 'util-linux',
   ip: 'iproute2',
   nft: 'nftables',
-  bwrap: 'bubblewrap',
 };
 const SBIN_DIRECTORIES = ['/usr/sbin', '/sbin'];
 /** The folders on this machine whose programs the sandboxed hosts can run. */
@@ -47,8 +46,13 @@ export function findJdk(): Jdk | undefined {
 }
 
 export function missingSandboxTools(): string[] {
+  return missingNetworkTools({ bwrap: 'bubblewrap' });
+}
+
+/** @param others more programs, each mapped to its package name */
+export function missingNetworkTools(others: Readonly<Record<string, string>>): string[] {
   if (process.platform !== 'linux') return ['Linux'];
-  return describeMissing(SANDBOX_PROGRAMS);
+  return describeMissing({ ...NETWORK_PROGRAMS, ...others });
 }
 
 /** @param onHosts the programs that the sandboxed hosts need, each mapped to its package name */

@@ -1,5 +1,5 @@
 /**
- * The keeper: a process in a session of its own, and the parent of all real processes of a run. When its channel to
+ * The keeper: a process in a session of its own, and the parent of all real processes of a run, or of one isolated host. When its channel to
  * the run closes, for whatever reason, it kills them and removes their directories. Arguments: the run's id and directory.
  */
 
@@ -9,6 +9,8 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { answerNetworkCall } from './network-calls.ts';
+import type { NetworkCall } from './network-protocol.ts';
 import { OutputForwarder } from './output-forwarder.ts';
 import { Poller } from './poller.ts';
 import { ProcessTree } from './process-tree.ts';
@@ -17,6 +19,7 @@ import { spawnShell } from './spawn.ts';
 
 /** How long to wait for the last output, in case a process that was not found keeps the pipe open. */
 const DRAIN_MS = 1_000;
+const CHANNEL_CHECK_MS = 200;
 const CANNOT_START = 127;
 
 interface Kept {
@@ -128,7 +131,9 @@ for (const event of ['disconnect', 'SIGTERM', 'SIGINT', 'SIGHUP', 'uncaughtExcep
 // Others may enter it, so that a command can hand its own directory to another user.
 mkdirSync(root, { mode: 0o711 });
 let requests = Promise.resolve();
-process.on('message', (request: KeeperRequest) => {
-  requests = requests.then(() => handle(request));
+process.on('message', (request: KeeperRequest | NetworkCall) => {
+  if (request.kind === 'network') void answerNetworkCall(request, kept);
+  else requests = requests.then(() => handle(request));
 });
-if (!process.connected) void close();
+// Node emits no `disconnect` if the channel closed before this script ran, or closes while a socket is being handed over.
+setInterval(() => process.connected || close(), CHANNEL_CHECK_MS);

@@ -77,7 +77,7 @@ export class ProcessTree {
   }
 
   /** Returns the arguments for `kill(2)`. Without `/proc`, that is only the process group. */
-  private find(): number[] {
+  find(): number[] {
     if (!HAS_PROC) return this.leader !== undefined && send(-this.leader, 0) ? [-this.leader] : [];
     const all = listProcesses();
     // The number of an empty session can be given to somebody else's.
@@ -126,7 +126,7 @@ function catches(pid: number, signal: NodeJS.Signals): boolean {
 }
 
 /** Empty if the process has ended, or belongs to another user. */
-function readProc(pid: number, file: string): string {
+export function readProc(pid: number, file: string): string {
   try {
     return readFileSync(`/proc/${pid}/${file}`, 'utf8');
   } catch {

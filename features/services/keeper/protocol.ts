@@ -2,6 +2,7 @@
 
 import type { PollAnswer } from '../../../core/simulator/host/outside/stand-ins.ts';
 import type { Signal } from '../../../core/simulator/host/system.ts';
+import type { NetworkAnswer } from './network-protocol.ts';
 
 export interface Launch {
   /** A command line for `sh`. */
@@ -53,4 +54,4 @@ export type KeeperEvent =
     };
 
 /** `done` answers the oldest open request. */
-export type KeeperMessage = KeeperEvent | { readonly kind: 'done' };
+export type KeeperMessage = KeeperEvent | NetworkAnswer | { readonly kind: 'done' };

@@ -13,6 +13,7 @@ const UNSAFE_PATHS = [
   'features/real/network/',
   'features/serve/listen.ts',
   'features/services/keeper/',
+  'features/services/network/',
 ];
 const CONTROLS_PROCESSES = /from 'node:child_process'|(?<![.\w])process\.kill\(/;
 const DELETES_FILES = /import \{[^}]*\b(rm|unlink)(Sync)?\b[^}]*\} from 'node:fs/;

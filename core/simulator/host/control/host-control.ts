@@ -7,6 +7,7 @@ import type { File } from '../disk/file.ts';
 import type { Host } from '../host.ts';
 import { EVENT_KIND } from '../kinds.ts';
 import { type AddressChange, HOSTS_FILE, updateHostsFile } from '../network/address-change.ts';
+import { mirrorNetworkCommand } from '../outside/real-network.ts';
 import type { Process } from '../process/process.ts';
 import { mergeStartChanges } from '../process/start-changes.ts';
 import { type Caveat, CERTAIN_BUG, describeCaveat } from '../records/caveat.ts';
@@ -46,6 +47,7 @@ export class HostControl {
   execute(control: HostCommand): void {
     const { machine } = this;
     const { net, table } = machine;
+    mirrorNetworkCommand(machine, control);
     switch (control.verb) {
       case 'type':
         return this.type(control);

@@ -18,6 +18,7 @@ import {
   ExternalConnections,
   OUTSIDE_EVENT_KIND,
 } from './external-connections.ts';
+import type { NetworkCommand } from './real-network.ts';
 import type { ProcessRequest, StandInGateway, StandInOutput } from './stand-ins.ts';
 
 /** An action of an external program, or `stop` at the end of the run, so that every open connection is reported as closed. */
@@ -29,6 +30,7 @@ export interface OutsideGateway extends ConnectionGateway {
   /** The real side of a stand-in. Hosts reach it only through this lane, since they may run in other threads. */
   standIn(name: string): StandInGateway;
   request(request: ProcessRequest, nowUs: number): void;
+  changeNetwork(host: string, command: NetworkCommand): void;
 }
 
 const LIMITS = { instant: Number.MAX_SAFE_INTEGER, events: Number.MAX_SAFE_INTEGER };
@@ -87,6 +89,8 @@ export class OutsideHost {
     else if (tag === 'moved') this.net.move(...(body as [string, string]));
     else if (tag === 'ports') this.gate?.listening(...(body as [string, boolean, number[]]));
     else if (tag === 'process') this.gate?.request(body as ProcessRequest, this.lane.now);
+    else if (tag === 'network')
+      this.gate?.changeNetwork(...(body as unknown as [string, NetworkCommand]));
     else if (tag === 'stand-in') this.forward(body as unknown as StandInOutput);
     else this.handleInput(body as OutsideInput);
   }

@@ -111,7 +111,7 @@ function findStandIn({ table }: Host, name: string): Process | undefined {
   return [...table.living.values()].find(({ commands }) => commands.has(name));
 }
 
-function sendOutside({ lane, options }: Host, body: PlainValue): void {
+export function sendOutside({ lane, options }: Host, body: PlainValue): void {
   lane.send(options.standIns!.outsideLane, lane.now + lane.lookahead, body);
 }
 

@@ -195,7 +195,11 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   ],
   'cluster/member-traffic': [
     '故障 `{fault}` 只会影响真实进程之间的流量，而这些流量不经过 Quorate',
-    '请把 ZooKeeper 放在一侧，例如 `between: [{host}, each QuorumPeerMain]`，或者暂停一个成员。',
+    '请在集群中加上 `network: { isolated: true }`。参见 docs/partitions.md。',
+  ],
+  'cluster/simulated-link-option': [
+    '`{key}` 对隔离网络中的真实流量不起作用',
+    '请删除它。要让链路变慢，请注入故障 `delay`。',
   ],
   'cluster/unknown-model': ['没有模型 `{name}`', '请使用 {builtIn}，或脚本的路径。'],
   'cluster/bad-operation': [
@@ -603,7 +607,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   ],
   'check/member-traffic': [
     '它不影响真实进程之间的流量，所以 {host} 上的进程仍然能连上其他进程',
-    '如果只关心 ZooKeeper，请写明：`between: [{host}, each QuorumPeerMain]`。',
+    '请在集群中加上 `network: { isolated: true }`。如果只关心 ZooKeeper，请写明：`between: [{host}, each QuorumPeerMain]`。',
   ],
   'check/member-exited': [
     '{host} 上的 {role} 以状态 {status} 退出，但没有任何步骤停止过它',

@@ -1,0 +1,46 @@
+/**
+ * Delays packets without netem, which some kernels lack, and without a TUN device, which may need root. The host's firewall
+ * diverts them into a VXLAN tunnel on loopback. They arrive here as UDP datagrams, and are sent back when they are due.
+ */
+
+import { createSocket, type Socket } from 'node:dgram';
+import { once } from 'node:events';
+import { KEEPER_TUNNEL_ADDRESS, type PacketDelay, TUNNEL_PORTS } from './network-protocol.ts';
+
+const LOOPBACK = '127.0.0.1';
+/** The kernel grants at most `net.core.rmem_max`, and drops the rest of a larger burst. */
+const BUFFER_BYTES = 8 * 1024 * 1024;
+const VXLAN_AND_ETHERNET_BYTES = 8 + 14;
+const SOURCE_ADDRESS_AT = 12;
+
+export class DelayLine {
+  private delays: readonly PacketDelay[] = [];
+  private socket: Socket | undefined;
+
+  async setDelays(delays: readonly PacketDelay[]): Promise<void> {
+    this.delays = delays;
+    if (this.socket) return;
+    const socket = createSocket({ type: 'udp4', recvBufferSize: BUFFER_BYTES }, (datagram) => {
+      const sendBack = () => socket.send(datagram, TUNNEL_PORTS.kernel, LOOPBACK);
+      setTimeout(sendBack, this.delayMsOf(datagram.subarray(VXLAN_AND_ETHERNET_BYTES)));
+    });
+    this.socket = socket;
+    await once(socket.bind(TUNNEL_PORTS.keeper, KEEPER_TUNNEL_ADDRESS), 'listening');
+  }
+
+  private delayMsOf(packet: Buffer): number {
+    const source = packet.subarray(SOURCE_ADDRESS_AT, SOURCE_ADDRESS_AT + 4).join('.');
+    const ends = portsOf(packet);
+    return this.delays
+      .filter(({ sources }) => sources.includes(source))
+      .filter(({ ports }) => ports.length === 0 || ends.some((port) => ports.includes(port)))
+      .reduce((sum, { delayMs, jitterMs }) => sum + delayMs + Math.random() * jitterMs, 0);
+  }
+}
+
+/** TCP and UDP both begin with their two ports. */
+function portsOf(packet: Buffer): number[] {
+  const ipHeaderBytes = (packet[0]! & 0x0f) * 4;
+  const payload = packet.subarray(ipHeaderBytes);
+  return payload.length < 4 ? [] : [payload.readUInt16BE(0), payload.readUInt16BE(2)];
+}

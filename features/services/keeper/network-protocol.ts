@@ -1,0 +1,38 @@
+/** What a run asks of a keeper that lives in a host's own network, where the run cannot open sockets itself. */
+
+/** Applies to packets from these addresses that have one of these ports at either end. No ports means all packets. */
+export interface PacketDelay {
+  readonly sources: readonly string[];
+  readonly ports: readonly number[];
+  readonly delayMs: number;
+  readonly jitterMs: number;
+}
+
+/** The loopback UDP ports at the two ends of the tunnel for delayed packets. They are above the ephemeral range. */
+export const TUNNEL_PORTS = { kernel: 65_534, keeper: 65_535 };
+/** The broadcast address of loopback. The kernel delivers a tunnel's packets for an ordinary local address to no socket. */
+export const KEEPER_TUNNEL_ADDRESS = '127.255.255.255';
+
+export type NetworkRequest =
+  | { readonly verb: 'ping' }
+  /** Answered with a server. */
+  | { readonly verb: 'listen'; readonly port: number }
+  /** Answered with a socket, unless every address refuses. */
+  | { readonly verb: 'connect'; readonly addresses: readonly string[]; readonly port: number }
+  /** Answered with the id of the process that has this TCP connection. */
+  | { readonly verb: 'find-owner'; readonly localPort: number; readonly remotePort: number }
+  | { readonly verb: 'delay'; readonly delays: readonly PacketDelay[] };
+
+/** Calls are numbered and answered in any order, since connecting to a paused process can take long. */
+export interface NetworkCall {
+  readonly kind: 'network';
+  readonly call: number;
+  readonly request: NetworkRequest;
+}
+
+export interface NetworkAnswer {
+  readonly kind: 'network';
+  readonly call: number;
+  readonly owner?: number | undefined;
+  readonly error?: string;
+}

@@ -1,0 +1,132 @@
+/** `network: { isolated: true }`: each host has a real network, which follows the links, power and ports of the simulated one. */
+
+import type { Socket } from 'node:net';
+import type { ServedRunApi } from '../../../core/runner/modes/served-controller.ts';
+import type { NetworkCommand } from '../../../core/simulator/host/outside/real-network.ts';
+import type { StartRequest } from '../../../core/simulator/host/outside/stand-ins.ts';
+import { IsolatedNetwork } from '../../real/machine/isolated-network.ts';
+import type { TcpEndpoint } from '../../real/network/firewall.ts';
+import type { KeeperLink } from '../keeper-link.ts';
+import { type HostContext, IsolatedHost } from './isolated-host.ts';
+import type { NetworkContext, ProcessNetwork } from './process-network.ts';
+import { checkTools, withRemedy } from './requirements.ts';
+
+/** The simulated sshd does not speak the real protocol, so its port stays free. */
+const SSH_PORT = 22;
+
+export class IsolatedHosts implements ProcessNetwork {
+  readonly directory: string;
+  private readonly hosts: readonly IsolatedHost[];
+  private readonly pending: { host: string; command: NetworkCommand }[] = [];
+  private isUpdateDue = false;
+
+  /** @throws QuorateError services/no-isolation */
+  static async open(context: NetworkContext): Promise<IsolatedHosts> {
+    checkTools();
+    let network: IsolatedHosts | undefined;
+    try {
+      network = new IsolatedHosts(context, await IsolatedNetwork.open());
+      await network.onEachHost((host) => host.powerOn());
+      return network;
+    } catch (error) {
+      await network?.close();
+      throw withRemedy(error);
+    }
+  }
+
+  private constructor(
+    private readonly context: NetworkContext,
+    private readonly isolation: IsolatedNetwork,
+  ) {
+    const { cluster, gateway, startKeeper } = context;
+    let boots = 0;
+    const hostContext: HostContext = {
+      cluster,
+      isolation,
+      startKeeper,
+      nextBoot: () => ++boots,
+      onConnection: (socket, host, port) => void this.passToStandIn(socket, host, port),
+    };
+    this.directory = isolation.directory;
+    this.hosts = cluster.hosts.map((plan) => new IsolatedHost(plan, hostContext));
+    gateway.onListening = () => this.scheduleUpdate();
+    gateway.onNetworkCommand = (host, command) => {
+      this.pending.push({ host, command });
+      this.scheduleUpdate();
+    };
+  }
+
+  keeperOf(host: string): KeeperLink | undefined {
+    return this.hostNamed(host).keeper;
+  }
+
+  async connectToServers(_: StartRequest, servers: ServedRunApi['ports']): Promise<string> {
+    return servers.map(({ host, port }) => `${host}:${port}`).join(',');
+  }
+
+  expose({ name, host }: StartRequest, _port: number, realPort: number): void {
+    this.context.gateway.standIns.get(name)!.connector = () =>
+      this.hostNamed(host).connect(realPort);
+  }
+
+  async close(): Promise<void> {
+    await this.onEachHost((host) => host.close());
+    await this.isolation.close();
+  }
+
+  /** Virtual time waits, so that the step after a fault finds it in force. */
+  private scheduleUpdate(): void {
+    if (this.isUpdateDue) return;
+    this.isUpdateDue = true;
+    this.context.pace.holdFor(() =>
+      this.update().catch((error) => Promise.reject(withRemedy(error))),
+    );
+  }
+
+  private async update(): Promise<void> {
+    this.isUpdateDue = false;
+    const commands = this.pending.splice(0);
+    await this.onEachHost(async (host) => {
+      for (const sent of commands) if (sent.host === host.name) await host.execute(sent.command);
+    });
+    const simulated = this.hosts.flatMap((host) => this.simulatedServersOn(host));
+    await this.onEachHost((host) => host.apply(simulated));
+  }
+
+  /** Omits the `http` ports of stand-ins, on which the real processes listen themselves. */
+  private simulatedServersOn({ name, address }: IsolatedHost): TcpEndpoint[] {
+    const { cluster, gateway, started } = this.context;
+    const realPorts = cluster
+      .programs!.filter((plan) =>
+        started.some(({ host, program }) => host === name && program === plan.name),
+      )
+      .map(({ http }) => http);
+    return gateway
+      .listeningPorts(name)
+      .filter((port) => port !== SSH_PORT && !realPorts.includes(port))
+      .map((port) => ({ address, port }));
+  }
+
+  /** The caller's stand-in repeats the connection in the simulated network. */
+  private async passToStandIn(socket: Socket, server: IsolatedHost, port: number): Promise<void> {
+    const { gateway, started } = this.context;
+    const { remoteAddress, remotePort: localPort } = socket;
+    // A connection that was reset at once has no peer.
+    if (localPort === undefined) return void socket.destroy();
+    const caller = this.hosts.find(({ address }) => address === remoteAddress) ?? server;
+    const answer = await caller.keeper?.call({ verb: 'find-owner', localPort, remotePort: port });
+    if (answer?.owner === undefined) return void socket.destroy();
+    gateway.standIns.get(started[answer.owner]!.name)!.adopt(socket, server.name, port);
+  }
+
+  private hostNamed(name: string): IsolatedHost {
+    return this.hosts.find((host) => host.name === name)!;
+  }
+
+  /** Waits for all hosts even if one fails, so that nothing is still being set up during the cleanup. */
+  private async onEachHost(action: (host: IsolatedHost) => Promise<void>): Promise<void> {
+    const actions = this.hosts.map(action);
+    await Promise.allSettled(actions);
+    await Promise.all(actions);
+  }
+}
