@@ -1,0 +1,20 @@
+# A serializable read is answered by one member alone, so the deposed leader returns old values.
+name: a partitioned leader is replaced, and serves no stale read
+matrix: { reads: [{ name: linearizable, flag: l }, { name: serializable, flag: s }] }
+cluster:
+  extends: ./cluster.yaml
+  programs: { Get: { args: ["--consistency=${{ matrix.reads.flag }}"] } }
+workloads: { users: { workload: node/clients, host: c1, staying: true } }
+timeline:
+  - { host: c1, run: "Etcdctl --endpoints e1:2379 put colour red", within: 20s }
+  - { let: { old: leader Etcd, others: each follower Etcd } }
+  - { fault: partition, between: [old, others], as: cut }
+  - { wait: { event: role/state, host: others, state: leader }, within: 20s }
+  - { host: others, run: Etcdctl put colour blue, within: 20s }
+  - name: no stale read
+    host: c1
+    run: Get --endpoints ${{ old.host }}:2379 --command-timeout 2s colour || echo unavailable
+    expect: unavailable
+  - { heal: cut }
+  - { host: old, run: Get colour, expect: blue, within: 30s }
+fails: { by: no stale read, when: { reads: serializable } }

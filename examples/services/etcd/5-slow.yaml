@@ -1,0 +1,13 @@
+# etcd's election timeout is 1 s.
+name: the leader stays on slow and lossy links
+matrix: { delay: [100ms, 3s] }
+cluster: ./cluster.yaml
+workloads: { users: { workload: node/clients, host: c1, staying: true } }
+timeline:
+  - { host: each Etcd, run: Etcdctl endpoint health, within: 20s }
+  - { let: { old: leader Etcd, others: each follower Etcd } }
+  - { fault: delay, between: [old, others], by: "${{ matrix.delay }}" }
+  - { fault: loss, between: [old, others], rate: 2% }
+  - { name: it stays, expect: { role: Etcd, host: old, is: leader }, for: 4s }
+  - { heal: everything }
+fails: { by: it stays, when: { delay: 3s } }
