@@ -17,6 +17,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
       # Real hosts run in a user namespace, from which even root cannot enter another user's private folder.
       - run: chmod o+x "$HOME"
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       # The checks, the short and the long tests. Root installs packages and creates network namespaces.
       - run: sudo --preserve-env env "PATH=$PATH" .ci/run
 
