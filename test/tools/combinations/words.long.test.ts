@@ -35,6 +35,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   "it names a function in a user's plugin": ['in'],
   'its screens cannot be known beforehand': ['transcript'],
   'it has one value': ['user'],
+  'it affects only real processes': ['isolated'],
 };
 
 const MAX_DRAWS = 3_000;
