@@ -19,6 +19,7 @@ import { FileEdits } from './actions/edits.ts';
 import { Shutdowns } from './actions/shutdowns.ts';
 import { Supervisor } from './actions/supervisor.ts';
 import { Terminals } from './actions/terminals.ts';
+import { ActionLog } from './assertions/action-log.ts';
 import {
   collectChecks,
   eventKindsForFaults,
@@ -92,6 +93,7 @@ export class TimelineRunner implements StepContext {
   readonly signals = new StepSignals(this);
   readonly notes: CheckNotes;
   readonly clientEvidence: ClientEvidence;
+  readonly actions: ActionLog;
   readonly emptyChecks: EmptyChecks;
   readonly earlyChecks: EarlyChecks | undefined;
   /** Set in a replay that suspends its steps to watch early checks. */
@@ -146,9 +148,12 @@ export class TimelineRunner implements StepContext {
       (commandLine) => this.clientEvidence.commandStarted(commandLine),
     );
     this.jobHarm = new JobHarm(this, jobs);
-    this.emptyChecks = new EmptyChecks(this);
+    this.actions = new ActionLog(this);
+    this.emptyChecks = new EmptyChecks(this, this.actions);
     this.earlyChecks =
-      scenario.earlyChecks && mode.findsEmptyChecks ? new EarlyChecks(this) : undefined;
+      scenario.earlyChecks && mode.findsEmptyChecks
+        ? new EarlyChecks(this, this.actions)
+        : undefined;
     const ofRoles = [...registry.roles.values()].flatMap(
       (role) => role.definition.quorum?.kinds ?? [],
     );
@@ -286,6 +291,7 @@ export class TimelineRunner implements StepContext {
     this.traceStep(step, scope);
     this.stepTracker.begins(scope.path, step);
     this.running.set(scope.path, { step, scope, started });
+    this.actions.begins(step);
     if (this.mode.findsEmptyChecks) this.emptyChecks.begins(step, scope);
     this.earlyChecks?.begins(step, scope);
     if (DISRUPTIVE_VERBS.includes(step.verb) && scope.path !== GOALS_PATH)
@@ -311,8 +317,9 @@ export class TimelineRunner implements StepContext {
     if (step.as !== undefined && !scope.names.handle(step.as)) {
       scope.names.setHandle(step.as, { endedAt: timeline.now });
     }
-    this.emptyChecks.ends(step, started);
-    this.earlyChecks?.ends(step, scope, started);
+    this.actions.ends(step, started);
+    this.emptyChecks.ends(step);
+    this.earlyChecks?.ends(step, scope);
     this.watch?.stepPassed(step, scope);
     this.jobHarm.stepPassed(step, scope);
     this.signals.openAhead(scope);

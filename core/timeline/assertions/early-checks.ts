@@ -4,20 +4,18 @@
  */
 
 import { getOrCreate } from '../../base/util/maps.ts';
-import { isDaemonRole } from '../../plugin/loading/registry.ts';
 import { allSteps, type Step } from '../../scenario/model.ts';
 import type { EarlyCheck } from '../../scenario/result.ts';
 import { leaves } from '../../scenario/step-parts.ts';
 import { EARLY_CHECK_CODES } from '../../scenario/strict.ts';
-import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import { stretches } from '../temporal/signal.ts';
 import type { BoundNames } from '../view/names.ts';
+import type { ActionLog } from './action-log.ts';
 import { namesIn, recordQuietly } from './quiet-recording.ts';
 import type { SignalRecording } from './signal-recording.ts';
-import { isAction, StepOrder } from './step-order.ts';
-import { finalSteps, WATCH_US, type WatchableCheck, watchableChecks } from './watchable-checks.ts';
+import { WATCH_US, type WatchableCheck, watchableChecks } from './watchable-checks.ts';
 
 /** More steps are not recorded ahead, since each costs time at every event. Their checks count as early. */
 const MAX_STEPS_AHEAD = 100;
@@ -32,59 +30,32 @@ interface RecordedCheck {
 
 export class EarlyChecks {
   private readonly foundById = new Map<number, EarlyCheck>();
-  private readonly order: StepOrder;
   private readonly checksByStep = new Map<Step | undefined, WatchableCheck[]>();
   private readonly recorded = new Map<WatchableCheck, RecordedCheck>();
-  /** Harm is a fault, or a command during which a daemon ends or pauses. Harmful steps in a row count as one. */
-  private harm: { readonly beganUs: number; readonly endedUs: number } | undefined;
-  private wasLastStepHarm = false;
-  private daemonHitUs = -1;
-  private actionCount = 0;
-  /** The `actionCount` at the end of the timeline. */
+  /** The number of actions at the end of the timeline. */
   private finalActionCount: number | undefined;
 
-  constructor(private readonly context: RunContext) {
-    const { scenario, timeline, registry, view } = context;
-    this.order = new StepOrder([...scenario.timeline, ...finalSteps(scenario)]);
-    for (const watchable of watchableChecks(scenario))
+  constructor(
+    private readonly context: RunContext,
+    private readonly actions: ActionLog,
+  ) {
+    for (const watchable of watchableChecks(context.scenario))
       getOrCreate(this.checksByStep, watchable.step, () => []).push(watchable);
-    timeline.on(EVENT_KIND.exited, ({ data }) => {
-      if (isDaemonRole(registry, String(data.program))) this.daemonHitUs = timeline.now;
-    });
-    timeline.on(EVENT_KIND.stopped, (record) => {
-      if (isDaemonRole(registry, view.event(record).process)) this.daemonHitUs = timeline.now;
-    });
-    timeline.on(EVENT_KIND.fired, () => {
-      this.harm &&= { ...this.harm, endedUs: timeline.now };
-    });
   }
 
   get found(): EarlyCheck[] {
     return [...this.foundById.values()];
   }
 
-  /** Called when a group knows which of its steps will run. */
-  selects(group: Step<'steps'>, selected: readonly Step[]): void {
-    this.order.select(group, selected);
-  }
-
   begins(step: Step, { names }: StepScope): void {
-    if (!this.order.has(step)) return;
-    if (isAction(step)) this.actionCount++;
+    if (!this.actions.order.has(step)) return;
     if (this.context.scenario.earlyChecks !== 'all') return;
-    // A fault does harm from its first moment, even while a parallel branch checks something.
-    if (step.verb === 'fault') this.addHarm(this.context.timeline.now);
-    for (const next of this.order.untilNextFault(step).slice(0, MAX_STEPS_AHEAD))
+    for (const next of this.actions.order.untilNextFault(step).slice(0, MAX_STEPS_AHEAD))
       for (const watchable of this.checksOf(next)) this.record(watchable, names);
   }
 
-  ends(step: Step, { names }: StepScope, beganUs: number): void {
+  ends(step: Step, { names }: StepScope): void {
     if (this.context.scenario.earlyChecks !== 'all') return;
-    if (this.order.has(step)) {
-      const isHarm = step.verb === 'fault' || (isAction(step) && this.daemonHitUs > beganUs);
-      if (isHarm) this.addHarm(beganUs);
-      else this.wasLastStepHarm = false;
-    }
     for (const watchable of this.checksOf(step))
       if (this.isEarly(watchable, names)) this.add(watchable);
     // The rounds that did not run may have been recorded too.
@@ -94,7 +65,7 @@ export class EarlyChecks {
 
   /** `always` and `never` end here, so they too may miss what a late fault causes. */
   timelineEnded(): void {
-    this.finalActionCount = this.actionCount;
+    this.finalActionCount = this.actions.count;
     if (this.context.scenario.earlyChecks !== 'all') return;
     for (const watchable of this.checksOf(undefined))
       if (this.isEarly(watchable, this.context.names)) this.add(watchable);
@@ -110,25 +81,20 @@ export class EarlyChecks {
     return this.checksByStep.get(step) ?? [];
   }
 
-  private addHarm(beganUs: number): void {
-    const first = this.wasLastStepHarm && this.harm ? this.harm : { beganUs };
-    this.harm = { beganUs: first.beganUs, endedUs: this.context.timeline.now };
-    this.wasLastStepHarm = true;
-  }
-
   /** A final check is watched from the end of the timeline, since a fault may only show while the workloads run. */
   private add({ id, check }: WatchableCheck): void {
     const { context, finalActionCount } = this;
     const isAtEnd =
       finalActionCount !== undefined && namesIn(context, [check], context.names) !== undefined;
-    const afterActions = isAtEnd ? finalActionCount : this.actionCount;
+    const afterActions = isAtEnd ? finalActionCount : this.actions.count;
     // The workloads stop between the end of the timeline and the other final checks.
     const stretch = finalActionCount !== undefined && !isAtEnd ? afterActions + 1 : afterActions;
     this.foundById.set(id, { id, stretch, isAtEnd });
   }
 
   private isEarly(watchable: WatchableCheck, names: BoundNames): boolean {
-    const { harm, context } = this;
+    const { context } = this;
+    const { harm } = this.actions;
     if (!harm || context.timeline.now - harm.endedUs >= WATCH_US) return false;
     return (
       !this.isExcused(watchable, EARLY_CHECK_CODES) &&
@@ -160,7 +126,8 @@ export class EarlyChecks {
     const known = this.recorded.get(watchable);
     if (values === undefined) return;
     // A selector that found nothing since the last harm has already shown that the check was untrue.
-    const isCurrent = known?.recording || (known?.triedUs ?? -1) >= (this.harm?.beganUs ?? 0);
+    const isCurrent =
+      known?.recording || (known?.triedUs ?? -1) >= (this.actions.harm?.beganUs ?? 0);
     if (known?.names === values && isCurrent) return;
     this.forget(watchable);
     const isFromNow = watchable.step?.within?.since !== undefined;

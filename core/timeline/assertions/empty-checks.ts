@@ -3,23 +3,21 @@
  * action starts a recording of the checks that come next. These recordings leave the trace as it is.
  */
 
-import { isDaemonRole } from '../../plugin/loading/registry.ts';
 import { findFixStep } from '../../scenario/exercise.ts';
 import { allSteps, type Step } from '../../scenario/model.ts';
 import type { Check } from '../../scenario/step-parts.ts';
-import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import { isTrueUntil } from '../temporal/throughout.ts';
 import type { BoundNames } from '../view/names.ts';
+import { type ActionLog, isPassive } from './action-log.ts';
 import { checksOf } from './check-needs.ts';
 import type { CheckRun } from './check-run.ts';
 import type { Severity } from './notes.ts';
 import { namesIn, type QuietChecks, recordQuietly } from './quiet-recording.ts';
 import type { SignalRecording } from './signal-recording.ts';
-import { isAction, StepOrder } from './step-order.ts';
+import { isAction } from './step-order.ts';
 
-const PASSIVE: readonly Step['verb'][] = ['expect', 'wait', 'let'];
 /** More checks after one action are not watched, since each costs time at every event. */
 const MAX_MONITORED = 20;
 const INFORMS: Severity = { isMinor: true };
@@ -36,7 +34,6 @@ interface Earlier {
 }
 
 export class EmptyChecks {
-  private readonly order: StepOrder;
   /** The immediate checks if every round of every loop ran. Strict level 1 knows only these. */
   private readonly writtenImmediateChecks: readonly Step[];
   private readonly faultHandles: ReadonlySet<string | undefined>;
@@ -44,38 +41,24 @@ export class EmptyChecks {
   private readonly outerNames = new Map<Step, BoundNames>();
   /** The running steps that began, and the handles of the groups that ended, while the last action was a fault. */
   private readonly afterFault = new Set<Step | string>();
-  private isLastActionFault = false;
   private readonly earlier = new Map<Owner, Earlier>();
   private readonly rules = new Map<Owner, QuietChecks>();
-  /** When the last action began. Actions that follow each other count as one, but harm after none begins anew. */
-  private actionAt: number | undefined;
   private readonly actionAtOf = new Map<string, number | undefined>();
-  /** What the last step did. A command harms if a daemon ends while it runs. */
-  private previous: 'harm' | 'command' | 'nothing' = 'nothing';
-  private daemonEndedAt = -1;
 
-  constructor(private readonly context: RunContext) {
-    const { scenario, timeline, registry } = context;
-    const final = scenario.eventually.flatMap(({ steps }) => steps);
-    // Of the final checks, only one with a time limit can be vacuous.
-    const waitsAtEnd = allSteps(final).some((step) => step.verb === 'expect' && step.within);
-    this.order = new StepOrder([...scenario.timeline, ...(waitsAtEnd ? final : [])]);
+  constructor(
+    private readonly context: RunContext,
+    private readonly actions: ActionLog,
+  ) {
     this.writtenImmediateChecks = this.immediateChecks;
-    const faults = allSteps(scenario.timeline).filter(({ verb }) => verb === 'fault');
+    const faults = allSteps(context.scenario.timeline).filter(({ verb }) => verb === 'fault');
     this.faultHandles = new Set(faults.map(({ as }) => as));
-    timeline.on(EVENT_KIND.exited, ({ data }) => {
-      if (isDaemonRole(registry, String(data.program))) this.daemonEndedAt = timeline.now;
-    });
   }
 
   /** The steps after the last fault, if all of them check at once and nothing is checked later. */
   get immediateChecks(): readonly Step[] {
-    return this.context.scenario.eventually.length === 0 ? this.order.immediateLastChecks() : [];
-  }
-
-  /** Called when a group knows which of its steps will run. */
-  selects(group: Step<'steps'>, selected: readonly Step[]): void {
-    this.order.select(group, selected);
+    return this.context.scenario.eventually.length === 0
+      ? this.actions.order.immediateLastChecks()
+      : [];
   }
 
   begins(step: Step, { names }: StepScope): void {
@@ -86,11 +69,8 @@ export class EmptyChecks {
     )
       this.monitorGoals(names);
     if ('steps' in step) this.outerNames.set(step, names);
-    if (this.isLastActionFault) this.afterFault.add(step);
-    if (!this.order.has(step) || !isAction(step)) return;
-    const isHarm = step.verb === 'fault';
-    if (this.previous === 'nothing' || (isHarm && this.previous === 'command'))
-      this.actionAt = this.context.timeline.now;
+    if (this.actions.isLastActionFault) this.afterFault.add(step);
+    if (!this.actions.order.has(step) || !isAction(step)) return;
     const scopes = [names, ...[...this.outerNames.values()].reverse()];
     for (const next of this.waitingAfter(step)) {
       const checks = checksOf(next);
@@ -100,16 +80,10 @@ export class EmptyChecks {
     for (const [rule, monitored] of this.rules) this.monitor(rule, monitored);
   }
 
-  ends(step: Step, beganAt: number): void {
-    if (this.order.has(step)) {
-      if (!PASSIVE.includes(step.verb)) this.isLastActionFault = step.verb === 'fault';
-      const isHarm = step.verb === 'fault' || this.daemonEndedAt > beganAt;
-      if (isAction(step) && isHarm && this.previous === 'command') this.actionAt = beganAt;
-      this.previous = !isAction(step) ? 'nothing' : isHarm ? 'harm' : 'command';
-    }
+  ends(step: Step): void {
     if (step.as !== undefined) {
-      this.actionAtOf.set(step.as, this.actionAt);
-      if ('steps' in step && this.isLastActionFault) this.afterFault.add(step.as);
+      this.actionAtOf.set(step.as, this.actions.beganUs);
+      if ('steps' in step && this.actions.isLastActionFault) this.afterFault.add(step.as);
       else this.afterFault.delete(step.as);
     }
     this.afterFault.delete(step);
@@ -132,7 +106,7 @@ export class EmptyChecks {
   /** Whether the checks of `run` were true from before the last action, or that of the step `since`, until `time`. */
   wasTrueThroughout(owner: Owner, run: CheckRun, time: number, since?: string): boolean {
     const earlier = this.earlier.get(owner);
-    const actionAt = since === undefined ? this.actionAt : this.actionAtOf.get(since);
+    const actionAt = since === undefined ? this.actions.beganUs : this.actionAtOf.get(since);
     if (!earlier || actionAt === undefined || earlier.openedAt > actionAt) return false;
     const { world, checks } = earlier.recording.run;
     const isSame =
@@ -153,10 +127,10 @@ export class EmptyChecks {
       return this.afterFault.has(since) ? HELD_ACROSS_LISTS : INFORMS;
     }
     const before = position?.steps.slice(0, position.index) ?? [];
-    const previous = before.findLast(({ verb }) => !PASSIVE.includes(verb));
+    const previous = before.findLast((earlier) => !isPassive(earlier));
     if (previous?.verb === 'fault') return {};
     // A command in its own list counts for more than a fault in a parallel branch.
-    if (previous && this.order.has(previous)) return INFORMS;
+    if (previous && this.actions.order.has(previous)) return INFORMS;
     return this.afterFault.has(step) ? HELD_ACROSS_LISTS : INFORMS;
   }
 
@@ -168,7 +142,7 @@ export class EmptyChecks {
 
   private waitingAfter(action: Step): Step<'expect'>[] {
     const { immediateChecks } = this;
-    return this.order
+    return this.actions.order
       .checksAfter(action)
       .filter((step) => step.within !== undefined || immediateChecks.includes(step))
       .slice(0, MAX_MONITORED);

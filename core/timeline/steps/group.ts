@@ -24,8 +24,7 @@ export function openGroup({ context, step, scope }: RunningStep<'steps'>) {
   const steps = hosts
     ? roundsFor(hosts, step)
     : chosen(step, new RandomStream(context.viewSources.seed, `timeline/${scope.path}`));
-  context.emptyChecks.selects(step, steps);
-  context.earlyChecks?.selects(step, steps);
+  context.actions.order.select(step, steps);
   return { steps, names };
 }
 

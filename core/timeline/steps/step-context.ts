@@ -7,6 +7,7 @@ import type { Commands } from '../actions/commands.ts';
 import type { FileEdits } from '../actions/edits.ts';
 import type { Shutdowns } from '../actions/shutdowns.ts';
 import type { Supervisor } from '../actions/supervisor.ts';
+import type { ActionLog } from '../assertions/action-log.ts';
 import type { EarlyChecks } from '../assertions/early-checks.ts';
 import type { FaultEffectChecker } from '../assertions/effects.ts';
 import type { EmptyChecks } from '../assertions/empty-checks.ts';
@@ -40,6 +41,7 @@ export interface StepContext extends RunContext {
   readonly shutdowns: Shutdowns;
   readonly faultState: FaultState;
   readonly signals: StepSignals;
+  readonly actions: ActionLog;
   readonly emptyChecks: EmptyChecks;
   /** Set in a strict run. */
   readonly earlyChecks: EarlyChecks | undefined;
