@@ -25,9 +25,7 @@ import {
   eventKindsForFaults,
   eventKindsReadByChecks,
 } from './assertions/check-needs.ts';
-import type { CheckWatch } from './assertions/check-watch.ts';
 import { ClientEvidence } from './assertions/client-evidence.ts';
-import { EarlyChecks } from './assertions/early-checks.ts';
 import { FaultEffectChecker } from './assertions/effects.ts';
 import { EmptyChecks } from './assertions/empty-checks.ts';
 import {
@@ -44,6 +42,8 @@ import { CheckNotes } from './assertions/notes.ts';
 import { RefusedHarm } from './assertions/refused-harm.ts';
 import { noteSkippedMembers } from './assertions/skipped-members.ts';
 import { StepSignals } from './assertions/step-signals.ts';
+import type { CheckWatch } from './assertions/watch/check-watch.ts';
+import { EarlyChecks } from './assertions/watch/early-checks.ts';
 import {
   type FailureDraft,
   type FailureReason,

@@ -5,7 +5,7 @@
 
 import type { EarlyCheck, ScenarioResult, StepResult } from '../../scenario/result.ts';
 import type { TimeLimit } from '../../scenario/step-parts.ts';
-import type { WatchSettings } from '../../timeline/assertions/check-watch.ts';
+import type { WatchSettings } from '../../timeline/assertions/watch/check-watch.ts';
 import type { Instant } from '../../timeline/temporal/client-moments.ts';
 
 export type Replay = KeepWatching | KeepWaiting | ExtendLimits | AwaitJobs | RunClients | Pause;

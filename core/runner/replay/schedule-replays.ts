@@ -1,6 +1,6 @@
 /** Applies the replays that pause or suspend a run. */
 
-import { CheckWatch } from '../../timeline/assertions/check-watch.ts';
+import { CheckWatch } from '../../timeline/assertions/watch/check-watch.ts';
 import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
 import { ClientProbe } from '../clients/client-probe.ts';
 import type { Replay } from './replay.ts';

@@ -13,12 +13,12 @@ import type {
 } from '../../scenario/result.ts';
 import { noteKey, toNote } from '../../scenario/strict.ts';
 import { formatSeconds } from '../../simulator/kernel/time.ts';
-import type { WatchSettings } from '../../timeline/assertions/check-watch.ts';
+import type { WatchSettings } from '../../timeline/assertions/watch/check-watch.ts';
 import {
   WATCH_US,
   type WatchableCheck,
   watchableChecks,
-} from '../../timeline/assertions/watchable-checks.ts';
+} from '../../timeline/assertions/watch/watchable-checks.ts';
 import type { Replayer } from '../replay/replay.ts';
 
 export const TOO_SOON = 'check/too-soon';

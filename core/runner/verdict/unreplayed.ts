@@ -6,7 +6,7 @@ import type { ScenarioModel } from '../../scenario/model.ts';
 import type { EarlyCheck, ScenarioResult } from '../../scenario/result.ts';
 import { toNote } from '../../scenario/strict.ts';
 import { JOB_RUNNING } from '../../timeline/assertions/job-harm.ts';
-import { watchableChecks } from '../../timeline/assertions/watchable-checks.ts';
+import { watchableChecks } from '../../timeline/assertions/watch/watchable-checks.ts';
 import { NOT_VERIFIED, TOO_SOON } from './too-soon.ts';
 
 const OPEN_NOTES: readonly unknown[] = [TOO_SOON, JOB_RUNNING, 'check/serving-unconfirmed'];

@@ -5,7 +5,7 @@ import type { Step } from '../../scenario/model.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { RunContext } from '../run-context.ts';
 import { isAction, StepOrder } from './step-order.ts';
-import { finalSteps } from './watchable-checks.ts';
+import { finalSteps } from './watch/watchable-checks.ts';
 
 const PASSIVE: readonly Step['verb'][] = ['expect', 'wait', 'let'];
 

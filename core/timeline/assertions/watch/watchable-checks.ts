@@ -1,7 +1,7 @@
 /** Numbers the checks that can come too soon, so that a run can name them to its replay. */
 
-import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
-import type { Check } from '../../scenario/step-parts.ts';
+import { allSteps, type ScenarioModel, type Step } from '../../../scenario/model.ts';
+import type { Check } from '../../../scenario/step-parts.ts';
 
 /** Longer than the slowest usual reaction to a fault: a master that gives up a silent worker. */
 export const WATCH_US = 16 * 60 * 1_000_000;

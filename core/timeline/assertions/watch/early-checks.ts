@@ -3,18 +3,18 @@
  * fault took effect, which only a replay can tell (see `CheckWatch`).
  */
 
-import { getOrCreate } from '../../base/util/maps.ts';
-import { allSteps, type Step } from '../../scenario/model.ts';
-import type { EarlyCheck } from '../../scenario/result.ts';
-import { leaves } from '../../scenario/step-parts.ts';
-import { EARLY_CHECK_CODES } from '../../scenario/strict.ts';
-import type { StepScope } from '../outcome.ts';
-import type { RunContext } from '../run-context.ts';
-import { stretches } from '../temporal/signal.ts';
-import type { BoundNames } from '../view/names.ts';
-import type { ActionLog } from './action-log.ts';
-import { namesIn, recordQuietly } from './quiet-recording.ts';
-import type { SignalRecording } from './signal-recording.ts';
+import { getOrCreate } from '../../../base/util/maps.ts';
+import { allSteps, type Step } from '../../../scenario/model.ts';
+import type { EarlyCheck } from '../../../scenario/result.ts';
+import { leaves } from '../../../scenario/step-parts.ts';
+import { EARLY_CHECK_CODES } from '../../../scenario/strict.ts';
+import type { StepScope } from '../../outcome.ts';
+import type { RunContext } from '../../run-context.ts';
+import { stretches } from '../../temporal/signal.ts';
+import type { BoundNames } from '../../view/names.ts';
+import type { ActionLog } from '../action-log.ts';
+import { namesIn, recordQuietly } from '../quiet-recording.ts';
+import type { SignalRecording } from '../signal-recording.ts';
 import { WATCH_US, type WatchableCheck, watchableChecks } from './watchable-checks.ts';
 
 /** More steps are not recorded ahead, since each costs time at every event. Their checks count as early. */

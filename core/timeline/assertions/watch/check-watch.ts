@@ -3,15 +3,15 @@
  * goes on: workloads, commands, restart policies, and faults until their `for` is over.
  */
 
-import { messageAt, type Text } from '../../base/errors/message.ts';
-import type { Step } from '../../scenario/model.ts';
-import type { EarlyCheck, WatchedCheck, WatchOutcome } from '../../scenario/result.ts';
-import { errorOfFailedEvent, FAILED_EVENT } from '../../simulator/kernel/failure.ts';
-import { isStepError, type StepScope } from '../outcome.ts';
-import type { RunContext } from '../run-context.ts';
-import type { Workloads } from '../workloads/workloads.ts';
-import { CheckRun } from './check-run.ts';
-import { SignalRecording } from './signal-recording.ts';
+import { messageAt, type Text } from '../../../base/errors/message.ts';
+import type { Step } from '../../../scenario/model.ts';
+import type { EarlyCheck, WatchedCheck, WatchOutcome } from '../../../scenario/result.ts';
+import { errorOfFailedEvent, FAILED_EVENT } from '../../../simulator/kernel/failure.ts';
+import { isStepError, type StepScope } from '../../outcome.ts';
+import type { RunContext } from '../../run-context.ts';
+import type { Workloads } from '../../workloads/workloads.ts';
+import { CheckRun } from '../check-run.ts';
+import { SignalRecording } from '../signal-recording.ts';
 import { type WatchableCheck, watchableChecks } from './watchable-checks.ts';
 
 /** Busy clients cost far more than an idle cluster, and a few operations are enough to meet a fault. */
