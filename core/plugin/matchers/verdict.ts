@@ -35,6 +35,8 @@ export function combineVerdicts<H extends Truth>(
     holds: every(truths) as H | boolean,
     about: shown.find((verdict) => verdict.about)?.about,
     ...(failing.some(({ isFinal }) => isFinal) && { isFinal: true }),
+    ...(shown.some(({ isTransient }) => isTransient) && { isTransient: true }),
+    ...(shown.some(({ isSetback }) => isSetback) && { isSetback: true }),
     // These fields are getters, because few verdicts are ever shown and their texts are long in large clusters.
     get absent() {
       return missingSubjects(verdicts);

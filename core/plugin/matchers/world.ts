@@ -183,6 +183,10 @@ export interface Verdict<H extends Truth = boolean> extends Translatable {
   readonly restsOnLogLine?: boolean;
   /** True if the check does not hold and never will, for example because a count is already too high. */
   readonly isFinal?: boolean | undefined;
+  /** True if the observed state ends by itself, as a running task does. A strict run does not require it to last. */
+  readonly isTransient?: boolean | undefined;
+  /** True if the observed state is not the normal end of a transient one, as for a job that has failed. */
+  readonly isSetback?: boolean | undefined;
   /** Describes the observed value, for the report. */
   readonly saw: string;
   /**

@@ -154,6 +154,17 @@ export class CheckRun {
     return [...this.prepared.values()].some(({ verdict }) => verdict?.restsOnLogLine);
   }
 
+  /** Whether these checks held in the last evaluation only because of a state that ends by itself. */
+  isTransient(checks = this.checks): boolean {
+    const lasting = ({ verdict }: PreparedCheck) =>
+      verdict!.isTransient ? 'unknown' : verdict!.holds;
+    return this.truthWith(lasting, checks) === 'unknown';
+  }
+
+  get showsSetback(): boolean {
+    return [...this.prepared.values()].some(({ verdict }) => verdict?.isSetback);
+  }
+
   get asksHosts(): boolean {
     return [...this.prepared.values()].some(({ openProbes }) => openProbes.length > 0);
   }
@@ -340,12 +351,12 @@ export class CheckRun {
   }
 
   /** The truth of all checks, if each had this value. */
-  private truthWith(truthOfLeaf: (check: PreparedCheck) => Truth): Truth {
+  private truthWith(truthOfLeaf: (check: PreparedCheck) => Truth, checks = this.checks): Truth {
     const truthOf = (check: Check): Truth =>
       check.kind === 'check'
         ? truthOfLeaf(this.prepared.get(check)!)
         : COMBINATORS[check.kind](check.checks.map(truthOf));
-    return every(this.checks.map(truthOf));
+    return every(checks.map(truthOf));
   }
 
   private evaluateLeaf(leaf: Leaf, check: PreparedCheck): void {

@@ -14,6 +14,7 @@ const TICK_US = 100_000;
 
 interface RecordedSample extends Sample {
   readonly doubt: DoubtfulCheck | undefined;
+  readonly isTransient: boolean;
 }
 
 export interface RecordingOptions {
@@ -80,7 +81,8 @@ export class SignalRecording {
         last?.doubt?.doubt.rule === doubt?.doubt.rule;
       if (last?.truth !== verdict.holds || !isSameDoubt) {
         const time = (last ? undefined : options.from) ?? this.timeline.now;
-        samples.push({ time, truth: verdict.holds, doubt });
+        const isTransient = verdict.holds === true && this.run.isTransient();
+        samples.push({ time, truth: verdict.holds, doubt, isTransient });
       }
       options.onSample?.(verdict, record);
       if (this.run.world.time.wasRead && !options.isPolled) this.tick();

@@ -6,6 +6,8 @@ import { candidates, hostsWithRole, overHosts } from '../../zookeeper/api.ts';
 import type { BlockersView, DataNodesView } from '../namenode/namesystem/datanodes-view.ts';
 import { type Asked, askNameNodes, NAMENODE, noActiveNameNode, servingView } from './namenodes.ts';
 
+const TRANSIENT_STATES = ['stale', 'decommissioning', 'entering-maintenance'];
+
 export const datanode = defineExpectation({
   summary:
     'Checks how the active NameNode sees a DataNode: live, dead, decommissioned or in maintenance',
@@ -79,6 +81,7 @@ export const datanode = defineExpectation({
     const isAbsent = is !== 'unlisted' && seen.every(({ states }) => states.includes('unlisted'));
     return render({
       ...overHosts({ host: datanode, 'any-host': undefined }, results),
+      isTransient: TRANSIENT_STATES.includes(is) && results.some(({ holds }) => holds === true),
       saw: joinTexts(lines, '\n'),
       absent: isAbsent ? `no NameNode listed ${hosts.join(', ')}` : undefined,
     });

@@ -25,6 +25,8 @@ import { StoredFile } from './stored-file.ts';
 const SHOWN_CHARACTERS = 200;
 
 export interface Finding {
+  /** Set if the file has fewer replicas than the check asks for. */
+  readonly isSetback?: boolean;
   readonly holds: Truth;
   readonly saw: Text;
 }
@@ -100,7 +102,8 @@ export class FileData {
     const seen = msg`[live-replicas] live replicas: the NameNode counts ${live.counted}, and ${live.readable} can be read`;
     // The NameNode counts a lost replica for minutes. A wait for new copies must not end on that count.
     if (holds !== this.world.test(wanted, live.readable)) return { holds: 'unknown', saw: seen };
-    return { holds, saw: holds ? seen : withExpected(seen, wanted) };
+    const isSetback = wanted.kind === 'quantity' && live.counted < wanted.min;
+    return { holds, isSetback, saw: holds ? seen : withExpected(seen, wanted) };
   }
 
   private checkText(file: StoredFile, wanted: Matcher): Finding {

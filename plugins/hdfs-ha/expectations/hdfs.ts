@@ -112,10 +112,20 @@ export const hdfs = defineExpectation({
     const lines = findings.map(({ saw }) => saw);
     return render({
       holds: every(findings.map(({ holds }) => holds)),
+      isTransient: awaitsReplication(wanted, view),
+      isSetback: findings.some(({ isSetback }) => isSetback),
       saw: joinTexts(lines, '\n'),
     });
   },
 });
+
+/** The NameNode brings any other number of replicas to the file's replication factor. */
+function awaitsReplication(
+  { 'live-replicas': replicas }: Wanted,
+  { replication }: PathView,
+): boolean {
+  return replicas !== undefined && replication !== undefined && !replicas.test(replication).holds;
+}
 
 function needsData(wanted: Wanted): boolean {
   return DATA_OPTIONS.some((name) => wanted[name] !== undefined);

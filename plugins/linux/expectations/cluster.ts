@@ -2,7 +2,6 @@
 
 import {
   type CheckWorld,
-  type ClusterPlan,
   defineExpectation,
   type EventPlace,
   type HostPlan,
@@ -27,6 +26,7 @@ import { checkRedundant } from '../redundant.ts';
 import { checkServing } from '../serving.ts';
 import { answersByDaemon, askSystems } from '../system-views.ts';
 import { lastChangeOfCandidate, processesOf } from './subject.ts';
+import { plannedRoles } from './transient.ts';
 import { unobservedProcesses } from './unobserved.ts';
 
 interface Defect {
@@ -60,7 +60,7 @@ export const cluster = defineExpectation({
   check(options, world, answers, probes = []) {
     const { cluster } = options;
     const answerOf = answersByDaemon(answers, probes);
-    if (cluster === 'serving') return explained(checkServing(world, answerOf), world);
+    if (cluster === 'serving') return explained(mayRecover(checkServing(world, answerOf)), world);
     const hasUnready = cluster !== 'led' && hasUnreadyDaemon(world, searchOf(options));
     const others = [
       ...(cluster !== 'led' ? duplicateLeaders(world) : []),
@@ -73,7 +73,7 @@ export const cluster = defineExpectation({
       const isOpen = others.every((defect) => mayHaveUnobservedLeader(defect, world));
       return isOpen ? { ...failureOf(others), holds: 'unknown' as const } : failureOf(others);
     }
-    if (cluster === 'redundant') return checkRedundant(world, answerOf);
+    if (cluster === 'redundant') return mayRecover(checkRedundant(world, answerOf));
     const lockedOut =
       world.linkRules().some(({ blocksNew }) => blocksNew) &&
       world.processes().find((one) => mayBeLockedOut(one, world) && world.leads(one));
@@ -92,9 +92,14 @@ function mayHaveUnobservedLeader({ violation }: Defect, world: CheckWorld): bool
   return violation.kind === 'no-leader' && candidates.some(({ stopped }) => !stopped);
 }
 
+function mayRecover(verdict: Verdict<Truth>): Verdict<Truth> {
+  return verdict.holds === false ? { ...verdict, isTransient: true } : verdict;
+}
+
 function failureOf(defects: readonly Defect[]): Verdict {
   return render({
     holds: false,
+    isTransient: true,
     saw: joinTexts(defects.map(describe), ', '),
     violations: defects.map(({ violation }) => violation),
     // Report only the first defect, because later roles depend on earlier ones.
@@ -113,6 +118,7 @@ function withUnreadyDaemons(world: CheckWorld, others: readonly Defect[]): Verdi
   };
   return {
     holds: false,
+    isTransient: true,
     get saw() {
       return details().saw;
     },
@@ -215,10 +221,6 @@ function originOf(world: CheckWorld, role: string, host: string): string | RoleG
   const [most] = groupBy(planned, (name) => name).toSorted((a, b) => b.length - a.length);
   return most?.[0] ?? own;
 }
-
-const plannedRoles = memoize(
-  ({ hosts }: ClusterPlan) => new Set(hosts.flatMap(({ roles }) => roles)),
-);
 
 /** A lock is free for a moment whenever it changes hands. */
 function isBetweenTurns({ violation, deposed = [] }: Defect, world: CheckWorld): boolean {

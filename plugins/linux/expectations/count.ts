@@ -13,6 +13,7 @@ import {
 import { concat, joinTexts, msg, render, setOf, term } from '../../../core/plugin/internal.ts';
 import { deposedDoubt } from '../leaders.ts';
 import { lastChangeOfCandidate, listedRoles, processesOf, type RoleSelector } from './subject.ts';
+import { isTransientCount } from './transient.ts';
 import { possibleMatches, testCount } from './unobserved.ts';
 
 export const count = defineExpectation({
@@ -74,6 +75,7 @@ export const count = defineExpectation({
     };
     return {
       holds,
+      isTransient: count.kind === 'role' && isTransientCount(count, seen, world),
       doubt: isDeposed ? deposedDoubt(counted, world.test(is, 0), world) : undefined,
       get absent() {
         return role !== undefined && all().length === 0 ? `no ${role} was running` : undefined;
@@ -124,6 +126,7 @@ function countRoles(
   const possible = countDistinct([...matching, ...unobserved]) - seen;
   return {
     holds: testCount(is, seen, possible, world),
+    isTransient: roles.every((selector) => isTransientCount(selector, seen, world)),
     saw: `${seen} ${describeSelector({ kind: 'list', items: roles })}`,
     evidence: roles.flatMap(({ role }) => world.lastChange(role) ?? []),
   };

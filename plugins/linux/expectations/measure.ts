@@ -55,7 +55,13 @@ export const measure = defineExpectation({
       found.hadNoClient && testLowerBound(is, value, world) === 'unknown'
         ? ({ meant: 'unknown', code: 'check/dead-client', facts } as const)
         : undefined;
-    if (holds === true) return render({ holds, saw: said, doubt: idle ?? dead });
+    if (holds === true)
+      return render({
+        holds,
+        saw: said,
+        doubt: idle ?? dead,
+        isTransient: isWorkSoFar(measure, is),
+      });
     return {
       holds,
       doubt: dead,
@@ -68,6 +74,12 @@ export const measure = defineExpectation({
     };
   },
 });
+
+/** A workload that has done a stated amount of work goes on to do more. */
+function isWorkSoFar(measure: string, matcher: Matcher): boolean {
+  const isAmount = measure.endsWith('.ops') || measure.endsWith('.acknowledged');
+  return isAmount && matcher.kind === 'quantity' && matcher.min > 0;
+}
 
 function allowsOnlyZero(matcher: Matcher): boolean {
   return matcher.kind === 'quantity' && matcher.max === 0;

@@ -30,6 +30,7 @@ import {
   overHosts,
 } from './hosts.ts';
 import { listedRoles, overRoles, roleOf, subjectConflict } from './subject.ts';
+import { isTask, isTransientState } from './transient.ts';
 import { testState } from './unobserved.ts';
 
 export const process = defineExpectation({
@@ -171,7 +172,9 @@ function checkStates(
     const states = isOneGone ? [...found, 'gone'] : found;
     const isOfAll = quantifier === 'each' && subject.kind === 'role' && !subject.state;
     const holds = isOfAll ? every(states.map(isWanted)) : some(states.map(isWanted));
-    return { host, state: states.join(', '), holds, isOneGone };
+    const isTransient =
+      holds === true && found.some((state) => isTransientState(program, state, world));
+    return { host, state: states.join(', '), holds, isOneGone, isTransient };
   });
   const wrong = seen.filter(({ holds }) => holds !== true);
   const isAbsent = seen.every(({ state }) => state === 'gone');
@@ -180,6 +183,7 @@ function checkStates(
   );
   const result = {
     ...overHosts(options, withoutBystanders(seen, program, options, world), subject),
+    isTransient: isTask(program, world) || seen.some(({ isTransient }) => isTransient),
     absent: isAbsent
       ? `no ${program} was running on ${seen.map(({ host }) => host).join(', ')}`
       : undefined,

@@ -56,7 +56,7 @@ export const application = defineExpectation({
     const last = known.findLast(({ data }) => data.application === newest);
     if (!last && all.length > 0) {
       const saw = msg`[application-forgotten] the active ResourceManager on ${manager.host} does not know \`${wanted}\``;
-      return render({ holds: false, saw, evidence: [manager.changed] });
+      return render({ holds: false, saw, isSetback: true, evidence: [manager.changed] });
     }
     if (!last || newest === undefined) {
       const saw = msg`[no-application] no application \`${wanted}\``;
@@ -77,7 +77,9 @@ export const application = defineExpectation({
     const facts = { application: String(newest), status: final };
     const doubt =
       meant === holds ? undefined : ({ meant, code: 'check/job-failed', facts } as const);
-    return render({ holds, saw, doubt, evidence: [last] });
+    // A job moves on to its next state, and a newer one may take over its name.
+    const course = { isTransient: holds, isSetback: final === 'FAILED' || final === 'KILLED' };
+    return render({ holds, saw, doubt, ...course, evidence: [last] });
   },
 });
 
