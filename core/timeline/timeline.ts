@@ -3,6 +3,7 @@
 import { getOrCreate } from '../base/util/maps.ts';
 import type { Step } from '../scenario/model.ts';
 import { encodeHostCommand, type HostCommand } from '../simulator/host/control/control.ts';
+import { DAEMON_DATA_CHANGED } from '../simulator/host/kinds.ts';
 import type { PlainValue } from '../simulator/kernel/codec.ts';
 import type { Timeline } from '../simulator/kernel/coordinator.ts';
 import { FAILED_EVENT } from '../simulator/kernel/failure.ts';
@@ -27,12 +28,14 @@ type Subscriber = (record: TraceRecord | undefined) => void;
 export class TimelineHost implements Timeline {
   readonly lane: Lane;
   endedAt: number | undefined;
+  mayResume = false;
   /** Set in a replay from the moment at which its clients write. */
   isSuspended = false;
   /** The number of commands so far that may change a host. */
   actionCount = 0;
   onInput: (input: TimelineInput) => void = () => {};
   onQuietAnswer: (id: number, answer: PlainValue) => void = () => {};
+  onDaemonDataChanged: (lane: number) => void = () => {};
   private readonly listeners = new Map<string, Listener[]>();
   private readonly actionListeners: (() => void)[] = [];
   private readonly subscribers = new Set<Subscriber>();
@@ -45,9 +48,10 @@ export class TimelineHost implements Timeline {
     lookahead: number,
   ) {
     this.lane = new Lane({ index: 0, name: 'the timeline', lookahead, limits: LIMITS });
-    this.lane.receive = ({ body }) => {
+    this.lane.receive = ({ body, source }) => {
       if (!Array.isArray(body)) this.observe(body as unknown as TraceRecord);
       else if (body[0] === 'answer') this.onQuietAnswer(body[1], body[2]);
+      else if (body[0] === DAEMON_DATA_CHANGED) this.onDaemonDataChanged(source);
       else this.onInput(body as unknown as TimelineInput);
     };
     this.listeners.set(FAILED_EVENT, []);
@@ -173,10 +177,17 @@ export class TimelineHost implements Timeline {
     this.waiters = this.waiters.filter(({ kinds, poll }) => !concerns(kinds) || !poll());
   }
 
-  end(): void {
+  end({ mayResume = false } = {}): void {
     if (this.endedAt !== undefined || this.isSuspended) return;
     this.endedAt = this.now;
+    this.mayResume = mayResume;
     this.lane.frozen = true;
+  }
+
+  resume(): void {
+    this.endedAt = undefined;
+    this.mayResume = false;
+    this.lane.frozen = false;
   }
 
   private promise<T>(start: (resolve: (value: T) => void) => void): Promise<T> {

@@ -3,6 +3,9 @@
 /** A power-loss event lists each file that lost data in its `awaits`, with this prefix. */
 export const UNSYNCED_PREFIX = 'unsynced ';
 
+/** A host's message to the timeline, outside the trace: a command has changed data that a daemon may depend on. */
+export const DAEMON_DATA_CHANGED = 'daemon-data-changed';
+
 export const EVENT_KIND = {
   /** `{}`: powered on and disk mounted; no process runs yet. */
   booted: 'host/booted',

@@ -25,6 +25,8 @@ export interface Timeline {
   observe(record: TraceRecord): void;
   /** The time at which the run ended. Events from this time on do not count. */
   readonly endedAt: number | undefined;
+  /** Set if the timeline may go on after `endedAt`, so that no host may run ahead of it. */
+  readonly mayResume?: boolean;
 }
 
 /**
@@ -98,6 +100,16 @@ export class Coordinator {
 
   async run(): Promise<RunOutcome> {
     this.applyResults(await this.executor.start());
+    return this.untilEnd();
+  }
+
+  /** Goes on after the timeline has resumed. The trace stays as it was at the first end. */
+  async resume(): Promise<RunOutcome['reason']> {
+    this.applyTimelineResult();
+    return (await this.untilEnd()).reason;
+  }
+
+  private async untilEnd(): Promise<RunOutcome> {
     // With a pace or with threads, most windows wait anyway.
     const isWithoutWaits = this.executor.step !== undefined && !this.options.pace;
     const advance = () => this.advance();
@@ -232,9 +244,10 @@ export class Coordinator {
   }
 
   private applyTimelineResult(): void {
-    const { lane } = this.timeline;
+    const { lane, mayResume } = this.timeline;
+    const next = mayResume ? lane.now : lane.next;
     this.log.push(TIMELINE, lane.takeTrace(), noKinds);
-    this.agenda.set(TIMELINE, Math.min(lane.next, this.earliestArrival(TIMELINE)));
+    this.agenda.set(TIMELINE, Math.min(next, this.earliestArrival(TIMELINE)));
     for (const message of lane.takeOutbox()) this.route(message);
   }
 

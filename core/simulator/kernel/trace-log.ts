@@ -13,6 +13,7 @@ type KindFilter = (kind: string) => boolean;
 export class TraceLog {
   private readonly lanes: readonly LaneLog[];
   private open: LaneLog[] = [];
+  private isClosed = false;
   sealedUntil = 0;
 
   /** @param keep how many records per lane to retain for {@link merged}; dropped records are still hashed */
@@ -24,6 +25,7 @@ export class TraceLog {
   push(lane: number, chunk: Uint8Array, wants: KindFilter = ALL_KINDS): readonly TraceRecord[] {
     if (chunk.length === 0) return NONE;
     const log = this.lanes[lane]!;
+    if (this.isClosed) return log.decode(chunk, wants);
     if (!log.isOpen) this.open.push(log);
     return log.push(chunk, wants);
   }
@@ -31,15 +33,17 @@ export class TraceLog {
   /** Finalizes the trace up to `time`: no earlier event will be added or dropped. */
   seal(time: number): void {
     this.sealedUntil = Math.max(this.sealedUntil, time);
-    if (this.open.length === 0) return;
+    if (this.open.length === 0 || this.isClosed) return;
     for (const lane of this.open) lane.seal(time);
     this.open = this.open.filter((lane) => lane.isOpen);
   }
 
   /** Ends the trace at `time`. Timeline events at exactly `time` are included, because lane 0 sorts first. */
   close(time: number): void {
+    if (this.isClosed) return;
     this.seal(time);
     this.lanes[0]!.seal(time + 1);
+    this.isClosed = true;
   }
 
   /** SHA-256 over the hashes of the lanes, in lane order. Covers all sealed records. */
@@ -115,6 +119,11 @@ class LaneLog {
     const spans = this.reader.read(bytes, wants, chunk[0] === 0);
     this.pending.push({ bytes, spans, sealed: 0 });
     return recordsOf(spans);
+  }
+
+  /** Like `push`, but the records do not become part of the trace. */
+  decode(chunk: Uint8Array, wants: KindFilter): readonly TraceRecord[] {
+    return recordsOf(this.reader.read(chunk.subarray(1), wants, chunk[0] === 0));
   }
 
   seal(time: number): void {

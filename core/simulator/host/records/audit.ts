@@ -6,6 +6,7 @@
 import { getOrCreate } from '../../../base/util/maps.ts';
 import type { Lane } from '../../kernel/lane.ts';
 import type { DiskDevice } from '../disk/device.ts';
+import { DAEMON_DATA_CHANGED } from '../kinds.ts';
 import type { Process } from '../process/process.ts';
 import type { Signal } from '../system.ts';
 import { type CallSiteRecord, CallSites } from './call-sites.ts';
@@ -60,6 +61,7 @@ export type AuditRecord = {
 };
 
 interface Use {
+  readonly isOfRole: boolean;
   readonly paths: Map<string, number>;
   readonly connections: Map<string, number>;
   readonly listensOn: Set<number>;
@@ -109,10 +111,13 @@ export class HostAudit {
     else make();
     const cause = event ? { lane: event.lane, sequence: event.sequence } : null;
     pushBounded(this.changes, { time, pid, path, action, cause, before });
+    if (this.isUsedByDaemon(path)) this.lane.sendToTimelineFirst([DAEMON_DATA_CHANGED]);
   }
 
   deletes(process: Process, store: string, path: string): void {
     pushBounded(this.deletionOf(process).paths, { store, path });
+    // A host cannot tell which daemons keep their data in a remote store.
+    if (store !== 'file') this.lane.sendToTimelineFirst([DAEMON_DATA_CHANGED]);
   }
 
   /** Returns what the process has deleted since the last call, as the notes of an event. */
@@ -187,6 +192,13 @@ export class HostAudit {
     return { changes, uses, uncaught, signals, sites: this.sites.records };
   }
 
+  private isUsedByDaemon(path: string): boolean {
+    const directory = path.endsWith('/') ? path : `${path}/`;
+    const contains = ({ paths }: Use) =>
+      paths.has(path) || [...paths.keys()].some((used) => used.startsWith(directory));
+    return [...this.uses.values()].some((use) => use.isOfRole && contains(use));
+  }
+
   private removeFile(process: Process, path: string, remove: () => void): void {
     this.deletionOf(process).filledFolders ??= this.filledDirectoriesOfDaemons();
     remove();
@@ -220,7 +232,7 @@ export class HostAudit {
   }
 
   private useOf({ program }: Process): Use {
-    return getOrCreate(this.uses, program.name, emptyUse);
+    return getOrCreate(this.uses, program.name, () => emptyUse(program.kind === 'role'));
   }
 
   private textOf(path: string): string | null {
@@ -230,8 +242,9 @@ export class HostAudit {
   }
 }
 
-function emptyUse(): Use {
+function emptyUse(isOfRole: boolean): Use {
   return {
+    isOfRole,
     paths: new Map(),
     connections: new Map(),
     listensOn: new Set(),
