@@ -54,6 +54,8 @@ export interface MeasureWindow {
   readonly outside?: string | undefined;
   readonly since?: string | undefined;
   readonly measuring?: Measuring;
+  /** If set, the value is not the one that the report shows as checked. */
+  readonly isQuiet?: boolean;
 }
 
 /**
@@ -129,6 +131,15 @@ export class StepView implements CheckWorld, SelectorContext {
     private readonly since = 0,
   ) {
     this.windowStart = since;
+  }
+
+  /** Returns a view with the same hosts and time window, which the names that are bound later do not affect. */
+  copy(): StepView {
+    const copy = new StepView(this.sources, this.names.branch(), this.label, this.since);
+    Object.assign(copy.window, this.window);
+    for (const [selector, hosts] of this.resolved) copy.resolved.set(selector, hosts);
+    for (const [selector, processes] of this.targeted) copy.targeted.set(selector, processes);
+    return copy;
   }
 
   get now(): number {
@@ -477,7 +488,7 @@ export class StepView implements CheckWorld, SelectorContext {
     const measuring = this.tracker.compared(() => this.measuring);
     const { found, changesWithTime } = this.sources.measure(
       name,
-      { ...within, measuring },
+      { ...within, measuring, isQuiet: this.isQuiet },
       this.names,
     );
     if (changesWithTime) this.readClock();

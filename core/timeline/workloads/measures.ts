@@ -81,7 +81,7 @@ export class Measures {
     const found = this.read(measure, filter, within.measuring);
     const word = PART_WORDS.find((candidate) => within[candidate] !== undefined);
     const part = word && `${word} ${within[word]}`;
-    this.lastChecked.set(`${measure} ${part}`, { measure, part, found });
+    if (!within.isQuiet) this.lastChecked.set(`${measure} ${part}`, { measure, part, found });
     return { found, changesWithTime: this.changesWithTime(measure, filter) };
   }
 
