@@ -9,6 +9,7 @@ import { isStepError, StepFailure, type StepScope } from '../outcome.ts';
 import type { StepContext } from '../steps/step-context.ts';
 import type { BackgroundJobs } from '../view/background-jobs.ts';
 import { ifSelected } from '../view/selection.ts';
+import { SIGNAL_STATUSES } from './action-log.ts';
 import { GOALS_PATH } from './final-checks.ts';
 import { Monitor } from './monitor.ts';
 import { isAction } from './step-order.ts';
@@ -22,8 +23,6 @@ const WATCH_US = 16 * 60 * 1_000_000;
 const EFFECT_US = 30_000_000;
 /** A program that has run for this long is at work, and the checks may rely on it. */
 const CLIENT_AGE_US = 100_000;
-/** The exit statuses after SIGHUP, SIGINT, SIGKILL and SIGTERM. */
-const SIGNAL_STATUSES: readonly unknown[] = [129, 130, 137, 143];
 
 interface PassedCheck {
   readonly step: Step<'expect' | 'run'>;
