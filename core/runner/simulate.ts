@@ -12,6 +12,7 @@ import type { SimulationOptions } from './options.ts';
 import { collect } from './phases/collect.ts';
 import { diagnose } from './phases/diagnose.ts';
 import { execute } from './phases/execute.ts';
+import { playOvertime } from './phases/overtime.ts';
 import { prepare } from './phases/prepare.ts';
 import { summarize } from './phases/summarize.ts';
 import { judgeExecution, selectFailure } from './verdict/verdict.ts';
@@ -36,7 +37,8 @@ export async function simulate(
     const summary = summarize(run, execution, failure);
     const result = judgeExecution(summary, run.scenario.fails, failure, failed?.failedIn);
     const collected = await collect(run, execution, failure, result);
-    return { ...collected, clients: run.clients?.outcome };
+    const watched = await playOvertime(run, collected.result);
+    return { ...collected, result: watched, clients: run.clients?.outcome };
   } finally {
     await run.executor.stop();
   }

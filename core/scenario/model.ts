@@ -82,6 +82,8 @@ export interface ScenarioModel extends MonitoredChecks {
   readonly triesAllMoments?: boolean;
   /** Set in a strict run, whose result then lists its early checks: those with the note `check/too-soon`, or all. */
   readonly earlyChecks?: 'noted' | 'all';
+  /** Set at strict level 4, where the run watches each check for a while after it has passed. */
+  readonly checksMustLast?: boolean;
 }
 
 /** An item of `eventually`. */

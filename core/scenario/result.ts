@@ -1,6 +1,6 @@
 /** The result of a run, as plain data. `--reporter json` writes it unchanged. */
 
-import type { Text, Translatable } from '../base/errors/message.ts';
+import type { Translatable } from '../base/errors/message.ts';
 import type { MeasureUnit } from '../plugin/matchers/measurement.ts';
 import type { Violation } from '../plugin/matchers/world.ts';
 import type { Span } from '../plugin/values/source.ts';
@@ -8,6 +8,7 @@ import type { CappedTime } from '../simulator/host/records/capped.ts';
 import type { HitCall } from '../simulator/host/records/hit-call.ts';
 import type { FailingCall, RoleAwait } from './call-log.ts';
 import type { ExperimentResult, LeftOut, RaisedLimit } from './experiment-result.ts';
+import type { EarlyCheck, FollowedCheck, WatchOutcome } from './watches.ts';
 
 export interface ScenarioResult {
   readonly name: string;
@@ -54,6 +55,8 @@ export interface ScenarioResult {
   readonly exercised?: readonly string[];
   /** Only between a strict run and its verdict: the checks that a replay must watch. */
   readonly earlyChecks?: readonly EarlyCheck[];
+  /** Only between a strict run and its verdict: what became of the checks after they had passed. */
+  readonly followedChecks?: readonly FollowedCheck[];
   /** Only between a run of a sweep and its verdict: the roles that restart in about the same time with every seed. */
   readonly unvariedRestarts?: readonly string[];
   /** Only in a replay that watches early checks. */
@@ -167,31 +170,7 @@ export interface CaveatResult extends Translatable {
   readonly hosts: readonly string[];
 }
 
-/** A check that passed without ever being false since the last fault. */
-export interface EarlyCheck {
-  /** Its position among the scenario's watchable checks. */
-  readonly id: number;
-  /** No action lies between the checks of one stretch, so one replay can watch them all. */
-  readonly stretch: number;
-  /** It is watched from the end of the timeline, and not from its step. */
-  readonly isAtEnd: boolean;
-}
-
-export interface WatchedCheck {
-  readonly id: number;
-  readonly wasUnknown: boolean;
-  /** Set if it became false. */
-  readonly fall?: { readonly afterUs: number; readonly saw: Text };
-}
-
-export interface WatchOutcome {
-  readonly checks: readonly WatchedCheck[];
-  /** Whether the watch lasted for its whole time, or until all checks were false. */
-  readonly isComplete: boolean;
-  /** Whether an invariant or a monitor failed meanwhile. */
-  readonly hasOtherFailure: boolean;
-  readonly error: Text | undefined;
-}
+export type { EarlyCheck, WatchedCheck, WatchOutcome } from './watches.ts';
 
 /** An update for `-u`: replaces the expected output lines of a transcript with the actual output. */
 export interface Rewrite {

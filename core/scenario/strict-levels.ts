@@ -73,6 +73,9 @@ export const STRICT_RULES = {
   'check/unused-matrix': 3,
   'check/unused-param': 3,
 
+  'check/did-not-last': 4,
+  'check/false-later:any-harm': 4,
+  'check/not-verified:any-watch': 4,
   'check/member-traffic:by-effect': 4,
   'check/real-disk:by-effect': 4,
   'check/member-exited': 4,

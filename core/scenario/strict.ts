@@ -23,6 +23,13 @@ export const EARLY_CHECK_CODES = [
   'check/false-later',
 ] as const satisfies WarningCode[];
 
+/** An excuse for one of these says that the check need not last. */
+export const LASTING_CHECK_CODES = [
+  'check/too-soon',
+  'check/false-later',
+  'check/did-not-last',
+] as const satisfies WarningCode[];
+
 export function isAboutAllRuns(code: string | undefined): boolean {
   return code !== undefined && ALL_RUNS_CODES.includes(code);
 }

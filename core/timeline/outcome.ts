@@ -12,6 +12,7 @@ import type {
   ShownOperation,
 } from '../scenario/result.ts';
 import type { EventRef } from '../simulator/kernel/trace.ts';
+import type { PassedChecks } from './assertions/watch/watchable-checks.ts';
 import type { BoundNames } from './view/names.ts';
 import { SelectionError } from './view/selection.ts';
 
@@ -103,4 +104,6 @@ export interface StepOutcome {
   readonly heldAfterUs?: number | undefined;
   /** Why a step with `if possible` was skipped. */
   readonly skipped?: Text;
+  /** The checks of an `expect`, or the monitors of a group. */
+  readonly passed?: PassedChecks;
 }

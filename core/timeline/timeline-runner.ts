@@ -43,7 +43,7 @@ import { RefusedHarm } from './assertions/refused-harm.ts';
 import { noteSkippedMembers } from './assertions/skipped-members.ts';
 import { StepSignals } from './assertions/step-signals.ts';
 import type { CheckWatch } from './assertions/watch/check-watch.ts';
-import { EarlyChecks } from './assertions/watch/early-checks.ts';
+import { RunWatch } from './assertions/watch/run-watch.ts';
 import {
   type FailureDraft,
   type FailureReason,
@@ -95,7 +95,7 @@ export class TimelineRunner implements StepContext {
   readonly clientEvidence: ClientEvidence;
   readonly actions: ActionLog;
   readonly emptyChecks: EmptyChecks;
-  readonly earlyChecks: EarlyChecks | undefined;
+  readonly runWatch: RunWatch | undefined;
   /** Set in a replay that suspends its steps to watch early checks. */
   watch: CheckWatch | undefined;
   readonly names = new BoundNames();
@@ -150,10 +150,6 @@ export class TimelineRunner implements StepContext {
     this.jobHarm = new JobHarm(this, jobs);
     this.actions = new ActionLog(this);
     this.emptyChecks = new EmptyChecks(this, this.actions);
-    this.earlyChecks =
-      scenario.earlyChecks && mode.findsEmptyChecks
-        ? new EarlyChecks(this, this.actions)
-        : undefined;
     const ofRoles = [...registry.roles.values()].flatMap(
       (role) => role.definition.quorum?.kinds ?? [],
     );
@@ -187,6 +183,7 @@ export class TimelineRunner implements StepContext {
     this.shutdowns = new Shutdowns(this);
     this.workloads = new Workloads(this);
     this.measures = new Measures(this, this.workloads);
+    this.runWatch = scenario.earlyChecks && mode.findsEmptyChecks ? new RunWatch(this) : undefined;
     // Record these event kinds from the start, since a later check may refer to earlier events.
     const kinds = eventKindsReadByChecks(registry, collectChecks(scenario));
     for (const kind of [...kinds, ...recordedKinds]) view.keep(timeline, kind);
@@ -218,7 +215,7 @@ export class TimelineRunner implements StepContext {
       this.failed(error, at, undefined);
     }
     if (this.watch?.suspension) await this.watch.suspension;
-    timeline.end();
+    timeline.end({ mayResume: !this.failure && this.runWatch?.needsOvertime === true });
   }
 
   private async runSetup(): Promise<void> {
@@ -239,8 +236,8 @@ export class TimelineRunner implements StepContext {
   /** The one end of a timeline. If the run goes on after it, so does its monitor. */
   private async finish(monitor: Monitor): Promise<void> {
     const { endsWithTimeline } = this.mode;
-    this.earlyChecks?.timelineEnded();
-    this.watch?.timelineEnded();
+    this.runWatch?.timelineEnded(monitor);
+    this.watch?.timelineEnded(monitor);
     if (this.watch?.suspension) await this.watch.suspension;
     if (endsWithTimeline) await monitor.close();
     failOnUntriggeredFault(this);
@@ -293,7 +290,7 @@ export class TimelineRunner implements StepContext {
     this.running.set(scope.path, { step, scope, started });
     this.actions.begins(step);
     if (this.mode.findsEmptyChecks) this.emptyChecks.begins(step, scope);
-    this.earlyChecks?.begins(step, scope);
+    this.runWatch?.begins(step, scope.names);
     if (DISRUPTIVE_VERBS.includes(step.verb) && scope.path !== GOALS_PATH)
       this.supervisor.keepRunning(false);
     const isTyping = TYPING_VERBS.includes(step.verb);
@@ -319,8 +316,8 @@ export class TimelineRunner implements StepContext {
     }
     this.actions.ends(step, started);
     this.emptyChecks.ends(step);
-    this.earlyChecks?.ends(step, scope);
-    this.watch?.stepPassed(step, scope);
+    this.runWatch?.ends(step, scope.names, started, outcome.passed);
+    this.watch?.stepPassed(step, outcome.passed);
     this.jobHarm.stepPassed(step, scope);
     this.signals.openAhead(scope);
     this.stepTracker.ends(scope.path);
@@ -384,6 +381,7 @@ export class TimelineRunner implements StepContext {
   fail(reason: FailureReason): void {
     if (this.timeline.endedAt !== undefined || this.timeline.isSuspended) return;
     if (this.watch?.suspension) return this.watch.otherFailed();
+    if (this.runWatch?.isInOvertime) return this.runWatch.failedInOvertime(reason);
     if (this.failure) return this.timeline.end();
     const { kind, message, step, group } = reason;
     const during = step === undefined ? this.interruptedSteps() : [];

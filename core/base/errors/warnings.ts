@@ -111,8 +111,12 @@ export const WARNINGS = {
       'the check ran too soon after the fault. In a replay that waited at this point, it became false after {time}: {saw}',
     hint: 'First wait for something that the fault changes. If the check only needs to stay true for a while, specify how long with `for`.',
   },
+  'check/did-not-last': {
+    message: 'the check passed, but was no longer true {time} later: {saw}',
+    hint: 'Add `for: 30s` to the `expect` step to wait until it lasts, or to see why it does not. If a shorter time is enough, specify that with `for`.',
+  },
   'check/not-verified': {
-    message: 'it could not be confirmed by a replay: {why}',
+    message: 'it could not be confirmed: {why}',
     hint: "Fix the cause, or turn this note off in the cluster's `without`.",
   },
   'check/known-bug': {

@@ -1,4 +1,4 @@
-/** The last phase of a run: lets each requested collector gather its data. */
+/** The phase that lets each requested collector gather its data. */
 
 import type { Failure, ScenarioResult } from '../../scenario/result.ts';
 import type { Collected, FinishedRun } from '../collectors/collector.ts';

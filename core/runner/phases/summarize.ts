@@ -34,7 +34,7 @@ export function summarize(
       ...collectMistakes(annotations, registry, scenario),
     ],
     ...(hasOtherRuns && exercised.length > 0 && { exercised }),
-    ...(runner.earlyChecks && { earlyChecks: runner.earlyChecks.found }),
+    ...(runner.runWatch && { earlyChecks: runner.runWatch.earlyChecks.found }),
     ...(unvariedRestarts.length > 0 && { unvariedRestarts }),
     ...(runner.watch && { watch: runner.watch.outcome }),
     workloads: runner.workloads.results.map((result) => histories.addTo(result)),

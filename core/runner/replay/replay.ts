@@ -3,8 +3,9 @@
  * Runs are deterministic, so nothing before that moment differs. A request is plain data, which can cross threads.
  */
 
-import type { EarlyCheck, ScenarioResult, StepResult } from '../../scenario/result.ts';
+import type { ScenarioResult, StepResult } from '../../scenario/result.ts';
 import type { TimeLimit } from '../../scenario/step-parts.ts';
+import type { WatchRequest } from '../../scenario/watches.ts';
 import type { WatchSettings } from '../../timeline/assertions/watch/check-watch.ts';
 import type { Instant } from '../../timeline/temporal/client-moments.ts';
 
@@ -12,7 +13,7 @@ export type Replay = KeepWatching | KeepWaiting | ExtendLimits | AwaitJobs | Run
 
 /** Suspends the steps after the last of these checks, and watches them. The result has their outcome in `watch`. */
 export interface KeepWatching extends WatchSettings {
-  readonly until: readonly EarlyCheck[];
+  readonly until: readonly WatchRequest[];
   readonly next: 'watch';
 }
 

@@ -42,8 +42,9 @@ import { KNOWN_BUG, withKnownBugsNoted } from './known-bugs.ts';
 import { NotesOfFile } from './notes-of-file.ts';
 import { HARM_PENDING, withPendingJobsVerified } from './pending-jobs.ts';
 import { SweepChecker } from './sweep-checker.ts';
-import { FALSE_LATER, withEarlyChecksWatched } from './too-soon.ts';
-import { needsReplay, withRealProcesses } from './unreplayed.ts';
+import { withoutReplays } from './unreplayed.ts';
+import { observedChecks } from './watch-plan.ts';
+import { DID_NOT_LAST, FALSE_LATER, withChecksWatched } from './watched-checks.ts';
 
 /** A run passes if it was not interrupted and nothing has failed. */
 export function conclude<R extends ScenarioResult>(
@@ -92,7 +93,13 @@ export function preparedForLevel(
   const code = 'check/serving-unconfirmed';
   const triesAllMoments = level >= STRICT_RULES[code] && !scenario.silencedNotes?.includes(code);
   const earlyChecks = level >= STRICT_RULES[FALSE_LATER] ? 'all' : 'noted';
-  return { ...scenario, earlyChecks, ...(triesAllMoments && { triesAllMoments }) };
+  const checksMustLast = level >= STRICT_RULES[DID_NOT_LAST];
+  return {
+    ...scenario,
+    earlyChecks,
+    ...(triesAllMoments && { triesAllMoments }),
+    ...(checksMustLast && { checksMustLast }),
+  };
 }
 
 export interface RunCircumstances {
@@ -114,19 +121,19 @@ export async function settleNotes(
 ): Promise<ScenarioResult> {
   const isStrict = strictLevel !== undefined;
   const applies = (rule: StrictRule) => isStrict && failingLevel({ rule }) <= strictLevel;
-  let { earlyChecks = [], unvariedRestarts = [], ...result } = executed;
-  if (isStrict && result.passed && needsReplay(result, earlyChecks)) {
-    if (result.realProcesses) result = withRealProcesses(result, earlyChecks, scenario);
-    else if (replay) {
-      result = await withEarlyChecksWatched(
-        result,
-        earlyChecks,
-        scenario,
-        replay,
-        applies(FALSE_LATER),
-      );
+  let {
+    earlyChecks: _early,
+    followedChecks: _followed,
+    unvariedRestarts = [],
+    ...result
+  } = executed;
+  if (isStrict && result.passed) {
+    const checks = observedChecks(executed, scenario);
+    const rules = { watchesAll: applies(FALSE_LATER), mustLast: applies(DID_NOT_LAST) };
+    if (replay && !result.realProcesses) {
+      result = await withChecksWatched(result, checks, scenario, replay, rules);
       if (applies(HARM_PENDING)) result = await withPendingJobsVerified(result, scenario, replay);
-    }
+    } else result = withoutReplays(result, checks, scenario, rules.mustLast);
   }
   // Below this level, the caveat says the same.
   if (applies(KNOWN_BUG)) result = withKnownBugsNoted(result, scenario);

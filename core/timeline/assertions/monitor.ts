@@ -15,6 +15,7 @@ import type { EventRef } from '../../simulator/kernel/trace.ts';
 import type { TruthSignal } from '../temporal/signal.ts';
 import { always, never, sometimes, type Throughout } from '../temporal/throughout.ts';
 import type { BoundNames } from '../view/names.ts';
+import type { StepView } from '../view/step-view.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
 import { SignalRecording } from './signal-recording.ts';
 import { isSubjectNamedElsewhere } from './subjects.ts';
@@ -129,6 +130,11 @@ export class Monitor {
     recording.sampleLast();
     if (word !== 'sometimes' && recording.truth === 'unknown')
       this.report(entry, { kind: 'unobserved', since: recording.samples.at(-1)!.time });
+  }
+
+  /** Returns a new view with the hosts and the time window of the check at this place. */
+  viewOf({ at }: Check): StepView {
+    return this.checks.find(({ check }) => check.at === at)!.recording.run.world.copy();
   }
 
   get sightings(): Sighting[] {

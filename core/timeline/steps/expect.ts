@@ -7,6 +7,7 @@ import { evidenceEvents } from '../assertions/check-run.ts';
 import { describeMiss, type Miss } from '../assertions/missed-window.ts';
 import type { SignalRecording } from '../assertions/signal-recording.ts';
 import type { StepSignal } from '../assertions/step-signals.ts';
+import type { PassedChecks } from '../assertions/watch/watchable-checks.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { type Window, type WindowDecision, within } from '../temporal/within.ts';
 import type { RunningStep } from './step-context.ts';
@@ -27,11 +28,32 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
     if (decision.at < beganAt && context.timeline.now < window.deadline)
       await context.timeline.until(holds, window.deadline);
     if (!scope.setup) addNotes(running, recording, decision, window);
+    const passed = handOver(recording, decision);
     scope.names.bindCaptures(recording.run.captured);
-    return heldAt(running, decision.at);
+    return { ...heldAt(running, decision.at), passed };
   } finally {
     recording.close();
   }
+}
+
+function handOver(recording: SignalRecording, held: Held): PassedChecks {
+  const { run } = recording;
+  const world = run.world.copy();
+  return {
+    viewOf: () => world.copy(),
+    isTransient: (check) => run.isTransient([check]),
+    lapse: recording.truth === true ? undefined : lapseOf(recording, held),
+  };
+}
+
+function lapseOf({ run, samples }: SignalRecording, { at }: Held): PassedChecks['lapse'] {
+  const last = samples.findLastIndex(({ truth }) => truth === true);
+  const [held, ended] = samples.slice(last);
+  const check = run.failing;
+  if (!held || !ended || !check) return undefined;
+  const isProgress = held.isTransient && !run.showsSetback;
+  const fall = { afterUs: ended.time - at, saw: messageAt(run.evaluate(), 'saw'), isProgress };
+  return { heldUs: at, check, fall };
 }
 
 function addNotes(
@@ -70,7 +92,7 @@ function noteIfEmpty(
     const severity = emptyChecks.severityOfHeld(step, scope);
     notes.addIfEmpty(isEmpty, 'check/held-before-fault', {}, step, checks, severity);
   } else if (emptyChecks.immediateChecks.includes(step)) {
-    if (isEmpty) context.earlyChecks?.addNoted(step);
+    if (isEmpty) context.runWatch?.earlyChecks.addNoted(step);
     // They count as one check: if one of them has seen the fault, none came too soon.
     for (const noted of isEmpty ? [step] : emptyChecks.immediateChecks)
       notes.addIfEmpty(

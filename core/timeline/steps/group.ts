@@ -4,9 +4,14 @@ import { inBatches } from '../../scenario/batches.ts';
 import type { Step } from '../../scenario/model.ts';
 import { RandomStream } from '../../simulator/kernel/random.ts';
 import { Monitor } from '../assertions/monitor.ts';
+import type { StepOutcome } from '../outcome.ts';
 import type { RunningStep } from './step-context.ts';
 
-export async function runGroup({ context, step, scope }: RunningStep<'steps'>): Promise<void> {
+export async function runGroup({
+  context,
+  step,
+  scope,
+}: RunningStep<'steps'>): Promise<StepOutcome> {
   const { steps, names } = openGroup({ context, step, scope });
   const monitor = new Monitor(context, step, scope.names, scope.path);
   context.monitors.push(monitor);
@@ -15,6 +20,7 @@ export async function runGroup({ context, step, scope }: RunningStep<'steps'>): 
   await context.runSteps(steps, { ...scope, names, position, depth: scope.depth + 1 });
   await monitor.close();
   monitor.closeMeasures();
+  return { passed: monitor };
 }
 
 /** Returns the steps that a group runs this time, and the names that they see. */

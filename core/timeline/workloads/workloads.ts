@@ -140,9 +140,16 @@ export class Workloads {
     for (const running of this.running.values()) running.startedAt = this.context.timeline.now;
   }
 
-  /** Makes every client wait at least this long between two operations. */
-  setMinPause(ms: number): void {
-    for (const running of this.running.values()) this.command(running, MIN_PAUSE_COMMAND, ms);
+  /** Makes the clients of each workload wait at least this long between two operations. */
+  setMinPause(pauseMsOf: (workload: string) => number): void {
+    for (const [name, running] of this.running)
+      this.command(running, MIN_PAUSE_COMMAND, pauseMsOf(name));
+  }
+
+  /** 0 until an operation has succeeded. */
+  medianLatencyMs(workload: string): number {
+    const found = this.measure(workload, 'p50', undefined);
+    return 'missing' in found ? 0 : found.value / 1_000;
   }
 
   /** Asks all workloads to stop and waits until they exit. With `mayGoOn`, open outages get their time first. @throws StepFailure */

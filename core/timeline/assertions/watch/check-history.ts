@@ -76,7 +76,8 @@ export class CheckHistory {
       known?.recording || (known?.triedUs ?? -1) >= (this.actions.harm?.beganUs ?? 0);
     if (known?.names === values && isCurrent) return;
     this.forget(watchable);
-    const isFromNow = watchable.step?.within?.since !== undefined;
+    const isFromNow =
+      watchable.step?.verb === 'expect' && watchable.step.within?.since !== undefined;
     const recording = recordQuietly(context, { checks, names, isFromNow });
     this.recorded.set(watchable, { names: values, recording, triedUs: context.timeline.now });
   }

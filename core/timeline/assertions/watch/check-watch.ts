@@ -1,24 +1,19 @@
 /**
- * Suspends the steps of a replay after some early checks, and watches whether these stay true. All that has begun
- * goes on: workloads, commands, restart policies, and faults until their `for` is over.
+ * Suspends the steps of a replay after some checks, and watches whether these stay true. All that has begun goes
+ * on: workloads, commands, restart policies, and faults until their `for` is over.
  */
 
 import { messageAt, type Text } from '../../../base/errors/message.ts';
 import type { Step } from '../../../scenario/model.ts';
-import type { EarlyCheck, WatchedCheck, WatchOutcome } from '../../../scenario/result.ts';
+import type { WatchOutcome, WatchRequest } from '../../../scenario/watches.ts';
 import { errorOfFailedEvent, FAILED_EVENT } from '../../../simulator/kernel/failure.ts';
-import { isStepError, type StepScope } from '../../outcome.ts';
-import type { RunContext } from '../../run-context.ts';
+import { isStepError } from '../../outcome.ts';
+import type { StepContext } from '../../steps/step-context.ts';
+import type { StepView } from '../../view/step-view.ts';
 import type { Workloads } from '../../workloads/workloads.ts';
-import { CheckRun } from '../check-run.ts';
-import { SignalRecording } from '../signal-recording.ts';
-import { type WatchableCheck, watchableChecks } from './watchable-checks.ts';
-
-/** Busy clients cost far more than an idle cluster, and a few operations are enough to meet a fault. */
-const FULL_PACE_US = 10_000_000;
-const SLOW_PAUSE_MS = 4_000;
-/** A measure is computed from all operations so far, which would be too slow after every event. */
-const MEASURE_PERIOD_US = 1_000_000;
+import { FallDetector } from './fall-detector.ts';
+import { slowDownWorkloads } from './slow-workloads.ts';
+import { type PassedChecks, type WatchableCheck, watchableChecks } from './watchable-checks.ts';
 
 export interface WatchSettings {
   readonly forUs: number;
@@ -29,35 +24,50 @@ export interface WatchSettings {
 export class CheckWatch {
   /** Set once all checks are being watched. It never resolves, and no step goes on. */
   suspension: Promise<never> | undefined;
-  private readonly unopened: Map<WatchableCheck, EarlyCheck>;
-  private readonly watched = new Map<number, WatchedCheck>();
+  private readonly unopened: Map<WatchableCheck, WatchRequest>;
+  /** A check whose selector found nothing has no detector. */
+  private readonly detectors = new Map<WatchableCheck, FallDetector | undefined>();
+  private waitsForLastStep: boolean;
   private hasOtherFailure = false;
   private isComplete = false;
   private error: Text | undefined;
 
   constructor(
-    private readonly context: RunContext & { readonly workloads: Workloads },
-    checks: readonly EarlyCheck[],
+    private readonly context: StepContext & { readonly workloads: Workloads },
+    requests: readonly WatchRequest[],
     private readonly settings: WatchSettings,
   ) {
     const all = watchableChecks(context.scenario);
-    this.unopened = new Map(checks.map((early) => [all[early.id]!, early]));
+    this.unopened = new Map(requests.map((request) => [all[request.id]!, request]));
+    this.waitsForLastStep = requests.some(({ runsAllSteps }) => runsAllSteps);
     context.timeline.on(FAILED_EVENT, ({ data }) => this.abort(errorOfFailedEvent(data)));
   }
 
   get outcome(): WatchOutcome {
     const { isComplete, hasOtherFailure, error } = this;
-    return { checks: [...this.watched.values()], isComplete, hasOtherFailure, error };
+    const checks = [...this.detectors].map(([{ id }, detector]) => ({
+      id,
+      wasUnknown: detector?.wasUnknown ?? false,
+      ...(detector?.fall && { fall: detector.fall }),
+    }));
+    return { checks, isComplete, hasOtherFailure, error };
   }
 
-  stepPassed(step: Step, { names, path }: StepScope): void {
-    for (const [watchable, { isAtEnd }] of this.unopened)
-      if (watchable.step === step && !isAtEnd) this.open(watchable, names, path);
+  stepPassed(step: Step, passed: PassedChecks | undefined): void {
+    for (const [watchable, request] of this.unopened)
+      if (passed && watchable.step === step && !request.isAtEnd)
+        this.open(watchable, request, passed);
+    this.suspendIfReady();
   }
 
-  timelineEnded(): void {
-    for (const [watchable, { isAtEnd }] of this.unopened)
-      if (isAtEnd) this.open(watchable, this.context.names, 'watch');
+  timelineEnded(monitored: PassedChecks): void {
+    for (const [watchable, request] of this.unopened) {
+      if (!request.isAtEnd) continue;
+      const { step } = watchable;
+      this.open(watchable, request, step ? { viewOf: () => this.viewAhead(step) } : monitored);
+    }
+    this.waitsForLastStep = false;
+    this.suspendIfReady();
   }
 
   /** Called for an invariant or a monitor that fails during the suspension, which does not end the watch. */
@@ -65,65 +75,61 @@ export class CheckWatch {
     this.hasOtherFailure = true;
   }
 
-  private open(watchable: WatchableCheck, names: StepScope['names'], label: string): void {
+  /** Returns the view for a step of `eventually`, which has not begun. */
+  private viewAhead(step: Step): StepView {
+    const { context } = this;
+    const { names, startedAt } = context;
+    const since = step.verb === 'expect' ? step.within?.since : undefined;
+    const world = context.stepView({ names: names.branch() }, 'watch', startedAt);
+    world.windowStart = (since === undefined ? undefined : names.timeOf(since)) ?? startedAt;
+    return world;
+  }
+
+  private open(watchable: WatchableCheck, { forUs }: WatchRequest, passed: PassedChecks): void {
+    const { context } = this;
+    const { check } = watchable;
     this.unopened.delete(watchable);
+    this.detectors.set(watchable, undefined);
+    const world = passed.viewOf(check);
+    // Like the run's own short watch, this one asks no clients about `cluster: serving`.
+    world.isQuiet = forUs !== undefined;
+    const listener = {
+      onFall: () => this.endIfAllClosed(),
+      onError: (error: unknown) => this.abort(error as Error),
+    };
     try {
-      this.record(watchable, names.branch(), label);
+      const detector = new FallDetector(context, check, world, listener);
+      this.detectors.set(watchable, detector);
+      detector.start();
+      if (forUs !== undefined) this.closeAfter(forUs, detector);
     } catch (error) {
       // A selector finds nothing at the end of the timeline, so the check has been untrue since the fault.
       if (!isStepError(error)) throw error;
     }
-    if (this.unopened.size === 0) this.suspend();
   }
 
-  private record(
-    { id, check, step }: WatchableCheck,
-    names: StepScope['names'],
-    label: string,
-  ): void {
-    const { context, watched } = this;
-    const { timeline, startedAt } = context;
-    const openedUs = timeline.now;
-    const since = step?.within?.since;
-    const world = context.stepView({ names }, label, startedAt);
-    world.measuring = 'so far';
-    world.windowStart = (since === undefined ? undefined : names.timeOf(since)) ?? startedAt;
-    watched.set(id, { id, wasUnknown: false });
-    const run = new CheckRun(context, [check], world);
-    const recording: SignalRecording = new SignalRecording(timeline, run, {
-      isPolled: run.readsMeasure,
-      onError: (error) => this.abort(error as Error),
-      onSample: (verdict) => {
-        if (verdict.holds === 'unknown') watched.set(id, { id, wasUnknown: true });
-        if (verdict.holds !== false) return;
-        const fall = { afterUs: timeline.now - openedUs, saw: messageAt(verdict, 'saw') };
-        watched.set(id, { ...watched.get(id)!, fall });
-        recording.close();
-        this.endIfAllFalse();
-      },
-    });
-    if (run.readsMeasure) this.poll(recording);
-    else recording.sample();
-  }
-
-  private poll(recording: SignalRecording): void {
+  private closeAfter(forUs: number, detector: FallDetector): void {
     const { timeline } = this.context;
-    recording.sample();
-    timeline.lane.at(timeline.now + MEASURE_PERIOD_US, () => this.poll(recording));
+    timeline.lane.at(timeline.now + forUs, () => {
+      detector.close();
+      this.endIfAllClosed();
+    });
   }
 
-  private suspend(): void {
+  private suspendIfReady(): void {
+    if (this.suspension || this.waitsForLastStep || this.unopened.size > 0) return;
     const { timeline, workloads } = this.context;
     const { forUs, slowsWorkloads } = this.settings;
+    const checks = [...this.detectors.keys()].map(({ check }) => check);
     this.suspension = new Promise(() => {});
     timeline.lane.at(timeline.now + forUs, () => this.complete());
-    if (slowsWorkloads)
-      timeline.lane.at(timeline.now + FULL_PACE_US, () => workloads.setMinPause(SLOW_PAUSE_MS));
-    this.endIfAllFalse();
+    if (slowsWorkloads) slowDownWorkloads(timeline, workloads, checks);
+    this.endIfAllClosed();
   }
 
-  private endIfAllFalse(): void {
-    if (this.suspension && [...this.watched.values()].every(({ fall }) => fall)) this.complete();
+  private endIfAllClosed(): void {
+    const isWatching = [...this.detectors.values()].some((detector) => detector?.isOpen);
+    if (this.suspension && !isWatching) this.complete();
   }
 
   private complete(): void {

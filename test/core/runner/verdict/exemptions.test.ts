@@ -3,9 +3,10 @@
 import { expect, test } from 'vitest';
 import type { ScenarioReport } from '../../../../core/report/reporter.ts';
 import { SweepChecker } from '../../../../core/runner/verdict/sweep-checker.ts';
-import { NOT_VERIFIED, TOO_SOON } from '../../../../core/runner/verdict/too-soon.ts';
-import { withRealProcesses } from '../../../../core/runner/verdict/unreplayed.ts';
+import { withoutReplays } from '../../../../core/runner/verdict/unreplayed.ts';
+import { TOO_SOON } from '../../../../core/runner/verdict/vacuous-notes.ts';
 import { preparedForLevel } from '../../../../core/runner/verdict/verdict.ts';
+import { NOT_VERIFIED } from '../../../../core/runner/verdict/watched-checks.ts';
 import type { ScenarioResult } from '../../../../core/scenario/result.ts';
 import { stub } from '../../../support/stub.ts';
 
@@ -21,9 +22,12 @@ test.each([
 
 test('a run that cannot be replayed gets a note, unless the scenario silences it', () => {
   const at = { file: 'a.yaml', line: 1 };
-  const result = stub<ScenarioResult>({ vacuous: [{ code: TOO_SOON, check: 'lamp', at }] });
+  const result = stub<ScenarioResult>({
+    realProcesses: {},
+    vacuous: [{ code: TOO_SOON, check: 'lamp', at }],
+  });
   const codesWith = (silencedNotes: (typeof NOT_VERIFIED)[]) =>
-    withRealProcesses(result, [], stub({ silencedNotes })).vacuous.map(({ code }) => code);
+    withoutReplays(result, [], stub({ silencedNotes }), false).vacuous.map(({ code }) => code);
   expect(codesWith([])).toEqual([TOO_SOON, NOT_VERIFIED]);
   expect(codesWith([NOT_VERIFIED])).toEqual([TOO_SOON]);
 });

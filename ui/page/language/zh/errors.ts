@@ -519,8 +519,12 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '故障之后检查得太早。在此处等待的重放中，它在 {time} 后变为不成立：{saw}',
     '请先等待故障引起的某种变化。如果它只需成立一段时间，请用 `for` 写明时长。',
   ],
+  'check/did-not-last': [
+    '检查已通过，但 {time} 后不再成立：{saw}',
+    '请给 `expect` 步骤加上 `for: 30s`，以等待它持续成立，或查看它为何不能持续。如果较短的时间就够了，请用 `for` 写明。',
+  ],
   'check/not-verified': [
-    '没有重放能够证实它：{why}',
+    '无法证实它：{why}',
     '请解决上述原因，或在集群中用 `without` 接受这条提示。',
   ],
   'check/known-bug': [

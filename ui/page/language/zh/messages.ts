@@ -694,6 +694,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'plugin-object-keeps-state': '以对象形式传入的插件依赖于无法复制的状态',
   'clients-sampled': '客户端只尝试了 {2} 个时刻中的 {1} 个；`--strict-level 2` 会尝试全部时刻',
   'run-not-replayable': '这次运行无法重放，因此只检查了服务端',
+  'failed-after-last-step': '运行在最后一步之后失败：{1}',
   'replay-ended-early': '重放提前结束',
   'link-has-fault': '从 {1} 到 {2} 的链路有故障',
   'name-has-fault': '主机名 {1} 无法解析',

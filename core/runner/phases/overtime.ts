@@ -1,0 +1,30 @@
+/**
+ * The phase after the last step of a strict run: the cluster goes on until the watched checks have lasted. The trace,
+ * the measures and the final checks are complete by then, and so are the same at every strict level.
+ */
+
+import type { ScenarioResult } from '../../scenario/result.ts';
+import { conclude } from '../verdict/verdict.ts';
+import type { PreparedRun } from './prepare.ts';
+
+export async function playOvertime(
+  { runner, coordinator, options, startedAtMs }: PreparedRun,
+  result: ScenarioResult,
+): Promise<ScenarioResult> {
+  const { runWatch, notes, timeline } = runner;
+  if (!runWatch) return result;
+  const hasFailed = !result.passed || result.expectedFailure !== undefined;
+  if (!timeline.mayResume || hasFailed || options.replays?.length)
+    return { ...result, followedChecks: runWatch.followed };
+
+  const earlierNotes = notes.all;
+  runWatch.beginOvertime();
+  const interrupted = (await coordinator.resume()) === 'interrupted';
+  const watched = {
+    ...result,
+    followedChecks: runWatch.followed,
+    vacuous: [...result.vacuous, ...notes.all.filter((note) => !earlierNotes.includes(note))],
+    wallTimeMs: performance.now() - startedAtMs,
+  };
+  return conclude(watched, { interrupted });
+}

@@ -1,0 +1,103 @@
+/** Records one check after it has passed, until it becomes false. Both the run and its replays watch with this. */
+
+import { messageAt } from '../../../base/errors/message.ts';
+import type { Truth } from '../../../base/util/truth.ts';
+import type { Verdict } from '../../../plugin/matchers/world.ts';
+import type { Check } from '../../../scenario/step-parts.ts';
+import type { Fall } from '../../../scenario/watches.ts';
+import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
+import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
+import type { StepContext } from '../../steps/step-context.ts';
+import type { StepView } from '../../view/step-view.ts';
+import { CheckRun } from '../check-run.ts';
+import { SignalRecording } from '../signal-recording.ts';
+
+/** A measure is computed from all operations so far, which would be too slow after every event. */
+const MEASURE_PERIOD_US = 1_000_000;
+
+interface FallListener {
+  onFall?(): void;
+  onError(error: unknown): void;
+}
+
+export class FallDetector {
+  readonly openedUs: number;
+  fall: Fall | undefined;
+  wasUnknown = false;
+  /** Set while the check is unknown: when it became so. */
+  unknown: Fall | undefined;
+  isOpen = true;
+  private readonly recording: SignalRecording;
+  private readonly activeFaults: readonly string[];
+  private readonly armedFaults: readonly string[];
+
+  /**
+   * Takes no sample yet: call `start` next. With a quiet `world`, the trace stays as it is.
+   * @param isTransient whether the check has passed on a state that ends by itself, if that is known
+   * @throws SelectionError
+   */
+  constructor(
+    private readonly context: StepContext,
+    check: Check,
+    world: StepView,
+    private readonly listener: FallListener,
+    private readonly isTransient = false,
+  ) {
+    this.openedUs = context.timeline.now;
+    this.activeFaults = [...context.faultState.active.keys()];
+    this.armedFaults = [...context.armed.keys()];
+    world.measuring = 'so far';
+    const onQuietAnswer = () => this.recording.sample();
+    const run = new CheckRun(context, [check], world, world.isQuiet ? { onQuietAnswer } : {});
+    this.recording = new SignalRecording(context.timeline, run, {
+      isPolled: run.readsMeasure,
+      onError: listener.onError,
+      onSample: (verdict, record) => this.onSample(verdict, record),
+    });
+  }
+
+  start(): void {
+    const { timeline } = this.context;
+    if (!this.isOpen) return;
+    this.recording.sample();
+    if (this.recording.run.readsMeasure)
+      timeline.lane.at(timeline.now + MEASURE_PERIOD_US, () => this.start());
+  }
+
+  /** Brings a measure up to date. */
+  sample(): void {
+    this.recording.sample();
+  }
+
+  close(): void {
+    this.isOpen = false;
+    this.recording.close();
+  }
+
+  private onSample(verdict: Verdict<Truth>, cause: TraceRecord | undefined): void {
+    if (verdict.holds === true) this.unknown = undefined;
+    else if (verdict.holds === 'unknown') {
+      this.wasUnknown = true;
+      this.unknown ??= this.fallNow(verdict, cause);
+    } else {
+      this.fall = this.fallNow(verdict, cause);
+      this.close();
+      this.listener.onFall?.();
+    }
+  }
+
+  private fallNow(verdict: Verdict<Truth>, cause: TraceRecord | undefined): Fall {
+    const { timeline, faultState, armed } = this.context;
+    const { samples, run } = this.recording;
+    const isSetback =
+      run.showsSetback || (cause?.kind === EVENT_KIND.exited && cause.data.code !== 0);
+    return {
+      afterUs: timeline.now - this.openedUs,
+      saw: messageAt(verdict, 'saw'),
+      isProgress: (this.isTransient || samples[0]!.isTransient) && !isSetback,
+      followsFaultChange:
+        this.activeFaults.some((id) => !faultState.active.has(id)) ||
+        this.armedFaults.some((id) => !armed.has(id)),
+    };
+  }
+}

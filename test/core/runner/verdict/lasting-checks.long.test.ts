@@ -1,0 +1,241 @@
+/** At strict level 4, a check must stay true for 30 s, unless the timeline changes it or expects it to change. */
+
+import { describe, expect, test } from 'vitest';
+import type { StrictLevel } from '../../../../core/scenario/strict-levels.ts';
+import { playAll } from '../../../../features/test-api/index.ts';
+
+const DID_NOT_LAST = 'check/did-not-last';
+const FALSE_LATER = 'check/false-later';
+const ZK = 'QuorumPeerMain';
+const ENSEMBLE = { cluster: 'quorate/zookeeper', uptime: '0s', let: { f: `any follower ${ZK}` } };
+
+async function run(scenario: object, strictLevel?: StrictLevel) {
+  const [played] = await playAll({ ...ENSEMBLE, ...scenario }, strictLevel ? { strictLevel } : {});
+  return played!;
+}
+
+async function verdict(scenario: object, strictLevel: StrictLevel = 4): Promise<string> {
+  const { failure } = await run(scenario, strictLevel);
+  return failure ? (failure.by ?? failure.message) : 'passed';
+}
+
+const STOP = { host: 'f', run: 'zkServer.sh stop' };
+const WIPE = { host: 'f', run: 'rm -rf /root/zookeeper-3.8.4/data/*' };
+const START = { heal: 'daemons', as: 'started' };
+const KILL = { fault: 'kill', process: ZK, host: 'f' };
+const CUT = { fault: 'partition', between: ['f', 'rest'] };
+const SLEEP = { host: 'c1', run: 'sleep 3' };
+const LED = { expect: { cluster: 'led' }, for: '1s' };
+const running = { process: ZK, host: 'f', is: 'running' };
+const gone = { ...running, is: 'gone' };
+const followers = (is: number) => ({ count: `follower ${ZK}`, is });
+const soon = (check: object) => ({ expect: check, within: '1m' });
+const zkCli = (line: string) => ({ host: 'c1', run: `zkCli.sh -server m1,m2,m3 ${line}` });
+const workloads = {
+  users: { workload: 'zookeeper/counters', host: 'c1', clients: 1, every: '2s' },
+};
+
+describe('a server that exits right after its restart', () => {
+  const SHAPES: Record<string, readonly [steps: object[], rest?: object]> = {
+    'as the last step': [[soon(running)]],
+    'before a long wait': [[soon(running), { wait: '1m' }]],
+    'before a command': [[soon(running), SLEEP]],
+    'before an unrelated fault': [[soon(running), { fault: 'power-off', host: 'c1' }, LED]],
+    'before another check of its role': [
+      [soon(running), { wait: '2s' }, soon({ count: `leader ${ZK}`, is: 1 })],
+    ],
+    'with `since`, after a wait': [[{ wait: '5s' }, { ...soon(running), since: 'started' }]],
+    'in a parallel branch': [[{ parallel: [soon(running), { wait: '2s' }] }]],
+    'in `eventually`': [[{ ...soon(running), for: '1ms' }], { eventually: running }],
+    'beside a workload': [[soon(running)], { workloads }],
+  };
+
+  test.each(Object.entries(SHAPES))('fails only level 4: %s', async (_, [steps, rest]) => {
+    const broken = { timeline: [STOP, WIPE, START, ...steps], ...rest };
+    expect(await verdict(broken, 3)).toBe('passed');
+    expect(await verdict(broken)).toBe(DID_NOT_LAST);
+    expect(await verdict({ timeline: [STOP, START, ...steps], ...rest })).toBe('passed');
+  });
+
+  const without = { warning: DID_NOT_LAST, because: 'it has no myid' };
+
+  test.each(
+    Object.entries({
+      '`for`': [{ ...soon(running), for: '100ms' }],
+      'an excuse': [soon({ ...running, without })],
+      'a step that expects the exit': [soon(running), soon(gone)],
+      'a step that expects it later': [soon(running), { wait: '5s' }, { expect: gone, for: '1s' }],
+      'a wait for the event': [soon(running), { wait: { event: 'process/exited', program: ZK } }],
+    }),
+  )('passes with %s', async (_, steps) => {
+    expect(await verdict({ timeline: [STOP, WIPE, START, ...steps] })).toBe('passed');
+  });
+});
+
+test.each(
+  Object.entries({
+    'a fault': [STOP, START, soon(running), KILL, LED],
+    'a fault that takes seconds to show': [STOP, START, soon(followers(2)), CUT, LED],
+    'a command': [zkCli('create /a 1'), soon({ znode: '/a', is: 1 }), zkCli('set /a 2')],
+    'a heal': [CUT, soon(followers(1)), { heal: 'all' }],
+    "the end of a fault's `for`": [{ ...CUT, for: '15s' }, soon(followers(1))],
+    'a parallel command': [
+      {
+        parallel: [
+          { host: 'c1', run: 'touch /f; sleep 5; rm /f' },
+          soon({ file: '/f', host: 'c1' }),
+        ],
+      },
+    ],
+  }),
+)('the timeline may change what it has asserted, by %s', async (_, timeline) => {
+  expect(await verdict({ timeline })).toBe('passed');
+});
+
+test.each(
+  Object.entries({
+    'a count of candidates': [soon({ count: `looking ${ZK}`, is: 2 })],
+    'a state': [soon({ role: ZK, host: 'f', is: 'looking' })],
+    'no leader': [soon({ count: `leader ${ZK}`, is: 0 })],
+    'an outage': [soon({ not: { cluster: 'led' } })],
+    'a stage before the next': [soon(followers(0)), soon({ cluster: 'serving' }), { wait: '1s' }],
+  }),
+)('a check may wait for an election: %s', async (_, steps) => {
+  const kill = { fault: 'kill', process: `leader ${ZK}` };
+  expect(await verdict({ timeline: [kill, ...steps] })).toBe('passed');
+});
+
+test('the watch changes neither the trace nor the measures', async () => {
+  const killAll = { fault: 'kill', process: `each follower ${ZK}` };
+  const scenario = { timeline: [killAll, soon({ not: { cluster: 'led' } }), { wait: '9s' }] };
+  const [plain, strict] = [await run(scenario), await run(scenario, 4)];
+  expect({ ...strict.result, wallTimeMs: 0 }).toEqual({ ...plain.result, wallTimeMs: 0 });
+});
+
+describe('harm by a command', () => {
+  const HDFS = { cluster: 'quorate/hdfs-ha' };
+
+  test("gets the long watch if it has changed a daemon's files", async () => {
+    const scenarioWith = (path: string) => ({
+      ...HDFS,
+      timeline: [
+        { host: ['m2', 'm3'], run: `rm -rf ${path}` },
+        { expect: { count: 'NameNode', is: 2 } },
+      ],
+    });
+    expect(await verdict(scenarioWith('/root/hdfs/journal*'), 3)).toBe('passed');
+    expect((await run(scenarioWith('/root/hdfs/journal*'), 4)).failure).toMatchObject({
+      by: FALSE_LATER,
+      message: expect.stringContaining('--strict-level 4'),
+    });
+    expect(await verdict(scenarioWith('/root/unused'))).toBe('passed');
+  });
+
+  const noErrors = { measure: 'users.errors', is: 0 };
+
+  test.each([
+    ['a step', [{ expect: noErrors }], {}],
+    ['a step before a command', [{ expect: noErrors }, { host: 'c1', run: 'true' }], {}],
+    ['`eventually`', [], { eventually: noErrors }],
+    ['`always`', [], { always: noErrors }],
+  ])('is seen by workloads that would have stopped, in %s', async (_, steps, rest) => {
+    const scenarioWith = (action: string) => ({
+      ...HDFS,
+      workloads: { users: { workload: 'hdfs-ha/names', host: 'c1', every: '12s' } },
+      timeline: [
+        soon({ measure: 'users.acknowledged', is: 'at least 1' }),
+        { host: 'c1', run: `hdfs dfsadmin -safemode ${action}` },
+        ...steps,
+      ],
+      ...rest,
+    });
+    expect(await verdict(scenarioWith('enter'), 3)).toBe('passed');
+    expect(await verdict(scenarioWith('enter'))).toBe(DID_NOT_LAST);
+    expect(await verdict(scenarioWith('get'))).toBe('passed');
+  });
+});
+
+test("a group's `always` is watched if the group ends with its fault", async () => {
+  const group = (...steps: object[]) => ({ timeline: [{ steps, always: followers(2) }] });
+  expect(await verdict(group(CUT), 3)).toBe('passed');
+  expect(await verdict(group(CUT))).toBe(DID_NOT_LAST);
+  expect(await verdict(group(CUT, { wait: '1s' }))).toBe('passed');
+});
+
+const LOCK = [
+  { terminal: 'a', host: 'c1', type: 'zkCli.sh -timeout 40000 -server m1' },
+  { terminal: 'a', type: 'create -e /lock x', expect: { contains: 'Created' }, within: '10s' },
+];
+const locked = { expect: { znode: '/lock', exists: true } };
+
+test('a killed client gets the long watch, since its session outlives it', async () => {
+  const timeline = [...LOCK, { host: 'c1', run: 'pkill -9 java' }, locked];
+  expect(await verdict({ timeline })).toBe(FALSE_LATER);
+});
+
+describe.each([3, 4] as const)('level %i', (level) => {
+  const cut = { fault: 'partition', between: ['c1', 'rest'], as: 'cut' };
+  const other = { fault: 'delay', between: ['m2', 'm3'], by: '1ms', as: 'other' };
+  const [wait, heal] = [{ wait: '3s' }, { heal: 'cut' }];
+  const unlock = { ...zkCli('delete /lock'), host: 'm1' };
+  const unlocked = soon({ znode: '/lock', exists: false });
+
+  test.each([
+    ['an outage that it waits through and ends', [cut, wait, locked, heal], 'passed'],
+    ['the same without a wait', [cut, locked, heal], FALSE_LATER],
+    ['an outage that it does not end', [other, cut, wait, locked, { heal: 'other' }], FALSE_LATER],
+    ['an outage that it ends too late', [cut, wait, locked, { wait: '1m' }, heal], FALSE_LATER],
+    ['a change that it expects next', [cut, wait, locked, unlocked], 'passed'],
+    ['a change that it expects after a command', [cut, wait, locked, SLEEP, unlocked], 'passed'],
+    ['a change after another fault', [cut, wait, locked, other, unlocked], FALSE_LATER],
+    ['a change by a command', [cut, wait, locked, unlock, unlocked], FALSE_LATER],
+  ])('judges %s', async (_, steps, expected) => {
+    expect(await verdict({ timeline: [...LOCK, ...steps] }, level)).toBe(expected);
+  });
+
+  test('accepts the maintenance of a DataNode, unless it fails to start again', async () => {
+    const daemon = (verb: string) => ({
+      host: 'm4',
+      run: `hdfs --daemon ${verb} datanode || true`,
+    });
+    const maintenance = (...steps: object[]) => ({
+      cluster: 'quorate/hdfs-ha',
+      timeline: [
+        daemon('stop'),
+        { wait: '1m' },
+        { expect: { datanode: 'm4', is: 'live' } },
+        ...steps,
+        daemon('start'),
+      ],
+    });
+    const spoil = { host: 'm4', run: 'rm -rf /root/hdfs; touch /root/hdfs' };
+    expect(await verdict(maintenance(), level)).toBe('passed');
+    expect(await verdict(maintenance(spoil), level)).toBe(FALSE_LATER);
+  });
+
+  const HELD = 'check/held-before-fault';
+
+  test.each([
+    ['a cluster that keeps serving', KILL, { cluster: 'serving' }, 'passed'],
+    ['a count that drops later', CUT, followers(2), HELD],
+    ['an old log line', KILL, { log: ZK, 'any-host': 'all', contains: 'LEADING' }, HELD],
+    ['a takeover that never came', KILL, { count: `leader ${ZK}`, except: 'f', is: 1 }, HELD],
+  ])('judges `within` for %s', async (_, fault, check, expected) => {
+    expect(await verdict({ timeline: [fault, soon(check)] }, 2)).toBe(HELD);
+    expect(await verdict({ timeline: [fault, soon(check)] }, level)).toBe(expected);
+  });
+});
+
+describe('YARN', () => {
+  const YARN = {
+    cluster: 'quorate/yarn-ha',
+    workloads: { jobs: { workload: 'yarn-ha/jobs', host: 'c1' } },
+  };
+  const task = soon({ count: 'map YarnChild', is: 'at least 1' });
+  const master = { expect: { count: 'MRAppMaster', is: 1 } };
+
+  test('tasks and jobs may finish', async () => {
+    const timeline = [SLEEP, task, { fault: 'kill', process: 'any map YarnChild' }, master, task];
+    expect(await verdict({ ...YARN, timeline })).toBe('passed');
+  });
+});
