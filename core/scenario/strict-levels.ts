@@ -9,7 +9,7 @@ export type StrictLevel = (typeof STRICT_LEVELS)[number];
 /** The levels as a choice in a message. */
 export const STRICT_LEVEL_CHOICES = `${STRICT_LEVELS.slice(0, -1).join(', ')} or ${STRICT_LEVELS.at(-1)}`;
 
-export const LATEST_STRICT_LEVEL: StrictLevel = 3;
+export const LATEST_STRICT_LEVEL: StrictLevel = 4;
 
 type RuleLevel = StrictLevel | 'informs';
 
