@@ -31,6 +31,7 @@ export async function withLaterOutcome(
   const patient = failure?.kind === 'expectation' && withMoreTime(scenario, result, 'usually');
   if (!patient || isPastWaiting(failure, scenario, result.steps)) return result;
   onRepeat();
+  const beganMs = performance.now();
   let later = await repeat(failure, patient, request, pool);
   const wasInVain = later && later.heldAfterMs === undefined && !later.wasStopped;
   const longer = wasInVain && withMoreTime(scenario, result, 'rarely');
@@ -39,7 +40,8 @@ export async function withLaterOutcome(
     // Rare attempts can miss a short time in which it holds, so only a success counts.
     if (muchLater?.heldAfterMs !== undefined) later = muchLater;
   }
-  return later ? { ...result, failure: { ...failure, later } } : result;
+  const wallTimeMs = result.wallTimeMs + performance.now() - beganMs;
+  return { ...result, wallTimeMs, failure: { ...failure, ...(later && { later }) } };
 }
 
 async function repeat(

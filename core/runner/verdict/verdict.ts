@@ -113,7 +113,7 @@ export interface RunCircumstances {
   readonly replay?: Replayer | undefined;
 }
 
-/** Changes only the notes. Whether they fail the run is up to `SuiteJudge`. */
+/** Changes only the notes, and adds the time of the replays. Whether the notes fail the run is up to `SuiteJudge`. */
 export async function settleNotes(
   executed: ScenarioResult,
   scenario: ScenarioModel,
@@ -131,8 +131,16 @@ export async function settleNotes(
     const checks = observedChecks(executed, scenario);
     const rules = { watchesAll: applies(FALSE_LATER), mustLast: applies(DID_NOT_LAST) };
     if (replay && !result.realProcesses) {
-      result = await withChecksWatched(result, checks, scenario, replay, rules);
-      if (applies(HARM_PENDING)) result = await withPendingJobsVerified(result, scenario, replay);
+      let { wallTimeMs } = result;
+      const timedReplay: Replayer = async (request) => {
+        const replayed = await replay(request);
+        wallTimeMs += replayed.wallTimeMs;
+        return replayed;
+      };
+      result = await withChecksWatched(result, checks, scenario, timedReplay, rules);
+      if (applies(HARM_PENDING))
+        result = await withPendingJobsVerified(result, scenario, timedReplay);
+      result = { ...result, wallTimeMs };
     } else result = withoutReplays(result, checks, scenario, rules.mustLast);
   }
   // Below this level, the caveat says the same.

@@ -191,6 +191,13 @@ describe('settleNotes', () => {
     },
   );
 
+  test("`settleNotes` adds the time of a replay to the run's", async () => {
+    const noted = report({ vacuous: [note('check/job-running')], wallTimeMs: 4_000 });
+    const replay = async () => report({ wallTimeMs: 14_000 });
+    const settled = await settleNotes(noted, await modelOf(CHECKED), { strictLevel: 2, replay });
+    expect(settled.wallTimeMs).toBe(18_000);
+  });
+
   test('`settleNotes` keeps the notes of a run that cannot be replayed', async () => {
     const noted = report({ vacuous: [note('check/too-soon')] });
     expect(await settleNotes(noted, await modelOf(CHECKED), { strictLevel: 2 })).toEqual(noted);
