@@ -21,6 +21,7 @@ timeline:
         is: 1
         without: { warning: check/held-before-fault, because: the same controller may win again }
     within: 30s
+    for: 30s # the other side takes over only once the old session has expired
   - { host: m3, run: hdfs dfs -ls -C /, expect: "/before\n/meanwhile" }
 # It depends on the seed whether the controller reaches the old leader in time.
 sometimes: { event: process/exited, program: DFSZKFailoverController }
