@@ -93,13 +93,18 @@ export function preparedForLevel(
   const code = 'check/serving-unconfirmed';
   const triesAllMoments = level >= STRICT_RULES[code] && !scenario.silencedNotes?.includes(code);
   const earlyChecks = level >= STRICT_RULES[FALSE_LATER] ? 'all' : 'noted';
-  const checksMustLast = level >= STRICT_RULES[DID_NOT_LAST];
+  const checksMustLast = mustChecksLast(scenario, level);
   return {
     ...scenario,
     earlyChecks,
     ...(triesAllMoments && { triesAllMoments }),
     ...(checksMustLast && { checksMustLast }),
   };
+}
+
+/** A scenario with `fails` expects that something does not last. */
+function mustChecksLast({ fails }: ScenarioModel, level: StrictLevel): boolean {
+  return level >= STRICT_RULES[DID_NOT_LAST] && fails === undefined;
 }
 
 export interface RunCircumstances {
@@ -129,7 +134,10 @@ export async function settleNotes(
   } = executed;
   if (isStrict && result.passed) {
     const checks = observedChecks(executed, scenario);
-    const rules = { watchesAll: applies(FALSE_LATER), mustLast: applies(DID_NOT_LAST) };
+    const rules = {
+      watchesAll: applies(FALSE_LATER),
+      mustLast: mustChecksLast(scenario, strictLevel),
+    };
     if (replay && !result.realProcesses) {
       let { wallTimeMs } = result;
       const timedReplay: Replayer = async (request) => {

@@ -57,6 +57,12 @@ describe('a server that exits right after its restart', () => {
     expect(await verdict({ timeline: [STOP, START, ...steps], ...rest })).toBe('passed');
   });
 
+  test('passes in a scenario that expects to fail', async () => {
+    const stays = { expect: running, for: '1m', as: 'stays' };
+    const timeline = [STOP, WIPE, START, soon(running), stays];
+    expect(await verdict({ timeline, fails: { by: 'stays' } })).toBe('passed');
+  });
+
   const without = { warning: DID_NOT_LAST, because: 'it has no myid' };
 
   test.each(
