@@ -16,7 +16,10 @@ import type {
 export const JSON_SCHEMA_VERSION = 2;
 
 export interface JsonScenario
-  extends Omit<ScenarioReport, 'failure' | 'earlyChecks' | 'unvariedRestarts' | 'watch'> {
+  extends Omit<
+    ScenarioReport,
+    'failure' | 'earlyChecks' | 'followedChecks' | 'unvariedRestarts' | 'watch'
+  > {
   readonly failure: (Failure & Pick<Failure['at'], 'file' | 'line' | 'column'>) | undefined;
 }
 
