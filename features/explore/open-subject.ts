@@ -15,10 +15,12 @@ import { entryOf } from '../../core/scenario/validate/shape.ts';
 import { LINUX_WRITE_BACK_US } from '../../core/simulator/host/disk/write-back.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
 import { listFailureModes } from '../trials/failure-modes.ts';
+import { namesBoundIn, namesOfCluster, unusedName } from '../trials/handles.ts';
 import { CHECK_NAMES } from '../trials/identifiers.ts';
 import { type Remark, remark } from '../trials/remark.ts';
 import { applyClusterLayers, requireFirstScenario, type TrialRunner } from '../trials/runner.ts';
 import { listServices, measuresThatMustBeZero, type TestedService } from '../trials/services.ts';
+import { toPlainData } from '../trials/yaml-text.ts';
 import { copyScenarioSection, timelineToActions } from './copy-scenario.ts';
 import { withOwnService } from './own-service.ts';
 import { FaultGenerator, isAllowed } from './storm/fault-generator.ts';
@@ -155,8 +157,13 @@ async function buildSubject(
     return node && copyScenarioSection(directory, node, key);
   };
   const { tested, idle } = addsWorkloads ? chooseServices(own) : { tested: [], idle: [] };
-  const usual = defaultWorkloads(tested, own.model);
-  const client = clientOf(own.model, Object.keys(usual).length > 0);
+  const usersNames = [
+    ...namesOfCluster(own.model, registry.plugins),
+    ...namesBoundIn([root, ...steps.values()].map((node) => toPlainData(node))),
+  ];
+  const usual = defaultWorkloads(tested, own.model, usersNames);
+  const namesInUse = [...usersNames, ...Object.keys(usual)];
+  const client = clientOf(own.model, Object.keys(usual).length > 0, namesInUse);
   const isNew = !own.model.hosts.some(({ name }) => name === client);
   // Write `--software` and the write-back into the cluster, so that saved findings reproduce as they are.
   const { software } = own.model;
@@ -215,6 +222,7 @@ async function buildSubject(
     nemesis,
     written,
     workloads,
+    takenNames: [...namesInUse, ...namesBoundIn(prepared)],
     addsWorkloads,
     targets,
     generator,
@@ -297,14 +305,14 @@ function idleServicesNote(idle: readonly TestedService[]): Remark {
 function defaultWorkloads(
   services: readonly TestedService[],
   model: ClusterPlan,
+  taken: readonly string[] = [],
 ): Record<string, Plain> {
   const entries = services.flatMap(({ plugin, handle, workload }) =>
     Object.entries(plugin.storms?.workloads?.(model) ?? { [handle]: workload }),
   );
-  const isTaken = (name: string) => model.hosts.some((host) => host.name === name);
   return Object.fromEntries(
     entries.flatMap(([key, workload]) =>
-      workload ? [[isTaken(key) ? `${key}-1` : key, workload]] : [],
+      workload ? [[taken.includes(key) ? unusedName(`${key}-1`, taken) : key, workload]] : [],
     ),
   );
 }
@@ -313,8 +321,8 @@ function defaultWorkloads(
  * Picks the host that runs the workloads: one without daemons, or else a new host. Uses the last existing host
  * instead of a new one if the cluster has only one host, or if no workloads are added (`isNeeded` is false).
  */
-function clientOf({ hosts }: ClusterPlan, isNeeded: boolean): string {
+function clientOf({ hosts }: ClusterPlan, isNeeded: boolean, taken: readonly string[]): string {
   const idle = hosts.findLast(({ roles }) => roles.length === 0);
   if (idle || hosts.length === 1 || !isNeeded) return (idle ?? hosts.at(-1)!).name;
-  return hosts.some(({ name }) => name === 'client') ? 'explore-client' : 'client';
+  return taken.includes('client') ? unusedName('explore-client', taken) : 'client';
 }

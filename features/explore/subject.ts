@@ -35,6 +35,8 @@ export interface ScenarioUnderTest {
   /** The top-level keys that storms copy from the user's scenario. */
   readonly head: Plain;
   readonly workloads: Readonly<Record<string, Plain>>;
+  /** The names of hosts, roles and workloads, and those that the user's scenario binds. */
+  readonly takenNames: readonly string[];
   /** True if Quorate added the workloads, in which case none of the user's checks depend on them. */
   readonly addsWorkloads: boolean;
   /** The names of the measures that count lost or wrong results. Each must be 0 at the end of a storm. */

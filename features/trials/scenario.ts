@@ -1,7 +1,10 @@
 /** Writes the scenario of a trial: the cluster of a variant, clients, a timeline, and the checks at the end. */
 
+import type { ClusterPlan } from '../../core/plugin/cluster-plan.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { formatDuration } from '../../core/plugin/values/duration.ts';
 import { CLUSTER_FILE } from '../import/index.ts';
+import { namesOfCluster, withUnusedHandles } from './handles.ts';
 import { TRIAL_NAMES } from './identifiers.ts';
 import { highestLimitOf, limitOf, type OutageLimits } from './limits.ts';
 import {
@@ -24,6 +27,9 @@ export interface TrialClients {
   /** The command that the scenario names as its author. */
   readonly command: 'assess' | 'rehearse';
   readonly services: readonly TestedService[];
+  /** Handles avoid the names of these hosts and roles. */
+  readonly cluster?: ClusterPlan;
+  readonly registry?: Registry;
   /** The host of the workloads. */
   readonly client: string;
   readonly seed: number;
@@ -48,9 +54,11 @@ export interface TrialScript {
 }
 
 export function trialScenario(
-  { command, services, client, seed, limitMs, serviceLimitsMs, sessionsMs }: TrialClients,
+  clients: TrialClients,
   { name, stage, params, uptimeUs, never = [], timeline, slowsClients }: TrialScript,
 ): ScenarioText {
+  const { command, services, client, seed, limitMs, serviceLimitsMs, sessionsMs } = clients;
+  const taken = takenNames(clients);
   const file = `./${CLUSTER_FILE}`;
   const sessions = sessionWorkloads(services, client, sessionsMs);
   const limits = limitMs === undefined ? undefined : { limitMs, serviceLimitsMs };
@@ -70,7 +78,13 @@ export function trialScenario(
   const text = formatYaml(`Written by \`quorate ${command}\`.`, {
     name,
     ...(stage
-      ? { cluster: { extends: file, stages: { [stage.name]: stage.steps } }, start: stage.name }
+      ? {
+          cluster: {
+            extends: file,
+            stages: { [stage.name]: withUnusedHandles(stage.steps, taken) },
+          },
+          start: stage.name,
+        }
       : { cluster: file }),
     ...(uptimeUs !== undefined && { uptime: formatDuration(uptimeUs) }),
     seed,
@@ -80,12 +94,17 @@ export function trialScenario(
       workloads: { ...buildWorkloadEntries(services, client, pace), ...sessions },
     }),
     // A check of the clients is empty if there are none.
-    timeline: timeline.filter(
+    timeline: withUnusedHandles(timeline, taken).filter(
       (step) => (step as { expect?: { length?: number } }).expect?.length !== 0,
     ),
     ...(checks.length > 0 && { eventually: checks }),
   });
   return { name, text };
+}
+
+function takenNames({ cluster, registry, services }: TrialClients): string[] {
+  const ofCluster = cluster && registry ? namesOfCluster(cluster, registry.plugins) : [];
+  return [...ofCluster, ...services.map(({ handle }) => handle)];
 }
 
 export function faultFreeScenario(clients: TrialClients): ScenarioText {

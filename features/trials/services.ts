@@ -9,6 +9,7 @@ import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
 import type { Failure } from '../../core/scenario/result.ts';
 import { sortByDependencies } from '../../core/scenario/validate/start-roles.ts';
 import { violationsOfKind } from './facts.ts';
+import { namesOfCluster, unusedName } from './handles.ts';
 import { STEP_NAMES } from './identifiers.ts';
 import type { Plain } from './yaml-text.ts';
 
@@ -39,7 +40,7 @@ export function listServices(
   plugins: readonly PluginDefinition[],
   cluster: ClusterPlan,
 ): TestedService[] {
-  const taken = new Set(cluster.hosts.map(({ name }) => name));
+  const taken = namesOfCluster(cluster, plugins);
   return sortByDependencies(plugins).flatMap((plugin) => {
     const { service, workloads = {} } = plugin;
     if (!isPluginDeployed(plugin, cluster)) return [];
@@ -51,8 +52,8 @@ export function listServices(
     const [owner, kind = ''] = String(workload.workload).split('/');
     const owners = plugins.filter(({ name }) => rootPluginOf(name) === owner);
     const own = owners.flatMap((definition) => definition.workloads?.[kind] ?? [])[0]?.measures;
-    const handle = taken.has(kind) ? `${plugin.name}-${kind}` : kind;
-    taken.add(handle);
+    const handle = taken.includes(kind) ? unusedName(`${plugin.name}-${kind}`, taken) : kind;
+    taken.push(handle);
     return {
       name: serviceNameOf(plugin),
       plugin,

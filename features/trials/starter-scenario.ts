@@ -4,6 +4,7 @@ import { unique } from '../../core/base/util/lists.ts';
 import type { ClusterWarning } from '../../core/scenario/result.ts';
 import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
 import { CLUSTER_FILE, type ImportedCluster } from '../import/index.ts';
+import { namesOfCluster, unusedName } from './handles.ts';
 import {
   allServedChecks,
   buildWorkloadEntries,
@@ -36,7 +37,6 @@ interface StarterForm {
 
 export const RESTORE_CLIENTS = `After the fix, remove \`skip\` from ${ALL_CLIENTS_FILE}, and delete ${STARTER_SCENARIO_FILE}.`;
 
-const TARGET = '${{ target }}';
 const RECOVERY_LIMIT = '15m';
 const COMMENT = `yaml-language-server: $schema=./schemas/scenario.json
 
@@ -82,18 +82,21 @@ function rebootScenario(
   const masterRoles = masterRoleQuorums(plugins);
   const isMaster = (role: string) => masterRoles.has(role);
   const masters = plan.hosts.filter(({ roles }) => roles.some(isMaster));
+  const taken = namesOfCluster(plan, plugins);
+  const [variable, back] = [unusedName('target', taken), unusedName('back', taken)];
+  const target = `\${{ ${variable} }}`;
   // Rebooting the only host would also end the clients.
   const { verb, targets, fault } =
     plan.hosts.length === 1
       ? {
           verb: 'restart',
           targets: plan.hosts[0]!.roles.filter(isMaster),
-          fault: { fault: 'restart', process: TARGET },
+          fault: { fault: 'restart', process: target },
         }
       : {
           verb: 'reboot',
           targets: masters.map(({ name }) => name),
-          fault: { fault: 'reboot', host: TARGET },
+          fault: { fault: 'reboot', host: target },
         };
   const nothingLost = nothingLostChecks(services);
   return formatYaml(COMMENT, {
@@ -105,7 +108,7 @@ function rebootScenario(
       { ...clientsWorkStep(services), ...(note && { note }) },
       {
         name: `the cluster recovers from each ${verb}`,
-        each: { target: targets },
+        each: { [variable]: targets },
         steps: [
           fault,
           {
@@ -114,8 +117,8 @@ function rebootScenario(
             within: RECOVERY_LIMIT,
           },
           // An operation that succeeded while the host was shutting down proves no recovery.
-          { wait: '1s', as: 'back' },
-          { expect: allServedChecks(services, 'back'), within: RECOVERY_LIMIT },
+          { wait: '1s', as: back },
+          { expect: allServedChecks(services, back), within: RECOVERY_LIMIT },
         ],
       },
     ],

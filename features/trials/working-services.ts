@@ -90,7 +90,7 @@ export async function findWorkingServices(
     const services = listServices(registry.plugins, model).filter(
       ({ plugin }) => !idle.has(plugin.name),
     );
-    const setting = { ...options, services };
+    const setting = { ...options, services, cluster: model, registry };
     if (services.length === 0 && broken.length > 0) return { working: undefined, broken, files };
     const run = await variant.run(faultFreeScenario(setting));
     const { failure, steps } = run.result;

@@ -3,6 +3,7 @@
 import type { Point, PointDaemon } from '../../../core/diagnosis/trace/point.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { unusedName } from '../../trials/handles.ts';
 import { mayInject, obeysRules } from '../storm/budget.ts';
 import { untilEvent } from '../storm/fault-generator.ts';
 import { drawFailovers, paceOf } from '../storm/pace.ts';
@@ -151,7 +152,7 @@ export class Link {
       const { step, isOwn } = action;
       const kind = String(step.fault);
       if (at < healed || isOwn || step.for || step.as || !LASTING.includes(kind)) continue;
-      const as = `${kind}-${at + 1}`;
+      const as = unusedName(`${kind}-${at + 1}`, this.subject.takenNames);
       this.actions[at] = { ...action, step: { ...step, as } };
       this.actions.push({ step: { heal: as } });
     }

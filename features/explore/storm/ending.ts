@@ -1,6 +1,7 @@
 /** Decides how a round or a chain ends: whether the service is checked before healing, and how long it runs afterwards. */
 
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { unusedName } from '../../trials/handles.ts';
 import { CHECK_NAMES } from '../../trials/identifiers.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { obeysRules } from './budget.ts';
@@ -29,7 +30,7 @@ export function withEnding(
   if (loss && (isWhole || pace.answerMs !== undefined)) {
     // A pause keeps its length, so that what the daemon knows can go stale.
     const { step } = loss.kind === 'pause' ? actions.at(-1)! : untilFailover(pace);
-    const since = `wait-${actions.length}`;
+    const since = unusedName(`wait-${actions.length}`, subject.takenNames);
     const check = { step: { name: CHECK_NAMES['during-fault'], since }, loss };
     actions.splice(-1, 1, { step: { ...step, as: since } }, { ...check, phase: 'during-fault' });
   }

@@ -2,6 +2,7 @@
 
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import type { Phase } from '../../trials/facts.ts';
+import { namesBoundIn, unusedName } from '../../trials/handles.ts';
 import { CHECK_NAMES } from '../../trials/identifiers.ts';
 import { allServedChecks, clientsRecoverSteps } from '../../trials/services.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
@@ -61,9 +62,8 @@ function timelineOf(storm: Storm, subject: ScenarioUnderTest) {
   });
   /** The index of a step -> its phase. */
   const phases = new Map(actions.map(({ phase }, at) => [at, phase]));
-  // Pick handle names that the user's steps do not use. They can collide when a saved finding is explored again.
-  const unused = (name: string): string =>
-    JSON.stringify(steps).includes(`"as":"${name}"`) ? unused(`${name}-again`) : name;
+  const unused = (name: string) =>
+    unusedName(name, [...subject.takenNames, ...namesBoundIn(steps)]);
   const add = (phase: Phase, step: Plain) => {
     if (step.expect) phases.set(steps.length, phase);
     steps.push(step);

@@ -137,6 +137,8 @@ function scenarioOf(
   const crashes = CRASH_CODES.map((code) => ({ event: 'process/exited', program, code }));
   const clients = {
     services,
+    cluster: subject.cluster.model,
+    registry: subject.cluster.registry,
     client: subject.client,
     sessionsMs: context.sessionsMs,
     seed,
