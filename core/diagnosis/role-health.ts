@@ -1,5 +1,6 @@
 /** The health of roles at the end of a run. */
 
+import type { NeededDaemons } from '../plugin/declarations/service.ts';
 import { leadingStates } from '../plugin/declarations/service.ts';
 import { masterRoleQuorums } from '../scenario/single-points.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
@@ -18,7 +19,7 @@ export interface DaemonStatus extends HostProgram {
 }
 
 export class RoleHealth {
-  private readonly masters: ReadonlyMap<string, 'one' | 'majority'>;
+  private readonly masters: ReadonlyMap<string, NeededDaemons>;
 
   constructor(
     private readonly history: TraceIndex,
@@ -99,6 +100,7 @@ export class RoleHealth {
   /** Whether the role cannot work without these members. */
   hasTooFewWithout(role: string, isLost: (member: DaemonStatus) => boolean): boolean {
     const members = this.members(role);
+    if (this.masters.get(role) === 'all') return members.some(isLost);
     const tooFew = this.masters.get(role) === 'majority' ? members.length / 2 : 0;
     return members.filter((member) => !isLost(member)).length <= tooFew;
   }

@@ -3,7 +3,7 @@
 import { concat, joinTexts, msg, render, type Translatable, term } from '../base/errors/message.ts';
 import { groupBy, unique } from '../base/util/lists.ts';
 import type { ClusterPlan, HostPlan } from '../plugin/cluster-plan.ts';
-import { leadingStates, type Vote } from '../plugin/declarations/service.ts';
+import { leadingStates, type NeededDaemons, type Vote } from '../plugin/declarations/service.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
 
 export interface SinglePointOfFailure extends Translatable {
@@ -15,9 +15,9 @@ export interface SinglePointOfFailure extends Translatable {
 /** Maps each master role to how many of its processes must be working. */
 export function masterRoleQuorums(
   plugins: Registry['plugins'],
-): ReadonlyMap<string, 'one' | 'majority'> {
+): ReadonlyMap<string, NeededDaemons> {
   return new Map(
-    plugins.flatMap(({ service, roles = {} }): (readonly [string, 'one' | 'majority'])[] => {
+    plugins.flatMap(({ service, roles = {} }): (readonly [string, NeededDaemons])[] => {
       if (service?.masters) return Object.entries(service.masters);
       const leaders = Object.keys(roles).filter((role) => leadingStates(roles[role]!).length > 0);
       return leaders.map((role) => [role, 'one'] as const);
@@ -62,8 +62,12 @@ export function findSinglePoints(
     );
     const all = votes.filter(({ weight }) => weight > 0);
     const lost = all.flatMap(({ host, isLeft }) => (isLeft ? [] : host));
-    if (lost.length === 0 || (needs === 'one' ? lost.length < all.length : hasQuorum(all)))
-      return [];
+    if (lost.length === 0) return [];
+    if (needs === 'all') {
+      const advice = msg`[needs-every-daemon] The service needs every ${role}, so no configuration change helps.`;
+      return [render({ role, advice })];
+    }
+    if (needs === 'one' ? lost.length < all.length : hasQuorum(all)) return [];
     const where = unique(lost);
     if (all.some(({ group }) => group !== undefined)) {
       const hosts = joinTexts(where, concat` ${term('and')} `);

@@ -24,6 +24,7 @@ export function listLowerTolerances(
 ): LowerTolerance[] {
   const ofMasters = [...masterRoleQuorums(registry.plugins)].flatMap(([role, needs]) => {
     const toleranceOf = (hosts: readonly HostPlan[]) => {
+      if (needs === 'all') return 0;
       const votes = hosts.map((host) => voteOf(host, role, registry.plugins));
       const voters = votes.filter(({ weight }) => weight > 0);
       return (needs === 'one' ? voters.length : failuresToEndQuorum(voters)) - 1;

@@ -50,6 +50,8 @@ export interface StormFinding {
   readonly faults: readonly string[];
   /** False if shrinking was cut short, so that some of `faults` may not be needed. */
   readonly isMinimal?: boolean | undefined;
+  /** If the service did not return during a fault: the roles that the fault hit, and why each could lose a daemon. */
+  readonly spares?: readonly RoleWithSpare[] | undefined;
   /** The lines of the failure report that explain it. */
   readonly reasons: readonly string[];
   /** The largest harm of each kind in its storms. */
@@ -75,6 +77,14 @@ export interface StormFinding {
     /** True if `text` has placeholders for the passwords in the saved file. */
     readonly isMasked?: boolean;
   };
+}
+
+export interface RoleWithSpare {
+  readonly role: string;
+  readonly daemons: number;
+  readonly needs: 'one' | 'majority';
+  /** True if the user's plugin does not declare how many daemons it needs. */
+  readonly isAssumed: boolean;
 }
 
 /** Each count is the number of storms that reached the item. */

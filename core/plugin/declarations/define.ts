@@ -45,7 +45,14 @@ export type * from './failure-mode.ts';
 export type * from './importing.ts';
 export type * from './procedure.ts';
 export type * from './role.ts';
-export type { Cure, HandOver, KnownRisk, ServiceDefinition, Vote } from './service.ts';
+export type {
+  Cure,
+  HandOver,
+  KnownRisk,
+  NeededDaemons,
+  ServiceDefinition,
+  Vote,
+} from './service.ts';
 export type * from './storms.ts';
 export type * from './wiring.ts';
 

@@ -4,6 +4,8 @@ import type { ClusterPlan, HostPlan } from '../cluster-plan.ts';
 import type { FaultFacts, KeyChange } from './failure-mode.ts';
 import type { RoleDefinition } from './role.ts';
 
+export type NeededDaemons = 'one' | 'majority' | 'all';
+
 export interface ServiceDefinition {
   /** The service's column heading in reports: `HDFS`. */
   readonly name: string;
@@ -23,10 +25,10 @@ export interface ServiceDefinition {
     isAtWorstMoment: boolean,
   ): Readonly<Record<string, unknown>> | undefined;
   /**
-   * How many processes of each master role the service needs. `assess` tries killing and pausing each of these roles.
-   * Default: `one` for each role that has a `leads` state.
+   * How many processes of each master role the service needs: `one`, a `majority`, or `all`, as for unreplicated
+   * shards. `assess` tries killing and pausing each of these roles. Default: `one` for each role with a `leads` state.
    */
-  readonly masters?: Readonly<Record<string, 'one' | 'majority'>>;
+  readonly masters?: Readonly<Record<string, NeededDaemons>>;
   /** Returns a host's vote in a master role. Default: weight 1, in a single group. */
   voteOf?(host: HostPlan, role: string): Vote;
   /** Bugs in the real software that are not simulated, keyed by the name used in their caveats. */

@@ -12,10 +12,14 @@ import { stormToScenario } from '../storm/scenario.ts';
 import { describeLink, type Plain } from '../storm/storm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { buildStormCluster, type Trial } from '../trial.ts';
+import { describeSpares } from './spares.ts';
 
 const WIDTH = 100;
 
-export type FindingHeader = Pick<StormFinding, 'title' | 'first' | 'isMinimal' | 'why' | 'cure'> & {
+export type FindingHeader = Pick<
+  StormFinding,
+  'title' | 'first' | 'isMinimal' | 'spares' | 'why' | 'cure'
+> & {
   /** The configuration changes that fix the failure, in the format of a cluster's `conf:` section. */
   readonly keys: Plain | undefined;
 };
@@ -48,6 +52,7 @@ export function formatFindingFile(
   });
   const text = [
     `${FINDING_HEADING}, ${header.first > 0 ? `in storm ${header.first}` : 'without a storm'}.`,
+    ...(header.spares ? comment(describeSpares(header.spares)) : []),
     ...(header.why ? comment(header.why) : []),
     ...(header.cure ? comment(`Fix: ${header.cure}`) : []),
     ...(header.keys ? yamlLines({ conf: header.keys }).map((line) => `#   ${line}`) : []),

@@ -21,6 +21,7 @@ import { applyFixToStorm, fixAsConfLayer, type StormDiagnosis } from './causes.t
 import { formatFindingFile } from './file.ts';
 import { relocateFailure } from './relocate.ts';
 import { shrink } from './shrink.ts';
+import { rolesWithSpares } from './spares.ts';
 
 /** The failed storms that have the same cause. */
 export interface FindingGroup extends StormDiagnosis {
@@ -126,7 +127,8 @@ export class FindingCollector {
       : [symptom, ...formerNames].flatMap((stem) => [stem, stem + suffix]);
     const accepted = subject.nemesis.accept.find((entry) => names.includes(entry.cause))?.because;
     const cure = cause ? [cause.fix, cause.cost ?? []].flat().join(' ') : result.failure!.cure;
-    const header = { title, first, isMinimal, why: cause?.why, cure };
+    const spares = rolesWithSpares(trial, subject);
+    const header = { title, first, isMinimal, spares, why: cause?.why, cure };
     const keys = cause?.set && fixAsConfLayer(cause);
     return {
       cause: name,

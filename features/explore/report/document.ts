@@ -30,6 +30,7 @@ import {
   type Exploration,
   type StormFinding,
 } from '../exploration.ts';
+import { describeSpares } from '../finding/spares.ts';
 
 const MAX_RISKS = 3;
 
@@ -221,6 +222,7 @@ function findingPanel(finding: StormFinding): Panel {
     blocks: compact<Block>([
       { text: `${capitalized(title)}. ${stepsText(finding)}` },
       faults.length > 0 && { quote: faults },
+      finding.spares && { text: describeSpares(finding.spares) },
       { text: why ?? 'The failure report:' },
       { quote: reasons, picture: finding.history && drawHistorySvg(finding.history) },
       cure && { text: `Fix: ${cure}${isCured === undefined ? '' : tried}` },

@@ -202,6 +202,7 @@ function failoversOf(context: RehearsalContext, cluster: ClusterPlan): Failover[
   const { roles } = context;
   const masters = masterRoleQuorums(roles.registry.plugins);
   const groups = roles.order.flatMap((role) => {
+    if (masters.get(role) === 'all') return [];
     const hosts = cluster.hosts
       .filter((host) => masters.has(role) && host.roles.includes(role))
       // Where leaders are killed in turn, one that never leads would be left to take over.

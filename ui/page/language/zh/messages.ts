@@ -403,6 +403,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'shorten-scenario-raise': '请缩短场景，或调高集群文件中的 `limits.time` 或 `--max-time`。',
   'so-after-sooner': '在 {1} 后就已如此，早于 {2}',
   'so-command-would': '{1}，命令会被它读走',
+  'needs-every-daemon': '服务需要每一个 {1}，改配置无济于事。',
   'so-no-key': '{1}，改配置无济于事。{2}。',
   'spread-over-racks': '请把它们分散到更多机架或站点',
   'weights-leave-no-quorum': '没有 {1}，{2} 的分组和权重就凑不够法定人数。请把权重分到更多主机上。',

@@ -1,0 +1,42 @@
+/** Says why the service was expected to survive a fault: each role that the fault hit has a spare daemon. */
+
+import { unique } from '../../../core/base/util/lists.ts';
+import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
+import type { RoleWithSpare } from '../exploration.ts';
+import { isUsersPlugin } from '../storm/role-use.ts';
+import type { ScenarioUnderTest } from '../subject.ts';
+import type { Trial } from '../trial.ts';
+
+/** Undefined unless the storm failed because the service did not return while a fault lasted. */
+export function rolesWithSpares(
+  { storm, phase, result }: Trial,
+  { cluster, registry }: ScenarioUnderTest,
+): RoleWithSpare[] | undefined {
+  const loss = storm.actions[Number(result.failure?.step) - 1]?.loss ?? storm.lasting;
+  const victim = loss?.victims?.[0];
+  if (phase !== 'during-fault' || !victim) return undefined;
+  const hit = cluster.hosts.filter(({ name }) => victim.hosts.includes(name));
+  const lost = victim.role ? [victim.role] : unique(hit.flatMap(({ roles }) => roles));
+  const quorums = masterRoleQuorums(registry.plugins);
+  const declared = registry.plugins.flatMap(({ service }) => [
+    ...Object.keys(service?.masters ?? {}),
+    ...(service?.workers ?? []),
+  ]);
+  return lost.map((role) => ({
+    role,
+    daemons: cluster.hosts.flatMap(({ roles }) => roles.filter((name) => name === role)).length,
+    needs: quorums.get(role) === 'majority' ? 'majority' : 'one',
+    isAssumed: !declared.includes(role) && isUsersPlugin(registry.roles.get(role)!.plugin),
+  }));
+}
+
+export function describeSpares(spares: readonly RoleWithSpare[]): string {
+  const shares = spares.map(
+    ({ role, daemons, needs }) =>
+      `${needs === 'one' ? 'one' : 'a majority'} of the ${daemons} ${role} daemons`,
+  );
+  const assumed = spares.find(({ isAssumed }) => isAssumed);
+  const why = `The service should survive this fault, because it ${assumed ? 'is assumed to need' : 'needs'} only ${shares.join(' and ')}.`;
+  if (!assumed) return why;
+  return `${why} If it needs them all, declare \`masters: { ${assumed.role}: 'all' }\` in the plugin's \`service\`.`;
+}
