@@ -32,6 +32,11 @@ export const NEMESIS_OPTIONS = {
     default: `${WITHIN_MINUTES}m`,
     positive: true,
   }),
+  outage: t.duration({
+    about:
+      'the length of a long outage, or `0s` for none; by default it outlasts the configured timeouts',
+    optional: true,
+  }),
   vary: t.bool({ about: 'also vary the properties that plugins suggest', default: 'false' }),
   keys: t.map(t.map(t.list(t.text())), {
     about: 'additional properties to vary: file, key, and a list of values',

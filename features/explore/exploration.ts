@@ -32,10 +32,19 @@ export interface Exploration {
   /** Harm in any run that no finding stands for. Set only if no finding is open. */
   readonly otherHarms?: readonly OtherHarm[];
   readonly coverage: Coverage;
+  /** The longest time from a fault until it was healed, or its daemon restarted. Absent in reports up to 0.1.6. */
+  readonly longestFaultMs?: number | undefined;
+  readonly longestTimeout?: ConfiguredTimeout | undefined;
   /** What was not tried or checked, and where the real software may differ. */
   readonly notes: readonly string[];
   /** Each of `notes` with its code and facts. Absent in reports up to 0.1.6. */
   readonly codedNotes?: readonly Remark[];
+}
+
+export interface ConfiguredTimeout {
+  /** The property, option or environment variable that determines it. */
+  readonly key: string;
+  readonly ms: number;
 }
 
 export interface StormFinding {

@@ -8,7 +8,6 @@ import { didYouMean } from '../../core/plugin/values/names.ts';
 import type { Shard } from '../../core/report/reporter.ts';
 import { OrderedScheduler } from '../../core/runner/pool/ordered-scheduler.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
-import { RandomStream } from '../../core/simulator/kernel/random.ts';
 import { noteFields, type Remark, remark, remarkOfCaveat } from '../trials/remark.ts';
 import type { TrialRunner } from '../trials/runner.ts';
 import { decideVerdict } from '../trials/verdict.ts';
@@ -19,7 +18,9 @@ import { FindingCollector, type FindingsListener } from './finding/findings.ts';
 import { prepareScenarioUnderTest } from './open-subject.ts';
 import type { Storm } from './storm/storm.ts';
 import { StormGenerator } from './storm/storm-generator.ts';
+import { StormQueue } from './storm/storm-queue.ts';
 import type { ScenarioUnderTest } from './subject.ts';
+import { configuredTimeouts, longestTimeout } from './timeouts.ts';
 import { StormRunner, type Trial } from './trial.ts';
 
 export interface ExploreOptions {
@@ -44,25 +45,14 @@ export interface ExploreListener extends FindingsListener {
 }
 
 export type ExploreResult = StormTotals &
-  Pick<Exploration, 'passed' | 'findings' | 'notes' | 'codedNotes' | 'untested' | 'otherHarms'>;
+  Pick<Exploration, 'passed' | 'findings' | 'notes' | 'codedNotes' | 'untested' | 'otherHarms'> &
+  Pick<Exploration, 'longestFaultMs' | 'longestTimeout'>;
 
-/**
- * Storm N is generated once storm N − 32 has been evaluated, and storms are evaluated in order. This keeps the
- * result independent of the thread count, and keeps up to 32 threads busy.
- */
-export const MAX_STORMS_IN_FLIGHT = 32;
-/** The storms of a user's own service build on those just before them. So they begin with few, and gain one now and then. */
-const GROWING_FLIGHT = { first: 2, everyStorms: 16 };
 const VERIFIED_EVERY = 20;
 
 interface Outcome {
   readonly trial: Trial;
   readonly diagnoses: readonly StormDiagnosis[];
-}
-
-interface NumberedStorm {
-  readonly number: number;
-  readonly storm: Storm;
 }
 
 /** @throws QuorateError explore/… */
@@ -86,10 +76,8 @@ class Explorer {
   private readonly notes: Remark[];
   /** The names of the caveats that have already been added to `notes`. */
   private readonly caveats = new Set<string>();
-  /** Storms that have been generated but not yet evaluated, keyed by index. */
-  private readonly queue = new Map<number, NumberedStorm>();
   private coverage: Coverage;
-  private drawn = 0;
+  private longestFaultMs = 0;
   private storms = 0;
   private failed = 0;
 
@@ -142,46 +130,34 @@ class Explorer {
     const isListed =
       otherHarms.length > 0 && findings.every(({ accepted }) => accepted !== undefined);
     const totals = { storms, failed, findings, coverage, ...notes, untested };
-    return { passed: status === 'pass', ...totals, ...(isListed && { otherHarms }) };
+    return {
+      passed: status === 'pass',
+      ...totals,
+      longestFaultMs: this.longestFaultMs,
+      longestTimeout: longestTimeout(this.trials.subjects.flatMap(configuredTimeouts)),
+      ...(isListed && { otherHarms }),
+    };
   }
 
   private get hasBailed(): boolean {
     return this.findings.all.some(this.options.isEnough);
   }
 
-  private get stormsInFlight(): number {
-    if (!this.trials.subjects.some(({ own }) => own)) return MAX_STORMS_IN_FLIGHT;
-    const { first, everyStorms } = GROWING_FLIGHT;
-    return Math.min(MAX_STORMS_IN_FLIGHT, first + Math.floor(this.drawn / everyStorms));
-  }
-
-  private drawAhead(judged: number): void {
-    while (this.drawn < judged + this.stormsInFlight) this.draw();
-  }
-
-  private draw(): void {
-    const { runs, seed, isGuided, shard = { index: 1, count: 1 } } = this.options;
-    const index = this.drawn++;
-    const number = index * shard.count + shard.index;
-    if (number > runs) return;
-    const guide = this.guides[index % this.guides.length]!;
-    const storm = guide.next(new RandomStream(seed, `storm/${number}`), isGuided);
-    this.queue.set(index, { number, storm });
-  }
-
   /** Runs storms in parallel and judges them in order. While one is shrunk, the others leave it a thread. */
   private async runStorms(): Promise<void> {
     const { jobs, isOver, verifiesDeterminism } = this.options;
-    this.drawAhead(0);
+    const hasOwnService = this.trials.subjects.some(({ own }) => own);
+    const queue = new StormQueue(this.guides, { ...this.options, hasOwnService });
     let running = 0;
     let unjudgedFailures = 0;
     const hasThread = () => unjudgedFailures === 0 || running < jobs - 1;
     const scheduler = new OrderedScheduler({
       count: Infinity,
       jobs,
-      isReady: (index) => this.queue.has(index) && hasThread() && !isOver() && !this.hasBailed,
+      isReady: (index) =>
+        queue.at(index) !== undefined && hasThread() && !isOver() && !this.hasBailed,
       begin: async (index) => {
-        const { storm, number } = this.queue.get(index)!;
+        const { storm, number } = queue.at(index)!;
         const verifies = verifiesDeterminism && number % VERIFIED_EVERY === 1;
         running++;
         const outcome = await this.runAndDiagnose(storm, verifies);
@@ -193,10 +169,9 @@ class Explorer {
     for (let index = 0; !this.hasBailed; index++) {
       const outcome = await scheduler.take(index)?.report;
       if (!outcome) break;
-      await this.judge(this.queue.get(index)!.number, outcome);
+      await this.judge(queue.at(index)!.number, outcome);
       if (outcome.trial.symptom) unjudgedFailures--;
-      this.queue.delete(index);
-      this.drawAhead(index + 1);
+      queue.markJudged(index);
       scheduler.fill();
     }
   }
@@ -214,6 +189,7 @@ class Explorer {
     if (!result.passed) this.failed++;
     if (coverage)
       this.coverage = addCoverage(this.coverage, stormCoverage(storm, result, coverage));
+    this.longestFaultMs = Math.max(this.longestFaultMs, coverage?.longestFaultMs ?? 0);
     const teaches = number === 0 || this.options.isGuided;
     if (coverage && result.passed)
       guide.learn(storm, teaches ? coverage : { ...coverage, points: [] });

@@ -1,6 +1,6 @@
 /** Merges the explorations of several shards, for `merge-reports`. */
 
-import { groupBy } from '../../core/base/util/lists.ts';
+import { groupBy, maxBy } from '../../core/base/util/lists.ts';
 import { harmId } from '../trials/harm.ts';
 import { noteFields, notesOf } from '../trials/remark.ts';
 import { addCoverage } from './coverage.ts';
@@ -31,6 +31,7 @@ export function combineShardExplorations(shards: readonly Exploration[]): Explor
     storms: sum(({ storms }) => storms),
     failed: sum(({ failed }) => failed),
     wallTimeMs: Math.max(...shards.map(({ wallTimeMs }) => wallTimeMs)),
+    longestFaultMs: maxBy(shards, ({ longestFaultMs = 0 }) => longestFaultMs)!.longestFaultMs,
     findings: [...byCause.values()],
     ...(otherHarms.length > 0 && { otherHarms }),
     coverage: shards.map(({ coverage }) => coverage).reduce(addCoverage),

@@ -33,15 +33,19 @@ export interface Trial {
   readonly isDetailed?: boolean;
 }
 
+/** The event limit suits a storm of this length, and grows with a longer outage. */
+const USUAL_STORM_MS = 180_000;
+
 /** Builds a storm's `cluster:` section. If `isLimited`, adds the event limit that stops a livelock. */
 export function buildStormCluster(
-  { keys, actions }: Storm,
+  { keys, actions, outageMs = 0 }: Storm,
   subject: ScenarioUnderTest,
   isLimited: boolean,
 ): unknown {
   const needed = new Set(actions.flatMap(({ conf }) => (conf ? JSON.stringify(conf) : [])));
   const layers = [...[...needed].map((text) => JSON.parse(text)), ...keys];
-  const limits = isLimited ? [{ limits: { events: subject.maxEvents } }] : [];
+  const events = Math.ceil(subject.maxEvents * Math.max(1, outageMs / USUAL_STORM_MS));
+  const limits = isLimited ? [{ limits: { events } }] : [];
   return applyClusterLayers(subject.written, [...layers.map((conf) => ({ conf })), ...limits]);
 }
 

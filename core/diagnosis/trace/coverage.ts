@@ -8,6 +8,7 @@ import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { FaultRecord, FaultState } from '../../timeline/view/fault-state.ts';
 import type { Footprint } from './footprints.ts';
+import { longestFaultMs } from './longest-fault.ts';
 import type { Point } from './point.ts';
 
 /** The implicit states of a process: before it first reports a state, and after it exits. */
@@ -25,6 +26,7 @@ export interface RunCoverage {
   readonly pairs: readonly string[];
   /** The paths of the steps whose faults were injected. */
   readonly struck: readonly string[];
+  readonly longestFaultMs: number;
   /** For each step, the first subsequent event of each combination of event kind and role. */
   readonly moments: readonly EventAfterStep[];
   /** The hosts that the selectors of the steps resolved to. */
@@ -90,6 +92,7 @@ export class CoverageReader {
       states: [...this.states.values()],
       pairs: [...this.pairs],
       struck: this.injected,
+      longestFaultMs: longestFaultMs(trace, this.sources.cluster),
       moments: [...this.moments.values()],
       choices: this.choices,
     };

@@ -2,6 +2,7 @@
 
 import { join, posix } from 'node:path';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
+import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import { failureReasons } from '../../../core/report/failure/failure.ts';
 import { violationsOfKind } from '../../trials/facts.ts';
 import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
@@ -13,6 +14,7 @@ import {
   describeFaultVariant,
   describeLink,
   formatAction,
+  parseMicrosOrZero,
   type Storm,
   stormFaults,
 } from '../storm/storm.ts';
@@ -178,9 +180,12 @@ export class FindingCollector {
   }
 }
 
-/** Lists one step for each fault. If another step places it, a comment names the point. */
+/** Lists one step for each fault. A comment gives its point or its length, if other steps decide that. */
 export function faultSteps(storm: Storm): string[] {
   return stormFaults(storm).map((fault) => {
+    const next = storm.actions[storm.actions.indexOf(fault) + 1];
+    const lastsUs = storm.outageMs && !fault.isOwn ? parseMicrosOrZero(next?.step.wait) : 0;
+    if (lastsUs > 0) return `${formatAction(fault)} # for ${formatDuration(lastsUs)}`;
     const { link } = fault;
     const isPlaced = link && storm.actions.find((action) => action.link === link) !== fault;
     return formatAction(fault) + (isPlaced ? ` # at ${describeLink(link)}` : '');

@@ -42,7 +42,10 @@ export function explorationDocument(
     exploration;
   const open = findings.filter(({ accepted }) => accepted === undefined);
   const { overview, missed, reached } = coverageBlocks(exploration.coverage);
-  const progress = section('Progress', list(progressOf(exploration)));
+  const progress = section(
+    'Progress',
+    list([...progressOf(exploration), ...describeLongestFault(exploration)]),
+  );
   const table = section('Findings', findings.length > 0 ? [tableOf(findings)] : []);
   const explanations = section('Details', open.map(findingPanel));
   const fixes = (isSafe: boolean) =>
@@ -176,6 +179,14 @@ function progressOf({ coverage, wallTimeMs }: Exploration): string[] {
     text,
     `The rest would take about ${minutes} min more, and may reveal new injection points.`,
   ];
+}
+
+function describeLongestFault({ longestFaultMs, longestTimeout }: Exploration): string[] {
+  if (!longestFaultMs) return [];
+  const lasted = `The longest fault lasted ${humanDuration(longestFaultMs)}`;
+  if (!longestTimeout || longestFaultMs > longestTimeout.ms) return [`${lasted}.`];
+  const { key, ms } = longestTimeout;
+  return [`${lasted}, which does not outlast the timeout from \`${key}\` (${humanDuration(ms)}).`];
 }
 
 /** Returns panels for the findings that occurred in the most storms. */

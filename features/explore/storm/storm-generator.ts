@@ -13,6 +13,7 @@ import type { OwnService, ScenarioUnderTest } from '../subject.ts';
 import { obeysRules } from './budget.ts';
 import { checkedLoss, withEnding } from './ending.ts';
 import { hitsLeader, withTrigger } from './fault-generator.ts';
+import { withOutage } from './outages.ts';
 import { untilAnswers, untilFailover } from './pace.ts';
 import { Rounds } from './rounds.ts';
 import {
@@ -98,6 +99,8 @@ export class StormGenerator {
 
   /** Records the coverage of a storm that passed. */
   learn(storm: Storm, { pairs, transitions, moments, points = [] }: RunCoverage): void {
+    // A storm that built on a long outage would be just as slow.
+    if (storm.outageMs !== undefined) return;
     this.failures.delete(checkedLoss(storm));
     // Do not build on a storm with a `trigger`: its steps are numbered differently, and it must keep a single fault.
     if (storm.trigger) return;
@@ -147,6 +150,11 @@ export class StormGenerator {
       if (obeysRules(storm, this.subject)) return storm;
     }
     return this.subject.baseStorm(random);
+  }
+
+  /** Draws a long outage, without affecting what `next` draws. */
+  outage(turn: number, random: RandomStream): Storm | undefined {
+    return withOutage(this.baseStorm(random), turn, this.subject, random);
   }
 
   /** Draws a round or a chain, if it is the turn of one and the rules allow one. */

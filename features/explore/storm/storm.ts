@@ -28,6 +28,8 @@ export interface Storm {
   readonly skipsAudits?: boolean;
   /** Set for a round or a chain. A wait that it has replaces the usual one before that check of a recovery. */
   readonly paced?: Readonly<Partial<Record<'fault' | 'repair', string>>>;
+  /** Set for a long outage: its length before any shrinking. */
+  readonly outageMs?: number;
   /** For a chain of the sweep: the fault and point that it tries. */
   readonly combination?: string;
   /** Set by the shrinker if the failure shows without the waits before the checks of a recovery. */

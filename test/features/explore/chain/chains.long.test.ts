@@ -123,7 +123,7 @@ test('the coverage lists untried combinations, but none that the rules forbid', 
 });
 
 test('chains keep to the rules of the storms', async () => {
-  const rules = 'except: [pause, fail-call], targets: b, faults: 2';
+  const rules = 'except: [pause, fail-call], targets: b, faults: 2, outage: 0s';
   const { trials } = await search(await load(true, rules));
   const faults = trials.map(({ storm }) => stormFaults(storm));
   expect(faults.flat().filter(({ link }) => link).length).toBeGreaterThan(6);

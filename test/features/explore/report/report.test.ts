@@ -85,3 +85,11 @@ test.each([
   const text = await report('pretty', { coverage, wallTimeMs: 300_000 });
   expect(text.replaceAll(/\s+/g, ' ')).toMatch(expected);
 });
+
+test('the longest fault is reported, with a timeout that it did not outlast', async () => {
+  const longestTimeout = { key: 'till.timeout', ms: 45_000 };
+  const after = (longestFaultMs?: number) => report('markdown', { longestFaultMs, longestTimeout });
+  expect(await after(180_000)).toContain('The longest fault lasted 3 min.');
+  expect(await after(4_000)).toContain('does not outlast the timeout from `till.timeout`');
+  expect(await after()).not.toContain('longest fault');
+});

@@ -1,0 +1,87 @@
+/** Draws the long outages: storms with a single fault, which lasts until every configured timeout has expired. */
+
+import type { FaultRandom } from '../../../core/plugin/declarations/storms.ts';
+import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import type { ScenarioUnderTest } from '../subject.ts';
+import { configuredTimeouts } from '../timeouts.ts';
+import { obeysRules } from './budget.ts';
+import { createWaitAction, type Storm, type StormAction, untimed } from './storm.ts';
+import { mayHit, type TargetRole } from './storm-random.ts';
+
+const MINUTE_MS = 60_000;
+/** Timeouts and retry limits can also be constants in the code. */
+const MIN_OUTAGE_MS = 3 * MINUTE_MS;
+/** Longer durations are mostly retention periods, and cost too much. The built-in systems are slower to simulate. */
+const MAX_TIMEOUT_MS = { own: 60 * MINUTE_MS, builtIn: 15 * MINUTE_MS };
+/** A periodic check can notice an expiry as much as one timeout late. */
+const MAX_CHECK_INTERVAL_MS = 5 * MINUTE_MS;
+/** A timeout may begin only when a call has failed. */
+const DETECTION_MS = 30_000;
+
+/** Each way visits all roles before the next begins, so the most different ones come first. */
+const WAYS = [
+  { kind: 'kill', count: 'each' },
+  { kind: 'partition', count: 'any' },
+  { kind: 'pause', count: 'each' },
+  { kind: 'power-off', count: 'any' },
+  { kind: 'partition', count: 'each' },
+  { kind: 'pause', count: 'any' },
+  { kind: 'power-off', count: 'each' },
+  { kind: 'kill', count: 'any' },
+] as const;
+
+type Way = (typeof WAYS)[number];
+
+/** Adds the outage whose turn it is. Undefined if the rules allow none. */
+export function withOutage(
+  base: Storm,
+  turn: number,
+  subject: ScenarioUnderTest,
+  random: RandomStream,
+): Storm | undefined {
+  const outageMs = outageLengthMs(subject);
+  const { roles } = subject.targets;
+  const ownFirst = [...roles.filter(({ use }) => use), ...roles.filter(({ use }) => !use)];
+  const faults = allowedWays(subject)
+    .flatMap((way) => ownFirst.flatMap((role) => drawFault(way, role, subject, random) ?? []))
+    .filter((fault) => obeysRules({ actions: [fault] }, subject));
+  if (outageMs === 0 || faults.length === 0) return undefined;
+  const actions = [...base.actions, faults[turn % faults.length]!, createWaitAction(outageMs)];
+  return { ...base, actions, outageMs };
+}
+
+function outageLengthMs(subject: ScenarioUnderTest): number {
+  const { nemesis, own, cluster } = subject;
+  if (nemesis.outage !== undefined) return Math.ceil(nemesis.outage / 1_000);
+  const neededMs = configuredTimeouts(subject)
+    .filter(({ ms }) => ms <= MAX_TIMEOUT_MS[own ? 'own' : 'builtIn'])
+    .map(({ ms }) => ms + Math.min(ms, MAX_CHECK_INTERVAL_MS) + DETECTION_MS);
+  // The other half of the run is for the startup and the recovery.
+  const availableMs = cluster.limits.time / 1_000 / 2;
+  return Math.ceil(Math.min(availableMs, Math.max(MIN_OUTAGE_MS, ...new Set(neededMs))));
+}
+
+function allowedWays({
+  cluster: { systemd, restartPolicies },
+  generator,
+}: ScenarioUnderTest): Way[] {
+  // A supervisor would end the outage of a killed daemon within seconds.
+  const isSupervised = (systemd && systemd.restart !== 'no') || restartPolicies !== undefined;
+  return WAYS.filter(
+    ({ kind }) => generator.kinds.includes(kind) && !(kind === 'kill' && isSupervised),
+  );
+}
+
+function drawFault(
+  { kind, count }: Way,
+  target: TargetRole,
+  { generator }: ScenarioUnderTest,
+  random: RandomStream,
+): StormAction | undefined {
+  const drawOptions = (dice: FaultRandom) => {
+    if (kind === 'partition') return { between: [dice.host(), 'rest'] };
+    return kind === 'power-off' ? { host: dice.host() } : dice.process();
+  };
+  const fault = generator.fault(kind, random, { role: target.role, count }, drawOptions);
+  return fault?.victims?.some((victim) => mayHit(victim, target)) ? untimed(fault) : undefined;
+}

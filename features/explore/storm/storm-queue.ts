@@ -1,0 +1,95 @@
+/** Draws storms ahead of their runs, in an order that does not depend on the number of threads. */
+
+import type { Shard } from '../../../core/report/reporter.ts';
+import { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import type { Storm } from './storm.ts';
+import type { StormGenerator } from './storm-generator.ts';
+
+/**
+ * Storm N is generated once storm N − 32 has been evaluated, and storms are evaluated in order. This keeps the
+ * result independent of the thread count, and keeps up to 32 threads busy.
+ */
+export const MAX_STORMS_IN_FLIGHT = 32;
+/** The storms of a user's own service build on those just before them. So they begin with few, and gain one now and then. */
+const GROWING_FLIGHT = { first: 2, everyStorms: 16 };
+/** Long outages are expensive, and there are few different ones. So the number of storms between two of them grows. */
+const OUTAGE_GAP = { growth: 4, max: 100 };
+
+interface QueueOptions {
+  /** The total number of storms across all shards. */
+  readonly runs: number;
+  readonly seed: number;
+  readonly shard: Shard | undefined;
+  readonly isGuided: boolean;
+  readonly hasOwnService: boolean;
+}
+
+interface NumberedStorm {
+  readonly number: number;
+  readonly storm: Storm;
+}
+
+/** Long outages are counted apart from the regular storms, which are therefore the same with or without them. */
+export class StormQueue {
+  /** Storms that have been generated but not yet evaluated, keyed by index. */
+  private readonly waiting = new Map<number, NumberedStorm>();
+  private nextIndex = 0;
+  private readonly regular = { drawn: 0, judged: 0 };
+  private readonly outages = { drawn: 0, nextAfterRegular: OUTAGE_GAP.growth };
+
+  constructor(
+    private readonly guides: readonly StormGenerator[],
+    private readonly options: QueueOptions,
+  ) {
+    this.drawAhead();
+  }
+
+  at(index: number): NumberedStorm | undefined {
+    return this.waiting.get(index);
+  }
+
+  /** Call it once the guides have learnt from the storm. */
+  markJudged(index: number): void {
+    if (this.waiting.get(index)!.storm.outageMs === undefined) this.regular.judged++;
+    this.waiting.delete(index);
+    this.drawAhead();
+  }
+
+  private get stormsInFlight(): number {
+    if (!this.options.hasOwnService) return MAX_STORMS_IN_FLIGHT;
+    const { first, everyStorms } = GROWING_FLIGHT;
+    return Math.min(MAX_STORMS_IN_FLIGHT, first + Math.floor(this.regular.drawn / everyStorms));
+  }
+
+  private drawAhead(): void {
+    const { regular, outages } = this;
+    while (regular.drawn < regular.judged + this.stormsInFlight) {
+      const number = this.numberOf(this.nextIndex);
+      if (number > this.options.runs) return;
+      const storm =
+        regular.drawn === outages.nextAfterRegular ? this.drawOutage() : this.drawRegular();
+      if (storm) this.waiting.set(this.nextIndex++, { number, storm });
+    }
+  }
+
+  private drawRegular(): Storm {
+    const { seed, isGuided } = this.options;
+    const index = this.regular.drawn++;
+    const random = new RandomStream(seed, `storm/${this.numberOf(index)}`);
+    return this.guides[index % this.guides.length]!.next(random, isGuided);
+  }
+
+  private drawOutage(): Storm | undefined {
+    const { guides, outages } = this;
+    const turn = this.numberOf(outages.drawn++) - 1;
+    outages.nextAfterRegular += Math.min(OUTAGE_GAP.max, OUTAGE_GAP.growth * (outages.drawn + 1));
+    const random = new RandomStream(this.options.seed, `outage/${turn}`);
+    return guides[turn % guides.length]!.outage(Math.floor(turn / guides.length), random);
+  }
+
+  /** Numbers begin at 1, and the shards take them in turn. */
+  private numberOf(index: number): number {
+    const { shard = { index: 1, count: 1 } } = this.options;
+    return index * shard.count + shard.index;
+  }
+}
