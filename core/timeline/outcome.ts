@@ -88,8 +88,8 @@ export interface StepScope {
   readonly byHand?: boolean;
   /** The terminal for commands that name none. Default: the main terminal of the host. */
   readonly terminal?: string;
-  /** True in a branch of `parallel`, whose commands do not wait for a busy terminal. */
-  readonly isInBranch?: boolean;
+  /** The paths of the enclosing branches of `parallel`, if any. Their commands do not wait for a busy terminal. */
+  readonly branches?: readonly string[];
   /** True if an external client requested the step. A fault without effect then does not fail the run. */
   readonly outside?: boolean;
 }

@@ -238,6 +238,11 @@ export const WARNINGS = {
     message: 'simulated hosts do not have `{name}`, so its job never runs',
     hint: 'Use a background job, such as `(sleep 60; reboot) &`, or a step with `at`.',
   },
+  'check/overwritten-variable': {
+    message:
+      'a parallel branch sets the shell variable `{name}` on {host}, and reads it after another branch has overwritten it',
+    hint: 'Branches share the shell. Keep a private value in a capture, or use it within one command. Initialize a shared flag before the branches begin.',
+  },
   'check/shutdown-never-began': {
     message: 'the run ends before {host} goes down',
     hint: 'Use `now` as its time, or wait until the host has gone down.',

@@ -4,7 +4,7 @@ import { uniqueBy } from '../../base/util/lists.ts';
 import { isDaemonRole, type Registry } from '../../plugin/loading/registry.ts';
 import { formatSuggestion, nearestStrictly } from '../../plugin/values/names.ts';
 import { warning } from '../../plugin/values/problem.ts';
-import type { ScenarioModel } from '../../scenario/model.ts';
+import type { ScenarioModel, Step } from '../../scenario/model.ts';
 import type { ScenarioResult, VacuousCheck } from '../../scenario/result.ts';
 import { toNote } from '../../scenario/strict.ts';
 import {
@@ -15,17 +15,20 @@ import {
 } from '../../simulator/host/records/mistakes.ts';
 import type { Annotation } from '../../simulator/kernel/trace.ts';
 
+type StepLookup = (path: string) => Step | undefined;
+
 export function collectMistakes(
   annotations: readonly Annotation[],
   registry: Registry,
   scenario: ScenarioModel,
+  stepAt: StepLookup,
 ): VacuousCheck[] {
   const tagged = annotations.filter(({ words }) => words[0] === MISTAKE_TAG);
   // sshd only runs the commands of others, who see their exit status.
   const mistakes = tagged
     .map(({ words }) => fromMistakeAnnotation(words))
     .filter(({ code, program }) => code !== SCRIPT_INCOMPLETE || isDaemonRole(registry, program));
-  return toNotes(mistakes, scenario);
+  return toNotes(mistakes, scenario, stepAt);
 }
 
 /** Adds notes for mistakes that were found from outside the hosts, unless the run has them already. */
@@ -39,12 +42,17 @@ export function withMistakes(
   return added.length === 0 ? result : { ...result, vacuous: [...result.vacuous, ...added] };
 }
 
-function toNotes(mistakes: readonly ProgramMistake[], scenario: ScenarioModel): VacuousCheck[] {
+function toNotes(
+  mistakes: readonly ProgramMistake[],
+  scenario: ScenarioModel,
+  stepAt?: StepLookup,
+): VacuousCheck[] {
   const notes = mistakes
     .filter(({ code }) => !scenario.silencedNotes?.includes(code))
     .map(({ program, code, facts, spelling, isMinor, ...mistake }) => {
       const meant = mistake.meant ?? (spelling && meantName(spelling.given, spelling.known));
-      const note = toNote(program, warning(code, facts, scenario.at, formatSuggestion(meant)));
+      const { at } = stepAt?.(mistake.step ?? '') ?? scenario;
+      const note = toNote(program, warning(code, facts, at, formatSuggestion(meant)));
       return isMinor && meant === undefined ? { ...note, isMinor } : note;
     });
   return uniqueBy(notes, ({ why }) => why);

@@ -31,7 +31,9 @@ export function summarize(
     vacuous: [
       ...runner.notes.all,
       ...(failure ? [] : invariantNotes()),
-      ...collectMistakes(annotations, registry, scenario),
+      ...collectMistakes(annotations, registry, scenario, (path) =>
+        runner.stepTracker.stepAt(path),
+      ),
     ],
     ...(hasOtherRuns && exercised.length > 0 && { exercised }),
     ...(runner.runWatch && { earlyChecks: runner.runWatch.earlyChecks.found }),

@@ -690,6 +690,8 @@ export interface TypedLine {
   readonly dir: string | undefined;
   /** Whether the step is in a parallel branch. */
   readonly isInBranch?: boolean | undefined;
+  /** In a parallel branch: the paths of the step and of its enclosing branches, outermost first. */
+  readonly place?: { readonly step: string; readonly branches: readonly string[] } | undefined;
 }
 
 /** The terminal, as seen by its shell. */

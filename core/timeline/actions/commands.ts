@@ -7,6 +7,7 @@ import {
   type TerminalInput,
 } from '../../simulator/host/control/control.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { TypedLine } from '../../simulator/host/system.ts';
 import type { EventRef, TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { StepScope } from '../outcome.ts';
 import type { TimelineHost } from '../timeline.ts';
@@ -49,7 +50,7 @@ export interface CommandOptions {
   readonly stdin?: string | undefined;
   readonly env?: Readonly<Record<string, string>>;
   readonly dir?: string | undefined;
-  readonly isInBranch?: boolean;
+  readonly place?: TypedLine['place'];
 }
 
 export const MAIN_TERMINAL = 'main';
@@ -109,21 +110,29 @@ export class Commands {
   }
 
   type(host: string, text: string, terminal = MAIN_TERMINAL, options: CommandOptions = {}) {
-    const { stdin = null, env = {}, dir = null, isInBranch } = options;
+    const { stdin = null, env = {}, dir = null, place } = options;
     const id = this.nextId++;
-    const line = { terminal, id, text, stdin, env, dir, ...(isInBranch && { isInBranch }) };
+    const line = {
+      terminal,
+      id,
+      text,
+      stdin,
+      env,
+      dir,
+      ...(place && { isInBranch: true as const, place }),
+    };
     this.timeline.send(host, { verb: 'type', ...line });
     return this.begin({ id, host, terminal, text });
   }
 
   /** Types the command of a step that names no terminal. In a parallel branch, it does not wait for other commands. */
   typeFor(scope: StepScope, host: string, text: string, options: CommandOptions = {}) {
-    const { terminal = MAIN_TERMINAL, isInBranch } = scope;
-    if (!isInBranch) return this.type(host, text, terminal, options);
+    const { terminal = MAIN_TERMINAL, branches } = scope;
+    if (!branches) return this.type(host, text, terminal, options);
     let free = terminal;
     for (let number = 2; this.isBusy(host, free); number++)
       free = overlappingTerminal(terminal, number);
-    return this.type(host, text, free, { ...options, isInBranch });
+    return this.type(host, text, free, { ...options, place: { step: scope.path, branches } });
   }
 
   private isBusy(host: string, terminal: string): boolean {

@@ -58,7 +58,7 @@ export async function runParallel(running: RunningStep<'parallel'>): Promise<voi
       names: names[at]!,
       position: { steps: [branch], index: 0, outer: scope.position },
       beside: true,
-      isInBranch: true,
+      branches: [...(scope.branches ?? []), `${scope.path}.${at + 1}`],
       path: `${scope.path}.${at + 1}`,
       depth: scope.depth + 1,
     }),

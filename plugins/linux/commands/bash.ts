@@ -9,6 +9,7 @@ import { becomeExaminer, isExaminersTerminal } from '../shell/examiner.ts';
 import { type ForkedState, takeForkedState } from '../shell/fork.ts';
 import { newShell } from '../shell/interpreter.ts';
 import { Jump } from '../shell/jumps.ts';
+import { takeInheritedObserver } from '../shell/overwrites.ts';
 import { parseShell } from '../shell/parser.ts';
 import { runText } from '../shell/run-text.ts';
 import { ShellSession } from '../shell/session.ts';
@@ -175,6 +176,7 @@ async function runForked(sys: System, state: ForkedState): Promise<number> {
   const { variables, functions, options, history, body, ...plainFields } = state;
   const shell: Shell = Object.assign(newShell(sys), plainFields);
   shell.variables = Variables.restore(variables);
+  shell.variables.observer = takeInheritedObserver(sys);
   shell.functions = new Bindings(new Map(functions));
   shell.options = new Set(options);
   for (const line of history) shell.history.push(line);

@@ -48,6 +48,10 @@ export class Bindings<V> {
     return !this.own.has(name);
   }
 
+  isLocal(name: string): boolean {
+    return this.hidden.has(name);
+  }
+
   /** Makes a name local. @returns a function that brings back the outer value */
   hide(name: string): () => void {
     const outer = this.get(name);

@@ -3,8 +3,9 @@
 import { type Child, SystemError } from '../../../core/plugin/index.ts';
 import { recordLack } from '../../../core/plugin/internal.ts';
 import { NotModelled, refuseAbsentProgram, reportMissingProgram } from '../lib/errors.ts';
-import { resolvePath } from '../lib/paths.ts';
+import { baseName, resolvePath } from '../lib/paths.ts';
 import { lookUpCommand } from './lookup.ts';
+import { withOverwrittenNames } from './overwrites.ts';
 import type { Shell } from './shell.ts';
 import { childStreams, type Streams } from './streams.ts';
 
@@ -45,8 +46,13 @@ export function launch(
     takesSignals: shell.isReplaced,
     ...childStreams(sys, streams),
   };
+  const shellOptions = () => ({
+    ...options,
+    env: withOverwrittenNames(environment, shell.variables),
+  });
   try {
-    return sys.spawn([found.path, ...args], options);
+    const isShell = ['bash', 'sh'].includes(baseName(found.path));
+    return sys.spawn([found.path, ...args], isShell ? shellOptions() : options);
   } catch (error) {
     if (!(error instanceof SystemError) || error.code !== 'ENOEXEC') throw error;
   }
@@ -59,5 +65,5 @@ export function launch(
     shell.complain(streams, `${word}: cannot execute: required file not found`, line);
     return 127;
   }
-  return sys.spawnProgram('bash', ['bash', found.path, ...args], options);
+  return sys.spawnProgram('bash', ['bash', found.path, ...args], shellOptions());
 }

@@ -7,6 +7,7 @@
 import { type Child, remembered } from '../../../core/plugin/index.ts';
 import { memoize } from '../../../core/plugin/internal.ts';
 import { type Command, literalCommand, type Script } from './ast.ts';
+import { withOverwrittenNames } from './overwrites.ts';
 import type { Shell, ShellOption } from './shell.ts';
 import { childStreams, type Streams } from './streams.ts';
 import type { VariableSnapshot } from './variables.ts';
@@ -56,7 +57,7 @@ export function fork(
   env.set(STATE_VARIABLE, JSON.stringify(state));
   env.set(FUNCTIONS_VARIABLE, `[${functions.join(',')}]`);
   return shell.sys.spawnProgram('bash', shell.sys.argv, {
-    env,
+    env: withOverwrittenNames(env, shell.variables, () => true),
     cwd: shell.sys.cwd,
     ...childStreams(shell.sys, streams),
   });

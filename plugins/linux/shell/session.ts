@@ -15,7 +15,7 @@ import { OWN_STREAMS, type Streams, TextInput } from './streams.ts';
 
 /** Every command gets the whole of `stdin` as its input. `env` and `dir` apply to this call only. */
 export interface RunOptions
-  extends Partial<Pick<TypedLine, 'stdin' | 'env' | 'dir' | 'isInBranch'>> {
+  extends Partial<Pick<TypedLine, 'stdin' | 'env' | 'dir' | 'isInBranch' | 'place'>> {
   readonly stopOnError?: boolean;
   /** Called with each line before it runs, and with its prompt. */
   readonly onLine?: (prompt: string, text: string) => void;
@@ -98,6 +98,7 @@ export class ShellSession {
     shell.isInBranch = isInBranch;
     const endCommand = this.shared.beginCommand(shell, dir);
     const restoreVariables = shell.variables.exportTemporarily(Object.entries(env));
+    const stopObserving = options.place && this.shared.observeBranch(shell, options.place);
     let hasExited = false;
     try {
       return await runText(shell, text, streams, {
@@ -116,6 +117,7 @@ export class ShellSession {
       shell.status = error.code;
       return error.code;
     } finally {
+      stopObserving?.();
       restoreVariables();
       endCommand(!hasExited);
     }

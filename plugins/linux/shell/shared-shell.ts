@@ -3,6 +3,7 @@
  * gets a process of its own, for its streams and Ctrl-C, but works on the same state.
  */
 
+import { type BranchAssignments, BranchCommand, type BranchPlace } from './overwrites.ts';
 import type { Shell } from './shell.ts';
 import { Variables } from './variables.ts';
 
@@ -15,6 +16,7 @@ export class SharedShell {
   private settings: Settings;
   /** The running commands that have not chosen a directory themselves. */
   private readonly followers = new Set<Shell>();
+  private readonly assignments: BranchAssignments = new Map();
 
   constructor(private readonly original: Shell) {
     this.directory = original.sys.cwd;
@@ -49,6 +51,16 @@ export class SharedShell {
       shell.sys.cwd = this.directory;
       const changes = keepsSettings ? changesBetween(before, settingsOf(shell)) : {};
       this.settings = { ...this.settings, ...changes, status: shell.status };
+    };
+  }
+
+  /** Observes a command of a parallel branch. @returns the function to call when it has ended */
+  observeBranch({ sys, variables }: Shell, place: BranchPlace): () => void {
+    const command = new BranchCommand(sys, variables, place, this.assignments);
+    variables.observer = command;
+    return () => {
+      command.hasEnded = true;
+      variables.observer = undefined;
     };
   }
 

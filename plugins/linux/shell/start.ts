@@ -2,13 +2,16 @@
 
 import { accountOf, DEFAULT_PATH } from '../lib/accounts.ts';
 import { statOf } from '../lib/files.ts';
+import { takeInheritedObserver } from './overwrites.ts';
 import { runSourced } from './run-text.ts';
 import type { Shell } from './shell.ts';
 import { OWN_STREAMS } from './streams.ts';
 
 export function setUpVariables(shell: Shell): void {
   const { sys, variables } = shell;
+  const observer = takeInheritedObserver(sys);
   for (const [name, value] of sys.env) variables.export(name, value);
+  variables.observer = observer;
   const level = Number(variables.get('SHLVL') ?? 0);
   variables.export('PWD', sys.cwd);
   variables.export('SHLVL', String((Number.isInteger(level) ? level : 0) + 1));

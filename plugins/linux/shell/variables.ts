@@ -11,7 +11,20 @@ interface Variable {
   readonly isExported: boolean;
 }
 
+/** Sees the reads and assignments of variables that are not local. */
+export interface VariableObserver {
+  /** The path of the step that runs the command. */
+  readonly step: string;
+  onRead(name: string): void;
+  onAssign(name: string): void;
+  /** The variables that another parallel branch has overwritten. */
+  overwrittenNames(): string[];
+}
+
 export class Variables {
+  observer: VariableObserver | undefined;
+  /** For a copy, whose reads count as those of the original. */
+  private original: Variables | undefined;
   /** `set -a`: every assignment exports. */
   exportsAll = false;
 
@@ -39,12 +52,12 @@ export class Variables {
     const before = appends ? this.elements(name) : [];
     const next = (before.at(-1)?.[0] ?? -1) + 1;
     const added = elements.map((element, at) => [next + at, element] as const);
-    this.bindings.set(name, { value: new Map([...before, ...added]), isExported: false });
+    this.assign(name, { value: new Map([...before, ...added]), isExported: false });
   }
 
   setElement(name: string, index: number, element: string): void {
     const value = new Map([...this.elements(name), [index, element]]);
-    this.bindings.set(name, { value, isExported: this.isExported(name) });
+    this.assign(name, { value, isExported: this.isExported(name) });
   }
 
   set(name: string, value: string): void {
@@ -52,22 +65,22 @@ export class Variables {
     if (typeof before?.value === 'object') return this.setElement(name, 0, value);
     // The environment lists names in the order in which they got a value.
     if (before && before.value === undefined) this.unset(name);
-    this.bindings.set(name, { value, isExported: this.exportsAll || before?.isExported === true });
+    this.assign(name, { value, isExported: this.exportsAll || before?.isExported === true });
   }
 
   unset(name: string): void {
-    this.bindings.set(name, undefined);
+    this.assign(name, undefined);
   }
 
   /** `export NAME`, or `export NAME=VALUE`. */
   export(name: string, value?: string): void {
     if (value !== undefined) this.set(name, value);
-    this.bindings.set(name, { value: this.read(name), isExported: true });
+    this.bindings.set(name, { value: this.follow(name), isExported: true });
   }
 
   unexport(name: string): void {
     if (this.isExported(name))
-      this.bindings.set(name, { value: this.read(name), isExported: false });
+      this.bindings.set(name, { value: this.follow(name), isExported: false });
   }
 
   isExported(name: string): boolean {
@@ -98,7 +111,9 @@ export class Variables {
   }
 
   copy(): Variables {
-    return new Variables(new Bindings(new Map(this.bindings.entries())));
+    const copy = new Variables(new Bindings(new Map(this.bindings.entries())));
+    copy.original = this;
+    return copy;
   }
 
   snapshot(): VariableSnapshot {
@@ -116,7 +131,18 @@ export class Variables {
     return new Variables(new Bindings(table));
   }
 
+  private assign(name: string, variable: Variable | undefined): void {
+    this.bindings.set(name, variable);
+    if (this.observer && !this.bindings.isLocal(name)) this.observer.onAssign(name);
+  }
+
   private read(name: string): Variable['value'] {
+    const { observer, bindings } = this.original ?? this;
+    if (observer && !bindings.isLocal(name)) observer.onRead(name);
+    return this.follow(name);
+  }
+
+  private follow(name: string): Variable['value'] {
     this.bindings.follow(name);
     return this.bindings.get(name)?.value;
   }

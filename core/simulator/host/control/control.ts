@@ -8,7 +8,7 @@ import type { DiskFault } from '../disk/device.ts';
 import type { AddressChange } from '../network/address-change.ts';
 import type { LinkRule } from '../network/links.ts';
 import type { StartChange } from '../process/start-changes.ts';
-import type { Signal } from '../system.ts';
+import type { Signal, TypedLine } from '../system.ts';
 import type { CallFault } from './call-faults.ts';
 
 export type HostCommand =
@@ -22,6 +22,7 @@ export type HostCommand =
       readonly dir: string | null;
       /** Set in a parallel branch, where other commands may overlap with this one. */
       readonly isInBranch?: true;
+      readonly place?: NonNullable<TypedLine['place']>;
     }
   /** Sends a line or a control key to the foreground program while a command is running. */
   | {

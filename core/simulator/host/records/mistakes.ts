@@ -8,6 +8,8 @@ export interface Mistake {
   readonly code: WarningCode;
   /** The values to fill into the warning's message. */
   readonly facts: Readonly<Record<string, string>>;
+  /** The path of the step at which the note points. Default: the scenario. */
+  readonly step?: string;
   /** The name that the code used, and the valid names. The note suggests the closest one. */
   readonly spelling?: { readonly given: string; readonly known: readonly string[] };
   /** The name to suggest, if the caller knows a better one than the closest spelling. */

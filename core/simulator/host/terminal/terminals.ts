@@ -44,7 +44,7 @@ export class HostTerminal implements ShellTerminal {
   type(line: Extract<HostCommand, { verb: 'type' }>): void {
     if (this.original) this.original.admit(this);
     else if (!this.shell?.alive) this.open();
-    const { id, text, stdin, env, dir, isInBranch } = line;
+    const { id, text, stdin, env, dir, isInBranch, place } = line;
     this.lines.push({
       id,
       text,
@@ -52,6 +52,7 @@ export class HostTerminal implements ShellTerminal {
       env,
       dir: dir ?? undefined,
       isInBranch,
+      place,
     });
     this.dispatchLine();
   }

@@ -696,6 +696,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '模拟主机上没有 `{name}`，因此它的作业不会运行',
     '请改用后台作业，例如 `(sleep 60; reboot) &`，或使用带 `at` 的步骤。',
   ],
+  'check/overwritten-variable': [
+    '一个并行分支在 {host} 上设置了 shell 变量 `{name}`，却在另一个分支覆盖它之后才读取',
+    '各分支共用同一个 shell。私有的值请用捕获保存，或只在一条命令内使用。共享的标志请在分支开始之前初始化。',
+  ],
   'check/shutdown-never-began': [
     '运行在 {host} 关机之前就结束了',
     '请把时间写成 `now`，或等到该主机关机之后。',
