@@ -162,7 +162,7 @@ test('`unresolvable` and `replace` change what a name resolves to', () =>
     on('c1', 'Peer try s1', 'hangs'),
   ]));
 
-test('simulated clients reach the `http` port, and get a greeting that is sent at once', () =>
+test('simulated clients reach the `http` port', () =>
   passes([on('c1', 'echo bye | nc s2 7', 's2 bye')]));
 
 test("a poll runs in its host's network", () => {
@@ -201,6 +201,26 @@ test('simulated ZooKeeper has its usual address, and tells the processes of a ho
     ],
     { programs, hosts },
   );
+});
+
+test('a simulated daemon cannot take a port from a real process', async () => {
+  const command = `'${process.execPath}' -e "require('net').createServer().listen(2181, () => console.log('is up'))"`;
+  const cluster = {
+    ...CLUSTER,
+    programs: { Other: { command } },
+    hosts: { z1: { roles: 'QuorumPeerMain' } },
+  };
+  const timeline = [
+    { fault: 'kill', process: 'QuorumPeerMain' },
+    on('z1', 'Other >out &'),
+    { ...on('z1', 'cat out', 'is up'), within: '1m' },
+    { heal: 'everything' },
+    { expect: { cluster: 'whole' }, within: '1m' },
+    { wait: '100ms' },
+  ];
+  await expect(play({ cluster, timeline }, OPTIONS)).rejects.toMatchObject({
+    code: 'services/port-conflict',
+  });
 });
 
 test.each([
