@@ -1,4 +1,4 @@
-/** The run's handle to its keeper. */
+/** The run's handle to a keeper. */
 
 import { type ChildProcess, type SendHandle, type StdioOptions, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -27,15 +27,14 @@ export class KeeperLink {
   readonly directory = join(tmpdir(), `quorate-${this.run}`);
   /** Resolves when the keeper has ended. */
   readonly ended: Promise<void>;
+  /** Resolves with the keeper's error output if it fails. */
+  readonly failure: Promise<string | undefined>;
   /** Whether the run has told it to end. */
   isClosed = false;
   private readonly keeper: ChildProcess;
   private readonly waiting: (() => void)[] = [];
-
   private readonly openCalls = new Map<number, (result: CallResult) => void>();
   private calls = 0;
-  /** Resolves with the keeper's error output if it fails. */
-  readonly failure: Promise<string | undefined>;
 
   constructor(onEvent: (event: KeeperEvent) => void, spawner = spawnDirectly) {
     const script = fileURLToPath(compiledModule('features/services/keeper.cjs'));

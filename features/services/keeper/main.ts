@@ -1,6 +1,7 @@
 /**
- * The keeper: a process in a session of its own, and the parent of all real processes of a run, or of one isolated host. When its channel to
- * the run closes, for whatever reason, it kills them and removes their directories. Arguments: the run's id and directory.
+ * The keeper: a process in a session of its own, and the parent of all real processes of a run or of one isolated host.
+ * When its channel to the run closes, for whatever reason, it kills them and removes its directory.
+ * Arguments: the run's id, and that directory.
  */
 
 import type { ChildProcess } from 'node:child_process';
