@@ -37,6 +37,7 @@ export class RealProcesses {
   private readonly started: StartRequest[] = [];
   private readonly takenPorts = new Set<number>();
   private lagAtSetupUs: number | undefined;
+  private lagAtEndUs: number | undefined;
 
   constructor(
     private readonly cluster: ClusterModel,
@@ -59,14 +60,18 @@ export class RealProcesses {
       : openSharedNetwork(context);
   }
 
-  /** The lag since the timeline began. No check depends on the time that the members took to start. */
+  /** The lag during the timeline. No limit depends on the members' start, or on the watch after the final checks. */
   get lagMs(): number {
-    const { lagUs } = this.clock;
+    const lagUs = this.lagAtEndUs ?? this.clock.lagUs;
     return Math.round((lagUs - (this.lagAtSetupUs ?? lagUs)) / 1_000);
   }
 
   beginTimeline(): void {
     this.lagAtSetupUs = this.clock.lagUs;
+  }
+
+  endTimeline(): void {
+    this.lagAtEndUs = this.clock.lagUs;
   }
 
   async close(): Promise<void> {

@@ -25,6 +25,7 @@ export function servicesMode(processes: RealProcesses, members: MemberStates): R
       return {
         ...failOnExitAtStart(runner),
         afterSetup: () => processes.beginTimeline(),
+        afterFinalChecks: async () => processes.endTimeline(),
       };
     },
   };

@@ -3,8 +3,8 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
-import { definePlugin } from '../../../core/plugin/index.ts';
+import { afterAll, describe, expect, test, vi } from 'vitest';
+import { definePlugin, type FaultWorld } from '../../../core/plugin/index.ts';
 import { play } from '../../../features/test-api/index.ts';
 import { quorate } from '../../support/cli.ts';
 import { IDLE, logs, ONE, playMember, TWO } from './support.ts';
@@ -95,6 +95,29 @@ test('the report says when the simulation fell behind', async () => {
   const timeline = [{ fault: 'slow/stall' }, { wait: '10ms' }];
   const { result } = await play({ cluster, timeline }, { allowCommands: true, plugins: [slow] });
   expect(result.vacuous.map(({ code }) => code)).toContain('check/machine-too-slow');
+});
+
+test('a lag after the final checks does not count, since no limit is running', async () => {
+  const end = vi.fn((world: FaultWorld) => {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2_000);
+    world.power('s1', false);
+  });
+  const stall = {
+    summary: 'Blocks the thread',
+    options: {},
+    example: { fault: 'stall' },
+    begin() {},
+    end,
+  };
+  const plugins = [definePlugin({ name: 'slow', summary: 'A slow machine', faults: { stall } })];
+  const cluster = { plugins: [], programs: { Member: IDLE }, hosts: ONE };
+  const timeline = [{ fault: 'slow/stall', for: '500ms' }, { expect: { count: 'Member', is: 1 } }];
+  const { result } = await play(
+    { cluster, timeline },
+    { allowCommands: true, plugins, strictLevel: 4 },
+  );
+  expect(end).toHaveBeenCalled();
+  expect(result.realProcesses!.lagMs).toBeLessThan(1_800);
 });
 
 test('strict level 3 fails a check that only a replay could confirm', async () => {
