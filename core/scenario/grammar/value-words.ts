@@ -9,7 +9,8 @@ export const MATCHER_KEYWORDS = {
     example: 'contains: Connection refused',
   },
   matches: {
-    about: 'The value matches this JavaScript regular expression, in which `^` and `$` match at every line',
+    about:
+      'The value matches this JavaScript regular expression, in which `^` and `$` match at every line',
     takes: 'text',
     example: "matches: 'Mode: (leader|follower)'",
   },

@@ -1,7 +1,7 @@
 /** Classifies responses for the history. An ambiguous response is `unknown`, which cannot cause a false alarm. */
 
-import { type Matcher } from '../../../core/plugin/index.ts';
 import { type AnswerPattern, type OperationPlan, testMatcher } from '../../../core/plugin/guest.ts';
+import type { Matcher } from '../../../core/plugin/index.ts';
 import type { Answer } from './send.ts';
 
 export type Outcome =
