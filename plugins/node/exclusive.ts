@@ -5,7 +5,6 @@
 
 import type { ProgramPlan } from '../../core/plugin/guest.ts';
 import { defineInvariant, type TraceEvent } from '../../core/plugin/index.ts';
-import { msg, type Text } from '../../core/plugin/internal.ts';
 
 /** What is known about one state under `exclusive`. */
 interface ExclusiveState {
@@ -57,7 +56,7 @@ function onState(tracked: ExclusiveState, event: TraceEvent): void {
   holders.add(process);
 }
 
-function onAction(tracked: ExclusiveState, event: TraceEvent, fail: (why: Text) => void): void {
+function onAction(tracked: ExclusiveState, event: TraceEvent, fail: (why: string) => void): void {
   const { role, state, entitled, last } = tracked;
   const process = processOf(event);
   if (last && !entitled.has(process)) {
@@ -74,15 +73,15 @@ function noteOn({ role, state, hasRun, last, doubtful }: ExclusiveState) {
   if (doubtful) {
     return {
       code: 'check/deposed-leader',
-      why: msg`[leader-only-repeated] ${role} on ${doubtful.host} acted as ${state} ("${String(doubtful.data.text)}") after another process had, and never left that state in between`,
-      hint: msg`[log-stepping-down] This is a split brain, unless it was elected again. If it was, add the line with which it steps down to \`states\`.`,
+      why: `${role} on ${doubtful.host} acted as ${state} ("${doubtful.data.text}") after another process had, and never left that state in between`,
+      hint: 'This is a split brain, unless it was elected again. If it was, add the line with which it steps down to `states`.',
     } as const;
   }
   if (last || !hasRun) return undefined;
   return {
     code: 'check/nothing-to-check',
-    why: msg`[no-exclusive-action] no line of ${role} matched the pattern for \`${state}\` under \`exclusive\``,
-    hint: msg`[flush-actions] Check the pattern, and make sure that the program flushes each line.`,
+    why: `no line of ${role} matched the pattern for \`${state}\` under \`exclusive\``,
+    hint: 'Check the pattern, and make sure that the program flushes each line.',
   } as const;
 }
 

@@ -588,12 +588,6 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '新的领导者可能在下一次轮询之前就开始动作，所以 `exclusive` 需要来自输出行的状态',
   'http-url': '以 `http://` 或 `https://` 开头的 URL',
   'state-of-failed-poll': '轮询失败后的状态',
-  'leader-only-repeated':
-    '{2} 上的 {1} 在另一个进程之后以 {3} 身份动作（"{4}"），其间从未离开该状态',
-  'log-stepping-down':
-    '除非它再次当选，否则这就是脑裂。如果它确实再次当选，请把它卸任时的输出行加入 `states`。',
-  'no-exclusive-action': '{1} 没有任何一行匹配 `exclusive` 下 `{2}` 的模式',
-  'flush-actions': '请检查模式，并确保程序每输出一行就刷新缓冲区。',
   'member-did-not-start': '{2} 上的 {1} 未能启动，以状态 {3} 退出',
   'noisy-process': '{2} 上的 {1} 输出了大量内容，这可能就是原因。请降低它的日志级别。',
   'command-placeholders': '`command`、`args`、`env`、`files` 和 `poll` 可以使用 {1}',
