@@ -34,6 +34,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   'it names one session, which only a run knows': ['session'],
   "it names a function in a user's plugin": ['in'],
   'its screens cannot be known beforehand': ['transcript'],
+  'it changes one of the `programs`': ['args'],
   'it has one value': ['user'],
   'it affects only real processes': ['isolated'],
 };

@@ -37,7 +37,7 @@ const registry = await builtInRegistry();
 const validate = validators(registry);
 
 const PLUGINS = `plugins: [${BUILT_IN_PLUGINS.join(', ')}]`;
-const CLUSTER = `${PLUGINS}\nhosts: { m1: {}, m2: {}, m3: {}, c1: {} }\n`;
+const CLUSTER = `${PLUGINS}\nhosts: { m1: {}, m2: {}, m3: {}, c1: {} }\nprograms: { App: { script: ./server.js } }\n`;
 
 beforeAll(() => {
   writeFileSync(join(folder, 'cluster.yaml'), CLUSTER);
@@ -174,7 +174,9 @@ function beside(verb: Verb, name: string, example: string): string {
     type: [name === 'host' ? 'terminal: bob' : 'terminal: alice', 'type: ls /'],
     transcript: ['transcript: "root@m1:~# hostname\\nm1\\n"'],
     write: ['host: m1', 'write: zoo.cfg', 'from: conf'],
-    configure: ['host: m1', 'configure: zoo.cfg', 'set: { initLimit: 5 }'],
+    configure: /^(args|env)$/.test(name)
+      ? ['host: m1', 'configure: App']
+      : ['host: m1', 'configure: zoo.cfg', 'set: { initLimit: 5 }'],
     expect: [name === 'terminal' ? 'expect: hello' : 'expect: { znode: /a, exists: true }'],
     wait: [name === 'within' || needsWithin ? 'wait: cut' : 'wait: 5s'],
     fault: ['fault: pause', 'process: leader QuorumPeerMain'],
