@@ -31,7 +31,7 @@ export interface ScenarioResult {
   /** Set if some roles were real processes, so that the run is not deterministic. `lagMs`: how far the simulation fell behind them. */
   readonly realProcesses?: {
     readonly lagMs: number;
-    /** As they were at the failure, or else at the end. Absent if the run passed without a note. */
+    /** As they were at the failure, or else at the end. May be absent if the run passed. */
     readonly members?: readonly MemberResult[];
   };
   readonly passed: boolean;

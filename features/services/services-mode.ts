@@ -4,7 +4,7 @@ import { servingDeclaration } from '../../core/plugin/loading/served-role.ts';
 import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.ts';
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
-import { failOnExitAtStart } from './failed-starts.ts';
+import { failOnExitAtStart, noteUnexpectedExits } from './exits.ts';
 import type { MemberStates } from './member-states.ts';
 import type { RealProcesses } from './real-processes.ts';
 
@@ -22,6 +22,7 @@ export function servicesMode(processes: RealProcesses, members: MemberStates): R
       processes.servers = clientPorts(runner);
       gateway.serving = servingDeclaration(runner.registry);
       members.attach(runner);
+      noteUnexpectedExits(runner);
       return {
         ...failOnExitAtStart(runner),
         afterSetup: () => processes.beginTimeline(),

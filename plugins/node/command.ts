@@ -24,8 +24,7 @@ export function startCommand(sys: System, program: ProgramPlan, typed: readonly 
 }
 
 function reportExit(sys: System, role: string, status: number, lastLines: readonly string[]): void {
-  const facts = { role, host: sys.host.name, status: String(status) };
-  sys.reportMistake({ code: 'check/member-exited', facts });
+  sys.observe('quit', { role, status });
   if (status === 0) return;
   const error = lastLines.findLast((line) => ERROR_LINE.test(line)) ?? lastLines.at(-1) ?? '';
   sys.observe('crashed', { role, error, place: '', status });

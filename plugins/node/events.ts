@@ -24,6 +24,11 @@ export const events = {
     ({ state, text }) => `acts as ${state}: "${text}"`,
     { importance: 'high' },
   ),
+  quit: t.event(
+    { role, status: t.int({ about: 'the exit status of the real process' }) },
+    ({ status }) => `exits with status ${status}, although no step has stopped it`,
+    { importance: 'low' },
+  ),
   crashed: t.event(
     {
       role,

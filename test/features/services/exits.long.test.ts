@@ -62,3 +62,15 @@ test.each([
   const { result } = await playMember({ command }, timeline);
   expect(result.failure?.message).toContain('Member on s1 exited with status');
 });
+
+test('level 4 notices a member that dies at a restart after which nothing waits for it', async () => {
+  const Member = {
+    ...IDLE,
+    command: `mkdir \${{ dir }}/lock || { sleep 0.2; exit 1; }; ${IDLE.command}`,
+  };
+  const cluster = { plugins: [], programs: { Member }, hosts: ONE };
+  const scenario = { cluster, timeline: [{ fault: 'restart', process: 'Member' }], ...NO_CRASH };
+  const { result } = await play(scenario, { allowCommands: true, strictLevel: 4 });
+  expect(result.vacuous.map(({ code }) => code)).toContain('check/member-exited');
+  expect(result.realProcesses?.members).toMatchObject([{ exit: { code: 1 } }]);
+});

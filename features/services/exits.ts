@@ -1,4 +1,4 @@
-/** Fails a run at once if a member cannot start. It would otherwise wait for a timeout, or pass without the member. */
+/** Notices the members that exit although no step has stopped them. */
 
 import { msg, type Text } from '../../core/base/errors/message.ts';
 import type { RunHooks } from '../../core/runner/modes/run-mode.ts';
@@ -15,6 +15,17 @@ const PROBATION_US = 2_000_000;
 /** The shell's statuses for a command that it cannot find or execute. */
 const CANNOT_RUN = [126, 127];
 
+export function noteUnexpectedExits({ timeline, scenario, view, notes }: TimelineRunner): void {
+  timeline.on('node/quit', ({ lane, data }) => {
+    const { name, command } = commandPrograms(scenario.cluster).find(
+      ({ name }) => name === data.role,
+    )!;
+    const facts = { role: name, host: view.hostOf(lane), status: String(data.status) };
+    notes.add('check/member-exited', facts, { title: 'command', at: command.at }, []);
+  });
+}
+
+/** A run whose member cannot start would otherwise wait for a timeout, or pass without that member. */
 export function failOnExitAtStart(
   runner: TimelineRunner,
 ): Pick<RunHooks, 'onStepBegin' | 'afterFinalChecks'> {
