@@ -3,9 +3,10 @@
  * the same commands alternately. Other load on the machine changes CPU time by 10 % or more.
  */
 
-import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { launchInNewProject, ORDINARY_SCENARIOS, README_SCENARIO } from './everyday.ts';
+import { CACHE_FILLING_RUNS, type Launch, type Measured, measure } from './measure.ts';
 import { BUILD } from './places.ts';
 import { CLUSTERS, fileOf } from './play.ts';
 import {
@@ -21,17 +22,13 @@ import {
 } from './scenarios.ts';
 import { mixedSuite, shardReports, testScriptWords, writerExample } from './suites.ts';
 
-export interface Measured {
-  readonly cpuMs: number;
-  readonly wallMs: number;
-  readonly memoryMb: number;
-}
-
 export interface BesideBuild {
   readonly name: string;
   /** Undefined if the other build cannot run it, or was not tried. */
   readonly before: Measured | undefined;
   readonly after: Measured;
+  /** The ratio of CPU time in each pair of runs. */
+  readonly cpuRatios: readonly number[];
 }
 
 const REPEATS = 3;
@@ -43,6 +40,7 @@ export interface Command {
   /** The text of a scenario, or its path below `clusters`. */
   readonly yaml: string;
   readonly flags: readonly string[];
+  readonly subcommand?: 'run' | 'validate';
   readonly repeats?: number;
   /** Runs before those that count. A new build spends a tenth of a short run on filling its cache of bytecode. */
   readonly warmUps?: number;
@@ -50,12 +48,21 @@ export interface Command {
   readonly isOwnOnly?: boolean;
 }
 
+type CaseOptions = Omit<Command, 'yaml' | 'flags' | 'subcommand'>;
+
 /** A command that is more than a run of one scenario. */
-interface CustomCommand extends Omit<Command, 'yaml' | 'flags'> {
+interface CustomCommand extends CaseOptions {
   readonly words: (clusters: string) => readonly string[];
   /** For the other build, if they differ. */
   readonly wordsBefore?: CustomCommand['words'];
 }
+
+/** The test script of a new project. */
+interface ProjectCommand extends CaseOptions {
+  readonly scenarios: readonly string[];
+}
+
+export type BenchCase = Command | CustomCommand | ProjectCommand;
 
 const merge = (seeds: number, format: 'json' | 'blob'): CustomCommand => ({
   name: `merge: ${seeds} seeds, ${format}`,
@@ -138,7 +145,13 @@ export const SHOWN_COMMANDS: readonly Command[] = [
   ...BUSY.flatMap(({ short, long }) => [short, long]),
 ];
 
-const COMMANDS: readonly (Command | CustomCommand)[] = [
+const README = { yaml: README_SCENARIO, flags: DEFAULT, warmUps: CACHE_FILLING_RUNS };
+
+const CASES: readonly BenchCase[] = [
+  { ...README, name: 'everyday: readme, inline', flags: INLINE },
+  { ...README, name: 'everyday: readme, threads' },
+  { ...README, name: 'everyday: readme, validate', subcommand: 'validate' },
+  { name: 'everyday: a project of 12 scenarios', scenarios: ORDINARY_SCENARIOS },
   {
     name: "suite: 20 mixed scenarios, a new project's test script against plain `quorate run`",
     words: (clusters) => [...testScriptWords(), ...mixedSuite(clusters)],
@@ -166,32 +179,60 @@ const COMMANDS: readonly (Command | CustomCommand)[] = [
 ];
 
 /** The arguments of `quorate` for a command. */
-export function wordsOf({ yaml, flags }: Command, clusters = CLUSTERS): string[] {
+export function wordsOf(
+  { yaml, flags, subcommand = 'run' }: Command,
+  clusters = CLUSTERS,
+): string[] {
   const isPath = !yaml.includes('\n');
   const file = isPath ? join(clusters, yaml) : fileOf(yaml.replaceAll('$CLUSTERS', clusters));
-  return ['run', file, ...flags];
+  return [subcommand, file, ...flags];
+}
+
+export function casesMatching(pattern: RegExp): BenchCase[] {
+  return CASES.filter(({ name }) => pattern.test(name));
 }
 
 /** @param dist the `dist` folder of the other build. Both builds run the `clusters` next to it, if any. */
-export function besideBuild(dist: string, only: RegExp, report: (row: BesideBuild) => void): void {
+export function launchesOf(benchCase: BenchCase, dist: string): Record<'before' | 'after', Launch> {
+  const other = resolve(dist);
+  if ('scenarios' in benchCase) {
+    const { scenarios } = benchCase;
+    return {
+      before: launchInNewProject(other, scenarios),
+      after: launchInNewProject(BUILD, scenarios),
+    };
+  }
   const theirs = resolve(dist, '../clusters');
   const clusters = existsSync(theirs) ? theirs : CLUSTERS;
-  for (const command of COMMANDS.filter(({ name }) => only.test(name))) {
-    const words = 'words' in command ? command.words(clusters) : wordsOf(command, clusters);
-    const wordsBefore = ('words' in command && command.wordsBefore?.(clusters)) || words;
-    const before: Measured[] = [];
-    const after: Measured[] = [];
-    const { repeats = REPEATS, warmUps = 0 } = command;
-    for (let left = warmUps + repeats; left > 0; left--) {
-      try {
-        if (!command.isOwnOnly) before.push(measure(resolve(dist), wordsBefore));
-      } catch {
-        // An older build may reject a scenario that uses newer features.
-      }
-      after.push(measure(BUILD, words));
-    }
-    const counted = (runs: readonly Measured[]) => medians(runs.slice(-repeats));
-    report({ name: command.name, before: before[0] && counted(before), after: counted(after) });
+  const words = 'words' in benchCase ? benchCase.words(clusters) : wordsOf(benchCase, clusters);
+  const wordsBefore = ('words' in benchCase && benchCase.wordsBefore?.(clusters)) || words;
+  return { before: { build: other, words: wordsBefore }, after: { build: BUILD, words } };
+}
+
+/** @param pairs how often both builds run the case, instead of its own `repeats` */
+export function besideBuild(benchCase: BenchCase, dist: string, pairs?: number): BesideBuild {
+  const { name, isOwnOnly, repeats = REPEATS, warmUps = 0 } = benchCase;
+  const launches = launchesOf(benchCase, dist);
+  const count = isOwnOnly ? repeats : (pairs ?? repeats);
+  const runs = Array.from({ length: warmUps + count }, () => ({
+    before: isOwnOnly ? undefined : measureIfAccepted(launches.before),
+    after: measure(launches.after),
+  })).slice(warmUps);
+  const runsBefore = runs.flatMap(({ before }) => before ?? []);
+  return {
+    name,
+    before: runsBefore[0] && medians(runsBefore),
+    after: medians(runs.map(({ after }) => after)),
+    cpuRatios: runs.flatMap(({ before, after }) => (before ? after.cpuMs / before.cpuMs : [])),
+  };
+}
+
+function measureIfAccepted(launch: Launch): Measured | undefined {
+  try {
+    return measure(launch);
+  } catch {
+    // An older build may reject a scenario that uses newer features.
+    return undefined;
   }
 }
 
@@ -212,26 +253,8 @@ function medians(runs: readonly Measured[]): Measured {
   };
 }
 
-const REPORT = `process.on('exit', () => {
-  const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
-  console.error('used', (userCPUTime + systemCPUTime) / 1000, maxRSS / 1024);
-});`;
-
-/** Runs a command of a build. The process reports its own CPU time and memory. */
-export function measure(build: string, words: readonly string[]): Measured {
-  const report = `data:text/javascript,${encodeURIComponent(REPORT)}`;
-  const given = ['--import', report, join(build, 'core/cli/main.js'), ...words];
-  const startedAt = performance.now();
-  const { status, stderr } = spawnSync(process.execPath, given, { encoding: 'utf8' });
-  const [, cpuMs, memoryMb] = /used (\S+) (\S+)/.exec(stderr) ?? [];
-  if (status !== 0) throw new Error(`quorate ${words.join(' ')}: ${status} ${stderr}`);
-  return {
-    cpuMs: Number(cpuMs),
-    wallMs: performance.now() - startedAt,
-    memoryMb: Number(memoryMb),
-  };
-}
-
-function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)]!;
+export function median(values: readonly number[]): number {
+  const sorted = [...values].sort((a, b) => a - b);
+  const middle = (sorted.length - 1) / 2;
+  return (sorted[Math.floor(middle)]! + sorted[Math.ceil(middle)]!) / 2;
 }

@@ -6,7 +6,8 @@
 import { spawnSync } from 'node:child_process';
 import { performance } from 'node:perf_hooks';
 import { type AssessFigures, timeAssess } from './assess.ts';
-import { type Measured, measure, SHOWN_COMMANDS, wordsOf } from './beside-build.ts';
+import { SHOWN_COMMANDS, wordsOf } from './beside-build.ts';
+import { type Measured, measure } from './measure.ts';
 import { BUILD, CLI } from './places.ts';
 import { CLUSTERS, type ExecutorName, fileOf, load, play } from './play.ts';
 import {
@@ -152,7 +153,7 @@ function used(name: string, words: () => readonly string[]): readonly Figure[] {
   const once = { repeats: 1, isLong: true };
   let run: Measured | undefined;
   const measured = () => {
-    run ??= measure(BUILD, words());
+    run ??= measure({ build: BUILD, words: words() });
     return run;
   };
   return [

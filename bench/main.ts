@@ -5,22 +5,24 @@
  * `quorate serve` beside Apache's server, and `--only <pattern>` the cases whose names match it,
  * also those that take minutes. `--documented` measures the cases of docs/evidence/performance.md.
  * `--beside-software` measures only scenarios on the real ZooKeeper, Hadoop and HBase.
- * `--beside-build <dist>` only compares CPU time and memory with another build.
- * `--worst-cases <seeds>` checks the cells of `assess`, for `--cluster <path>` or two of ours. Nothing here is a test:
- * figures of two machines cannot be compared, ratios on one can.
+ * `--beside-build <dist>` only compares CPU time and memory with another build, in `--pairs <n>` of runs.
+ * With `--instructions` it compares instruction counts instead, and exits with 1 if a case has grown too much.
+ * `--worst-cases <seeds>` checks the cells of `assess`, for `--cluster <path>` or two of ours.
+ * Figures of two machines cannot be compared, ratios on one can.
  */
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join, resolve } from 'node:path';
 import { timeAssess } from './assess.ts';
-import { type BesideBuild, besideBuild, ownRatios } from './beside-build.ts';
+import { type BesideBuild, besideBuild, casesMatching, median, ownRatios } from './beside-build.ts';
 import { besideMiniCluster } from './beside-mini-cluster.ts';
 import { besideReal } from './beside-real.ts';
 import { besideSoftware } from './beside-software.ts';
 import { besideTurmoil, type TimesBeside } from './beside-turmoil.ts';
 import { FIGURES } from './cases.ts';
 import { DOCUMENTED_NAMES } from './documented.ts';
+import { compareInstructions } from './instructions.ts';
 import { CLI, SOURCES } from './places.ts';
 import { checkWorstCases } from './worst-cases.ts';
 
@@ -42,9 +44,24 @@ const figures: Record<string, number> = {};
 const build = optionOf('--beside-build');
 const only = optionOf('--only');
 const seeds = optionOf('--worst-cases');
+const pairs = process.argv.includes('--pairs') ? Number(optionOf('--pairs')) : undefined;
+const countsInstructions = process.argv.includes('--instructions');
+if (pairs !== undefined && !(Number.isInteger(pairs) && pairs > 0))
+  exitWithUsage('--pairs needs a positive whole number');
+if (build === undefined && (countsInstructions || pairs))
+  exitWithUsage('--instructions and --pairs need --beside-build <dist>');
+if (build !== undefined && !existsSync(join(build, 'core/cli/main.js')))
+  exitWithUsage(`${build} is not the dist directory of a build`);
+
 if (seeds !== undefined) void printWorstCases(Number(seeds));
 else if (build === undefined) void compareWithFile();
+else if (countsInstructions) process.exitCode = compareInstructions(build, only) ? 0 : 1;
 else void compareWithBuild(build);
+
+function exitWithUsage(problem: string): never {
+  process.stderr.write(`${problem}\n`);
+  process.exit(2);
+}
 
 async function printWorstCases(seeds: number): Promise<void> {
   const own = optionOf('--cluster');
@@ -64,18 +81,23 @@ async function compareWithBuild(dist: string): Promise<void> {
   const cell = (value: number | undefined, unit: string) =>
     `${value === undefined ? '-' : `${format(value)} ${unit}`} `.padStart(11);
   const rows: BesideBuild[] = [];
-  besideBuild(dist, new RegExp(only ?? ''), ({ name, before, after }) => {
-    rows.push({ name, before, after });
+  for (const benchCase of casesMatching(new RegExp(only ?? ''))) {
+    const row = besideBuild(benchCase, dist, pairs);
+    rows.push(row);
+    const { name, before, after, cpuRatios } = row;
     const cpu = cell(before?.cpuMs, 'ms') + cell(after.cpuMs, 'ms');
     const memory = cell(before?.memoryMb, 'MB') + cell(after.memoryMb, 'MB');
-    const ratio = before ? `${(after.cpuMs / before.cpuMs).toFixed(2)}x` : '';
+    const ratio = before ? `${median(cpuRatios).toFixed(2)}x` : '';
     process.stdout.write(`${cpu} ${ratio.padStart(6)} ${memory} ${name}\n`);
-    if (!before) return;
+    if (!before) continue;
     const wall = cell(before.wallMs, 'ms') + cell(after.wallMs, 'ms');
     process.stdout.write(
       `${wall} ${(after.wallMs / before.wallMs).toFixed(2).padStart(5)}x  wall-clock time\n`,
     );
-  });
+    const range = `${Math.min(...cpuRatios).toFixed(2)}x to ${Math.max(...cpuRatios).toFixed(2)}x`;
+    if (cpuRatios.length > 1)
+      process.stdout.write(`${range.padStart(29)}  CPU time in ${cpuRatios.length} pairs\n`);
+  }
   for (const { name, ratio } of ownRatios(rows))
     process.stdout.write(`${`${ratio.toFixed(2)}x`.padStart(29)} in this build: ${name}\n`);
   if (!new RegExp(only ?? '').test('assess')) return;
@@ -131,8 +153,8 @@ async function compareWithFile(): Promise<void> {
     for (const { name, unit, more, measure, repeats = REPEATS } of wanted) {
       const measured: number[] = [];
       for (let at = 0; at < repeats; at++) measured.push(await measure());
-      const median = measured.sort((a, b) => a - b)[Math.floor(repeats / 2)]!;
-      print(name, unit, median, keep(name, more, median));
+      const value = median(measured);
+      print(name, unit, value, keep(name, more, value));
     }
   }
   if (only === undefined && isAsked('--beside-others')) compareWithOthers();

@@ -1,14 +1,13 @@
 /** Runs a scenario once in this process, for the cases that do not start the command line. */
 
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runScenario } from '../core/runner/run.ts';
 import { loadScenarios } from '../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../core/scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../core/scenario/result.ts';
 import { ProgressBoard } from '../core/workers/progress-board.ts';
-import { SOURCES } from './places.ts';
+import { SOURCES, temporaryDirectory } from './places.ts';
 
 export type ExecutorName = 'inline' | 'threads';
 
@@ -21,7 +20,7 @@ interface Hooks {
 
 /** Writes a scenario to a temporary folder. */
 export function fileOf(yaml: string): string {
-  const file = `${mkdtempSync(`${tmpdir()}/quorate-bench-`)}/bench.yaml`;
+  const file = join(temporaryDirectory(), 'bench.yaml');
   writeFileSync(file, yaml.replaceAll('$CLUSTERS', CLUSTERS));
   return file;
 }

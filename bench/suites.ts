@@ -1,11 +1,10 @@
 /** Inputs for the benchmarks of whole suites and of `merge-reports`. */
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packRuns } from '../core/report/reporters/blob.ts';
 import type { JsonReport } from '../core/report/reporters/json.ts';
-import { CLI, SOURCES } from './places.ts';
+import { CLI, SOURCES, temporaryDirectory } from './places.ts';
 import { run } from './processes.ts';
 
 const SUITE = {
@@ -58,8 +57,7 @@ export function writerExample(): string {
 
 /** Returns a directory with the shard reports of a sweep. A few real results stand in for all seeds. */
 export function shardReports(scenario: string, seeds: number, format: 'json' | 'blob'): string {
-  const directory = mkdtempSync(join(tmpdir(), 'quorate-bench-'));
-  process.once('exit', () => rmSync(directory, { recursive: true }));
+  const directory = temporaryDirectory();
   const fileOf = (index: number) => join(directory, `${index}.json`);
   const sweep = ['--seeds', `1..${REAL_SEEDS}`, '--shard', '1/1'];
   run(process.execPath, [CLI, 'run', scenario, ...sweep, '--reporter', `json=${fileOf(1)}`]);

@@ -1,0 +1,54 @@
+/** What users run most: the README's scenario, and a dozen short scenarios in a new project. */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execute, type Launch } from './measure.ts';
+import { temporaryDirectory } from './places.ts';
+
+export const README_SCENARIO = `name: a file survives a crash of the active NameNode
+cluster: quorate/hdfs-ha
+timeline:
+  - { host: c1, run: echo hello | hdfs dfs -put - /greeting }
+  - { fault: kill, process: active NameNode }
+  - { host: c1, run: hdfs dfs -cat /greeting, expect: hello }
+`;
+
+const SYSTEMS = [
+  { cluster: 'zookeeper', role: 'QuorumPeerMain', leading: 'leader' },
+  { cluster: 'hdfs-ha', role: 'NameNode', leading: 'active' },
+  { cluster: 'yarn-ha', role: 'ResourceManager', leading: 'active' },
+  { cluster: 'hbase', role: 'HMaster', leading: 'active' },
+];
+
+/** Each system loses its leader in three ways. One fault stays active, which a strict run watches for longer. */
+export const ORDINARY_SCENARIOS = SYSTEMS.flatMap(({ cluster, role, leading }) => {
+  const failover = (title: string, fault: string) => `name: ${cluster} ${title}
+cluster: quorate/${cluster}
+let: { old: ${leading} ${role} }
+timeline:
+  - { ${fault}, host: old }
+  - { expect: { count: ${leading} ${role}, except: old, is: 1 }, within: 3m }
+`;
+  const recovery = `  - heal: all
+  - wait: 30s
+  - heal: daemons
+  - { expect: { cluster: whole }, within: 5m }
+`;
+  return [
+    failover('fails over after a crash', `fault: kill, process: ${role}`),
+    failover('recovers from a pause', `fault: pause, process: ${role}`) + recovery,
+    failover('recovers from a power failure', 'fault: power-off') + recovery,
+  ];
+});
+
+/** Puts the scenarios in a project from the build's own `init`, and returns its test script for them. */
+export function launchInNewProject(build: string, scenarios: readonly string[]): Launch {
+  const cwd = temporaryDirectory();
+  execute({ build, cwd, words: ['init'] });
+  const files = new Map(scenarios.map((text, at) => [`scenario-${at + 1}.yaml`, text]));
+  for (const [name, text] of files) writeFileSync(join(cwd, name), text);
+  const { scripts } = JSON.parse(readFileSync(join(cwd, 'package.json'), 'utf8'));
+  const [, ...words] = scripts.test.split(' ');
+  // With more jobs, timing would decide which thread loads and optimizes which plugin.
+  return { build, cwd, words: [...words, '--jobs', '1', ...files.keys()] };
+}

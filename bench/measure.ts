@@ -1,0 +1,88 @@
+/** Runs one command of a build in a new process, and measures its time and memory or counts its instructions. */
+
+import { spawnSync } from 'node:child_process';
+import { readFileSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { globSync } from 'tinyglobby';
+import { temporaryDirectory } from './places.ts';
+
+export interface Launch {
+  /** The `dist` directory. */
+  readonly build: string;
+  /** The arguments of `quorate`. */
+  readonly words: readonly string[];
+  readonly cwd?: string;
+}
+
+export interface Measured {
+  readonly cpuMs: number;
+  readonly wallMs: number;
+  readonly memoryMb: number;
+}
+
+/** The bytecode cache grows with each of a command's first runs. Host threads take longest, since only one adds to it in each run. */
+export const CACHE_FILLING_RUNS = 8;
+
+const REPORT = `process.on('exit', () => {
+  const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
+  console.error('used', (userCPUTime + systemCPUTime) / 1000, maxRSS / 1024);
+});`;
+
+/** V8 then compiles and collects garbage in the calling thread, at moments that do not depend on the clock. */
+const PREDICTABLE_NODE = [process.execPath, '--predictable', '--hash-seed=1', '--random-seed=1'];
+const CACHEGRIND = ['valgrind', '--tool=cachegrind', '--cache-sim=no', '--smc-check=all-non-file'];
+
+const ENVIRONMENT = {
+  ...process.env,
+  // Node would parse the certificates at each start, whatever the build.
+  NODE_EXTRA_CA_CERTS: undefined,
+  // Under Cachegrind, an event can take long enough to look like a hang.
+  QUORATE_WATCHDOG_SECONDS: '3600',
+};
+
+/** The process reports its own CPU time and memory. */
+export function measure(launch: Launch): Measured {
+  const report = `data:text/javascript,${encodeURIComponent(REPORT)}`;
+  const startedAt = performance.now();
+  const stderr = execute(launch, [process.execPath, '--import', report]);
+  const wallMs = performance.now() - startedAt;
+  const [, cpuMs, memoryMb] = /^used (\S+) (\S+)/m.exec(stderr) ?? [];
+  return { cpuMs: Number(cpuMs), wallMs, memoryMb: Number(memoryMb) };
+}
+
+/** Counts the machine instructions of all threads, with a bytecode cache that only this command has filled. */
+export function countInstructions(launch: Launch): number {
+  refillCache(launch);
+  const file = join(temporaryDirectory(), 'counts');
+  execute(launch, [...CACHEGRIND, `--cachegrind-out-file=${file}`, ...PREDICTABLE_NODE]);
+  return Number(/^summary: (\d+)/m.exec(readFileSync(file, 'utf8'))![1]);
+}
+
+function refillCache(launch: Launch): void {
+  const cache = join(launch.build, 'bytecode');
+  rmSync(cache, { recursive: true, force: true });
+  let writtenAtMs = 0;
+  for (let run = 0; run < CACHE_FILLING_RUNS; run++) {
+    execute(launch, PREDICTABLE_NODE);
+    const files = globSync('**', { cwd: cache, absolute: true });
+    const latestMs = Math.max(...files.map((file) => statSync(file).mtimeMs));
+    if (latestMs <= writtenAtMs) return;
+    writtenAtMs = latestMs;
+  }
+}
+
+/** Returns the standard error. @throws if the command fails, since it may then have done less work */
+export function execute(
+  { build, words, cwd }: Launch,
+  [program, ...flags]: readonly string[] = [process.execPath],
+): string {
+  // Every release has the command at this path.
+  const command = [...flags, join(build, 'core/cli/main.js'), ...words];
+  const options = { cwd, env: ENVIRONMENT, encoding: 'utf8' } as const;
+  const { status, error, stdout, stderr } = spawnSync(program!, command, options);
+  if (error) throw new Error(`cannot run ${program}: ${error.message}`);
+  if (status === 0) return stderr;
+  throw new Error(
+    `quorate ${words.join(' ')} of ${build} exited with ${status}\n${stdout}${stderr}`,
+  );
+}
