@@ -22,6 +22,6 @@ test('only object literals that begin with a spread change, and they keep their 
 });
 
 test('the minifier keeps the change', () => {
-  const [script] = globSync('dist/core/shared/plugins-hdfs-ha-index-*.cjs');
+  const [script] = globSync('dist/core/shared/hdfs-ha-*.cjs');
   expect(readFileSync(script!, 'utf8').includes('{__proto__:Object.prototype,...')).toBe(true);
 });

@@ -14,6 +14,7 @@ import { fastSpreads } from './fast-spreads.mjs';
 import { licencesIn } from './licences.mjs';
 import { plainExports } from './plain-exports.mjs';
 import { RELEASED_PATHS } from './released-paths.mjs';
+import { scriptGroups } from './script-groups.mjs';
 
 const folder = process.argv[2] ?? 'dist';
 
@@ -46,6 +47,9 @@ const ENTRIES = [
   'bench/raw-client.ts',
   ...globSync(['plugins/*/index.ts', 'plugins/*/{public,real}/index.ts']).sort(),
 ];
+const BROWSER_PLUGINS = ENTRIES.filter(
+  (file) => /^(core\/plugin|plugins)\//.test(file) && !/\/(node|real)\//.test(file),
+);
 const SCRIPTS = 'core/shared';
 const LOADER = `${SCRIPTS}/scripts.cjs`;
 /** These entries are CommonJS, so that a thread starts Node's slow ES module loader only if it needs it. */
@@ -70,6 +74,7 @@ const { output } = await bundle.write({
   format: 'cjs',
   exports: 'named',
   sourcemap: true,
+  codeSplitting: { groups: scriptGroups(BROWSER_PLUGINS) },
   entryFileNames: ({ name }) => `${SCRIPTS}/${name.replaceAll('/', '-')}-[hash].cjs`,
   chunkFileNames: `${SCRIPTS}/[name]-[hash].cjs`,
   // Every thread keeps the source in memory, at two bytes per character unless it is all ASCII.

@@ -1,0 +1,96 @@
+/**
+ * Decides which modules share a script. By itself, the bundler splits them for each of its many entry points and lazy
+ * imports, so that a thread would open, check and link some 200 scripts. Modules outside these groups are split that way.
+ */
+
+import { resolve, sep } from 'node:path';
+
+const COMMAND_LINE = 'cli/main.ts';
+const BASE_PLUGIN = 'plugins/linux/index.ts';
+/** Each comes after those that it imports. `node` is left out, since it cannot run in a browser. */
+const PLUGINS = [
+  'linux',
+  'zookeeper',
+  'hadoop-common',
+  'journalnode',
+  'hdfs-ha',
+  'hbase',
+  'yarn-ha',
+  'mapreduce',
+];
+const entryOf = (plugin) => `plugins/${plugin}/index.ts`;
+
+const REPORTER = 'core/report/reporters/pretty.ts';
+/** What the threads of everyday commands load. */
+const USERS = [
+  [COMMAND_LINE],
+  ['cli/commands/run/action.ts', 'features/import/load-project.ts', REPORTER],
+  ['cli/commands/validate/action.ts', REPORTER],
+  ['core/runner/pool/run-worker.ts'],
+  ['core/workers/host-thread.ts', 'core/runner/host-factory.ts'],
+  ['features/test-api/index.ts'],
+];
+
+/** These share modules with the threads, but must not load the rest. A browser, for one, lacks most of Node's modules. */
+const KEPT_APART = [['ui/engine/worker.ts'], ['core/plugin/history.ts'], [entryOf('node')]];
+
+/**
+ * Returns the bundler's groups. A group also takes the imports of its modules, unless an earlier group has them.
+ * @param pluginEntries the plugins and public modules that a browser can load
+ */
+export function scriptGroups(pluginEntries) {
+  const byBasePlugin = importedBy([BASE_PLUGIN]);
+  return [
+    group('basics', byBasePlugin, importedBy([COMMAND_LINE])),
+    group('plugin-api', byBasePlugin, isIn('core')),
+    groupsByUsers(pluginEntries),
+    group('zookeeper-engine', importedBy([entryOf('zookeeper')]), isIn('core/zookeeper')),
+    ...PLUGINS.map((name) => group(name, importedBy([entryOf(name)]), isIn(`plugins/${name}`))),
+  ];
+}
+
+function group(name, ...tests) {
+  return {
+    debugName: name,
+    name: (id, graph) => (tests.every((test) => test(id, graph)) ? name : null),
+  };
+}
+
+/** Joins the modules that have the same users. The bundler orders these groups by name, so the most used come first. */
+function groupsByUsers(pluginEntries) {
+  const users = USERS.map(importedBy);
+  const all = [...users, ...[...KEPT_APART, pluginEntries].map(loadedWith)];
+  function name(id, graph) {
+    if (!users.some((uses) => uses(id, graph))) return null;
+    return `shared-${all.map((uses) => (uses(id, graph) ? 0 : 1)).join('')}`;
+  }
+  return { debugName: 'shared', name };
+}
+
+function isIn(directory) {
+  const prefix = resolve(directory) + sep;
+  return (id) => id.startsWith(prefix);
+}
+
+/** Returns a test of whether one of the files imports a module statically, directly or not. */
+function importedBy(files) {
+  let found;
+  return (id, graph) => {
+    found ??= allImports(files, graph);
+    return found.has(id);
+  };
+}
+
+/** Like {@link importedBy}, but also true for the files themselves. */
+function loadedWith(files) {
+  const isImported = importedBy(files);
+  const own = new Set(files.map((file) => resolve(file)));
+  return (id, graph) => own.has(id) || isImported(id, graph);
+}
+
+function allImports(files, graph) {
+  const found = new Set(files.flatMap((file) => graph.getModuleInfo(resolve(file)).importedIds));
+  for (const id of found)
+    for (const next of graph.getModuleInfo(id)?.importedIds ?? []) found.add(next);
+  return found;
+}
