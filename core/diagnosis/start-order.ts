@@ -4,7 +4,7 @@ import { msg, type Text } from '../base/errors/message.ts';
 import type { PluginDefinition } from '../plugin/declarations/define.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/loading/reserved.ts';
 import { formatList } from '../plugin/values/problem.ts';
-import { pluginSpan } from '../scenario/validate/stages.ts';
+import { pluginSpan } from '../scenario/plugin-span.ts';
 import { sortByDependencies } from '../scenario/validate/start-roles.ts';
 import type { FailureDraft } from '../timeline/outcome.ts';
 import type { TimelineRunner } from '../timeline/timeline-runner.ts';

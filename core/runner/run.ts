@@ -18,7 +18,6 @@ import {
   setHostsOfThread,
 } from '../workers/process-globals.ts';
 import { ProgressBoard } from '../workers/progress-board.ts';
-import { ThreadsExecutor } from '../workers/threads.ts';
 import { withMistakes } from './annotations/mistakes.ts';
 import type { ClientFindings } from './clients/confirmation.ts';
 import { simulateConfirmed } from './clients/confirmed-run.ts';
@@ -90,6 +89,7 @@ async function createExecutor(
   progressBoard: ProgressBoard,
 ): Promise<Executor> {
   if (executor === 'threads') {
+    const { ThreadsExecutor } = await import('../workers/threads.ts');
     const count = spec.cluster.hosts.length;
     return new ThreadsExecutor({
       hostFactoryUrl: compiledModule('core/runner/host-factory.js'),

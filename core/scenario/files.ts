@@ -4,8 +4,8 @@
  */
 
 import { readdirSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { dirname, resolve } from 'node:path';
-import { globSync, isDynamicPattern } from 'tinyglobby';
 import { toPosixPath } from '../base/util/paths.ts';
 import { didYouMean } from '../plugin/values/names.ts';
 import { problem } from '../plugin/values/problem.ts';
@@ -49,7 +49,7 @@ export function findFiles(
     if (packaged) add([packaged], true);
     else if (kind === 'directory') add(glob(YAML_FILES, resolve(sources.cwd, path)), false);
     else if (kind) add([path], true);
-    else if (isDynamicPattern(path)) {
+    else if (tinyglobby().isDynamicPattern(path)) {
       const found = glob(path, sources.cwd);
       add(found, false);
       if (found.length > 0) continue;
@@ -61,7 +61,12 @@ export function findFiles(
 }
 
 function glob(pattern: string, cwd: string): string[] {
-  const found = globSync(pattern, { cwd, absolute: true, ignore: IGNORED, onlyFiles: true });
+  const found = tinyglobby().globSync(pattern, {
+    cwd,
+    absolute: true,
+    ignore: IGNORED,
+    onlyFiles: true,
+  });
   return found.sort((a, b) => (a < b ? -1 : 1));
 }
 
@@ -79,4 +84,9 @@ function missingFileProblem(path: string, sources: Sources): Problem {
   const packaged = listPackagedClusters(path, sources.cwd, sources.files);
   const hint = didYouMean(path, [...others, ...packaged, ...CLUSTER_NAMES]);
   return problem('input/no-such-file', { path }, syntheticSpan(path), hint);
+}
+
+/** Loaded at the first use, since a command that names its files needs no glob. */
+function tinyglobby(): typeof import('tinyglobby') {
+  return createRequire(import.meta.url)('tinyglobby');
 }

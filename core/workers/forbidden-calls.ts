@@ -54,7 +54,8 @@ export function trapCommonNodeApis(active: ActiveMachine): void {
   trap(process, ['hrtime', 'uptime'], 'process.', MONOTONIC);
   trap(process, ['exit', 'kill', 'abort'], 'process.', EXIT);
   trap(nodeCrypto, listFunctionNames(nodeCrypto, /^random/), 'crypto.', RANDOM);
-  trap(nodeFs, listFunctionNames(nodeFs), 'fs.', DISK);
+  // Reading `fs.promises` would load that module.
+  trap(nodeFs, listFunctionNames(nodeFs, /^(?!promises$)[a-z]/), 'fs.', DISK);
   trapDate();
   syncBuiltinESMExports();
 }

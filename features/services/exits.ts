@@ -2,8 +2,8 @@
 
 import { msg, type Text } from '../../core/base/errors/message.ts';
 import type { RunHooks } from '../../core/runner/modes/run-mode.ts';
+import { isPluginSpan } from '../../core/scenario/plugin-span.ts';
 import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
-import { isPluginSpan } from '../../core/scenario/validate/stages.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { isAction } from '../../core/timeline/assertions/step-order.ts';

@@ -10,8 +10,9 @@ import { rootPluginOf } from '../../plugin/loading/reserved.ts';
 import { didYouMean } from '../../plugin/values/names.ts';
 import { collectInto, formatList, problem } from '../../plugin/values/problem.ts';
 import type { MapEntry, MapNode, Problem, Span } from '../../plugin/values/source.ts';
-import { syntheticSpan, toSourceNode } from '../load/plain.ts';
+import { toSourceNode } from '../load/plain.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../model.ts';
+import { pluginSpan } from '../plugin-span.ts';
 import { commandPrograms } from '../real-members.ts';
 import { locateConfErrors } from './invalid-conf-value.ts';
 import { Scope } from './scope.ts';
@@ -96,15 +97,6 @@ function startOrder(cluster: ClusterModel, { plugins }: Registry): readonly Plug
   const sorted = sortByDependencies(plugins);
   if (commandPrograms(cluster).length === 0) return sorted;
   return [...sorted.filter(({ roleOf }) => !roleOf), ...sorted.filter(({ roleOf }) => roleOf)];
-}
-
-/** Returns a synthetic source location for the steps that a plugin contributes to a stage. */
-export function pluginSpan(name: string): Span {
-  return syntheticSpan(`(plugin ${name})`);
-}
-
-export function isPluginSpan({ file }: Span): boolean {
-  return file.startsWith('(plugin ');
 }
 
 const KEYS = ['from', 'steps'];

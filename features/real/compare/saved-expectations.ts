@@ -6,8 +6,8 @@
 import { fingerprint } from '../../../core/scenario/fingerprint/fingerprint.ts';
 import { portable } from '../../../core/scenario/fingerprint/inputs.ts';
 import type { ScenarioModel, Step } from '../../../core/scenario/model.ts';
+import { isPluginSpan } from '../../../core/scenario/plugin-span.ts';
 import type { Whenever } from '../../../core/scenario/step-parts.ts';
-import { isPluginSpan } from '../../../core/scenario/validate/stages.ts';
 import type { ComparedOutcome } from './outcome.ts';
 import { listUnconfirmed, type UnconfirmedCheck, unskippedSteps } from './unconfirmed.ts';
 

@@ -8,7 +8,7 @@ import type { ConfPlan, HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import { fingerprint } from '../../../core/scenario/fingerprint/fingerprint.ts';
 import { isSpan, portable, scenarioInputs } from '../../../core/scenario/fingerprint/inputs.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import { isPluginSpan } from '../../../core/scenario/validate/stages.ts';
+import { isPluginSpan } from '../../../core/scenario/plugin-span.ts';
 
 const EXCEPTIONS = {
   /** Labels, and sections for other commands. */
