@@ -10,6 +10,7 @@ export {
   type Text,
   term,
 } from '../base/errors/message.ts';
+export { lazy } from '../base/util/lazy.ts';
 export { groupBy } from '../base/util/lists.ts';
 export { getOrCreate, memoize, setOf } from '../base/util/maps.ts';
 export { every, some } from '../base/util/truth.ts';

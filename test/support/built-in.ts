@@ -8,7 +8,7 @@ import {
   type Registry,
 } from '../../core/plugin/loading/registry.ts';
 
-const DIST: PluginSource = {
+export const DIST: PluginSource = {
   resolve: (name) => resolve(`dist/plugins/${name}/index.js`),
   load: async (path) => (await import(path)).default,
 };

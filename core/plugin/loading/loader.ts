@@ -23,7 +23,12 @@ import { importFromPackage, importUserModule } from '../user-module.ts';
 import { registerReloader, registerStart } from './fresh-plugin.ts';
 import { findModuleState } from './module-state.ts';
 import { readPluginCode } from './plugin-code.ts';
-import { loadPluginsFrom, type PluginSource, validatePlugin } from './plugin-source.ts';
+import {
+  freezeBuiltIn,
+  loadPluginsFrom,
+  type PluginSource,
+  validatePlugin,
+} from './plugin-source.ts';
 import { BUILT_IN_PLUGINS } from './reserved.ts';
 import { resolveSpecifier } from './resolve.ts';
 
@@ -51,7 +56,7 @@ export async function importPlugin(
 ): Promise<PluginDefinition> {
   if (BUILT_IN_PLUGINS.includes(resolved)) {
     const module = await wrapLoadError(resolved, importFromPackage(`plugins/${resolved}/index`));
-    return validatePlugin(module.default, resolved);
+    return freezeBuiltIn(module.default as PluginDefinition);
   }
   checkModule(resolved);
   separateEnvironment();

@@ -1,6 +1,7 @@
 /** Loads the plugins of a cluster from a source: by import, or from objects in memory. */
 
 import { QuorateError, throwAll } from '../../base/errors/quorate-error.ts';
+import { omit } from '../../base/util/records.ts';
 import type { PluginDefinition } from '../declarations/define.ts';
 import { prepareDocuments } from '../keys/document.ts';
 import { BUILT_IN_PLUGINS, subPluginsOf } from './reserved.ts';
@@ -50,7 +51,7 @@ export function requiredBuiltIns({ requires = {} }: PluginDefinition): readonly 
   return Object.keys(requires).filter((name) => BUILT_IN_PLUGINS.includes(name));
 }
 
-/** Plugins that have already passed validation. Cached because every run loads the built-in plugins again. */
+/** Plugins that have already passed validation. Cached because every run loads its plugins again. */
 const valid = new WeakSet<object>();
 
 /**
@@ -67,6 +68,12 @@ export function validatePlugin(value: unknown, label: string): PluginDefinition 
   }
   valid.add(plugin);
   return deepFreeze(plugin);
+}
+
+/** A test validates the built-in plugins, so that not every thread has to. Their large tables of keys are left untouched. */
+export function freezeBuiltIn(plugin: PluginDefinition): PluginDefinition {
+  deepFreeze(omit(plugin, ['configuration']));
+  return Object.freeze(plugin);
 }
 
 function whyNoPlugin(value: unknown): string | undefined {

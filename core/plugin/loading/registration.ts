@@ -16,7 +16,11 @@ import { BUILT_IN_PLUGINS, eventKind, PLUGIN_API_VERSION, STEP_KEYS } from './re
 
 type Errors = Iterable<QuorateError>;
 
-export function registrationErrors(plugins: readonly PluginDefinition[]): readonly QuorateError[] {
+/** @param checked the plugins whose own declarations are checked too. A test does that for the built-in ones */
+export function registrationErrors(
+  plugins: readonly PluginDefinition[],
+  checked = plugins.filter((plugin) => !isCompleteBuiltIn(plugin, plugins)),
+): readonly QuorateError[] {
   const names = plugins.map((plugin) => plugin.name);
   const duplicates = names.filter((name, at) => names.indexOf(name) !== at);
   const kinds = new Set(
@@ -26,7 +30,7 @@ export function registrationErrors(plugins: readonly PluginDefinition[]): readon
   );
   return [
     ...duplicates.map((name) => new QuorateError('plugin/same-name', { name })),
-    ...plugins.flatMap((plugin) => [
+    ...checked.flatMap((plugin) => [
       ...checkRequirements(plugin, plugins),
       ...checkOptionNames(plugin),
       ...checkHandlers(plugin, kinds),
@@ -36,6 +40,15 @@ export function registrationErrors(plugins: readonly PluginDefinition[]): readon
     ]),
     ...checkAliases(plugins),
   ];
+}
+
+/** Whether a plugin is built in, and all that it requires is loaded. */
+function isCompleteBuiltIn(
+  { name, requires = {} }: PluginDefinition,
+  loaded: readonly PluginDefinition[],
+): boolean {
+  const isLoaded = (needed: string) => loaded.some((other) => other.name === needed);
+  return BUILT_IN_PLUGINS.includes(name) && Object.keys(requires).every(isLoaded);
 }
 
 function checkRequirements(

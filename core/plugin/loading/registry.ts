@@ -5,6 +5,7 @@
  */
 
 import { QuorateError, throwAll } from '../../base/errors/quorate-error.ts';
+import { lazy } from '../../base/util/lazy.ts';
 import { mapValues } from '../../base/util/records.ts';
 import type { AdviceDefinition } from '../declarations/advice.ts';
 import type {
@@ -58,9 +59,16 @@ export interface Registry {
 export function makeRegistry(plugins: readonly PluginDefinition[]): Registry {
   const errors: QuorateError[] = [...registrationErrors(plugins)];
   const entries = mapValues(KINDS, (_, kind) => collectEntries(plugins, kind as Kind, errors));
-  const configurationFiles = filesOf(plugins, errors);
+  const declarations = fileDeclarationsOf(plugins, errors);
   throwAll(errors);
-  return { plugins, configurationFiles, ...(entries as Pick<Registry, Kind>) };
+  const files = lazy(() => mergeFiles(declarations));
+  return {
+    plugins,
+    get configurationFiles() {
+      return files();
+    },
+    ...(entries as Pick<Registry, Kind>),
+  };
 }
 
 /** Adds the roles and the workload of a cluster's programs. */
@@ -82,27 +90,36 @@ export function pluginNames(registries: Iterable<Registry>): readonly string[] {
   return [...new Set([...registries].flatMap(({ plugins }) => plugins.map(({ name }) => name)))];
 }
 
+type FileDeclarations = Entries<ConfigurationFile[]>;
+
 /** Collects configuration files and expands keys-only declarations. Plugins may each add keys to one file. */
-function filesOf(
+function fileDeclarationsOf(
   plugins: readonly PluginDefinition[],
   errors: QuorateError[],
-): Entries<ConfigurationFile> {
-  const files = new Map<string, RegistryEntry<ConfigurationFile>>();
+): FileDeclarations {
+  const files = new Map<string, RegistryEntry<ConfigurationFile[]>>();
   for (const { name: plugin, configuration = {} } of plugins) {
     for (const [name, spec] of Object.entries<ConfigurationSpec>(configuration)) {
       const definition = expandConfigurationSpec(plugin, name, spec);
       const other = files.get(name);
-      if (!other) files.set(name, { plugin: rootPluginOf(plugin), definition });
-      else if (other.definition.path === definition.path) {
-        const merged = withKeysOf(other.definition, definition);
-        files.set(name, { plugin: other.plugin, definition: merged });
-      } else {
+      if (!other) files.set(name, { plugin: rootPluginOf(plugin), definition: [definition] });
+      else if (other.definition[0]!.path === definition.path) other.definition.push(definition);
+      else {
         const parameters = { first: other.plugin, second: plugin, what: 'a file', name };
         errors.push(new QuorateError('plugin/clash', parameters));
       }
     }
   }
   return files;
+}
+
+function mergeFiles(declarations: FileDeclarations): Entries<ConfigurationFile> {
+  return new Map(
+    [...declarations].map(([name, { plugin, definition }]) => [
+      name,
+      { plugin, definition: definition.reduce(withKeysOf) },
+    ]),
+  );
 }
 
 function withKeysOf(first: ConfigurationFile, second: ConfigurationFile): ConfigurationFile {

@@ -1,6 +1,7 @@
 /** Hadoop's configuration files in a cluster file. Several plugins may declare keys of one file. */
 
 import { type ConfigurationFile, type Type, t } from '../../../core/plugin/index.ts';
+import { lazy } from '../../../core/plugin/internal.ts';
 import type { HadoopKey, KeyTable } from './hadoop-key.ts';
 import { CORE_SITE, type HadoopSite } from './hadoop-site.ts';
 import { HADOOP_CONF_DIR } from './places.ts';
@@ -69,10 +70,14 @@ export function siteFile(
 ): ConfigurationFile {
   const usual = (key: string) =>
     keys[key]?.default ?? defaults.get(key) ?? CORE_SITE.defaults.get(key);
+  // Only validation needs the types. Programs read the keys themselves.
+  const types = lazy(() => typesOf(keys));
   return {
     format: 'hadoop-xml',
     path: `${HADOOP_CONF_DIR}/${file}`,
-    keys: typesOf(keys),
+    get keys() {
+      return types();
+    },
     renamed: Object.fromEntries(renamed),
     known: () => names,
     defaultOf: (key) => defaults.get(key),
