@@ -1,5 +1,6 @@
 /** Expands the short form of configuration file declarations and finds the types of keys. */
 
+import { memoize } from '../../base/util/maps.ts';
 import type { ClusterView } from '../cluster-plan.ts';
 import type { ConfigurationFile, ConfigurationSpec } from '../declarations/configuration-file.ts';
 import type { Options, Type } from '../values/type.ts';
@@ -34,15 +35,16 @@ export function expandConfigurationSpec(
 /** Returns a key's declared type, matching the exact key first and then patterns such as `server.*`. */
 export function typeOfKey(file: ConfigurationFile, key: string): Type<unknown> | undefined {
   if (Object.hasOwn(file.keys, key)) return file.keys[key];
-  for (const [pattern, type] of Object.entries(file.keys)) {
-    if (pattern.includes('*') && matchesNamePattern(pattern, key)) return type;
-  }
-  return undefined;
+  const pattern = patternsOf(file).find((name) => matchesNamePattern(name, key));
+  return pattern === undefined ? undefined : file.keys[pattern];
 }
+
+const patternsOf = memoize(({ keys }: ConfigurationFile) =>
+  Object.keys(keys).filter((name) => name.includes('*')),
+);
 
 /** Whether a name matches a pattern with at most one `*` wildcard. */
 export function matchesNamePattern(pattern: string, name: string): boolean {
-  // Every daemon calls this for thousands of names, and few of them have a wildcard.
   if (!pattern.includes('*')) return pattern === name;
   for (let at = 0; pattern[at] !== '*'; at++) if (pattern[at] !== name[at]) return false;
   const [, after = ''] = pattern.split('*');

@@ -1,5 +1,6 @@
 /** Builds a configuration file in Hadoop's XML format. Warns about likely mistakes that Hadoop itself accepts. */
 
+import { getOrCreate, memoize } from '../../base/util/maps.ts';
 import type { ConfigurationFile, ConfPlan } from '../../plugin/declarations/define.ts';
 import { isMissingClass, nearestClass } from '../../plugin/keys/class-names.ts';
 import { readersThatSkipFile } from '../../plugin/keys/role-files.ts';
@@ -82,6 +83,26 @@ function withSiblingKeys(file: ConfigurationFile, registry: Registry): Configura
   };
 }
 
+interface KeyIndex {
+  readonly file: ConfigurationFile;
+  readonly names: KeyNames;
+}
+
+/** A file is checked for each group of hosts, and again in each round of wiring. */
+const knownIndexes = memoize((_: Registry) => new Map<string, KeyIndex>());
+
+function indexOfKeys(
+  name: string,
+  declared: ConfigurationFile,
+  registry: Registry,
+  added: readonly string[],
+): KeyIndex {
+  return getOrCreate(knownIndexes(registry), `${name} ${added}`, () => {
+    const file = withSiblingKeys(declared, registry);
+    return { file, names: new KeyNames(file, added) };
+  });
+}
+
 interface LocatedProperty extends Omit<XmlProperty, 'nameAt' | 'valueAt'> {
   readonly keyAt: Span;
   readonly at: Span;
@@ -139,10 +160,9 @@ export function checkXmlKeys(
   written: readonly LocatedProperty[],
   { registry, reporter, placeholders, release }: Omit<ConfContext, 'sources'>,
 ): void {
-  const file = withSiblingKeys(declared, registry);
-  const { renamed = {} } = file;
   const ofRelease = new KeysOfRelease(name, registry, release);
-  const names = new KeyNames(file, ofRelease.added);
+  const { file, names } = indexOfKeys(name, declared, registry, ofRelease.added);
+  const { renamed = {} } = file;
   const finals = new Map<string, string | undefined>();
   for (const { name: old, value, final, keyAt, at } of written) {
     const isRenamed = Object.hasOwn(renamed, old);

@@ -11,18 +11,13 @@ import {
   type System,
   SystemError,
 } from '../../../core/plugin/index.ts';
-import {
-  type KeyInRelease,
-  matchesNamePattern,
-  msg,
-  UNUSED_VALUE,
-} from '../../../core/plugin/internal.ts';
+import { type KeyInRelease, msg, UNUSED_VALUE } from '../../../core/plugin/internal.ts';
 import { ioError, JavaException } from '../../../core/stdlib/java/index.ts';
 import { dirname, resolvePath } from '../../zookeeper/api.ts';
 import { type Logger, loggerOf } from '../log/logger.ts';
 import { expandVariables } from './expand.ts';
 import type { HadoopKey } from './hadoop-key.ts';
-import { CORE_SITE, defaultIn, type HadoopSite } from './hadoop-site.ts';
+import { CORE_SITE, defaultIn, type HadoopSite, hasKey } from './hadoop-site.ts';
 import { keysInRelease } from './release-keys.ts';
 import { readsName } from './undeclared-keys.ts';
 
@@ -169,13 +164,7 @@ export class Configuration {
 
   /** Whether the release has this key. */
   isKnown(name: string): boolean {
-    return (
-      this.inRelease(name)?.exists ??
-      this.sites.some(
-        ({ keys, names }) =>
-          Object.hasOwn(keys, name) || names.some((known) => matchesNamePattern(known, name)),
-      )
-    );
+    return this.inRelease(name)?.exists ?? this.sites.some((site) => hasKey(site, name));
   }
 
   /** The declaration of `key` for a name such as `key.nameservice`. */

@@ -1,5 +1,6 @@
 /** The keys and defaults of one site file. tools/record/HadoopKeys.java extracts them from the Apache release. */
 
+import { matchesNamePattern, memoize } from '../../../core/plugin/internal.ts';
 import { commonKeys } from '../keys.ts';
 import known from '../known-keys.json' with { type: 'json' };
 import hadoopReleases from '../release-keys.json' with { type: 'json' };
@@ -38,16 +39,16 @@ export function hadoopSite(
   folder: HadoopSite['folder'] = confDirOf,
   releaseKeys: ReleaseKeys = hadoopReleases,
 ): HadoopSite {
-  const defaults = Object.entries(all).filter((entry): entry is [string, string] =>
-    Boolean(entry[1]),
-  );
+  const listed = Object.keys(all);
+  const defaults = new Map<string, string>();
+  for (const name of listed) if (all[name]) defaults.set(name, all[name]);
   return {
     file,
     keys,
-    names: [...Object.keys(all), ...OTHER_KEYS],
-    defaults: new Map(defaults),
+    names: listed.concat(OTHER_KEYS),
+    defaults,
     renamed: new Map(Object.entries(renamed)),
-    isPartial: Object.keys(all).length === 0,
+    isPartial: listed.length === 0,
     releaseKeys,
     folder,
   };
@@ -66,4 +67,12 @@ export function fileNamesOf(sites: RoleFiles): string[] {
 export function defaultIn(site: HadoopSite, key: string): string | undefined {
   const declared = site.isPartial ? site.keys[key]?.default : undefined;
   return site.defaults.get(key) ?? (declared || undefined);
+}
+
+const patternsOf = memoize(({ names }: HadoopSite) => names.filter((name) => name.includes('*')));
+
+/** Whether the site declares or lists a key. */
+export function hasKey(site: HadoopSite, key: string): boolean {
+  if (Object.hasOwn(site.keys, key) || site.names.includes(key)) return true;
+  return patternsOf(site).some((pattern) => matchesNamePattern(pattern, key));
 }

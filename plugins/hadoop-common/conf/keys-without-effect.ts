@@ -16,9 +16,9 @@ export function noteKeysWithoutEffect({ conf, sys }: Pick<HadoopProcess, 'conf' 
     const value = written.trim();
     // Skip default values, and values that `quorate assess` dropped, because it reports those keys itself.
     if (value === UNUSED_VALUE || value === conf.about(name).usual) continue;
-    if (factOf(name, 'bearsOn') === 'other-program') continue;
     const what = differenceOf(conf, name, value);
-    if (what !== undefined) sys.caveat({ notModelled: name, what });
+    if (what === undefined || factOf(name, 'bearsOn') === 'other-program') continue;
+    sys.caveat({ notModelled: name, what });
   }
 }
 

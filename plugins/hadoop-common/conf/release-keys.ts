@@ -2,6 +2,7 @@
 
 import {
   compareVersions,
+  getOrCreate,
   type KeyInRelease,
   memoize,
   releaseLine,
@@ -33,12 +34,11 @@ const cacheOf = memoize((_: ReleaseKeys) => new Map<string, Keys>());
 /** The keys of a file that differ in a cluster's release. A line that was not read has the keys of the one before it. */
 export function keysInRelease(table: ReleaseKeys, file: string, versions: Versions = {}): Keys {
   const version = versions[table.product] ?? table.modelled;
-  const lines = table.versions.map(releaseLine);
-  const line = lines.findLast((known) => compareVersions(known, version) <= 0) ?? lines[0]!;
-  const id = `${file} ${line}`;
-  const keys = cacheOf(table).get(id) ?? keysOfLine(table, file, line);
-  cacheOf(table).set(id, keys);
-  return keys;
+  return getOrCreate(cacheOf(table), `${file} ${version}`, () => {
+    const lines = table.versions.map(releaseLine);
+    const line = lines.findLast((known) => compareVersions(known, version) <= 0) ?? lines[0]!;
+    return keysOfLine(table, file, line);
+  });
 }
 
 function keysOfLine({ files }: ReleaseKeys, file: string, line: string): Keys {

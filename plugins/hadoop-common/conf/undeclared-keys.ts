@@ -1,6 +1,7 @@
 /** What is known of the keys that no plugin declares, by their names. For each fact, the first entry that has it counts. */
 
 import type { KeyFacts } from '../../../core/plugin/index.ts';
+import { memoize } from '../../../core/plugin/internal.ts';
 import { type HadoopFacts, HDFS_USERS } from './hadoop-key.ts';
 import { rule } from './key-rules.ts';
 
@@ -223,22 +224,20 @@ export const UNDECLARED: readonly Entry[] = [
   { keys: /memory|memstore|heap|buffer|cache|[.-]mb$/, onChange: rule.memory },
 ];
 
-const ENTRIES = UNDECLARED.map((entry) => ({ ...entry, pattern: patternOf(entry.keys) }));
-
-function patternOf(keys: Entry['keys']): RegExp {
+const patternOf = memoize(({ keys }: Entry): RegExp => {
   if (keys instanceof RegExp) return keys;
   const each = keys.map((name) => name.replaceAll('.', '\\.').replaceAll('*', '.*'));
   return new RegExp(`^(${each.join('|')})$`);
-}
+});
 
 export function factOf<F extends keyof Entry>(name: string, fact: F): Entry[F] | undefined {
-  return ENTRIES.find((entry) => fact in entry && entry.pattern.test(name))?.[fact];
+  return UNDECLARED.find((entry) => fact in entry && patternOf(entry).test(name))?.[fact];
 }
 
 /** Of the rules, those of all entries count, in their order. */
 export function undeclaredFacts(name: string): KeyFacts {
-  const onChange = ENTRIES.flatMap((entry) =>
-    entry.onChange && entry.pattern.test(name) ? entry.onChange : [],
+  const onChange = UNDECLARED.flatMap((entry) =>
+    entry.onChange && patternOf(entry).test(name) ? entry.onChange : [],
   );
   return { readBy: factOf(name, 'readBy'), safe: factOf(name, 'safe'), onChange };
 }
