@@ -15,7 +15,9 @@ import type { JsonSchema } from '../../../core/plugin/values/json-schema.ts';
 import { warning } from '../../../core/plugin/values/problem.ts';
 import type { Problem, SourceNode, Span } from '../../../core/plugin/values/source.ts';
 import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
-import { buildSchema, type SchemaKind } from '../../../core/scenario/schema/index.ts';
+import { isClusterName } from '../../../core/scenario/named-clusters.ts';
+import { buildUncompactedSchema, type SchemaKind } from '../../../core/scenario/schema/index.ts';
+import { keysIn } from '../../../core/scenario/schema/prune.ts';
 import {
   compileSchema,
   formatPath,
@@ -35,25 +37,32 @@ const SCHEMA_LINE = /^\uFEFF?#\s*yaml-language-server:\s*\$schema=(\S+)/m;
 
 /** These are warnings, since the files run. A file with an error of our own gets none. */
 export function schemaWarnings(course: LoadedCourse, configFile?: string): readonly Problem[] {
+  const files = [...filesOf(course, configFile)].flatMap(([file, { text, ...rest }]) => {
+    if (text === undefined || course.loaded.problems.some(({ at }) => at.file === file)) return [];
+    const data: unknown = parse(text, { merge: true, logLevel: 'silent', maxAliasCount: -1 });
+    return { file, text, data, ...rest };
+  });
+  const keys = keysIn(files.map(({ data }) => data));
   const checks = new Map<string, SchemaCheck | undefined>();
   const checkOf = (key: string, read: () => JsonSchema | undefined) => {
     if (!checks.has(key)) {
       const schema = read();
-      checks.set(key, schema && compileSchema(schema));
+      checks.set(key, schema && compileSchema(schema, keys));
     }
     return checks.get(key);
   };
-  return [...filesOf(course, configFile)].flatMap(([file, { kind, text, registry }]) => {
-    if (text === undefined || course.loaded.problems.some(({ at }) => at.file === file)) return [];
+  return files.flatMap(({ file, text, data, kind, registry }) => {
     const [, named] = SCHEMA_LINE.exec(text) ?? [];
     const path = named && resolve(dirname(file), decodePath(named));
     const names = registry && [...pluginNames([registry]), ...registry.roles.keys()];
     const check =
       (path && checkOf(path, () => readSchemaFile(path))) ||
       checkOf(`${kind} ${names}`, () =>
-        registry ? buildSchema(kind as SchemaKind, registry) : readSchemaFile(schemaPath(kind)),
+        registry
+          ? buildUncompactedSchema(kind as SchemaKind, registry)
+          : readSchemaFile(schemaPath(kind)),
       )!;
-    const mismatches = check(parse(text, { merge: true, logLevel: 'silent', maxAliasCount: -1 }));
+    const mismatches = check(data);
     const root = mismatches.length > 0 ? readYaml(file, text).root : undefined;
     if (!root) return [];
     return mismatches.map(({ path, why, advice }) =>
@@ -70,7 +79,8 @@ function filesOf({ loaded, courseFiles }: LoadedCourse, configFile: string | und
   for (const one of loaded.loaded) {
     const { model, registry } = 'cluster' in one ? one.cluster : one;
     if ('cluster' in one) add(one.model.file, 'scenario', registry);
-    add(model.file, 'cluster', registry);
+    // No editor opens a built-in cluster.
+    if (!isClusterName(model.file)) add(model.file, 'cluster', registry);
   }
   // A file of steps names no cluster, so it gets the plugins of the largest one.
   const largest = maxBy([...loaded.registries.values()], ({ plugins }) => plugins.length);

@@ -42,6 +42,12 @@ export function buildSchema(kind: SchemaKind, registry: Registry): JsonSchema {
   return withDefinitions(kind, [kind], registry);
 }
 
+/** Accepts what {@link buildSchema} accepts. For checks in memory, where making it small would only take time. */
+export function buildUncompactedSchema(kind: SchemaKind, registry: Registry): JsonSchema {
+  const definitions = definitionsOf(registry);
+  return { ...definitions[ROOTS[kind].definition], definitions };
+}
+
 /** Returns schemas for one folder: `scenario.json` holds all definitions, and the other files refer to it. */
 export function linkedSchemas(registry: Registry): Record<SchemaKind, JsonSchema> {
   const link = (kind: SchemaKind) => ({

@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import type { Ajv, ErrorObject, ValidateFunction } from 'ajv';
 import { uniqueBy } from '../../base/util/lists.ts';
 import type { JsonSchema } from '../../plugin/values/json-schema.ts';
+import { pruneSchema } from './prune.ts';
 
 /** A value that its schema does not allow. */
 export interface SchemaMismatch {
@@ -49,8 +50,12 @@ export function formatPath(path: readonly string[]): string {
 /**
  * A definition is compiled when a value first reaches it. Ajv would compile all of them at once,
  * which takes a second for the schema of scenarios.
+ * @param keys all keys of the values that will be checked, if they are known
  */
-export function compileSchema({ definitions = {}, ...root }: JsonSchema): SchemaCheck {
+export function compileSchema(
+  { definitions = {}, ...root }: JsonSchema,
+  keys?: ReadonlySet<string>,
+): SchemaCheck {
   const ajv = new (load('ajv') as { Ajv: typeof Ajv }).Ajv({
     allErrors: true,
     verbose: true,
@@ -59,8 +64,10 @@ export function compileSchema({ definitions = {}, ...root }: JsonSchema): Schema
     validateSchema: false,
     code: { optimize: false },
   });
-  const compile = (schema: unknown): ValidateFunction =>
-    ajv.compile(JSON.parse(JSON.stringify(schema).replaceAll('"$ref":"#/definitions/', '"use":"')));
+  const compile = (schema: unknown): ValidateFunction => {
+    const text = JSON.stringify(keys ? pruneSchema(schema as JsonSchema, keys) : schema);
+    return ajv.compile(JSON.parse(text.replaceAll('"$ref":"#/definitions/', '"use":"')));
+  };
   const compiled = new Map<string, ValidateFunction>();
   function use(name: string, value: unknown, _: unknown, at?: { instancePath: string }): boolean {
     if (!compiled.has(name)) compiled.set(name, compile((definitions as JsonSchema)[name]));

@@ -49,7 +49,10 @@ function split(schema: JsonSchema): { annotations: JsonSchema; rule: JsonSchema 
   };
 }
 
-function mapChildren(schema: JsonSchema, change: (child: JsonSchema) => JsonSchema): JsonSchema {
+export function mapChildren(
+  schema: JsonSchema,
+  change: (child: JsonSchema) => JsonSchema,
+): JsonSchema {
   // Leave the boolean schemas `true` and `false` unchanged.
   const child = (value: unknown) =>
     typeof value === 'object' ? change(value as JsonSchema) : value;
