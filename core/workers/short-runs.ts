@@ -7,7 +7,7 @@ const V8 = Number.parseInt(process.versions.v8, 10);
 const ofNode20 = (...flags: string[]) => (V8 === 11 ? flags : []);
 
 // Delays JIT optimization and the first full GC. The heap size is in MB, and affects only threads started later.
-const DELAYED_OPTIMIZATION = ofNode20('--interrupt-budget=150000', '--initial-old-space-size=32');
+const DELAYED_OPTIMIZATION = ofNode20('--interrupt-budget=150000', '--initial-old-space-size=64');
 
 /** Limits inlining, which pays off only after about 30 s: thousands of functions are warm, but few are hot. */
 const LESS_INLINING = ofNode20(
@@ -21,9 +21,16 @@ const LESS_INLINING = ofNode20(
  */
 const SMALL_HEAPS = V8 <= 13 ? ['--heap-growing-percent=100'] : [];
 
+/**
+ * Gives the young generation its full size in one step. Nearly all that a starting thread allocates survives, so each
+ * small collection only copies it, and makes V8 start the first full one earlier.
+ */
+const FEW_EARLY_COLLECTIONS = ofNode20('--semi-space-growth-factor=16');
+
 export const SHORT_RUN_FLAGS: readonly string[] = [...DELAYED_OPTIMIZATION, ...LESS_INLINING];
 
 /** The flags for a subcommand. `explore` runs for minutes or hours, so it keeps inlining. */
 export function v8FlagsFor(command: string | undefined): readonly string[] {
-  return [...(command === 'explore' ? DELAYED_OPTIMIZATION : SHORT_RUN_FLAGS), ...SMALL_HEAPS];
+  const optimization = command === 'explore' ? DELAYED_OPTIMIZATION : SHORT_RUN_FLAGS;
+  return [...optimization, ...FEW_EARLY_COLLECTIONS, ...SMALL_HEAPS];
 }
