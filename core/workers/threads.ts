@@ -80,8 +80,9 @@ export class ThreadsExecutor implements Executor {
     return (await this.started).flat();
   }
 
-  async window(requests: readonly WindowRequest[]): Promise<readonly WindowResult[]> {
-    if (requests.length === 1) return this.threadOf.get(requests[0]!.lane)!.window(requests);
+  /** Returns a promise only if a thread is slow, since promises would cost more than most windows. */
+  window(requests: readonly WindowRequest[]): WindowResult[] | Promise<WindowResult[]> {
+    if (requests.length === 1) return this.threadOf.get(requests[0]!.lane)!.window(requests)();
     const byThread = new Map<HostThread, WindowRequest[]>();
     for (const request of requests) {
       const thread = this.threadOf.get(request.lane)!;
@@ -89,12 +90,16 @@ export class ThreadsExecutor implements Executor {
       if (mine) mine.push(request);
       else byThread.set(thread, [request]);
     }
-    const answers = [...byThread].map(([thread, mine]) => thread.window(mine));
-    return (await Promise.all(answers)).flat();
+    // All threads get their requests before the first answer is awaited.
+    const receivers = [...byThread].map(([thread, mine]) => thread.window(mine));
+    const answers = receivers.map((receive) => receive());
+    if (answers.every((answer) => Array.isArray(answer))) return answers.flat();
+    return Promise.all(answers).then((all) => all.flat());
   }
 
-  inspect(lane: number, question: PlainValue): Promise<PlainValue> {
-    return this.threadOf.get(lane)!.look({ lane, question });
+  async inspect(lane: number, question: PlainValue): Promise<PlainValue> {
+    const receive = this.threadOf.get(lane)!.look({ lane, question });
+    return receive();
   }
 
   async stop(): Promise<void> {
@@ -105,6 +110,9 @@ export class ThreadsExecutor implements Executor {
   }
 }
 
+/** Waits for the answer to a request. It must be called before the thread gets another. */
+type Receiver<T> = () => T | Promise<T>;
+
 class HostThread {
   /** Resolves to true if the thread ended normally. */
   ended: Promise<boolean> = Promise.resolve(true);
@@ -114,6 +122,8 @@ class HostThread {
   private readonly decoder = new TransportDecoder();
   /** The exchange in progress. A query that arrives during a window waits for it. */
   private exchange: Promise<unknown> | undefined;
+  /** Set when the thread has died, which may be between two exchanges. */
+  private death: QuorateError | undefined;
   private failed: (error: Error) => void = () => {};
 
   constructor(
@@ -138,29 +148,36 @@ class HostThread {
     this.ended = running.then(
       () => true,
       (error: unknown) => {
-        this.failed(this.toDiedError(error));
+        this.death = this.toDiedError(error);
+        this.failed(this.death);
         return false;
       },
     );
     return this.decoder.results(await this.answer());
   }
 
-  async window(requests: readonly WindowRequest[]): Promise<WindowResult[]> {
-    return this.decoder.results(await this.ask(this.encoder.requests(requests)));
+  window(requests: readonly WindowRequest[]): Receiver<WindowResult[]> {
+    return this.ask(this.encoder.requests(requests), (bytes) => this.decoder.results(bytes));
   }
 
-  async look({ lane, question }: HostQuery): Promise<PlainValue> {
-    return this.decoder.plain(await this.ask(this.encoder.plain({ lane, question })));
+  look(query: HostQuery): Receiver<PlainValue> {
+    return this.ask(this.encoder.query(query), (bytes) => this.decoder.plain(bytes));
   }
 
-  private ask(message: Uint8Array): Promise<Uint8Array> {
-    const send = async () => {
-      this.mailbox.request(message);
-      // Yield before blocking, so that the other threads get their requests and the timeline's lane runs meanwhile.
-      await undefined;
-      return this.mailbox.soonAnswered() ?? this.answer();
+  private ask<T>(message: Uint8Array, decode: (answer: Uint8Array) => T): Receiver<T> {
+    const { exchange, mailbox } = this;
+    if (exchange) {
+      const sent = exchange.then(() => mailbox.request(message));
+      return () => this.awaitExchange(sent.then(() => this.answer()).then(decode));
+    }
+    mailbox.request(message);
+    return () => {
+      const answer = mailbox.soonAnswered();
+      return answer ? decode(answer) : this.awaitExchange(this.answer().then(decode));
     };
-    const answer = this.exchange ? this.exchange.then(send) : send();
+  }
+
+  private awaitExchange<T>(answer: Promise<T>): Promise<T> {
     this.exchange = answer;
     const over = () => {
       if (this.exchange === answer) this.exchange = undefined;
@@ -170,6 +187,7 @@ class HostThread {
   }
 
   private answer(): Promise<Uint8Array> {
+    if (this.death) return Promise.reject(this.death);
     return new Promise((resolve, reject) => {
       this.failed = reject;
       this.mailbox.answer().then(resolve, reject);

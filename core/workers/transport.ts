@@ -36,63 +36,132 @@ class PaddingDecoder extends Decoder {
   }
 }
 
+/** The first byte of a message to a host thread. */
+const REQUEST_TAG = { windows: 0, query: 1 } as const;
+
 /** Encodes one direction of a mailbox. The encoder and its decoder live as long as the mailbox. */
 export class TransportEncoder {
   private readonly encoder = new PaddingEncoder();
 
   plain(value: PlainValue): Uint8Array {
     this.encoder.value(value);
-    return this.encoder.take();
+    return this.encoder.cut();
+  }
+
+  query({ lane, question }: HostQuery): Uint8Array {
+    this.encoder.byte(REQUEST_TAG.query);
+    this.encoder.varint(lane);
+    return this.plain(question);
   }
 
   requests(requests: readonly WindowRequest[]): Uint8Array {
-    return this.plain(requests.map(({ lane, end, inbox }) => [lane, end, inbox.map(pack)]));
+    const { encoder } = this;
+    encoder.byte(REQUEST_TAG.windows);
+    for (const { lane, end, inbox } of requests) {
+      encoder.varint(lane);
+      encoder.value(end);
+      this.messages(inbox);
+    }
+    return encoder.cut();
   }
 
   results(results: readonly WindowResult[]): Uint8Array {
-    return this.plain(results.map(packResult));
+    const { encoder } = this;
+    for (const { lane, next, outbox, trace, detail } of results) {
+      encoder.varint(lane);
+      encoder.value(next);
+      this.messages(outbox);
+      encoder.value(trace);
+      encoder.value(detail);
+    }
+    return encoder.cut();
+  }
+
+  private messages(messages: readonly LaneMessage[]): void {
+    const { encoder } = this;
+    encoder.varint(messages.length);
+    for (const { to, time, source, sequence, cause, body } of messages) {
+      encoder.varint(to);
+      encoder.value(time);
+      encoder.value(source);
+      encoder.value(sequence);
+      this.event(cause);
+      this.event(cause?.reason);
+      encoder.value(body);
+    }
+  }
+
+  private event(event: LaneMessage['cause']): void {
+    if (!event) return this.encoder.varint(0);
+    this.encoder.varint(event.lane + 1);
+    this.encoder.varint(event.sequence);
   }
 }
 
+/** Reads the fields in the order in which {@link TransportEncoder} writes them. */
 export class TransportDecoder {
   private readonly decoder = new PaddingDecoder();
-
-  request(bytes: Uint8Array): WindowRequest[] | HostQuery {
-    const request = this.plain(bytes);
-    if (!Array.isArray(request)) return request as unknown as HostQuery;
-    return request.map((item) => {
-      const [lane, end, inbox] = item as [number, number, PackedMessage[]];
-      return { lane, end, inbox: inbox.map(unpack) };
-    });
-  }
-
-  results(bytes: Uint8Array): WindowResult[] {
-    const packed = this.plain(bytes) as ReturnType<typeof packResult>[];
-    return packed.map(([lane, next, outbox, trace, detail]) => {
-      return { lane, next, outbox: outbox.map(unpack), trace, detail };
-    });
-  }
 
   plain(bytes: Uint8Array): PlainValue {
     this.decoder.feed(bytes);
     return this.decoder.value();
   }
-}
 
-function packResult({ lane, next, outbox, trace, detail }: WindowResult) {
-  return [lane, next, outbox.map(pack), trace, detail] as const;
-}
+  request(bytes: Uint8Array): WindowRequest[] | HostQuery {
+    const { decoder } = this;
+    decoder.feed(bytes);
+    if (decoder.byte() === REQUEST_TAG.query)
+      return { lane: decoder.varint(), question: decoder.value() };
+    const requests: WindowRequest[] = [];
+    while (!decoder.done)
+      requests.push({ lane: decoder.varint(), end: this.number(), inbox: this.messages() });
+    return requests;
+  }
 
-type PackedMessage = ReturnType<typeof pack>;
+  results(bytes: Uint8Array): WindowResult[] {
+    const { decoder } = this;
+    decoder.feed(bytes);
+    const results: WindowResult[] = [];
+    while (!decoder.done) {
+      results.push({
+        lane: decoder.varint(),
+        next: this.number(),
+        outbox: this.messages(),
+        trace: decoder.value() as Uint8Array,
+        detail: decoder.value() as string,
+      });
+    }
+    return results;
+  }
 
-function pack({ to, time, source, sequence, cause, body }: LaneMessage) {
-  const { reason } = cause ?? {};
-  const why = reason ? ([reason.lane, reason.sequence] as const) : null;
-  return [to, time, source, sequence, cause?.lane ?? -1, cause?.sequence ?? 0, body, why] as const;
-}
+  private messages(): LaneMessage[] {
+    const { decoder } = this;
+    const messages: LaneMessage[] = [];
+    for (let left = decoder.varint(); left > 0; left--) {
+      messages.push({
+        to: decoder.varint(),
+        time: this.number(),
+        source: this.number(),
+        sequence: this.number(),
+        cause: this.cause(),
+        body: decoder.value(),
+      });
+    }
+    return messages;
+  }
 
-function unpack([to, time, source, sequence, lane, at, body, why]: PackedMessage): LaneMessage {
-  const own = lane < 0 ? undefined : { lane, sequence: at };
-  const cause = why ? withReason(own, { lane: why[0], sequence: why[1] }) : own;
-  return { to, time, source, sequence, cause, body };
+  private cause(): LaneMessage['cause'] {
+    const own = this.event();
+    const reason = this.event();
+    return reason ? withReason(own, reason) : own;
+  }
+
+  private event(): LaneMessage['cause'] {
+    const lane = this.decoder.varint() - 1;
+    return lane < 0 ? undefined : { lane, sequence: this.decoder.varint() };
+  }
+
+  private number(): number {
+    return this.decoder.value() as number;
+  }
 }

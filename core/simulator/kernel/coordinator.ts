@@ -110,8 +110,8 @@ export class Coordinator {
   }
 
   private async untilEnd(): Promise<RunOutcome> {
-    // With a pace or with threads, most windows wait anyway.
-    const isWithoutWaits = this.executor.step !== undefined && !this.options.pace;
+    // With a pace, most windows wait anyway.
+    const isWithoutWaits = !this.options.pace;
     const advance = () => this.advance();
     for (;;) {
       const outcome = await (isWithoutWaits
