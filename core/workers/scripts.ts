@@ -28,6 +28,9 @@ const outside = createRequire(import.meta.url);
 /** Whether the bytecode cache is enabled. It needs `zlib.crc32`, which Node 21 and 22.0 lack. */
 const isOn = process.env.NODE_DISABLE_COMPILE_CACHE === undefined && crc32 !== undefined;
 
+/** A cache stops growing after a few runs, so these would keep compiling their code if other subcommands had filled theirs. */
+const SUBCOMMANDS_WITH_OWN_CACHE = ['run', 'validate'];
+
 const loaded = new Map<string, Exports>();
 let bytecode: BytecodeCache | undefined;
 
@@ -71,7 +74,9 @@ async function importModule(url: string): Promise<unknown> {
 
 /** Returns the thread's bytecode cache key. Threads with the same first script and arguments run the same code. */
 function kindOf(first: string): string {
-  return [first, ...(isMainThread ? [] : process.argv.slice(2))].join('-');
+  const words = process.argv.slice(2);
+  const subcommand = SUBCOMMANDS_WITH_OWN_CACHE.filter((name) => name === words[0]);
+  return [first, ...(isMainThread ? subcommand : words)].join('-');
 }
 
 onSaveBytecode(() => bytecode?.keep());
