@@ -27,6 +27,8 @@ export interface Published {
    * Reports trace it to the event that the daemon observed last.
    */
   readonly defect?: string | null;
+  /** For a task that exits with status 0 whatever its result: true until it has succeeded. */
+  readonly isUnfinished?: boolean;
   /** The groups of other roles that it should work for, but has not joined. Those of other clusters do not count. */
   readonly waitsFor?: readonly { readonly role: string; readonly group: string }[];
   /** For a worker: the addresses at which it looks for each leader. It is not ready while the leader serves at another. */

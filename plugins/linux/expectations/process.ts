@@ -183,7 +183,8 @@ function checkStates(
   );
   const result = {
     ...overHosts(options, withoutBystanders(seen, program, options, world), subject),
-    isTransient: isTask(program, world) || seen.some(({ isTransient }) => isTransient),
+    isTransient:
+      (isTask(program, world) && !isAbsent) || seen.some(({ isTransient }) => isTransient),
     absent: isAbsent
       ? `no ${program} was running on ${seen.map(({ host }) => host).join(', ')}`
       : undefined,

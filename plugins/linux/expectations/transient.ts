@@ -25,7 +25,7 @@ export function isTransientCount(
   count: number,
   world: CheckWorld,
 ): boolean {
-  if (isTask(role, world)) return true;
+  if (isTask(role, world)) return count > 0;
   if (state === undefined) return false;
   if (count > 0) return isTransientState(role, state, world);
   const isLeading = world.roles.get(role)?.standing?.[state] === 'leads';

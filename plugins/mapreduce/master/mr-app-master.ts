@@ -149,6 +149,7 @@ class MRAppMaster {
 
   async run(): Promise<number> {
     const { sys } = this.process;
+    sys.publish({ isUnfinished: true });
     if (!(await this.canLeaveHistory())) return 1;
     const [maps, reduces] = await this.readTasks();
     this.job = new Job(this.process, this.jobId, maps, reduces, {
@@ -168,12 +169,18 @@ class MRAppMaster {
       this.job.conclude('FAILED', INTERRUPTED);
     } else {
       await this.runTasks();
+      this.publishResult();
       if (this.job.end === 'SUCCEEDED') await this.commit();
     }
     await this.finish();
+    this.publishResult();
     sys.state('ended');
     await sys.sleep(LINGER_MS);
     return 0;
+  }
+
+  private publishResult(): void {
+    this.process.sys.publish({ isUnfinished: this.job.end !== 'SUCCEEDED' });
   }
 
   // --- preparation ---------------------------------------------------------------------------

@@ -89,8 +89,7 @@ export class FallDetector {
   private fallNow(verdict: Verdict<Truth>, cause: TraceRecord | undefined): Fall {
     const { timeline, faultState, armed } = this.context;
     const { samples, run } = this.recording;
-    const isSetback =
-      run.showsSetback || (cause?.kind === EVENT_KIND.exited && cause.data.code !== 0);
+    const isSetback = run.showsSetback || (cause !== undefined && this.showsFailure(cause));
     return {
       afterUs: timeline.now - this.openedUs,
       saw: messageAt(verdict, 'saw'),
@@ -99,5 +98,13 @@ export class FallDetector {
         this.activeFaults.some((id) => !faultState.active.has(id)) ||
         this.armedFaults.some((id) => !armed.has(id)),
     };
+  }
+
+  /** Whether the event is the exit of a process with an error, or comes from a task that has not succeeded. */
+  private showsFailure({ kind, lane, data }: TraceRecord): boolean {
+    const { view } = this.context;
+    if (kind === EVENT_KIND.exited && data.code !== 0) return true;
+    const program = String(data.program ?? data.role);
+    return view.lastPublished(program, view.hostOf(lane))?.isUnfinished === true;
   }
 }

@@ -244,4 +244,43 @@ describe('YARN', () => {
     const timeline = [SLEEP, task, { fault: 'kill', process: 'any map YarnChild' }, master, task];
     expect(await verdict({ ...YARN, timeline })).toBe('passed');
   });
+
+  const JAR = '$HADOOP_HOME/share/hadoop/mapreduce/hadoop-mapreduce-client-jobclient-*-tests.jar';
+  const isRunning = soon({ application: 'Sleep job', is: 'RUNNING' });
+  const submit = (ms: number) => ({
+    host: 'c1',
+    run: `yarn jar ${JAR} sleep -m 1 -r 0 -mt ${ms} >/dev/null 2>&1 &`,
+  });
+
+  test.each([
+    [true, 'passed'],
+    [false, FALSE_LATER],
+  ])(
+    'an ApplicationMaster may exit only after a success (recovery: %s)',
+    async (recovers, expected) => {
+      const conf = { 'yarn-site.xml': { 'yarn.resourcemanager.recovery.enabled': recovers } };
+      const kill = { fault: 'kill', process: 'active ResourceManager' };
+      const timeline = [
+        submit(90_000),
+        isRunning,
+        kill,
+        soon({ count: 'active ResourceManager', is: 1 }),
+        master,
+      ];
+      expect(await verdict({ cluster: { extends: YARN.cluster, conf }, timeline })).toBe(expected);
+    },
+  );
+
+  test.each([
+    ['-status', 'passed'],
+    ['-kill', DID_NOT_LAST],
+  ])('a running job may finish, but not fail (%s)', async (verb, expected) => {
+    const id = "$(yarn application -list | grep -o 'application_[0-9_]*' | head -1)";
+    const later = {
+      host: 'c1',
+      run: `(sleep 8; yarn application ${verb} ${id}) >/dev/null 2>&1 &`,
+    };
+    const timeline = [submit(15_000), later, isRunning, { wait: '1m' }];
+    expect(await verdict({ cluster: YARN.cluster, timeline })).toBe(expected);
+  });
 });
