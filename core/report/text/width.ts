@@ -5,22 +5,23 @@
 
 import { stripVTControlCharacters } from 'node:util';
 
-/** Matches text whose characters are all one column wide: Latin, Greek, Cyrillic, punctuation, arrows, boxes, ✓✗. */
-const NARROW = /^[\x20-\x7e\u00a0-\u02ff\u0370-\u0482\u2010-\u2027\u2190-\u21ff\u2500-\u257f✓✗]*$/u;
+/** Finds a character that may not be one column wide: any but Latin, Greek, Cyrillic, punctuation, arrows, boxes, ✓✗. */
+const MAYBE_WIDE =
+  /[^\x20-\x7e\u00a0-\u02ff\u0370-\u0482\u2010-\u2027\u2190-\u21ff\u2500-\u257f✓✗]/u;
 
 const SLICE_LENGTH = 500;
 
 let measure: ((text: string) => number) | undefined;
 
 export async function prepareWidths(...texts: readonly string[]): Promise<void> {
-  if (measure || texts.every((text) => NARROW.test(text.replaceAll('\n', '')))) return;
+  if (measure || texts.every((text) => !MAYBE_WIDE.test(text.replaceAll('\n', '')))) return;
   measure = (await import('string-width')).default;
 }
 
 /** The width of a line, without colour sequences. */
 export function displayWidth(line: string): number {
   const plain = line.includes('\u001b') ? stripVTControlCharacters(line) : line;
-  if (!measure || NARROW.test(plain)) return plain.length;
+  if (!measure || !MAYBE_WIDE.test(plain)) return plain.length;
   return slices(plain).reduce((sum, slice) => sum + measure!(slice), 0);
 }
 
@@ -88,7 +89,7 @@ let graphemes: Intl.Segmenter | undefined;
 
 /** Splits a text into graphemes, keeping combining marks and emoji whole. */
 export function splitGraphemes(text: string): string[] {
-  if (NARROW.test(text)) return [...text];
+  if (!MAYBE_WIDE.test(text)) return [...text];
   return slices(text).flatMap((slice) => Array.from(segmentsOf(slice), ({ segment }) => segment));
 }
 
