@@ -23,10 +23,14 @@ export function servicesMode(processes: RealProcesses, members: MemberStates): R
       gateway.serving = servingDeclaration(runner.registry);
       members.attach(runner);
       noteUnexpectedExits(runner);
+      const starts = failOnExitAtStart(runner);
       return {
-        ...failOnExitAtStart(runner),
+        ...starts,
         afterSetup: () => processes.beginTimeline(),
-        afterFinalChecks: async () => processes.endTimeline(),
+        async afterFinalChecks() {
+          processes.endTimeline();
+          await starts.afterFinalChecks?.();
+        },
       };
     },
   };

@@ -57,7 +57,7 @@ test('neither a stopped member nor a failing client has crashed', async () => {
 test.each([
   ['./no-such-program', [{ host: 's1', run: 'true' }, GONE]],
   ['exit 3', [GONE]],
-  ['exit 4', [{ wait: '1ms' }]],
+  ['sleep 0.1; exit 4', [{ wait: '1ms' }]],
 ])('a member without states fails the run if it is `%s`', async (command, timeline) => {
   const { result } = await playMember({ command }, timeline);
   expect(result.failure?.message).toContain('Member on s1 exited with status');
