@@ -33,6 +33,8 @@ export class IsolatedHost {
   readonly name: string;
   /** Undefined while the host is powered off. */
   keeper: KeeperLink | undefined;
+  /** Started while the host is off, so that its boot holds the clock only until it is connected. */
+  private nextKeeper: KeeperLink | undefined;
   private readonly network: HostNetwork;
   private readonly etc: string;
   private hostsFile: string;
@@ -95,11 +97,8 @@ export class IsolatedHost {
 
   async powerOn(): Promise<void> {
     if (this.keeper) return;
-    const { context } = this;
-    const prefix = namespaceCommand(this.name, this.etc, context.nextBoot());
-    const keeper = context.startKeeper((command, stdio) =>
-      context.isolation.enter([...prefix, ...command], stdio),
-    );
+    const keeper = this.nextKeeper ?? this.startKeeper();
+    this.nextKeeper = undefined;
     this.keeper = keeper;
     this.hasDelayTunnel = false;
     if (!(await keeper.call({ verb: 'ping' })))
@@ -110,15 +109,24 @@ export class IsolatedHost {
 
   /** Resolves when no process of the host is left. */
   async close(): Promise<void> {
-    const { keeper } = this;
+    const keeper = this.keeper ?? this.nextKeeper;
     this.keeper = undefined;
+    this.nextKeeper = undefined;
     this.closeListenersExcept([]);
     await keeper?.close();
   }
 
   private async powerOff(): Promise<void> {
-    if (this.keeper) await this.network.disconnect();
+    if (!this.keeper) return;
+    await this.network.disconnect();
     await this.close();
+    this.nextKeeper = this.startKeeper();
+  }
+
+  private startKeeper(): KeeperLink {
+    const { isolation, nextBoot, startKeeper } = this.context;
+    const prefix = namespaceCommand(this.name, this.etc, nextBoot());
+    return startKeeper((command, stdio) => isolation.enter([...prefix, ...command], stdio));
   }
 
   private async changeAddress(change: AddressChange): Promise<void> {

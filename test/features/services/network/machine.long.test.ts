@@ -46,7 +46,10 @@ function run(timeline: readonly object[], failingTool?: string) {
 }
 
 test('no daemon or file outlives a run', async () => {
-  const { ended, leftovers } = run([{ fault: 'pause', process: 'Member' }]);
+  const { ended, leftovers } = run([
+    { fault: 'power-off', host: 'c1' },
+    { fault: 'pause', process: 'Member' },
+  ]);
   expect((await ended).code).toBe(0);
   expect(leftovers()).toEqual([]);
 });
