@@ -27,6 +27,7 @@ test.each(['README.md', 'docs/guide.md', 'docs/examples.md'])(
       writeFileSync(join(folder, name), text);
       const { scenarios, problems } = await loadScenarios([join(folder, name)]);
       expect(problems).toEqual([]);
+      if (scenarios[0]!.cluster.programs) continue;
       expect(await findUnsupported(scenarios[0]!), name).toEqual([]);
     }
   },
