@@ -151,7 +151,7 @@ const CASES: readonly BenchCase[] = [
   { ...README, name: 'everyday: readme, inline', flags: INLINE },
   { ...README, name: 'everyday: readme, threads' },
   { ...README, name: 'everyday: readme, validate', subcommand: 'validate' },
-  { name: 'everyday: a project of 12 scenarios', scenarios: ORDINARY_SCENARIOS },
+  { name: 'everyday: a project of 12 scenarios', scenarios: ORDINARY_SCENARIOS, warmUps: 1 },
   {
     name: "suite: 20 mixed scenarios, a new project's test script against plain `quorate run`",
     words: (clusters) => [...testScriptWords(), ...mixedSuite(clusters)],

@@ -14,30 +14,47 @@ timeline:
 `;
 
 const SYSTEMS = [
-  { cluster: 'zookeeper', role: 'QuorumPeerMain', leading: 'leader' },
-  { cluster: 'hdfs-ha', role: 'NameNode', leading: 'active' },
-  { cluster: 'yarn-ha', role: 'ResourceManager', leading: 'active' },
-  { cluster: 'hbase', role: 'HMaster', leading: 'active' },
+  {
+    cluster: 'zookeeper',
+    role: 'QuorumPeerMain',
+    leading: 'leader',
+    command: 'zkCli.sh -server m1,m2,m3 create /a',
+  },
+  { cluster: 'hdfs-ha', role: 'NameNode', leading: 'active', command: 'hdfs dfs -mkdir /a' },
+  { cluster: 'yarn-ha', role: 'ResourceManager', leading: 'active', command: 'yarn node -list' },
+  { cluster: 'hbase', role: 'HMaster', leading: 'active', command: 'echo list | hbase shell -n' },
 ];
 
-/** Each system loses its leader in three ways. One fault stays active, which a strict run watches for longer. */
-export const ORDINARY_SCENARIOS = SYSTEMS.flatMap(({ cluster, role, leading }) => {
-  const failover = (title: string, fault: string) => `name: ${cluster} ${title}
+/** Three common claims about each system: it fails over, it recovers, and it tolerates the loss of a host. */
+export const ORDINARY_SCENARIOS = SYSTEMS.flatMap(({ cluster, role, leading, command }) => {
+  const scenario = (title: string, ...steps: string[]) => `name: ${cluster} ${title}
 cluster: quorate/${cluster}
 let: { old: ${leading} ${role} }
 timeline:
-  - { ${fault}, host: old }
-  - { expect: { count: ${leading} ${role}, except: old, is: 1 }, within: 3m }
-`;
-  const recovery = `  - heal: all
-  - wait: 30s
-  - heal: daemons
-  - { expect: { cluster: whole }, within: 5m }
-`;
+${steps.map((step) => `  - { ${step} }\n`).join('')}`;
+  const takeover = `expect: { count: ${leading} ${role}, except: old, is: 1 }, within: 3m`;
   return [
-    failover('fails over after a crash', `fault: kill, process: ${role}`),
-    failover('recovers from a pause', `fault: pause, process: ${role}`) + recovery,
-    failover('recovers from a power failure', 'fault: power-off') + recovery,
+    scenario(
+      'fails over after a crash',
+      `fault: kill, process: ${role}, host: old`,
+      takeover,
+      `host: c1, run: "${command}"`,
+    ),
+    scenario(
+      'recovers from a power failure',
+      'fault: power-off, host: old',
+      takeover,
+      'heal: all',
+      'wait: 30s',
+      'heal: daemons',
+      'expect: { cluster: whole }, within: 5m',
+    ),
+    scenario(
+      'has a leader without m3',
+      'fault: power-off, host: m3',
+      'wait: 30s',
+      `expect: { count: ${leading} ${role}, is: 1 }`,
+    ),
   ];
 });
 
