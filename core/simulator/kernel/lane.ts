@@ -3,11 +3,11 @@
  * regardless of threads. If an event resolves a promise, all continuations run before the next event.
  */
 
-import TinyQueue from 'tinyqueue';
 import type { ErrorParameters } from '../../base/errors/quorate-error.ts';
 import type { ErrorCode } from '../../base/errors/table.ts';
 import { assert, lastViolation } from './assert.ts';
 import type { PlainValue } from './codec.ts';
+import { EventQueue } from './event-queue.ts';
 import { FAILED_EVENT } from './failure.ts';
 import type { LaneMessage } from './message.ts';
 import { canDrainNow, drainMicrotasks, drainNow } from './microtasks.ts';
@@ -83,7 +83,7 @@ export class Lane {
 
   private readonly limits: LaneLimits;
   private readonly trace: TraceWriter;
-  private queue = new TinyQueue<LaneEvent>([], byOrder);
+  private queue = new EventQueue<LaneEvent>();
   annotationCount = 0;
   private readonly topics = new Set<string>();
   private outbox: LaneMessage[] = [];
@@ -151,7 +151,7 @@ export class Lane {
 
   /** Recomputes the time of all pending events with a `deadline`, after a clock fault. */
   retime(timeOf: (deadline: number) => number): void {
-    for (const event of this.queue.data) {
+    for (const event of this.queue.events) {
       if (event.deadline !== undefined) event.time = Math.max(timeOf(event.deadline), this.now);
     }
     this.removeCancelled();
@@ -354,16 +354,9 @@ export class Lane {
   }
 
   private removeCancelled(): void {
-    this.queue = new TinyQueue(
-      this.queue.data.filter((event) => !event.cancelled),
-      byOrder,
-    );
+    this.queue = new EventQueue(this.queue.events.filter((event) => !event.cancelled));
     this.cancelled = 0;
   }
 }
 
 function noop(): void {}
-
-function byOrder(a: LaneEvent, b: LaneEvent): number {
-  return a.time - b.time || a.source - b.source || a.sequence - b.sequence;
-}
