@@ -12,7 +12,6 @@ type KindFilter = (kind: string) => boolean;
 
 export class TraceLog {
   private readonly lanes: readonly LaneLog[];
-  private open: LaneLog[] = [];
   private isClosed = false;
   sealedUntil = 0;
 
@@ -26,35 +25,38 @@ export class TraceLog {
     if (chunk.length === 0) return NONE;
     const log = this.lanes[lane]!;
     if (this.isClosed) return log.decode(chunk, wants);
-    if (!log.isOpen) this.open.push(log);
+    if (log.hasBacklog) log.seal(this.sealedUntil);
     return log.push(chunk, wants);
   }
 
   /** Finalizes the trace up to `time`: no earlier event will be added or dropped. */
   seal(time: number): void {
     this.sealedUntil = Math.max(this.sealedUntil, time);
-    if (this.open.length === 0 || this.isClosed) return;
-    for (const lane of this.open) lane.seal(time);
-    this.open = this.open.filter((lane) => lane.isOpen);
+  }
+
+  /** Lanes hash their records in batches, so they must catch up before anything final is read. */
+  private get sealedLanes(): readonly LaneLog[] {
+    if (!this.isClosed) for (const lane of this.lanes) lane.seal(this.sealedUntil);
+    return this.lanes;
   }
 
   /** Ends the trace at `time`. Timeline events at exactly `time` are included, because lane 0 sorts first. */
   close(time: number): void {
     if (this.isClosed) return;
     this.seal(time);
-    this.lanes[0]!.seal(time + 1);
+    this.sealedLanes[0]!.seal(time + 1);
     this.isClosed = true;
   }
 
   /** SHA-256 over the hashes of the lanes, in lane order. Covers all sealed records. */
   hash(): string {
     const whole = createHash('sha256');
-    for (const lane of this.lanes) whole.update(lane.digest());
+    for (const lane of this.sealedLanes) whole.update(lane.digest());
     return whole.digest('hex');
   }
 
   get count(): number {
-    return this.lanes.reduce((sum, lane) => sum + lane.sealed, 0);
+    return this.sealedLanes.reduce((sum, lane) => sum + lane.sealed, 0);
   }
 
   /** Returns all annotations before `time`, in merged order. Unlike records, they are never dropped. */
@@ -71,7 +73,7 @@ export class TraceLog {
 
   /** Returns the final (sealed) records that are still retained, ordered by `(time, lane, sequence)`. */
   merged(wants: KindFilter = ALL_KINDS): TraceRecord[] {
-    return inOrder(this.lanes.flatMap((lane) => lane.records(wants, lane.sealed)));
+    return inOrder(this.sealedLanes.flatMap((lane) => lane.records(wants, lane.sealed)));
   }
 
   /** Returns the longest suffix of the sealed trace with no dropped record, and the count of earlier records. */
@@ -88,16 +90,21 @@ function inOrder(records: TraceRecord[]): TraceRecord[] {
 
 const NONE: readonly TraceRecord[] = [];
 
-interface PendingChunk {
-  readonly bytes: Uint8Array;
-  readonly spans: readonly RecordSpan[];
-  sealed: number;
+/** How many records a lane collects before it hashes those that are final. */
+const BATCH_RECORDS = 64;
+
+/** Where a record that is not hashed yet lies in its block. */
+interface PendingRecord {
+  readonly time: number;
+  readonly block: Block;
+  readonly begin: number;
+  readonly end: number;
 }
 
 class LaneLog {
   readonly reader: TraceDecoder;
   private readonly sum = new RunningHash();
-  private pending: PendingChunk[] = [];
+  private pending: PendingRecord[] = [];
   private readonly blocks: Block[] = [];
   sealed = 0;
   lastDroppedTime = -1;
@@ -109,15 +116,17 @@ class LaneLog {
     this.reader = new TraceDecoder(lane);
   }
 
-  get isOpen(): boolean {
-    return this.pending.length > 0;
+  get hasBacklog(): boolean {
+    return this.pending.length >= BATCH_RECORDS;
   }
 
   push(chunk: Uint8Array, wants: KindFilter): readonly TraceRecord[] {
     const bytes = chunk.subarray(1);
-    if (this.keep > 0) this.blockFor(bytes.length).add(bytes);
+    const block = this.blockFor(bytes.length);
+    const offset = block.add(bytes);
     const spans = this.reader.read(bytes, wants, chunk[0] === 0);
-    this.pending.push({ bytes, spans, sealed: 0 });
+    for (const { time, begin, end } of spans)
+      this.pending.push({ time, block, begin: offset + begin, end: offset + end });
     return recordsOf(spans);
   }
 
@@ -126,18 +135,24 @@ class LaneLog {
     return recordsOf(this.reader.read(chunk.subarray(1), wants, chunk[0] === 0));
   }
 
+  /** Hashes the records before `time`, and adjacent ones in one piece. */
   seal(time: number): void {
-    let whole = 0;
-    for (const pending of this.pending) {
-      this.sealChunk(pending, time);
-      if (pending.sealed < pending.spans.length) break;
-      whole++;
+    const final = this.pending.filter((record) => record.time < time);
+    this.pending = this.pending.slice(final.length);
+    this.sealed += final.length;
+    let first = 0;
+    for (let at = 0; at < final.length; at++) {
+      const { block, end } = final[at]!;
+      const next = final[at + 1];
+      if (next?.block === block && next.begin === end) continue;
+      this.sum.add(block.range(final[first]!.begin, end));
+      first = at + 1;
     }
-    if (whole > 0) this.pending.splice(0, whole);
   }
 
   /** Decodes the retained records whose sequence number is below `end`. */
   records(wants: KindFilter, end = Number.POSITIVE_INFINITY): TraceRecord[] {
+    if (this.keep === 0) return [];
     return this.blocks.flatMap(({ from, written }) => {
       const reader = new TraceDecoder(this.lane, this.reader.names, from);
       const spans = reader.read(written, wants, false);
@@ -147,22 +162,6 @@ class LaneLog {
 
   digest(): Uint8Array {
     return this.sum.digest();
-  }
-
-  private sealChunk(pending: PendingChunk, time: number): void {
-    const { bytes, spans, sealed } = pending;
-    let end = sealed;
-    while (end < spans.length && spans[end]!.time < time) end++;
-    if (end === sealed) return;
-    let { begin } = spans[sealed]!;
-    for (let at = sealed; at < end; at++) {
-      const next = at + 1 < end ? spans[at + 1]!.begin : -1;
-      if (next === spans[at]!.end) continue;
-      this.sum.add(bytes.subarray(begin, spans[at]!.end));
-      begin = next;
-    }
-    this.sealed += end - sealed;
-    pending.sealed = end;
   }
 
   /** Returns the last block if it has room, or else a new block. Drops old blocks that exceed the `keep` limit. */
@@ -204,7 +203,8 @@ class Block {
     return this.length + length <= Math.max(BLOCK_BYTES, this.bytes.length);
   }
 
-  add(bytes: Uint8Array): void {
+  /** @returns the offset of the bytes in this block */
+  add(bytes: Uint8Array): number {
     const length = this.length + bytes.length;
     if (length > this.bytes.length) {
       const larger = new Uint8Array(Math.min(BLOCK_BYTES, Math.max(length, 2 * this.bytes.length)));
@@ -213,6 +213,11 @@ class Block {
     }
     this.bytes.set(bytes, this.length);
     this.length = length;
+    return length - bytes.length;
+  }
+
+  range(begin: number, end: number): Uint8Array {
+    return this.bytes.subarray(begin, end);
   }
 
   get written(): Uint8Array {
