@@ -74,7 +74,7 @@ const TIMELINE = 0;
 /** The longest window in microseconds, so that a run with one busy lane can still be interrupted. */
 const MAX_WINDOW = 1_000_000;
 /** The most windows in one turn of the event loop, so that the thread still receives messages. */
-const WINDOWS_PER_TURN = 64;
+const WINDOWS_PER_TURN = 512;
 
 const noKinds = (): boolean => false;
 
