@@ -47,6 +47,7 @@ export class Socket implements Connection {
   private isShutDown = false;
   private paused = false;
   private isDeliveryScheduled = false;
+  private readonly delivery = () => this.deliver();
 
   constructor(
     private readonly stack: LocalNetwork,
@@ -279,7 +280,7 @@ export class Socket implements Connection {
   private scheduleDelivery(): void {
     if (this.paused || this.isDeliveryScheduled || this.state === 'closed') return;
     this.isDeliveryScheduled = true;
-    this.wake(() => this.deliver());
+    this.wake(this.delivery);
   }
 
   /** @returns the handler's promise, if it is async, so that the caller can report a rejection */

@@ -153,7 +153,7 @@ export class NetworkStack implements LocalNetwork {
   }
 
   sendAt(peer: PeerHost, time: number, packet: Packet): void {
-    if (peer.lane === this.self.lane) this.lane.at(time, () => this.receive(packet));
+    if (peer.lane === this.self.lane) this.lane.at(time, this.receive.bind(this, packet));
     else this.lane.send(peer.lane, time, ['packet', packet as unknown as PlainValue]);
   }
 

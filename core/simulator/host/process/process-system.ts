@@ -26,6 +26,7 @@ import {
   type Clock,
   type Connection,
   type HostIdentity,
+  type LineMark,
   type Lock,
   type Network,
   type Pipe,
@@ -203,18 +204,22 @@ export class ProcessSystem implements System {
 
   observe(name: string, data: TraceData = {}, awaits?: readonly string[]): void {
     this.guard('observe');
-    const { machine, process } = this;
+    const { process } = this;
     const { plugin } = process.program;
     const kind = plugin === undefined || name.includes('/') ? name : `${plugin}/${name}`;
     const mistakes = process.program.checkEvent?.(name, kind, data);
     if (mistakes) for (const mistake of mistakes) this.reportWithPlace(mistake);
     const line = process.program.markLine?.();
     this.checkTraps('before', kind, data);
-    process.whenRunning(() => {
-      process.lastObserved = machine.lane.emit(kind, data, process.pid, awaits);
-      if (line) machine.callLog.emitted(process, kind, process.lastObserved.sequence, line);
-      this.checkTraps('after', kind, data);
-    });
+    if (process.stopped) process.held.add(this.emit.bind(this, kind, data, awaits, line));
+    else this.emit(kind, data, awaits, line);
+  }
+
+  private emit(kind: string, data: TraceData, awaits?: readonly string[], line?: LineMark): void {
+    const { machine, process } = this;
+    process.lastObserved = machine.lane.emit(kind, data, process.pid, awaits);
+    if (line) machine.callLog.emitted(process, kind, process.lastObserved.sequence, line);
+    this.checkTraps('after', kind, data);
   }
 
   caveat(caveat: Caveat): void {
