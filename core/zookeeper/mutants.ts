@@ -3,6 +3,7 @@
  * guarantee of ZooKeeper, which the invariants must detect.
  */
 
+import { hasMutant } from '../simulator/host/mutant-hooks.ts';
 import type { System } from '../simulator/host/system.ts';
 
 export const MUTANTS = {
@@ -42,5 +43,5 @@ export const MUTANTS = {
 export type Mutant = keyof typeof MUTANTS;
 
 export function mutant(sys: System, name: Mutant): boolean {
-  return sys.hook(`mutant:${name}`);
+  return hasMutant(sys, name);
 }

@@ -1,6 +1,7 @@
 /** Deliberate bugs that checks on the trace must detect. The hook `mutant:<name>` enables one. */
 
 import type { System } from '../../core/plugin/index.ts';
+import { hasMutant } from '../../core/plugin/internal.ts';
 
 export const MUTANTS = {
   'acknowledge-before-sync': 'a NameNode acknowledges a mutation before its edits are durable',
@@ -30,5 +31,5 @@ export const MUTANTS = {
 export type Mutant = keyof typeof MUTANTS;
 
 export function isMutantOn(sys: System, name: Mutant): boolean {
-  return sys.hook(`mutant:${name}`);
+  return hasMutant(sys, name);
 }

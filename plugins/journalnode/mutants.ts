@@ -4,6 +4,7 @@
  */
 
 import type { System } from '../../core/plugin/index.ts';
+import { hasMutant } from '../../core/plugin/internal.ts';
 
 export const MUTANTS = {
   'accept-old-epoch': 'a JournalNode accepts edits from a writer that it has promised to reject',
@@ -21,5 +22,5 @@ export const MUTANTS = {
 export type Mutant = keyof typeof MUTANTS;
 
 export function isMutantOn(sys: System, name: Mutant): boolean {
-  return sys.hook(`mutant:${name}`);
+  return hasMutant(sys, name);
 }

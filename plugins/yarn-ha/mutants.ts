@@ -1,6 +1,7 @@
 /** Deliberate bugs that the invariants must detect. The hook `mutant:<name>` enables one. */
 
 import type { System } from '../../core/plugin/index.ts';
+import { hasMutant } from '../../core/plugin/internal.ts';
 
 export const MUTANTS = {
   'skip-store-fencing': 'a new active ResourceManager does not fence the state store',
@@ -13,5 +14,5 @@ export const MUTANTS = {
 } as const;
 
 export function isMutantOn(sys: System, name: keyof typeof MUTANTS): boolean {
-  return sys.hook(`mutant:${name}`);
+  return hasMutant(sys, name);
 }

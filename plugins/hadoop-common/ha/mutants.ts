@@ -1,6 +1,7 @@
 /** Deliberate failover bugs that invariants must detect. The hook `mutant:<name>` enables one. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { hasMutant } from '../../../core/plugin/internal.ts';
 
 export const HA_MUTANTS = {
   'breadcrumb-before-fencing':
@@ -16,5 +17,5 @@ export const HA_MUTANTS = {
 export type HAMutant = keyof typeof HA_MUTANTS;
 
 export function haMutant(sys: System, name: HAMutant): boolean {
-  return sys.hook(`mutant:${name}`);
+  return hasMutant(sys, name);
 }

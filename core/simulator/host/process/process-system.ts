@@ -77,6 +77,8 @@ export class ProcessSystem implements System {
   private readonly threads = new Map<string, ProcessThread>();
   private readonly locks = new Map<string, ProcessLock>();
   private readonly sleepers = new PromiseWaiters();
+  /** Event name -> kind. Kept, since the trace would have to hash each newly joined string. */
+  private readonly kinds = new Map<string, string>();
   private reportedMistakes: Set<string> | undefined;
   private lastPublish: { readonly values: Published; readonly names: number } | undefined;
 
@@ -205,14 +207,20 @@ export class ProcessSystem implements System {
   observe(name: string, data: TraceData = {}, awaits?: readonly string[]): void {
     this.guard('observe');
     const { process } = this;
-    const { plugin } = process.program;
-    const kind = plugin === undefined || name.includes('/') ? name : `${plugin}/${name}`;
+    const kind = this.kinds.get(name) ?? this.addKind(name);
     const mistakes = process.program.checkEvent?.(name, kind, data);
     if (mistakes) for (const mistake of mistakes) this.reportWithPlace(mistake);
     const line = process.program.markLine?.();
     this.checkTraps('before', kind, data);
     if (process.stopped) process.held.add(this.emit.bind(this, kind, data, awaits, line));
     else this.emit(kind, data, awaits, line);
+  }
+
+  private addKind(name: string): string {
+    const { plugin } = this.process.program;
+    const kind = plugin === undefined || name.includes('/') ? name : `${plugin}/${name}`;
+    this.kinds.set(name, kind);
+    return kind;
   }
 
   private emit(kind: string, data: TraceData, awaits?: readonly string[], line?: LineMark): void {
