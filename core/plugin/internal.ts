@@ -11,7 +11,7 @@ export {
   term,
 } from '../base/errors/message.ts';
 export { lazy } from '../base/util/lazy.ts';
-export { groupBy } from '../base/util/lists.ts';
+export { groupBy, removeItem } from '../base/util/lists.ts';
 export { getOrCreate, memoize, setOf } from '../base/util/maps.ts';
 export { every, some } from '../base/util/truth.ts';
 export { EXAMINER_TERMINAL } from '../simulator/host/control/control.ts';

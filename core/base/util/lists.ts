@@ -53,3 +53,14 @@ export function halves<T>(items: readonly T[]): T[][] {
   const half = Math.floor(items.length / 2);
   return half > 0 ? [items.slice(0, half), items.slice(half)] : [];
 }
+
+/** Removes the first occurrence of `item` in place, and returns whether there was one. */
+export function removeItem<T>(items: T[], item: T): boolean {
+  const at = items.indexOf(item);
+  if (at < 0) return false;
+  // Unlike `splice`, these allocate nothing.
+  if (at === items.length - 1) items.pop();
+  else if (at === 0) items.shift();
+  else items.splice(at, 1);
+  return true;
+}

@@ -1,6 +1,7 @@
 /** Tracks the outages of one subject of a workload: a client, file or region. Times are in microseconds. */
 
 import type { Text } from '../../base/errors/message.ts';
+import { removeItem } from '../../base/util/lists.ts';
 import type { Period } from '../../plugin/declarations/workload.ts';
 import type { EventRef } from '../../simulator/kernel/trace.ts';
 
@@ -30,7 +31,7 @@ export class OperationSubject {
   goneAt: number | undefined;
   private readonly ended: Outage[] = [];
   private longest: Outage | undefined;
-  private readonly open = new Set<LoggedOperation>();
+  private readonly open: LoggedOperation[] = [];
   /** When the subject began to wait with no operation in flight: while preparing, or after a failure. */
   private waitsSince: number | undefined;
   private hasFailed = false;
@@ -90,14 +91,14 @@ export class OperationSubject {
       answer: undefined,
     };
     this.operations.push(operation);
-    this.open.add(operation);
+    this.open.push(operation);
     return operation;
   }
 
   end(operation: LoggedOperation, end: LoggedOperation['end'], time: number): void {
     operation.end = end;
     operation.endedAt = time;
-    this.open.delete(operation);
+    removeItem(this.open, operation);
     this.waitFrom(operation.beganAt);
     this.hasFailed ||= end !== 'acknowledged';
     if (end !== 'acknowledged') return;
@@ -109,7 +110,7 @@ export class OperationSubject {
 
   /** Ends all in-flight operations with an unknown result. */
   abandon(time: number): void {
-    for (const operation of this.open) this.end(operation, 'unknown', time);
+    for (const operation of [...this.open]) this.end(operation, 'unknown', time);
   }
 
   /** Lists the outages. With `onlyLongest`, lists only the longest finished outage and any ongoing one, for speed. */

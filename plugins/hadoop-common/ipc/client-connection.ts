@@ -13,7 +13,7 @@ import {
   type SystemError,
   type Timer,
 } from '../../../core/plugin/index.ts';
-import { msg, type TimerOrigin } from '../../../core/plugin/internal.ts';
+import { msg, removeItem, type TimerOrigin } from '../../../core/plugin/internal.ts';
 import { JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 import { joinBytes } from '../bytes-text.ts';
 import { loggerOf } from '../log/logger.ts';
@@ -314,7 +314,7 @@ export class ClientConnection {
     if (!call || socket?.state !== 'open') return;
     const hasSucceeded = frame.value() === true;
     if (hasSucceeded && !this.sys.endCall(call.description, socket)) return;
-    this.calls.splice(this.calls.indexOf(call), 1);
+    removeItem(this.calls, call);
     if (!hasSucceeded) {
       const exception = readException(frame);
       call.attempt?.end('error', errorText(exception));

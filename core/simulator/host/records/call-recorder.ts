@@ -4,6 +4,7 @@
  */
 
 import { CALL_LOG_LIMITS } from '../../../base/errors/limits.ts';
+import { removeItem } from '../../../base/util/lists.ts';
 import type { Lane } from '../../kernel/lane.ts';
 import type { HostNames } from '../network/names.ts';
 import type {
@@ -86,7 +87,8 @@ const MAX_TEXT_LENGTH = 300;
 const MAX_PRINT_LENGTH = 2_000;
 
 export class CallRecorder {
-  private readonly pending = new Set<RecordedCall>();
+  /** Oldest first. A `Set` would allocate a new table whenever it becomes empty. */
+  private readonly pending: RecordedCall[] = [];
   private readonly answered: Recent<RecordedCall>;
   private readonly failed: Recent<RecordedCall>;
   private readonly events: Recent<MarkedEvent>;
@@ -110,7 +112,7 @@ export class CallRecorder {
 
   begin(caller: Caller, call: RemoteCall): CallAttempt {
     const recorded = this.create(caller, call, false);
-    this.pending.add(recorded);
+    this.pending.push(recorded);
     return new Attempt(this, recorded);
   }
 
@@ -124,7 +126,7 @@ export class CallRecorder {
 
   /** Only the first outcome of a call counts. */
   end(call: RecordedCall, outcome: CallOutcome, error: string): void {
-    if (!this.pending.delete(call)) return;
+    if (!removeItem(this.pending, call)) return;
     if (error !== '') call.error = cut(firstLine(error), MAX_TEXT_LENGTH);
     this.keep(call, outcome);
   }
@@ -142,7 +144,7 @@ export class CallRecorder {
   }
 
   processEnded({ pid }: Caller): void {
-    for (const call of this.pending) {
+    for (const call of [...this.pending]) {
       if (call.pid !== pid) continue;
       call.hasCallerEnded = true;
       this.end(call, 'lost', '');
