@@ -41,9 +41,10 @@ export function monitorInvariants(context: RunContext): () => readonly VacuousCh
     );
     const { background = {}, on } = definition;
     for (const [key, handler] of [...Object.entries(background), ...Object.entries(on)]) {
-      const isChecked = key in on;
+      let endsSilence = key in on;
       timeline.on(eventKind(plugin, key), (record) => {
-        if (isChecked) silent.delete(name);
+        if (endsSilence) silent.delete(name);
+        endsSilence = false;
         handler(state, view.event(record), (why, hint) =>
           context.fail({
             kind: 'invariant',
