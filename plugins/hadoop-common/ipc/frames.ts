@@ -9,6 +9,7 @@
  */
 
 import { Decoder, Encoder, type PlainValue } from '../../../core/plugin/index.ts';
+import { decodeFieldName } from '../../../core/plugin/internal.ts';
 import { JavaException } from '../../../core/stdlib/java/index.ts';
 import { joinBytes } from '../bytes-text.ts';
 
@@ -59,7 +60,9 @@ export class MessageDecoder extends Decoder {
   }
 
   override name(): string {
-    return this.string();
+    const length = this.varint();
+    this.at += length;
+    return decodeFieldName(this.bytes, this.at - length, this.at);
   }
 
   override value(): PlainValue {
