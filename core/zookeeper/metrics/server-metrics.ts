@@ -46,7 +46,9 @@ export function serverMetrics(): ServerMetrics {
   }
   const named = Object.entries(metrics);
   const all = named.map(([, metric]) => metric);
-  return Object.assign(metrics as unknown as Metrics, {
+  // V8 has turned `metrics` into a hash table. The copy has fields, which are much faster to read.
+  return {
+    ...(metrics as unknown as Metrics),
     *lines() {
       for (const metric of all) yield* metric.lines();
     },
@@ -54,5 +56,5 @@ export function serverMetrics(): ServerMetrics {
     reset() {
       for (const metric of all) metric.reset();
     },
-  });
+  };
 }
