@@ -1,20 +1,13 @@
 /** CRC-32 and Adler-32 as in `java.util.zip`. Simulated programs cannot use `node:zlib`. */
 
+import { Crc } from '../../stdlib/formats/crc.ts';
 import { encodeUtf8 } from '../protocol/jute.ts';
 
-const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
-  let value = byte;
-  for (let bit = 0; bit < 8; bit++) value = value & 1 ? (value >>> 1) ^ 0xedb88320 : value >>> 1;
-  return value;
-});
+const CRC_32 = new Crc(0xedb88320);
 
 /** Updates a CRC. Start with {@link CRC_START} and finish with {@link crcEnd}. */
 export function crcUpdate(crc: number, bytes: Uint8Array): number {
-  let value = crc;
-  for (const byte of bytes) {
-    value = (CRC_TABLE[(value ^ byte) & 0xff] as number) ^ (value >>> 8);
-  }
-  return value;
+  return CRC_32.addBytes(crc, bytes);
 }
 
 export function crcUpdateText(crc: number, text: string): number {
@@ -22,7 +15,7 @@ export function crcUpdateText(crc: number, text: string): number {
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i);
     if (code > 0x7f) return crcUpdate(crc, encodeUtf8(text));
-    value = (CRC_TABLE[(value ^ code) & 0xff] as number) ^ (value >>> 8);
+    value = CRC_32.addByte(value, code);
   }
   return value;
 }

@@ -1,22 +1,8 @@
 /** CRC32C (`DataChecksum.Type.CRC32C`) of packets and of replica chunks in `.meta` files. */
 
-import { allocateBytes, isZeros } from '../../../core/plugin/internal.ts';
+import { allocateBytes, Crc, isZeros } from '../../../core/plugin/internal.ts';
 
-const POLYNOMIAL = 0x82f63b78;
-
-const TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
-  let crc = byte;
-  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ POLYNOMIAL : crc >>> 1;
-  return crc;
-});
-/** Tables for bytes that are followed by one, two and three more bytes ("slicing by four"). */
-const TABLE_1 = TABLE.map(next);
-const TABLE_2 = TABLE_1.map(next);
-const TABLE_3 = TABLE_2.map(next);
-
-function next(crc: number): number {
-  return (crc >>> 8) ^ TABLE[crc & 0xff]!;
-}
+const CRC_32C = new Crc(0x82f63b78);
 
 const RUN_BYTES = 4_096;
 /** The precomputed effect of a run of zeros on each of the 32 CRC bits. This works because a CRC is linear. */
@@ -25,7 +11,7 @@ let afterRun: Int32Array | undefined;
 function afterZeros(crc: number): number {
   afterRun ??= Int32Array.from({ length: 32 }, (_, bit) => {
     let value = 1 << bit;
-    for (let at = 0; at < RUN_BYTES; at++) value = next(value);
+    for (let at = 0; at < RUN_BYTES; at++) value = CRC_32C.addByte(value, 0);
     return value;
   });
   let after = 0;
@@ -37,16 +23,7 @@ export function crc32c(bytes: Uint8Array): number {
   let crc = -1;
   let at = 0;
   if (isZeros(bytes)) for (; at + RUN_BYTES <= bytes.length; at += RUN_BYTES) crc = afterZeros(crc);
-  for (; at + 4 <= bytes.length; at += 4) {
-    crc ^= bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
-    crc =
-      TABLE_3[crc & 0xff]! ^
-      TABLE_2[(crc >>> 8) & 0xff]! ^
-      TABLE_1[(crc >>> 16) & 0xff]! ^
-      TABLE[crc >>> 24]!;
-  }
-  for (; at < bytes.length; at++) crc = next(crc ^ bytes[at]!);
-  return ~crc >>> 0;
+  return ~CRC_32C.addBytes(crc, bytes, at) >>> 0;
 }
 
 /** `dfs.bytes-per-checksum` */
