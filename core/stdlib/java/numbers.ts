@@ -75,5 +75,13 @@ export function floatText(value: number): string {
 
 /** Two lower-case hex digits for each byte. */
 export function hexOf(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+  return Array.from(bytes, hexByte).join('');
+}
+
+/** A table, since `toString(16)` is slow. */
+const HEX_BYTES = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+
+/** The lowest byte as two hex digits. */
+export function hexByte(value: number): string {
+  return HEX_BYTES[value & 0xff]!;
 }

@@ -1,6 +1,7 @@
 /** CRC-32 and Adler-32 as in `java.util.zip`. Simulated programs cannot use `node:zlib`. */
 
 import { Crc } from '../../stdlib/formats/crc.ts';
+import { hexByte } from '../../stdlib/java/numbers.ts';
 import { encodeUtf8 } from '../protocol/jute.ts';
 
 const CRC_32 = new Crc(0xedb88320);
@@ -51,5 +52,6 @@ export function adler32(bytes: Uint8Array, before = 1): number {
 
 /** The CRC-32 as eight hex digits. Identifies a transaction in the trace. */
 export function shortDigest(bytes: Uint8Array): string {
-  return crc32(bytes).toString(16).padStart(8, '0');
+  const crc = crc32(bytes);
+  return hexByte(crc >> 24) + hexByte(crc >> 16) + hexByte(crc >> 8) + hexByte(crc);
 }
