@@ -79,7 +79,11 @@ export class KeeperError extends Error {
     readonly code: number,
     readonly path?: string,
   ) {
+    // It becomes a reply, as for each lost race of two writers, so nobody reads its stack.
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
     super(keeperErrorMessage(code, path));
+    Error.stackTraceLimit = stackTraceLimit;
     this.name = 'KeeperError';
   }
 }
