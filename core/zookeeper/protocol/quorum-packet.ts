@@ -36,13 +36,20 @@ export const QUORUM_PROTOCOL_VERSION = 0x10000;
 /** The end mark of a snapshot on the wire. */
 export const SNAPSHOT_SIGNATURE = 'BenWasHere';
 
-export const QuorumPacket = record({
-  type: int,
-  zxid: long,
-  data: buffer,
-  authInfo: nullableList(Id),
-});
-export type QuorumPacket = DecodedValue<typeof QuorumPacket>;
+const ids = nullableList(Id);
+const declared = record({ type: int, zxid: long, data: buffer, authInfo: ids });
+export type QuorumPacket = DecodedValue<typeof declared>;
+
+export const QuorumPacket: typeof declared = {
+  ...declared,
+  // This is the most frequent record, and a literal is much faster than adding fields by name.
+  read: (input) => ({
+    type: input.int(),
+    zxid: input.long(),
+    data: input.buffer(),
+    authInfo: ids.read(input),
+  }),
+};
 
 /** Shared by all packets, because creating a writer costs more than filling it. */
 const SCRATCH = new JuteWriter();
@@ -73,7 +80,8 @@ function encodePlain(type: number, zxid: bigint, data: Uint8Array | null): Uint8
   HEAD_VIEW.setInt32(12, data === null ? -1 : length);
   bytes.set(HEAD);
   if (data !== null) bytes.set(data, 16);
-  bytes.fill(0xff, 16 + length);
+  // `fill` is slow for four bytes.
+  for (let at = 16 + length; at < bytes.length; at++) bytes[at] = 0xff;
   return bytes;
 }
 
