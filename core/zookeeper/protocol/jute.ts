@@ -4,9 +4,11 @@
  */
 
 import { allocateBytes } from '../../simulator/kernel/byte-pool.ts';
+import { decodeUtf8 as decodeCached } from '../../simulator/kernel/utf8.ts';
 
 const ENCODER = new TextEncoder();
 const DECODER = new TextDecoder('utf-8', { ignoreBOM: true });
+const BOM_START = 0xef;
 
 /** A shared scratch view, because allocating a DataView per packet would dominate the cost. */
 const LONG = new DataView(new ArrayBuffer(8));
@@ -285,13 +287,8 @@ export function encodeUtf8(text: string): Uint8Array {
 }
 
 export function decodeUtf8(bytes: Uint8Array): string {
-  if (bytes.length > 64) return DECODER.decode(bytes);
-  let text = '';
-  for (const code of bytes) {
-    if (code > 0x7f) return DECODER.decode(bytes);
-    text += String.fromCharCode(code);
-  }
-  return text;
+  // The cached decoder would drop a byte order mark.
+  return bytes[0] === BOM_START ? DECODER.decode(bytes) : decodeCached(bytes, 0, bytes.length);
 }
 
 export function encode<T>(codec: Codec<T>, value: T): Uint8Array {
