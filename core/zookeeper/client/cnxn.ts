@@ -117,7 +117,9 @@ export class ClientCnxn {
   /** Queues a request. Its `done` callback is called exactly once, and never synchronously. */
   request(request: ClientRequest): void {
     const call = describeCall(request, this.chroot, this.#sys.callOrigin());
-    const packet: ClientPacket = { ...request, xid: 0, call, attempt: this.#calls.begin(call) };
+    const attempt = this.#calls.begin(call);
+    const { type, path, write, done, watch, unwatch } = request;
+    const packet: ClientPacket = { type, path, write, done, watch, unwatch, xid: 0, call, attempt };
     if (!this.isAlive || this.#closing) return this.#fail(packet);
     if (request.type === Op.closeSession) this.#closing = true;
     this.#startRequestTimer(packet);
@@ -303,8 +305,9 @@ export class ClientCnxn {
     packet.limit?.cancel();
     if (packet.watch) this.#watches.register(packet.watch, reply.err);
     const err = packet.unwatch ? this.#events.unwatch(packet.unwatch, reply.err) : reply.err;
+    const { zxid, body } = reply;
     const link = this.#link;
-    this.#events.add(() => this.#catchMalformed(link, () => packet.done({ ...reply, err })));
+    this.#events.add(() => this.#catchMalformed(link, () => packet.done({ err, zxid, body })));
   }
 
   /** Runs `read`, and closes the connection if the reply is malformed. */

@@ -99,8 +99,8 @@ export class Draft {
   change(path: string, change: Change): void {
     const node = this.find(path);
     if (node === undefined) return;
-    const { childCount, acl, data } = node;
-    this.put(path, { childCount, acl, data, ...change, stat: { ...node.stat, ...change.stat } });
+    const { childCount = node.childCount, acl = node.acl, data = node.data } = change;
+    this.put(path, { childCount, acl, data, stat: changedStat(node.stat, change.stat) });
   }
 
   /** @returns the new `cversion` of the parent, which must exist */
@@ -132,7 +132,10 @@ export class Draft {
     const key = nodeKey(path);
     const { calculator } = this.base.tree();
     const node = content && {
-      ...content,
+      stat: content.stat,
+      childCount: content.childCount,
+      acl: content.acl,
+      data: content.data,
       digest: calculator.nodeDigest(key, content.data, content.stat),
     };
     this.digest += (node?.digest ?? 0) - (this.find(key)?.digest ?? 0);
@@ -140,4 +143,19 @@ export class Draft {
     this.edits++;
     this.base.metrics.outstanding_changes_queued.add();
   }
+}
+
+/** Names each field, since spreads are slow for something that every write does. */
+function changedStat(stat: StatPersisted, change: Partial<StatPersisted>): StatPersisted {
+  return {
+    czxid: change.czxid ?? stat.czxid,
+    mzxid: change.mzxid ?? stat.mzxid,
+    ctime: change.ctime ?? stat.ctime,
+    mtime: change.mtime ?? stat.mtime,
+    version: change.version ?? stat.version,
+    cversion: change.cversion ?? stat.cversion,
+    aversion: change.aversion ?? stat.aversion,
+    ephemeralOwner: change.ephemeralOwner ?? stat.ephemeralOwner,
+    pzxid: change.pzxid ?? stat.pzxid,
+  };
 }
