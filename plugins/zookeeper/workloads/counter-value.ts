@@ -6,17 +6,18 @@ export interface CounterValue {
 }
 
 export function parseCounter(text: string): CounterValue {
-  const [total = '0', ...parts] = text.split(' ');
-  const shares = parts.map((part) => {
-    const at = part.lastIndexOf('=');
-    return [part.slice(0, at), Number(part.slice(at + 1))] as const;
-  });
-  return { total: Number(total), shares: new Map(shares) };
+  const words = text.split(' ');
+  const shares = new Map<string, number>();
+  for (const word of words.slice(1)) {
+    const at = word.lastIndexOf('=');
+    shares.set(word.slice(0, at), Number(word.slice(at + 1)));
+  }
+  return { total: Number(words[0]), shares };
 }
 
 export function withIncrement({ total, shares }: CounterValue, client: string): CounterValue {
   const share = shares.get(client) ?? 0;
-  return { total: total + 1, shares: new Map([...shares, [client, share + 1]]) };
+  return { total: total + 1, shares: new Map(shares).set(client, share + 1) };
 }
 
 export function formatCounter({ total, shares }: CounterValue): string {

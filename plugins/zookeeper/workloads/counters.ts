@@ -4,7 +4,7 @@
  */
 
 import { defineWorkload, type Operations, type System, t } from '../../../core/plugin/index.ts';
-import { msg } from '../../../core/plugin/internal.ts';
+import { msg, type Text } from '../../../core/plugin/internal.ts';
 import { type Client, connect, is } from '../../../core/plugin/zookeeper.ts';
 import type { NodeData } from '../platform.ts';
 import { clientAddresses, clientCount, connectionOptions, isOutage } from './clients.ts';
@@ -94,14 +94,14 @@ class CountingClient {
 
   async run(sys: System, operations: Operations, paths: readonly string[], everyMs: number) {
     const random = sys.random(`counters/${this.name}`);
+    const client = msg`[client] client ${this.name.split('/')[1]}`;
     while (await operations.pause(everyMs)) {
-      await this.increment(operations, random.pick(paths));
+      await this.increment(operations, client, random.pick(paths));
     }
   }
 
   /** Reads and writes until a write succeeds or its outcome is unknown. */
-  private async increment(operations: Operations, path: string): Promise<void> {
-    const client = msg`[client] client ${this.name.split('/')[1]}`;
+  private async increment(operations: Operations, client: Text, path: string): Promise<void> {
     const operation = operations.begin(`increment ${path}`, client);
     const own = this.incrementsOf(path);
     for (;;) {
