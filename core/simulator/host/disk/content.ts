@@ -76,7 +76,10 @@ export class PagedContent {
     if (size < this.size && last < this.pages.length) {
       const rest = size % PAGE_BYTES;
       this.pages.length = last + 1;
-      this.pages[last] = rest > 0 ? this.pages[last]?.subarray(0, rest) : undefined;
+      const page = rest > 0 ? this.pages[last] : undefined;
+      // A DataNode replaces its last checksum with each packet, which must not copy the page.
+      if (page && page === this.writablePage) page.fill(0, rest, this.size - last * PAGE_BYTES);
+      else this.pages[last] = page?.subarray(0, rest);
     }
     this.size = size;
   }
