@@ -33,6 +33,12 @@ export class PagedContent {
     this.size = Math.max(this.size, offset + bytes.length);
   }
 
+  /** Whether an append of this length is copied into the last page, so that its bytes are not kept. */
+  absorbs(length: number): boolean {
+    const start = this.size % PAGE_BYTES;
+    return start > 0 && start + length <= PAGE_BYTES;
+  }
+
   /** Returns a copy of the range, cut off at the end of the content. */
   read(offset = 0, length = this.size): Uint8Array {
     const end = Math.min(offset + length, this.size);

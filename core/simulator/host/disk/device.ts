@@ -313,7 +313,8 @@ export class DiskDevice {
     file = this.tree.create(path),
   ): void {
     let bytes = typeof content === 'string' ? encodeUtf8(content) : content;
-    if (bytes === content && !reserved) bytes = immutableCopy(bytes);
+    if (bytes === content && !reserved && file.keepsAppended(bytes.length))
+      bytes = immutableCopy(bytes);
     const isFull = faultOf(this.deviceOf(path), 'full');
     const free = reserved && isFull ? bytes.length : Math.max(0, this.freeBytes(path));
     const fits = Math.min(bytes.length, free);

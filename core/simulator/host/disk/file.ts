@@ -112,6 +112,11 @@ export class File {
     return this.durable ? undefined : this.durableSize;
   }
 
+  /** Whether {@link write} would keep the very bytes of an append of this length. */
+  keepsAppended(length: number): boolean {
+    return this.durable !== undefined || !this.cached.absorbs(length);
+  }
+
   write(write: FileWrite, dueUs = NEVER_US): void {
     this.changes++;
     this.dueUs.push(dueUs);

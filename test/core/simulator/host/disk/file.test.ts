@@ -110,3 +110,18 @@ test.each([
   expect(file.tearLastAppend()).toBe(left !== undefined);
   expect([file.size, file.readSynced().length]).toEqual([left ?? whole, left ?? synced]);
 });
+
+test.each([
+  { what: 'an empty file', size: 0, isKept: true },
+  { what: 'a page with room', size: 10, isKept: false },
+  { what: 'a nearly full page', size: 65_535, isKept: true },
+  { what: 'a file with an unsynced truncation', size: 10, truncatedTo: 5, isKept: true },
+])('the bytes of an append to $what are kept: $isKept', ({ size, truncatedTo, isKept }) => {
+  const file = new File(new Uint8Array(size).fill(1));
+  if (truncatedTo) file.write({ kind: 'size', size: truncatedTo });
+  const appended = Uint8Array.of(2, 2);
+  expect(file.keepsAppended(appended.length)).toBe(isKept);
+  file.write({ kind: 'data', offset: file.size, bytes: appended });
+  appended.fill(3);
+  expect(file.readSynced(file.dirtyCount).includes(3)).toBe(isKept);
+});
