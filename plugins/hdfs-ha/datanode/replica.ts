@@ -13,6 +13,14 @@ export interface ReplicaWriter {
   announceRestart(): boolean;
 }
 
+interface ReplicaPaths {
+  readonly state: ReplicaState;
+  readonly stamp: number;
+  readonly dir: string;
+  readonly block: string;
+  readonly meta: string;
+}
+
 export class Replica {
   readonly id: number;
   stamp: number;
@@ -28,6 +36,7 @@ export class Replica {
   movingFrom: { readonly blockPath: string; readonly metaPath: string } | undefined;
   /** `ReplicaUnderRecovery`: the recovery id and the state before the recovery. */
   recovery: { id: number; readonly original: ReplicaState } | undefined;
+  private knownPaths: ReplicaPaths | undefined;
 
   constructor(
     readonly poolId: string,
@@ -60,21 +69,35 @@ export class Replica {
     return this.bytesOnDisk + metaBytes(this.bytesOnDisk);
   }
 
-  /** `DatanodeUtil.idToBlockDir` for finalized replicas. */
   get dir(): string {
-    const { id, originalState } = this;
-    const pool = `${this.volume.dir}/current/${this.poolId}`;
-    if (originalState === 'TEMPORARY') return `${pool}/tmp`;
-    if (originalState !== 'FINALIZED') return `${pool}/current/rbw`;
-    return `${pool}/current/finalized/subdir${(id >> 16) & 31}/subdir${(id >> 8) & 31}`;
+    return this.paths.dir;
   }
 
   get blockPath(): string {
-    return `${this.dir}/blk_${blockIdText(this.id)}`;
+    return this.paths.block;
   }
 
   get metaPath(): string {
-    return `${this.dir}/${blockName(this)}.meta`;
+    return this.paths.meta;
+  }
+
+  /** Kept until they change, since the disk would have to hash each newly joined string. */
+  private get paths(): ReplicaPaths {
+    const { knownPaths, originalState: state, stamp } = this;
+    if (knownPaths?.state === state && knownPaths.stamp === stamp) return knownPaths;
+    const dir = this.directoryFor(state);
+    const block = `${dir}/blk_${blockIdText(this.id)}`;
+    this.knownPaths = { state, stamp, dir, block, meta: `${dir}/${blockName(this)}.meta` };
+    return this.knownPaths;
+  }
+
+  /** `DatanodeUtil.idToBlockDir` for finalized replicas. */
+  private directoryFor(state: ReplicaState): string {
+    const { id } = this;
+    const pool = `${this.volume.dir}/current/${this.poolId}`;
+    if (state === 'TEMPORARY') return `${pool}/tmp`;
+    if (state !== 'FINALIZED') return `${pool}/current/rbw`;
+    return `${pool}/current/finalized/subdir${(id >> 16) & 31}/subdir${(id >> 8) & 31}`;
   }
 
   /** The file that lets a writer go on after an upgrade. The colon in place of a slash is Hadoop's. */

@@ -211,6 +211,8 @@ export class DirectoryTree {
   }
 
   private split(path: string): Location {
+    const known = this.locations.get(path);
+    if (known) return known;
     const { names, parent: above } = parsePath(path);
     const name = names.at(-1);
     if (name === undefined) return fail('EEXIST', path);
