@@ -53,7 +53,9 @@ export class DataChannel {
   private wantedBytes = PREFIX_BYTES;
   private readonly messages: Message<unknown>[] = [];
   private waiting: Waiting | undefined;
-  private failure: JavaException | undefined;
+  /** Every channel ends, but few are used afterwards, so the exception is created on demand. */
+  private createFailure: (() => JavaException) | undefined;
+  private createdFailure: JavaException | undefined;
   private drained: (() => void) | undefined;
   readonly remote: string;
   private readonly readOrigin: TimerOrigin;
@@ -68,8 +70,8 @@ export class DataChannel {
       description: msg`[nothing-from] nothing from ${this.remote}`,
     };
     connection.onData = (bytes) => this.take(bytes);
-    connection.onEnd = () => this.fail(new JavaException(JAVA.eof, UNEXPECTED_EOF));
-    connection.onError = (error) => this.fail(exceptionOf(error));
+    connection.onEnd = () => this.fail(() => new JavaException(JAVA.eof, UNEXPECTED_EOF));
+    connection.onError = (error) => this.fail(() => exceptionOf(error));
     connection.onDrain = () => this.drained?.();
   }
 
@@ -163,7 +165,7 @@ export class DataChannel {
 
   close(): void {
     this.connection.close();
-    this.fail(new JavaException(CLOSED_CHANNEL, ''));
+    this.fail(() => new JavaException(CLOSED_CHANNEL, ''));
   }
 
   private take(bytes: Uint8Array): void {
@@ -197,9 +199,14 @@ export class DataChannel {
     return rest;
   }
 
-  private fail(error: JavaException): void {
-    this.failure ??= error;
-    this.waiting?.reject(this.failure);
+  private get failure(): JavaException | undefined {
+    this.createdFailure ??= this.createFailure?.();
+    return this.createdFailure;
+  }
+
+  private fail(create: () => JavaException): void {
+    this.createFailure ??= create;
+    this.waiting?.reject(this.failure!);
     this.drained?.();
   }
 
