@@ -8,6 +8,7 @@ import {
   ERRNO_TEXT,
   type System,
   type SystemError,
+  type Timer,
 } from '../../../core/plugin/index.ts';
 import {
   allocateBytes,
@@ -32,6 +33,7 @@ export interface Message<H> {
 }
 
 interface Waiting {
+  readonly timer: Timer | undefined;
   resolve(message: Message<unknown>): void;
   reject(error: JavaException): void;
 }
@@ -47,7 +49,7 @@ const SEND_BUFFER_BYTES = 128 * 1024;
 
 export class DataChannel {
   /** Chunks of an incomplete message, joined when it is complete. */
-  private received: Uint8Array[] = [];
+  private readonly received: Uint8Array[] = [];
   private receivedBytes = 0;
   /** Bytes needed before the next message can be parsed. */
   private wantedBytes = PREFIX_BYTES;
@@ -103,7 +105,7 @@ export class DataChannel {
     LENGTHS.setUint16(4, head.length);
     frame.set(PREFIX);
     frame.set(head, PREFIX_BYTES);
-    if (!isZeros(data)) frame.set(data, PREFIX_BYTES + head.length);
+    if (data.length > 0 && !isZeros(data)) frame.set(data, PREFIX_BYTES + head.length);
     this.connection.write(frame);
   }
 
@@ -140,26 +142,13 @@ export class DataChannel {
       if (this.failure) return reject(this.failure);
       const timer =
         patience &&
-        this.sys.timer(patience.ms, () => this.waiting?.reject(this.timedOut(patience, 'read')), {
+        this.sys.timer(patience.ms, () => this.endWait()?.reject(this.timedOut(patience, 'read')), {
           label: this.readOrigin.label,
           description: this.readOrigin.description,
           awaits: this.connection,
           key: patience.key,
         });
-      const settle = () => {
-        timer?.cancel();
-        this.waiting = undefined;
-      };
-      this.waiting = {
-        resolve: (message) => {
-          settle();
-          resolve(message);
-        },
-        reject: (error) => {
-          settle();
-          reject(error);
-        },
-      };
+      this.waiting = { resolve, reject, timer };
     }) as Promise<Message<H>>;
   }
 
@@ -169,11 +158,12 @@ export class DataChannel {
   }
 
   private take(bytes: Uint8Array): void {
-    this.received.push(bytes);
     this.receivedBytes += bytes.length;
-    if (this.receivedBytes < this.wantedBytes) return;
-    const rest = this.read(joinBytes(this.received));
-    this.received = rest.length === 0 ? [] : [rest];
+    if (this.receivedBytes < this.wantedBytes) return void this.received.push(bytes);
+    // Nearly every chunk is one whole message.
+    const all = this.received.length === 0 ? bytes : joinBytes([...this.received.splice(0), bytes]);
+    const rest = this.read(all);
+    if (rest.length > 0) this.received.push(rest);
     this.receivedBytes = rest.length;
   }
 
@@ -193,10 +183,18 @@ export class DataChannel {
       const data = body === end ? NOTHING : frame.subarray(body);
       const message = { header: JSON.parse(text), data, frame };
       rest = rest.length === end ? NOTHING : rest.subarray(end);
-      if (this.waiting) this.waiting.resolve(message);
+      const waiting = this.endWait();
+      if (waiting) waiting.resolve(message);
       else this.messages.push(message);
     }
     return rest;
+  }
+
+  private endWait(): Waiting | undefined {
+    const { waiting } = this;
+    this.waiting = undefined;
+    waiting?.timer?.cancel();
+    return waiting;
   }
 
   private get failure(): JavaException | undefined {
@@ -206,7 +204,7 @@ export class DataChannel {
 
   private fail(create: () => JavaException): void {
     this.createFailure ??= create;
-    this.waiting?.reject(this.failure!);
+    this.endWait()?.reject(this.failure!);
     this.drained?.();
   }
 
