@@ -1,9 +1,10 @@
 /** `Object.wait()` and `notifyAll()`. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { removeItem } from '../../../core/plugin/internal.ts';
 
 export class Monitor {
-  private waiting: readonly (() => void)[] = [];
+  private readonly waiting: (() => void)[] = [];
 
   constructor(private readonly sys: System) {}
 
@@ -11,16 +12,16 @@ export class Monitor {
   wait(timeoutMs?: number): Promise<void> {
     return this.sys.promise<void>((resolve) => {
       const wake = () => {
-        this.waiting = this.waiting.filter((other) => other !== wake);
+        removeItem(this.waiting, wake);
         timer?.cancel();
         resolve();
       };
       const timer = timeoutMs === undefined ? undefined : this.sys.timer(timeoutMs, wake);
-      this.waiting = this.waiting.concat(wake);
+      this.waiting.push(wake);
     });
   }
 
   notifyAll(): void {
-    for (const wake of this.waiting) wake();
+    while (this.waiting.length > 0) this.waiting[0]!();
   }
 }
