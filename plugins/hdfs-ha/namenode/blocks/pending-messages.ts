@@ -1,5 +1,6 @@
 /** `PendingDataNodeMessages`: reports about blocks that are not in a standby's edits yet. */
 
+import TinyQueue from 'tinyqueue';
 import type { System } from '../../../../core/plugin/index.ts';
 import { getOrCreate } from '../../../../core/plugin/internal.ts';
 import { isMutantOn } from '../../mutants.ts';
@@ -20,7 +21,7 @@ export class PendingDatanodeMessages {
   readonly outdated = new Set<number>();
   private readonly queues: Queues = new Map();
   /** Reports that have no effect any more. They count, because Hadoop 3.3.6 keeps them in its queue. */
-  private readonly superseded: Queues = new Map();
+  private readonly superseded = new Map<number, TinyQueue<ReportedReplica>>();
 
   constructor(private readonly sys: System) {}
 
@@ -35,12 +36,16 @@ export class PendingDatanodeMessages {
     if (dropped.length === 0) return;
     const isOutdated = (old: ReportedReplica) => old.state !== null && old.block.stamp < knownStamp;
     if (dropped.some(isOutdated)) this.outdated.add(block.id);
-    getOrCreate(this.superseded, block.id, () => []).push(...dropped);
+    const reports = getOrCreate(this.superseded, block.id, () => byStamp([]));
+    for (const report of dropped) reports.push(report);
   }
 
   /** Stops counting the superseded reports of a block that the edits have caught up with. */
   forgetSuperseded(blockId: number, knownStamp: number): void {
-    removeFrom(this.superseded, blockId, ({ block }) => block.stamp <= knownStamp);
+    const reports = this.superseded.get(blockId);
+    if (!reports) return;
+    while (reports.length > 0 && reports.peek()!.block.stamp <= knownStamp) reports.pop();
+    if (reports.length === 0) this.superseded.delete(blockId);
   }
 
   take(blockId: number): readonly ReportedReplica[] {
@@ -57,15 +62,21 @@ export class PendingDatanodeMessages {
   }
 
   removeNode(node: DatanodeDescriptor): void {
-    for (const queues of [this.queues, this.superseded]) {
-      for (const id of queues.keys())
-        removeFrom(queues, id, ({ storage }) => storage.node === node);
-    }
+    const isOfNode = ({ storage }: ReportedReplica) => storage.node === node;
+    for (const id of this.queues.keys()) removeFrom(this.queues, id, isOfNode);
+    for (const [id, { data }] of this.superseded)
+      this.superseded.set(id, byStamp(data.filter((report) => !isOfNode(report))));
   }
 
   get count(): number {
-    return [...this.queues.values(), ...this.superseded.values()].flat().length;
+    const all = [...this.queues.values(), ...this.superseded.values()];
+    return all.reduce((sum, { length }) => sum + length, 0);
   }
+}
+
+/** A block that is often appended to collects thousands of reports, and each edit ends only the oldest. */
+function byStamp(reports: ReportedReplica[]): TinyQueue<ReportedReplica> {
+  return new TinyQueue(reports, (a, b) => a.block.stamp - b.block.stamp);
 }
 
 /** Removes the matching reports of a block, and returns them. */
