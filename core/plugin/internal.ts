@@ -31,7 +31,7 @@ export {
 export type { TimerOrigin } from '../simulator/host/system.ts';
 export { OutputError } from '../simulator/host/system.ts';
 export { allocateBytes } from '../simulator/kernel/byte-pool.ts';
-export { decodeFieldName, encodeUtf8 } from '../simulator/kernel/utf8.ts';
+export { decodeFieldName, decodeUtf8, encodeUtf8 } from '../simulator/kernel/utf8.ts';
 export { immutableCopy, isZeros } from '../simulator/kernel/zeros.ts';
 export { Crc } from '../stdlib/formats/crc.ts';
 export { elementsNamed, readXmlRoot } from '../stdlib/formats/hadoop-xml.ts';

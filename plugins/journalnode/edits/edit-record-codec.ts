@@ -3,6 +3,7 @@
  * The length counts its own four bytes, the txid and the body.
  */
 
+import { allocateBytes } from '../../../core/plugin/internal.ts';
 import { crc32 } from '../../../core/plugin/zookeeper.ts';
 import type { EditRecord } from './journal-manager.ts';
 
@@ -25,9 +26,10 @@ export function encodedLength(records: readonly EditRecord[]): number {
   return length;
 }
 
+/** The result is for a disk or a message: see `allocateBytes`. */
 export function encodeRecords(records: readonly EditRecord[]): Uint8Array {
-  const bytes = new Uint8Array(encodedLength(records));
-  const view = new DataView(bytes.buffer);
+  const bytes = allocateBytes(encodedLength(records));
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   let at = 0;
   for (const { opcode, txid, body } of records) {
     const end = at + BEFORE_BODY + body.length;

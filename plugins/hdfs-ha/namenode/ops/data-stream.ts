@@ -1,7 +1,8 @@
 /** Big-endian encoding of `java.io.DataOutput`, for the edits and images of a NameNode. */
 
+import { decodeUtf8 } from '../../../../core/plugin/internal.ts';
+
 const utf8 = new TextEncoder();
-const fromUtf8 = new TextDecoder();
 
 export class DataOutput {
   private bytes = new Uint8Array(256);
@@ -91,7 +92,7 @@ export class DataInput {
   text(): string {
     const length = this.int();
     const from = this.move(length);
-    return fromUtf8.decode(this.bytes.subarray(from, from + length));
+    return decodeUtf8(this.bytes, from, Math.min(from + length, this.bytes.length));
   }
 
   private move(by: number): number {

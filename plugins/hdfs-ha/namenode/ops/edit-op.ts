@@ -1,6 +1,7 @@
 /** `FSEditLogOp`: a table of all operations with their codes from `FSEditLogOpCodes` and fields. */
 
 import { hash } from 'node:crypto';
+import { allocateBytes } from '../../../../core/plugin/internal.ts';
 import type { EditRecord } from '../../../journalnode/api.ts';
 import { ACL_TYPES, type AclEntry, type ModeAndAcl } from '../../protocols/acl.ts';
 import { DataInput, DataOutput } from './data-stream.ts';
@@ -191,7 +192,7 @@ export function decodeOp(record: EditRecord): EditOp | undefined {
 /** A short digest that identifies an operation in the trace. */
 export function recordDigest({ opcode, txid, body }: EditRecord): string {
   const head = `${opcode} ${txid} `;
-  const bytes = new Uint8Array(head.length + body.length);
+  const bytes = allocateBytes(head.length + body.length);
   for (let at = 0; at < head.length; at++) bytes[at] = head.charCodeAt(at);
   bytes.set(body, head.length);
   return hash('sha1', bytes).slice(0, 8);

@@ -60,12 +60,15 @@ export function list<T>(field: Field<T>): Field<readonly T[]> {
 export function struct<S extends Readonly<Record<string, Field<any>>>>(
   fields: S,
 ): Field<StructOf<S>> {
-  const entries = Object.entries(fields);
+  const entries = Object.entries(fields).map(([name, field]) => ({ name, field }));
   return {
     write(out, value) {
-      for (const [name, field] of entries) field.write(out, value[name]);
+      for (const { name, field } of entries) field.write(out, value[name]);
     },
-    read: (input) =>
-      Object.fromEntries(entries.map(([name, field]) => [name, field.read(input)])) as StructOf<S>,
+    read(input) {
+      const value: Record<string, unknown> = {};
+      for (const { name, field } of entries) value[name] = field.read(input);
+      return value as StructOf<S>;
+    },
   };
 }
