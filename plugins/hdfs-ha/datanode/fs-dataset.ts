@@ -7,7 +7,6 @@ import { blockName, extendedName } from '../protocols/block-names.ts';
 import type { Block, ExtendedBlock, StorageReport } from '../protocols/blocks.ts';
 import type { StorageBlockReport } from '../protocols/datanode-protocol.ts';
 import type { StorageType } from '../protocols/storage-policy.ts';
-import { crc32c } from '../transfer/crc32c.ts';
 import type { Volume } from './data-storage.ts';
 import {
   DISK_OUT_OF_SPACE,
@@ -16,6 +15,7 @@ import {
   unfinalizedReplicaError,
 } from './exceptions.ts';
 import { Replica } from './replica.ts';
+import { ReplicaChecksums } from './replica-checksums.ts';
 import { ReplicaFiles } from './replica-files.ts';
 import { UpgradeTrash } from './upgrade-trash.ts';
 
@@ -34,6 +34,7 @@ type Pool = Map<number, Replica>;
 
 export class FsDataset {
   readonly files: ReplicaFiles;
+  private readonly checksums = new ReplicaChecksums();
   readonly trash: UpgradeTrash;
   /** Held while replica files are modified. */
   readonly lock: Lock;
@@ -215,7 +216,8 @@ export class FsDataset {
 
   observe(replica: Replica, state: string = replica.state): void {
     const { poolId: pool, id: block, stamp, bytesOnDisk: bytes } = replica;
-    const digest = state === 'FINALIZED' ? crc32c(this.files.read(replica)).toString(16) : '';
+    const digest =
+      state === 'FINALIZED' ? this.checksums.of(this.files.read(replica)).toString(16) : '';
     this.sys.observe('replica', { pool, block, stamp, bytes, state, digest });
   }
 

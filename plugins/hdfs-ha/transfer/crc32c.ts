@@ -19,8 +19,9 @@ function afterZeros(crc: number): number {
   return after;
 }
 
-export function crc32c(bytes: Uint8Array): number {
-  let crc = -1;
+/** @param before the checksum of the preceding bytes, to continue from */
+export function crc32c(bytes: Uint8Array, before = 0): number {
+  let crc = ~before;
   let at = 0;
   if (isZeros(bytes)) for (; at + RUN_BYTES <= bytes.length; at += RUN_BYTES) crc = afterZeros(crc);
   return ~CRC_32C.addBytes(crc, bytes, at) >>> 0;
