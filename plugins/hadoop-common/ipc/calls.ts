@@ -19,7 +19,9 @@ export function errorText({ name, message }: JavaException): string {
 /** HBase's calls have no paths, so the names of their regions take that place. */
 function pathsIn(params: unknown): string[] {
   const paths: string[] = [];
-  for (const [name, value] of Object.entries<unknown>(Object(params))) {
+  const fields: Record<string, unknown> = Object(params);
+  for (const name in fields) {
+    const value = fields[name];
     if (name === 'regionActions' && Array.isArray(value)) paths.push(...value.flatMap(pathsIn));
     else if (name === 'regionName')
       paths.push(value instanceof Uint8Array ? new TextDecoder().decode(value) : String(value));
