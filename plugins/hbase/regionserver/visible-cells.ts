@@ -35,10 +35,11 @@ export function visibleCells(
   // A marker sorts before all values that it covers, so the older versions of a column need not be read.
   const markers: StoredCell[] = [];
   const isDeleted = (cell: StoredCell): boolean => markers.some((marker) => covers(marker, cell));
-  return columnRanges(cells).flatMap(({ start, end }) => {
+  const visible: StoredCell[] = [];
+  for (const { start, end } of columnRanges(cells)) {
     const { family: name, qualifier } = cells[start]!;
     const family = families.get(name);
-    if (!family) return [];
+    if (!family) continue;
     const { VERSIONS = 1, MIN_VERSIONS = 0, TTL = Infinity } = family.values;
     const count = Math.min(maxVersions, Number(VERSIONS));
     const hasFamilyMarkers = qualifier === '';
@@ -52,12 +53,12 @@ export function visibleCells(
         if (!replaces(cells[at - 1], cell) && !isDeleted(cell)) versions.push(cell);
       }
     }
-    return versions
-      .filter(
-        (cell, at) => at < Number(MIN_VERSIONS) || cell.timestamp + Number(TTL) * 1_000 > nowMs,
-      )
-      .slice(0, count);
-  });
+    const unexpired = versions.filter(
+      (cell, at) => at < Number(MIN_VERSIONS) || cell.timestamp + Number(TTL) * 1_000 > nowMs,
+    );
+    for (const cell of unexpired.slice(0, count)) visible.push(cell);
+  }
+  return visible;
 }
 
 /** Where each column begins and ends in sorted `cells`. A row that is often written has thousands of versions. */
