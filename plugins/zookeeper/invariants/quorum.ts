@@ -33,13 +33,13 @@ function checkQuorum(logs: Logs, event: TraceEvent, fail: Fail): void {
   const zxid = zxidOf(event);
   const { memberships, quorums } = logs;
   const holding = holders(logs, zxid);
-  const what = msg`[committed] ${event.host} committed ${hex(zxid)}`;
+  const what = () => msg`[committed] ${event.host} committed ${hex(zxid)}`;
   const needed = memberships.needed(zxid);
   if (needed.length === 0) {
     const count = quorums.get(event.data.epoch as number) ?? 1;
     if (holding.length < count) {
       fail(
-        msg`[disk-voters-needed] ${what} when only ${holding.length} of the ${count} required voters had it on disk`,
+        msg`[disk-voters-needed] ${what()} when only ${holding.length} of the ${count} required voters had it on disk`,
       );
     }
     return;
@@ -48,7 +48,7 @@ function checkQuorum(logs: Logs, event: TraceEvent, fail: Fail): void {
   for (const members of needed) {
     if (members.isQuorum(servers)) continue;
     fail(
-      msg`[disk-no-quorum] ${what}, on disk at [${[...servers]}], which is no quorum of [${members.text}]`,
+      msg`[disk-no-quorum] ${what()}, on disk at [${[...servers]}], which is no quorum of [${members.text}]`,
     );
   }
 }
