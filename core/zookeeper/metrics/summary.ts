@@ -93,13 +93,21 @@ const RESERVOIR = 4_096;
 
 /** A summary that also reports p50, p95, p99 and p999, computed by reservoir sampling. */
 export class PercentileSummary extends Summary {
+  /** Empty while all samples are equal, as they stay for most metrics. */
   private reservoir: number[] = [];
 
+  private get isConstant(): boolean {
+    return this.min === this.max;
+  }
+
   override add(value: number): void {
+    const { min: sameValue, isConstant: wasConstant } = this;
     super.add(value);
-    const { count, reservoir } = this;
+    if (this.isConstant) return;
+    const { count } = this;
+    if (wasConstant) this.reservoir = new Array(Math.min(count - 1, RESERVOIR)).fill(sameValue);
     const place = count <= RESERVOIR ? count - 1 : Math.floor(pseudoRandom(count) * count);
-    if (place < RESERVOIR) reservoir[place] = Math.floor(value);
+    if (place < RESERVOIR) this.reservoir[place] = Math.floor(value);
   }
 
   override reset(): void {
@@ -108,7 +116,7 @@ export class PercentileSummary extends Summary {
   }
 
   override lines(): MetricLine[] {
-    const sorted = [...this.reservoir].sort((a, b) => a - b);
+    const sorted = this.isConstant ? [this.min] : [...this.reservoir].sort((a, b) => a - b);
     const rank = (quantile: number) => Math.round(quantileOf(sorted, quantile));
     return [
       ...super.lines(),

@@ -70,4 +70,12 @@ describe('summaries', () => {
     expect(Math.abs(Number(p95_x) - 95_000)).toBeLessThan(2_000);
     expect(Math.abs(Number(p99_x) - 99_000)).toBeLessThan(2_000);
   });
+
+  it('percentiles include the equal samples before the first different one', () => {
+    const summary = new PercentileSummary('x');
+    for (let i = 0; i < 99; i++) summary.add(7);
+    expect(linesOf(summary)).toMatchObject({ p50_x: '7', p999_x: '7' });
+    summary.add(9);
+    expect(linesOf(summary)).toMatchObject({ p50_x: '7', p999_x: '9' });
+  });
 });
