@@ -25,6 +25,7 @@ interface PendingSync {
 }
 
 export class LearnerServer extends ZooKeeperServer {
+  private readonly pingData = new JuteWriter();
   private readonly forwarded = new JuteWriter();
   /** Proposed but not committed, oldest first. */
   private readonly proposals: Request[] = [];
@@ -106,12 +107,12 @@ export class LearnerServer extends ZooKeeperServer {
   /** Handles PING by replying with the sessions that were active since the last reply. */
   pinged(zxid: bigint): void {
     const touched = this.sessions.takeUnreported();
-    const data = new JuteWriter(12 * touched.size);
+    const data = this.pingData;
     for (const [session, timeoutMs] of touched) {
       data.long(session);
       data.int(timeoutMs);
     }
-    this.send(encodePacket(PacketType.ping, zxid, data.finish()));
+    this.send(encodePacket(PacketType.ping, zxid, data.take()));
   }
 
   override stop(): void {

@@ -11,6 +11,27 @@ interface Bucket {
   timer?: Timer;
 }
 
+/** A class, since a getter in an object literal is slow to create, and every ping needs one. */
+class BucketOrigin implements TimerOrigin {
+  readonly label: TimerOrigin['label'];
+  readonly description: TimerOrigin['description'];
+  readonly key: TimerOrigin['key'];
+
+  constructor(
+    { label, description, key }: TimerOrigin,
+    readonly limitMs: number,
+    private readonly awaited: () => AwaitedPeer[],
+  ) {
+    this.label = label;
+    this.description = description;
+    this.key = key;
+  }
+
+  get awaits(): AwaitedPeer[] {
+    return this.awaited();
+  }
+}
+
 export class ExpiryQueue<T> {
   /** Each member's deadline, in the order in which the deadlines were set. */
   private readonly deadlines = new Map<T, number>();
@@ -68,13 +89,8 @@ export class ExpiryQueue<T> {
         this.expire(member);
       }
     };
-    return this.sys.timer(Math.max(0, dueMs - this.sys.clock.monotonic()), expireDue, {
-      ...this.origin,
-      limitMs,
-      get awaits() {
-        return awaited();
-      },
-    });
+    const origin = new BucketOrigin(this.origin, limitMs, awaited);
+    return this.sys.timer(Math.max(0, dueMs - this.sys.clock.monotonic()), expireDue, origin);
   }
 
   private dropPastBuckets(): void {
