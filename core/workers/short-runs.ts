@@ -15,6 +15,9 @@ const LESS_INLINING = ofNode20(
   '--max-inlined-bytecode-size-cumulative=200',
 );
 
+/** Two optimizations that cost a busy run of some seconds more than they save: about 2 % each. */
+const FEWER_OPTIMIZATIONS = ofNode20('--no-turbo-loop-peeling', '--no-allocation-site-pretenuring');
+
 /**
  * Starts a GC when the heap reaches twice the live size, instead of four times.
  * Not passed to later V8 versions, since V8 prints an error for unknown flags.
@@ -27,7 +30,11 @@ const SMALL_HEAPS = V8 <= 13 ? ['--heap-growing-percent=100'] : [];
  */
 const FEW_EARLY_COLLECTIONS = ofNode20('--semi-space-growth-factor=16');
 
-export const SHORT_RUN_FLAGS: readonly string[] = [...DELAYED_OPTIMIZATION, ...LESS_INLINING];
+export const SHORT_RUN_FLAGS: readonly string[] = [
+  ...DELAYED_OPTIMIZATION,
+  ...LESS_INLINING,
+  ...FEWER_OPTIMIZATIONS,
+];
 
 /** The flags for a subcommand. `explore` runs for minutes or hours, so it keeps inlining. */
 export function v8FlagsFor(command: string | undefined): readonly string[] {
