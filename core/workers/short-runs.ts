@@ -30,6 +30,16 @@ const SMALL_HEAPS = V8 <= 13 ? ['--heap-growing-percent=100'] : [];
  */
 const FEW_EARLY_COLLECTIONS = ofNode20('--semi-space-growth-factor=16');
 
+/** Fewer early collections and later optimization for Node 26, whose compilers count calls. */
+const NODE_26_FLAGS = process.versions.node.startsWith('26.')
+  ? [
+      '--initial-old-space-size=64',
+      '--semi-space-growth-factor=16',
+      '--invocation-count-for-maglev=2000',
+      '--invocation-count-for-turbofan=10000',
+    ]
+  : [];
+
 export const SHORT_RUN_FLAGS: readonly string[] = [
   ...DELAYED_OPTIMIZATION,
   ...LESS_INLINING,
@@ -39,5 +49,5 @@ export const SHORT_RUN_FLAGS: readonly string[] = [
 /** The flags for a subcommand. `explore` runs for minutes or hours, so it keeps inlining. */
 export function v8FlagsFor(command: string | undefined): readonly string[] {
   const optimization = command === 'explore' ? DELAYED_OPTIMIZATION : SHORT_RUN_FLAGS;
-  return [...optimization, ...FEW_EARLY_COLLECTIONS, ...SMALL_HEAPS];
+  return [...optimization, ...FEW_EARLY_COLLECTIONS, ...SMALL_HEAPS, ...NODE_26_FLAGS];
 }
