@@ -8,11 +8,11 @@ import type { Step } from '../../../scenario/model.ts';
 import type { WatchOutcome, WatchRequest } from '../../../scenario/watches.ts';
 import { errorOfFailedEvent, FAILED_EVENT } from '../../../simulator/kernel/failure.ts';
 import { isStepError } from '../../outcome.ts';
-import type { StepContext } from '../../steps/step-context.ts';
 import type { StepView } from '../../view/step-view.ts';
 import type { Workloads } from '../../workloads/workloads.ts';
 import { FallDetector } from './fall-detector.ts';
 import { slowDownWorkloads } from './slow-workloads.ts';
+import type { WatchContext } from './watch-context.ts';
 import { type PassedChecks, type WatchableCheck, watchableChecks } from './watchable-checks.ts';
 
 export interface WatchSettings {
@@ -33,7 +33,7 @@ export class CheckWatch {
   private error: Text | undefined;
 
   constructor(
-    private readonly context: StepContext & { readonly workloads: Workloads },
+    private readonly context: WatchContext & { readonly workloads: Workloads },
     requests: readonly WatchRequest[],
     private readonly settings: WatchSettings,
   ) {

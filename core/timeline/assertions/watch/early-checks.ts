@@ -8,13 +8,13 @@ import type { Step } from '../../../scenario/model.ts';
 import { type Leaf, leaves } from '../../../scenario/step-parts.ts';
 import { EARLY_CHECK_CODES, LASTING_CHECK_CODES } from '../../../scenario/strict.ts';
 import type { EarlyCheck, WatchPlace } from '../../../scenario/watches.ts';
-import type { StepContext } from '../../steps/step-context.ts';
 import { stretches } from '../../temporal/signal.ts';
 import type { BoundNames } from '../../view/names.ts';
 import { eventKindsReadByChecks } from '../check-needs.ts';
 import { namesIn } from '../quiet-recording.ts';
 import type { CheckHistory, CheckPast } from './check-history.ts';
 import type { PendingHarm } from './pending-harm.ts';
+import type { WatchContext } from './watch-context.ts';
 import { isExcused, LONG_WATCH_US, type WatchableCheck } from './watchable-checks.ts';
 
 /** An old log line or an operation from before the fault satisfies these for ever. */
@@ -26,7 +26,7 @@ export class EarlyChecks {
   private finalActionCount: number | undefined;
 
   constructor(
-    private readonly context: StepContext,
+    private readonly context: WatchContext,
     private readonly history: CheckHistory,
     private readonly pendingHarm: PendingHarm,
   ) {}

@@ -7,10 +7,10 @@ import type { Check } from '../../../scenario/step-parts.ts';
 import type { Fall } from '../../../scenario/watches.ts';
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
-import type { StepContext } from '../../steps/step-context.ts';
 import type { StepView } from '../../view/step-view.ts';
 import { CheckRun } from '../check-run.ts';
 import { SignalRecording } from '../signal-recording.ts';
+import type { WatchContext } from './watch-context.ts';
 
 /** A measure is computed from all operations so far, which would be too slow after every event. */
 const MEASURE_PERIOD_US = 1_000_000;
@@ -37,7 +37,7 @@ export class FallDetector {
    * @throws SelectionError
    */
   constructor(
-    private readonly context: StepContext,
+    private readonly context: WatchContext,
     check: Check,
     world: StepView,
     private readonly listener: FallListener,

@@ -2,11 +2,11 @@
 
 import type { Check } from '../../../scenario/step-parts.ts';
 import type { CheckFate, Fall, FollowedCheck, WatchPlace } from '../../../scenario/watches.ts';
-import type { StepContext } from '../../steps/step-context.ts';
 import type { CheckPast } from './check-history.ts';
 import { type CheckWithPast, contradicts, firstTrueUs, SAME_MOMENT_US } from './expected-change.ts';
 import { FallDetector } from './fall-detector.ts';
 import type { Outage, PendingHarm } from './pending-harm.ts';
+import type { WatchContext } from './watch-context.ts';
 import { type PassedChecks, SHORT_WATCH_US } from './watchable-checks.ts';
 
 export interface PassedCheck {
@@ -57,7 +57,7 @@ export class Follower {
   private atFall: FallCircumstances | undefined;
 
   constructor(
-    private readonly context: StepContext,
+    private readonly context: WatchContext,
     harm: PendingHarm,
     private readonly passed: PassedCheck,
     source: PassedChecks,

@@ -4,8 +4,8 @@ import { unique } from '../../../base/util/lists.ts';
 import type { HostPlan, ProcessView } from '../../../plugin/declarations/define.ts';
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
-import type { StepContext } from '../../steps/step-context.ts';
 import { endedBySignal } from '../action-log.ts';
+import type { WatchContext } from './watch-context.ts';
 import { LONG_WATCH_US } from './watchable-checks.ts';
 
 /** The faults and the daemons that were down at one moment. */
@@ -26,7 +26,7 @@ export class PendingHarm {
   /** By lane: the time of the hidden damage after which no daemon has started there. */
   private readonly unrepaired = new Map<number, number>();
 
-  constructor(private readonly context: StepContext) {
+  constructor(private readonly context: WatchContext) {
     const { timeline, actions } = context;
     timeline.onDaemonDataChanged = (lane) => {
       if (actions.count > 0) this.addDamage(lane);

@@ -5,13 +5,13 @@ import type { Step } from '../../../scenario/model.ts';
 import { LASTING_CHECK_CODES } from '../../../scenario/strict.ts';
 import type { FollowedCheck } from '../../../scenario/watches.ts';
 import type { FailureReason } from '../../outcome.ts';
-import type { StepContext } from '../../steps/step-context.ts';
 import type { BoundNames } from '../../view/names.ts';
 import type { Noted } from '../notes.ts';
 import { CheckHistory } from './check-history.ts';
 import { EarlyChecks } from './early-checks.ts';
 import { type EndOfLoad, Follower, type LaterStep } from './follower.ts';
 import { PendingHarm } from './pending-harm.ts';
+import type { WatchContext } from './watch-context.ts';
 import {
   hasOwnDuration,
   isExcused,
@@ -35,7 +35,7 @@ export class RunWatch {
   private endOfLoad: EndOfLoad | undefined;
   private lastCommandUs = 0;
 
-  constructor(private readonly context: StepContext) {
+  constructor(private readonly context: WatchContext) {
     const { timeline, actions } = context;
     this.history = new CheckHistory(context, actions);
     this.harm = new PendingHarm(context);
