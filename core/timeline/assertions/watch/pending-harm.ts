@@ -19,19 +19,26 @@ interface Daemon {
 }
 
 export class PendingHarm {
-  /** When a step last did damage that no fault or daemon shows: it changed a daemon's data, or killed a client. */
+  /** When the last step began that did damage that no fault or daemon shows: it changed a daemon's data, or killed a client. */
   hiddenDamageUs = Number.NEGATIVE_INFINITY;
   /** When a daemon last exited without a signal. */
   crashUs = Number.NEGATIVE_INFINITY;
   /** By lane: the time of the hidden damage after which no daemon has started there. */
   private readonly unrepaired = new Map<number, number>();
+  /** The session or lease of a killed client outlives it, whatever starts again. */
+  private clientKilledUs = Number.NEGATIVE_INFINITY;
+  /** The workloads and the Java programs that are no roles. */
+  private readonly clientPrograms: Set<unknown>;
 
   constructor(private readonly context: WatchContext) {
-    const { timeline, actions } = context;
+    const { timeline, actions, registry } = context;
+    this.clientPrograms = new Set(registry.workloads.keys());
     timeline.onDaemonDataChanged = (lane) => {
       if (actions.count > 0) this.addDamage(lane);
     };
     timeline.on(EVENT_KIND.started, (record) => {
+      const { program, jvm } = record.data;
+      if (jvm && !registry.roles.has(String(program))) this.clientPrograms.add(program);
       if (this.isOfDaemon(record)) this.unrepaired.delete(record.lane);
     });
     timeline.on(EVENT_KIND.stopped, (record) => this.onSignal(record));
@@ -50,13 +57,13 @@ export class PendingHarm {
     );
   }
 
-  /** Undefined if no fault is active and no daemon is down. Hidden damage counts from `beganUs` on. */
+  /** Undefined if there is none that a step could end. Hidden damage counts from `beganUs` on. */
   currentOutage(beganUs: number): Outage | undefined {
     const { active } = this.context.faultState;
     const faults = [...active.keys()];
     const down = this.daemons.filter((daemon) => this.isDown(daemon));
     const damaged = [...this.unrepaired].filter(([, timeUs]) => timeUs >= beganUs);
-    if (faults.length + down.length === 0) return undefined;
+    if (faults.length + down.length === 0 || this.clientKilledUs >= beganUs) return undefined;
     return {
       isOver: () =>
         !faults.some((id) => active.has(id)) &&
@@ -96,16 +103,18 @@ export class PendingHarm {
     return this.rolesOn(scenario.cluster.hosts[record.lane - 1]).includes(program);
   }
 
-  /** The session or lease of a client outlives it. */
   private onSignal(record: TraceRecord): void {
-    const { actions, scenario } = this.context;
+    const { actions, scenario, timeline } = this.context;
     if (!actions.isActing || this.isOfDaemon(record)) return;
     const hasDaemons = this.rolesOn(scenario.cluster.hosts[record.lane - 1]).length > 0;
-    if (record.data.signal !== 'POWER' || !hasDaemons) this.addDamage(record.lane);
+    const isClient = this.clientPrograms.has(record.data.program);
+    if (isClient) this.clientKilledUs = timeline.now;
+    if (isClient || record.data.signal !== 'POWER' || !hasDaemons) this.addDamage(record.lane);
   }
 
   private addDamage(lane: number): void {
-    this.hiddenDamageUs = this.context.timeline.now;
+    const { actions, timeline } = this.context;
+    this.hiddenDamageUs = actions.isActing ? actions.beginAfter(actions.count - 1) : timeline.now;
     this.unrepaired.set(lane, this.hiddenDamageUs);
   }
 }
