@@ -32,7 +32,7 @@ export interface Fall {
   readonly saw: Text;
   /** The check had passed on a transient state, such as an election, which has now ended normally. */
   readonly isProgress?: boolean;
-  /** A fault has ended, or has been triggered, since the check passed. */
+  /** A fault has ended, or has been triggered, since the check passed, and the fall is not due to a crash. */
   readonly followsFaultChange?: boolean;
 }
 

@@ -83,14 +83,18 @@ export class ActionLog {
     return this.all.some(({ isHit, beganUs }) => isHit && beganUs >= fromUs && beganUs <= toUs);
   }
 
-  /** Whether such an action, other than the first `count`, was taking effect at this time. */
-  hitAt(timeUs: number, count: number): boolean {
-    return this.all
-      .slice(count)
-      .some(
-        ({ isHit, beganUs, endedUs }) =>
-          isHit && beganUs <= timeUs && timeUs <= endedUs + DIRECT_EFFECT_US,
-      );
+  /**
+   * Whether a change came while an action was taking effect: such a hit that began after the check, or anything that a
+   * parallel branch was already doing then, which no replay can leave out.
+   */
+  explainsChange(
+    timeUs: number,
+    check: { readonly count: number; readonly timeUs: number },
+  ): boolean {
+    return this.all.some(({ isHit, beganUs, endedUs }, at) => {
+      const counts = at < check.count ? endedUs > check.timeUs : isHit;
+      return counts && beganUs <= timeUs && timeUs <= endedUs + DIRECT_EFFECT_US;
+    });
   }
 
   begins(step: Step): void {

@@ -28,6 +28,7 @@ export function isTransientCount(
   if (isTask(role, world)) return count > 0;
   if (state === undefined) return false;
   if (count > 0) return isTransientState(role, state, world);
-  const isLeading = world.roles.get(role)?.standing?.[state] === 'leads';
-  return isLeading && !world.processes(role).some((process) => process.state === state);
+  const { standing = {} } = world.roles.get(role) ?? {};
+  const hasLeader = world.processes(role).some((one) => standing[one.state ?? ''] === 'leads');
+  return standing[state] !== 'seeks' && Object.values(standing).includes('leads') && !hasLeader;
 }

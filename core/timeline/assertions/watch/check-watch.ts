@@ -87,6 +87,7 @@ export class CheckWatch {
 
   private open(watchable: WatchableCheck, { forUs }: WatchRequest, passed: PassedChecks): void {
     const { context } = this;
+    const { timeline } = context;
     const { check } = watchable;
     this.unopened.delete(watchable);
     this.detectors.set(watchable, undefined);
@@ -94,26 +95,23 @@ export class CheckWatch {
     // Like the run's own short watch, this one asks no clients about `cluster: serving`.
     world.isQuiet = forUs !== undefined;
     const listener = {
-      onFall: () => this.endIfAllClosed(),
+      onFall: () => this.close(watchable),
       onError: (error: unknown) => this.abort(error as Error),
     };
     try {
       const detector = new FallDetector(context, check, world, listener);
       this.detectors.set(watchable, detector);
       detector.start();
-      if (forUs !== undefined) this.closeAfter(forUs, detector);
+      if (forUs !== undefined) timeline.lane.at(timeline.now + forUs, () => this.close(watchable));
     } catch (error) {
       // A selector finds nothing at the end of the timeline, so the check has been untrue since the fault.
       if (!isStepError(error)) throw error;
     }
   }
 
-  private closeAfter(forUs: number, detector: FallDetector): void {
-    const { timeline } = this.context;
-    timeline.lane.at(timeline.now + forUs, () => {
-      detector.close();
-      this.endIfAllClosed();
-    });
+  private close(watchable: WatchableCheck): void {
+    this.detectors.get(watchable)?.close();
+    this.endIfAllClosed();
   }
 
   private suspendIfReady(): void {
@@ -128,7 +126,7 @@ export class CheckWatch {
   }
 
   private endIfAllClosed(): void {
-    const isWatching = [...this.detectors.values()].some((detector) => detector?.isOpen);
+    const isWatching = [...this.detectors.values()].some((detector) => detector?.isWatching);
     if (this.suspension && !isWatching) this.complete();
   }
 

@@ -29,6 +29,10 @@ export function firstTrueUs(past: CheckPast | undefined, fromUs: number): number
   return first?.isLast && all.length > 1 ? first.from : undefined;
 }
 
+export function becameTrueAfter(past: CheckPast | undefined, timeUs: number): boolean {
+  return past?.signal !== undefined && stretches(past.signal, timeUs - SAME_MOMENT_US).length > 1;
+}
+
 /** `role` and `process` have the same subject if they name the same daemon. */
 function subjectOf({ expectation, options }: Leaf): string {
   return JSON.stringify([options[unqualifiedName(expectation)], options.host, options.except]);

@@ -1,4 +1,4 @@
-/** Records one check after it has passed, until it becomes false. Both the run and its replays watch with this. */
+/** Records one check after it has passed, and notices when it becomes false. Both the run and its replays watch with this. */
 
 import { messageAt } from '../../../base/errors/message.ts';
 import type { Truth } from '../../../base/util/truth.ts';
@@ -8,6 +8,7 @@ import type { Fall } from '../../../scenario/watches.ts';
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
 import type { StepView } from '../../view/step-view.ts';
+import { endedBySignal } from '../action-log.ts';
 import { CheckRun } from '../check-run.ts';
 import { SignalRecording } from '../signal-recording.ts';
 import type { WatchContext } from './watch-context.ts';
@@ -16,7 +17,7 @@ import type { WatchContext } from './watch-context.ts';
 const MEASURE_PERIOD_US = 1_000_000;
 
 interface FallListener {
-  onFall?(): void;
+  onFall(): void;
   onError(error: unknown): void;
 }
 
@@ -26,7 +27,7 @@ export class FallDetector {
   wasUnknown = false;
   /** Set while the check is unknown: when it became so. */
   unknown: Fall | undefined;
-  isOpen = true;
+  private isOpen = true;
   private readonly recording: SignalRecording;
   private readonly activeFaults: readonly string[];
   private readonly armedFaults: readonly string[];
@@ -56,9 +57,18 @@ export class FallDetector {
     });
   }
 
+  get isWatching(): boolean {
+    return this.isOpen && !this.fall;
+  }
+
+  /** A check may become true again after its fall. */
+  get isTrue(): boolean {
+    return this.recording.truth === true;
+  }
+
   start(): void {
     const { timeline } = this.context;
-    if (!this.isOpen) return;
+    if (!this.isWatching) return;
     this.recording.sample();
     if (this.recording.run.readsMeasure)
       timeline.lane.at(timeline.now + MEASURE_PERIOD_US, () => this.start());
@@ -75,14 +85,14 @@ export class FallDetector {
   }
 
   private onSample(verdict: Verdict<Truth>, cause: TraceRecord | undefined): void {
+    if (this.fall) return;
     if (verdict.holds === true) this.unknown = undefined;
     else if (verdict.holds === 'unknown') {
       this.wasUnknown = true;
       this.unknown ??= this.fallNow(verdict, cause);
     } else {
       this.fall = this.fallNow(verdict, cause);
-      this.close();
-      this.listener.onFall?.();
+      this.listener.onFall();
     }
   }
 
@@ -90,13 +100,15 @@ export class FallDetector {
     const { timeline, faultState, armed } = this.context;
     const { samples, run } = this.recording;
     const isSetback = run.showsSetback || (cause !== undefined && this.showsFailure(cause));
+    const hasFaultChanged =
+      this.activeFaults.some((id) => !faultState.active.has(id)) ||
+      this.armedFaults.some((id) => !armed.has(id));
+    const isCrash = cause?.kind === EVENT_KIND.exited && !endedBySignal(cause);
     return {
       afterUs: timeline.now - this.openedUs,
       saw: messageAt(verdict, 'saw'),
       isProgress: (this.isTransient || samples[0]!.isTransient) && !isSetback,
-      followsFaultChange:
-        this.activeFaults.some((id) => !faultState.active.has(id)) ||
-        this.armedFaults.some((id) => !armed.has(id)),
+      followsFaultChange: hasFaultChanged && !isCrash,
     };
   }
 

@@ -3,7 +3,13 @@
 import type { Check } from '../../../scenario/step-parts.ts';
 import type { CheckFate, Fall, FollowedCheck, WatchPlace } from '../../../scenario/watches.ts';
 import type { CheckPast } from './check-history.ts';
-import { type CheckWithPast, contradicts, firstTrueUs, SAME_MOMENT_US } from './expected-change.ts';
+import {
+  becameTrueAfter,
+  type CheckWithPast,
+  contradicts,
+  firstTrueUs,
+  SAME_MOMENT_US,
+} from './expected-change.ts';
 import { FallDetector } from './fall-detector.ts';
 import type { Outage, PendingHarm } from './pending-harm.ts';
 import type { WatchContext } from './watch-context.ts';
@@ -43,8 +49,6 @@ interface FallCircumstances {
 
 export class Follower {
   private readonly detector: FallDetector;
-  /** A parallel branch was in the middle of an action, which no replay can leave out. */
-  private readonly wasBesideAction: boolean;
   private readonly actionCount: number;
   private readonly followsWait: boolean;
   /** The check was false before the last harm, so it asserts an effect of that and not a recovery. */
@@ -66,7 +70,6 @@ export class Follower {
     const { actions, timeline } = context;
     const { check, past, mayNeedLongWatch } = passed;
     const harmUs = actions.harm?.beganUs ?? timeline.now;
-    this.wasBesideAction = actions.isActing;
     this.actionCount = actions.count;
     this.followsWait = actions.hasWaitedSinceHarm;
     this.isEffect = firstTrueUs(past, harmUs) !== undefined;
@@ -81,13 +84,14 @@ export class Follower {
     const isTransient = source.isTransient?.(check);
     this.detector = new FallDetector(context, check, world, { onFall, onError }, isTransient);
     this.detector.start();
-    if (!mayNeedLongWatch) timeline.lane.at(this.shortEndUs, () => this.detector.close());
+    if (!mayNeedLongWatch)
+      timeline.lane.at(this.shortEndUs, () => this.detector.isWatching && this.close());
   }
 
   /** The time until which the run must go on for this check. */
   get dueUs(): number {
     const { actions, scenario } = this.context;
-    if (!this.detector.isOpen) return 0;
+    if (!this.detector.isWatching) return 0;
     if (this.outage && actions.count > this.actionCount)
       return (this.outageEndUs ?? actions.endedUs) + SHORT_WATCH_US;
     return scenario.checksMustLast ? this.shortEndUs : 0;
@@ -95,15 +99,23 @@ export class Follower {
 
   /** Whether no later step can change what became of the check. */
   get isFinished(): boolean {
+    const { atFall, detector } = this;
+    const { actions, timeline } = this.context;
     if (this.settled) return true;
-    return !this.detector.isOpen && this.atFall?.actionCount !== this.context.actions.count;
+    if (!atFall) return !detector.isWatching;
+    if (atFall.isDuringAction) return actions.count > atFall.actionCount;
+    return actions.hitBetween(detector.openedUs + detector.fall!.afterUs, timeline.now);
+  }
+
+  close(): void {
+    this.detector.close();
   }
 
   /** Called between steps, and regularly after the last one. */
   followOutage(): void {
     const { outage, detector, outageEndUs } = this;
     const { timeline, actions } = this.context;
-    if (!outage || !detector.isOpen || actions.count === this.actionCount) return;
+    if (!outage || !detector.isWatching || actions.count === this.actionCount) return;
     const isOver = outage.isOver();
     const hasNewHarm = outageEndUs !== undefined && actions.hitBetween(outageEndUs, timeline.now);
     // A daemon that exits right after its restart has not ended the outage.
@@ -145,7 +157,7 @@ export class Follower {
   private isExpectedBy({ checks, beganUs, waitsFor }: LaterStep): boolean {
     const { atFall, passed } = this;
     const { fall, openedUs } = this.detector;
-    if (!fall || !atFall) return false;
+    if (!fall || !atFall || this.detector.isTrue) return false;
     const { actions, timeline } = this.context;
     const fallUs = openedUs + fall.afterUs;
     // What another action has caused says nothing about the fault that an early check has missed.
@@ -159,8 +171,11 @@ export class Follower {
         ? [timeline.now]
         : checks.flatMap(({ past }) => firstTrueUs(past, fallUs) ?? []);
     if (awaitedUs.some((timeUs) => Math.abs(timeUs - fallUs) <= SAME_MOMENT_US)) return true;
-    // One stage of a failover gives way to the next, for which the step has waited.
-    return this.isEffect && waitsFor !== undefined && fallUs >= beganUs && !atFall.followsCrash;
+    // One stage of a failover gives way to the next.
+    const isNextStage =
+      (waitsFor !== undefined && fallUs >= beganUs) ||
+      checks.some(({ past }) => becameTrueAfter(past, fallUs));
+    return this.isEffect && isNextStage && !atFall.followsCrash;
   }
 
   private fate(endOfLoad: EndOfLoad | undefined): CheckFate {
@@ -179,7 +194,11 @@ export class Follower {
     const { openedUs } = this.detector;
     const fallUs = openedUs + fall.afterUs;
     if (fall.isProgress) return 'transient';
-    if (this.wasBesideAction || actions.hitAt(fallUs, this.actionCount)) return 'changed';
+    if (
+      !this.atFall?.followsCrash &&
+      actions.explainsChange(fallUs, { count: this.actionCount, timeUs: openedUs })
+    )
+      return 'changed';
     if (actions.beginAfter(this.actionCount) <= fallUs) return 'fell-after-action';
     if (fall.followsFaultChange) return 'changed';
     const hasLoadEnded = endOfLoad && openedUs <= endOfLoad.timeUs && endOfLoad.timeUs < fallUs;

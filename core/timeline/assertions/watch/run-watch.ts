@@ -114,7 +114,10 @@ export class RunWatch {
   }
 
   private followOutages(): void {
-    for (const follower of this.unfinished) follower.followOutage();
+    for (const follower of this.unfinished) {
+      follower.followOutage();
+      if (follower.isFinished) follower.close();
+    }
     this.unfinished = this.unfinished.filter(({ isFinished }) => !isFinished);
   }
 

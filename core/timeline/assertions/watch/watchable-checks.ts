@@ -61,8 +61,8 @@ export function isExcused(
 
 function checksOfStep(step: Step): Omit<WatchableCheck, 'id'>[] {
   if (step.verb === 'expect' && !step.screen) return step.checks.map((check) => ({ check, step }));
-  if (step.verb !== 'steps') return [];
-  return mustHold(step).flatMap((check) => (endsAtOnce(step) ? { check, step } : []));
+  if (step.verb !== 'steps' || !endsAtOnce(step)) return [];
+  return mustHold(step).map((check) => ({ check, step }));
 }
 
 /** A group that takes its time after its last action has said how long its monitors must hold. */

@@ -47,6 +47,13 @@ describe('a server that exits right after its restart', () => {
     'with `since`, after a wait': [[{ wait: '5s' }, { ...soon(running), since: 'started' }]],
     'in a parallel branch': [[{ parallel: [soon(running), { wait: '2s' }] }]],
     'in `eventually`': [[{ ...soon(running), for: '1ms' }], { eventually: running }],
+    'before the restart of another server': [
+      [soon(running), { host: `leader ${ZK}`, run: 'zkServer.sh restart' }],
+    ],
+    'beside a command': [[{ parallel: [SLEEP, soon(running)] }]],
+    'when an unrelated fault ends': [
+      [{ fault: 'power-off', host: 'c1', for: '300ms' }, { wait: '1ms' }, soon(running)],
+    ],
     'beside a workload': [[soon(running)], { workloads }],
   };
 
@@ -71,6 +78,7 @@ describe('a server that exits right after its restart', () => {
       'an excuse': [soon({ ...running, without })],
       'a step that expects the exit': [soon(running), soon(gone)],
       'a step that expects it later': [soon(running), { wait: '5s' }, { expect: gone, for: '1s' }],
+      'a step that expects it after a command': [soon(running), { wait: '5s' }, SLEEP, soon(gone)],
       'a wait for the event': [soon(running), { wait: { event: 'process/exited', program: ZK } }],
     }),
   )('passes with %s', async (_, steps) => {
@@ -102,6 +110,7 @@ test.each(
   Object.entries({
     'a count of candidates': [soon({ count: `looking ${ZK}`, is: 2 })],
     'a state': [soon({ role: ZK, host: 'f', is: 'looking' })],
+    'no followers': [soon(followers(0))],
     'no leader': [soon({ count: `leader ${ZK}`, is: 0 })],
     'an outage': [soon({ not: { cluster: 'led' } })],
     'a stage before the next': [soon(followers(0)), soon({ cluster: 'serving' }), { wait: '1s' }],
@@ -109,6 +118,25 @@ test.each(
 )('a check may wait for an election: %s', async (_, steps) => {
   const kill = { fault: 'kill', process: `leader ${ZK}` };
   expect(await verdict({ timeline: [kill, ...steps] })).toBe('passed');
+});
+
+describe('a daemon that systemd starts again', () => {
+  const cluster = { extends: ENSEMBLE.cluster, systemd: {} };
+
+  test.each([KILL, { fault: 'reboot', host: 'f' }])(
+    'may be gone for a while after $fault',
+    async (fault) => {
+      const timeline = [fault, soon(gone), { wait: '2m' }, { expect: { cluster: 'whole' } }];
+      expect(await verdict({ cluster, timeline })).toBe('passed');
+    },
+  );
+
+  test('has not lasted, although a later check finds it in a further state', async () => {
+    const killLater = { host: 'f', run: '(sleep 12; pkill -9 java) >/dev/null 2>&1 &' };
+    const follows = { expect: { role: ZK, host: 'f', is: 'follower' } };
+    const timeline = [killLater, KILL, soon(running), { wait: '1m' }, follows];
+    expect(await verdict({ cluster, timeline })).toBe(DID_NOT_LAST);
+  });
 });
 
 test('the watch changes neither the trace nor the measures', async () => {
@@ -197,6 +225,13 @@ describe.each([3, 4] as const)('level %i', (level) => {
     ['a change by a command', [cut, wait, locked, unlock, unlocked], FALSE_LATER],
   ])('judges %s', async (_, steps, expected) => {
     expect(await verdict({ timeline: [...LOCK, ...steps] }, level)).toBe(expected);
+  });
+
+  test('does not take the return of a host for that of its client', async () => {
+    const [open, create] = LOCK;
+    const off = { fault: 'power-off', host: 'f' };
+    const timeline = [{ ...open, host: 'f' }, create, off, wait, locked, { heal: 'everything' }];
+    expect(await verdict({ timeline }, level)).toBe(FALSE_LATER);
   });
 
   test('accepts the maintenance of a DataNode, unless it fails to start again', async () => {
