@@ -2,8 +2,8 @@
 
 import type { TraceReader } from '../../diagnosis/trace/trace-reader.ts';
 import type { CauseLink } from '../../scenario/result.ts';
+import { MAIN_TERMINAL } from '../../simulator/host/control/control.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
-import { MAIN_TERMINAL } from '../../timeline/actions/commands.ts';
 import type { RunContext } from '../../timeline/run-context.ts';
 import type { BoundNames } from '../../timeline/view/names.ts';
 import type { HostState, PauseState } from './interactive-client.ts';

@@ -11,6 +11,7 @@ import { unknownNameHint } from '../../plugin/values/names.ts';
 import { problem, reportWrongShape, warning } from '../../plugin/values/problem.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../../plugin/values/source.ts';
 import type { BoundKind, ReadContext } from '../../plugin/values/types.ts';
+import { MAIN_TERMINAL } from '../../simulator/host/control/control.ts';
 import type { ClusterModel } from '../cluster-model.ts';
 import type { StepBase, Titled } from '../step-parts.ts';
 import { type StepTitle, stepTitle } from '../step-title.ts';
@@ -21,9 +22,6 @@ import {
   type StepsFile,
 } from './scope-context.ts';
 import { asList, checkName, entryOf, formatOneLine, reportNameTaken } from './shape.ts';
-
-/** The name of a host's default terminal. */
-const MAIN_TERMINAL = 'main';
 
 export class Scope implements ReadContext {
   readonly hosts: readonly string[];

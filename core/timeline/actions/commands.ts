@@ -2,6 +2,7 @@
 
 import type { CommandResult, Rewrite, ScreenPart } from '../../scenario/result.ts';
 import {
+  MAIN_TERMINAL,
   originalTerminal,
   overlappingTerminal,
   type TerminalInput,
@@ -53,7 +54,6 @@ export interface CommandOptions {
   readonly place?: TypedLine['place'];
 }
 
-export const MAIN_TERMINAL = 'main';
 /** How long a command may run if its step sets no limit. It is longer than the usual retries of Hadoop's clients. */
 export const PATIENCE_US = 3_600_000_000;
 

@@ -3,12 +3,11 @@
 import { getOrCreate } from '../../base/util/maps.ts';
 import { findNamed, type HostPlan } from '../../plugin/cluster-plan.ts';
 import type { EventPlace, ProcessView, TraceEvent } from '../../plugin/declarations/define.ts';
-import { originalTerminal } from '../../simulator/host/control/control.ts';
+import { MAIN_TERMINAL, originalTerminal } from '../../simulator/host/control/control.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { PUBLISHED_KIND, type Published, withHostNames } from '../../simulator/host/published.ts';
 import { deletionFromNote } from '../../simulator/host/records/deletion.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
-import { MAIN_TERMINAL } from '../actions/commands.ts';
 import type { TimelineHost } from '../timeline.ts';
 import { LivingProcesses, type ProcessEdit } from './living-processes.ts';
 import type { ReadTracker, TrackedPart } from './reads.ts';

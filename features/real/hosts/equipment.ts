@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import { unique } from '../../../core/base/util/lists.ts';
 import { roleSelectorsIn } from '../../../core/plugin/matchers/selector.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../../core/scenario/model.ts';
-import { MAIN_TERMINAL } from '../../../core/timeline/actions/commands.ts';
+import { MAIN_TERMINAL } from '../../../core/simulator/host/control/control.ts';
 
 export interface Equipment {
   /** The terminals in which steps can type to a running program. */

@@ -147,6 +147,9 @@ export function decodeHostCommand(value: PlainValue): HostCommand {
   return value as unknown as HostCommand;
 }
 
+/** The name of a host's default terminal. */
+export const MAIN_TERMINAL = 'main';
+
 /** The terminal in which the goals of an exercise are checked. Steps cannot use it. */
 export const EXAMINER_TERMINAL = '_examiner';
 
