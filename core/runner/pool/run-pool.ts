@@ -124,11 +124,9 @@ export class RunPool {
     const watchdog = new Watchdog(scenario, watchdogSeconds(), () => this.stopped);
     const { board, abort } = watchdog;
     const flag = this.createStopFlag(request);
-    const deadline = new RunDeadline(
-      request.timeoutMs,
-      () => abort.abort(),
-      () => Atomics.store(flag, 0, 1),
-    );
+    const stop = () => Atomics.store(flag, 0, 1);
+    request.signal?.addEventListener('abort', stop);
+    const deadline = new RunDeadline(request.timeoutMs, () => abort.abort(), stop);
     const { port1, port2 } = new MessageChannel();
     port1.on('message', (message: RunMessage) => {
       if (message.kind === 'step') steps.push(message.step);
@@ -168,6 +166,7 @@ export class RunPool {
       port1.close();
       watchdog.stop();
       deadline.stop();
+      request.signal?.removeEventListener('abort', stop);
       this.stopFlags.delete(flag);
     }
     const wallTimeMs = performance.now() - startedAt;
@@ -198,9 +197,7 @@ export class RunPool {
 
   private createStopFlag({ signal }: RunRequest): Int32Array {
     const flag = new Int32Array(new SharedArrayBuffer(4));
-    const raise = () => Atomics.store(flag, 0, 1);
-    if (this.stopped || signal?.aborted) raise();
-    signal?.addEventListener('abort', raise, { once: true });
+    if (this.stopped || signal?.aborted) Atomics.store(flag, 0, 1);
     this.stopFlags.add(flag);
     return flag;
   }
