@@ -81,6 +81,7 @@ export const STRICT_RULES = {
   'check/member-exited': 4,
   'check/overwritten-variable': 4,
   'check/deposed-leader:invariant': 4,
+  'check/deposed-leader:several': 4,
   'check/nothing-to-check:invariant': 4,
 
   'check/cached-address': 'informs',

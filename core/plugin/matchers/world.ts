@@ -208,7 +208,9 @@ export interface Doubt {
   readonly code: WarningCode;
   readonly facts: Facts;
   /** Set for a case of the warning that has its own strict level. */
-  readonly rule?: 'check/deposed-leader:out-of-sync';
+  readonly rule?: 'check/deposed-leader:out-of-sync' | 'check/deposed-leader:several';
+  /** Replaces the texts of the warning, if they do not describe this case. */
+  readonly wording?: { readonly message: Text; readonly hint: Text };
 }
 
 /** One reason why a check or a run failed. */

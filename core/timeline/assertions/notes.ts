@@ -1,6 +1,6 @@
 /** Collects the notes about checks that passed without proving what they seem to say. */
 
-import type { Facts } from '../../base/errors/message.ts';
+import { type Facts, render } from '../../base/errors/message.ts';
 import type { WarningCode } from '../../base/errors/warnings.ts';
 import type { Doubt } from '../../plugin/matchers/world.ts';
 import { warning } from '../../plugin/values/problem.ts';
@@ -61,10 +61,14 @@ export class CheckNotes {
     facts: Facts,
     noted: Noted,
     checks: readonly Check[],
-    { isMinor, rule }: Severity = {},
+    { isMinor, rule, wording }: Severity & Pick<Doubt, 'wording'> = {},
   ): void {
     if (leaves(checks).some(({ excused }) => excused?.includes(code))) return;
-    const note = toNote(noted.title, warning(code, facts, noted.at));
+    const { title, at } = noted;
+    const note = toNote(
+      title,
+      wording ? render({ code, at, ...wording }) : warning(code, facts, at),
+    );
     this.keep({ ...note, ...(isMinor && { isMinor }), ...(rule && { rule }) });
   }
 

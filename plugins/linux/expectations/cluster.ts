@@ -25,6 +25,7 @@ import { defectOf } from '../readiness.ts';
 import { checkRedundant } from '../redundant.ts';
 import { checkServing } from '../serving.ts';
 import { answersByDaemon, askSystems } from '../system-views.ts';
+import { withLeaderDoubt } from './several-leaders.ts';
 import { lastChangeOfCandidate, processesOf } from './subject.ts';
 import { plannedRoles } from './transient.ts';
 import { unobservedProcesses } from './unobserved.ts';
@@ -73,7 +74,8 @@ export const cluster = defineExpectation({
       const isOpen = others.every((defect) => mayHaveUnobservedLeader(defect, world));
       return isOpen ? { ...failureOf(others), holds: 'unknown' as const } : failureOf(others);
     }
-    if (cluster === 'redundant') return mayRecover(checkRedundant(world, answerOf));
+    if (cluster === 'redundant')
+      return withLeaderDoubt(mayRecover(checkRedundant(world, answerOf)), world);
     const lockedOut =
       world.linkRules().some(({ blocksNew }) => blocksNew) &&
       world.processes().find((one) => mayBeLockedOut(one, world) && world.leads(one));
@@ -83,7 +85,8 @@ export const cluster = defineExpectation({
       return render({ holds: 'unknown' as const, saw });
     }
     const saw = msg`[saw-cluster] the cluster is ${cluster}`;
-    return render({ holds: true, saw, violations: [], evidence: [] });
+    const verdict = render({ holds: true, saw, violations: [], evidence: [] });
+    return cluster === 'led' ? verdict : withLeaderDoubt(verdict, world);
   },
 });
 

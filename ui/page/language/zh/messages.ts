@@ -588,6 +588,9 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '新的领导者可能在下一次轮询之前就开始动作，所以 `exclusive` 需要来自输出行的状态',
   'http-url': '以 `http://` 或 `https://` 开头的 URL',
   'state-of-failed-poll': '轮询失败后的状态',
+  'several-program-leaders': '它通过时 {1} 有多个领导者，分别在 {2} 上',
+  'count-leaders-first':
+    '请先等待 `{1}` 成立。如果本来就应有多个领导者，请在 `without` 中关闭 `check/deposed-leader`。',
   'member-did-not-start': '{2} 上的 {1} 未能启动，以状态 {3} 退出',
   'noisy-process': '{2} 上的 {1} 输出了大量内容，这可能就是原因。请降低它的日志级别。',
   'command-placeholders': '`command`、`args`、`env`、`files` 和 `poll` 可以使用 {1}',
