@@ -2,7 +2,14 @@
 
 import { posix } from 'node:path';
 import type { Passage } from './passage.ts';
-import { asSecret, inSetting, looksRandom, signOfName } from './settings.ts';
+import {
+  asSecret,
+  inAuthValue,
+  inPossibleLogin,
+  inSetting,
+  looksRandom,
+  signOfName,
+} from './settings.ts';
 import { asRemarks, type SecretSign, type Sighting } from './sighting.ts';
 
 interface SecretOption {
@@ -27,6 +34,9 @@ const SECRET_OPTIONS: readonly SecretOption[] = [
   { program: /^redis-cli$/, option: /^-a$/, read: secret('named') },
   { option: /^(--)?(requirepass|masterauth|sentinel-pass)$/, read: secret('named') },
   { program: /^etcdctl$/, option: /^--user(=|$)/, read: inCurlLogin },
+  // A wrapper hides the program, and others take `--user USER:GROUP` or `--auth METHOD`.
+  { option: /^--(user|username|login)(=|$)/, read: inPossibleLogin },
+  { option: /^--(?!no-)([\w-]+-)?auth(=|$)/, read: inAuthValue },
   { program: /^login$/, option: /^-p$/, read: secret('suspect') },
   { program: /^credential$/, option: /^-value$/, read: secret('typed') },
   {

@@ -11,6 +11,7 @@ const CLUES = [
   /passw|passphrase|pwd|secret|(access|api|account|private)[._-]?key|digest|user_|user \S+ on /,
   /(pass|pw|key|token|pin|salt|auth|credentials?)\b/,
   /:\/\/\S*[@=]|jdbc:|bearer|basic |:[\w+/]{27}=/,
+  /--(user|login)|_user\b/,
   /curl|ipmitool|fence_|kinit|mysql|beeline|sqlline|ldap|redis-cli|etcdctl|login .*-p|sudo\s+-S/,
 ];
 const CLUE = new RegExp(CLUES.map(({ source }) => source).join('|'), 'i');
@@ -19,12 +20,15 @@ const INTERRUPTION = /\\\r?\n\s*|["'\\]/g;
 /** Settings about a secret, such as `password_min_length` and `secretName`. */
 const ABOUT_SECRET =
   /(count|length|size|timeout|ttl|interval|lifetime|retries|attempts|policy|algorithm|type|name|[._-](ms|secs?|seconds|days))$/i;
-const OTHER_SECRET_NAME = /^(PASS|TOKEN)$|([aA]pi|[aA]uth|[aA]ccess|[bB]earer|[rR]efresh)Token$/;
+const OTHER_SECRET_NAME =
+  /^(PASS|TOKEN|REDISCLI_AUTH)$|([aA]pi|[aA]uth|[aA]ccess|[bB]earer|[rR]efresh)Token$/;
 const ABBREVIATION = /^pass$|(^|[._-])(pw|PW)$|[a-z](Pass|Pw)$/;
 /** Locks have tokens too, as in `fencingToken: more than 3`. */
 const ANY_TOKEN = /^token$|[a-z]Token$/;
 /** A letter next to a digit, or a symbol, which words rarely have. */
 const RANDOM = /^(?=\S{6,}$)(?=.*[a-z]).*([a-z]\d|\d[a-z]|[!#%*+^~])/i;
+const AUTH_VARIABLE = /^[A-Z\d_]+_AUTH$/;
+const USER_VARIABLE = /^[A-Z\d_]+_USER$/;
 const HTTP_SCHEME = /^(?:Bearer|Basic) +(.+)/dg;
 /** The start of `${NAME:-default}`, in the shell, in Compose and in Hadoop's files. */
 const WITH_DEFAULT = /^\$\{([\w.]+):?[-=]/;
@@ -69,7 +73,23 @@ export function inSetting(name: string, value: Passage): Sighting[] {
   const sign = isUnusualSuperDigest(name, text) ? 'named' : signOfName(name);
   if (sign === 'suspect' && !name.includes('.') && ANY_TOKEN.test(name) && !looksRandom(text))
     return [];
-  return sign === undefined ? [] : asSecret(value, sign);
+  if (sign !== undefined) return asSecret(value, sign);
+  if (USER_VARIABLE.test(name)) return inPossibleLogin(value);
+  return AUTH_VARIABLE.test(name) ? inAuthValue(value) : [];
+}
+
+/** The password of `USER:PASSWORD`. A plain name after the colon may be a group. */
+export function inPossibleLogin(value: Passage): Sighting[] {
+  return value.matches(/^[\w.@-]+:(.+)/dg).flatMap(ifRandom);
+}
+
+/** `auth` can be followed by a login, a token, the name of a method or the next option. */
+export function inAuthValue(value: Passage): Sighting[] {
+  return value.text.startsWith('-') ? [] : [...inPossibleLogin(value), ...ifRandom(value)];
+}
+
+function ifRandom(value: Passage): Sighting[] {
+  return looksRandom(value.text) ? asSecret(value, 'suspect') : [];
 }
 
 /** A reference to another value is no secret. Its default is, and the literal text around it may be. */
