@@ -79,6 +79,7 @@ export const STRICT_RULES = {
   'check/member-traffic:by-effect': 4,
   'check/real-disk:by-effect': 4,
   'check/member-exited': 4,
+  'check/script-incomplete:real-client': 4,
   'check/overwritten-variable': 4,
   'check/deposed-leader:invariant': 4,
   'check/deposed-leader:several': 4,

@@ -1,4 +1,4 @@
-/** Notices the members that exit although no step has stopped them. */
+/** Notices the members that exit although no step has stopped them, and the clients that cannot run. */
 
 import { msg, type Text } from '../../core/base/errors/message.ts';
 import type { RunHooks } from '../../core/runner/modes/run-mode.ts';
@@ -7,6 +7,7 @@ import { type CommandProgram, commandPrograms } from '../../core/scenario/real-m
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { isAction } from '../../core/timeline/assertions/step-order.ts';
+import { SHORT_WATCH_US } from '../../core/timeline/assertions/watch/watchable-checks.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 import { processOf } from './member-states.ts';
 
@@ -23,6 +24,36 @@ export function noteUnexpectedExits({ timeline, scenario, view, notes }: Timelin
     const facts = { role: name, host: view.hostOf(lane), status: String(data.status) };
     notes.add('check/member-exited', facts, { title: 'command', at: command.at }, []);
   });
+}
+
+/** A step that expects a refusal would otherwise accept the failure of a client that is not installed. */
+export function noteUnusableClients({ timeline, scenario, view, notes }: TimelineRunner): void {
+  const exitedMembers = new Set<string>();
+  timeline.on('node/quit', (record) => exitedMembers.add(processOf(record)));
+  timeline.on(EVENT_KIND.exited, (record) => {
+    const status = Number(record.data.code);
+    if (exitedMembers.delete(processOf(record)) || !CANNOT_RUN.includes(status)) return;
+    const program = commandPrograms(scenario.cluster).find(
+      ({ name }) => name === record.data.program,
+    );
+    if (!program) return;
+    const wording = {
+      message: msg`[client-cannot-run] ${program.name} on ${view.hostOf(record.lane)} exited with status ${String(status)}, which means that the shell could not find or execute a command`,
+      hint: msg`[install-client] Install it, or correct \`command\`. If the status is intended, turn off \`check/script-incomplete\` in the cluster's \`without\`.`,
+    };
+    const noted = { title: 'command', at: program.command.at };
+    const rule = 'check/script-incomplete:real-client';
+    notes.add('check/script-incomplete', {}, noted, [], { rule, wording });
+  });
+}
+
+/** A restarted member must survive the short watch, even if no check keeps the run going. */
+export function watchRestartedMembers(
+  { scenario, runWatch }: TimelineRunner,
+  lastStartUs: number,
+): void {
+  if (scenario.checksMustLast && !scenario.silencedNotes?.includes('check/member-exited'))
+    runWatch?.continueUntil(lastStartUs + SHORT_WATCH_US);
 }
 
 /** A run whose member cannot start would otherwise wait for a timeout, or pass without that member. */

@@ -13,6 +13,8 @@ type Evidence = NonNullable<MemberResult['evidence']>;
 type Update = (data: TraceRecord['data'], member: MemberResult) => Partial<MemberResult>;
 
 export class MemberStates {
+  /** When a member last started. */
+  lastStartUs = 0;
   /** By lane and pid. */
   private readonly members = new Map<string, MemberResult>();
 
@@ -59,6 +61,7 @@ export class MemberStates {
     const [exited] = known.find(([, { exit }]) => exit) ?? [];
     if (exited !== undefined) this.members.delete(exited);
     else if (known.length >= roles.filter((one) => one === role).length) return;
+    this.lastStartUs = record.time;
     this.members.set(processOf(record), {
       host,
       role,

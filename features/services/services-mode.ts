@@ -4,7 +4,12 @@ import { servingDeclaration } from '../../core/plugin/loading/served-role.ts';
 import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.ts';
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
-import { failOnExitAtStart, noteUnexpectedExits } from './exits.ts';
+import {
+  failOnExitAtStart,
+  noteUnexpectedExits,
+  noteUnusableClients,
+  watchRestartedMembers,
+} from './exits.ts';
 import type { MemberStates } from './member-states.ts';
 import type { RealProcesses } from './real-processes.ts';
 
@@ -23,13 +28,19 @@ export function servicesMode(processes: RealProcesses, members: MemberStates): R
       gateway.serving = servingDeclaration(runner.registry);
       members.attach(runner);
       noteUnexpectedExits(runner);
+      noteUnusableClients(runner);
       const starts = failOnExitAtStart(runner);
+      let setupEndUs = 0;
       return {
         ...starts,
-        afterSetup: () => processes.beginTimeline(),
+        afterSetup() {
+          setupEndUs = runner.timeline.now;
+          processes.beginTimeline();
+        },
         async afterFinalChecks() {
           processes.endTimeline();
           await starts.afterFinalChecks?.();
+          if (members.lastStartUs > setupEndUs) watchRestartedMembers(runner, members.lastStartUs);
         },
       };
     },

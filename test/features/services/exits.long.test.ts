@@ -74,3 +74,32 @@ test('level 4 notices a member that dies at a restart after which nothing waits 
   expect(result.vacuous.map(({ code }) => code)).toContain('check/member-exited');
   expect(result.realProcesses?.members).toMatchObject([{ exit: { code: 1 } }]);
 });
+
+async function failureAt(strictLevel: 3 | 4, programs: object, timeline: readonly object[]) {
+  const without = [{ warning: 'check/machine-too-slow', because: 'no limit is close' }];
+  const cluster = { plugins: [], programs, hosts: ONE, without };
+  const { result } = await play({ cluster, timeline }, { allowCommands: true, strictLevel });
+  return result.failure?.by ?? result.failure?.message;
+}
+
+test('level 4 watches a restarted member even if only commands follow', async () => {
+  const command = `mkdir \${{ dir }}/lock || { sleep 2; exit 1; }; ${IDLE.command}`;
+  const programs = { Member: { ...IDLE, command } };
+  const timeline = [
+    { fault: 'restart', process: 'Member' },
+    { host: 's1', run: 'echo x', expect: 'x' },
+  ];
+  expect(await failureAt(3, programs, timeline)).toBeUndefined();
+  expect(await failureAt(4, programs, timeline)).toBe('check/member-exited');
+});
+
+test.each([
+  ['./no-such-client', 'check/script-incomplete'],
+  ['/dev/null', 'check/script-incomplete'],
+  ['false', undefined],
+])('the refusal of the client `%s` fails level 4 by %s', async (command, code) => {
+  const programs = { Member: IDLE, Client: { command } };
+  const timeline = [{ host: 's1', run: 'Client 2> /dev/null || echo no', expect: 'no' }];
+  expect(await failureAt(3, programs, timeline)).toBeUndefined();
+  expect(await failureAt(4, programs, timeline)).toBe(code);
+});

@@ -33,6 +33,7 @@ export class RunWatch {
   /** The checks that were already false again when their step ended. */
   private readonly lapsed: FollowedCheck[] = [];
   private endOfLoad: EndOfLoad | undefined;
+  private earliestEndUs = 0;
   private lastCommandUs = 0;
 
   constructor(private readonly context: WatchContext) {
@@ -50,7 +51,13 @@ export class RunWatch {
   }
 
   get needsOvertime(): boolean {
-    return this.unfinished.some(({ dueUs }) => dueUs > this.context.timeline.now);
+    const { now } = this.context.timeline;
+    return this.earliestEndUs > now || this.unfinished.some(({ dueUs }) => dueUs > now);
+  }
+
+  /** Asks for overtime until then, whether or not a check needs it. */
+  continueUntil(timeUs: number): void {
+    this.earliestEndUs = Math.max(this.earliestEndUs, timeUs);
   }
 
   /** Below strict level 3, only the checks that have a note are watched, and only in a replay. */

@@ -591,6 +591,9 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'several-program-leaders': '它通过时 {1} 有多个领导者，分别在 {2} 上',
   'count-leaders-first':
     '请先等待 `{1}` 成立。如果本来就应有多个领导者，请在 `without` 中关闭 `check/deposed-leader`。',
+  'client-cannot-run': '{2} 上的 {1} 以状态 {3} 退出，这表示 shell 找不到或无法执行某条命令',
+  'install-client':
+    '请安装它，或更正 `command`。如果该状态符合预期，请在集群的 `without` 中关闭 `check/script-incomplete`。',
   'member-did-not-start': '{2} 上的 {1} 未能启动，以状态 {3} 退出',
   'noisy-process': '{2} 上的 {1} 输出了大量内容，这可能就是原因。请降低它的日志级别。',
   'command-placeholders': '`command`、`args`、`env`、`files` 和 `poll` 可以使用 {1}',
