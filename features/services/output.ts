@@ -23,6 +23,7 @@ interface Volume {
 export class RealOutput {
   /** A process that has printed enough to explain a lag. */
   noisySource: OutputSource | undefined;
+  hasAborted = false;
   /** Gets all lines, for `--keep-logs`. */
   onLines: ((source: OutputSource, lines: readonly string[]) => void) | undefined;
   /** By the id of the process, while it lives. */
@@ -47,6 +48,12 @@ export class RealOutput {
     }
   }
 
+  /** How much of this minute's limit the process has used. */
+  shareOfLimit(id: number): number {
+    const { lines = 0, characters = 0 } = this.volumes.get(id) ?? {};
+    return Math.max(lines / LIMITS.lines, characters / LIMITS.characters);
+  }
+
   private count(id: number, lines: readonly string[], source: OutputSource, nowUs: number): void {
     if (nowUs - (this.volumes.get(id)?.sinceUs ?? nowUs) > MINUTE_US) this.volumes.delete(id);
     const volume = getOrCreate(this.volumes, id, () => ({
@@ -60,6 +67,7 @@ export class RealOutput {
       if (volume[unit] > LIMITS[unit] * NOISY_SHARE) this.noisySource = source;
       if (volume[unit] <= LIMITS[unit]) continue;
       const limit = `${LIMITS[unit] / 1e6} million ${unit}`;
+      this.hasAborted = true;
       this.abort(
         new QuorateError('services/endless-output', {
           name: source.program,

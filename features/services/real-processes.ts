@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { getOrCreate } from '../../core/base/util/maps.ts';
 import type { ProgramPlan } from '../../core/plugin/declarations/programs.ts';
 import type { ServedRunApi } from '../../core/runner/modes/served-controller.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
@@ -20,6 +21,7 @@ import { IsolatedHosts } from './network/isolated-hosts.ts';
 import type { NetworkContext, ProcessNetwork } from './network/process-network.ts';
 import { openSharedNetwork } from './network/shared-network.ts';
 import { RealOutput } from './output.ts';
+import { OutputFlow } from './output-flow.ts';
 import { ProcessPacer } from './pace.ts';
 
 export class RealProcesses {
@@ -35,6 +37,7 @@ export class RealProcesses {
   private readonly members = new Map<string, Member>();
   /** The keeper knows each process by its index here. */
   private readonly started: StartRequest[] = [];
+  private readonly flows = new Map<number, OutputFlow>();
   private readonly takenPorts = new Set<number>();
   private lagAtSetupUs: number | undefined;
   private lagAtEndUs: number | undefined;
@@ -154,6 +157,15 @@ export class RealProcesses {
     const { index } = this.cluster.hosts.find((plan) => plan.name === host)!;
     this.clock.push(standInInput(index, name, { ...event, pid }));
     if (event.kind === 'printed' && event.wantsReceipt)
-      this.pace.afterInputs(() => void this.tellKeeper({ kind: 'receipt', id }));
+      this.flowOf(id).onReceiptRequest(this.clock.wall());
+  }
+
+  private flowOf(id: number): OutputFlow {
+    const sendReceipt = () => void this.tellKeeper({ kind: 'receipt', id });
+    return getOrCreate(
+      this.flows,
+      id,
+      () => new OutputFlow(id, this.output, this.pace, sendReceipt),
+    );
   }
 }

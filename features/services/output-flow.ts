@@ -1,0 +1,59 @@
+/**
+ * Decides when a process may print more: normally, once the simulation has handled its earlier lines. At that pace,
+ * endless output would take half a minute to reach its limit, so the simulation waits while a flood is only counted.
+ */
+
+import { setTimeout } from 'node:timers/promises';
+import type { RealOutput } from './output.ts';
+import type { ProcessPacer } from './pace.ts';
+
+/** A flood begins with this share of the limit in this time, which is the rate that the limit allows. */
+const FLOOD_START = { share: 0.1, withinUs: 6_000_000 };
+/** It lasts while each interval adds this share. */
+const FLOOD_STEP = { share: 0.005, intervalMs: 250 };
+
+/** The flow of one process. */
+export class OutputFlow {
+  private requestedReceipts = 0;
+  private sentReceipts = 0;
+  private isFlooding = false;
+  private periodStart = { share: 0, timeUs: 0 };
+
+  constructor(
+    private readonly id: number,
+    private readonly output: Pick<RealOutput, 'shareOfLimit' | 'hasAborted'>,
+    private readonly pace: Pick<ProcessPacer, 'afterInputs' | 'holdFor'>,
+    private readonly sendReceipt: () => void,
+  ) {}
+
+  onReceiptRequest(nowUs: number): void {
+    const receipt = ++this.requestedReceipts;
+    if (this.isFlooding) return this.confirmUpTo(receipt);
+    this.pace.afterInputs(() => this.confirmUpTo(receipt));
+
+    const share = this.output.shareOfLimit(this.id);
+    if (nowUs - this.periodStart.timeUs > FLOOD_START.withinUs)
+      this.periodStart = { share, timeUs: nowUs };
+    const isRunBehind = receipt - this.sentReceipts > 1;
+    if (!isRunBehind || share - this.periodStart.share < FLOOD_START.share) return;
+    this.periodStart = { share, timeUs: nowUs };
+    this.pace.holdFor(() => this.readFlood());
+  }
+
+  private async readFlood(): Promise<void> {
+    const { output, id } = this;
+    this.isFlooding = true;
+    this.confirmUpTo(this.requestedReceipts);
+    while (!output.hasAborted) {
+      const before = output.shareOfLimit(id);
+      await setTimeout(FLOOD_STEP.intervalMs);
+      if (output.shareOfLimit(id) - before < FLOOD_STEP.share) break;
+    }
+    this.isFlooding = false;
+  }
+
+  private confirmUpTo(receipt: number): void {
+    if (this.output.hasAborted) return;
+    for (; this.sentReceipts < receipt; this.sentReceipts++) this.sendReceipt();
+  }
+}
