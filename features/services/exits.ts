@@ -1,6 +1,7 @@
 /** Notices the members that exit although no step has stopped them, and the clients that cannot run. */
 
 import { msg, type Text } from '../../core/base/errors/message.ts';
+import { unique } from '../../core/base/util/lists.ts';
 import type { RunHooks } from '../../core/runner/modes/run-mode.ts';
 import { isPluginSpan } from '../../core/scenario/plugin-span.ts';
 import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
@@ -17,11 +18,18 @@ const PROBATION_US = 2_000_000;
 const CANNOT_RUN = [126, 127];
 
 export function noteUnexpectedExits({ timeline, scenario, view, notes }: TimelineRunner): void {
+  const exits: { role: string; host: string; status: string }[] = [];
   timeline.on('node/quit', ({ lane, data }) => {
     const { name, command } = commandPrograms(scenario.cluster).find(
       ({ name }) => name === data.role,
     )!;
-    const facts = { role: name, host: view.hostOf(lane), status: String(data.status) };
+    exits.push({ role: name, host: view.hostOf(lane), status: String(data.status) });
+    const own = exits
+      .filter(({ role }) => role === name)
+      .sort((a, b) => a.host.localeCompare(b.host, 'en', { numeric: true }));
+    const list = (field: 'host' | 'status') => unique(own.map((exit) => exit[field])).join(', ');
+    const facts = { role: name, host: list('host'), status: list('status') };
+    notes.remove('check/member-exited', command.at);
     notes.add('check/member-exited', facts, { title: 'command', at: command.at }, []);
   });
 }

@@ -72,6 +72,11 @@ export class CheckNotes {
     this.keep({ ...note, ...(isMinor && { isMinor }), ...(rule && { rule }) });
   }
 
+  /** Makes room for a fuller note, since only the first at each place is kept. */
+  remove(code: WarningCode, at: Span): void {
+    this.found.delete(noteKey({ code, at }));
+  }
+
   /** Records whether a check was empty this time. One round, cell or seed in which it was not makes it a proper check. */
   addIfEmpty(isEmpty: boolean, ...note: Parameters<CheckNotes['add']>): void {
     const [code, , { at }] = note;

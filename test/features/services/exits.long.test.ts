@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { play } from '../../../features/test-api/index.ts';
-import { IDLE, ONE, playMember } from './support.ts';
+import { IDLE, ONE, playMember, TWO } from './support.ts';
 
 const NO_CRASH = { never: { event: 'node/crashed' } };
 const GONE = { expect: { count: 'Member', is: 0 }, within: '1m' };
@@ -102,4 +102,16 @@ test.each([
   const timeline = [{ host: 's1', run: 'Client 2> /dev/null || echo no', expect: 'no' }];
   expect(await failureAt(3, programs, timeline)).toBeUndefined();
   expect(await failureAt(4, programs, timeline)).toBe(code);
+});
+
+test('the note names every member of the program that has exited', async () => {
+  const member = { ...IDLE, command: `[ -z "$CRASH" ] || exit 7; ${IDLE.command}` };
+  const timeline = [
+    { configure: 'Member', host: ['s1', 's2'], env: { CRASH: 'yes' } },
+    { fault: 'restart', process: 'each Member', as: 'restarts' },
+    { expect: { event: 'node/crashed', since: 'restarts', times: 2 }, within: '1m' },
+  ];
+  const { result } = await playMember(member, timeline, TWO);
+  const note = result.vacuous.find(({ code }) => code === 'check/member-exited');
+  expect(note?.why).toContain('Member on s1, s2 exited with status 7,');
 });
