@@ -172,7 +172,8 @@ function createCoordinator(
     inputs: mode.inputs,
     yieldToEventLoop: options.yieldToEventLoop,
     interrupted: (time) => {
-      options.onProgress(time, runner.current);
+      // A paced run may still be waiting for its next event.
+      options.onProgress(Math.min(time, mode.pace?.horizon ?? time), runner.current);
       return clients?.outcome !== undefined || options.interrupted() || isOverBudget(time);
     },
   });
