@@ -43,7 +43,10 @@ export class BytecodeCache {
   private readonly growing = new Map<string, GrowingScript>();
 
   /** @param own the cache folder inside the package, which may not be writable */
-  constructor(own: string, kind: string) {
+  constructor(
+    private readonly own: string,
+    kind: string,
+  ) {
     const place = join(`${process.version}-${cachedDataVersionTag()}`, kind);
     this.directory = join(own, place);
     this.isWritable = canWrite(this.directory);
@@ -54,7 +57,8 @@ export class BytecodeCache {
 
   /** Calls `compile` with the script's cached bytecode, or with undefined if none matches this exact source. */
   use(name: string, source: Buffer, compile: (bytecode: Buffer | undefined) => Script): Script {
-    const sourceSum = crc32(source);
+    // Bytecode includes the script's path, by which stack traces tell our code from the user's.
+    const sourceSum = crc32(source, crc32(this.own));
     const bytes = readWithPrefixAndSuffix(join(this.directory, name));
     const bytecode = bytes && checked(bytes, sourceSum);
     const isComplete = bytes?.at(-1) === STATE_COMPLETE;

@@ -7,6 +7,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readFileSync,
+  renameSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -137,4 +138,14 @@ test('scripts still run if no cache directory is writable', async () => {
   for (const name of ['bytecode', 'cache']) writeFileSync(join(folder, name), 'a file, no folder');
   expect(await answer()).toBe(2);
   expect(await answer()).toBe(2);
+});
+
+test('a package that has moved does not reuse bytecode, which has the old paths', async () => {
+  await settle();
+  const before = kept().map((file) => readFileSync(file));
+  const moved = `${folder}-moved`;
+  renameSync(folder, moved);
+  folder = moved;
+  expect(await answer()).toBe(2);
+  expect(kept().map((file) => readFileSync(file))).not.toEqual(before);
 });
