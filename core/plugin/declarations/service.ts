@@ -4,6 +4,7 @@ import type { ClusterPlan, HostPlan } from '../cluster-plan.ts';
 import type { FaultFacts, KeyChange } from './failure-mode.ts';
 import type { RoleDefinition } from './role.ts';
 
+/** How many daemons of a role must be working for its service to work. */
 export type NeededDaemons = 'one' | 'majority' | 'all';
 
 export interface ServiceDefinition {
