@@ -19,7 +19,7 @@ interface Daemon {
 }
 
 export class PendingHarm {
-  /** When the last step began that did damage that no fault or daemon shows: it changed a daemon's data, or killed a client. */
+  /** When a step last did damage that no fault or daemon shows: it changed a daemon's data, or killed a client. */
   hiddenDamageUs = Number.NEGATIVE_INFINITY;
   /** When a daemon last exited without a signal. */
   crashUs = Number.NEGATIVE_INFINITY;
@@ -34,7 +34,7 @@ export class PendingHarm {
     const { timeline, actions, registry } = context;
     this.clientPrograms = new Set(registry.workloads.keys());
     timeline.onDaemonDataChanged = (lane) => {
-      if (actions.count > 0) this.addDamage(lane);
+      if (actions.count > 0) this.addDamage(lane, timeline.now);
     };
     timeline.on(EVENT_KIND.started, (record) => {
       const { program, jvm } = record.data;
@@ -109,12 +109,13 @@ export class PendingHarm {
     const hasDaemons = this.rolesOn(scenario.cluster.hosts[record.lane - 1]).length > 0;
     const isClient = this.clientPrograms.has(record.data.program);
     if (isClient) this.clientKilledUs = timeline.now;
-    if (isClient || record.data.signal !== 'POWER' || !hasDaemons) this.addDamage(record.lane);
+    if (record.data.signal === 'POWER' && hasDaemons && !isClient) return;
+    // A shutdown kills its last processes after its daemons, and a check that saw those exit is not early.
+    this.addDamage(record.lane, actions.beginAfter(actions.count - 1));
   }
 
-  private addDamage(lane: number): void {
-    const { actions, timeline } = this.context;
-    this.hiddenDamageUs = actions.isActing ? actions.beginAfter(actions.count - 1) : timeline.now;
+  private addDamage(lane: number, timeUs: number): void {
+    this.hiddenDamageUs = Math.max(this.hiddenDamageUs, timeUs);
     this.unrepaired.set(lane, this.hiddenDamageUs);
   }
 }

@@ -165,6 +165,13 @@ describe('harm by a command', () => {
     expect(await verdict(scenarioWith('/root/unused'))).toBe('passed');
   });
 
+  test('counts from the deletion, even if the same step has made the check true', async () => {
+    const lines = ['create -c /locks', 'create /locks/a', 'delete /locks/a'];
+    const run = lines.map((line) => zkCli(line).run).join('\n');
+    const timeline = [{ host: 'c1', run }, { expect: { znode: '/locks', exists: true } }];
+    expect(await verdict({ timeline })).toBe(FALSE_LATER);
+  });
+
   const noErrors = { measure: 'users.errors', is: 0 };
 
   test.each([
