@@ -2,7 +2,7 @@ name: a killed leader is replaced, and rejoins
 cluster: ./cluster.yaml
 workloads: { users: { workload: node/clients, host: c1, staying: true } }
 timeline:
-  - { wait: 1s }
+  - { expect: { measure: users.acknowledged, is: at least 15 }, within: 1m }
   - { let: { old: leader Etcd } }
   - { fault: kill, process: leader Etcd }
   - { expect: { count: leader Etcd, is: 1 }, within: 20s }

@@ -6,6 +6,7 @@ cluster:
   programs: { Get: { args: ["--consistency=${{ matrix.reads.flag }}"] } }
 workloads: { users: { workload: node/clients, host: c1, staying: true } }
 timeline:
+  - { expect: { measure: users.acknowledged, is: at least 15 }, within: 1m }
   - { host: c1, run: "Etcdctl --endpoints e1:2379 put colour red", within: 20s }
   - { let: { old: leader Etcd, others: each follower Etcd } }
   - { fault: partition, between: [old, others], as: cut }

@@ -2,6 +2,7 @@ name: a paused leader serves no stale read when it resumes
 cluster: ./cluster.yaml
 workloads: { users: { workload: node/clients, host: c1, staying: true } }
 timeline:
+  - { expect: { measure: users.acknowledged, is: at least 15 }, within: 1m }
   - { host: e1, run: Etcdctl put colour red, within: 20s }
   - { let: { old: leader Etcd, others: each follower Etcd } }
   - { fault: pause, process: leader Etcd, as: frozen }

@@ -4,6 +4,7 @@ matrix: { delay: [100ms, 3s] }
 cluster: ./cluster.yaml
 workloads: { users: { workload: node/clients, host: c1, staying: true } }
 timeline:
+  - { expect: { measure: users.acknowledged, is: at least 15 }, within: 1m }
   - { host: each Etcd, run: Etcdctl endpoint health, within: 20s }
   - { let: { old: leader Etcd, others: each follower Etcd } }
   - { fault: delay, between: [old, others], by: "${{ matrix.delay }}" }
