@@ -3,6 +3,7 @@ name: a rolling restart raises the storage quota
 cluster: ./cluster.yaml
 workloads: { users: { workload: node/clients, host: c1 } }
 timeline:
+  - { expect: { measure: users.acknowledged, is: at least 15 }, within: 1m }
   - each: { member: [e1, e2, e3] }
     steps:
       - { configure: Etcd, host: "${{ member }}", env: { ETCD_QUOTA_BACKEND_BYTES: 4000000000 } }
