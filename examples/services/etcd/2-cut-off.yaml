@@ -1,9 +1,7 @@
 # A serializable read is answered by one member alone, so the deposed leader returns old values.
 name: a partitioned leader is replaced, and serves no stale read
 matrix: { reads: [{ name: linearizable, flag: l }, { name: serializable, flag: s }] }
-cluster:
-  extends: ./cluster.yaml
-  programs: { Get: { args: ["--consistency=${{ matrix.reads.flag }}"] } }
+cluster: ./cluster.yaml
 workloads: { users: { workload: node/clients, host: c1, staying: true } }
 timeline:
   - { expect: { measure: users.acknowledged, is: at least 15 }, within: 1m }
@@ -14,7 +12,9 @@ timeline:
   - { host: others, run: Etcdctl put colour blue, within: 20s }
   - name: no stale read
     host: c1
-    run: Get --endpoints ${{ old.host }}:2379 --command-timeout 2s colour || echo unavailable
+    run: >-
+      Get --endpoints ${{ old.host }}:2379 --consistency ${{ matrix.reads.flag }}
+      --command-timeout 2s colour || echo unavailable
     expect: unavailable
   - { heal: cut }
   - { host: old, run: Get colour, expect: blue, within: 30s }
