@@ -7,6 +7,7 @@ import { globSync } from 'tinyglobby';
 import { expect, onTestFinished, test } from 'vitest';
 import { MOVED_PAGES } from '../../tools/site/moved-pages.ts';
 import { brokenLinksIn, brokenMentionsIn, leadsSomewhere } from './links.ts';
+import { RELEASED_LINKS } from './released-links.ts';
 
 const SHIPPED = '{core,features,cli,plugins,ui,clusters,docs,examples,schemas,templates}';
 const files = globSync(['*.md', `${SHIPPED}/**`, '!**/node_modules'], { dot: true }).sort();
@@ -24,9 +25,8 @@ test('messages, comments and scenarios name pages and headings that exist', () =
   expect(broken).toEqual([]);
 });
 
-test('the paths that messages of earlier releases name exist', () => {
-  const named = ['command-line', 'language', 'node', 'plugin-api', 'real'];
-  expect(named.map((name) => `docs/${name}.md`).filter(isDead)).toEqual([]);
+test('the pages and headings that earlier releases link to exist', () => {
+  expect(RELEASED_LINKS.filter(isDead)).toEqual([]);
 });
 
 test('the site forwards old addresses to pages and headings that exist', () => {

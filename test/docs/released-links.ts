@@ -1,0 +1,18 @@
+/**
+ * The links to the manual that any release prints in a message, a page, a template or a schema.
+ * Users have them in stored reports and files, so never remove one.
+ */
+
+export const RELEASED_LINKS: readonly string[] = [
+  'docs/command-line.md',
+  'docs/language.md',
+  'docs/node.md',
+  'docs/plugin-api.md',
+  'docs/real.md',
+  'docs/reference/command-line.md',
+  'docs/reference/language.md',
+  'docs/reference/plugin-api.md',
+  'docs/services.md',
+  'docs/your-cluster.md#limits-and-accepted-risks',
+  'docs/your-cluster.md#the-scope',
+];
