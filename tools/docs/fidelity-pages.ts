@@ -96,13 +96,15 @@ function blockOf({ tools, routes = {} }: Absent): string {
     ),
   );
   const answered = daemons.length > 0 ? [table(['Daemon', 'Answered with 501'], daemons)] : [];
-  const note = 'A run that uses one of these [gets a note](../fidelity.md#what-is-not-modelled).';
+  const note =
+    'A run that uses one of these [gets a note](docs/evidence/fidelity.md#what-is-not-modelled).';
   return [note, refused, ...answered, ...ignored].join('\n\n');
 }
 
 export const fidelityPages = Object.fromEntries(
   Object.entries(ABSENT).map(([page, absent]) => {
-    const file = `docs/evidence/fidelity/${page}.md`;
+    const file =
+      page === 'kerberos' ? 'docs/reference/kerberos.md' : `docs/evidence/fidelity/${page}.md`;
     return [file, () => filledIn(file, { absent: blockOf(absent) })];
   }),
 );
