@@ -21,8 +21,6 @@ import {
   NETWORK_OPTIONS,
 } from '../../core/scenario/validate/sections.ts';
 import { MODIFIERS, VERB_NAMES, VERBS } from '../../core/scenario/verbs/index.ts';
-import { CORE_SITE } from '../../plugins/hadoop-common/conf/hadoop-site.ts';
-import { HDFS_SITE } from '../../plugins/hdfs-ha/keys/index.ts';
 import { kindOf, said, validators, yamlOf } from '../core/scenario/schema/validator.ts';
 import { builtInRegistry } from '../support/built-in.ts';
 
@@ -31,13 +29,10 @@ const read = (pattern: string) =>
   globSync(pattern)
     .sort()
     .map((page) => readFileSync(page, 'utf8'));
-const roles = read('docs/reference/roles/*.md');
 const plugins = [
   ...read('docs/reference/plugin{s,-api}.md'),
   ...read('docs/reference/plugins/*.md'),
 ].join('\n');
-/** Events and keys of daemons with a page of their own are on that page. */
-const everything = [plugins, ...roles].join('\n');
 const registry = await builtInRegistry();
 
 describe('the language reference', () => {
@@ -100,14 +95,16 @@ describe('the pages of plugins', () => {
       ...[...registry.invariants.keys()].map((name) => `- **\`${name}\`**`),
       ...[...registry.workloads.keys()].map((name) => `## Workload \`${name}\``),
       ...[...registry.measures.keys()].map((name) => `- **\`${name}\`**`),
-      ...[...registry.configurationFiles.keys()].map((name) => `## File \`${name}\``),
+      ...[...registry.roles.values()].flatMap(({ definition }) =>
+        Object.keys(definition.hooks ?? {}).map((hook) => `- hook \`${hook}\`:`),
+      ),
       ...Object.keys(STANDARD_MEASURES).map((name) => `- **\`${name}\`**`),
       ...Object.keys(t).map((name) => `- **\`t.${name}\`**`),
     ];
-    expect(pieces.filter((piece) => !everything.includes(piece))).toEqual([]);
+    expect(pieces.filter((piece) => !plugins.includes(piece))).toEqual([]);
   });
 
-  test('has every option in the section of its piece, and every key with its sentence', () => {
+  test('has every option in the section of its piece', () => {
     const sections = plugins.split(/^## /m);
     const missing: string[] = [];
     const look = (title: string, names: readonly string[], shown: (name: string) => string) => {
@@ -124,10 +121,6 @@ describe('the pages of plugins', () => {
     for (const [name, { definition }] of registry.workloads) {
       look(`Workload \`${name}\``, Object.keys(definition.options), option);
     }
-    for (const [name, { definition }] of registry.configurationFiles) {
-      if (definition.format === 'hadoop-xml') continue; // its keys are on the pages of roles
-      look(`File \`${name}\``, Object.keys(definition.keys), (key) => `| \`${key}\` |`);
-    }
     expect(missing).toEqual([]);
   });
 
@@ -139,30 +132,10 @@ describe('the pages of plugins', () => {
 
   test('has every field of every event', () => {
     const missing = [...registry.events].flatMap(([kind, { definition }]) => {
-      const row = everything.split('\n').find((line) => line.startsWith(`| \`${kind}\` |`)) ?? '';
+      const row = plugins.split('\n').find((line) => line.startsWith(`| \`${kind}\` |`)) ?? '';
       const fields = Object.keys(definition.fields).filter((name) => !row.includes(`\`${name}\``));
       return fields.map((name) => `${kind}: ${name}`);
     });
     expect(missing).toEqual([]);
-  });
-});
-
-describe('the pages of roles', () => {
-  const shown = (text: string) => roles.some((page) => page.includes(text));
-
-  test('have every key of Hadoop, every event and every deliberate error of its daemons', () => {
-    const plugins = ['hadoop-common', 'journalnode', 'hdfs-ha'];
-    const own = ({ plugin }: { plugin: string }) => plugins.includes(plugin);
-    const roles = [...registry.roles].filter(([, piece]) => own(piece));
-    const pieces = [
-      ...Object.keys({ ...CORE_SITE.keys, ...HDFS_SITE.keys }).map((key) => `| \`${key}\``),
-      ...[...registry.events].filter(([, piece]) => own(piece)).map(([kind]) => `| \`${kind}\` |`),
-      ...roles.map(([name]) => `| \`jps\` prints | \`${name}\` |`),
-      ...roles.flatMap(([, piece]) =>
-        Object.keys(piece.definition.hooks ?? {}).map((hook) => `- \`${hook}\`:`),
-      ),
-    ];
-    expect(pieces.length).toBeGreaterThan(150);
-    expect(pieces.filter((piece) => !shown(piece))).toEqual([]);
   });
 });

@@ -22,6 +22,7 @@ import { performancePage } from './performance-page.ts';
 import { pluginApiPage } from './plugin-api-page.ts';
 import { pluginPages } from './plugins-page.ts';
 import { invariantsPage, proofPage } from './proof-page.ts';
+import { propertiesPage } from './properties-page.ts';
 import { readmePage, realPage } from './real-pages.ts';
 import { releasesPage } from './releases-page.ts';
 import { rolePages } from './role-pages.ts';
@@ -49,6 +50,7 @@ const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
   'docs/reference/limits.md': limitsPage,
   'docs/evidence/performance.md': performancePage,
   'docs/reference/plugin-api.md': pluginApiPage,
+  'docs/reference/properties.md': propertiesPage,
   'docs/evidence/proof.md': proofPage,
   'docs/contributing/invariants.md': invariantsPage,
   'docs/real.md': realPage,

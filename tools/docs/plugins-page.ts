@@ -3,11 +3,7 @@
  * is their index.
  */
 
-import {
-  type ConfigurationFile,
-  faultLasts,
-  type PluginDefinition,
-} from '../../core/plugin/declarations/define.ts';
+import { faultLasts, type PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import { STANDARD_MEASURES } from '../../core/plugin/declarations/workload.ts';
 import {
   qualifiedName,
@@ -24,29 +20,18 @@ import { pageOfRole } from './role-pages.ts';
 
 const NOTE = '<!-- Generated from the plugin by `npm run generate`; do not edit. -->';
 
-/** Plugins whose events, deliberate errors and keys are on the pages of their roles. */
-const WITH_ROLE_PAGES: readonly string[] = ['hadoop-common', 'journalnode', 'hdfs-ha'];
-
-const SEE_ROLES = "Listed on each [role's](../roles/README.md) page.";
-
-function hasRolePages(plugin: string): boolean {
-  return WITH_ROLE_PAGES.includes(plugin);
-}
-
 /** Kinds of pieces that a scenario names, as the index lists them. */
 const INDEXED = {
   faults: ['Faults', 'fault'],
   expectations: ['Checks', 'check'],
   workloads: ['Workloads', 'workload'],
-  configurationFiles: ['Configuration files', 'file'],
 } as const;
 
 /** The generator of each page, by path. */
 export async function pluginPages(): Promise<Readonly<Record<string, () => string>>> {
   const registry = await builtInRegistry();
   const pages = registry.plugins.map(
-    (plugin) =>
-      [`docs/reference/${fileOf(plugin.name)}`, () => pluginPage(plugin, registry)] as const,
+    (plugin) => [`docs/reference/${fileOf(plugin.name)}`, () => pluginPage(plugin)] as const,
   );
   const index = 'docs/reference/plugins.md';
   const blocks = {
@@ -80,9 +65,9 @@ function pieceTable(registry: Registry): string {
     const links = pieces.map(([name, { plugin }]) => {
       // A sub-plugin's entries carry its parent's name, but are listed on the sub-plugin's page.
       const part = registry.plugins.find(
-        ({ name: own, configuration, workloads }) =>
+        ({ name: own, workloads }) =>
           subPluginsOf(plugin).includes(own) &&
-          Object.keys({ ...configuration, ...workloads }).includes(unqualifiedName(name)),
+          Object.keys(workloads ?? {}).includes(unqualifiedName(name)),
       );
       return `[\`${name}\`](${pieceLink(part?.name ?? plugin, anchor, name)})`;
     });
@@ -91,7 +76,7 @@ function pieceTable(registry: Registry): string {
   return table(['', ''], rows);
 }
 
-function pluginPage(plugin: PluginDefinition, registry: Registry): string {
+function pluginPage(plugin: PluginDefinition): string {
   const parts = [
     rolesOf(plugin),
     commandsOf(plugin),
@@ -102,7 +87,6 @@ function pluginPage(plugin: PluginDefinition, registry: Registry): string {
     adviceOf(plugin),
     failureModesOf(plugin),
     workloadsOf(plugin),
-    ...filesOf(plugin, registry),
   ].filter((part) => part !== '');
   const head = [`# The plugin \`${plugin.name}\``, NOTE, asSentence(plugin.summary)];
   return `${[...head, ...parts].join('\n\n')}\n`;
@@ -112,7 +96,7 @@ function entriesOf<D>(all: Readonly<Record<string, D>> | undefined): [string, D]
   return Object.entries(all ?? {});
 }
 
-function rolesOf({ name: plugin, roles }: PluginDefinition): string {
+function rolesOf({ roles }: PluginDefinition): string {
   const lines = entriesOf(roles).map(([name, role]) => {
     const { summary, states, aliases = [], hooks = {}, holders } = role;
     const known = states.length === 0 ? 'none' : states.map(code).join(', ');
@@ -120,8 +104,9 @@ function rolesOf({ name: plugin, roles }: PluginDefinition): string {
     const holds = holders
       ? ` A selector can specify ${holders.about}, as in \`any ${name} of ${holders.example}\`.`
       : '';
-    const line = `- **\`${name}\`**: ${asSentence(summary)} States: ${known}.${also}${holds}`;
-    if (hasRolePages(plugin)) return `${line} Details: [${name}](../roles/${pageOfRole(name)}).`;
+    const page = pageOfRole(name);
+    const details = page ? `See [its page](../roles/${page}).` : `States: ${known}.`;
+    const line = `- **\`${name}\`**: ${asSentence(summary)} ${details}${also}${holds}`;
     const doors = Object.entries(hooks).map(([hook, about]) => `\n  - hook \`${hook}\`: ${about}`);
     return `${line}${doors.join('')}`;
   });
@@ -177,9 +162,6 @@ function checksOf(plugin: PluginDefinition): string {
 }
 
 function eventsOf(plugin: PluginDefinition): string {
-  if (hasRolePages(plugin.name)) {
-    return plugin.events ? `## Events\n\n${SEE_ROLES}` : '';
-  }
   const rows = entriesOf(plugin.events).map(([key, event]) => [
     code(qualifiedName(plugin.name, 'events', key)),
     code(eventTemplate(event) ?? 'depends on its fields'),
@@ -231,36 +213,6 @@ function workloadsOf(plugin: PluginDefinition): string {
       `- **\`${qualifiedName(plugin.name, 'measures', key)}\`** (${unit}): ${asSentence(about)}`,
   );
   return [...workloads, section('Measures', lines)].filter((part) => part !== '').join('\n\n');
-}
-
-function filesOf(plugin: PluginDefinition, registry: Registry): string[] {
-  return Object.keys(plugin.configuration ?? {}).flatMap((name) => {
-    const file = registry.configurationFiles.get(name)?.definition;
-    return file ? [fileSection(name, file, hasRolePages(plugin.name))] : [];
-  });
-}
-
-function fileSection(
-  name: string,
-  { path, keys, base = {} }: ConfigurationFile,
-  onRolePages: boolean,
-): string {
-  const rows = Object.entries(keys).map(([key, type]) => [
-    code(key),
-    typeWords(type),
-    type.default === undefined ? '' : code(type.default),
-    type.unit ?? '',
-    asSentence(type.about),
-  ]);
-  const first = Object.entries(base).map(([key, value]) => `\`${key}=${value}\``);
-  const holds =
-    first.length === 0
-      ? ''
-      : ` Its initial contents are ${first.join(', ')}; a cluster can add to or override these properties.`;
-  const head = [`## File \`${name}\``, `Path on each host: \`${path}\`.${holds}`];
-  if (rows.length === 0) return head.join('\n\n');
-  if (onRolePages) return [...head, SEE_ROLES].join('\n\n');
-  return [...head, table(['Property', 'Type', 'Default', 'Unit', 'Meaning'], rows)].join('\n\n');
 }
 
 function section(title: string, lines: readonly string[]): string {

@@ -1,0 +1,160 @@
+/** docs/reference/properties.md: the configuration files of the built-in plugins, with each property once. */
+
+import { groupBy } from '../../core/base/util/lists.ts';
+import type { ConfigurationFile } from '../../core/plugin/declarations/define.ts';
+import type { KeyFolder } from '../../core/plugin/index.ts';
+import type { Type } from '../../core/plugin/values/types.ts';
+import { asSentence } from '../../core/scenario/schema/words.ts';
+import type { HadoopKey, KeyKind } from '../../plugins/hadoop-common/conf/hadoop-key.ts';
+import { UNIT_NAMES } from '../../plugins/hadoop-common/conf/values.ts';
+import { commonKeys } from '../../plugins/hadoop-common/keys.ts';
+import { hbaseKeys } from '../../plugins/hbase/conf/keys.ts';
+import { hdfsKeys } from '../../plugins/hdfs-ha/keys/index.ts';
+import { mapredKeys } from '../../plugins/mapreduce/keys.ts';
+import { capacityKeys, inertCapacityKeys } from '../../plugins/yarn-ha/keys/capacity-scheduler.ts';
+import { yarnKeys } from '../../plugins/yarn-ha/keys/index.ts';
+import { builtInRegistry } from '../schemas/schema-pages.ts';
+import { code, filledIn, table, typeWords } from './markdown.ts';
+import { COMMON_CODE, filesOf, ROLE_PAGES, type RolePage, sourceOf } from './role-sources.ts';
+
+type Key = HadoopKey<unknown>;
+
+const KEYS: readonly Key[] = Object.values({
+  ...commonKeys,
+  ...hdfsKeys,
+  ...yarnKeys,
+  ...capacityKeys,
+  ...inertCapacityKeys,
+  ...mapredKeys,
+  ...hbaseKeys,
+});
+
+const COLUMNS = ['Property', 'Type', 'Default', 'Meaning'];
+
+export async function propertiesPage(): Promise<string> {
+  const { configurationFiles } = await builtInRegistry();
+  const sections: string[] = [];
+  const otherPaths: string[] = [];
+  for (const [name, { definition }] of configurationFiles) {
+    if (Object.keys(definition.keys).length > 0) sections.push(fileSection(name, definition));
+    else otherPaths.push(`- ${code(definition.path)}`);
+  }
+  return filledIn('docs/reference/properties.md', {
+    files: sections.join('\n\n'),
+    'other files': otherPaths.join('\n'),
+  });
+}
+
+function fileSection(name: string, { path, format, keys, base = {} }: ConfigurationFile): string {
+  const initial = Object.entries(base).map(([key, value]) => code(`${key}=${value}`));
+  const contents =
+    initial.length === 0
+      ? ''
+      : ` Its initial contents are ${initial.join(', ')}; a cluster can add to or override these properties.`;
+  const tables =
+    format === 'hadoop-xml'
+      ? hadoopTables(name)
+      : [table(COLUMNS, Object.entries(keys).map(plainRow))];
+  return [`## ${code(name)}`, `Path on each host: ${code(path)}.${contents}`, ...tables].join(
+    '\n\n',
+  );
+}
+
+function plainRow([name, type]: [string, Type<unknown>]): string[] {
+  return [
+    code(name),
+    type.unit ?? typeWords(type),
+    type.default === undefined ? '' : code(type.default),
+    asSentence(type.about),
+  ];
+}
+
+/** A table for each role, one for what several roles use, and one for what has no effect. */
+function hadoopTables(file: string): string[] {
+  const keys = KEYS.filter((key) => key.file === file).sort((a, b) => (a.name < b.name ? -1 : 1));
+  const used = keys.filter((key) => !key.inert);
+  const ofOneRole = used.filter((key) => usersOf(key).length === 1);
+  const shared = used.filter((key) => usersOf(key).length > 1);
+  const roleOf = (key: Key) => usersOf(key)[0]!;
+  const byRole = groupBy(ofOneRole, roleOf);
+  return [
+    ...byRole.flatMap((own) => titledTable(roleOf(own[0]!), COLUMNS, own.map(hadoopRow))),
+    ...titledTable(
+      'Several roles',
+      [...COLUMNS, 'Used by'],
+      shared.map((key) => [...hadoopRow(key), usersOf(key).join(', ')]),
+    ),
+    ...titledTable(
+      'Accepted without effect',
+      COLUMNS,
+      keys.filter((key) => key.inert).map(hadoopRow),
+    ),
+  ];
+}
+
+function titledTable(title: string, columns: string[], rows: string[][]): string[] {
+  return rows.length === 0 ? [] : [`### ${title}`, table(columns, rows)];
+}
+
+function quotedNamesIn(page: RolePage): Set<string | undefined> {
+  const text = filesOf(page).map(sourceOf).join('\n');
+  return new Set([...text.matchAll(/'([\w.*-]+)'/g)].map(([, name]) => name));
+}
+
+const COMMON_NAMES = quotedNamesIn(COMMON_CODE);
+const USERS = Object.values(ROLE_PAGES).map((page) => ({
+  title: page.role ?? page.title!,
+  names: quotedNamesIn(page),
+}));
+
+/** @throws Error if nothing uses the property */
+function usersOf({ name, file }: Key): string[] {
+  if (file === 'mapred-site.xml') return ['Jobs and the JobHistoryServer'];
+  const users = USERS.filter(({ names }) => names.has(name)).map(({ title }) => title);
+  const isOnlyInDefaults =
+    users.length === 0 && KEYS.some((key) => key.default?.includes(`\${${name}}`));
+  if (COMMON_NAMES.has(name) || isOnlyInDefaults) users.push(COMMON_CODE.title!);
+  if (users.length === 0) throw new Error(`docs/reference/properties.md: no role uses ${name}`);
+  return users;
+}
+
+const TAKES: Readonly<Record<KeyKind, string>> = {
+  class: 'class',
+  classes: 'list of classes',
+  text: 'string',
+  list: 'comma-separated list',
+  choice: 'keyword',
+  number: 'integer',
+  float: 'number',
+  bool: '`true` or `false`',
+  time: 'time',
+  size: 'size',
+};
+
+const SUFFIX = { nameservice: '¹', namenode: '²', id: '³' } as const;
+
+function hadoopRow(key: Key): string[] {
+  return [
+    `${code(key.name)}${key.suffixed ? SUFFIX[key.suffixed] : ''}`,
+    takes(key),
+    key.default === undefined || key.default === '' ? '' : code(key.default),
+    asSentence(key.about) + (key.folder ? ` ${folderSentence(key.folder)}` : ''),
+  ];
+}
+
+function folderSentence({ openedBy, ifUnusable, mustExist }: KeyFolder): string {
+  const effect = {
+    ends: `the ${openedBy} does not start`,
+    'volume-fails': `the ${openedBy} treats it as a failed volume`,
+    unhealthy: `the ${openedBy} skips it, and becomes unhealthy if too few remain`,
+    'jobs-fail': 'jobs fail',
+    'files-stay': `the ${openedBy} leaves the files where they are`,
+  }[ifUnusable];
+  return `If the directory is ${mustExist ? 'missing or ' : ''}not writable, ${effect}.`;
+}
+
+function takes({ kind, choices, unit, bare }: Key): string {
+  if (choices) return choices.map(code).join(', ');
+  if (unit === undefined) return TAKES[kind];
+  return bare ? UNIT_NAMES[unit] : `duration such as \`30s\`, or ${UNIT_NAMES[unit]}`;
+}
