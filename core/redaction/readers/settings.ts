@@ -11,7 +11,7 @@ const CLUES = [
   /passw|passphrase|pwd|secret|(access|api|account|private)[._-]?key|digest|user_|user \S+ on /,
   /(pass|pw|key|token|pin|salt|auth|credentials?)\b/,
   /:\/\/\S*[@=]|jdbc:|bearer|basic |:[\w+/]{27}=/,
-  /--(user|login)|_user\b/,
+  /--(user|login)|_user\b|(sig|signature|delegation)=/,
   /curl|ipmitool|fence_|kinit|mysql|beeline|sqlline|ldap|redis-cli|etcdctl|login .*-p|sudo\s+-S/,
 ];
 const CLUE = new RegExp(CLUES.map(({ source }) => source).join('|'), 'i');
@@ -25,10 +25,18 @@ const OTHER_SECRET_NAME =
 const ABBREVIATION = /^pass$|(^|[._-])(pw|PW)$|[a-z](Pass|Pw)$/;
 /** Locks have tokens too, as in `fencingToken: more than 3`. */
 const ANY_TOKEN = /^token$|[a-z]Token$/;
+/** A property can end in an account or a host, as in `fs.azure.sas.fixed.token.ACCOUNT`. Most such properties hold no token. */
+const INNER_TOKEN = /\.token\./;
+const MIN_TOKEN_LENGTH = 16;
+/** In `--user NAME:WORD`, these words are groups. */
+const USUAL_GROUPS = 'daemon docker hadoop nobody nogroup root staff supergroup users wheel'.split(
+  ' ',
+);
 /** A letter next to a digit, or a symbol, which words rarely have. */
 const RANDOM = /^(?=\S{6,}$)(?=.*[a-z]).*([a-z]\d|\d[a-z]|[!#%*+^~])/i;
 const AUTH_VARIABLE = /^[A-Z\d_]+_AUTH$/;
 const USER_VARIABLE = /^[A-Z\d_]+_USER$/;
+const AFTER_USER = /^[\w.@-]+:(.+)/dg;
 const HTTP_SCHEME = /^(?:Bearer|Basic) +(.+)/dg;
 /** The start of `${NAME:-default}`, in the shell, in Compose and in Hadoop's files. */
 const WITH_DEFAULT = /^\$\{([\w.]+):?[-=]/;
@@ -74,18 +82,24 @@ export function inSetting(name: string, value: Passage): Sighting[] {
   if (sign === 'suspect' && !name.includes('.') && ANY_TOKEN.test(name) && !looksRandom(text))
     return [];
   if (sign !== undefined) return asSecret(value, sign);
+  if (INNER_TOKEN.test(name) && text.length >= MIN_TOKEN_LENGTH) return ifRandom(value);
   if (USER_VARIABLE.test(name)) return inPossibleLogin(value);
   return AUTH_VARIABLE.test(name) ? inAuthValue(value) : [];
 }
 
-/** The password of `USER:PASSWORD`. A plain name after the colon may be a group. */
+/** The password of `USER:PASSWORD`, unless it looks like the group of `USER:GROUP`. */
 export function inPossibleLogin(value: Passage): Sighting[] {
-  return value.matches(/^[\w.@-]+:(.+)/dg).flatMap(ifRandom);
+  const [user] = value.text.split(':');
+  return value.matches(AFTER_USER).flatMap((word) => {
+    if (!/^[a-z]+$/i.test(word.text)) return ifRandom(word);
+    const isGroup = word.text === user || USUAL_GROUPS.includes(word.text);
+    return isGroup ? [] : asSecret(word, 'typed');
+  });
 }
 
 /** `auth` can be followed by a login, a token, the name of a method or the next option. */
 export function inAuthValue(value: Passage): Sighting[] {
-  return value.text.startsWith('-') ? [] : [...inPossibleLogin(value), ...ifRandom(value)];
+  return value.text.startsWith('-') ? [] : [...value.matches(AFTER_USER), value].flatMap(ifRandom);
 }
 
 function ifRandom(value: Passage): Sighting[] {

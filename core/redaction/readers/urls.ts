@@ -4,7 +4,7 @@
  */
 
 import type { Passage } from './passage.ts';
-import { asSecret, inSetting } from './settings.ts';
+import { asSecret, inSetting, looksRandom } from './settings.ts';
 import type { Sighting } from './sighting.ts';
 
 const AFTER_SCHEME = /(?<![\w+.-])([\w+.-]*):\/\//g;
@@ -13,20 +13,34 @@ const ORACLE_PASSWORD = /\bjdbc:oracle:\w+:[^\s/@]+\/("[^"]+"|[^\s"]+)@/dgi;
 /** The host of these URLs is a bucket, which has no port. */
 const WITHOUT_PORT = /^s3[an]?$/i;
 const PORT = /^(\d*|\$\{?[\w.]+\}?)[/?#,;"'<]/;
-/** An option of a query, or of JDBC. SQL Server puts a value with special characters in braces. */
-const OPTION = /[?&;:]([\w.-]+)=(?:\{([^}]*)\}|([^&;]*))/dg;
+/** An option of a query, or of JDBC. */
+const OPTION = /[?&;:]([\w.-]+)=(?!\{.*\})([^&;]*)/dg;
+/** SQL Server puts a value with spaces or special characters in braces, and doubles a closing brace. */
+const BRACED_OPTION = /[?&;:] *([\w.-]+)=\{((?:[^}\n]|\}\})*)\}/dg;
+/** The part of a query that grants access, in Azure, WebHDFS and S3. A SAS token is a query without a URL. */
+const SIGNATURE = /([?&]|&amp;|(?<![\w.-]))(?:sig|delegation|x-amz-signature)=([\w%+/=-]{8,})/dgi;
 
 /** @param isOneValue if true, a quote does not end a URL */
 export function inUrls(text: Passage, isOneValue: boolean): Sighting[] {
   const words = text.matches(/\S+/dg).filter((word) => /:\/\/|jdbc:/.test(word.text));
-  return words.flatMap((word) => [
+  const inWords = words.flatMap((word) => [
     ...[...word.text.matchAll(AFTER_SCHEME)].flatMap(({ 0: head, 1: scheme = '', index }) => {
       const password = passwordOf(word.slice(index + head.length), scheme);
       return password ? withDecoded(password).flatMap((value) => asSecret(value, 'named')) : [];
     }),
     ...word.matches(ORACLE_PASSWORD).flatMap((password) => asSecret(password, 'named')),
-    ...word.matches(isOneValue ? /.+/dg : /[^"'`<]+/dg).flatMap(inOptions),
+    ...word.matches(isOneValue ? /.+/dg : /[^"'`<]+/dg).flatMap((url) => inOptions(url, OPTION)),
   ]);
+  const inBraces = words.length > 0 ? inOptions(text, BRACED_OPTION) : [];
+  return [...inWords, ...inBraces, ...inSignatures(text)];
+}
+
+function inSignatures(text: Passage): Sighting[] {
+  return [...text.text.matchAll(SIGNATURE)].flatMap(({ 1: separator, 2: value = '', indices }) => {
+    // Outside a query, `sig=SIGWINCH` is an ordinary variable.
+    if (!separator && !looksRandom(value)) return [];
+    return withDecoded(text.slice(...indices![2]!)).flatMap((one) => asSecret(one, 'named'));
+  });
 }
 
 /** Reads `USER:PASSWORD@HOST`. The password ends at the last `@` before the path. */
@@ -44,9 +58,9 @@ function passwordOf(url: Passage, scheme: string): Passage | undefined {
   return rest.slice(0, firstAt + authority.lastIndexOf('@'));
 }
 
-function inOptions(url: Passage): Sighting[] {
-  return [...url.text.matchAll(OPTION)].flatMap(({ 1: name = '', indices }) => {
-    const [start, end] = indices![2] ?? indices![3]!;
+function inOptions(url: Passage, option: RegExp): Sighting[] {
+  return [...url.text.matchAll(option)].flatMap(({ 1: name = '', indices }) => {
+    const [start, end] = indices![2]!;
     return withDecoded(url.slice(start, end)).flatMap((value) => inSetting(name, value));
   });
 }
