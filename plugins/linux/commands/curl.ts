@@ -15,6 +15,7 @@ import { CommandError, NotModelled } from '../lib/errors.ts';
 import { duration } from '../lib/numbers.ts';
 import type { Options } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
+import { basicLoginOf, parseUrl, type Url } from '../lib/url.ts';
 import { toBase64 } from './base64.ts';
 
 /** NUL, LF and CR. */
@@ -117,13 +118,11 @@ function formatWriteOut(
   });
 }
 
-function targetOf(url: string): HttpTarget {
-  const [, scheme = 'http', host, port, path] =
-    /^(?:([a-z][a-z\d+.-]*):\/\/)?([^/:?#]+)(?::(\d+))?([^#]*)/i.exec(url) ?? [];
-  if (scheme.toLowerCase() !== 'http') throw new NotModelled(`protocol ${scheme}`);
-  if (host === undefined) throw new CommandError('URL using bad/illegal format or missing URL', 3);
-  const target = path?.startsWith('/') ? path : `/${path ?? ''}`;
-  return { host, port: Number(port ?? 80), path: target };
+function targetOf(text: string): Url {
+  const url = parseUrl(text);
+  if ('invalid' in url) throw new CommandError('URL using bad/illegal format or missing URL', 3);
+  if (url.scheme !== 'http') throw new NotModelled(`protocol ${url.scheme}`);
+  return url;
 }
 
 const MAX_REDIRECTS = 50;
@@ -150,18 +149,15 @@ async function follow(
   }
 }
 
-/** The `Authorization` header for `-u`. */
-async function authorization(
-  sys: System,
-  options: Options,
-  { host }: HttpTarget,
-): Promise<Headers> {
+/** The `Authorization` header for `-u`, or else for the login in the URL. */
+async function authorization(sys: System, options: Options, url: Url): Promise<Headers> {
   const user = options.value('u');
-  if (user === undefined) return {};
+  if (user === undefined && url.user === undefined) return {};
   if (options.has('^')) {
-    const Authorization = await negotiateHeader(sys, host);
+    const Authorization = await negotiateHeader(sys, url.host);
     return Authorization === undefined ? {} : { Authorization };
   }
+  if (user === undefined) return basicLoginOf(url);
   if (!user.includes(':')) throw new NotModelled('-u without a password');
   return { Authorization: `Basic ${toBase64(new TextEncoder().encode(user))}` };
 }

@@ -6,12 +6,13 @@
 import type { System } from '../../../core/plugin/index.ts';
 import { formatArchiveStub, isInCatalogue } from '../lib/archives.ts';
 import { rawCommand } from '../lib/command.ts';
-import { Download } from '../lib/download.ts';
+import { Download, formatUrl } from '../lib/download.ts';
 import { CommandError, NotModelled, strerror } from '../lib/errors.ts';
 import { tryResolve } from '../lib/network.ts';
 import { duration } from '../lib/numbers.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
+import { parseUrl } from '../lib/url.ts';
 
 /** The address shown for external hosts, from a range reserved for documentation (RFC 5737). */
 const OUTSIDE = '198.51.100.1';
@@ -70,18 +71,18 @@ export const wget = rawCommand({
   },
 });
 
-async function fetchUrl(sys: System, options: Options, url: string, download: Download) {
-  const full = /^[a-z]+:\/\//i.test(url) ? url : `http://${url}`;
-  const parsed = /^(https?|ftp):\/\/([^/:]+)(?::(\d+))?(\/[^?#]*)?/i.exec(full);
-  if (!parsed) throw new NotModelled(`URL ${url}`);
-  const [, scheme = '', host = '', written, path = '/'] = parsed;
-  if (scheme.toLowerCase() === 'ftp') throw new NotModelled('ftp');
-  if (tryResolve(sys, host)) return download.run(/:\/\/[^/]*$/.test(full) ? `${full}/` : full);
-  const port = written ?? (scheme.toLowerCase() === 'https' ? '443' : '80');
+async function fetchUrl(sys: System, options: Options, text: string, download: Download) {
+  const url = parseUrl(text);
+  if ('invalid' in url) return download.rejectUrl(text, url);
+  const { scheme, host, port } = url;
+  if (scheme === 'ftp') throw new NotModelled('ftp');
+  if (scheme !== 'http' && scheme !== 'https') throw new NotModelled(`URL ${text}`);
+  if (tryResolve(sys, host)) return download.run(url);
   const { log, now } = download;
-  log(`--${now()}--  ${full}\nResolving ${host} (${host})... ${OUTSIDE}\n`);
+  log(`--${now()}--  ${formatUrl(url)}\nResolving ${host} (${host})... ${OUTSIDE}\n`);
   log(`Connecting to ${host} (${host})|${OUTSIDE}|:${port}... connected.\n`);
   await sys.sleep(sys.random('answer').int(50, 200));
+  const [path = ''] = url.path.split('?');
   const name = path.slice(path.lastIndexOf('/') + 1);
   if (!isInCatalogue(sys, name)) {
     log(

@@ -11,6 +11,7 @@ import {
 import { NotModelled, strerror } from './errors.ts';
 import type { Options } from './options.ts';
 import { joinPath, resolvePath } from './paths.ts';
+import { basicLoginOf, defaultPort, type InvalidUrl, parseUrl, type Url } from './url.ts';
 import { formatProgress, formatRate, roundedLength } from './wget-progress.ts';
 
 const MAX_REDIRECTS = 20;
@@ -18,6 +19,7 @@ const USUAL_TRIES = 20;
 const MAX_PAUSE_S = 10;
 const READ_TIMEOUT_S = 900;
 const NETWORK_FAILURE = 4;
+const LOGIN_FAILURE = 6;
 const SERVER_ERROR = 8;
 
 export class Download {
@@ -30,17 +32,18 @@ export class Download {
     private readonly options: Options,
   ) {}
 
-  async run(url: string): Promise<number> {
+  async run(first: Url): Promise<number> {
     const { options } = this;
     const given = options.value('O');
     if (given !== undefined && given !== '-' && this.write(given, '') > 0) return 1;
     if (options.has('s')) this.log('Spider mode enabled. Check if remote file exists.\n');
-    const first = targetOf(url);
     let target = first;
-    let address = url;
     for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
+      const address = formatUrl(target);
+      if (target.scheme !== 'http') throw new NotModelled(`URL ${address}`);
       const { message, ms = 0 } = (await this.retry(target, address)) ?? {};
       if (!message) return NETWORK_FAILURE;
+      if (message.status === 401 && target.user !== undefined) return this.rejectLogin();
       const status = `${message.status}`;
       const to = message.headers.get('location');
       if (!/^30[12378]$/.test(status) || to === undefined) {
@@ -48,15 +51,27 @@ export class Download {
         return this.save(message, ms, address, nameOf(first));
       }
       this.log(`Location: ${to} [following]\n`);
-      address = to.startsWith('/') ? `http://${hostHeader(target)}${to}` : to;
-      target = targetOf(address);
+      const next = to.startsWith('/') ? { ...target, path: to } : parseLocation(to);
+      if ('invalid' in next) return this.rejectUrl(to, next);
+      target = next;
     }
     this.log(`${MAX_REDIRECTS} redirections exceeded.\n`);
     return SERVER_ERROR;
   }
 
+  rejectUrl(text: string, { invalid }: InvalidUrl): number {
+    this.logAlways(`${text}: ${invalid === 'port' ? 'Bad port number' : 'Invalid host name'}.\n`);
+    return 1;
+  }
+
+  private rejectLogin(): number {
+    this.log('\n');
+    this.logAlways('Username/Password Authentication Failed.\n');
+    return LOGIN_FAILURE;
+  }
+
   /** Retries with growing pauses, unless the connection is refused or the host is unreachable. */
-  private async retry(target: HttpTarget, address: string) {
+  private async retry(target: Url, address: string) {
     const { sys, options } = this;
     const tries = (options.number('t') ?? USUAL_TRIES) || Infinity;
     for (let count = 1; ; count++) {
@@ -65,7 +80,7 @@ export class Download {
       this.log(`--${this.now()}--${attempt}  ${address}\n`);
       const startedMs = sys.clock.monotonic();
       try {
-        const message = await this.sendRequest(target);
+        const message = await this.sendWithLogin(target);
         return { message, ms: sys.clock.monotonic() - startedMs };
       } catch (error) {
         if (!(error instanceof HttpFailure)) throw error;
@@ -76,7 +91,20 @@ export class Download {
     }
   }
 
-  private async sendRequest(target: HttpTarget): Promise<HttpResult> {
+  /** Unlike curl, wget sends the URL's login only when the server asks for it. */
+  private async sendWithLogin(url: Url): Promise<HttpResult> {
+    const message = await this.sendRequest(url, {});
+    const challenge = message.headers.get('www-authenticate') ?? '';
+    const isAsked = message.status === 401 && challenge.toLowerCase().startsWith('basic');
+    if (!isAsked || url.password === undefined) return message;
+    this.log(`Authentication selected: ${challenge}\n`);
+    return this.sendRequest(url, basicLoginOf(url));
+  }
+
+  private async sendRequest(
+    target: HttpTarget,
+    login: Record<string, string>,
+  ): Promise<HttpResult> {
     const { sys, options } = this;
     const { host, port } = target;
     const data = options.value('D');
@@ -104,6 +132,7 @@ export class Download {
           Accept: '*/*',
           'Accept-Encoding': 'identity',
           Connection: 'Keep-Alive',
+          ...login,
           ...(data !== undefined && {
             'Content-Type': 'application/x-www-form-urlencoded',
             'Content-Length': `${new TextEncoder().encode(data).length}`,
@@ -204,11 +233,18 @@ export class Download {
   }
 }
 
-function targetOf(url: string): HttpTarget {
-  const found = /^http:\/\/([^/:?#]+)(?::(\d+))?([^#]*)/i.exec(url);
-  if (!found) throw new NotModelled(`URL ${url}`);
-  const [, host = '', port = '80', path = ''] = found;
-  return { host, port: Number(port), path: path.startsWith('/') ? path : `/${path}` };
+/** A URL as wget prints it. */
+export function formatUrl({ scheme, user, password, host, port, path }: Url): string {
+  const hiddenPassword = password === undefined ? '' : ':*password*';
+  const login = user === undefined ? '' : `${user}${hiddenPassword}@`;
+  const server = port === defaultPort(scheme) ? host : `${host}:${port}`;
+  return `${scheme}://${login}${server}${path}`;
+}
+
+function parseLocation(location: string): Url | InvalidUrl {
+  // Without a scheme it is a relative path, not a host.
+  if (!location.includes('://')) throw new NotModelled(`URL ${location}`);
+  return parseUrl(location);
 }
 
 function nameOf({ path }: HttpTarget): string {
