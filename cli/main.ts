@@ -2,12 +2,14 @@
 
 import { saveBytecode } from '../core/workers/compiled.ts';
 import { main } from './command-line.ts';
+import { divertConsole } from './output/main-console.ts';
 import { tolerateWriteErrors } from './write-errors.ts';
 
 const UNWRITABLE_EXIT = 2;
 
 const isStdoutLost = tolerateWriteErrors(process.stdout, 'stdout');
 tolerateWriteErrors(process.stderr, 'stderr');
+divertConsole();
 void main(process.argv.slice(2)).then((exitCode) => {
   process.exitCode = exitCode;
   saveBytecode();

@@ -18,6 +18,7 @@ import { makeReporter, REPORTER_NAMES } from '../../core/report/reporters/regist
 import { CommandOutput } from './command-output.ts';
 import type { DocumentFlags } from './documents.ts';
 import { toReportedError } from './errors.ts';
+import { restoreConsole } from './main-console.ts';
 import { DEFAULT_REPORTERS, displayOptions, fileReader, openWriter } from './outputs.ts';
 
 const GITHUB = 'github-actions';
@@ -35,8 +36,10 @@ export async function openReporters(
   const readFile = fileReader(sources, mask);
   const members: Member[] = [];
   for (const { name, file } of choices) {
+    const isCustom = !REPORTER_NAMES.includes(name);
+    if (isCustom) restoreConsole();
     const reporterOptions = {
-      write: openWriter(file, { isCustom: !REPORTER_NAMES.includes(name) }),
+      write: openWriter(file, { isCustom }),
       ...displayOptions(file, flags),
       watched: watched && file === undefined && Boolean(process.stdout.isTTY),
       readFile,

@@ -3,11 +3,14 @@
 import { IMPORT_SOURCE } from '../plugin/loading/loader.ts';
 import type { MachineFactory } from '../workers/host-factory.ts';
 import { buildMachines } from './machines.ts';
+import { filterConsole } from './plugin-console.ts';
 import type { RunSpecification } from './specification.ts';
 
 export const hostFactory: MachineFactory = {
   async build(specification, lanes) {
-    return buildMachines(specification as RunSpecification, lanes, IMPORT_SOURCE);
+    const spec = specification as RunSpecification;
+    await filterConsole(spec.console);
+    return buildMachines(spec, lanes, IMPORT_SOURCE);
   },
 };
 

@@ -12,10 +12,11 @@ import type { CollectorRequests } from './collectors/collectors.ts';
 import type { InteractiveClient } from './modes/interactive-client.ts';
 import type { RunMode } from './modes/run-mode.ts';
 import type { ExternalPeers } from './modes/served-controller.ts';
+import type { ConsoleOptions } from './plugin-console.ts';
 import type { Replay } from './replay/replay.ts';
 import type { RunSpecification } from './specification.ts';
 
-export interface RunOptions extends TimelineOptions {
+export interface RunOptions extends TimelineOptions, ConsoleOptions {
   /** True in a sweep of many seeds. An unmet `sometimes` then does not fail the run, as another seed may meet it. */
   readonly ofSweep?: boolean;
   readonly executor: 'threads' | 'inline' | 'real';

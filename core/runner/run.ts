@@ -24,6 +24,7 @@ import { simulateConfirmed } from './clients/confirmed-run.ts';
 import type { Collected } from './collectors/collector.ts';
 import { createInlineExecutor } from './machines.ts';
 import type { RunOptions } from './options.ts';
+import { secretsToMask } from './plugin-console.ts';
 import type { RunSpecification } from './specification.ts';
 import { watchedSource } from './watched-plugins.ts';
 
@@ -54,6 +55,7 @@ export async function runScenario(
   const run = {
     ...options,
     plugins: ofTimeline,
+    secrets: secretsToMask(scenario, options.secrets),
     makeHosts,
     progress,
     yieldToEventLoop: periodicYield(),

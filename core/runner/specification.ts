@@ -2,6 +2,7 @@
 
 import type { ClusterModel, ScenarioModel } from '../scenario/model.ts';
 import type { PeerHost } from '../simulator/host/network/peers.ts';
+import type { ConsoleOptions } from './plugin-console.ts';
 
 export interface RunSpecification {
   readonly seed: number;
@@ -15,6 +16,7 @@ export interface RunSpecification {
   readonly clientHosts?: readonly string[] | undefined;
   /** The hosts of these roles record every call. */
   readonly recordedRoles?: readonly string[] | undefined;
+  readonly console?: ConsoleOptions;
 }
 
 /** The maximum look-ahead, which bounds the delay before the timeline observes a host's event. */

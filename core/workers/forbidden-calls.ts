@@ -6,9 +6,9 @@
 import nodeCrypto from 'node:crypto';
 import nodeFs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { useHostConsole } from './host-console.ts';
 import { useHostLocale } from './host-locale.ts';
 import { isOwnVariable } from './process-globals.ts';
+import { useThreadConsole } from './thread-console.ts';
 import {
   type ActiveMachine,
   type Callable,
@@ -69,7 +69,7 @@ export function trapAllNodeApis(): void {
   trapIo();
   trapMachine();
   useHostLocale();
-  useHostConsole();
+  useThreadConsole();
   syncBuiltinESMExports();
 }
 

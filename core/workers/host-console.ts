@@ -7,35 +7,76 @@ import { type ActiveMachine, type Callable, simulatedMachine, withoutTraps } fro
 
 const LEVELS = ['log', 'info', 'debug', 'warn', 'error'] as const;
 type Level = (typeof LEVELS)[number];
+type LineWriter = (line: string) => void;
 
-/** Set while a labelled line is printed, so that an outer wrapper passes it on. */
+export interface ConsoleFilter {
+  /** An earlier run has printed everything before this virtual time. */
+  readonly silentUntilUs: number;
+  mask(text: string): string;
+}
+
+/** A thread takes part in one run at a time. */
+let filter: ConsoleFilter = { silentUntilUs: 0, mask: (text) => text };
+/** Set while a line is printed, so that an outer wrapper passes it on. */
 let isPrinting = false;
 
-/** @returns a function that restores the console, for a thread that Quorate does not own */
-export function useHostConsole(active: ActiveMachine = simulatedMachine): () => void {
+export function setConsoleFilter(next: ConsoleFilter): void {
+  filter = next;
+}
+
+/** Sends all console output of this thread to `write`, for good. */
+export function redirectConsole(write: LineWriter): void {
+  // Checks and invariants run on the timeline, which is no host.
+  const onTimeline = (...values: unknown[]) => {
+    if (filter.silentUntilUs === 0) write(filter.mask(format(...values)));
+  };
+  for (const level of LEVELS)
+    console[level] = hostMethod(level, simulatedMachine, write, onTimeline);
+}
+
+/**
+ * For the thread of a test or a page, whose own console receives the hosts' lines.
+ * @returns a function that restores the console
+ */
+export function useHostConsole(active: ActiveMachine): () => void {
   const methods: Record<Level, Callable> = console;
   const replaced = LEVELS.map((level) => {
     const real = methods[level];
-    const own = (...values: unknown[]) => {
-      const machine = isPrinting ? undefined : active();
-      if (!machine) return real.apply(console, values);
-      const source = machine.currentProcess!.program.markLine?.()();
-      const plain = format(...values);
-      machine.callLog.printed(machine.currentProcess!, level, plain, source);
-      const text = withLabel(machine, plain);
-      isPrinting = true;
-      try {
-        return withoutTraps(() => real.call(console, text));
-      } finally {
-        isPrinting = false;
-      }
-    };
+    const print = real.bind(console);
+    const own = hostMethod(level, active, print, print);
     methods[level] = own;
     return { level, real, own };
   });
   return () => {
     for (const { level, real, own } of replaced) if (methods[level] === own) methods[level] = real;
   };
+}
+
+function hostMethod(
+  level: Level,
+  active: ActiveMachine,
+  write: LineWriter,
+  otherwise: Callable,
+): Callable {
+  return (...values) => {
+    const machine = isPrinting ? undefined : active();
+    if (!machine) return otherwise(...values);
+    // Only the function that the plugin has called can find the plugin's line.
+    const source = machine.currentProcess!.program.markLine?.()();
+    const text = format(...values);
+    machine.callLog.printed(machine.currentProcess!, level, text, source);
+    return printForHost(machine, text, write);
+  };
+}
+
+function printForHost(machine: Machine, text: string, write: LineWriter): void {
+  if (machine.lane.now < filter.silentUntilUs) return;
+  isPrinting = true;
+  try {
+    withoutTraps(() => write(withLabel(machine, filter.mask(text))));
+  } finally {
+    isPrinting = false;
+  }
 }
 
 function withLabel(machine: Machine, text: string): string {

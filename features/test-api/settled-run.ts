@@ -9,6 +9,7 @@ import type { PluginDefinition } from '../../core/plugin/declarations/define.ts'
 import type { PluginSource } from '../../core/plugin/loading/loader.ts';
 import type { ClientFindings } from '../../core/runner/clients/confirmation.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
+import { SILENT } from '../../core/runner/plugin-console.ts';
 import { type Replayer, replayOptions } from '../../core/runner/replay/replay.ts';
 import type { RunReport } from '../../core/runner/run.ts';
 import { preparedForLevel, settleNotes } from '../../core/runner/verdict/verdict.ts';
@@ -19,7 +20,10 @@ import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
 import { collectChecks, pluginPartOf } from '../../core/timeline/assertions/check-needs.ts';
 import { copiedPluginSource, isCopiedForReplays } from './object-plugins.ts';
 
-export type RunVariant = Pick<RunOptions, 'plugins' | 'collect' | 'replays' | 'clientFindings'>;
+export type RunVariant = Pick<
+  RunOptions,
+  'plugins' | 'collect' | 'replays' | 'clientFindings' | 'silentUntilUs'
+>;
 
 export interface RunPlan {
   readonly scenario: ScenarioModel;
@@ -80,7 +84,7 @@ async function runOriginalsFirst(
   const report = await run({ plugins: originals, collect: COLLECTED });
   const findReplayable = async () => {
     for (const plugins of [copies, originals]) {
-      const again = await run({ plugins });
+      const again = await run({ plugins, ...SILENT });
       if (haveSameTrace(report, again)) return plugins;
     }
     throw notRepeatable();
@@ -95,7 +99,7 @@ async function runCopiesFirst(
   copies: PluginSource,
 ): Promise<ReportedRun> {
   const findReplayable = async () => copies;
-  const copied = await run({ plugins: copies, collect: COLLECTED });
+  const copied = await run({ plugins: copies, collect: COLLECTED, ...SILENT });
   if (hasTimedOut(copied)) return { report: copied, findReplayable };
   const { clientFindings = NO_FINDINGS } = copied;
   const report = await run({ plugins: originals, clientFindings, collect: COLLECTED });
@@ -103,8 +107,8 @@ async function runCopiesFirst(
 
   // The originals can replace unfaithful copies, unless either has left state behind that changes the next run.
   const isRepeatable =
-    haveSameTrace(copied, await run({ plugins: copies, clientFindings })) &&
-    haveSameTrace(report, await run({ plugins: originals, clientFindings }));
+    haveSameTrace(copied, await run({ plugins: copies, clientFindings, ...SILENT })) &&
+    haveSameTrace(report, await run({ plugins: originals, clientFindings, ...SILENT }));
   if (!isRepeatable) throw notRepeatable();
   return runWithoutCopies(run, originals);
 }

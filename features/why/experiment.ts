@@ -4,6 +4,7 @@ import { compact } from '../../core/base/util/lists.ts';
 import { getOrCreate } from '../../core/base/util/maps.ts';
 import type { CollectorRequests } from '../../core/runner/collectors/collectors.ts';
 import type { SpentLimit } from '../../core/runner/collectors/progress.ts';
+import { SILENT } from '../../core/runner/plugin-console.ts';
 import { OrderedScheduler } from '../../core/runner/pool/ordered-scheduler.ts';
 import type { RunPool } from '../../core/runner/pool/run-pool.ts';
 import { suitsExperiment } from '../../core/scenario/experiment-result.ts';
@@ -195,7 +196,7 @@ class Experiment {
   private play(scenario: ScenarioModel, seed: number, collect: CollectorRequests = {}) {
     const { pool, timeoutMs, result: failed } = this.options;
     const ofSweep = failed.failure?.kind !== 'sometimes';
-    const options = { seed, executor: 'inline', collect, ofSweep } as const;
+    const options = { seed, executor: 'inline', collect, ofSweep, ...SILENT } as const;
     return pool.run({ scenario, options, timeoutMs });
   }
 }

@@ -32,7 +32,7 @@ pure:
     Blob File SlowBuffer atob btoa constants isAscii isLatin1 isUtf8 kMaxLength kStringMaxLength
     resolveObjectURL transcode
   node:console:
-    Console assert clear context count countReset createTask dir dirxml group groupCollapsed groupEnd
+    Console assert clear context count countReset createTask group groupCollapsed groupEnd
     profile profileEnd table time timeEnd timeLog timeStamp trace
   node:constants:
     SSL_OP_NO_SSLv2 SSL_OP_NO_SSLv3 SSL_OP_NO_TLSv1 SSL_OP_NO_TLSv1_1 SSL_OP_NO_TLSv1_2 SSL_OP_NO_TLSv1_3
@@ -123,7 +123,7 @@ guardedInside:
   Date: prototype
   Temporal: Duration Instant Now PlainDate PlainDateTime PlainMonthDay PlainTime PlainYearMonth ZonedDateTime
   node:buffer: Buffer
-  node:console: debug error info log warn
+  node:console: debug dir dirxml error info log warn
   node:crypto: getRandomValues webcrypto
   node:dns: promises
   node:fs: FileReadStream FileWriteStream ReadStream WriteStream promises

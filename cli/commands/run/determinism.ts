@@ -14,6 +14,7 @@ import type { DeterminismReport, ScenarioReport } from '../../../core/report/rep
 import type { JsonReport } from '../../../core/report/reporters/json.ts';
 import type { TraceLine } from '../../../core/report/trace-lines.ts';
 import { loadClusterRegistry } from '../../../core/runner/machines.ts';
+import { SILENT } from '../../../core/runner/plugin-console.ts';
 import { type PlannedRun, replayArguments } from '../../../core/runner/pool/planned-run.ts';
 import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import { createRunSpecification } from '../../../core/runner/specification.ts';
@@ -86,7 +87,7 @@ function runVariant(
   if (!execution) return inSecondProcess(run, withTrace);
   return pool.run({
     scenario: run.scenario,
-    options: { seed: run.seed, collect: { trace: withTrace }, ...execution },
+    options: { seed: run.seed, collect: { trace: withTrace }, ...execution, ...SILENT },
   });
 }
 

@@ -12,6 +12,7 @@ import type {
 import { CheckNotes } from '../../timeline/assertions/notes.ts';
 import { selectMode } from '../modes/select-mode.ts';
 import type { SimulationOptions } from '../options.ts';
+import { SILENT } from '../plugin-console.ts';
 import type { RunClients } from '../replay/replay.ts';
 import { type SimulationResult, simulate } from '../simulate.ts';
 import { conclude } from '../verdict/verdict.ts';
@@ -51,6 +52,8 @@ export async function simulateConfirmed(
     let evidence!: ClientEvidence;
     const run = await simulate(scenario, {
       ...options,
+      // Up to the latest change, this run is the same as the previous one.
+      silentUntilUs: options.silentUntilUs ?? confirmation.changes.at(-1)?.atUs,
       onRunnerCreated(runner) {
         evidence = runner.clientEvidence;
         evidence.schedule(confirmation.changes);
@@ -142,6 +145,7 @@ async function tryClients(
   const { budget: _budget, tracker: _tracker, replays = [], ...shared } = options;
   const { clients } = await simulate(scenario, {
     ...shared,
+    ...SILENT,
     replays: [...replays, { ...probe, next: 'run-clients' }],
     collect: {},
     onStep: () => {},

@@ -22,6 +22,7 @@ import { loadClusterRegistry } from '../machines.ts';
 import type { RunHooks, RunMode } from '../modes/run-mode.ts';
 import { selectMode } from '../modes/select-mode.ts';
 import type { SimulationOptions } from '../options.ts';
+import { filterConsole } from '../plugin-console.ts';
 import { adaptScenario } from '../replay/adapt-scenario.ts';
 import { scheduleReplays } from '../replay/schedule-replays.ts';
 import { createRunSpecification, type RunSpecification } from '../specification.ts';
@@ -59,6 +60,7 @@ export async function prepare(
 ): Promise<PreparedRun> {
   const blueprint = createBlueprint(scenario, options);
   const { mode, spec, names } = blueprint;
+  await filterConsole(spec.console);
   options.plugins.reset?.();
   const registry = await loadClusterRegistry(spec, options.plugins);
   const executor = mode.withOwnLanes(await options.makeHosts(spec), spec);
@@ -94,6 +96,7 @@ function createBlueprint(original: ScenarioModel, options: SimulationOptions): B
   const collectors = createCollectors(options.collect);
   const spec = {
     ...createRunSpecification(scenario, options.seed, mode.neighbours),
+    console: { silentUntilUs: options.silentUntilUs, secrets: options.secrets },
     clientHosts: mode.clientHosts,
     recordedRoles: collectors.find(({ recordedRoles }) => recordedRoles)?.recordedRoles,
   };

@@ -46,7 +46,7 @@ export interface RunRequest {
   readonly scenario: ScenarioModel;
   readonly options: Omit<PlainRunOptions, 'progressMemory'>;
   readonly traceFile?: string | undefined;
-  /** The values to mask in the trace. */
+  /** The values to mask in the trace and in plugins' console output. */
   readonly traceSecrets?: ReadonlyMap<string, string> | undefined;
   /** Wall-clock limit of the run. */
   readonly timeoutMs?: number | undefined;

@@ -92,6 +92,7 @@ export default async function runWorker(
       ...task.options,
       client: task.stops && remoteClient(port, task.stops),
       fenced: true,
+      secrets: task.traceSecrets && { spellings: task.traceSecrets },
       interrupted: () => Atomics.load(flag, 0) !== 0,
       onStep: (step) => post({ kind: 'step', step }),
       onProgress: progressReporter(task, post),

@@ -8,6 +8,7 @@ import type { TimeLimit } from '../../scenario/step-parts.ts';
 import type { WatchRequest } from '../../scenario/watches.ts';
 import type { WatchSettings } from '../../timeline/assertions/watch/check-watch.ts';
 import type { Instant } from '../../timeline/temporal/client-moments.ts';
+import { SILENT } from '../plugin-console.ts';
 
 export type Replay = KeepWatching | KeepWaiting | ExtendLimits | AwaitJobs | RunClients | Pause;
 
@@ -56,5 +57,5 @@ export type Replayer = (replay: Replay) => Promise<ScenarioResult>;
 
 /** Returns the options of a replay. It sees only a part of the timeline, so an unmet `sometimes` must not fail it. */
 export function replayOptions(seed: number, replay: Replay) {
-  return { seed, executor: 'inline', ofSweep: true, replays: [replay] } as const;
+  return { seed, executor: 'inline', ofSweep: true, replays: [replay], ...SILENT } as const;
 }

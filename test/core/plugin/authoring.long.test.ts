@@ -17,7 +17,8 @@ function project(files: Record<string, string>) {
   const quorate = (line = 'run s.yaml --executor inline', env = {}) => {
     const words = [resolve('dist/cli/main.js'), ...line.split(' ')];
     const ran = spawnSync(process.execPath, words, { cwd, env: { ...process.env, ...env } });
-    return { code: ran.status, text: `${ran.stdout}${ran.stderr}`.replace(/\s+/g, ' ') };
+    const [stdout, stderr] = [`${ran.stdout}`, `${ran.stderr}`];
+    return { code: ran.status, stdout, stderr, text: (stdout + stderr).replace(/\s+/g, ' ') };
   };
   return { cwd, quorate };
 }
@@ -44,6 +45,32 @@ test('`console.log` shows the host and the virtual time, and keeps its format', 
   const plugin = pluginThat("await sys.sleep(7_000); console.log('%d apples', 3);");
   const { text } = project({ 'p.ts': plugin, 's.yaml': SCENARIO }).quorate();
   expect(text).toMatch(/\[a 7\.\d+ s\] 3 apples/);
+});
+
+test.each(['--executor inline', '--executor threads', '--why', '--verify-determinism'])(
+  'with %s, console output goes to stderr, masked, and replays do not repeat it',
+  (flags) => {
+    const body = "console.log('uses MadeUp4711'); console.dir({ also: 'MadeUp4711' });";
+    const timeline = [
+      { host: 'a', run: 'DB_PASSWORD=MadeUp4711 go' },
+      { host: 'a', run: 'false', within: '1s' },
+    ];
+    const { stdout, stderr } = project({
+      'p.ts': pluginThat(body, "console.log('loaded');"),
+      's.yaml': JSON.stringify({ cluster: { plugins: ['./p.ts'], hosts: ['a'] }, timeline }),
+    }).quorate(`run s.yaml --json ${flags}`);
+    expect(JSON.parse(stdout).scenarios[0].failure.later).toBeDefined();
+    expect(stderr.match(/(uses|also).*/g)).toEqual(['uses …', "also: '…' }"]);
+  },
+);
+
+test('a custom reporter can print to stdout with `console.log`', () => {
+  const { stdout } = project({
+    'p.ts': pluginThat(''),
+    's.yaml': SCENARIO,
+    'r.mjs': "export default () => ({ onRunEnd() { console.log('done'); } });",
+  }).quorate('run s.yaml --reporter ./r.mjs');
+  expect(stdout).toBe('done\n');
 });
 
 test('coverage maps a function to its source line', () => {
@@ -95,5 +122,5 @@ test("a package's clusters can be loaded by name", () => {
     's.yaml': `cluster: app/smal\n${TIMELINE}`,
   });
   expect(quorate('validate good app/small')).toMatchObject({ code: 0 });
-  expect(quorate()).toEqual({ code: 2, text: expect.stringContaining('`app/small`') });
+  expect(quorate()).toMatchObject({ code: 2, text: expect.stringContaining('`app/small`') });
 });
