@@ -1,20 +1,11 @@
 /** Builds the report of a failure: its causes and the state of the affected processes. */
 
-import {
-  concat,
-  english,
-  joinTexts,
-  msg,
-  render,
-  type Text,
-  term,
-} from '../base/errors/message.ts';
+import { english, joinTexts, render } from '../base/errors/message.ts';
 import { unique } from '../base/util/lists.ts';
 import type { Span } from '../plugin/values/source.ts';
 import type { CauseLink, Failure } from '../scenario/result.ts';
 import { placeInUsersFile } from '../scenario/set-up-place.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
-import type { LinkRule } from '../simulator/host/network/links.ts';
 import type { Coordinator, RunOutcome } from '../simulator/kernel/coordinator.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 import type { FailureDraft } from '../timeline/outcome.ts';
@@ -26,6 +17,7 @@ import type { Diagnosis } from './cause-analyzer.ts';
 import { findCauses, readHostRecords } from './causes.ts';
 import { isOfWorkload, LIVELOCK_KINDS } from './diagnose.ts';
 import { pluginsBehindCheck } from './failed-programs.ts';
+import { describeFinalState } from './final-state.ts';
 import { fixFor } from './fixes.ts';
 import { linkedWarning } from './linked-warning.ts';
 import { firstLines, type LogSource, quoteLog } from './log-quote.ts';
@@ -200,42 +192,4 @@ function withoutItself(causes: readonly CauseLink[], step: Span | undefined): re
   const [only, more] = causes;
   const isItself = step && only?.place?.file === step.file && only.place.line === step.line;
   return more === undefined && isItself ? [] : causes;
-}
-
-/** Formats cut links: `cut: m2 | m1, m3` for both directions, or with an arrow for one. */
-function cutLinks(rules: readonly LinkRule[]): Text[] {
-  const ways = rules
-    .filter(({ cut }) => cut)
-    .map(({ from, to, ports }) => ({ from: from.join(', '), to: to.join(', '), ports }));
-  const lines = ways.map(({ from, to, ports }) => {
-    const back = ways.some((other) => other.from === to && other.to === from);
-    const sides = back ? [from, to].sort().join(' | ') : `${from} -> ${to}`;
-    return msg`[cut] cut: ${sides}${ports.length > 0 ? msg`[port] , port ${ports.join(', ')}` : ''}`;
-  });
-  return [...new Map(lines.map((line) => [english(line), line])).values()];
-}
-
-/** The final state: daemons that run or should run, hosts without power, and active faults. */
-function describeFinalState({ registry, view, scenario, faultState }: TimelineRunner): Text[] {
-  const living = view.processes().filter(({ program }) => registry.roles.has(program));
-  const lines = scenario.cluster.hosts.flatMap(({ name, roles }) => {
-    if (!view.isPowered(name)) return [msg`[powered-off] ${name} powered off`];
-    const here = living.filter(({ host, jvm, program }) => {
-      return host === name && (jvm || roles.includes(program));
-    });
-    const gone = roles.filter((role) => !here.some(({ program }) => program === role));
-    return [
-      ...here.map(({ program, state = 'starting', stopped, rank }) => {
-        const what = registry.roles.get(program)?.definition.rankIs;
-        const ranked = what !== undefined && rank > 0 ? `, ${what} ${rank}` : '';
-        return concat`${name} ${program} ${term(state)}${ranked}${stopped ? msg`[paused] , paused` : ''}`;
-      }),
-      ...gone.map((role) => msg`[failure-gone] ${name} ${role} gone`),
-    ];
-  });
-  const faults = [...faultState.active.values()].map(
-    ({ title, beganAt }) =>
-      msg`[force-since] active since ${(beganAt / 1e6).toFixed(3)} s: ${title}`,
-  );
-  return [...lines, ...faults, ...cutLinks(faultState.rules)];
 }
