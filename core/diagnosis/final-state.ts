@@ -2,7 +2,9 @@
 
 import { concat, english, msg, type Text, term } from '../base/errors/message.ts';
 import type { LinkRule } from '../simulator/host/network/links.ts';
+import { formatSeconds, SECOND } from '../simulator/kernel/time.ts';
 import type { TimelineRunner } from '../timeline/timeline-runner.ts';
+import type { ActiveFault } from '../timeline/view/fault-state.ts';
 
 /** Formats cut links: `cut: m2 | m1, m3` for both directions, or with an arrow for one. */
 function cutLinks(rules: readonly LinkRule[]): Text[] {
@@ -40,9 +42,23 @@ export function describeFinalState({
       ...gone.map((role) => msg`[failure-gone] ${name} ${role} gone`),
     ];
   });
-  const faults = [...faultState.active.values()].map(
-    ({ title, beganAt }) =>
-      msg`[force-since] active since ${(beganAt / 1e6).toFixed(3)} s: ${title}`,
+  const faults = [...faultState.active].flatMap(([id, fault]) =>
+    describeActiveFault(fault, faultState.linksOf.get(id) ?? []),
   );
-  return [...lines, ...faults, ...cutLinks(faultState.rules)];
+  return [...lines, ...faults];
+}
+
+/** A fault that does not describe itself is quoted, with the links that it has cut. */
+function describeActiveFault(
+  { title, beganAt, describe }: ActiveFault,
+  rules: readonly LinkRule[],
+): Text[] {
+  const effects = describe();
+  if (effects)
+    return effects.map((effect) => msg`[effect-since] ${effect} since ${formatSeconds(beganAt)}`);
+  const seconds = (beganAt / SECOND).toFixed(3);
+  return [
+    msg`[force-since] since ${seconds} s, the fault \`${title}\` has been active`,
+    ...cutLinks(rules),
+  ];
 }

@@ -203,6 +203,8 @@ export interface FaultDefinition<O extends Options = Options> {
   begin(world: FaultWorld, options: BoundValues<O>): void;
   /** Heals the fault. Only lasting faults have this method. */
   end?(world: FaultWorld, options: BoundValues<O>): void;
+  /** For a failure report: a sentence for each target, such as `m1 has been powered off`. The report adds since when. */
+  describe?(world: FaultWorld, options: BoundValues<O>): readonly Text[];
   /**
    * Whether the fault changed anything, based on the trace since it started. Called when the fault or the scenario
    * ends. A fault that had no effect is an error.

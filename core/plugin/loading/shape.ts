@@ -112,6 +112,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       draw: 'function',
       begin: 'function!',
       end: 'function',
+      describe: 'function',
       isAtCall: 'bool',
       tookEffect: 'function',
     },

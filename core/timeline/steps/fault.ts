@@ -19,6 +19,7 @@ import { noteIfUntriggered } from '../assertions/final-checks.ts';
 import { noteSkippedMembers } from '../assertions/skipped-members.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { affectedHosts } from '../view/affected-hosts.ts';
+import type { ActiveFault } from '../view/fault-state.ts';
 import type { StepHandle } from '../view/names.ts';
 import { SelectionError } from '../view/selection.ts';
 import { failOnHungStart } from './hanging.ts';
@@ -89,7 +90,7 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   definition.begin(injector, options);
   checkMissedEffects(running, sent, handle);
   keepHandle();
-  trackFault(running, id, handle);
+  trackFault(running, id, handle, () => definition.describe?.(injector, options));
   if (!scope.outside) context.effects.began(id, step, scope.path, options);
   recordFault(running, injector);
   timeline.changed();
@@ -132,13 +133,18 @@ function boundOptions(step: Step<'fault'>, definition: FaultDefinition, world: F
 }
 
 /** Ends an instantaneous fault now. Marks a lasting fault as active, and schedules its end if it has `for`. */
-function trackFault({ context, step }: RunningStep<'fault'>, id: string, handle: StepHandle): void {
+function trackFault(
+  { context, step }: RunningStep<'fault'>,
+  id: string,
+  handle: StepHandle,
+  describe: ActiveFault['describe'],
+): void {
   const { timeline, faultState } = context;
   if (!handle.heal) {
     handle.endedAt = timeline.now;
     return;
   }
-  faultState.active.set(id, { title: faultTitle(step), beganAt: timeline.now });
+  faultState.active.set(id, { title: faultTitle(step), beganAt: timeline.now, describe });
   if (step.lasts !== undefined) timeline.lane.at(timeline.now + step.lasts, handle.heal);
 }
 
@@ -216,7 +222,7 @@ function arm(
     handle.beganAt = timeline.now;
     if (!scope.outside) context.effects.began(id, step, scope.path, options);
     for (const { host, control } of others) timeline.send(host, control);
-    trackFault(running, id, handle);
+    trackFault(running, id, handle, () => definition.describe?.(planner, options));
     restoreChanges();
     void startAgain(context, planner);
     if (planner.rebooted.length > 0) void shutDown(running, planner, handle);

@@ -17,8 +17,15 @@ export interface FaultRecord {
   readonly programs: readonly string[];
 }
 
+export interface ActiveFault {
+  readonly title: Text;
+  readonly beganAt: number;
+  /** Its present effects. Undefined if its definition has no `describe`. */
+  describe(): readonly Text[] | undefined;
+}
+
 export class FaultState {
-  readonly active = new Map<string, { readonly title: Text; readonly beganAt: number }>();
+  readonly active = new Map<string, ActiveFault>();
   private readonly records = new Map<string, FaultRecord>();
   private rulesInForce: readonly LinkRule[] = [];
   /** The link rules that each fault added, by fault id. Like `touchedBy` (affected hosts), includes healed faults. */

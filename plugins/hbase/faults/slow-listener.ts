@@ -1,6 +1,7 @@
 /** `hbase/slow-listener`: shows why a listener of the ZooKeeper watcher must not block. */
 
 import { defineFault, t } from '../../../core/plugin/index.ts';
+import { msg } from '../../../core/plugin/internal.ts';
 
 export const slowListener = defineFault({
   summary: 'Makes each listener on the ZooKeeper watcher take 5 s, which delays the others',
@@ -17,4 +18,7 @@ export const slowListener = defineFault({
   end: (world, { process, host }) => world.process(process, host).hook('slow-listener', false),
   kinds: ['hbase/listener-called'],
   tookEffect: (trace) => trace.any('listener-called'),
+  describe: (world, { process, host }) => [
+    msg`[listeners-have-been-slow] the ZooKeeper listeners of ${process} on ${world.process(process, host).host} have been slow`,
+  ],
 });

@@ -77,6 +77,11 @@ export const holdCall = defineFault({
   example: { fault: 'hold-call', host: 'm1', method: 'setData', for: '5s' },
   ...atCall('hold'),
   end: (world) => world.releaseCall(),
+  describe: (world, options) =>
+    findCallers(world, options).hosts.map(
+      (host) =>
+        msg`[call-has-been-held] a call of \`${options.method}\` from ${host} has been held in the network`,
+    ),
 });
 
 export const loseAnswer = defineFault({

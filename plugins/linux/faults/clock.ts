@@ -4,7 +4,7 @@
  */
 
 import { defineFault, t } from '../../../core/plugin/index.ts';
-import { msg } from '../../../core/plugin/internal.ts';
+import { measureToMessage, msg, type Text } from '../../../core/plugin/internal.ts';
 
 export const clock = defineFault({
   summary: "Steps a host's wall clock, or makes its clocks run fast or slow",
@@ -45,4 +45,24 @@ export const clock = defineFault({
       world.clock(name, { offsetMs, ...(rate !== undefined && { ratePpm: 0 }) });
     }
   },
+  describe: (world, { host, offset = 0, behind = 0, rate = 0 }) =>
+    world
+      .hosts(host)
+      .flatMap((name) => [
+        ...(offset === behind ? [] : [describeOffset(name, offset - behind)]),
+        ...(rate === 0 ? [] : [describeDrift(name, rate)]),
+      ]),
 });
+
+function describeOffset(host: string, offsetUs: number): Text {
+  const amount = measureToMessage(Math.abs(offsetUs), 'duration');
+  return offsetUs > 0
+    ? msg`[clock-has-been-ahead] the clock of ${host} has been set ${amount} ahead`
+    : msg`[clock-has-been-behind] the clock of ${host} has been set ${amount} back`;
+}
+
+function describeDrift(host: string, ratePpm: number): Text {
+  return ratePpm > 0
+    ? msg`[clock-has-been-fast] the clock of ${host} has been running ${ratePpm} ppm fast`
+    : msg`[clock-has-been-slow] the clock of ${host} has been running ${-ratePpm} ppm slow`;
+}

@@ -4,7 +4,7 @@
  */
 
 import { type DiskFault, defineFault, t } from '../../../core/plugin/index.ts';
-import { msg } from '../../../core/plugin/internal.ts';
+import { msg, type Text } from '../../../core/plugin/internal.ts';
 
 function faultOf({
   is,
@@ -17,6 +17,21 @@ function faultOf({
 }): DiskFault {
   if (is === 'full') return { kind: is, freeBytes: free };
   return is === 'slow' ? { kind: is, factor } : { kind: is };
+}
+
+function describeDisk(place: string, fault: DiskFault): Text {
+  switch (fault.kind) {
+    case 'full':
+      return fault.freeBytes === 0
+        ? msg`[disk-has-been-full] the disk of ${place} has been full`
+        : msg`[disk-has-been-limited] the disk of ${place} has been limited to ${fault.freeBytes} more bytes`;
+    case 'slow':
+      return msg`[disk-has-been-slow] the disk of ${place} has been ${fault.factor} times slower`;
+    case 'hung':
+      return msg`[disk-has-been-hung] the disk of ${place} has been hung`;
+    case 'failing':
+      return msg`[disk-has-been-failing] the disk of ${place} has been failing`;
+  }
 }
 
 export const disk = defineFault({
@@ -58,4 +73,9 @@ export const disk = defineFault({
   end(world, { host, dir }) {
     for (const name of world.hosts(host)) world.disk(name, undefined, dir);
   },
+  describe: (world, options) =>
+    world.hosts(options.host).map((name) => {
+      const place = options.dir === undefined ? name : `${name}:${options.dir}`;
+      return describeDisk(place, faultOf(options));
+    }),
 });

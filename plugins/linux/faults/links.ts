@@ -9,7 +9,14 @@ import {
   t,
   type Values,
 } from '../../../core/plugin/index.ts';
-import { msg, type Text } from '../../../core/plugin/internal.ts';
+import {
+  concat,
+  joinTexts,
+  measureToMessage,
+  msg,
+  type Text,
+  term,
+} from '../../../core/plugin/internal.ts';
 
 const LINK_OPTIONS = {
   between: t.list(t.selector(), {
@@ -59,6 +66,24 @@ function namesNoLink(world: CheckWorld, options: LinkValues): Text | undefined {
     : undefined;
 }
 
+/** Such as `between m2 and [m1, m3]`, or `from m1 to m2 on port 2888`. */
+function describeLinks(world: CheckWorld, { between, from, to, ports = [] }: LinkValues): Text {
+  const sides = world
+    .groups(between ?? [from!, to!])
+    .filter((hosts) => hosts.length > 0)
+    .map(formatGroup);
+  const links = between
+    ? msg`[links-between] between ${joinTexts(sides, concat` ${term('and')} `)}`
+    : msg`[links-from-to] from ${sides[0]} to ${sides[1]}`;
+  return ports.length === 0
+    ? links
+    : msg`[links-on-port] ${links} on port ${joinTexts(ports, concat` ${term('or')} `)}`;
+}
+
+function formatGroup(hosts: readonly string[]): string {
+  return hosts.length === 1 ? hosts[0]! : `[${hosts.join(', ')}]`;
+}
+
 function beginLinks(world: FaultWorld, options: LinkValues, change: Partial<LinkRule>): void {
   for (const [at, { from, to }] of directions(world, options).entries()) {
     world.link({ id: `${world.id}/${at}`, from, to, ports: options.ports ?? [], ...change });
@@ -101,6 +126,12 @@ export const partition = defineFault({
   begin: (world, options) =>
     beginLinks(world, options, options['only-new'] ? { blocksNew: true } : { cut: true }),
   end: endLinks,
+  describe(world, options) {
+    const links = describeLinks(world, options);
+    return options['only-new']
+      ? [msg`[connections-have-been-blocked] new connections ${links} have been blocked`]
+      : [msg`[traffic-has-been-blocked] traffic ${links} has been blocked`];
+  },
 });
 
 /** Only ever adds latency, because the simulation kernel's look-ahead window relies on the minimum latency. */
@@ -126,6 +157,14 @@ export const delay = defineFault({
     beginLinks(world, options, change);
   },
   end: endLinks,
+  describe(world, options) {
+    const min = measureToMessage(options.by, 'duration');
+    const max = measureToMessage(options.by + options.jitter, 'duration');
+    const amount = options.jitter === 0 ? min : msg`[delay-range] ${min} to ${max}`;
+    return [
+      msg`[traffic-has-been-delayed] traffic ${describeLinks(world, options)} has been delayed by ${amount}`,
+    ];
+  },
 });
 
 /** TCP retransmits lost packets, so data is late but complete. */
@@ -141,4 +180,7 @@ export const loss = defineFault({
   },
   begin: (world, options) => beginLinks(world, options, { lossPpm: options.rate }),
   end: endLinks,
+  describe: (world, options) => [
+    msg`[traffic-has-been-lossy] traffic ${describeLinks(world, options)} has had ${options.rate / 10_000}% packet loss`,
+  ],
 });

@@ -37,4 +37,6 @@ export const powerOff = defineFault({
   end(world, { host }) {
     for (const name of world.hosts(host)) world.power(name, true);
   },
+  describe: (world, { host }) =>
+    world.hosts(host).map((name) => msg`[has-been-off] ${name} has been powered off`),
 });

@@ -1,6 +1,7 @@
 /** A planned restart of a host. Unlike with a loss of power, its daemons end in order and it loses no data. */
 
 import { defineFault, t } from '../../../core/plugin/index.ts';
+import { msg } from '../../../core/plugin/internal.ts';
 import { powerOff } from './power-off.ts';
 
 export const reboot = defineFault({
@@ -18,4 +19,6 @@ export const reboot = defineFault({
   end(world, { host }) {
     for (const name of world.hosts(host)) world.power(name, true);
   },
+  describe: (world, { host }) =>
+    world.hosts(host).map((name) => msg`[has-been-rebooting] ${name} has been rebooting`),
 });

@@ -51,6 +51,8 @@ export const replace = defineFault({
       world.power(name, true);
     }
   },
+  describe: (world, { host }) =>
+    world.hosts(host).map((name) => msg`[has-been-replaced] ${name} has been down for replacement`),
 });
 
 function ownerOf(world: CheckWorld, address: string): string | undefined {

@@ -3,6 +3,7 @@
 import {
   defineFault,
   type FaultWorld,
+  type ProcessView,
   type Signal,
   t,
   type Values,
@@ -81,4 +82,15 @@ export const pause = defineFault({
   },
   begin: sendToTargets('STOP'),
   end: sendToTargets('CONT'),
+  describe(world, { process, host }) {
+    // A target may have been killed or resumed in the meantime.
+    const isStillPaused = (target: ProcessView) =>
+      world
+        .processesOn(target.host, target.program)
+        .some(({ pid, stopped }) => pid === target.pid && stopped);
+    return world
+      .targets(process, host)
+      .filter(isStillPaused)
+      .map((target) => msg`[has-been-paused] ${target.program} on ${target.host} has been paused`);
+  },
 });

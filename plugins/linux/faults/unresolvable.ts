@@ -15,4 +15,8 @@ export const unresolvable = defineFault({
   end(world, { host }) {
     for (const name of world.hosts(host)) world.setResolvable(name, true);
   },
+  describe: (world, { host }) =>
+    world
+      .hosts(host)
+      .map((name) => msg`[has-been-unresolvable] other hosts have been unable to resolve ${name}`),
 });

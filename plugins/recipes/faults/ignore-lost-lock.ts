@@ -1,6 +1,7 @@
 /** Disables fencing of a lock holder's writes, to show that a former holder then overwrites its successor's work. */
 
 import { defineFault, t } from '../../../core/plugin/index.ts';
+import { msg } from '../../../core/plugin/internal.ts';
 
 const HOOK = 'careless';
 
@@ -21,4 +22,11 @@ export const ignoreLostLock = defineFault({
   end(world, { process, host }) {
     for (const target of world.targets(process, host)) world.hook(target, HOOK, false);
   },
+  describe: (world, { process, host }) =>
+    world
+      .targets(process, host)
+      .map(
+        (target) =>
+          msg`[has-been-careless] ${target.program} on ${target.host} has been set to ignore the loss of its lock`,
+      ),
 });
