@@ -314,7 +314,8 @@ export class Explainer {
 /** The fields of an event that a report shows differently from the trace. */
 function shownFields(record: TraceRecord): Record<string, Text> {
   const { kind, data } = record;
-  if (kind === EVENT_KIND.timeout) return { label: timeoutDescription(record) };
+  const awaited = kind === EVENT_KIND.timeout && timeoutDescription(record);
+  if (awaited) return { label: awaited, awaited };
   return kind === WORKLOAD_KIND.ended ? { why: shortenMessage(String(data.why)) } : {};
 }
 

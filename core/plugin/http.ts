@@ -174,7 +174,7 @@ async function send(
       errorOf: errorOf && ((answer) => errorOf(responseOf(answer))),
       timeoutOrigin: {
         label: `no answer from ${hostHeader(target)}`,
-        description: msg`[no-answer-from] no answer from ${hostHeader(target)}`,
+        description: msg`[no-answer-from] an answer from ${hostHeader(target)}`,
       },
       onOpen: () => {
         wasSent = true;

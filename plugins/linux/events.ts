@@ -46,7 +46,15 @@ export const events: Readonly<Record<string, EventDefinition>> = {
       key: t.text({ about: 'the configuration key that sets the time' }),
       ms: t.int({ about: 'the time in milliseconds; 0 is no limit' }),
     },
-    ({ label, ms }) => (ms === 0 ? `waits indefinitely (${label})` : `times out (${label})`),
+    (data) => {
+      const { label, ms } = data;
+      // A report adds `awaited` if the timeout has a description.
+      if ('awaited' in data)
+        return ms === 0
+          ? `waits indefinitely for ${data.awaited}`
+          : `times out waiting for ${data.awaited}`;
+      return ms === 0 ? `waits indefinitely (${label})` : `times out (${label})`;
+    },
     { importance: 'high' },
   ),
   'role/state': t.event(

@@ -110,7 +110,7 @@ export type AwaitedPeer = Connection | string;
 export interface TimerOrigin {
   /** What the timer waits for: `no packet from the leader`. Scenarios can match it, and it is part of the trace hash. */
   readonly label: Text;
-  /** What reports show in place of `label`. Rewording it changes no trace. */
+  /** Reports show it in place of `label`, after "waiting for": `a packet from the leader`. Rewording it changes no trace. */
   readonly description?: Text | undefined;
   /** The configuration key that sets the delay: `syncLimit * tickTime`. */
   readonly key?: string;

@@ -515,7 +515,8 @@ export function readMeasureResults(
 /** Builds the failure for a client that is blocked, without a time-out, on an unresponsive server. */
 function stillWaits({ name, at }: WorkloadModel, endless: TraceRecord): StepFailure {
   const { key } = endless.data;
-  const label = timeoutDescription(endless);
+  const awaited = timeoutDescription(endless);
+  const label = awaited ? msg`[needs-awaited] it needs ${awaited}` : String(endless.data.label);
   const why = msg`[sets-no-limit] ${label}, and \`${key}\` sets no limit`;
   return new StepFailure(msg`[workload-still-waits] the workload \`${name}\` still waits: ${why}`, {
     at,

@@ -4,6 +4,7 @@
  * were tried, 100 ms for clean-up. Requests fail with ConnectionLoss if the connection breaks.
  */
 
+import { msg } from '../../base/errors/message.ts';
 import type { SessionChange } from '../../simulator/host/published.ts';
 import { SESSION_TIMEOUT } from '../../simulator/host/records/capped.ts';
 import type { System } from '../../simulator/host/system.ts';
@@ -379,7 +380,11 @@ export class ClientCnxn {
   #startRequestTimer(packet: ClientPacket): void {
     const { requestTimeoutMs } = this.#connector;
     if (requestTimeoutMs <= 0) return;
-    const origin = { label: 'no reply from the server', key: 'zookeeper.request.timeout' };
+    const origin = {
+      label: 'no reply from the server',
+      description: msg`[awaits-reply] a reply from the server`,
+      key: 'zookeeper.request.timeout',
+    };
     const expire = () => {
       packet.late = true;
       if (this.#link) this.#dropConnection();

@@ -3,6 +3,7 @@
  * and drops the connection after receiving nothing for two thirds of it. While connecting, each
  * server gets an equal share of the time-out.
  */
+import { msg } from '../../base/errors/message.ts';
 import type { AwaitedPeer, System, Timer } from '../../simulator/host/system.ts';
 
 /** Pings are sent at least every 10 s, and up to 1 s early so that the second ping is not missed. */
@@ -97,6 +98,9 @@ export class Liveness {
     const key = established ? 'sessionTimeout * 2/3' : 'sessionTimeout / servers';
     const origin = {
       label,
+      description: established
+        ? msg`[awaits-server] a packet from the server`
+        : msg`[awaits-session] a session from the server`,
       key,
       limitMs: this.readTimeoutMs,
       awaits: this.handlers.server(),

@@ -3,6 +3,7 @@
  * that reject with a {@link KeeperException}. Paths are validated before sending.
  */
 
+import { msg } from '../../base/errors/message.ts';
 import type { System } from '../../simulator/host/system.ts';
 import { Code } from '../protocol/codes.ts';
 import { encodeUtf8, JuteError, type JuteReader, type JuteWriter } from '../protocol/jute.ts';
@@ -161,7 +162,11 @@ export class ZooKeeper {
         else if (!this.#hasOrRenewsSession()) settle(() => reject(this.#sessionError()));
       });
       const giveUp = () => settle(() => reject(new KeeperException(Code.connectionLoss)));
-      const origin = { label: 'not connected to ZooKeeper', awaits: this.servers };
+      const origin = {
+        label: 'not connected to ZooKeeper',
+        description: msg`[awaits-zookeeper] a connection to ZooKeeper`,
+        awaits: this.servers,
+      };
       const timer = waitMs === undefined ? undefined : this.sys.timer(waitMs, giveUp, origin);
       if (!this.isAlive) settle(() => reject(this.#sessionError()));
     });

@@ -7,6 +7,7 @@
  * - Binding the port is tried once per second, up to `electionPortBindRetry` times.
  */
 
+import { msg } from '../../base/errors/message.ts';
 import { concatBytes } from '../../simulator/host/process/streams.ts';
 import {
   type Connection,
@@ -229,7 +230,12 @@ export class ElectionConnections {
 
   private startHandshakeTimer(pending: PendingHandshake): Timer {
     const { ms, key } = this.handshakeLimit;
-    const origin = { label: 'no handshake on the election port', key, awaits: pending.connection };
+    const origin = {
+      label: 'no handshake on the election port',
+      description: msg`[awaits-election-handshake] a handshake on the election port`,
+      key,
+      awaits: pending.connection,
+    };
     return this.sys.timer(ms, () => this.abandon(pending), origin);
   }
 }

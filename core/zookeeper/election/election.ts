@@ -197,7 +197,7 @@ export class LeaderElection {
       ? this.sys.timer(SETTLE_MS, () => this.end(search))
       : this.sys.timer(this.resendDelayMs, resend, {
           label: 'no notification of a vote',
-          description: msg`[no-vote-notification] no vote notification`,
+          description: msg`[no-vote-notification] a vote notification`,
           awaits: this.members.otherVoters,
           key: 'fastleader.minNotificationInterval',
         });

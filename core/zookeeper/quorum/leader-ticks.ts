@@ -1,5 +1,6 @@
 /** Pings the learners twice per tick, and steps down if a quorum no longer responds. */
 
+import { msg } from '../../base/errors/message.ts';
 import type { Timer } from '../../simulator/host/system.ts';
 import { hasAllQuorums } from './ack-set.ts';
 import type { LearnerHandler } from './learner-handler.ts';
@@ -84,7 +85,11 @@ export class LeaderTicks {
     const { sys, sid, config } = this.peer;
     const connected = new Set([sid, ...[...this.parts.handlers].map((handler) => handler.sid)]);
     const { ms, origin } = this.parts.syncLimit;
-    const tick = { label: 'no quorum of followers connected', key: 'tickTime' };
+    const tick = {
+      label: 'no quorum of followers connected',
+      description: msg`[awaits-followers] a quorum of followers`,
+      key: 'tickTime',
+    };
     const timerOrigin = this.haveAllQuorums(connected)
       ? { ...origin, limitMs: ms, awaits: this.peer.membership.otherVoters }
       : { ...tick, limitMs: config.tickTimeMs };

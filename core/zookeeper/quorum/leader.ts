@@ -1,6 +1,5 @@
 /** The leader role (`Leader`): gets a quorum for a new epoch, then runs the broadcast. */
 
-import { msg } from '../../base/errors/message.ts';
 import {
   type Connection,
   type Listener,
@@ -29,6 +28,7 @@ import {
 import { traceMembership } from './membership.ts';
 import { type PeerContext, type QuorumTimeLimit, Role } from './role.ts';
 import { planLearnerSync } from './sync-plan.ts';
+import { type QuorumWait, WAITS } from './waits.ts';
 import { initialCounter } from './zxid-counter.ts';
 
 export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster<LearnerHandler> {
@@ -53,13 +53,10 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
 
   constructor(parts: PeerContext) {
     super(parts);
-    this.syncReadLimit = this.syncLimit('no packet from a learner');
+    this.syncReadLimit = this.syncLimit(WAITS.learner);
     this.ticker = new LeaderTicks(parts, {
       handlers: this.handlers,
-      syncLimit: this.syncLimit(
-        'no word from a quorum',
-        msg`[no-quorum-response] no response from a quorum`,
-      ),
+      syncLimit: this.syncLimit(WAITS.response),
       lastProposed: () => this.broadcast?.lastProposed ?? this.epochZxid,
       stop: (why) => this.stop(why),
     });
@@ -81,7 +78,7 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
       const isTaken = error.code === 'EADDRINUSE';
       return super.stop(isTaken ? 'the quorum port is in use' : 'the quorum port cannot be bound');
     }
-    this.waitFor('a quorum to join', 'Timeout while waiting for epoch from quorum');
+    this.waitFor(WAITS.join, 'Timeout while waiting for epoch from quorum');
     // Defer the leader's own join. In a one-server quorum, discovery would otherwise finish inside the constructor.
     sys.soon(() => this.countJoined(this.parts.sid, this.parts.epochs.accepted));
   }
@@ -154,7 +151,7 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
     sys.observe('zookeeper/epoch-accepted', { epoch: this.epoch });
     sys.observe('zookeeper/leading', { epoch: this.epoch });
     this.phase = 'ack-epoch';
-    this.waitFor('a quorum to accept the epoch', EPOCH_ACK_TIMEOUT);
+    this.waitFor(WAITS.epoch, EPOCH_ACK_TIMEOUT);
     this.resumeWaiting((handler) => handler.proposeEpoch(this.epoch));
     this.countEpochAck(sid);
   }
@@ -177,7 +174,7 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
     this.epochAcks.add(sid);
     if (!this.isQuorum(this.epochAcks)) return;
     this.phase = 'sync';
-    this.waitFor('a quorum to synchronise', NEW_LEADER_TIMEOUT);
+    this.waitFor(WAITS.synchronisation, NEW_LEADER_TIMEOUT);
     this.resumeWaiting((handler) => this.synchronise(handler));
     const { epochs } = this.parts;
     this.step(
@@ -319,9 +316,9 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
     for (const handler of waiting) resume(handler);
   }
 
-  private waitFor(label: string, why: string): void {
+  private waitFor(wait: QuorumWait, why: string): void {
     this.quorumTimer?.cancel();
-    const { ms, origin } = this.initLimit(label);
+    const { ms, origin } = this.initLimit(wait);
     this.quorumTimer = this.parts.sys.timer(ms, () => this.stop(why), {
       ...origin,
       awaits: this.parts.membership.otherVoters,
@@ -337,7 +334,7 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
   }
 
   private accept(tcp: Connection): void {
-    const limit = this.initLimit('no packet from a learner');
+    const limit = this.initLimit(WAITS.learner);
     const { initLimit, syncLimit } = this.parts.config;
     const alive = this.ticker.count + initLimit + syncLimit;
     this.handlers.add(new LearnerHandler(this, this.parts, tcp, limit, alive));

@@ -29,6 +29,7 @@ import { ObserverMaster } from './observer-master.ts';
 import { ProposalLogger } from './proposal-logger.ts';
 import { ReadTimeout } from './read-timeout.ts';
 import { type DiskStep, type PeerContext, Role } from './role.ts';
+import { WAITS } from './waits.ts';
 
 /** The reason for ending a role when a reconfiguration changes the role or the leader. */
 const RECONFIG_STOP_REASON = 'changes proposed in reconfig';
@@ -117,7 +118,7 @@ export class Learner extends Role {
     };
     tcp.onEnd = () => this.fail('the leader closed the connection', 'java.io.EOFException');
     tcp.onError = (error) => this.fail(error.message, javaError(error));
-    this.deadline.set(this.initLimit('no packet from the leader'), tcp);
+    this.deadline.set(this.initLimit(WAITS.leader), tcp);
     const type = this.isObserver ? PacketType.observerInfo : PacketType.followerInfo;
     const info = encode(LearnerInfo, {
       sid: BigInt(this.parts.sid),
@@ -249,7 +250,7 @@ export class Learner extends Role {
     this.blocking(
       (done) => epochs.commitCurrent(this.epoch, done),
       () => {
-        if (this.tcp) this.deadline.set(this.syncLimit('no packet from the leader'), this.tcp);
+        if (this.tcp) this.deadline.set(this.syncLimit(WAITS.leader), this.tcp);
         this.send(encodePacket(PacketType.ack, newLeaderZxid));
         this.incoming.releaseAcks();
         if (mutant(sys, 'serve-before-uptodate')) this.upToDate();
@@ -278,10 +279,10 @@ export class Learner extends Role {
   private serveObservers(server: LearnerServer): void {
     if (this.isObserver || this.parts.config.observerMasterPort <= 0) return;
     this.parts.logger.info('Follower', 'Starting ObserverMaster');
-    const silence = this.syncLimit('no packet from an observer');
+    const silence = this.syncLimit(WAITS.observer);
     const master = new ObserverMaster(this.parts, server, silence);
     try {
-      master.start(this.initLimit('no packet from an observer'));
+      master.start(this.initLimit(WAITS.observer));
       server.observerMaster = master;
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;

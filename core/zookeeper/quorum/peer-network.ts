@@ -1,5 +1,6 @@
 /** Connections between servers, with or without TLS (`UnifiedServerSocket`, `QuorumX509Util`). */
 
+import { msg } from '../../base/errors/message.ts';
 import {
   type Connection,
   type Network,
@@ -19,7 +20,11 @@ export interface PeerNetwork extends Pick<Network, 'connect' | 'listen'> {
 
 const MANAGER = 'QuorumCnxManager';
 const TIMED_OUT = 'java.net.SocketTimeoutException: Read timed out';
-const HANDSHAKE = { label: 'no TLS handshake from a server', key: 'syncLimit * tickTime' };
+const HANDSHAKE = {
+  label: 'no TLS handshake from a server',
+  description: msg`[awaits-server-tls] a TLS handshake from a server`,
+  key: 'syncLimit * tickTime',
+};
 
 export function peerNetwork(sys: System, config: QuorumConfig, logger: Logger): PeerNetwork {
   const { sslQuorum, portUnification: allowsPlain, reloadsCertificates } = config;

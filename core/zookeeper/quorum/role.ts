@@ -3,7 +3,6 @@
  * its connections and flushes its log, and the peer looks for a leader again.
  */
 
-import type { Text } from '../../base/errors/message.ts';
 import { SystemError, type TimerOrigin } from '../../simulator/host/system.ts';
 import { Exit } from '../exit-codes.ts';
 import type { QuorumVerifier } from '../quorum-verifier.ts';
@@ -15,6 +14,7 @@ import { ticksToMs } from '../zoo-cfg/quorum-config.ts';
 import type { QuorumMembership } from './membership.ts';
 import type { PeerNetwork } from './peer-network.ts';
 import type { RoleMetrics } from './role-metrics.ts';
+import type { QuorumWait } from './waits.ts';
 
 export interface PeerContext extends ServerContext {
   readonly clients: ConnectedClients;
@@ -70,15 +70,15 @@ export abstract class Role {
 
   protected abstract release(): void;
 
-  protected initLimit(label: string): QuorumTimeLimit {
+  protected initLimit({ label, description }: QuorumWait): QuorumTimeLimit {
     const { config } = this.parts;
     return {
       ms: ticksToMs(config, config.initLimit),
-      origin: { label, key: 'initLimit * tickTime' },
+      origin: { label, description, key: 'initLimit * tickTime' },
     };
   }
 
-  protected syncLimit(label: string, description?: Text): QuorumTimeLimit {
+  protected syncLimit({ label, description }: QuorumWait): QuorumTimeLimit {
     const { config } = this.parts;
     return {
       ms: ticksToMs(config, config.syncLimit),

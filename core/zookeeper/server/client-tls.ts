@@ -1,5 +1,6 @@
 /** TLS for clients (`NettyServerCnxnFactory`, `X509AuthenticationProvider`). */
 
+import { msg } from '../../base/errors/message.ts';
 import type { Connection } from '../../simulator/host/system.ts';
 import type { Id } from '../protocol/records.ts';
 import type { Certificate } from '../tls/certificate.ts';
@@ -51,6 +52,7 @@ export class ClientTls {
     const secured = new SecureConnection(tcp, role);
     secured.limitHandshake(sys, HANDSHAKE_MS, TIMED_OUT, {
       label: 'no TLS handshake from a client',
+      description: msg`[awaits-client-tls] a TLS handshake from a client`,
     });
     secured.onOpen = () => accept(secured, this.idsOf(secured.peer[0]));
     secured.onFailure = (error) => this.failed(error);

@@ -52,7 +52,7 @@ export class ConnectedClients {
     this.login = ServerLogin.of(sys, config, logger);
     const origin = {
       label: 'no word on a client connection',
-      description: msg`[no-client-traffic] no traffic on a client connection`,
+      description: msg`[no-client-traffic] traffic on a client connection`,
       key: 'nio.sessionlessCnxnTimeout',
     };
     const expire = (client: ConnectedClient) => {

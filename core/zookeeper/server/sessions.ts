@@ -40,7 +40,7 @@ export interface SessionOptions {
 
 const ORIGIN = {
   label: 'no word from the client of a session',
-  description: msg`[no-session-heartbeat] no heartbeat from a session's client`,
+  description: msg`[no-session-heartbeat] a heartbeat from a session's client`,
   key: 'sessionTimeout',
 };
 

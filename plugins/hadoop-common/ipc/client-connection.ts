@@ -82,7 +82,7 @@ export class ClientConnection {
     const { host, port } = id.address;
     this.timeoutOrigin = {
       label: `no answer from ${host}:${port}`,
-      description: msg`[no-answer-from] no answer from ${`${host}:${port}`}`,
+      description: msg`[no-answer-from] an answer from ${`${host}:${port}`}`,
     };
   }
 

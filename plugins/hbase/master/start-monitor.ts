@@ -1,6 +1,7 @@
 /** `MasterInitializationMonitor`: logs an error, or exits, if the initialization takes too long. */
 
 import type { Timer } from '../../../core/plugin/index.ts';
+import { msg } from '../../../core/plugin/internal.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 
 const LOGGER = 'master.MasterInitializationMonitor';
@@ -11,7 +12,12 @@ const HALT_EXIT_CODE = 255;
 export function watchStart(server: HBaseServer): () => void {
   const { log, sys } = server;
   const timeoutMs = server.read(TIMEOUT_KEY);
-  const origin = { label: 'the start of the master', key: TIMEOUT_KEY, limitMs: timeoutMs };
+  const origin = {
+    label: 'the start of the master',
+    description: msg`[awaits-master-start] the master to start`,
+    key: TIMEOUT_KEY,
+    limitMs: timeoutMs,
+  };
   let timer: Timer;
   const expire = (): void => {
     log.error(

@@ -69,7 +69,7 @@ export class DataChannel {
     this.remote = `/${connection.remote.address}:${connection.remote.port}`;
     this.readOrigin = {
       label: `nothing from ${this.remote}`,
-      description: msg`[nothing-from] nothing from ${this.remote}`,
+      description: msg`[nothing-from] data from ${this.remote}`,
     };
     connection.onData = (bytes) => this.take(bytes);
     connection.onEnd = () => this.fail(() => new JavaException(JAVA.eof, UNEXPECTED_EOF));
@@ -121,7 +121,7 @@ export class DataChannel {
     await this.sys.promise<void>((resolve, reject) => {
       const timer = this.sys.timer(patience.ms, () => reject(this.timedOut(patience, 'write')), {
         label: `nothing taken by ${this.remote}`,
-        description: msg`[nothing-taken] nothing taken by ${this.remote}`,
+        description: msg`[nothing-taken] ${this.remote} to accept data`,
         awaits: this.connection,
         key: patience.key,
       });

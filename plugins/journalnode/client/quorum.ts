@@ -5,6 +5,7 @@
  * process was paused for more than 30% of the limit, that time does not count.
  */
 
+import { msg } from '../../../core/plugin/internal.ts';
 import { ioError } from '../../../core/stdlib/java/index.ts';
 import { type HadoopKey, JavaException, resultOrException } from '../../hadoop-common/api.ts';
 import { type JournalLink, type JournalWriter, QJM_LOGGER } from './journal-link.ts';
@@ -88,7 +89,12 @@ export class Quorum {
       }
       if (ms >= due.end) return undefined;
       const untilMs = Math.max(ms + 1, Math.min(due.reminder, due.end));
-      const timeOut = { label: 'no quorum of JournalNodes', key: limit.name, limitMs };
+      const timeOut = {
+        label: 'no quorum of JournalNodes',
+        description: msg`[awaits-journal-quorum] a quorum of JournalNodes`,
+        key: limit.name,
+        limitMs,
+      };
       const origin =
         untilMs < due.end ? undefined : { ...timeOut, awaits: [...silent].map(String) };
       await sys.promise<void>((resolve) => {

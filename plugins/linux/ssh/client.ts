@@ -6,6 +6,7 @@ import {
   type System,
   type SystemError,
 } from '../../../core/plugin/index.ts';
+import { msg } from '../../../core/plugin/internal.ts';
 import {
   decodeJson,
   type ExecRequest,
@@ -80,7 +81,12 @@ export class SshChannel {
       const lost = `Read from remote host ${host}: ${ERRNO_TEXT[error.code]}`;
       channel.fail(isOpen ? lost : connectFailure(host, port, error));
     };
-    const origin = { label: 'no answer from sshd', key: timeoutKey, awaits: connection };
+    const origin = {
+      label: 'no answer from sshd',
+      description: msg`[awaits-sshd] sshd`,
+      key: timeoutKey,
+      awaits: connection,
+    };
     const timeOut = () => channel.timeOut(port);
     const timer = timeoutMs === undefined ? undefined : sys.timer(timeoutMs, timeOut, origin);
     channel.greeting = new TextDecoder().decode((await channel.receive()).payload).split(' ');

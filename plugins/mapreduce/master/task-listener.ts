@@ -86,7 +86,7 @@ export class TaskListener implements Protocol {
       // A timer without delay puts the key of the time-out into the trace.
       const name = {
         label: `no heartbeat of ${attempt.id}`,
-        description: msg`[no-heartbeat] no heartbeat from ${attempt.id}`,
+        description: msg`[no-heartbeat] a heartbeat from ${attempt.id}`,
       };
       sys.timer(0, abandon, { ...name, key: key.name, limitMs, awaits: attempt.host });
     }

@@ -95,7 +95,7 @@ export class EmbeddedElector {
     if (hasYarnBug(sys, 'YARN-5677')) return;
     const origin = {
       label: 'no contact to ZooKeeper',
-      description: msg`[no-zookeeper-contact] no contact with ZooKeeper`,
+      description: msg`[no-zookeeper-contact] contact with ZooKeeper`,
       key: key.name,
       limitMs: timeoutMs,
     };

@@ -43,7 +43,7 @@ export class LivenessMonitor {
         const awaits = name.includes(':') ? name.split(':')[0]! : [];
         sys.timer(0, () => this.expired(name), {
           label: `no heartbeat of ${name}`,
-          description: msg`[no-heartbeat] no heartbeat from ${name}`,
+          description: msg`[no-heartbeat] a heartbeat from ${name}`,
           key: this.key.name,
           limitMs,
           awaits,

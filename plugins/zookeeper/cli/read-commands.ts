@@ -1,5 +1,6 @@
 /** The read commands of zkCli.sh. */
 
+import { msg } from '../../../core/plugin/internal.ts';
 import { Code, FULL_VERSION, KeeperException } from '../platform.ts';
 import { formatAcl } from './acl-text.ts';
 import { CliError } from './cli-error.ts';
@@ -100,7 +101,12 @@ export const sync: CliCommand = {
     );
     const text = await sys.promise<string | undefined>((resolve, reject) => {
       const key = 'SyncCommand.SYNC_TIMEOUT';
-      const origin = { label: 'no answer to sync', key, awaits: zk.servers };
+      const origin = {
+        label: 'no answer to sync',
+        description: msg`[awaits-sync] an answer to sync`,
+        key,
+        awaits: zk.servers,
+      };
       const timer = sys.timer(SYNC_TIMEOUT_MS, () => resolve(undefined), origin);
       outcome.then(resolve, reject).finally(() => timer.cancel());
     });

@@ -62,7 +62,7 @@ function ask(sys: System, connection: Connection, word: string): Promise<string 
     const waiting = () =>
       sys.timer(SOCKET_TIMEOUT_MS, expire, {
         label: `no answer to ${word}`,
-        description: msg`[timeout-no-answer] no answer to ${word}`,
+        description: msg`[timeout-no-answer] an answer to ${word}`,
         key: 'socket timeout',
         awaits: connection,
       });

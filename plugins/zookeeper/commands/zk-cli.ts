@@ -1,6 +1,6 @@
 /** `zkCli.sh`: the command-line client. Only `quit` closes the session; otherwise it expires. */
 
-import { propertyInt } from '../../../core/plugin/internal.ts';
+import { msg, propertyInt } from '../../../core/plugin/internal.ts';
 import {
   JavaException,
   javaStartError,
@@ -134,7 +134,12 @@ function clientProperties(
 async function connected(sys: System, session: CliSession, timeoutMs: number): Promise<void> {
   const arrived = await sys.promise<boolean>((resolve) => {
     const { servers } = session.zk;
-    const origin = { label: 'not connected to ZooKeeper', key: '-timeout', awaits: servers };
+    const origin = {
+      label: 'not connected to ZooKeeper',
+      description: msg`[awaits-zookeeper] a connection to ZooKeeper`,
+      key: '-timeout',
+      awaits: servers,
+    };
     const timer = sys.timer(timeoutMs, () => resolve(false), origin);
     session.zk.onSession(({ state }) => {
       if (state !== KeeperState.syncConnected) return;

@@ -92,7 +92,7 @@ function exchange(
       if (answerMs === undefined) return;
       const origin = {
         label: `no answer from the KDC ${kdc}`,
-        description: msg`[kdc] no answer from the KDC ${kdc}`,
+        description: msg`[kdc] the KDC ${kdc}`,
         awaits: connection,
       };
       timer = sys.timer(answerMs, () => end('Read timed out'), origin);

@@ -235,7 +235,7 @@ export class NetworkStack implements LocalNetwork {
     socket.connectTimer = this.lane.at(this.lane.now + millisToMicros(ms), () => {
       const name = {
         label: `connect to ${host}:${port}`,
-        description: msg`[connect] connect to ${host}:${port}`,
+        description: msg`[connect] a connection to ${host}:${port}`,
       };
       emitTimeout(this.lane, { ...name, awaits: socket, ...(key && { key }) }, ms, owner.pid);
       socket.fail('ETIMEDOUT');

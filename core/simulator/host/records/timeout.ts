@@ -28,9 +28,9 @@ export function emitTimeout(lane: Lane, origin: TimerOrigin, ms: number, pid: nu
   lane.emit(EVENT_KIND.timeout, data, pid, awaits);
 }
 
-/** What a traced timeout waited for, in the words of reports. */
-export function timeoutDescription({ awaits, data }: TraceRecord): Text {
-  return messageFromNotes(awaits, String(data.label));
+/** What a traced timeout waited for, in the words of reports. Undefined if it has only a label. */
+export function timeoutDescription({ awaits }: TraceRecord): Text | undefined {
+  return messageFromNotes(awaits, '') || undefined;
 }
 
 /** The time-outs of a process that have not expired yet. A paused process waits for nothing. */
@@ -42,7 +42,7 @@ export function runningTimeouts({ timers, pid, stopped }: Process): Timeout[] {
 function describeTimeout(origin: TimerOrigin, ms: number, pid: number): Timeout {
   const { label, description, key = '', limitMs = ms, awaits = [] } = origin;
   const data = { label: english(label), key, ms: limitMs };
-  const shown = typeof description === 'string' ? term(description) : (description ?? label);
+  const shown = typeof description === 'string' ? term(description) : description;
   return { pid, data, awaits: [...[awaits].flat().map(describePeer), ...messageToNotes(shown)] };
 }
 

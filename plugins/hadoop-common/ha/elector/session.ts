@@ -1,5 +1,6 @@
 /** An elector's ZooKeeper session. Its events and replies are handled one at a time, in order. */
 
+import { msg } from '../../../../core/plugin/internal.ts';
 import {
   type Acl,
   Code,
@@ -87,7 +88,12 @@ export async function openSession(
     },
   };
   for (const { scheme, auth } of settings.auth) client.addAuth(scheme, auth);
-  const origin = { label: 'not connected to ZooKeeper', key, awaits: client.servers };
+  const origin = {
+    label: 'not connected to ZooKeeper',
+    description: msg`[awaits-zookeeper] a connection to ZooKeeper`,
+    key,
+    awaits: client.servers,
+  };
   await sys.sleep(timeoutMs, firstEvent, origin);
   if (events > 0) return session;
   const text = `Connection timed out: couldn't connect to ZooKeeper in ${timeoutMs} milliseconds`;
