@@ -56,6 +56,7 @@ export function formatValueOrLowerBound(value: number, unit: MeasureUnit, isOpen
 export function measureToMessage(value: number, unit: MeasureUnit): Text {
   if (unit === 'count') return String(value);
   if (unit === 'per second') return msg`[per-second] ${Number(value.toFixed(1))} per second`;
+  if (value === 0) return '0 s';
   if (value < 1_000) return `${Math.round(value)} us`;
   if (value < 1_000_000) return `${Number((value / 1_000).toFixed(1))} ms`;
   return `${Number((value / 1_000_000).toFixed(2))} s`;

@@ -27,8 +27,9 @@ export function formatFailingCall(
   const result = waitedMs === undefined ? english(formatOutcome(call)) : formatWait(call, waitedMs);
   const isRepeated = count > Math.max(fromHosts?.length ?? 1, toHosts?.length ?? 1);
   const when = isRepeated ? `${count} times since ${seconds(firstMs)}` : `at ${seconds(startMs)}`;
+  const separator = waitedMs === undefined && call.outcome === 'refused' ? ' ' : ': ';
   return {
-    text: sanitizeLine(`${parties}: ${formatRequest(call, maxPathLength)}: ${result}`),
+    text: sanitizeLine(`${parties}: ${formatRequest(call, maxPathLength)}${separator}${result}`),
     end: ` ${style.dim(`(${when})`)}${place ? `   ${style.dim(formatPlace(place))}` : ''}`,
   };
 }
@@ -74,7 +75,7 @@ export function formatOutcome({ outcome, error, sentMs, hasCallerEnded }: Logged
     case 'error':
       return error ?? msg`[call-error] error`;
     case 'refused':
-      return error?.includes('refused') ? error : concat`${msg`[call-not-sent] not sent`}${why}`;
+      return concat`${msg`[call-not-sent] could not connect`}${error === undefined ? '' : `: ${error}`}`;
     case 'lost':
       return hasCallerEnded
         ? msg`[call-caller-ended] the caller exited first`

@@ -18,10 +18,13 @@ export function formatCauses(
   const width = Math.max(...links.map((link) => displayWidth(origin(link))));
   const digits = Math.max(...links.map(({ timeMs }) => displayWidth(formatTimestamp(timeMs))));
   return links.map((link, at) => {
-    const arrow = layout === 'chain' && at > 0 ? (link.isInferred ? '<~ ' : '<- ') : '   ';
+    const isLinked = layout === 'chain' && at > 0;
+    const arrow = isLinked ? '<- ' : '   ';
+    const inferred =
+      isLinked && link.isInferred ? styled(style.dim, msg`[link-inferred]  (inferred)`) : '';
     const time = `${padStart(formatTimestamp(link.timeMs), digits)} s`;
     const left = style.dim(arrow + padEnd(origin(link), width));
-    return concat`${left}  ${style.dim(time)}  ${messageAt(link, 'sentence')}${remarks(link, style)}`;
+    return concat`${left}  ${style.dim(time)}  ${messageAt(link, 'sentence')}${inferred}${remarks(link, style)}`;
   });
 }
 

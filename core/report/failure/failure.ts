@@ -14,7 +14,7 @@ import { formatTimestamp, humanDuration } from '../text/units.ts';
 import { packLines, prepareWidths } from '../text/width.ts';
 import { type CallLine, formatAwait, formatFailingCall } from './calls.ts';
 import { formatCauses } from './causes.ts';
-import { describeReason } from './daemon-reason.ts';
+import { describeCondition } from './daemon-reason.ts';
 import { formatExperiment } from './experiment-lines.ts';
 import { formatHistory } from './history.ts';
 import { markedPlace } from './interrupted-steps.ts';
@@ -221,9 +221,9 @@ function reasonLines(failure: Failure): string[] {
       error ? sentence.includes(error) : sentence === ending?.sender?.step?.title,
     );
   return (daemons?.broken ?? []).flatMap((daemon) => {
-    const reason = describeReason(daemon, markedPlace(failure).at.file);
-    if (reason === undefined || isInChain(daemon)) return [];
-    return `${daemon.host} ${daemon.role}  ${sanitizeLine(reason)}`;
+    if ((daemon.error ?? daemon.ending) === undefined || isInChain(daemon)) return [];
+    const condition = describeCondition(daemon, markedPlace(failure).at.file);
+    return sanitizeLine(`${daemon.role} on ${daemon.host} ${condition}`);
   });
 }
 

@@ -7,7 +7,7 @@ import { formatHosts } from '../summary/roles.ts';
 import { sanitizeLine } from '../text/clean.ts';
 import type { Style } from '../text/style.ts';
 import { pluralize } from '../text/units.ts';
-import { describeReason, hasUnplannedReason } from './daemon-reason.ts';
+import { describeCondition, hasUnplannedReason } from './daemon-reason.ts';
 import { markedPlace } from './interrupted-steps.ts';
 import { clip, heightOf, type Part } from './screen.ts';
 
@@ -27,6 +27,8 @@ export function brokenPart(failure: Failure, style: Style): Part {
   const groups = groupBy(broken, ({ role, state }) => (isOff(state) ? state : `${role} ${state}`));
   groups.sort((a, b) => weight(b) - weight(a));
   const lines = (height: number) => {
+    if (height > 0 && healthy > 0 && broken.length + unstarted === 0)
+      return [style.dim(healthy > 1 ? `all ${healthy} running` : '1 running')];
     const shown: string[] = [];
     let more = broken.length;
     for (const group of groups) {
@@ -64,11 +66,13 @@ function describeBroken(
   const where = formatHosts(hosts, MAX_HOSTS);
   if (isOff(state)) return `${where} ${hosts.length > 1 ? 'are' : 'is'} powered off`;
   const example = group.find(hasUnplannedReason) ?? group.find(isInChain) ?? group[0]!;
-  const reason = describeReason(example, file);
-  const isShared = group.every((daemon) => describeReason(daemon, file) === reason);
-  const because = reason ? `${isShared ? '' : `; on ${example.host}`}: ${reason}` : '';
-  const subject = hosts.length > 1 ? `${role}s on ${where} are` : `${role} on ${where} is`;
-  return sanitizeLine(`${subject} ${state}${because}`);
+  const condition = describeCondition(example, file);
+  const isShared = group.every((daemon) => describeCondition(daemon, file) === condition);
+  const subject = `${role}${hosts.length > 1 ? 's' : ''} on ${where}`;
+  if (isShared) return sanitizeLine(`${subject} ${describeCondition(example, file, hosts.length)}`);
+  const { host, ending, error } = example;
+  const detail = ending ? `the one on ${host} ${condition}` : error && `on ${host}: ${error}`;
+  return sanitizeLine(compact([`${subject} are ${state}`, detail]).join('; '));
 }
 
 /** Such as `2 more daemons are broken, 9 are running`. */

@@ -3,18 +3,18 @@
 import type { StepResult } from '../../scenario/result.ts';
 import type { ScenarioReport } from '../reporter.ts';
 import type { Style } from '../text/style.ts';
-import { humanDuration } from '../text/units.ts';
+import { formatTimestamp, humanDuration } from '../text/units.ts';
 import { truncate } from '../text/width.ts';
 import { collapsibleSections } from '../transcript.ts';
 
 /** Maximum width of a command quoted in a hint. */
 const COMMAND_WIDTH = 32;
 
-/** Describes failovers, such as `m1 was the active NameNode until 65.4 s. m2 took over 1.4 s later.` */
+/** Describes failovers, such as `m1 was the active NameNode until 65.412 s. m2 took over 1.4 s later.` */
 export function formatTakeovers(scenario: ScenarioReport): string[] {
   return lastTakeovers(scenario).map(({ of, before, after, fromMs, toMs }) => {
     const later = humanDuration(toMs - fromMs);
-    return `   ${before} was the ${of} until ${humanDuration(fromMs)}. ${after} took over ${later} later.`;
+    return `   ${before} was the ${of} until ${formatTimestamp(fromMs)} s. ${after} took over ${later} later.`;
   });
 }
 

@@ -8,6 +8,8 @@ import { humanDuration, pluralize } from '../text/units.ts';
 export function formatTotals(summary: RunSummary, info: RunInfo, style: Style): string[] {
   const { scenarios, interrupted } = summary;
   const parts = formatOutcomeCounts(summary, style);
+  if (scenarios.length + summary.notRun.length === 0)
+    return parts.map((errors) => ` ${errors}; nothing was run`);
   const what = info.seeds ? '      runs' : ' scenarios';
   const lines = parts.length > 0 ? [`${what}  ${parts.join(', ')}`] : [];
   if (scenarios.length === 0) return lines;
@@ -58,7 +60,7 @@ export function formatOutcomeCounts(summary: RunSummary, style: Style): string[]
     skipped > 0 ? `${skipped} skipped` : '',
     stopped > 0 ? style.yellow(`${stopped} interrupted`) : '',
     notRun.length > 0 ? style.yellow(`${notRun.length} not run`) : '',
-    problems.length > 0 ? style.red(`${pluralize(problems.length, 'problem')} in the files`) : '',
+    problems.length > 0 ? style.red(pluralize(problems.length, 'error')) : '',
   ].filter((part) => part !== '');
 }
 

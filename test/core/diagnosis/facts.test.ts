@@ -141,15 +141,15 @@ describe('daemons that have exited', () => {
   const idle = appThat(async () => {});
 
   test.each([
-    ['fault: kill, process: App', 'SIGKILL from line 4'],
-    ['host: a, run: "(sleep 1; pkill -f App) &"', 'SIGTERM from `pkill -f App` in line 4'],
-    ['host: a, run: "kill -9 $(pgrep -f App)"', 'SIGKILL from .*line 4'],
-    ['fault: power-off, host: a, for: 1s', 'power loss'],
+    ['fault: kill, process: App', 'was killed by line 4'],
+    ['host: a, run: "(sleep 1; pkill -f App) &"', 'was stopped by `pkill -f App` in line 4'],
+    ['host: a, run: "kill -9 $(pgrep -f App)"', 'was killed by .*line 4'],
+    ['fault: power-off, host: a, for: 1s', 'died in a power failure'],
   ])('a daemon killed by `%s` is shown with %s', async (step, reason) => {
     const harmless = 'host: a, run: ls';
     const scenario = scenarioOf(APPS, harmless, step, 'host: b, run: ls', 'wait: 2s', IS_WHOLE);
     const { screen } = await failedRun(scenario, idle);
-    expect(screen).toMatch(new RegExp(`App on a is gone: ${reason}`));
+    expect(screen).toMatch(new RegExp(`App on a ${reason}`));
   });
 
   test('a daemon killed over SSH is shown with the daemon that killed it', async () => {
@@ -162,7 +162,7 @@ describe('daemons that have exited', () => {
       scenario,
       appThat(async () => {}, fence),
     );
-    expect(screen).toContain('SIGKILL from `pkill -9 -f Ap.$`, run by Other on b');
+    expect(screen).toContain('was killed by Other on b, which ran `pkill -9 -f Ap.$`');
   });
 
   test('an exited daemon is shown with the first line of a message that starts with a line break', async () => {
@@ -172,7 +172,7 @@ describe('daemons that have exited', () => {
       return 1;
     });
     const { screen } = await failedRun(scenarioOf(APPS, 'wait: 5s', IS_WHOLE), plugins);
-    expect(screen).toContain('App on a is gone: IOException: Old layout.');
+    expect(screen).toContain('App on a exited with status 1: IOException: Old layout.');
   });
 });
 

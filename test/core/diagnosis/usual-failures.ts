@@ -339,7 +339,7 @@ const hdfs: readonly Row[] = [
       writer: { workload: 'hdfs-ha/append', host: 'm3', path: '/orders.log', every: '200ms' },
     },
     steps: [{ wait: '3s' }, { fault: 'power-off', host: 'active NameNode' }, { wait: '80s' }],
-    first: /waits indefinitely \(no answer from m1:9000\) ipc.client.rpc-timeout.ms = 0 ms/,
+    first: /waits indefinitely for an answer from m1:9000 ipc.client.rpc-timeout.ms = 0 ms/,
     last: /^fault: power-off/,
     through: [/m1 loses power/],
   },

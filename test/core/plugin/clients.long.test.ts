@@ -112,7 +112,7 @@ describe('failed calls in reports', () => {
       'ask-rpc',
       WEB,
       { fault: 'pause', process: 'Web', host: 'b' },
-      /no answer from b:7000.*store\.timeout/,
+      /answer from b:7000.*store\.timeout/,
     ],
     ['ask-rpc', WEB, { fault: 'partition', between: ['b', 'rest'] }, /store\.timeout/],
     ['ask-hdfs', HDFS, { fault: 'kill', process: 'NameNode', host: 'm1' }, /SIGKILL/],

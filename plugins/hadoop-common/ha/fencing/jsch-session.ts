@@ -88,6 +88,11 @@ const CAUSES: readonly (readonly [ending: string, jsch: string])[] = [
   ['timed out', 'timeout: socket is not established'],
 ];
 
+/** Why a connection failed, without Java's wrapping: `No route to host`. */
+export function plainCause({ message }: JavaException): string {
+  return CAUSES.find(([, jsch]) => jsch === message)?.[0] ?? message;
+}
+
 async function throwingJSch<T>(task: () => Promise<T>): Promise<T> {
   try {
     return await task();

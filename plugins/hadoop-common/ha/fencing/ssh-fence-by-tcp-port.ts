@@ -11,7 +11,7 @@ import { commonKeys } from '../../keys.ts';
 import { LinePump } from '../../log/line-pump.ts';
 import type { HAContext } from '../ha-context.ts';
 import { badFencingConfiguration, type FenceMethod } from './fence-method.ts';
-import { JSchSession, readIdentity } from './jsch-session.ts';
+import { JSchSession, plainCause, readIdentity } from './jsch-session.ts';
 
 const LOGGER = 'ha.SshFenceByTcpPort';
 
@@ -40,7 +40,7 @@ export const sshFence: FenceMethod = (argument = '') => {
       return JSchSession.connect(sys, { user, host, port: server.port, ...limit, keys });
     });
     if (session instanceof JavaException) {
-      attempt.end('refused', session.message);
+      attempt.end('refused', plainCause(session));
       log.warn(LOGGER, `Unable to connect to ${host} as user ${user}`, session);
       return false;
     }

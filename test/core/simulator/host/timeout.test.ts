@@ -29,11 +29,11 @@ async function giveUp(label: string, description: string) {
 }
 
 test("reports show a timeout's description, while scenarios and the trace hash use its label", async () => {
-  const first = await giveUp('no reply', 'no reply from the peer');
-  const reworded = await giveUp('no reply', 'the peer is silent');
+  const first = await giveUp('no reply', 'a reply');
+  const reworded = await giveUp('no reply', 'the peer');
   expect(reworded.failure?.step).toBe('3');
   expect(reworded.failure?.causes.map(({ sentence }) => sentence)).toContain(
-    'times out (the peer is silent)',
+    'times out waiting for the peer',
   );
   expect(reworded.traceHash).toBe(first.traceHash);
   expect((await giveUp('silence', 'no reply')).failure?.step).toBe('2');

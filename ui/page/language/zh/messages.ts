@@ -809,6 +809,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'wrong-measure': '{1}（期望：{2}）',
 
   // The shell
+  'link-inferred': '（推断）',
   'after-more': '（其间还有 {1} 个事件）',
   'any-fault-options': '任意故障，选项的写法与场景相同',
   'any-step-written': '任意步骤，写法与场景相同',

@@ -91,7 +91,7 @@ test('runs again when a scenario or its cluster changes, and quits with q', asyn
   change('tagged/slow.yaml', 'expect: m1', 'expect: m<int>');
   expect(await watching.round()).toMatch(/still failing: tagged\/nets.yaml.* PASS /s);
   change('tagged/cluster.yaml', 'm1', 'm2');
-  expect(await watching.round()).toMatch(/changed tagged\/cluster.yaml.*problems in the files/s);
+  expect(await watching.round()).toMatch(/changed tagged\/cluster.yaml.*\d errors/s);
   watching.type('q');
   expect(await watching.code).toBe(0);
 });
