@@ -20,7 +20,7 @@ import { SUBCOMMANDS as OF_MAPRED } from '../../plugins/mapreduce/scripts/mapred
 import * as yarn from '../../plugins/yarn-ha/absent.ts';
 import { SUBCOMMANDS as OF_YARN } from '../../plugins/yarn-ha/scripts/yarn.ts';
 import { ABSENT_COMMANDS as OF_KEYTOOL } from '../../plugins/zookeeper/commands/keytool/index.ts';
-import { code, filledIn, table } from './markdown.ts';
+import { code, codeList, filledIn, table } from './markdown.ts';
 
 interface Absent {
   readonly tools: readonly (readonly [tool: string, words: readonly string[]])[];
@@ -79,20 +79,18 @@ export const ABSENT: Readonly<Record<string, Absent>> = {
   },
 };
 
-const codes = (words: readonly string[]): string => words.map(code).join(', ');
-
 function blockOf({ tools, routes = {} }: Absent): string {
   const refused = table(
     ['Tool', 'Refused'],
-    tools.map(([tool, words]) => [tool, codes(words)]),
+    tools.map(([tool, words]) => [tool, codeList(words)]),
   );
   const daemons = Object.entries(routes).map(([daemon, own]) => [
     own.root ? `${daemon}, below ${code(own.root)}` : daemon,
-    codes(splitList(own.refused)),
+    codeList(splitList(own.refused)),
   ]);
   const ignored = Object.values(routes).flatMap((own) =>
     Object.entries(own.ignored ?? {}).map(
-      ([path, names]) => `${code(fullPath(own, path))} ignores ${codes(splitList(names))}.`,
+      ([path, names]) => `${code(fullPath(own, path))} ignores ${codeList(splitList(names))}.`,
     ),
   );
   const answered = daemons.length > 0 ? [table(['Daemon', 'Answered with 501'], daemons)] : [];

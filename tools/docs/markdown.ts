@@ -44,6 +44,10 @@ export function code(text: string): string {
   return text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``;
 }
 
+export function codeList(words: readonly string[]): string {
+  return words.map(code).join(', ');
+}
+
 export function yaml(text: string): string {
   return `\`\`\`yaml\n${text}\n\`\`\``;
 }

@@ -6,7 +6,6 @@
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import ts from 'typescript';
-import { uniqueBy } from '../../core/base/util/lists.ts';
 
 export interface Described {
   readonly name: string;
@@ -29,10 +28,6 @@ const FILES = globSync([
   'core/simulator/host/records/{caveat,diagram,mistakes}.ts',
   'core/base/util/truth.ts',
 ]).sort();
-/** Only built-in plugins use what these files describe. */
-const INTERNAL = /\/(importing|programs|releases|published|source|problem)\.ts$/;
-/** The page has its own words for the first four, and the last is for built-in checks. */
-const DESCRIBED_ELSEWHERE = ['Type', 'TypeSpec', 'ProgramError', 'SystemError', 'Doubt'];
 /** Plugins get objects of these classes, and need no constructor. */
 const MADE_BY_QUORATE = /(Error|Exception|^Held|^Lost|^Taken)$/;
 
@@ -69,37 +64,17 @@ export function exportsOf(files: readonly string[]) {
   return { lines, interfaces };
 }
 
-/** The names that a file of re-exports makes public. */
-export function reExportedNames(file: string): string[] {
-  return sourceOf(file)
-    .statements.filter(ts.isExportDeclaration)
+/** The re-exports and type aliases that a module marks `@deprecated`. */
+export function deprecatedExportsOf(file: string): string[] {
+  const { statements } = sourceOf(file);
+  const reExports = statements
+    .filter(ts.isExportDeclaration)
     .flatMap(({ exportClause }) =>
       exportClause && ts.isNamedExports(exportClause) ? [...exportClause.elements] : [],
-    )
-    .map(({ name }) => name.text);
-}
-
-/** Describes the exported types that `page` names without a section or line for them, and those that these name. */
-export function typesMissingIn(page: string): ReturnType<typeof exportsOf> {
-  const all = exportsOf(FILES.filter((file) => !INTERNAL.test(file)));
-  const named = (text: string) => text.match(/\b[A-Z]\w+/g) ?? [];
-  const names = new Set((page.match(/`[^`]*`/g) ?? []).flatMap(named));
-  const isMissing = ({ name }: { readonly name: string }) =>
-    names.has(name) &&
-    !DESCRIBED_ELSEWHERE.includes(name) &&
-    !page.includes(`### \`${name}\``) &&
-    !page.includes(`**\`${name}\`**`);
-  for (let before = 0; before < names.size; ) {
-    before = names.size;
-    const members = all.interfaces.filter(isMissing).flatMap(({ members }) => members);
-    for (const { type } of [...members, ...all.lines.filter(isMissing)])
-      for (const name of named(type)) names.add(name);
-  }
-  const missing = <T extends { readonly name: string }>(items: readonly T[]) =>
-    uniqueBy(items.filter(isMissing), ({ name }) => name).sort((a, b) =>
-      a.name < b.name ? -1 : 1,
     );
-  return { lines: missing(all.lines), interfaces: missing(all.interfaces) };
+  return [...reExports, ...statements.filter(ts.isTypeAliasDeclaration)]
+    .filter((node) => ts.getJSDocDeprecatedTag(node))
+    .map(({ name }) => name.text);
 }
 
 function described(
