@@ -88,7 +88,6 @@ describe('the pages of plugins', () => {
   test('has every piece', () => {
     const pieces = [
       ...[...registry.roles.keys()].map((name) => `- **\`${name}\`**`),
-      ...[...registry.commands.keys()].map((name) => `| \`${name}\` |`),
       ...[...registry.faults.keys()].map((name) => `## Fault \`${name}\``),
       ...[...registry.expectations.keys()].map((name) => `## Check \`${name}\``),
       ...[...registry.events.keys()].map((name) => `| \`${name}\` |`),
@@ -104,6 +103,13 @@ describe('the pages of plugins', () => {
     expect(pieces.filter((piece) => !plugins.includes(piece))).toEqual([]);
   });
 
+  test('has a row for every command', () => {
+    const firstCells = plugins.match(/^\| [^|]+/gm)!.join('');
+    expect(
+      [...registry.commands.keys()].filter((name) => !firstCells.includes(`\`${name}\``)),
+    ).toEqual([]);
+  });
+
   test('has every option in the section of its piece', () => {
     const sections = plugins.split(/^## /m);
     const missing: string[] = [];
@@ -111,7 +117,7 @@ describe('the pages of plugins', () => {
       const section = sections.find((candidate) => candidate.startsWith(`${title}\n`)) ?? '';
       missing.push(...names.filter((name) => !section.includes(shown(name))));
     };
-    const option = (name: string) => `- **\`${name}\`**`;
+    const option = (name: string) => `**\`${name}\`**`;
     for (const [name, { definition }] of registry.faults) {
       look(`Fault \`${name}\``, Object.keys(definition.options), option);
     }

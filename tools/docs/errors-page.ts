@@ -21,11 +21,6 @@ const AREAS: Readonly<Record<string, string>> = {
   course: 'Courses',
 };
 
-const EXITS = {
-  2: 'invalid input',
-  3: 'an internal error or a limit',
-} as const;
-
 /** The page as Markdown. */
 export function errorsPage(): string {
   const codes = Object.keys(ERRORS);
@@ -44,8 +39,7 @@ function warnings(): string {
   );
   return `## Warnings
 
-Warnings do not change the exit code. A cluster can turn one off with \`without\`. Plugins add their own
-([configuration files](configuration.md#warnings)).
+Warnings do not change the exit code. A cluster can turn one off with \`without\`. [Plugins](plugins.md) add their own.
 
 | Code | Message | What to do |
 |---|---|---|
@@ -57,20 +51,21 @@ const HEAD = `# Errors
 
 <!-- Generated from core/base/errors/ by \`npm run generate\`; do not edit. -->
 
-Every error message has a code. Words in braces are replaced by names or values. The last column is
-the exit code: 2, ${EXITS[2]}; 3, ${EXITS[3]}. A check or invariant that
+Every error message has a code. Words in braces are replaced by names or values. The exit code is 2, for
+invalid input, unless the row says 3, for an internal error or a limit. A check or invariant that
 does not hold is a failure, not an error, and has exit code 1.
 `;
 
 function section(title: string, codes: readonly string[]): string {
   const rows = codes.map((code) => {
     const { message, hint } = ERRORS[code as ErrorCode];
-    return `| \`${code}\` | ${cell(message)} | ${cell(hint)} | ${exitCodeForError(code)} |`;
+    const exit = exitCodeForError(code) === 3 ? ' (exit 3)' : '';
+    return `| \`${code}\`${exit} | ${cell(message)} | ${cell(hint)} |`;
   });
   return `## ${title}
 
-| Code | Message | What to do | Exit |
-|---|---|---|---|
+| Code | Message | What to do |
+|---|---|---|
 ${rows.join('\n')}
 `;
 }

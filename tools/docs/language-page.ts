@@ -11,7 +11,6 @@ import {
   RESULT_KEYWORDS,
 } from '../../core/scenario/grammar/value-words.ts';
 import type { Keyword, Keywords } from '../../core/scenario/grammar/word.ts';
-import { toFlowYaml } from '../../core/scenario/schema/examples.ts';
 import { asSentence } from '../../core/scenario/schema/words.ts';
 import {
   DISK_OPTIONS,
@@ -24,6 +23,7 @@ import { VERB_NAMES, type Verb, verbDefinition } from '../../core/scenario/verbs
 import { builtInRegistry } from '../schemas/schema-pages.ts';
 import { code, entry, filledIn, optionList, table, typeWords, yaml } from './markdown.ts';
 import { pieceLink } from './plugins-page.ts';
+import { SharedEntries } from './shared-entries.ts';
 
 /** Describes each kind of value, with a link to its section. */
 const SHAPES: Readonly<Record<string, string>> = {
@@ -83,9 +83,8 @@ export async function languagePage(): Promise<string> {
   const checks = [...expectations].map(([name, { plugin, definition }]) => [
     `[\`${name}\`](${pieceLink(plugin, 'check', name)})`,
     asSentence(definition.summary),
-    code(toFlowYaml(definition.example)),
-    plugin,
   ]);
+  const modifiers = new SharedEntries();
   return filledIn('docs/reference/language.md', {
     scenario: words(SCENARIO_KEYWORDS, SCENARIO_KEYS),
     'steps file': words(STEPS_FILE_KEYWORDS),
@@ -98,8 +97,8 @@ export async function languagePage(): Promise<string> {
       limits: LIMITS_OPTIONS,
     }),
     common: words(COMMON_STEP_KEYS),
-    verbs: VERB_NAMES.map(verbSection).join('\n\n'),
-    checks: table(['Check', 'About', 'Example', 'Plugin'], checks),
+    verbs: VERB_NAMES.map((verb) => verbSection(verb, modifiers)).join('\n\n'),
+    checks: table(['Check', 'About'], checks),
     combinators: words(COMBINATOR_KEYWORDS),
     results: words(RESULT_KEYWORDS),
     matchers: words(MATCHER_KEYWORDS),
@@ -125,13 +124,17 @@ function wordEntry(name: string, word: Keyword): string {
   return entry(name, shapeOf(word), word.about, { usual, example: word.example });
 }
 
-function verbSection(verb: Verb): string {
+function verbSection(verb: Verb, modifiers: SharedEntries): string {
   const word = verbDefinition(verb);
   const { about, example, beside: own } = word;
+  const entries = Object.entries<Keyword>(own).map(
+    ([name, modifier]) => [name, wordEntry(name, modifier)] as const,
+  );
+  const link = `[${code(verb)}](#${verb})`;
   const beside =
     Object.keys(own).length === 0
       ? 'Modifiers: only the [common ones](#what-every-step-may-have).'
-      : `Modifiers:\n\n${words(own)}`;
+      : `Modifiers:\n\n${modifiers.list(link, entries)}`;
   const options = verb === 'fault' ? "\n- the [fault's](plugins.md#index) own options" : '';
   return `### \`${verb}\`
 

@@ -3,6 +3,7 @@
  * is their index.
  */
 
+import { groupBy } from '../../core/base/util/lists.ts';
 import { faultLasts, type PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import { STANDARD_MEASURES } from '../../core/plugin/declarations/workload.ts';
 import {
@@ -15,8 +16,9 @@ import { toFlowYaml } from '../../core/scenario/schema/examples.ts';
 import { eventTemplate } from '../../core/scenario/schema/sentences.ts';
 import { asSentence } from '../../core/scenario/schema/words.ts';
 import { builtInRegistry } from '../schemas/schema-pages.ts';
-import { code, filledIn, optionList, table, typeWords, yaml } from './markdown.ts';
+import { code, codeList, filledIn, optionList, table, typeWords, yaml } from './markdown.ts';
 import { pageOfRole } from './role-pages.ts';
+import { SharedEntries } from './shared-entries.ts';
 
 const NOTE = '<!-- Generated from the plugin by `npm run generate`; do not edit. -->';
 
@@ -44,7 +46,11 @@ export async function pluginPages(): Promise<Readonly<Record<string, () => strin
 
 /** The section of a piece on the page of its plugin, from docs/reference/. */
 export function pieceLink(plugin: string, kind: string, name: string): string {
-  return `${fileOf(plugin)}#${kind}-${name.replaceAll(/[/.]/g, '')}`;
+  return fileOf(plugin) + anchorOf(kind, name);
+}
+
+function anchorOf(kind: string, name: string): string {
+  return `#${kind}-${name.replaceAll(/[/.]/g, '')}`;
 }
 
 function fileOf(plugin: string): string {
@@ -113,24 +119,30 @@ function rolesOf({ roles }: PluginDefinition): string {
   return section('Roles', lines);
 }
 
+/** Commands with the same description share a row. A usage that is only the command's name is omitted. */
 function commandsOf({ commands }: PluginDefinition): string {
-  const rows = entriesOf(commands).map(([name, { summary, usage }]) => [
-    code(name),
-    asSentence(summary),
-    usage
-      .split('\n')
-      .map((line) => code(line.trim()))
-      .join('<br>'),
-  ]);
+  const rows = groupBy(entriesOf(commands), ([, { summary }]) => summary).map((group) => {
+    const usages = group.flatMap(([name, { usage }]) => (usage === name ? [] : usage.split('\n')));
+    return [
+      codeList(group.map(([name]) => name)),
+      asSentence(group[0]![1].summary),
+      usages.map((line) => code(line.trim())).join('<br>'),
+    ];
+  });
   return rows.length === 0
     ? ''
     : `## Commands\n\n${table(['Command', 'What it does', 'Usage'], rows)}`;
 }
 
 function faultsOf(plugin: PluginDefinition): string {
+  const shared = new SharedEntries();
   return entriesOf(plugin.faults)
     .map(([key, fault]) => {
       const name = qualifiedName(plugin.name, 'faults', key);
+      const link = `[${code(name)}](${anchorOf('fault', name)})`;
+      const options = entriesOf(fault.options).map(
+        ([option, type]) => [option, optionList({ [option]: type })] as const,
+      );
       const lasts = faultLasts(fault)
         ? 'Stays active until `for` expires or the fault is healed.'
         : 'Happens once.';
@@ -138,7 +150,7 @@ function faultsOf(plugin: PluginDefinition): string {
         `## Fault \`${name}\``,
         `${asSentence(fault.summary)} ${lasts}`,
         yaml(`- ${toFlowYaml(fault.example)}`),
-        optionList(fault.options),
+        shared.list(link, options),
       ].join('\n\n');
     })
     .join('\n\n');
@@ -166,12 +178,14 @@ function eventsOf(plugin: PluginDefinition): string {
     code(qualifiedName(plugin.name, 'events', key)),
     code(eventTemplate(event) ?? 'depends on its fields'),
     Object.entries(event.fields)
-      .map(([name, type]) => `\`${name}\` (${typeWords(type)})`)
+      .map(([name, type]) =>
+        type.kind === 'text' ? code(name) : `${code(name)} (${typeWords(type)})`,
+      )
       .join(', '),
   ]);
   return rows.length === 0
     ? ''
-    : `## Events\n\n${table(['Event', 'Text in reports', 'Fields'], rows)}`;
+    : `## Events\n\n${table(['Event', 'Text in reports', 'Fields (strings, unless noted)'], rows)}`;
 }
 
 function invariantsOf(plugin: PluginDefinition): string {
