@@ -1,6 +1,7 @@
 /** Lets `--json` and `--reporter json` stand for each other, in a command that declares one of them. */
 
 import { type Command, Option } from 'commander';
+import { OTHER_NAMES } from './other-names.ts';
 import { InvalidValue, readReporter } from './values.ts';
 
 /** An option that stores its value under the name of another one. */
@@ -24,6 +25,7 @@ export function addJsonFlags(command: Command): Command {
   const synonym = has('--json')
     ? new Synonym('--reporter <name>', '', 'json').argParser(isJson).hideHelp()
     : new Synonym('--json', 'the same as --reporter json', 'reporter')
+        .helpGroup(OTHER_NAMES)
         .preset('json')
         .argParser(readReporter);
   return command.addOption(synonym);

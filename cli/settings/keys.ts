@@ -39,10 +39,10 @@ const KEYS = {
   slack: { shape: 'duration', about: 'How much longer a step may take in a real run' },
   software: { shape: 'texts', about: 'The releases to use, such as `hadoop=3.4.2`' },
   jobs: { shape: 'number', about: 'The number of scenarios to run in parallel' },
-  strict: { shape: 'flag', about: 'Fail a scenario if one of its checks is vacuous' },
+  strict: { shape: 'flag', about: 'The same as `strictLevel: 1`, unless a level is set' },
   strictLevel: {
     shape: 'number',
-    about: `Like \`strict\`, with the rules up to this level: ${STRICT_LEVEL_CHOICES}`,
+    about: `Fail a scenario if a check is vacuous, by the rules up to this level: ${STRICT_LEVEL_CHOICES}`,
   },
   bail: { shape: 'flag', about: 'Stop after the first scenario that fails' },
   timeout: { shape: 'duration', about: 'The wall-clock time limit per scenario' },

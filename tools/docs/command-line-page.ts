@@ -2,14 +2,39 @@
 
 import type { Command, Option } from 'commander';
 import { isHidden } from '../../cli/commands/completion/candidates.ts';
+import { OTHER_NAMES } from '../../cli/flags/other-names.ts';
 import { makeProgram } from '../../cli/program.ts';
 import { CONFIG_KEYS, type ConfigShape } from '../../cli/settings/keys.ts';
+import { groupBy, uniqueBy } from '../../core/base/util/lists.ts';
+import { codeList, table } from './markdown.ts';
 
 export function commandLinePage(): string {
   const program = makeProgram('0.0.0', () => {});
   const commands = program.commands.filter((command) => !isHidden(command));
-  const parts = [HEAD, EXITS, TOGETHER, configuration(), ENVIRONMENT, ...commands.map(section)];
-  return parts.join('\n');
+  const options = commands.flatMap(visibleOptions);
+  const common = commonOptions(options.filter((option) => !isOtherName(option)));
+  return [
+    HEAD,
+    EXITS,
+    TOGETHER,
+    configuration(options),
+    ENVIRONMENT,
+    ...commands.map((command) => section(command, common)),
+    `## Common flags\n\n${flagTable(common)}\n`,
+    `## Other names\n\nThese flags keep working, but overlap with the ones above.\n\n${flagTable(uniqueBy(options.filter(isOtherName), rowOf))}\n`,
+  ].join('\n');
+}
+
+const visibleOptions = (command: Command) => command.options.filter(({ hidden }) => !hidden);
+const isOtherName = (option: Option) => option.helpGroupHeading === OTHER_NAMES;
+const rowOf = (option: Option) => cellsOf(option).join('|');
+
+/** The flags that several commands describe identically. If a flag has several such meanings, the most frequent one counts. */
+function commonOptions(options: readonly Option[]): Option[] {
+  const repeated = groupBy(options, rowOf)
+    .filter((uses) => uses.length > 1)
+    .sort((a, b) => b.length - a.length);
+  return groupBy(repeated.flat(), (option) => option.name()).map((uses) => uses[0]!);
 }
 
 const HEAD = `# The command line
@@ -41,15 +66,14 @@ const TOGETHER = `## Flags of \`run\`
 |---|---|
 | \`file.yaml:42\` | Runs up to the last step that starts at line 42 or before. A group's heading selects the whole group. \`eventually\`, \`sometimes\` and \`fails\` are ignored. A failure's replay command uses this form |
 | \`-t\`, \`--tag\` | A scenario must match both. With several \`--tag\` flags, matching one is enough. \`--tag '!word'\` always excludes |
-| \`--seeds\` | Runs each scenario with each seed. The report shows each scenario's first failure in full, and the others on one line each. \`sometimes\` must hold with at least one seed |
-| \`--seed\` | Cannot be combined with \`--seeds\`. If one of them is in the configuration file or the environment, the source with higher precedence wins |
-| \`-j\` | Runs several scenarios in parallel. The report keeps them in order |
+| \`--seeds\` | The report shows each scenario's first failure in full, and the others on one line each. \`sometimes\` must hold with at least one seed |
+| \`--seed\` | Selects one run, whereas \`--seeds\` starts a sweep. They cannot be combined. If one of them is in the configuration file or the environment, the source with higher precedence wins |
+| \`-j\` | The report keeps the scenarios in order |
 | \`--bail\` | No scenarios are reported after the first failure |
+| \`--timeout\`, \`--max-time\` | Apply to each run. Exit status 3 |
 | \`--trace\` | Cannot be combined with \`-j\`. With several seeds, the file name needs \`{seed}\` |
 | \`--verify-determinism\` | Checks each seed. Cannot be combined with \`--executor\` |
 | \`--last-failed\` | Uses the seeds that failed, unless you set \`--seed\` or \`--seeds\`. Each run reuses its \`--uptime\`, \`--param\`, \`--software\` and \`--max-time\` unless you override them, and all runs use the highest strict level that any of them had. You must pass secret parameters and \`--executor real\` again. Failures are stored in \`node_modules/.cache/quorate\`, or in \`.quorate\` if there is no \`node_modules\` |
-| \`--timeout\` | Limits the wall-clock time of each run. Exit status 3 |
-| \`--max-time\` | Limits the virtual time, overriding the cluster's \`limits.time\`. Exit status 3 |
 | \`--watch\` | After an edit, reruns only the affected scenario files. A code change affects every scenario that uses one of your plugins or programs. Works with every flag except \`--list\` and \`--print-config\` |
 `;
 
@@ -76,10 +100,11 @@ const SHAPES: Readonly<Record<ConfigShape, string>> = {
   risks: 'map',
 };
 
-function configuration(): string {
-  const rows = Object.entries(CONFIG_KEYS).map(
-    ([key, { shape, about }]) => `| \`${key}\` | ${SHAPES[shape]} | ${about} |`,
-  );
+function configuration(options: readonly Option[]): string {
+  const rows = Object.entries(CONFIG_KEYS).map(([key, { shape, about, option }]) => {
+    const flag = options.find((candidate) => candidate.attributeName() === option)?.long;
+    return `| \`${key}\` | ${SHAPES[shape]} | ${flag ? `\`${flag}\`` : about} |`;
+  });
   return `## Configuration
 
 A project can store its default flags in a file:
@@ -104,14 +129,16 @@ export default defineConfig({
 });
 \`\`\`
 
-| Key | Takes | Meaning |
+| Key | Takes | Flag or meaning |
 |---|---|---|
 ${rows.join('\n')}
 `;
 }
 
-function section(command: Command): string {
-  const options = command.options.filter(({ hidden }) => !hidden);
+function section(command: Command, common: readonly Option[]): string {
+  const options = visibleOptions(command);
+  const isCommon = (option: Option) => common.map(rowOf).includes(rowOf(option));
+  const own = options.filter((option) => !isCommon(option) && !isOtherName(option));
   const usage = `quorate ${command.name()} ${command.usage()}`;
   const parts = [`## quorate ${command.name()}`, `${sentence(command.description())}`, code(usage)];
   if (command.registeredArguments.length > 0) {
@@ -120,25 +147,30 @@ function section(command: Command): string {
     );
     parts.push(['| Argument | |', '|---|---|', ...rows].join('\n'));
   }
-  if (options.length > 0) {
-    const head = ['| Flag | | Default | Environment | Key |', '|---|---|---|---|---|'];
-    parts.push([...head, ...options.map(row)].join('\n'));
-  }
+  if (own.length > 0) parts.push(flagTable(own));
+  parts.push(
+    ...flagNames('[Common flags](#common-flags)', options.filter(isCommon)),
+    ...flagNames('[Other names](#other-names)', options.filter(isOtherName)),
+  );
   const after = afterOptions(command);
   if (after !== '') parts.push(code(after));
   return `${parts.join('\n\n')}\n`;
 }
 
-function row(option: Option): string {
+function flagNames(title: string, options: readonly Option[]): string[] {
+  return options.length === 0 ? [] : [`${title}: ${codeList(options.map(({ long }) => long!))}.`];
+}
+
+function flagTable(options: readonly Option[]): string {
+  return table(['Flag', 'Meaning', 'Default', 'Environment'], options.map(cellsOf));
+}
+
+function cellsOf(option: Option): string[] {
   const [, about = '', otherwise = ''] =
     /^(.*?)(?: \(default: (.*)\))?$/s.exec(option.description) ?? [];
   const known = option.defaultValue === undefined ? otherwise : String(option.defaultValue);
   const variable = option.envVar === undefined ? '' : `\`${option.envVar}\``;
-  const key = Object.entries(CONFIG_KEYS).find(
-    ([, { option: name }]) => name === option.attributeName(),
-  );
-  const cells = [`\`${option.flags}\``, about, known, variable, key ? `\`${key[0]}\`` : ''];
-  return `| ${cells.map(cell).join(' | ')} |`;
+  return [`\`${option.flags}\``, about, known, variable];
 }
 
 /** The text that `--help` prints below the options. */
@@ -152,8 +184,7 @@ function afterOptions(command: Command): string {
   });
   command.outputHelp();
   command.configureOutput({ writeOut });
-  const [, after = ''] = /\nOptions:\n(?:.+\n)*\n([\s\S]*)$/.exec(help) ?? [];
-  return after.trimEnd();
+  return help.slice(command.helpInformation().length).trim();
 }
 
 function code(text: string): string {

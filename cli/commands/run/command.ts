@@ -1,6 +1,8 @@
 /** `quorate run`: runs scenarios and reports the results. */
 
+import { Option } from 'commander';
 import { STRICT_LEVEL_CHOICES } from '../../../core/scenario/strict-levels.ts';
+import { OTHER_NAMES } from '../../flags/other-names.ts';
 import {
   junitFormatOption,
   keepLogsOption,
@@ -82,7 +84,12 @@ export const addRun: AddCommand = (program, lazy) =>
     .addOption(paramOption())
     .option('--last-failed', 'run only the scenarios that failed last time, or all if none failed')
     .option('--replay <recording>', 'replay a recording made by `quorate serve --record`')
-    .option('--list', 'list the selected scenarios without running them')
+    .addOption(
+      new Option(
+        '--list',
+        'like `quorate list`, but also applies flags such as --seeds and --shard',
+      ).helpGroup(OTHER_NAMES),
+    )
     .option('--pass-with-no-tests', 'exit with status 0 if no scenario matches')
     .addOption(
       optionWithEnv(
@@ -103,14 +110,16 @@ export const addRun: AddCommand = (program, lazy) =>
       '-u, --update',
       'update the output in transcripts and keep matching wildcards; does not change `expect`',
     )
-    .option(
-      '--strict',
-      'fail a scenario if one of its checks is vacuous (passes without proving anything)',
+    .addOption(
+      new Option(
+        '--strict',
+        'the same as --strict-level 1, unless a level is configured',
+      ).helpGroup(OTHER_NAMES),
     )
     .addOption(
       optionWithEnv(
         '--strict-level <n>',
-        `like --strict, with the rules up to this level: ${STRICT_LEVEL_CHOICES}; --strict alone is level 1`,
+        `fail a scenario if a check is vacuous (passes without proving anything), by the rules up to this level: ${STRICT_LEVEL_CHOICES}`,
         readStrictLevel,
       ),
     )
