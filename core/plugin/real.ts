@@ -75,6 +75,10 @@ export type RealTreatment =
 export interface Software {
   /** `group:artifact:version`, optionally with `:classifier`. `{product}` stands for its version. */
   readonly artifacts: readonly string[];
+  /** Also fetches the optional and provided libraries in the artifacts' POMs, as a distribution ships them. */
+  readonly withOptionalLibraries?: boolean;
+  /** Whether hosts start without the folder if it cannot be fetched. Its launchers must then refuse to run. */
+  readonly isOptional?: boolean;
   /** Dependencies to leave out, as `group:artifact`; `*:*` for all. */
   readonly without?: readonly string[];
   /** Packages for the class data archive `/quorate/software/NAME.jsa`, which speeds up JVM starts. */

@@ -1,6 +1,7 @@
 /** Runs the steps of an installation that are not in the cache yet, and reports their progress. */
 
 import { existsSync } from 'node:fs';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { pluralize } from '../../../core/report/text/units.ts';
 import { createDirectoryOnce } from './cache.ts';
 
@@ -13,6 +14,8 @@ export interface InstallStep {
   readonly directory: string;
   /** What hosts and later steps see of that folder: the path in the sandbox -> the path on this machine. */
   readonly mounts: Readonly<Record<string, string>>;
+  /** Whether the installation continues if the step's download fails. */
+  readonly isOptional?: boolean | undefined;
   make(draft: string): Promise<void>;
 }
 
@@ -29,10 +32,15 @@ export async function runInstallSteps(
     );
   for (const step of steps) {
     const label = `step ${missing.indexOf(step) + 1} of ${missing.length}`;
-    await createDirectoryOnce(step.directory, (draft) =>
-      makeWithProgress(step, draft, (text) => onProgress(`  ${label}: ${text}`)),
-    );
-    Object.assign(mounts, step.mounts);
+    const report = (text: string) => onProgress(`  ${label}: ${text}`);
+    try {
+      await createDirectoryOnce(step.directory, (draft) => makeWithProgress(step, draft, report));
+      Object.assign(mounts, step.mounts);
+    } catch (error) {
+      const isUnavailable = error instanceof QuorateError && error.code === 'real/fetch-failed';
+      if (!step.isOptional || !isUnavailable) throw error;
+      report(`skipped, so only scenarios that do not use it can run: ${error.parameters.why}`);
+    }
   }
   if (missing.length > 0) onProgress('the real software is installed');
 }

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { globSync } from 'tinyglobby';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import type { Software } from '../../../core/plugin/real.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
 import { SANDBOX_PATHS } from '../agent/protocol.ts';
 import type { RealPlugin } from '../plugins.ts';
@@ -15,6 +14,7 @@ import { IsolatedNetwork } from './isolated-network.ts';
 import { fetchJars } from './maven.ts';
 import { findJdk, missingSandboxTools, missingSoftware } from './programs.ts';
 import type { Mounts } from './sandbox.ts';
+import { type CachedSoftware, softwareOf } from './software.ts';
 
 /** Plain data, so that it can be sent to the thread of a run. */
 export interface Installation {
@@ -29,11 +29,6 @@ export interface InstallOptions {
   /** Maps each local program that the scenarios run to the package that provides it. */
   readonly programs: Readonly<Record<string, string>>;
   readonly onProgress: (text: string) => void;
-}
-
-interface CachedSoftware extends Software {
-  readonly name: string;
-  readonly directory: string;
 }
 
 interface BuildTools {
@@ -76,7 +71,7 @@ export async function install(options: InstallOptions): Promise<Installation> {
   };
   const steps = [
     ...software.flatMap((one) => softwareSteps(one, { jdk, build, onProgress })),
-    ...helperSteps(plugins, versions, { jdk, build, onProgress }),
+    ...helperSteps(plugins, software, { jdk, build, onProgress }),
   ];
   for (const { plugin, directory } of plugins)
     mounts[`${SANDBOX_PATHS.plugins}/${plugin}`] = directory;
@@ -95,6 +90,7 @@ function softwareSteps(software: CachedSoftware, tools: BuildTools): InstallStep
     title: `fetching ${name} with Maven, into ${directory}`,
     directory,
     mounts: { [inside]: directory },
+    isOptional: jars.isOptional,
     make: (draft) => fetchJars(name, jars, draft, tools.onProgress),
   };
   if (!jars.archived) return [fetch];
@@ -115,13 +111,16 @@ function softwareSteps(software: CachedSoftware, tools: BuildTools): InstallStep
 
 function helperSteps(
   plugins: readonly RealPlugin[],
-  versions: Readonly<Record<string, string>>,
+  software: readonly CachedSoftware[],
   { jdk, build }: BuildTools,
 ): InstallStep[] {
   return plugins.flatMap((real, at) => {
     if (!existsSync(join(real.directory, 'build.sh'))) return [];
     const { plugin } = real;
-    const before = softwareOf(plugins.slice(0, at + 1), versions).at(-1)?.directory;
+    const declared = plugins.slice(0, at + 1).flatMap((one) => Object.keys(one.software ?? {}));
+    const before = software.flatMap(({ name, directory }) =>
+      declared.includes(name) ? directory : [],
+    );
     // The cache key covers the sources of this plugin and of `linux`, and the software that they compile against.
     const inputs = [sourcesOf(plugins[0]!), sourcesOf(real), before, jdk];
     const directory = cacheDirectory(`${plugin}-built`, inputs);
@@ -152,21 +151,6 @@ async function openCheckedIsolation(others: readonly string[]): Promise<Isolated
   if (isolation && missing.length + others.length === 0) return isolation;
   await isolation?.close();
   throw new QuorateError('real/missing', { what: [...missing, ...others].join(', ') });
-}
-
-function softwareOf(
-  plugins: readonly RealPlugin[],
-  versions: Readonly<Record<string, string>>,
-): CachedSoftware[] {
-  return plugins.flatMap((real) =>
-    Object.entries(real.software ?? {}).map(([name, software]) => {
-      const artifacts = software.artifacts.map((artifact) =>
-        artifact.replace(/\{(.*?)\}/, (_, product) => versions[product]!),
-      );
-      const directory = cacheDirectory(name, [artifacts, software.without]);
-      return { ...software, artifacts, name, directory };
-    }),
-  );
 }
 
 function sourcesOf({ directory }: RealPlugin): string[] {

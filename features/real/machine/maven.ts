@@ -1,15 +1,23 @@
 /** Fetches jars with the user's Maven, so that mirrors and proxies in its settings apply. */
 
 import { spawn } from 'node:child_process';
-import { rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Software } from '../../../core/plugin/real.ts';
 import { waitForExitError } from './isolated-network.ts';
+import { optionalLibrariesIn, pomOf } from './pom.ts';
 
-const GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:2.8:copy-dependencies';
+const COPY_JARS = 'org.apache.maven.plugins:maven-dependency-plugin:2.8:copy-dependencies';
+const WRITE_EFFECTIVE_POM = 'org.apache.maven.plugins:maven-help-plugin:3.4.0:effective-pom';
 const FILES_PER_PROGRESS_LINE = 50;
+
+interface Download {
+  readonly name: string;
+  readonly directory: string;
+  onProgress(text: string): void;
+}
 
 /** @throws QuorateError real/fetch-failed */
 export async function fetchJars(
@@ -18,10 +26,45 @@ export async function fetchJars(
   directory: string,
   onProgress: (text: string) => void,
 ): Promise<void> {
+  const download = { name, directory, onProgress };
+  const artifacts = [...software.artifacts];
+  if (software.withOptionalLibraries)
+    for (const artifact of software.artifacts)
+      artifacts.push(...(await optionalLibrariesOf(artifact, download)));
   const pom = join(directory, 'pom.xml');
-  writeFileSync(pom, pomOf(software));
-  const args = ['-B', '-f', pom, GOAL, '-DincludeScope=runtime', `-DoutputDirectory=${directory}`];
-  const maven = spawn('mvn', args, { cwd: directory, stdio: ['ignore', 'pipe', 'pipe'] });
+  writeFileSync(pom, pomOf({ ...software, artifacts }));
+  await runMaven(
+    ['-f', pom, COPY_JARS, '-DincludeScope=runtime', `-DoutputDirectory=${directory}`],
+    download,
+  );
+  rmSync(pom);
+  rmSync(join(directory, 'target'), { recursive: true, force: true });
+}
+
+async function optionalLibrariesOf(artifact: string, download: Download): Promise<string[]> {
+  const [empty, effective] = [
+    join(download.directory, 'pom.xml'),
+    join(download.directory, 'effective.xml'),
+  ];
+  // The goal needs a project, even if it describes another one.
+  writeFileSync(empty, pomOf({ artifacts: [] }));
+  await runMaven(
+    [WRITE_EFFECTIVE_POM, `-Dartifact=${artifact}`, `-Doutput=${effective}`],
+    download,
+  );
+  const libraries = optionalLibrariesIn(readFileSync(effective, 'utf8'));
+  rmSync(effective);
+  return libraries;
+}
+
+async function runMaven(
+  args: readonly string[],
+  { name, directory, onProgress }: Download,
+): Promise<void> {
+  const maven = spawn('mvn', ['-B', ...args], {
+    cwd: directory,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   let files = 0;
   let error: string | undefined;
   createInterface({ input: maven.stdout }).on('line', (line) => {
@@ -31,26 +74,4 @@ export async function fetchJars(
   });
   const why = await waitForExitError(maven);
   if (why !== undefined) throw new QuorateError('real/fetch-failed', { name, why: error ?? why });
-  rmSync(pom);
-  rmSync(join(directory, 'target'), { recursive: true, force: true });
-}
-
-function pomOf({ artifacts, without = [] }: Software): string {
-  const exclusions = without
-    .map((artifact) => `<exclusion>${coordinates(artifact)}</exclusion>`)
-    .join('');
-  const dependencies = artifacts.map(
-    (artifact) =>
-      `<dependency>${coordinates(artifact)}<exclusions>${exclusions}</exclusions></dependency>\n`,
-  );
-  return `<project><modelVersion>4.0.0</modelVersion>${coordinates('quorate:real:1')}
-<packaging>pom</packaging><dependencies>\n${dependencies.join('')}</dependencies></project>\n`;
-}
-
-function coordinates(text: string): string {
-  const tags = ['groupId', 'artifactId', 'version', 'classifier'];
-  return text
-    .split(':')
-    .map((part, at) => `<${tags[at]}>${part}</${tags[at]}>`)
-    .join('');
 }

@@ -3,11 +3,7 @@
 import type { RealDefinition } from '../../../core/plugin/real.ts';
 import { hadoopLauncher } from './launchers.ts';
 
-const MODULES = [
-  ...['common', 'hdfs', 'hdfs-client', 'yarn-client', 'mapreduce-examples'],
-  ...['resourcemanager', 'nodemanager', 'timelineservice'].map((name) => `yarn-server-${name}`),
-  ...['app', 'core', 'jobclient', 'shuffle', 'hs'].map((name) => `mapreduce-client-${name}`),
-];
+const MODULES = ['common', 'hdfs', 'hdfs-client'];
 
 export default {
   versions: { hadoop: '3.3.6' },
@@ -19,16 +15,8 @@ export default {
         ...['org.apache.hadoop', 'org.apache.commons', 'org.apache.log4j', 'org.apache.zookeeper'],
         ...['org.slf4j', 'org.eclipse.jetty', 'com.ctc', 'org.codehaus.stax2', 'javax.servlet'],
         ...['com.fasterxml', 'com.google.inject', 'com.sun.jersey', 'com.sun.xml', 'io.netty'],
+        'org.glassfish',
       ],
-    },
-    // The test jars, which provide the `sleep` job. Kept separate because they bundle configuration files.
-    'hadoop-tests': {
-      artifacts: [
-        'org.apache.hadoop:hadoop-mapreduce-client-jobclient:{hadoop}:tests',
-        'org.apache.hadoop:hadoop-common:{hadoop}:tests',
-        'junit:junit:4.13.2',
-      ],
-      without: ['*:*'],
     },
   },
   needs: { fuser: 'psmisc', nc: 'netcat-openbsd' },

@@ -10,7 +10,7 @@ find "$share" -name '*.jar' | while read -r jar; do
   [[ -L $jar ]] || rm "$jar"
 done
 ln -sf /quorate/software/hadoop/*.jar "$share/common/lib/"
-mv "$share"/common/lib/hadoop-mapreduce-* "$share/mapreduce/lib/"
+find "$share/common/lib" -name 'hadoop-mapreduce-*' -exec mv -t "$share/mapreduce/lib" {} +
 
 # Only the distribution has the web pages. JMX, WebHDFS and checkpoints are servlets, and need none.
 for daemon in hdfs journal datanode secondary; do

@@ -110,6 +110,7 @@ on_hosts() {
 # run_jar jar FILE ARG...: the driver of the test jobs needs JUnit to list them.
 run_jar() {
   [[ $2 == */hadoop-streaming-* ]] && unsupported hadoop-streaming.jar
+  [[ $2 == *examples* && ! -f $2 && ! -d /quorate/software/hadoop-examples ]] && unsupported hadoop-mapreduce-examples.jar
   [[ $2 == *-tests.jar ]] && use_software hadoop "$HADOOP_CONF_DIR:/quorate/software/hadoop-tests/*"
   launch util.RunJar "$@"
 }

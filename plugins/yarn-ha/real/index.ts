@@ -15,7 +15,30 @@ function isElected(host: HostPlan): boolean {
   return isAutomatic && plannedManagerOn(host)?.id !== undefined;
 }
 
+const MODULES = [
+  'yarn-client',
+  ...['resourcemanager', 'nodemanager', 'timelineservice'].map((name) => `yarn-server-${name}`),
+  ...['app', 'core', 'jobclient', 'shuffle', 'hs'].map((name) => `mapreduce-client-${name}`),
+];
+
 export default {
+  software: {
+    hadoop: { artifacts: MODULES.map((name) => `org.apache.hadoop:hadoop-${name}:{hadoop}`) },
+    'hadoop-examples': {
+      artifacts: ['org.apache.hadoop:hadoop-mapreduce-examples:{hadoop}'],
+      without: ['*:*'],
+      isOptional: true,
+    },
+    // The test jars, which provide the `sleep` job. Kept separate because they bundle configuration files.
+    'hadoop-tests': {
+      artifacts: [
+        'org.apache.hadoop:hadoop-mapreduce-client-jobclient:{hadoop}:tests',
+        'org.apache.hadoop:hadoop-common:{hadoop}:tests',
+        'junit:junit:4.13.2',
+      ],
+      without: ['*:*'],
+    },
+  },
   accepts: {
     yarn: hadoopLauncher([
       ...['resourcemanager', 'nodemanager', 'app', 'application', 'applicationattempt'],

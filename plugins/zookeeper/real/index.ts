@@ -5,23 +5,12 @@ import { clientPort } from '../zoo-cfg.ts';
 import { ZK_CLI, ZK_SERVER } from './launchers.ts';
 import { plannedVoters } from './planned-voters.ts';
 
-const JETTY = '9.4.53.v20231009';
-
 export default {
   versions: { zookeeper: '3.8.4' },
   software: {
     zookeeper: {
-      // Also lists libraries that the distribution ships but that the `zookeeper` artifact does not depend on.
-      artifacts: [
-        'org.apache.zookeeper:zookeeper:{zookeeper}',
-        'commons-cli:commons-cli:1.5.0',
-        'jline:jline:2.14.6',
-        'io.dropwizard.metrics:metrics-core:4.1.12.1',
-        'org.xerial.snappy:snappy-java:1.1.10.5',
-        'com.fasterxml.jackson.core:jackson-databind:2.15.2',
-        `org.eclipse.jetty:jetty-servlet:${JETTY}`,
-        `org.eclipse.jetty:jetty-client:${JETTY}`,
-      ],
+      artifacts: ['org.apache.zookeeper:zookeeper:{zookeeper}'],
+      withOptionalLibraries: true,
       archived: ['org', 'ch.qos', 'com.codahale', 'javax.servlet'],
     },
   },

@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { QuorateError } from '../../../../core/base/errors/quorate-error.ts';
 import { runInstallSteps } from '../../../../features/real/machine/install-steps.ts';
 
 test('an installation counts its missing steps and reports a slow one; a second prints nothing', async () => {
@@ -33,4 +34,23 @@ test('an installation counts its missing steps and reports a slow one; a second 
     '  step 2 of 2: quick',
     'the real software is installed',
   ]);
+});
+
+test('a failed download ends the installation, unless it is optional', async () => {
+  const cache = mkdtempSync(join(tmpdir(), 'quorate-install-'));
+  onTestFinished(() => rmSync(cache, { recursive: true }));
+  const failure = new QuorateError('real/fetch-failed', { name: 'examples', why: 'not found' });
+  const directory = join(cache, 'examples');
+  const step = {
+    title: 'examples',
+    directory,
+    mounts: { examples: directory },
+    make: () => Promise.reject(failure),
+  };
+  const mounts = {};
+  const lines: string[] = [];
+  await runInstallSteps([{ ...step, isOptional: true }], mounts, (line) => lines.push(line));
+  expect(mounts).toEqual({});
+  expect(lines.join('\n')).toContain('not found');
+  await expect(runInstallSteps([step], mounts, () => {})).rejects.toBe(failure);
 });
