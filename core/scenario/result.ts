@@ -220,6 +220,8 @@ export interface StepResult extends Translatable {
   readonly timeOuts?: readonly CauseLink[];
   /** The daemons after the step, as `m1 NameNode active`. Only with the collector `states`. */
   readonly states?: readonly string[];
+  /** With `states`: a daemon runs as a new process after the step. */
+  readonly restartsDaemon?: boolean;
 }
 
 export interface CommandResult {

@@ -1,6 +1,5 @@
 /** Runs a simulated scenario on the real software (or takes its saved outcome), and compares the two. */
 
-import { availableParallelism, loadavg } from 'node:os';
 import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
 import { loadClusterRegistry } from '../../../core/runner/machines.ts';
 import type { RunPool } from '../../../core/runner/pool/run-pool.ts';
@@ -10,7 +9,11 @@ import { STAGES_BEFORE_RUNNING } from '../../../core/scenario/uptime.ts';
 import { type Aspect, aspectsOf } from '../../../features/real/compare/aspects.ts';
 import { compareRuns, isExplainedBySlowMachine } from '../../../features/real/compare/compare.ts';
 import type { LeftOutCheck } from '../../../features/real/compare/left-out.ts';
-import type { OutcomeDifference, SimulatedRange } from '../../../features/real/compare/outcome.ts';
+import type {
+  OutcomeDifference,
+  SimulatedRange,
+  SlowStart,
+} from '../../../features/real/compare/outcome.ts';
 import {
   type ComparedOutcome,
   haveSameResult,
@@ -30,6 +33,7 @@ import {
   uptimesAfter,
   withFixedUptime,
 } from '../../../features/real/compare/uptimes.ts';
+import { measureLoad } from '../../../features/real/machine/load.ts';
 import type { PlayablePart } from '../../../features/real/prepare.ts';
 import { type RealOptions, realRunner } from '../../../features/real/runner.ts';
 import { withSlack } from '../../../features/real/slack.ts';
@@ -56,6 +60,7 @@ export interface ScenarioComparison {
   readonly differsIn?: readonly Aspect[];
   /** For each duration that was compared, its value in every seed that was simulated. */
   readonly ranges?: readonly SimulatedRange[];
+  readonly slowStarts?: readonly SlowStart[] | undefined;
   /** Set if the first seed had another result than the real software. */
   readonly resultSeeds?: ResultSeeds;
   readonly otherUptimes?: OtherUptimes;
@@ -92,7 +97,6 @@ export interface CompareContext {
 }
 
 export const SIMULATION = { executor: 'inline', collect: { states: true } } as const;
-const BUSY_LOAD_PER_CORE = 4;
 /** Matches the error that a real host's launcher prints for an unsupported command. */
 const UNSUPPORTED = /quorate: (real hosts have no .*)/;
 
@@ -117,7 +121,7 @@ export async function compareScenario(
 ): Promise<ScenarioComparison> {
   const { scenario, part, uptimeMs, first, saved } = plan;
   if (saved) return compareWith(saved, plan, context);
-  const second = await runOnRealHosts(plan, context);
+  const { result: second, load } = await measureLoad(() => runOnRealHosts(plan, context));
   if (isBrokenRun(second)) return brokenComparison(scenario, second);
   const unsupported = unsupportedIn(second);
   if (unsupported) return inconclusive(scenario, unsupported);
@@ -127,7 +131,7 @@ export async function compareScenario(
     slackMs,
     ...(uptimeMs > 0 && { uptimeMs }),
     simulationMs: Math.round(first.wallTimeMs),
-    overload: overloadNow(),
+    ...load,
     ...leftOutOf(part),
     outcome: outcomeOf(second),
   };
@@ -206,12 +210,6 @@ function failsToStart({ passed, failure }: ComparedOutcome): boolean {
   return !passed && failure?.step === STAGE_PATH;
 }
 
-function overloadNow(): SavedOutcome['overload'] {
-  const load = Math.round(Math.max(...loadavg().slice(0, 2)));
-  const cores = availableParallelism();
-  return load >= BUSY_LOAD_PER_CORE * cores ? { load, cores } : undefined;
-}
-
 function lateOnBusyMachine(
   differences: readonly OutcomeDifference[],
   { overload }: RealPart,
@@ -220,7 +218,7 @@ function lateOnBusyMachine(
   if (!first || !overload || !differences.every(isExplainedBySlowMachine)) return undefined;
   const where = first.measure ? `in ${first.measure}` : `at step ${first.step}`;
   const machine = `its machine had a load of ${overload.load} on ${overload.cores} cores`;
-  return `the real software was late ${where}, but ${machine}; try again when it is idle`;
+  return `the real software was late ${where}, but ${machine}; if other programs were running, try again without them`;
 }
 
 /** Compares the real outcome with that of the first seed, or else of the first one that has the real result. */
@@ -244,8 +242,8 @@ async function compareOutcomes(
     agreeing === undefined ? own : await simulate(agreeing);
   const rerun = async (other: number) => outcomeOf(await runOnce(model, pool, other));
   const sides = { simulated: outcome, real, slackMs, rerun };
-  const { differences, ranges } = await compareRuns({ ...scenario, seed }, sides);
-  return { differences, ranges, resultSeeds, simulated: outcome, needsSlack };
+  const found = await compareRuns({ ...scenario, seed }, sides);
+  return { ...found, resultSeeds, simulated: outcome, needsSlack };
 }
 
 /** Looks for an uptime at which a single run, with the scenario's own seed, agrees in everything. */

@@ -18,6 +18,7 @@ import {
 } from '../../../features/real/compare/outcome.ts';
 import type { ResultSeeds } from '../../../features/real/compare/seeds.ts';
 import { agrees, type ScenarioComparison } from './comparison.ts';
+import { describeDelays } from './delays.ts';
 
 const TITLE_WIDTH = 64;
 const SIDE_WIDTH = 20;
@@ -67,6 +68,7 @@ export function formatComparison(
     describeSharedFailure(simulated, outcome),
     seeds,
     describeUptimes(comparison),
+    ...describeDelays(comparison),
     ...leftOut,
     ...formatUnconfirmed(unconfirmed),
   ].flatMap((line) => (line ? `        ${line}` : []));

@@ -1,20 +1,34 @@
-/** Adds the states of the daemons to each step's result, as `m1 NameNode active`. */
+/** Adds the states of the daemons to each step's result, as `m1 NameNode active`, and marks restarts. */
 
 import type { RunContext } from '../../timeline/run-context.ts';
 import type { Collector } from './collector.ts';
 
+type Daemons = ReturnType<RunContext['view']['processes']>;
+
 export function statesCollector(): Collector {
   return {
     attach(runner) {
-      runner.stepDetails.push(() => ({ states: daemonStates(runner) }));
+      let before: Daemons = [];
+      runner.stepDetails.push(() => {
+        const daemons = daemonsOf(runner);
+        const restartsDaemon = hasRestarted(before, daemons);
+        before = daemons;
+        const states = daemons.map(
+          ({ host, program, state = 'starting' }) => `${host} ${program} ${state}`,
+        );
+        return { states: states.sort(), ...(restartsDaemon && { restartsDaemon }) };
+      });
     },
   };
 }
 
-function daemonStates({ registry, view }: RunContext): string[] {
-  return view
-    .processes()
-    .filter(({ jvm, program }) => jvm && registry.roles.has(program))
-    .map(({ host, program, state = 'starting' }) => `${host} ${program} ${state}`)
-    .sort();
+function daemonsOf({ registry, view }: RunContext): Daemons {
+  return view.processes().filter(({ jvm, program }) => jvm && registry.roles.has(program));
+}
+
+function hasRestarted(before: Daemons, after: Daemons): boolean {
+  return after.some(({ host, program, pid }) => {
+    const earlier = before.filter((other) => other.host === host && other.program === program);
+    return earlier.length > 0 && earlier.every((other) => other.pid !== pid);
+  });
 }

@@ -19,6 +19,7 @@ import {
   statesAfter,
 } from './outcome.ts';
 import { SeedSampler, toleranceMs } from './seeds.ts';
+import { compareWaits } from './waits.ts';
 
 export interface ComparedRuns {
   readonly simulated: ComparedOutcome;
@@ -27,9 +28,6 @@ export interface ComparedRuns {
   /** Runs the simulation with another seed, to find out whether a difference in timing is due to chance. */
   rerun?(seed: number): Promise<ComparedOutcome>;
 }
-
-/** The fraction of `slackMs` by which a real wait may exceed the simulated wait. A JVM start gets the full slack. */
-const SLACK_SHARE = 1 / 3;
 
 export async function compareRuns(scenario: ScenarioModel, sides: ComparedRuns): Promise<Findings> {
   const { simulated, real } = sides;
@@ -45,12 +43,14 @@ export async function compareRuns(scenario: ScenarioModel, sides: ComparedRuns):
     return compareCommands(secrets.inData(step), secrets.inData(other), mask);
   });
   const seeds = new SeedSampler(simulated, scenario.seed, sides.rerun);
-  const inSteps = [...ofCommands, ...(await compareTimes(seeds, sides))];
+  const waits = await compareWaits(seeds, real, sides.slackMs);
+  const slowStarts = waits.slowStarts.length > 0 ? waits.slowStarts : undefined;
+  const inSteps = [...ofCommands, ...waits.differences];
   const result = compareResults(simulated, real);
-  if (result.length > 0) return { differences: [...inSteps, ...result], ranges: [] };
+  if (result.length > 0) return { differences: [...inSteps, ...result], ranges: [], slowStarts };
   const daemons = compareDaemons(simulated, real, scenario, registry);
   const { differences, ranges } = await compareMeasures(scenario, registry, seeds, real);
-  return { differences: [...inSteps, ...daemons, ...differences], ranges };
+  return { differences: [...inSteps, ...daemons, ...differences], ranges, slowStarts };
 }
 
 /** Whether a slow machine explains a difference: the real side took longer, or missed a time limit. */
@@ -144,52 +144,4 @@ function diffLines(whole: OutcomeDifference): OutcomeDifference[] {
     return at < 0;
   });
   return simulated.length + real.length === 0 ? [] : [{ ...whole, simulated, real }];
-}
-
-/** Finds the first wait after a fault whose real duration is outside the range of the simulated seeds. */
-async function compareTimes(
-  seeds: SeedSampler,
-  { real, slackMs }: ComparedRuns,
-): Promise<OutcomeDifference[]> {
-  let hasStarted = false;
-  for (const [step, realMs] of waitsIn(real)) {
-    hasStarted ||= startsJvm(real, step);
-    const extraMs = slackMs * (hasStarted ? 1 : SLACK_SHARE);
-    const sample = await seeds.sample(
-      (outcome) => waitsIn(outcome).get(step),
-      (all) =>
-        realMs >= Math.min(...all) - toleranceMs(realMs) &&
-        realMs <= Math.max(...all) + toleranceMs(Math.max(...all)) + extraMs,
-    );
-    if (!sample || sample.agrees) continue;
-    const waitsMs = sample.values;
-    const [minMs, maxMs] = [Math.min(...waitsMs), Math.max(...waitsMs)];
-    const seconds = (ms: number) => (ms / 1_000).toFixed(1);
-    const range = `${seconds(minMs)} to ${seconds(maxMs)}`;
-    const simulated = [`${range} s after the fault, in ${waitsMs.length} seeds`];
-    const lines = [`${seconds(realMs)} s after the fault`];
-    return [{ step, what: 'time', simulated, real: lines, isLate: realMs > maxMs }];
-  }
-  return [];
-}
-
-/** Whether a new process, such as a YARN container, appeared during a step. */
-function startsJvm(outcome: ComparedOutcome, path: string): boolean {
-  const at = outcome.steps.findIndex((step) => step.path === path);
-  const [before, after] = [at, at + 1].map((count) =>
-    statesAfter(outcome, count).map((line) => line.replace(/ \S+$/, '')),
-  );
-  return after!.some((process) => !before!.includes(process));
-}
-
-/** Maps each step's path to the ms from the last fault to its end. Omits steps after a command: JVM start-up varies. */
-function waitsIn({ steps }: ComparedOutcome): Map<string, number> {
-  const waits = new Map<string, number>();
-  let faultMs: number | undefined;
-  for (const { path, verb, passed, startMs, endMs } of steps) {
-    if (verb === 'fault' || verb === 'heal') faultMs = startMs;
-    else if (verb === 'run' || path.startsWith('end')) faultMs = undefined;
-    else if (faultMs !== undefined && passed) waits.set(path, endMs - faultMs);
-  }
-  return waits;
 }

@@ -15,6 +15,7 @@ import {
   type SimulatedRange,
 } from './outcome.ts';
 import { type SeedSampler, toleranceMs } from './seeds.ts';
+import { startupDelayMs } from './waits.ts';
 
 /** Compares measures without adding the slack for slow machines, because users base decisions on these figures. */
 export async function compareMeasures(
@@ -37,7 +38,12 @@ export async function compareMeasures(
     let found: MeasureDifference | undefined;
     if (spec?.isHarm || name === 'unserved') found = compareCount(measure, seeds.first, text);
     else if (spec?.unit === 'duration' && (isLimited || name === 'longest-outage')) {
-      const compared = await compareDuration(measure, seeds, text);
+      const compared = await compareDuration(
+        measure,
+        seeds,
+        text,
+        startupDelayMs(seeds.first, real),
+      );
       if (compared) ranges.push(compared.range);
       found = compared?.difference;
     }
@@ -47,7 +53,10 @@ export async function compareMeasures(
   return { differences, ranges };
 }
 
-type MeasureDifference = Pick<OutcomeDifference, 'simulated' | 'real' | 'isLate' | 'isUnending'>;
+type MeasureDifference = Pick<
+  OutcomeDifference,
+  'simulated' | 'real' | 'isLate' | 'isSlowStart' | 'isUnending'
+>;
 
 /** Compares counts only as zero or non-zero, because the exact count depends on the speed of the clients. */
 function compareCount(
@@ -65,6 +74,7 @@ async function compareDuration(
   measure: string,
   seeds: SeedSampler,
   realText: string,
+  delayMs: number,
 ): Promise<{ range: SimulatedRange; difference?: MeasureDifference } | undefined> {
   const real = parseMeasuredDuration(realText);
   if (!real) return undefined;
@@ -76,10 +86,13 @@ async function compareDuration(
   if (!sample) return undefined;
   const range = { measure, values: sample.values };
   if (sample.agrees) return { range };
+  const delayed = sample.values.map((value) => ({ ...value, ms: value.ms + delayMs }));
+  const isSlowStart = !real.isOpen && covers([...sample.values, ...delayed], real);
   const difference = {
     simulated: [`${measure} is ${describeRange(range)}`],
     real: [`${measure} is ${realText}`],
     isLate: real.isOpen || sample.values.every(({ ms }) => real.ms > ms),
+    ...(isSlowStart && { isSlowStart }),
     ...(sample.values.every((value) => isUnending(value) !== isUnending(real)) && {
       isUnending: true,
     }),

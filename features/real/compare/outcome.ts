@@ -20,6 +20,8 @@ export interface OutcomeDifference {
   readonly real: readonly string[];
   /** True if the real side took longer or missed a time limit, which a slow machine can explain. */
   readonly isLate?: boolean;
+  /** For durations: true if the real one is longer by no more than a daemon's JVM was slower to start. */
+  readonly isSlowStart?: boolean;
   /** For durations: true if the wait ended on one side only. */
   readonly isUnending?: boolean;
 }
@@ -53,6 +55,7 @@ export interface ComparedStep {
   readonly endMs: number;
   /** The daemon states at the end of the step, such as `m1 NameNode active`. Absent if none changed. */
   readonly states?: readonly string[];
+  readonly restartsDaemon?: boolean;
   readonly commands?: readonly CommandOutcome[];
 }
 
@@ -80,10 +83,18 @@ interface SeededDuration extends Duration {
   readonly seed: number;
 }
 
+/** A wait after a fault that counts as the same only because a real JVM had to start. */
+export interface SlowStart {
+  readonly step: string;
+  readonly simulatedMs: number;
+  readonly realMs: number;
+}
+
 /** What a comparison of two outcomes has found. */
 export interface Findings {
   readonly differences: readonly OutcomeDifference[];
   readonly ranges: readonly SimulatedRange[];
+  readonly slowStarts?: readonly SlowStart[] | undefined;
 }
 
 export const STAGE_PATH = 'start';
@@ -190,10 +201,19 @@ export function statesAfter({ steps }: ComparedOutcome, count = steps.length): r
 }
 
 function stepOf(step: StepResult, zeroMs: number): ComparedStep {
-  const { path, title, verb, passed, commands } = step;
+  const { path, title, verb, passed, commands, restartsDaemon } = step;
   const [startMs, endMs] = [Math.round(step.startMs - zeroMs), Math.round(step.endMs - zeroMs)];
   const own = commands.length > 0 && { commands: commands.map(commandOf) };
-  return { path, title, verb, passed, startMs, endMs, ...own };
+  return {
+    path,
+    title,
+    verb,
+    passed,
+    startMs,
+    endMs,
+    ...(restartsDaemon && { restartsDaemon }),
+    ...own,
+  };
 }
 
 function commandOf({ host, exit = STILL_RUNNING, output }: CommandResult): CommandOutcome {

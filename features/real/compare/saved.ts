@@ -13,6 +13,7 @@ import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { describeDamage } from '../../../core/scenario/schema/published.ts';
 import { describeJsonError } from '../../../core/stdlib/formats/syntax-errors.ts';
 import { JAVA_PRODUCT, javaReleaseOf } from '../../../core/stdlib/java/version.ts';
+import type { HighLoad } from '../machine/load.ts';
 import type { LeftOutCheck } from './left-out.ts';
 import { isLegacy, legacyFingerprints } from './legacy-fingerprint.ts';
 import { checksOutsideLegacyFingerprint, hasEarlyStep } from './legacy-gaps.ts';
@@ -35,7 +36,7 @@ interface SavedOutcomes {
   readonly scenarios: readonly SavedOutcome[];
 }
 
-export interface SavedOutcome {
+export interface SavedOutcome extends HighLoad {
   readonly name: string;
   readonly fingerprint: string;
   readonly versions: Readonly<Record<string, string>>;
@@ -44,8 +45,6 @@ export interface SavedOutcome {
   readonly uptimeMs?: number | undefined;
   /** How long the simulation took in the same comparison. */
   readonly simulationMs: number;
-  /** Set if the machine's load was high enough to have delayed the real software. */
-  readonly overload?: { readonly load: number; readonly cores: number };
   /** The checks that the run did not have, because real hosts could not observe them. */
   readonly leftOut?: readonly LeftOutCheck[];
   readonly outcome: ComparedOutcome;

@@ -46,7 +46,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 async function compareWith(
   content: object,
   measures: ComparedOutcome['measures'],
-  { overload, flags = [] }: Pick<SavedOutcome, 'overload'> & { flags?: string[] } = {},
+  { flags = [], ...load }: Pick<SavedOutcome, 'overload' | 'ownLoad'> & { flags?: string[] } = {},
 ) {
   const file = join(folder, 'scenario.yaml');
   writeFileSync(file, JSON.stringify(content));
@@ -58,7 +58,7 @@ async function compareWith(
     versions: {},
     slackMs: 600_000,
     simulationMs: 1,
-    overload,
+    ...load,
     outcome,
   });
   return quorate(['compare', file, '--saved', ...flags]);
@@ -122,6 +122,17 @@ it('a longer outage on a busy machine proves nothing but is shown, and a shorter
   expect(late.code).toBe(2);
   const early = await compareWith(PAUSED, { 'work.longest-outage': '1 s' }, { overload });
   expect(early.code).toBe(1);
+});
+
+it('a load that the run caused itself is named, and does not prevent a verdict', async () => {
+  const ownLoad = { load: 9, cores: 2 };
+  const { code, stdout } = await compareWith(
+    PAUSED,
+    { 'work.longest-outage': '40 s' },
+    { ownLoad },
+  );
+  expect(stdout).toMatch(/ DIFFERS in timing .*own JVMs caused a load of 9/s);
+  expect(code).toBe(1);
 });
 
 it('nothing is compared if both sides fail during start-up', async () => {

@@ -1,0 +1,25 @@
+/** Says which delays of a real run its own JVMs can explain. */
+
+import { humanDuration } from '../../../core/report/text/units.ts';
+import { isExplainedBySlowMachine } from '../../../features/real/compare/compare.ts';
+import type { ScenarioComparison } from './comparison.ts';
+
+export function describeDelays({
+  slowStarts = [],
+  differences = [],
+  real,
+}: ScenarioComparison): string[] {
+  const lines = slowStarts.map(
+    ({ step, simulatedMs, realMs }) =>
+      `step ${step} ended after ${humanDuration(realMs)} instead of ${humanDuration(simulatedMs)}, which JVM start-up can explain`,
+  );
+  for (const { measure } of differences.filter(({ isSlowStart }) => isSlowStart))
+    lines.push(`JVM start-up can explain the difference in ${measure}`);
+  if (real?.ownLoad && differences.some(isExplainedBySlowMachine)) {
+    const { load, cores } = real.ownLoad;
+    lines.push(
+      `the run's own JVMs caused a load of ${load} on ${cores} cores, which may have delayed it`,
+    );
+  }
+  return lines;
+}

@@ -1,0 +1,109 @@
+/** Compares how long the checks after a fault had to wait, and finds the delays that JVM start-up explains. */
+
+import {
+  type ComparedOutcome,
+  type ComparedStep,
+  type OutcomeDifference,
+  type SlowStart,
+  STAGE_PATH,
+  statesAfter,
+} from './outcome.ts';
+import { type SeedSampler, toleranceMs } from './seeds.ts';
+
+/** The fraction of the slack by which a real wait may exceed the simulated wait. A JVM start gets the full slack. */
+const SLACK_SHARE = 1 / 3;
+
+interface Wait {
+  /** The path of the last fault or heal before the step. */
+  readonly fault: string;
+  /** From that fault to the end of the step. */
+  readonly ms: number;
+}
+
+/** Stops at the first wait whose real duration is outside the range of the simulated seeds. */
+export async function compareWaits(
+  seeds: SeedSampler,
+  real: ComparedOutcome,
+  slackMs: number,
+): Promise<{ differences: OutcomeDifference[]; slowStarts: SlowStart[] }> {
+  const starts = stepsThatStartJvms(seeds.first, real);
+  const slowStarts = new Map<string, SlowStart>();
+  let hasStarted = false;
+  for (const [step, { fault, ms: realMs }] of waitsIn(real)) {
+    hasStarted ||= starts.has(step);
+    const extraMs = slackMs * (hasStarted || starts.has(fault) ? 1 : SLACK_SHARE);
+    const sample = await seeds.sample(
+      (outcome) => waitsIn(outcome).get(step)?.ms,
+      (all) => isNear(realMs, all, extraMs),
+    );
+    if (!sample) continue;
+    if (!sample.agrees)
+      return {
+        differences: [differentWait(step, sample.values, realMs)],
+        slowStarts: [...slowStarts.values()],
+      };
+    if (!slowStarts.has(fault) && !isNear(realMs, sample.values, slackMs * SLACK_SHARE))
+      slowStarts.set(fault, { step, simulatedMs: Math.max(...sample.values), realMs });
+  }
+  return { differences: [], slowStarts: [...slowStarts.values()] };
+}
+
+/** The most by which a real step that started a daemon's JVM took longer than the simulated one. */
+export function startupDelayMs(simulated: ComparedOutcome, real: ComparedOutcome): number {
+  const starts = stepsThatStartJvms(simulated, real);
+  const delaysMs = real.steps.flatMap(({ path, verb, startMs, endMs }) => {
+    const twin = simulated.steps.find((step) => step.path === path);
+    // A check may have waited for anything, such as a timeout before the start.
+    const isAction = verb === 'fault' || verb === 'heal' || verb === 'run';
+    return twin && isAction && starts.has(path)
+      ? endMs - startMs - (twin.endMs - twin.startMs)
+      : [];
+  });
+  return Math.max(0, ...delaysMs);
+}
+
+function isNear(realMs: number, simulatedMs: readonly number[], extraMs: number): boolean {
+  const [minMs, maxMs] = [Math.min(...simulatedMs), Math.max(...simulatedMs)];
+  return realMs >= minMs - toleranceMs(realMs) && realMs <= maxMs + toleranceMs(maxMs) + extraMs;
+}
+
+function differentWait(
+  step: string,
+  simulatedMs: readonly number[],
+  realMs: number,
+): OutcomeDifference {
+  const [minMs, maxMs] = [Math.min(...simulatedMs), Math.max(...simulatedMs)];
+  const seconds = (ms: number) => (ms / 1_000).toFixed(1);
+  const range = `${seconds(minMs)} to ${seconds(maxMs)}`;
+  const simulated = [`${range} s after the fault, in ${simulatedMs.length} seeds`];
+  const real = [`${seconds(realMs)} s after the fault`];
+  return { step, what: 'time', simulated, real, isLate: realMs > maxMs };
+}
+
+/** A restart leaves the same names in the states, and older saved outcomes do not mark it, so the simulation tells. */
+function stepsThatStartJvms(simulated: ComparedOutcome, real: ComparedOutcome): Set<string> {
+  const restarts = simulated.steps.filter(({ restartsDaemon }) => restartsDaemon);
+  const starts = real.steps.filter(({ path }, at) => path !== STAGE_PATH && addsProcess(real, at));
+  return new Set([...restarts, ...starts].map(({ path }) => path));
+}
+
+/** Whether a new process, such as a YARN container, appeared during a step. */
+function addsProcess(outcome: ComparedOutcome, at: number): boolean {
+  const [before, after] = [at, at + 1].map((count) =>
+    statesAfter(outcome, count).map((line) => line.replace(/ \S+$/, '')),
+  );
+  return after!.some((process) => !before!.includes(process));
+}
+
+/** By the path of the step. Omits steps after a command, because the start of its JVM varies. */
+function waitsIn({ steps }: ComparedOutcome): Map<string, Wait> {
+  const waits = new Map<string, Wait>();
+  let fault: ComparedStep | undefined;
+  for (const step of steps) {
+    const { path, verb, passed, endMs } = step;
+    if (verb === 'fault' || verb === 'heal') fault = step;
+    else if (verb === 'run' || path.startsWith('end')) fault = undefined;
+    else if (fault && passed) waits.set(path, { fault: fault.path, ms: endMs - fault.startMs });
+  }
+  return waits;
+}
