@@ -1,0 +1,26 @@
+/** On the newer release lines too, the simulation does what the real software did. */
+
+import { afterAll, assert, expect, test } from 'vitest';
+import { compareScenario } from '../../../../cli/commands/compare/comparison.ts';
+import { isPlan, planComparison } from '../../../../cli/commands/compare/plan.ts';
+import { RunPool } from '../../../../core/runner/pool/run-pool.ts';
+import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
+import { filedUnder, releaseOutcomes } from '../../../real/release-outcomes.ts';
+import { expectKnown } from '../../../real/saved.ts';
+
+const pool = new RunPool(1, 'inline');
+afterAll(() => pool.close());
+
+test.each(releaseOutcomes().map((outcome) => [outcome.key, outcome] as const))(
+  '%s',
+  async (key, outcome) => {
+    const { product, version, file, saved } = outcome;
+    expect(saved.versions[product]).toBe(version);
+    const { scenarios } = await loadScenarios([file], { software: { [product]: version } });
+    const scenario = scenarios.find(({ name }) => name === saved.name) ?? scenarios[0]!;
+    const plan = await planComparison(filedUnder(outcome, scenario), 'saved', pool);
+    assert(isPlan(plan), `the saved outcome does not fit ${file}`);
+    const context = { pool, real: undefined, save: false, onProgress: () => {} };
+    expectKnown(key, (await compareScenario(plan, context)).differences!);
+  },
+);
