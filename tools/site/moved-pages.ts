@@ -83,7 +83,7 @@ export const MOVED_PAGES: Readonly<Record<string, string>> = {
   'docs/evidence/fidelity/kerberos.md': 'docs/reference/kerberos.md#fidelity',
   'docs/reference/real-processes.md': 'docs/services.md#real-processes-as-roles',
   'docs/plugins-reference.md': 'docs/reference/plugins.md',
-  'docs/upgrading.md': 'CHANGELOG.md#upgrades-from-earlier-builds',
+  'docs/upgrading.md': 'CHANGELOG.md',
   'docs/why.md': 'docs/reading-a-failure.md#finding-the-cause',
 };
 
