@@ -19,6 +19,7 @@ import journalnode from '../../plugins/journalnode/index.ts';
 import mapreduce from '../../plugins/mapreduce/index.ts';
 import yarn from '../../plugins/yarn-ha/index.ts';
 import zookeeper from '../../plugins/zookeeper/index.ts';
+import { describeConfirmation } from './confirmed-lines.ts';
 import { code, filledIn, table } from './markdown.ts';
 
 const PLUGINS = [
@@ -32,11 +33,15 @@ const PLUGINS = [
 ] as PluginDefinition[];
 
 export function releasesPage(): string {
+  const lines = declaredProducts(PLUGINS).flatMap(({ name, covered }) =>
+    covered.map((version) => {
+      const line = releaseLine(version);
+      return [code(name), line, version, describeConfirmation(name, line)];
+    }),
+  );
   const products = declaredProducts(PLUGINS).map((product) => [
     code(product.name),
     product.modelled,
-    product.covered.map(releaseLine).join(', '),
-    product.covered.join(', '),
     product.minimumJava
       .toReversed()
       .map(([since, java]) => `${java} since ${since}`)
@@ -59,10 +64,8 @@ export function releasesPage(): string {
   ]);
   const bundles = BUNDLED_HADOOP.toReversed().map((pair) => [...pair]);
   return filledIn('docs/reference/releases.md', {
-    products: table(
-      ['Product', 'Default release', 'Covered', 'Read from', 'Minimum Java'],
-      products,
-    ),
+    products: table(['Product', 'Default release', 'Minimum Java'], products),
+    lines: table(['Product', 'Line', 'Read from', 'Confirmed on the real software'], lines),
     differences: table(['Releases', 'Difference', 'Source'], differences),
     bugs: table(['Bug', 'Releases', 'The real server', 'Source'], bugs),
     bundles: table(['From HBase', 'Hadoop client'], bundles),
