@@ -1,6 +1,6 @@
 /**
  * Where the simulation is known to differ from a saved outcome of the real software. The tests demand
- * exactly these differences, and docs/evidence/proof.md lists them. Remove an entry when its cause is mended.
+ * exactly these differences, and docs/evidence/fidelity.md lists them. Remove an entry when its cause is mended.
  */
 
 import type { OutcomeDifference } from '../../features/real/compare/outcome.ts';

@@ -7,7 +7,11 @@ import { code, filledIn, table } from './markdown.ts';
 import { comparedTables } from './real-pages.ts';
 
 export function proofPage(): string {
-  return filledIn('docs/evidence/proof.md', comparedTables());
+  return filledIn('docs/evidence/proof.md', { 'real totals': comparedTables().totals });
+}
+
+export function fidelityPage(): string {
+  return filledIn('docs/evidence/fidelity.md', { 'real scenarios': comparedTables().differences });
 }
 
 export function invariantsPage(): string {

@@ -41,13 +41,11 @@ function fullyCompared(): Compared[] {
 export function readmePage(): string {
   const all = fullyCompared().map(({ scenario }) => scenario);
   const same = all.filter(({ name }) => !KNOWN_DIFFERENCES[name]);
-  const compared = `Of ${all.length} scenarios run both in Quorate and [on real ZooKeeper, Hadoop and HBase clusters](docs/real.md), ${same.length} had the same outcome.
-The [accuracy report](docs/evidence/proof.md) lists the differences and gives results for cases that were not used during development.`;
+  const compared = `Quorate was developed against ${all.length} scenarios that also ran [on real ZooKeeper, Hadoop and HBase clusters](docs/real.md), and ${same.length} of them have the same outcome.`;
   return filledIn('README.md', { compared });
 }
 
-/** The blocks of docs/evidence/proof.md. */
-export function comparedTables(): Record<string, string> {
+export function comparedTables(): { totals: string; differences: string } {
   const all = fullyCompared();
   const systemOf = ({ scenario }: Compared) =>
     Object.entries(SYSTEMS).find(([plugin]) => scenario.cluster.plugins.includes(plugin))?.[1];
@@ -65,7 +63,7 @@ export function comparedTables(): Record<string, string> {
     }),
   );
   return {
-    'real totals': table(['System', 'Compared', 'Same'], totals),
-    'real scenarios': table(['Scenario', 'Difference'], rows),
+    totals: table(['System', 'Compared', 'Same'], totals),
+    differences: table(['Scenario', 'Difference'], rows),
   };
 }
