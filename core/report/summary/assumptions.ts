@@ -4,7 +4,8 @@ import { unique, uniqueBy } from '../../base/util/lists.ts';
 import { type CaveatResult, type RunAssumption, STOP_ORDER } from '../../scenario/result.ts';
 import type { ScenarioReport } from '../reporter.ts';
 
-const MAX_SUMMARIES = 5;
+const MAX_LABEL_LENGTH = 60;
+const MAX_LIST_LENGTH = 130;
 
 type Run = Pick<ScenarioReport, 'assumptions' | 'caveats'>;
 
@@ -18,10 +19,20 @@ export function formatAssumptions(runs: readonly Run[], isWhole = false): string
   if (isWhole) return all.map(({ id, text }) => `assumed: ${text}${id ? ` [${id}]` : ''}`);
   const summaries = unique(all.map(({ summary }) => summary));
   if (summaries.length === 0) return [];
-  const shown = summaries.filter((summary, at) => at < MAX_SUMMARIES || summary === STOP_ORDER);
+  const labels = summaries.map(shorten);
+  const fits = (count: number) => labels.slice(0, count).join('; ').length <= MAX_LIST_LENGTH;
+  const shown = labels.filter((label, at) => fits(at + 1) || label === STOP_ORDER);
   const more =
     summaries.length > shown.length ? `; and ${summaries.length - shown.length} more` : '';
   return [`assumed: ${shown.join('; ')}${more} (details: -v)`];
+}
+
+/** An assumption without a summary of its own has a whole sentence there. Cuts between words, if it can. */
+function shorten(summary: string): string {
+  if (summary.length <= MAX_LABEL_LENGTH) return summary;
+  const lastSpace = summary.lastIndexOf(' ', MAX_LABEL_LENGTH);
+  const end = lastSpace > MAX_LABEL_LENGTH / 2 ? lastSpace + 1 : MAX_LABEL_LENGTH;
+  return `${summary.slice(0, end)}…`;
 }
 
 function assumptionsOf({ assumptions = [], caveats = [] }: Run): RunAssumption[] {
