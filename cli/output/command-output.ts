@@ -7,6 +7,7 @@ import { USAGE_EXIT } from '../../core/report/exit-code.ts';
 import { outcomeBadge } from '../../core/report/outcome.ts';
 import { formatProblems, type ProblemOptions } from '../../core/report/problems.ts';
 import type { ReportedError, RunSummary } from '../../core/report/reporter.ts';
+import { formatSubstitutions } from '../../core/report/summary/substituted-releases.ts';
 import { formatOutcomeCounts } from '../../core/report/summary/totals.ts';
 import { fittedText } from '../../core/report/text/fit.ts';
 import { type Style, styleForStream } from '../../core/report/text/style.ts';
@@ -61,7 +62,11 @@ export class CommandOutput {
     const { errorStyle: style } = this;
     const outcome = summary.interrupted ? 'interrupted' : summary.passed ? 'passed' : 'failed';
     const counts = formatOutcomeCounts(summary, style).join(', ');
-    const facts = compact([counts, `see ${files.join(', ')}`]).join('; ');
+    const facts = compact([
+      counts,
+      ...formatSubstitutions(summary.scenarios),
+      `see ${files.join(', ')}`,
+    ]).join('; ');
     this.printToStderr([`${outcomeBadge(outcome, style)} ${facts}`]);
   }
 

@@ -7,6 +7,7 @@ import type { CaveatResult, Failure } from '../scenario/result.ts';
 import { describeCapped } from './failure/capped.ts';
 import type { ScenarioReport } from './reporter.ts';
 import { formatAssumptions, isStopOrder } from './summary/assumptions.ts';
+import { formatSubstitutions } from './summary/substituted-releases.ts';
 import { describeSeed } from './summary/uptime.ts';
 import { sanitizeLine } from './text/clean.ts';
 import { lineDiff } from './text/line-diff.ts';
@@ -61,9 +62,15 @@ export function formatRunFacts(scenario: ScenarioReport): string[] {
     const versions = formatVersions(scenario.real.versions);
     return [`${humanDuration(wallTimeMs)} on the real software`, versions];
   }
+  const substitutions = formatSubstitutions([scenario]);
   if (scenario.realProcesses)
-    return [`${humanDuration(wallTimeMs)} with real processes`, 'not deterministic'];
+    return [
+      ...substitutions,
+      `${humanDuration(wallTimeMs)} with real processes`,
+      'not deterministic',
+    ];
   const facts = [
+    ...substitutions,
     `${humanDuration(virtualTimeMs)} of virtual time in ${humanDuration(wallTimeMs)}`,
     describeSeed(scenario),
     traceHash === '' ? 'no trace' : `trace ${traceHash.slice(0, SHORT_HASH_LENGTH)}`,

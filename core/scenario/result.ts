@@ -1,6 +1,7 @@
 /** The result of a run, as plain data. `--reporter json` writes it unchanged. */
 
 import type { Translatable } from '../base/errors/message.ts';
+import type { SubstitutedRelease } from '../plugin/declarations/releases.ts';
 import type { MeasureUnit } from '../plugin/matchers/measurement.ts';
 import type { Violation } from '../plugin/matchers/world.ts';
 import type { Span } from '../plugin/values/source.ts';
@@ -65,6 +66,8 @@ export interface ScenarioResult {
   readonly caveats?: readonly CaveatResult[];
   /** The guesses and substitutes of an imported cluster that are not settled. Absent if none. */
   readonly assumptions?: readonly RunAssumption[];
+  /** The selected releases for which another one was simulated. Absent if none. */
+  readonly substitutedReleases?: readonly SubstitutedRelease[];
   /** Times that programs asked for and did not get. Absent if none. */
   readonly capped?: readonly CappedResult[];
   /** For a failed run of `assess` or `explore`: the last warnings and errors of all logs. */

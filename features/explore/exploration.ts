@@ -1,5 +1,6 @@
 /** The result of `quorate explore`, as plain data. `--reporter json` writes it, and `merge-reports` joins it. */
 
+import type { SubstitutedRelease } from '../../core/plugin/declarations/releases.ts';
 import type { Shard } from '../../core/report/reporter.ts';
 import type { ShownOperation } from '../../core/scenario/result.ts';
 import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
@@ -35,6 +36,8 @@ export interface Exploration {
   /** The longest time from a fault until it was healed, or its daemon restarted. Absent in reports up to 0.1.6. */
   readonly longestFaultMs?: number | undefined;
   readonly longestTimeout?: ConfiguredTimeout | undefined;
+  /** The selected releases for which another one was simulated. Absent if none. */
+  readonly substitutedReleases?: readonly SubstitutedRelease[];
   /** What was not tried or checked, and where the real software may differ. */
   readonly notes: readonly string[];
   /** Each of `notes` with its code and facts. Absent in reports up to 0.1.6. */

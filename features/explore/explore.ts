@@ -4,6 +4,8 @@
  */
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { uniqueBy } from '../../core/base/util/lists.ts';
+import { collectSubstitutedReleases } from '../../core/plugin/declarations/releases.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import type { Shard } from '../../core/report/reporter.ts';
 import { OrderedScheduler } from '../../core/runner/pool/ordered-scheduler.ts';
@@ -46,7 +48,7 @@ export interface ExploreListener extends FindingsListener {
 
 export type ExploreResult = StormTotals &
   Pick<Exploration, 'passed' | 'findings' | 'notes' | 'codedNotes' | 'untested' | 'otherHarms'> &
-  Pick<Exploration, 'longestFaultMs' | 'longestTimeout'>;
+  Pick<Exploration, 'longestFaultMs' | 'longestTimeout' | 'substitutedReleases'>;
 
 const VERIFIED_EVERY = 20;
 
@@ -135,8 +137,19 @@ class Explorer {
       ...totals,
       longestFaultMs: this.longestFaultMs,
       longestTimeout: longestTimeout(this.trials.subjects.flatMap(configuredTimeouts)),
+      ...this.substitutedReleases(),
       ...(isListed && { otherHarms }),
     };
+  }
+
+  /** The cells of a matrix can select different releases. */
+  private substitutedReleases(): Pick<Exploration, 'substitutedReleases'> {
+    const all = this.trials.subjects.flatMap(
+      ({ registry, cluster }) =>
+        collectSubstitutedReleases(registry.plugins, cluster.software).substitutedReleases ?? [],
+    );
+    const distinct = uniqueBy(all, ({ product, version }) => `${product} ${version}`);
+    return distinct.length > 0 ? { substitutedReleases: distinct } : {};
   }
 
   private get hasBailed(): boolean {

@@ -1,5 +1,6 @@
 /** The result of `quorate rehearse`, as plain data. `--reporter json` writes it as `quorate-rehearsal/1`. */
 
+import type { SubstitutedRelease } from '../../core/plugin/declarations/releases.ts';
 import type { Status } from '../../core/report/document/document.ts';
 import type {
   ChangedSetting,
@@ -64,6 +65,8 @@ export interface Rehearsal {
   readonly assumptions: readonly string[];
   /** The import's assumptions, with their identifiers. Absent in the reports of earlier releases. */
   readonly assumed?: readonly IdentifiedAssumption[];
+  /** The selected releases for which another one was simulated. Absent if none. */
+  readonly substitutedReleases?: readonly SubstitutedRelease[];
 }
 
 export interface ServiceOutage {

@@ -5,6 +5,7 @@
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { Truth } from '../../core/base/util/truth.ts';
+import { collectSubstitutedReleases } from '../../core/plugin/declarations/releases.ts';
 import { OrderedScheduler } from '../../core/runner/pool/ordered-scheduler.ts';
 import { listRefusals } from '../changes/refusals.ts';
 import { throwUnsupported } from '../changes/subject.ts';
@@ -130,6 +131,7 @@ export async function rehearse(
     failovers: [],
     unknowns: [],
     ...warningFields([]),
+    ...collectSubstitutedReleases(subject.cluster.registry.plugins, subject.cluster.model.software),
     assumptions: listRehearsalAssumptions(context, plan),
     assumed: identifyAssumptions(
       [...subject.old.assumed, ...(subject.next?.assumed ?? [])],

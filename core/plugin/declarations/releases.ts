@@ -105,6 +105,30 @@ export function simulatedVersion({ covered }: Product, version: string): string 
   return maxBy(covered, (known) => -Math.abs(position(known) - position(version)))!;
 }
 
+/** A selected release whose line is not covered. */
+export interface SubstitutedRelease {
+  /** The product's key under `software:`. */
+  readonly product: string;
+  readonly title: string;
+  readonly version: string;
+  /** The nearest covered version. */
+  readonly simulatedAs: string;
+}
+
+/** Returns the field with which a result names its substituted releases. It is absent if there are none. */
+export function collectSubstitutedReleases(
+  plugins: Plugins,
+  named: Versions = {},
+): { readonly substitutedReleases?: readonly SubstitutedRelease[] } {
+  const substitutedReleases = declaredProducts(plugins).flatMap((product) => {
+    const { name, title, modelled } = product;
+    const version = named[name] ?? modelled;
+    const simulatedAs = simulatedVersion(product, version);
+    return simulatedAs === version ? [] : { product: name, title, version, simulatedAs };
+  });
+  return substitutedReleases.length > 0 ? { substitutedReleases } : {};
+}
+
 /** Undefined for a version older than all that were read. */
 export function minimumJavaOf({ minimumJava }: Product, version: string): number | undefined {
   return minimumJava.find(([since]) => isVersionInRange(version, { since }))?.[1];

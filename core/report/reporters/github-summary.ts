@@ -4,6 +4,7 @@ import { drawFailure } from '../failure/failure.ts';
 import { checkNotes, outcomeOf, placedText, summarizeFailure } from '../outcome.ts';
 import type { ReporterOptions, RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
 import { formatAssumptions } from '../summary/assumptions.ts';
+import { formatSubstitutions } from '../summary/substituted-releases.ts';
 import { formatOutcomeCounts } from '../summary/totals.ts';
 import { withoutControls } from '../text/clean.ts';
 import { plainFormat, styleFor } from '../text/style.ts';
@@ -47,6 +48,7 @@ function table(scenarios: readonly ScenarioReport[]): string[] {
       scenario.passed &&
       !scenario.caveats &&
       !scenario.assumptions &&
+      !scenario.substitutedReleases &&
       checkNotes(scenario).length === 0,
   );
   const hidden = new Set(passed.slice(MAX_PASSED_ROWS));
@@ -55,6 +57,7 @@ function table(scenarios: readonly ScenarioReport[]): string[] {
     const { name, file, seed, virtualTimeMs, wallTimeMs, failure, caveats = [] } = scenario;
     const remarks = [
       ...(failure ? [summarizeFailure(failure)] : []),
+      ...formatSubstitutions([scenario]),
       ...caveats.map(({ text }) => text),
       ...formatAssumptions([{ ...scenario, caveats: [] }]),
       ...checkNotes(scenario).map(placedText),

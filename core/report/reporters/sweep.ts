@@ -7,6 +7,7 @@ import { describeCapped } from '../failure/capped.ts';
 import { checkNotes, formatCaveat, outcomeBadge, placedText } from '../outcome.ts';
 import type { ScenarioReport } from '../reporter.ts';
 import { formatAssumptions, isStopOrder } from '../summary/assumptions.ts';
+import { formatSubstitutions } from '../summary/substituted-releases.ts';
 import { describeSeed } from '../summary/uptime.ts';
 import type { Style } from '../text/style.ts';
 import { formatNote } from '../text/style.ts';
@@ -60,6 +61,7 @@ export class SweepSummary {
           : `passes with ${seedCount}`;
     const left = this.size - reports.length + stopped;
     const rest = left > 0 ? `, ${left} not finished` : '';
+    const result = [outcome + rest, ...formatSubstitutions(reports)].join('   ');
     const virtual = reports.reduce((sum, { virtualTimeMs }) => sum + virtualTimeMs, 0);
     const { uptimeRange } = scenarioReport;
     const uptime = uptimeRange === undefined ? '' : `   uptime ${uptimeRange}`;
@@ -69,7 +71,7 @@ export class SweepSummary {
       ...this.cappedTimes(style),
       ...this.checkNotes(style),
       ...formatAssumptions(reports, isVerbose).map((line) => formatNote(line, style)),
-      `${badge} ${style.bold(scenarioReport.name)}   ${outcome}${rest}${facts}`,
+      `${badge} ${style.bold(scenarioReport.name)}   ${result}${facts}`,
     ];
   }
 

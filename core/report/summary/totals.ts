@@ -4,6 +4,7 @@ import { uniqueBy } from '../../base/util/lists.ts';
 import type { RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
 import type { Style } from '../text/style.ts';
 import { humanDuration, pluralize } from '../text/units.ts';
+import { formatSubstitutions } from './substituted-releases.ts';
 
 export function formatTotals(summary: RunSummary, info: RunInfo, style: Style): string[] {
   const { scenarios, interrupted } = summary;
@@ -13,6 +14,7 @@ export function formatTotals(summary: RunSummary, info: RunInfo, style: Style): 
   const what = info.seeds ? '      runs' : ' scenarios';
   const lines = parts.length > 0 ? [`${what}  ${parts.join(', ')}`] : [];
   if (scenarios.length === 0) return lines;
+  lines.push(...formatSubstitutions(scenarios).map((phrase) => `  releases  ${phrase}`));
   const { total, skipped } = countSteps(scenarios);
   const virtual = scenarios.reduce((sum, { virtualTimeMs }) => sum + virtualTimeMs, 0);
   lines.push(`     steps  ${total}${skipped > 0 ? `, ${skipped} skipped` : ''}`);

@@ -1,6 +1,7 @@
 /** The phase that writes down what a run did: its steps, notes and measures. The result has no verdict yet. */
 
 import { uniqueBy } from '../../base/util/lists.ts';
+import { collectSubstitutedReleases } from '../../plugin/declarations/releases.ts';
 import { statementOf } from '../../plugin/declarations/statement.ts';
 import { blankResult } from '../../scenario/blank.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
@@ -43,6 +44,8 @@ export function summarize(
     ...collectCappedTimes(annotations, registry, scenario),
     ...collectCaveats(annotations, names, runner.shutdowns.caveats),
     ...collectAssumptions(scenario),
+    ...(options.executor !== 'real' &&
+      collectSubstitutedReleases(registry.plugins, scenario.cluster.software)),
     steps: withHitCalls(runner.steps, annotations, runner.faultState),
     sightings: runner.sightings,
     measures: measures.results,

@@ -10,6 +10,7 @@ import {
   section,
 } from '../../../core/report/document/document.ts';
 import { capitalized, joinNames, singleLineValue } from '../../../core/report/document/wording.ts';
+import { verdictWithSubstitutions } from '../../../core/report/summary/substituted-releases.ts';
 import { pluralize } from '../../../core/report/text/units.ts';
 import { describeHarm } from '../../trials/harm.ts';
 import { otherHarmsSection } from '../../trials/report.ts';
@@ -20,6 +21,7 @@ import { hasLoss, truthOfOutcome } from '../rows/outcome.ts';
 import { describeAcceptance, describeAcceptedRows } from './acceptance.ts';
 import { describeLosses, prefixTextsWithRowNames } from './explanations.ts';
 import { formatCellOutage, outcomeStatus } from './grid.ts';
+import { substitutedReleasesOf } from './releases.ts';
 import { allRows } from './verdict.ts';
 
 const MAX_NAMED_ROWS = 3;
@@ -98,7 +100,7 @@ export function comparisonDocument(
   return {
     ...whole,
     status,
-    verdict: verdictOf(comparison, now),
+    verdict: verdictWithSubstitutions(verdictOf(comparison, now), substitutedReleasesOf(now)),
     scope: `Compared with \`${old}\`, using the same seeds. To pass, everything the change can affect must be measured, no row may start failing beyond an accepted risk, and no failing row may get clearly worse.`,
     scores: [],
     sections,

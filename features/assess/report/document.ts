@@ -16,6 +16,7 @@ import {
   roundDuration,
   whenAny,
 } from '../../../core/report/document/wording.ts';
+import { verdictWithSubstitutions } from '../../../core/report/summary/substituted-releases.ts';
 import { pluralize } from '../../../core/report/text/units.ts';
 import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
 import {
@@ -44,7 +45,7 @@ import {
   textsWithRowNames,
 } from './explanations.ts';
 import { briefFailureTable, downDaemonNames, failureTable } from './grid.ts';
-import { describeReleases } from './releases.ts';
+import { describeReleases, substitutedReleasesOf } from './releases.ts';
 import {
   allRows,
   assessmentScores,
@@ -73,7 +74,10 @@ export function assessmentDocument(
     path: assessment.path,
     name: `Cluster ${clusterName(target)}`,
     status: overallStatus(assessment),
-    verdict: formatAssessmentVerdict(assessment),
+    verdict: verdictWithSubstitutions(
+      formatAssessmentVerdict(assessment),
+      substitutedReleasesOf(assessment),
+    ),
     scope: describeAssessmentScope(assessment),
     scores: assessmentScores(assessment),
     sections: sectionsOf(assessment, options),

@@ -1,7 +1,10 @@
 /** The report's notes on the simulated releases. */
 
 import { compact, groupBy } from '../../../core/base/util/lists.ts';
-import { releaseLine } from '../../../core/plugin/declarations/releases.ts';
+import {
+  releaseLine,
+  type SubstitutedRelease,
+} from '../../../core/plugin/declarations/releases.ts';
 import { capitalized, joinNames, whenAny } from '../../../core/report/document/wording.ts';
 import type { Assessment, NewerDefault, Row, SimulatedRelease } from '../assessment.ts';
 
@@ -29,6 +32,12 @@ export function describeReleases({ releases = [], rows }: Assessment): string[] 
         : `${capitalized(whereOf(entry))}, ${differs}. Try ${flag}.`;
     }),
   ];
+}
+
+export function substitutedReleasesOf({ releases = [] }: Assessment): SubstitutedRelease[] {
+  return releases.flatMap(({ simulatedAs, ...release }) =>
+    simulatedAs ? { ...release, simulatedAs } : [],
+  );
 }
 
 /** Returns the table note that names the newer releases in which this row would differ, if any. */

@@ -19,6 +19,7 @@ import {
   type Table,
 } from '../../../core/report/document/document.ts';
 import { capitalized, describeEdit } from '../../../core/report/document/wording.ts';
+import { verdictWithSubstitutions } from '../../../core/report/summary/substituted-releases.ts';
 import { humanDuration, pluralize } from '../../../core/report/text/units.ts';
 import { collectUserPlugins } from '../../../core/report/web/own-plugins.ts';
 import { loadProject } from '../../import/load-project.ts';
@@ -69,7 +70,7 @@ export function explorationDocument(
     path,
     name: cluster ? `Cluster ${cluster}` : basename(path),
     status: passed ? 'pass' : open.length > 0 || harmed.length > 0 ? 'fail' : 'unknown',
-    verdict: verdictOf(exploration),
+    verdict: verdictWithSubstitutions(verdictOf(exploration), exploration.substitutedReleases),
     scope: `A storm is a run with several overlapping faults. ${pluralize(failed, 'run')} failed. Seed ${exploration.seed}, took ${humanDuration(exploration.wallTimeMs)}.`,
     scores:
       storms > 0 && !untested

@@ -13,6 +13,7 @@ import {
   type Table,
 } from '../../../core/report/document/document.ts';
 import { capitalized, joinNames, roundDuration } from '../../../core/report/document/wording.ts';
+import { verdictWithSubstitutions } from '../../../core/report/summary/substituted-releases.ts';
 import { humanDuration, pluralize } from '../../../core/report/text/units.ts';
 import { listAccounts } from '../../changes/changes.ts';
 import type { RolloutClusters } from '../../changes/subject.ts';
@@ -92,7 +93,7 @@ export function rehearsalDocument(rehearsal: Rehearsal, subject: RolloutClusters
     path: rehearsal.old,
     name: `Cluster ${clusterName(old)}`,
     status: rehearsal.status,
-    verdict: verdictOf(rehearsal),
+    verdict: verdictWithSubstitutions(verdictOf(rehearsal), rehearsal.substitutedReleases),
     scope: scopeOf(rehearsal),
     scores: scores.filter(({ total }) => total > 0),
     sections: [

@@ -6,6 +6,7 @@ import { loadWork } from '../lab/saved-work.ts';
 import { type PageText, t } from '../language/language.ts';
 import { Badge } from '../parts/badge.tsx';
 import { Paragraph } from '../parts/inline-markup.tsx';
+import { SubstitutedReleases } from '../parts/substituted-releases.tsx';
 import { MeasureDistributions } from './distributions.tsx';
 import type { OverviewEntry } from './entries.ts';
 import { summarizeFailure } from './failure-summary.ts';
@@ -34,6 +35,7 @@ export function EntryRow({ entry, showsMeasures }: EntryRowProps) {
           ? t(seedsText, { failed, all: runs.length })
           : run && humanDuration(run.result.virtualTimeMs)}
       </span>
+      {run && <SubstitutedReleases result={run.result} />}
       {run?.result.failure && (
         <Paragraph class="reason" text={summarizeFailure(run.result.failure)} />
       )}

@@ -83,6 +83,7 @@ export const PAGE = {
   'seed {seed}': '种子 {seed}',
   'seed {seed}, uptime {uptime}': '种子 {seed}，已运行 {uptime}',
   '{count} seeds': '{count} 个种子',
+  '{title} {version} simulated as {simulatedAs}': '{title} {version} 按 {simulatedAs} 模拟',
   '{all} seeds passed': '{all} 个种子全部通过',
   '{failed} of {all} seeds failed': '{all} 个种子中有 {failed} 个失败',
   '{count} more runs are not in this report.': '另有 {count} 次运行未收入本报告。',

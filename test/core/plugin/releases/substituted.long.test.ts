@@ -1,0 +1,37 @@
+/** Every verdict says when another release was simulated in place of the selected one. */
+
+import { expect, test } from 'vitest';
+import { project } from '../../../features/assess/project.ts';
+
+const PHRASE = 'ZooKeeper 3.6.1 simulated as 3.8.4';
+
+const projectWith = (version: string) =>
+  project({
+    'cluster.yaml': `hosts: { 'z[1:3]': { roles: QuorumPeerMain } }\nsoftware: { zookeeper: ${version} }\n`,
+    'a.yaml': 'cluster: ./cluster.yaml\ntimeline: [{ host: z1, run: zkCli.sh create /a }]\n',
+  });
+
+test.each([
+  ['run a.yaml --strict-level 3', 'PASS .*'],
+  ['run a.yaml --seeds 1..2', 'passes with 2 seeds '],
+  ['run a.yaml --reporter dot', '1 passed releases '],
+  ['run a.yaml --reporter tap', 'ok 1 .* # '],
+  ['run a.yaml --reporter junit', '<system-out>.*'],
+  ['run a.yaml --reporter github-actions', '::group::✓ \\S+ '],
+  ['run a.yaml --reporter json=out.json', 'PASS 1 passed; '],
+  ['assess cluster.yaml --only z1', '(PASS|FAIL|UNKNOWN) Cluster .*'],
+  ['assess cluster.yaml --only z1 --against cluster.yaml', '(PASS|FAIL|UNKNOWN) Cluster .*'],
+  ['rehearse cluster.yaml', '(PASS|FAIL|UNKNOWN) Cluster .*'],
+  ['explore cluster.yaml --runs 1', '(PASS|FAIL|UNKNOWN) .*'],
+])('`%s` names the substitution next to its verdict', async (command, verdict) => {
+  const { stdout, stderr } = await projectWith('3.6.1').run(...command.split(' '));
+  expect((stdout + stderr).replace(/\s+/g, ' ')).toMatch(new RegExp(verdict + PHRASE));
+});
+
+test.each([
+  ['3.6.1', [{ product: 'zookeeper', title: 'ZooKeeper', version: '3.6.1', simulatedAs: '3.8.4' }]],
+  ['3.9.2', undefined],
+])('with %s, the JSON report has the substitutions %j', async (version, expected) => {
+  const { stdout } = await projectWith(version).run('run', 'a.yaml', '--reporter', 'json');
+  expect(JSON.parse(stdout).scenarios[0].substitutedReleases).toEqual(expected);
+});
