@@ -14,6 +14,9 @@ export const ROLLS_WHEN_IDLE = 'rolls-when-idle';
 /** The behaviour of releases whose NameNode leaves safe mode when its disk has space again. */
 export const LEAVES_LOW_DISK_SAFE_MODE = 'leaves-low-disk-safe-mode';
 
+/** The behaviour of releases whose DataNodes need more free space than a new block takes. */
+export const KEEPS_SPACE_FREE = 'keeps-space-free';
+
 export const releases: ReleaseTable = {
   product: HADOOP,
   ofKeys: keyDifferences(
@@ -51,6 +54,12 @@ export const releases: ReleaseTable = {
       behaviour: LEAVES_LOW_DISK_SAFE_MODE,
       about: 'a NameNode automatically leaves low-disk safe mode once space is freed',
       source: '`FSNamesystem.java` of 3.3.6 and 3.4.0',
+    },
+    {
+      since: '3.4.0',
+      behaviour: KEEPS_SPACE_FREE,
+      about: 'by default, a DataNode rejects a block that would leave less than 1 GiB free',
+      source: '`hdfs-default.xml` of 3.4.0, `RoundRobinVolumeChoosingPolicy` of 3.4.3',
     },
     ...bugDifferences(BUGS),
   ],

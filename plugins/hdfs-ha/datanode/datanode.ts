@@ -19,6 +19,7 @@ import { observeStorageIds } from '../namenode/storage/storage-info.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { DatanodeId, ExtendedBlock } from '../protocols/blocks.ts';
 import type { DatanodeProtocol, DatanodeRegistration } from '../protocols/datanode-protocol.ts';
+import { KEEPS_SPACE_FREE } from '../releases.ts';
 import { BalanceThrottler } from './balance-throttler.ts';
 import type { ReplicaChange } from './change-reports.ts';
 import { DataStorage } from './data-storage.ts';
@@ -93,7 +94,10 @@ export class DataNode {
     this.settings = readSettings(conf, log);
     this.storage = new DataStorage(sys, log, this.settings.dirs);
     this.storageLock = sys.lock('DataStorage');
-    this.dataset = new FsDataset(sys, log, this.settings.reservedBytes);
+    const headroomBytes = sys.release.behaviours.includes(KEEPS_SPACE_FREE)
+      ? this.settings.headroomBytes
+      : 0;
+    this.dataset = new FsDataset(sys, log, this.settings.reservedBytes, headroomBytes);
     const { balanceBandwidth, maxBalanceMoves } = this.settings;
     this.balancing = new BalanceThrottler(sys, balanceBandwidth, maxBalanceMoves);
   }

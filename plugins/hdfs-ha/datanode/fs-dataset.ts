@@ -46,6 +46,7 @@ export class FsDataset {
     private readonly sys: System,
     readonly log: Logger,
     private readonly reservedBytes: number,
+    private readonly headroomBytes: number,
   ) {
     this.files = new ReplicaFiles(sys);
     this.trash = new UpgradeTrash(sys, log);
@@ -257,12 +258,13 @@ export class FsDataset {
       throw new JavaException(DISK_OUT_OF_SPACE, 'No more available volumes');
     const available = volumes.map((volume) => this.availableBytes(volume));
     const maxBytes = Math.max(...available);
-    if (maxBytes < bytes) {
+    const neededBytes = bytes + this.headroomBytes;
+    if (maxBytes < neededBytes) {
       const largest = `The volume with the most available space (=${maxBytes} B)`;
       const text = `Out of space: ${largest} is less than the block size (=${bytes} B).`;
       throw new JavaException(DISK_OUT_OF_SPACE, text);
     }
-    while (available[this.nextVolume % volumes.length]! < bytes) this.nextVolume++;
+    while (available[this.nextVolume % volumes.length]! < neededBytes) this.nextVolume++;
     return volumes[this.nextVolume++ % volumes.length] as Volume;
   }
 

@@ -58,6 +58,7 @@ export function readSettings(conf: Configuration, log: Logger) {
     incrementalReportMs: conf.read(hdfsKeys['dfs.blockreport.incremental.intervalMsec']),
     toleratedFailures: conf.read(hdfsKeys['dfs.datanode.failed.volumes.tolerated']),
     reservedBytes: conf.read(hdfsKeys['dfs.datanode.du.reserved']),
+    headroomBytes: readHeadroomBytes(conf),
     blockSize: conf.read(hdfsKeys['dfs.blocksize']),
     balanceBandwidth: conf.read(hdfsKeys['dfs.datanode.balance.bandwidthPerSec']),
     maxBalanceMoves: conf.read(hdfsKeys['dfs.datanode.balance.max.concurrent.moves']),
@@ -80,4 +81,13 @@ function readLifelineMs(conf: Configuration, log: Logger): number {
     `${key.name} must be set to a value greater than dfs.heartbeat.interval.  Resetting value to 3 * dfs.heartbeat.interval, which is ${usualMs} milliseconds.`,
   );
   return usualMs;
+}
+
+/** Other policies ignore the property, although the simulation always chooses volumes in turn. */
+function readHeadroomBytes(conf: Configuration): number {
+  const policy = conf.get('dfs.datanode.fsdataset.volume.choosing.policy')?.trim();
+  if (policy && !policy.endsWith('.RoundRobinVolumeChoosingPolicy')) return 0;
+  return conf.read(
+    hdfsKeys['dfs.datanode.round-robin-volume-choosing-policy.additional-available-space'],
+  );
 }

@@ -12,6 +12,7 @@ import {
   keysWith,
   list,
   localFolder,
+  long,
   ms,
   NAMESYSTEM,
   NO_DAEMON,
@@ -99,6 +100,11 @@ export const datanodeKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     {
       onChange: rule.fullerDisks(rule.raised),
     },
+  ),
+  'dfs.datanode.round-robin-volume-choosing-policy.additional-available-space': long(
+    1_073_741_824,
+    'free bytes that a directory needs in addition to a new block, since Hadoop 3.4',
+    { onChange: rule.fullerDisks(rule.raised) },
   ),
   'dfs.datanode.balance.bandwidthPerSec': size(
     '100m',

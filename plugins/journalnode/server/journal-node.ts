@@ -31,6 +31,7 @@ import {
   type QJournalProtocol,
 } from '../protocol.ts';
 import { NOT_FORMATTED } from '../quorum.ts';
+import { CACHE_BY_HEAP } from '../releases.ts';
 import { journalNodeBeans } from './beans.ts';
 import { hasFormattedJournal, JNStorage } from './jn-storage.ts';
 import { Journal } from './journal.ts';
@@ -107,7 +108,7 @@ class JournalNode implements JournalHost {
       HTTP_PORT,
     ).port;
     this.cacheBytes = conf.read(journalKeys['dfs.ha.tail-edits.in-progress'])
-      ? conf.read(journalKeys['dfs.journalnode.edit-cache-size.bytes'])
+      ? readCacheBytes(process)
       : undefined;
   }
 
@@ -241,4 +242,15 @@ class JournalNode implements JournalHost {
     this.dirs.add(path);
     return path;
   }
+}
+
+/** Heaps are not simulated. This is what Java's `int` makes of half of any heap from 4 GiB up. */
+const HALF_OF_HEAP_BYTES = 2 ** 31 - 1;
+
+function readCacheBytes({ conf, sys }: DaemonProcess): number {
+  const key = journalKeys['dfs.journalnode.edit-cache-size.bytes'];
+  const isSet = new Map(conf.written()).has(key.name);
+  return !isSet && sys.release.behaviours.includes(CACHE_BY_HEAP)
+    ? HALF_OF_HEAP_BYTES
+    : conf.read(key);
 }
