@@ -7,6 +7,7 @@ import { msg } from '../base/errors/message.ts';
 import type { System } from '../simulator/host/system.ts';
 import { javaInt, notANumber } from '../stdlib/java/index.ts';
 import { JaasError } from './sasl/jaas.ts';
+import { quorumSection } from './sasl/learner-login.ts';
 import { JAAS_KEY, readJaas } from './sasl/login.ts';
 import type { Logger } from './server/logger.ts';
 import { enabledAuthSchemes } from './tree/acl.ts';
@@ -76,11 +77,10 @@ export function startupError(sys: System, config: QuorumConfig): string | undefi
 
 function quorumLoginProblem(sys: System, { jvmProperties }: QuorumConfig): string | undefined {
   const path = jvmProperties.get(JAAS_KEY);
-  const sections = ['Server', 'Learner'].map(
-    (side) =>
-      jvmProperties.get(`zookeeper.quorum.auth.${side.toLowerCase()}.saslLoginContext`) ??
-      `Quorum${side}`,
-  );
+  const sections = [
+    quorumSection(jvmProperties, 'Server'),
+    quorumSection(jvmProperties, 'Learner'),
+  ];
   try {
     const jaas = path === undefined ? undefined : readJaas(sys, path, jvmProperties);
     const missing = jaas && sections.find((section) => !jaas.has(section));

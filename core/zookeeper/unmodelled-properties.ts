@@ -5,6 +5,7 @@
 
 import { msg } from '../base/errors/message.ts';
 import type { System } from '../simulator/host/system.ts';
+import { simulatesFipsMode } from './fips-mode.ts';
 
 /** Maps a property to the value with which the real software behaves like the model, or to null if there is none. */
 type Properties = Readonly<Record<string, string | null>>;
@@ -26,6 +27,7 @@ const NOTED = {
   server: {
     ...OF_BOTH,
     ...tlsProperties('ssl.quorum'),
+    'ssl.quorum.allowReverseDnsLookup': 'true',
     'admin.forceHttps': 'false',
     'admin.needClientAuth': 'false',
     'admin.portUnification': 'false',
@@ -101,6 +103,7 @@ export function noteUnmodelledProperties(
   for (const [name, modelled] of Object.entries(NOTED[side])) {
     const value = properties.get(`zookeeper.${name}`)?.trim();
     if (value === undefined || value.toLowerCase() === modelled?.toLowerCase()) continue;
+    if (name === 'fips-mode' && simulatesFipsMode(sys)) continue;
     const what = name.endsWith('.class')
       ? msg`[real-server-does] the real server does not start unless that class is on its class path`
       : msg`[setting-ignored] the simulation ignores this setting, but the real software does not`;

@@ -12,4 +12,8 @@ export const BEHAVIOURS = {
   limitsMultiRead: 'multi-read-limit',
   adminServerOnRequest: 'ZOOKEEPER-5050',
   purgeIntervalWithUnit: 'ZOOKEEPER-4829',
+  fipsClientRefusesDigest: 'ZOOKEEPER-4889',
+  fipsServerRefusesDigest: 'ZOOKEEPER-5043',
+  fipsSkipsPeerNames: 'fips-skips-peer-names',
+  noQuorumReverseLookup: 'no-quorum-reverse-lookup',
 } as const;

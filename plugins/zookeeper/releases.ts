@@ -6,6 +6,7 @@ import {
   isVersionInRange,
   KNOWN_BUGS,
   type Product,
+  type ReleaseDifference,
   type ReleaseTable,
 } from '../../core/plugin/internal.ts';
 import { VERSION } from '../../core/plugin/zookeeper.ts';
@@ -42,6 +43,41 @@ const OPEN_EXISTS = {
 };
 
 const ADMIN_SERVER = '`AdminServerFactory` of 3.9.7 and 3.10.0';
+
+const SECURITY_DEFAULTS: readonly ReleaseDifference[] = [
+  {
+    since: '3.9',
+    key: 'fips-mode',
+    default: 'true',
+    source: '`X509Util` of 3.8.6 and 3.9.0',
+  },
+  {
+    since: '3.9.4',
+    behaviour: BEHAVIOURS.fipsClientRefusesDigest,
+    about: 'in FIPS mode, a client or learner cannot log in with a password',
+    source: '`SecurityUtils` of 3.9.3 and 3.9.4',
+  },
+  {
+    since: '3.9.6',
+    behaviour: BEHAVIOURS.fipsServerRefusesDigest,
+    about: "in FIPS mode, a server rejects clients' password logins",
+    source: '`SecurityUtils` of 3.9.5 and 3.9.6',
+  },
+  {
+    since: '3.9',
+    before: '3.9.6',
+    behaviour: BEHAVIOURS.fipsSkipsPeerNames,
+    about: "in FIPS mode, servers do not verify each other's host names",
+    source: '`SSLContextAndOptions` of 3.9.0, 3.9.5 and 3.9.6',
+  },
+  {
+    since: '3.10',
+    behaviour: BEHAVIOURS.noQuorumReverseLookup,
+    about:
+      'a run notes when TLS between servers needs a reverse DNS lookup, which is off by default',
+    source: '`QuorumX509Util` of 3.9.7 and 3.10.0',
+  },
+];
 
 /** For `assess`, which judges the risk of a bug without meeting it. */
 const FIXED_BUGS = Object.values(KNOWN_BUGS).flatMap(({ bug, affects, source }) =>
@@ -99,6 +135,7 @@ export const releases: ReleaseTable = {
       affects: { verdicts: 'replacements', roles: [ROLE] },
       source: '`QuorumPeer` of 3.4.6 and 3.4.7',
     },
+    ...SECURITY_DEFAULTS,
     ...FIXED_BUGS,
   ],
 };

@@ -86,7 +86,7 @@ export class ClientCnxn {
     this.#connector = new Connector(sys, options);
     this.#events = new EventThread(sys, this.#watches, watcher);
     this.#probe = new ReadWriteProbe(sys, this.#hosts, () => this.#dropConnection());
-    this.#sasl = new SaslExchange(sys, options.properties, this.#events, {
+    this.#sasl = new SaslExchange(sys, options, this.#events, {
       send: (packet) => this.#send({ ...packet, xid: this.#newXid() }),
       accepted: () => this.#flush(),
       refused: () => this.#endSession('AUTH_FAILED', KeeperState.authFailed),

@@ -2,6 +2,7 @@
 
 import { ownProperties } from '../../simulator/host/process/java-properties.ts';
 import type { System } from '../../simulator/host/system.ts';
+import { digestRefusal, refusesDigest } from '../fips-mode.ts';
 import { Code } from '../protocol/codes.ts';
 import type { JuteReader, JuteWriter } from '../protocol/jute.ts';
 import { KeeperState, Op } from '../protocol/opcodes.ts';
@@ -12,13 +13,14 @@ import { JaasError } from '../sasl/jaas.ts';
 import { LoginError } from '../sasl/login.ts';
 import type { EventThread } from './event-thread.ts';
 import { sessionEvent } from './events.ts';
+import type { ClientOptions } from './options.ts';
 import type { ClientPacket } from './packets.ts';
 
 interface Handlers {
   send(packet: Pick<ClientPacket, 'type' | 'write'>): void;
   /** The login succeeded, so queued requests can be sent. */
   accepted(): void;
-  /** The server refuses the login. */
+  /** The server or the client's own FIPS mode refuses the login. */
   refused(): void;
 }
 
@@ -26,14 +28,16 @@ export class SaslExchange {
   isRunning = false;
   #client: SaslClient | undefined;
   readonly #properties: ReadonlyMap<string, string>;
+  readonly #logger: ClientOptions['logger'];
 
   constructor(
     private readonly sys: System,
-    properties: ReadonlyMap<string, string> | undefined,
+    { properties, logger }: ClientOptions,
     private readonly events: EventThread,
     private readonly handlers: Handlers,
   ) {
     this.#properties = properties ?? ownProperties(sys);
+    this.#logger = logger;
   }
 
   /** Called before each connection. Without a usable login, the client connects unauthenticated. */
@@ -42,6 +46,7 @@ export class SaslExchange {
     this.#client = undefined;
     try {
       this.#client = clientLogin(this.sys, this.#properties);
+      if (this.#isForbidden) this.#logger?.warn('SecurityUtils', digestRefusal('Client'));
     } catch (error) {
       if (!(error instanceof LoginError || error instanceof JaasError)) throw error;
       this.sys.observe('zookeeper/login-failed', { why: error.message });
@@ -52,6 +57,7 @@ export class SaslExchange {
   /** Sends the first token, once the session is established. */
   begin(): void {
     if (!this.#client) return;
+    if (this.#isForbidden) return this.#failInFipsMode();
     this.isRunning = true;
     this.#send(this.#client.first);
   }
@@ -72,6 +78,25 @@ export class SaslExchange {
     this.sys.observe('zookeeper/logged-in', { id: client.user });
     this.events.queueEvent(sessionEvent(KeeperState.saslAuthenticated));
     this.handlers.accepted();
+  }
+
+  get #isForbidden(): boolean {
+    return (
+      this.#client?.mechanism === 'DIGEST-MD5' &&
+      refusesDigest(this.sys, this.#properties, 'client')
+    );
+  }
+
+  #failInFipsMode(): void {
+    const cause =
+      "javax.security.sasl.SaslException: saslClient failed to initialize properly: it's null.";
+    this.#logger?.error(
+      'ClientCnxn',
+      'SASL authentication with Zookeeper Quorum member failed.',
+      cause,
+    );
+    this.sys.observe('zookeeper/login-failed', { why: digestRefusal('Client') });
+    this.handlers.refused();
   }
 
   #send(token: Uint8Array): void {

@@ -149,6 +149,7 @@ export class ElectionConnections {
     connection.onOpen = () => {
       const { sid: own, self } = this.members;
       channel.attempt = undefined;
+      if (!this.net.logIn(connection)) return;
       connection.write(encodeHandshake(own, self ? `${self.host}:${self.electionPort}` : ''));
       if (sid > own) connection.close();
       else channel.use(connection);

@@ -73,7 +73,10 @@ export class LeaderConnector {
       timeoutKey: `${limit} * tickTime`,
     });
     this.tcp = tcp;
-    tcp.onOpen = () => this.connected(tcp);
+    tcp.onOpen = () => {
+      if (net.logIn(tcp)) this.connected(tcp);
+      else this.failed('java.lang.NullPointerException');
+    };
     tcp.onError = (error) => this.onConnectError(error);
   }
 

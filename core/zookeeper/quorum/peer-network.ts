@@ -7,6 +7,8 @@ import {
   type System,
   SystemError,
 } from '../../simulator/host/system.ts';
+import { digestRefusal } from '../fips-mode.ts';
+import { isLearnerLoginRefused } from '../sasl/learner-login.ts';
 import type { Logger } from '../server/logger.ts';
 import { connectSecurely } from '../tls/connect.ts';
 import { SecureConnection } from '../tls/secure-connection.ts';
@@ -16,6 +18,8 @@ import { type QuorumConfig, ticksToMs } from '../zoo-cfg/quorum-config.ts';
 export interface PeerNetwork extends Pick<Network, 'connect' | 'listen'> {
   /** Resolves a host name again. Falls back to the last known address if the lookup fails. */
   refreshAddress(host: string): { readonly address: string | undefined };
+  /** Logs in on a connection that this server has opened. Returns false, and closes it, if that fails. */
+  logIn(connection: Connection): boolean;
 }
 
 const MANAGER = 'QuorumCnxManager';
@@ -39,7 +43,16 @@ export function peerNetwork(sys: System, config: QuorumConfig, logger: Logger): 
   };
   // Resolve all hosts now, as the real server does when it reads its configuration.
   for (const { host } of config.servers) refreshAddress(host);
-  if (!sslQuorum && !allowsPlain) return { ...sys.net, refreshAddress };
+  const isLoginRefused = isLearnerLoginRefused(sys, config);
+  const logIn = (connection: Connection): boolean => {
+    if (!isLoginRefused) return true;
+    const why = digestRefusal('QuorumLearner');
+    logger.warn('SecurityUtils', why);
+    sys.observe('zookeeper/login-failed', { why });
+    connection.close();
+    return false;
+  };
+  if (!sslQuorum && !allowsPlain) return { ...sys.net, refreshAddress, logIn };
   const kind = sslQuorum ? 'TLS encrypted' : 'insecure (non-TLS)';
   logger.info('QuorumPeer', `Using ${kind} quorum communication`);
   logger.info('QuorumPeer', `Port unification ${allowsPlain ? 'enabled' : 'disabled'}`);
@@ -65,6 +78,7 @@ export function peerNetwork(sys: System, config: QuorumConfig, logger: Logger): 
   };
   return {
     refreshAddress,
+    logIn,
     connect(host, port, options) {
       if (!sslQuorum) return sys.net.connect(host, port, options);
       if (reloadsCertificates) settings.reload();

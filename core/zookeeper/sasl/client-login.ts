@@ -4,12 +4,13 @@ import type { System } from '../../simulator/host/system.ts';
 import { javaBoolean } from '../../stdlib/java/index.ts';
 import { encodeUtf8 } from '../protocol/jute.ts';
 import { digestResponse, newNonce, parseDirectives } from './digest-md5.ts';
-import { JAAS_KEY, LoginError, logIn, readJaas } from './login.ts';
+import { JAAS_KEY, type Login, LoginError, logIn, readJaas } from './login.ts';
 import type { SaslMechanism } from './mechanism.ts';
 import { clientToken } from './simulated-kerberos.ts';
 
 /** The client's side of one login. */
 export interface SaslClient extends SaslMechanism {
+  readonly mechanism: Login['mechanism'];
   readonly user: string;
   readonly first: Uint8Array;
 }
@@ -39,6 +40,7 @@ export function clientLogin(
 }
 
 class DigestClient implements SaslClient {
+  readonly mechanism = 'DIGEST-MD5';
   readonly first = new Uint8Array(0);
   isComplete = false;
 
@@ -58,6 +60,7 @@ class DigestClient implements SaslClient {
 }
 
 class KerberosClient implements SaslClient {
+  readonly mechanism = 'GSSAPI';
   isComplete = false;
 
   constructor(readonly user: string) {}

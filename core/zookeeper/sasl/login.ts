@@ -15,7 +15,7 @@ export type Login =
 export class LoginError extends Error {}
 
 export const JAAS_KEY = 'java.security.auth.login.config';
-const DIGEST_MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule';
+export const DIGEST_MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule';
 const KERBEROS_MODULE = 'com.sun.security.auth.module.Krb5LoginModule';
 
 /**

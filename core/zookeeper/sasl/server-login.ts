@@ -1,6 +1,7 @@
 /** The server's side of SASL: its own login at start-up, and the authentication of clients. */
 
 import type { Random, System } from '../../simulator/host/system.ts';
+import { digestRefusal, refusesDigest } from '../fips-mode.ts';
 import { encodeUtf8 } from '../protocol/jute.ts';
 import type { Logger } from '../server/logger.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
@@ -20,7 +21,7 @@ export class ServerLogin {
   private readonly random: Random;
 
   private constructor(
-    sys: System,
+    private readonly sys: System,
     private readonly login: Login,
     private readonly properties: ReadonlyMap<string, string>,
     private readonly logger: Logger,
@@ -48,6 +49,8 @@ export class ServerLogin {
   /** Begins the login of a client. */
   begin(): SaslServer {
     const { login } = this;
+    if (login.mechanism === 'DIGEST-MD5' && refusesDigest(this.sys, this.properties, 'server'))
+      return refusingServer(this.logger);
     return login.mechanism === 'GSSAPI'
       ? new KerberosServer((name) => this.authorize(name, kerberosName(login.principal)?.realm))
       : new DigestServer(newNonce(this.random), {
@@ -97,6 +100,21 @@ function serverSection(
     logger.error('ServerCnxnFactory', error.message);
     throw new LoginError(text);
   }
+}
+
+/** In FIPS mode, the real server warns about every connection, and fails those that try to log in. */
+function refusingServer(logger: Logger): SaslServer {
+  logger.warn('SecurityUtils', digestRefusal('SaslServer'));
+  return {
+    isComplete: false,
+    user: '',
+    answer() {
+      const text =
+        'SaslServer failed to initialize (FIPS mode may have blocked DIGEST-MD5). Cannot authenticate client.';
+      logger.error('ZooKeeperSaslServer', text);
+      throw new SaslError('SaslServer is null, cannot evaluate client SASL response.');
+    },
+  };
 }
 
 interface Users {

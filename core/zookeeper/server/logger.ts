@@ -15,7 +15,7 @@ const PACKAGES: Readonly<Record<string, string>> = {
   'i.n.c': 'ChannelInitializer',
   'o.a.z': 'ClientCnxn ClientCnxnSocketNetty Login',
   'o.a.z.c': 'StaticHostProvider X509Util ZKTrustManager',
-  'o.a.z.u': 'ServiceUtils',
+  'o.a.z.u': 'SecurityUtils ServiceUtils',
   'o.a.z.s.u': 'JvmPauseMonitor',
   'o.a.z.s.a':
     'EnsembleAuthenticationProvider SaslServerCallbackHandler X509AuthenticationProvider',

@@ -29,7 +29,7 @@ import {
   TlsError,
 } from './tls-error.ts';
 import { type TlsContext, TlsSetupError } from './tls-settings.ts';
-import { refusalOf, verifyHostName } from './trust.ts';
+import { isFor, refusalOf, verifyHostName } from './trust.ts';
 
 export interface TlsRole {
   /** @throws TlsSetupError */
@@ -180,12 +180,9 @@ export class SecureConnection implements Connection {
 
   private onServerMessage({ chain, accepts, finished }: TlsMessage, context: TlsContext): void {
     if (finished) return this.complete(this.peer);
-    const { host = '' } = this.role;
     const peer = decodeChain(chain ?? []);
-    const { address } = this.remote;
-    const named = { host: host === address ? this.remote.host : host, address };
     const refusal =
-      this.check(peer, context) ?? (context.verifiesServers && verifyHostName(peer[0]!, named));
+      this.check(peer, context) ?? (context.verifiesServers && this.checkHost(peer[0]!, context));
     if (refusal) return this.refuse(refusal);
     this.peer = peer;
     const own = context.chain ?? [];
@@ -203,7 +200,7 @@ export class SecureConnection implements Connection {
     if (peer.length === 0 && clientAuth === 'need') return this.refuse(NO_CERTIFICATE);
     const refusal =
       peer.length > 0 &&
-      (this.check(peer, context) ?? (verifiesClients && verifyHostName(peer[0]!, this.remote)));
+      (this.check(peer, context) ?? (verifiesClients && this.checkHost(peer[0]!, context)));
     if (refusal) return this.refuse({ ...refusal, alert: 'certificate_unknown' });
     this.send({ finished: true });
     this.complete(peer);
@@ -214,6 +211,23 @@ export class SecureConnection implements Connection {
     { trusted }: TlsContext,
   ): CertificateRejection | undefined {
     return refusalOf(chain, trusted, this.role.nowMs());
+  }
+
+  private checkHost(
+    certificate: Certificate,
+    context: TlsContext,
+  ): CertificateRejection | undefined {
+    const { address } = this.remote;
+    // The accepting side knows its peer only by address.
+    const known = this.role.host ?? address;
+    const isAddress = known === address;
+    const refusal = verifyHostName(certificate, {
+      host: isAddress ? this.remote.host : known,
+      address,
+    });
+    if (!refusal && !isFor(certificate, isAddress ? 'ip' : 'dns', known))
+      context.onMatchByLookup?.(isAddress ? 'reverse' : 'forward');
+    return refusal;
   }
 
   private send(message: TlsMessage): void {

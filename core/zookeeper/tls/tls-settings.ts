@@ -3,8 +3,11 @@
  * between servers. The stores are read once, on the first connection.
  */
 
+import { msg } from '../../base/errors/message.ts';
 import { type System, SystemError } from '../../simulator/host/system.ts';
 import { javaBoolean } from '../../stdlib/java/index.ts';
+import { isFipsMode } from '../fips-mode.ts';
+import { BEHAVIOURS } from '../version.ts';
 import type { Certificate } from './certificate.ts';
 import { type Entry, readKeyStore, readPem, StoreError } from './key-store.ts';
 
@@ -20,6 +23,8 @@ export interface TlsContext {
   readonly verifiesServers: boolean;
   /** Whether a client's certificate must match its host name. Applies only between servers. */
   readonly verifiesClients: boolean;
+  /** Called for a certificate that matches the peer only after a DNS lookup of its name or address. */
+  onMatchByLookup?(lookup: 'forward' | 'reverse'): void;
 }
 
 /** The TLS settings are unusable. `message` is the text of the Java exception and its causes. */
@@ -64,14 +69,38 @@ export class TlsSettings {
   private create(): TlsContext {
     const keys = this.store('keyStore', 'KeyManager');
     const trusted = this.store('trustStore', 'TrustManager');
-    const verifies = javaBoolean(this.text('hostnameVerification') || 'true');
+    const verifies = this.verifiesHostNames();
     return {
       chain: keys.find(({ key }) => key !== undefined)?.chain,
       trusted: trusted.flatMap(({ chain }) => chain.slice(0, 1)),
       clientAuth: this.clientAuth(),
       verifiesServers: verifies,
-      verifiesClients: verifies && this.prefix.endsWith('quorum.'),
+      verifiesClients: verifies && this.isQuorum,
+      onMatchByLookup: (lookup) => this.noteLookup(lookup),
     };
+  }
+
+  private get isQuorum(): boolean {
+    return this.prefix === 'zookeeper.ssl.quorum.';
+  }
+
+  private verifiesHostNames(): boolean {
+    const { sys, properties, isQuorum } = this;
+    const skipsInFipsMode =
+      isQuorum && sys.release.behaviours.includes(BEHAVIOURS.fipsSkipsPeerNames);
+    if (skipsInFipsMode && isFipsMode(sys, properties)) return false;
+    return javaBoolean(this.text('hostnameVerification') || 'true');
+  }
+
+  /** Newer releases omit these lookups. The JVM may still know the name from an earlier one, so the run only notes it. */
+  private noteLookup(lookup: 'forward' | 'reverse'): void {
+    const { sys, properties, isQuorum } = this;
+    const what = msg`[certificate-needs-lookup] a certificate matched its host only after a DNS lookup, so this release may reject it; list both the name and the IP address in it`;
+    if (isFipsMode(sys, properties)) return sys.caveat({ notModelled: 'fips-mode=true', what });
+    // An explicit value has a note of its own.
+    if (lookup === 'forward' || this.text('allowReverseDnsLookup') !== '') return;
+    if (isQuorum && sys.release.behaviours.includes(BEHAVIOURS.noQuorumReverseLookup))
+      sys.caveat({ notModelled: 'ssl.quorum.allowReverseDnsLookup=false', what });
   }
 
   private clientAuth(): ClientAuth {

@@ -98,7 +98,11 @@ function names({ subject, names: all }: Certificate): string {
 }
 
 /** Matches the alternative names, or the common name if the certificate has no alternative names. */
-function isFor({ subject, names: all }: Certificate, kind: 'dns' | 'ip', wanted: string): boolean {
+export function isFor(
+  { subject, names: all }: Certificate,
+  kind: 'dns' | 'ip',
+  wanted: string,
+): boolean {
   if (all.length === 0) return matches(commonName(subject) ?? '', wanted);
   return all.some(
     (name) => name.startsWith(`${kind}:`) && matches(name.slice(kind.length + 1), wanted),

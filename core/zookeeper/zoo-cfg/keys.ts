@@ -285,6 +285,10 @@ const PROPERTY_KEYS = from('property', {
   superUser: judged('clients', text('A `sasl` user with superuser privileges')),
   'SASLAuthenticationProvider.superPassword': text('The password of the SASL user `super`'),
   letAnySaslUserDoX: judged('clients', text('A `sasl` ID that matches every SASL user in ACLs')),
+  'fips-mode': judged(
+    'clients',
+    bool('Forbid password logins; simulated, and on by default, since ZooKeeper 3.9', false),
+  ),
   allowSaslFailedClients: judged(
     'clients',
     bool("Keep a client's connection open if its SASL login fails", false),

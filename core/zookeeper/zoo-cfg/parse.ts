@@ -174,6 +174,7 @@ function assemble(
       : undefined,
     metricsProvider: keys.text('metricsProvider.className'),
     quorumSasl: keys.bool('quorum.auth.enableSasl'),
+    learnerRequiresSasl: keys.bool('quorum.auth.learnerRequireSasl'),
     hasOracle: keys.text('oraclePath') !== undefined,
   });
 }

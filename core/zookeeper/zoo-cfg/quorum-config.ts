@@ -166,6 +166,8 @@ export interface QuorumConfig {
   readonly metricsProvider: string | undefined;
   /** Whether SASL between servers is enabled. The simulator does not model quorum SASL. */
   readonly quorumSasl: boolean;
+  /** Whether this server must log in to the servers that it connects to. */
+  readonly learnerRequiresSasl: boolean;
   readonly hasOracle: boolean;
   readonly quorumListenOnAllIPs: boolean;
   readonly enforceQuota: boolean;

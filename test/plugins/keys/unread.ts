@@ -76,7 +76,7 @@ export const READ_LATER: readonly Unread[] = [
   { why: 'a table has extreme attributes', keys: 'hbase.table.sanity.checks' },
   {
     why: 'a client logs in',
-    keys: 'superUser SASLAuthenticationProvider.superPassword allowSaslFailedClients kerberos.remove* ensembleAuthName',
+    keys: 'superUser SASLAuthenticationProvider.superPassword allowSaslFailedClients fips-mode kerberos.remove* ensembleAuthName',
   },
   {
     why: 'the key that overrides it is not set',

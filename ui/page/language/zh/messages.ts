@@ -118,6 +118,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'no-job-killed': '作业不会因运行太久而被杀死',
   'no-keys-shown': '不显示密钥',
   'no-pub-file': '{1} 旁边没有 .pub 文件，它被当作已安装的密钥',
+  'certificate-needs-lookup':
+    '证书经过 DNS 查询后才与主机匹配，因此该版本可能拒绝它；请在证书中同时列出主机名和 IP 地址',
   'no-quorum-sasl': '服务器之间不做登录；{1}',
   'not-modelled': '没有模拟 {1}：{2}',
   'not-used': '`{1}` 不起作用',
