@@ -37,7 +37,11 @@ const peer: Program = {
     let state: PeerState = 'LOOKING';
     const config = configOf(sid, voters, observers);
     const election = new LeaderElection(sys, config, new QuorumMembership(config, sid), {
-      net: { ...sys.net, refreshAddress: (host) => ({ address: sys.net.resolve(host) }) },
+      net: {
+        ...sys.net,
+        logIn: () => true,
+        refreshAddress: (host) => ({ address: sys.net.resolve(host) }),
+      },
       sid,
       initialVote: () => ({ zxid: BigInt(zxid), peerEpoch: BigInt(peerEpoch) }),
       peerState: () => state,
