@@ -1,7 +1,6 @@
 /** docs/course/troubles.md and its Chinese version: the known messages that have an exercise, with their causes. */
 
 import { troublesWithExercises } from '../../cli/commands/troubles/log-lines.ts';
-import { groupBy } from '../../core/base/util/lists.ts';
 import type { Trouble, TroubleCause } from '../../core/scenario/exercise.ts';
 import { slugs } from '../site/slugs.ts';
 
@@ -21,7 +20,7 @@ const ENGLISH: Words = {
   opening: `Error messages of ZooKeeper, Hadoop and HBase, with their causes and fixes. \`quorate troubles\` finds
 one by any part of its text. Each has an [exercise](exercises.md): \`quorate run clusters/EXERCISE.yaml\` shows the error,
 and \`quorate practise EXERCISE\` lets you repair the cluster yourself. In a command, replace the
-[words in capitals](exercises.md#find-troubles-in-a-log).`,
+[words in capitals](exercises.md#find-troubles-in-a-log). A cause of several messages links to the entry that has its check and fix.`,
   why: 'Why',
   cure: 'Fix',
   exercise: 'Exercise',
@@ -46,42 +45,34 @@ export const troublesPages: Readonly<Record<string, () => string>> = {
 type Texts = Pick<Trouble, 'reason' | 'cure' | 'causes'>;
 
 function page(words: Words, textsOf: (trouble: Trouble) => Texts): string {
-  const troubles = troublesWithExercises();
-  const shared = sharedCauses(troubles.flatMap((trouble) => textsOf(trouble).causes ?? []));
-  const sections = troubles.map((trouble) => {
+  const slugOf = slugs();
+  const anchorOfCause = new Map<string, string>();
+  const sections = troublesWithExercises().map((trouble) => {
     const { reason, cure, causes } = textsOf(trouble);
     const [message, ...others] = trouble.message.split('\n');
+    const anchor = slugOf(message!);
+    const causeItems = causes?.map((cause) => {
+      const earlier = anchorOfCause.get(cause.id);
+      anchorOfCause.set(cause.id, earlier ?? anchor);
+      return causeItem(cause, earlier);
+    });
     return [
       `## ${message}`,
       '',
       ...others.map((one) => `- **${words.also}:** ${one}`),
       `- **${words.why}:** ${reason}`,
-      ...(causes?.map((cause) => causeItem(cause, shared)) ?? [`- **${words.cure}:** ${cure}`]),
+      ...(causeItems ?? [`- **${words.cure}:** ${cure}`]),
       `- **${words.exercise}:** \`${trouble.name}\``,
     ].join('\n');
   });
-  if (shared.length > 0)
-    sections.push('## Causes of several messages', ...shared.map(causeSection));
   return `# ${words.title}\n\n${NOTE}\n\n${words.opening}\n\n${sections.join('\n\n')}\n`;
 }
 
-function sharedCauses(all: readonly TroubleCause[]): TroubleCause[] {
-  return groupBy(all, ({ id }) => id)
-    .filter((uses) => uses.length > 1)
-    .map((uses) => uses[0]!);
-}
-
-function causeItem(cause: TroubleCause, shared: readonly TroubleCause[]): string {
-  const shown = cause.hasExercise ? ' The exercise shows this.' : '';
-  return shared.some(({ id }) => id === cause.id)
-    ? `  - [${cause.reason}](#${slugs()(cause.reason)})${shown}`
-    : `  - ${cause.reason}${shown} ${checkAndFix(cause)}`;
-}
-
-function causeSection(cause: TroubleCause): string {
-  return `### ${cause.reason}\n\n${checkAndFix(cause)}`;
-}
-
-function checkAndFix({ check, sign, cure }: TroubleCause): string {
-  return `**Check** \`${check}\`: ${sign}. **Fix:** ${cure}`;
+function causeItem(
+  { reason, check, sign, cure, hasExercise }: TroubleCause,
+  earlierAnchor: string | undefined,
+): string {
+  const shown = hasExercise ? ' The exercise shows this.' : '';
+  if (earlierAnchor !== undefined) return `  - [${reason}](#${earlierAnchor})${shown}`;
+  return `  - ${reason}${shown} **Check** \`${check}\`: ${sign}. **Fix:** ${cure}`;
 }
