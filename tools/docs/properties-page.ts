@@ -30,6 +30,8 @@ const KEYS: readonly Key[] = Object.values({
 });
 
 const COLUMNS = ['Property', 'Type', 'Default', 'Meaning'];
+/** Roles that share this many properties get a separate table. */
+const MIN_ROWS = 5;
 
 export async function propertiesPage(): Promise<string> {
   const { configurationFiles } = await builtInRegistry();
@@ -73,16 +75,16 @@ function plainRow([name, type]: [string, Type<unknown>]): string[] {
 function hadoopTables(file: string): string[] {
   const keys = KEYS.filter((key) => key.file === file).sort((a, b) => (a.name < b.name ? -1 : 1));
   const used = keys.filter((key) => !key.inert);
-  const ofOneRole = used.filter((key) => usersOf(key).length === 1);
-  const shared = used.filter((key) => usersOf(key).length > 1);
-  const roleOf = (key: Key) => usersOf(key)[0]!;
-  const byRole = groupBy(ofOneRole, roleOf);
+  const rolesOf = (key: Key) => usersOf(key).join(', ');
+  const groups = groupBy(used, rolesOf).sort((a, b) => (rolesOf(a[0]!) < rolesOf(b[0]!) ? -1 : 1));
+  const byRole = groups.filter((own) => usersOf(own[0]!).length === 1 || own.length >= MIN_ROWS);
+  const shared = used.filter((key) => !byRole.some((own) => own.includes(key)));
   return [
-    ...byRole.flatMap((own) => titledTable(roleOf(own[0]!), COLUMNS, own.map(hadoopRow))),
+    ...byRole.flatMap((own) => titledTable(rolesOf(own[0]!), COLUMNS, own.map(hadoopRow))),
     ...titledTable(
       'Several roles',
       [...COLUMNS, 'Used by'],
-      shared.map((key) => [...hadoopRow(key), usersOf(key).join(', ')]),
+      shared.map((key) => [...hadoopRow(key), rolesOf(key)]),
     ),
     ...titledTable(
       'Accepted without effect',
