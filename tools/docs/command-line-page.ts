@@ -20,7 +20,7 @@ export function commandLinePage(): string {
     configuration(options),
     ENVIRONMENT,
     ...commands.map((command) => section(command, common)),
-    `## Common flags\n\n${flagTable(common)}\n`,
+    `## Common flags\n\nA row applies to the commands that list its flag as common.\n\n${flagTable(common)}\n`,
     `## Other names\n\nThese flags keep working, but overlap with the ones above.\n\n${flagTable(uniqueBy(options.filter(isOtherName), rowOf))}\n`,
   ].join('\n');
 }
@@ -34,7 +34,9 @@ function commonOptions(options: readonly Option[]): Option[] {
   const repeated = groupBy(options, rowOf)
     .filter((uses) => uses.length > 1)
     .sort((a, b) => b.length - a.length);
-  return groupBy(repeated.flat(), (option) => option.name()).map((uses) => uses[0]!);
+  return groupBy(repeated.flat(), (option) => option.name())
+    .map((uses) => uses[0]!)
+    .sort((a, b) => (a.name() < b.name() ? -1 : 1));
 }
 
 const HEAD = `# The command line

@@ -21,7 +21,7 @@ import {
 import { COMMON_STEP_KEYS } from '../../core/scenario/verbs/common.ts';
 import { VERB_NAMES, type Verb, verbDefinition } from '../../core/scenario/verbs/index.ts';
 import { builtInRegistry } from '../schemas/schema-pages.ts';
-import { code, entry, filledIn, optionList, table, typeWords, yaml } from './markdown.ts';
+import { code, entry, filledIn, optionList, typeWords, yaml } from './markdown.ts';
 import { pieceLink } from './plugins-page.ts';
 import { SharedEntries } from './shared-entries.ts';
 
@@ -80,10 +80,9 @@ const SHAPES: Readonly<Record<string, string>> = {
 
 export async function languagePage(): Promise<string> {
   const { expectations } = await builtInRegistry();
-  const checks = [...expectations].map(([name, { plugin, definition }]) => [
-    `[\`${name}\`](${pieceLink(plugin, 'check', name)})`,
-    asSentence(definition.summary),
-  ]);
+  const checks = [...expectations].map(
+    ([name, { plugin }]) => `[\`${name}\`](${pieceLink(plugin, 'check', name)})`,
+  );
   const modifiers = new SharedEntries();
   return filledIn('docs/reference/language.md', {
     scenario: words(SCENARIO_KEYWORDS, SCENARIO_KEYS),
@@ -98,7 +97,7 @@ export async function languagePage(): Promise<string> {
     }),
     common: words(COMMON_STEP_KEYS),
     verbs: VERB_NAMES.map((verb) => verbSection(verb, modifiers)).join('\n\n'),
-    checks: table(['Check', 'About'], checks),
+    checks: `${checks.join(', ')}.`,
     combinators: words(COMBINATOR_KEYWORDS),
     results: words(RESULT_KEYWORDS),
     matchers: words(MATCHER_KEYWORDS),

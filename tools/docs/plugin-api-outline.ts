@@ -37,7 +37,6 @@ export const INTERFACES: Readonly<Record<string, readonly string[]>> = {
   system: ['System', 'Clock', 'Timer', 'TimerOrigin', 'Random'],
   disk: ['Disk'],
   network: ['Network', 'Connection', 'SocketConnectOptions'],
-  history: ['Model', 'HistoryOperation', 'CheckResult'],
 };
 
 /** zookeeper-client.md describes the helpers and the recipes. */
@@ -175,4 +174,28 @@ export const COMMON_MEMBERS: Readonly<Record<string, readonly string[]>> = {
   ],
   Network: ['listen', 'connect', 'resolve'],
   ClientOptions: ['watcher', 'onDemand', 'readOnly', 'requestTimeoutMs'],
+  RequestOptions: ['method', 'timeoutMs', 'timeoutKey', 'followRedirects'],
+  ZooKeeper: [
+    'new',
+    'state',
+    'sessionId',
+    'timeoutMs',
+    'onSession',
+    'addAuth',
+    'close',
+    'create',
+    'delete',
+    'exists',
+    'getData',
+    'setData',
+    'getChildren',
+    'childNames',
+    'setACL',
+    'sync',
+    'multi',
+    'addWatch',
+    'removeWatches',
+  ],
+  HdfsStatus: ['name', 'length', 'modificationTime'],
+  ApplicationStatus: ['applicationId', 'state', 'finalStatus', 'diagnostics', 'host', 'rpcPort'],
 };

@@ -39,7 +39,6 @@ function facts(name: string, role: RoleDefinition): string[][] {
   const seconds = (ms: number) => `${ms / 1_000} s`;
   const starts = startup && `${seconds(startup.minMs)} to ${seconds(startup.maxMs)}`;
   return [
-    ['`jps` prints', code(name)],
     ['Started with', code(startedWith ?? name)],
     ['States', states.map(code).join(', ')],
     ...(webPort === undefined ? [] : [['Web pages', `port ${webPort}`]]),

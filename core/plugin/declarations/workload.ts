@@ -70,7 +70,7 @@ export interface WorkloadDefinition<O extends Options = Options> {
   readonly measures?: Readonly<Record<string, MeasureSpec>>;
   /**
    * The consistency model: `register`, `key-value`, `counter`, `queue`, a custom model, or a function from options to a
-   * model. The run fails unless the operations that record their input are [linearizable](#histories) under this model.
+   * model. The run fails unless the operations that record their input are [linearizable](docs/reference/histories.md#models) under this model.
    */
   readonly model?: ModelName | Model | ModelOf<O>['modelOf'];
   /** Derives omitted options from the cluster. */
