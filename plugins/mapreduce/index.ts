@@ -2,14 +2,7 @@
 
 import { definePlugin } from '../../core/plugin/index.ts';
 import { NO_REPLICAS, NO_WRITES, rejectUnmodelledOptions } from '../../core/plugin/internal.ts';
-import {
-  HADOOP,
-  hadoopArchive,
-  keyDifferences,
-  siteFile,
-  textFile,
-  underHadoopHome,
-} from '../hadoop-common/api.ts';
+import { hadoopArchive, siteFile, textFile, underHadoopHome } from '../hadoop-common/api.ts';
 import { ABSENT_OPTIONS } from './absent.ts';
 import { mapredHome, noShuffle, noWebAddress } from './advice.ts';
 import { hadoopStreaming, runJar } from './client/run-jar.ts';
@@ -21,6 +14,7 @@ import { FILES, historyServerStartSteps } from './install.ts';
 import { MAPRED_SITE } from './keys.ts';
 import { mrAppMaster } from './master/mr-app-master.ts';
 import { procedures } from './procedures.ts';
+import { releases } from './releases.ts';
 import { RPC_METHODS } from './rpc-methods.ts';
 import { historyDaemon, mapred } from './scripts/mapred.ts';
 import { yarnChild } from './task/yarn-child.ts';
@@ -32,7 +26,7 @@ export default definePlugin({
   calls: { hadoop: RPC_METHODS },
   version: '1.0.0',
   requires: { 'hadoop-common': '^1', 'hdfs-ha': '^1', 'yarn-ha': '^1' },
-  releases: { product: HADOOP, ofKeys: keyDifferences(MAPRED_SITE), differences: [] },
+  releases,
   configuration: {
     'mapred-site.xml': siteFile(MAPRED_SITE, ['core-site.xml', 'yarn-site.xml']),
     'mapred-env.sh': textFile('mapred-env.sh'),

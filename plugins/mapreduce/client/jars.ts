@@ -6,7 +6,7 @@ import { jarFile } from '../../hadoop-common/api.ts';
 const names = (text: string): readonly string[] => text.trim().split(/\s+/);
 
 const EXAMPLES = 'org.apache.hadoop.examples.ExampleDriver';
-const TESTS = 'org.apache.hadoop.test.MapredTestDriver';
+export const TESTS = 'org.apache.hadoop.test.MapredTestDriver';
 
 /** The programs of each jar, by its main class. */
 export const DRIVERS: Readonly<Record<string, readonly string[]>> = {

@@ -1,13 +1,14 @@
 /** `org.apache.hadoop.util.RunJar` (`yarn jar`): runs a program of a jar. */
 
 import { type CommandDefinition, type System, SystemError } from '../../../core/plugin/index.ts';
-import { refuse } from '../../../core/plugin/internal.ts';
+import { msg, refuse } from '../../../core/plugin/internal.ts';
 import { COMMAND_STARTUP, FAILED, JavaException } from '../../hadoop-common/api.ts';
 import { resolvePath } from '../../linux/api.ts';
 import { PROGRAMS } from '../jobs/index.ts';
 import type { AnyJobType } from '../jobs/job-type.ts';
 import { streaming } from '../jobs/streaming.ts';
-import { DRIVERS, mainClassOf, STREAMING } from './jars.ts';
+import { BROKEN_TEST_DRIVER } from '../releases.ts';
+import { DRIVERS, mainClassOf, STREAMING, TESTS } from './jars.ts';
 import { JobClient } from './job-client.ts';
 
 const USAGE = 'RunJar jarFile [mainClass] args...';
@@ -79,6 +80,10 @@ async function runDriver(
   if (!type) {
     const modelled = PROGRAMS.map(({ program }) => program).join(', ');
     return refuse(sys, 'yarn jar', name, `modelled are ${modelled}`);
+  }
+  if (mainClass === TESTS && sys.release.behaviours.includes(BROKEN_TEST_DRIVER)) {
+    const what = msg`[test-jar-lacks] its test jar rejects ${name} as an unknown program`;
+    sys.caveat({ bug: BROKEN_TEST_DRIVER, release: 'Hadoop 3.5.0', what });
   }
   return runProgram(sys, type, args);
 }

@@ -190,6 +190,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'value-left-out': '它的值没有包含在所运行的集群中',
   webhdfs: 'WebHDFS 的 {1}',
   'would-fail': '{1} 在这里会出错（{2}）：{3}',
+  'test-jar-lacks': '它的测试 jar 不认识程序 {1}',
   'write-last-time': '上次是 active 时的一次写入很晚才失败，使 ResourceManager 又变回 standby',
 
   // Clients of workloads
