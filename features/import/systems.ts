@@ -29,7 +29,8 @@ import {
   type Registry,
 } from '../../core/plugin/loading/registry.ts';
 import { withSubPlugins } from '../../core/plugin/loading/reserved.ts';
-import type { Type } from '../../core/plugin/values/type.ts';
+import type { Span } from '../../core/plugin/values/source.ts';
+import { plainContext, type Type } from '../../core/plugin/values/type.ts';
 import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
 import { sortByDependencies } from '../../core/scenario/validate/start-roles.ts';
 import { setKey } from '../../core/stdlib/formats/edit-keys.ts';
@@ -190,6 +191,17 @@ export class PluginCatalog {
     return this.#declared(file, key).some(
       ({ kind, inert }) => !inert && (isAddress || kind !== 'text'),
     );
+  }
+
+  /** Whether a value has the type of its property. */
+  accepts(file: string, key: string, text: string, at: Span): boolean {
+    const problems: unknown[] = [];
+    const [type] = this.#declared(file, key);
+    type?.read(
+      { kind: 'scalar', text, at },
+      plainContext({ problem: (found) => problems.push(found) }),
+    );
+    return problems.length === 0;
   }
 
   /** Returns the default of a key, if daemons take it instead of this value, which is no valid one. */

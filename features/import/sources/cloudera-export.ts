@@ -100,6 +100,10 @@ export const readClouderaExport: SourceReader = (input, systems) => {
         ...assume('unread-cloudera-settings', { settings: [...settings.unread] }),
         ...OTHER_DEFAULTS,
       },
+      settings.mismatched.size > 0 && {
+        ...assume('mismatched-cloudera-settings', { settings: [...settings.mismatched] }),
+        ...OTHER_DEFAULTS,
+      },
       {
         ...assume('cloudera-defaults'),
         ...OTHER_DEFAULTS,
@@ -214,6 +218,8 @@ interface Key extends LocatedValue {
 /** Converts Cloudera settings to keys. A setting is a key with `_` for `.` and `-`, or a multi-key "safety valve". */
 class Settings {
   readonly unread = new Set<string>();
+  /** The settings whose value does not fit the property of the same name. */
+  readonly mismatched = new Set<string>();
   readonly #declared: ReadonlyMap<string, { file: string; key: string }>;
   readonly #variables: ReadonlyMap<string | undefined, string | undefined>;
   /** Caches the parsed keys of each service and group, since many hosts share them. */
@@ -245,6 +251,17 @@ class Settings {
     });
   }
 
+  /** A setting can have the name of a property, but another form. */
+  #asProperty(name: string, setting: Required<Key>): Key[] {
+    const { file, key, value, at } = setting;
+    // Such a setting is only a port. The plugins fill in the host of each master.
+    if (key.endsWith('address') && /^\d+$/.test(value))
+      return [{ ...setting, value: `0.0.0.0:${value}` }];
+    if (this.systems.accepts(file, key, value, at())) return [setting];
+    this.mismatched.add(name);
+    return [];
+  }
+
   #keysOf(owner: DocumentNode): { plain: Key[]; valves: Key[] } {
     const known = this.#read.get(owner);
     if (known) return known;
@@ -260,7 +277,8 @@ class Settings {
       const inValve =
         value !== undefined && name.endsWith('safety_valve') ? this.#inValve(name, value) : [];
       keys.valves.push(...inValve.map((found) => ({ ...found, at })));
-      if (key && value !== undefined) keys.plain.push({ ...key, value, at });
+      if (key && value !== undefined)
+        keys.plain.push(...this.#asProperty(name, { ...key, value, at }));
       else if (inValve.length === 0 && !setting.has('ref')) this.unread.add(name);
     }
     this.#read.set(owner, keys);

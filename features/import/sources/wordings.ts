@@ -27,6 +27,8 @@ export const assume = defineStatements({
   'other-services': 'These services are not simulated: {services}',
   'unread-cloudera-settings':
     'These settings of Cloudera Manager are no keys or have no value, and are not read: {settings}',
+  'mismatched-cloudera-settings':
+    'These Cloudera Manager settings are not read, because their values do not fit the properties of the same names: {settings}',
   'cloudera-defaults': {
     lead: 'An export has only what was changed',
     rest: "Other properties have Apache's defaults, not Cloudera's; the folders of the processes have all.",

@@ -21,6 +21,7 @@ import {
   isWorker,
   placeWorkers,
   plannedKeys,
+  portIn,
   quorumOf,
   spaceReservedBy,
   unmatchedHostList,
@@ -45,6 +46,7 @@ const WORKER = /worker|slave|data(?!base)|^dn\b|^dn\d/i;
 const USER = /client|edge|gateway|hive|spark|hue|jupyter|history/i;
 /** Quorum roles. In a small cluster, their third server runs on a worker host. */
 const VOTERS = ['QuorumPeerMain', 'JournalNode'];
+const INTERNAL_ADDRESSES = ['dfs.namenode.servicerpc-address', 'dfs.namenode.lifeline.rpc-address'];
 const LISTS: HostLists = {
   master: 'NameNode',
   masterFiles: HDFS_FILES,
@@ -170,9 +172,11 @@ function addresses(cluster: DraftCluster): MissingConf[] {
   if (nameNodes.length === 1) {
     const host = nameNodeAddress(keys, nameserviceIds(keys)[0], undefined)?.host;
     if (host !== undefined && (!isLocal(host) || cluster.hosts.length === 1)) return [];
-    const own = ['rpc', 'http']
-      .map((kind) => `dfs.namenode.${kind}-address`)
-      .filter((key) => keys.get(key) !== undefined);
+    const own = [
+      'dfs.namenode.rpc-address',
+      'dfs.namenode.http-address',
+      ...INTERNAL_ADDRESSES,
+    ].filter((key) => keys.get(key) !== undefined);
     const site = own.map((key) => [key, keys.get(key)!.replace(/^[^:]*/, first.name)]);
     return assumedConf(stated(statement), {
       'core-site.xml': { 'fs.defaultFS': `hdfs://${first.name}:8020` },
@@ -187,6 +191,24 @@ function addresses(cluster: DraftCluster): MissingConf[] {
   };
   return assumedConf(stated(statement), {
     'core-site.xml': core,
-    'hdfs-site.xml': unsetKeys(first, nameserviceKeys(cluster, name, ids)),
+    'hdfs-site.xml': unsetKeys(first, {
+      ...nameserviceKeys(cluster, name, ids),
+      ...internalAddresses(nameNodes, name, ids),
+    }),
   });
+}
+
+/** Gives each NameNode its own address for the optional ports, which a cluster manager sets once for all. */
+function internalAddresses(
+  nameNodes: readonly DraftHost[],
+  nameservice: string,
+  ids: readonly string[],
+): Record<string, string> {
+  const entries = nameNodes.slice(0, ids.length).flatMap((host, at) =>
+    INTERNAL_ADDRESSES.flatMap((key) => {
+      const port = portIn(writtenKeys(host).get(key) ?? '');
+      return port ? [[`${key}.${nameservice}.${ids[at]}`, `${host.name}:${port}`]] : [];
+    }),
+  );
+  return Object.fromEntries(entries);
 }

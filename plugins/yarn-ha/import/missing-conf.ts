@@ -33,6 +33,8 @@ const LOGINS = {
   'yarn.resourcemanager.keytab': 'yarn.resourcemanager.principal',
   'yarn.nodemanager.keytab': 'yarn.nodemanager.principal',
 };
+/** These mark a NodeManager's own file. Clients' files often have other `yarn.nodemanager` properties. */
+const OF_NODE_MANAGERS = /^yarn\.nodemanager\.(aux-services|local-dirs|address)$/;
 const NODE_SIZES = [
   ['yarn.nodemanager.resource.memory-mb', 'yarn.scheduler.maximum-allocation-mb', 8_192],
   ['yarn.nodemanager.resource.cpu-vcores', 'yarn.scheduler.maximum-allocation-vcores', 8],
@@ -101,14 +103,13 @@ function webAddresses(host: HostPlan, source: ImportSource): MissingConf[] {
 function nodeManagerKeys(host: HostPlan, source: ImportSource): MissingConf[] {
   if (showsAllKeys(source, 'NodeManager')) return [];
   const { isManaged, texts } = source;
-  const ofNodes = /^yarn\.nodemanager\.(?!remote-app-log)/;
   const hdfs = texts.get('hdfs-site.xml') ?? '';
   const lacksEdits = hdfs.includes('dfs.ha.namenodes.') && !hdfs.includes('shared.edits.dir');
   const hasNone = !Object.keys(host.conf['yarn-site.xml']?.keys ?? {}).some((key) =>
-    ofNodes.test(key),
+    OF_NODE_MANAGERS.test(key),
   );
   const isOfClients =
-    isClouderaClientConf(host, 'yarn-site.xml', ofNodes) || (lacksEdits && hasNone);
+    isClouderaClientConf(host, 'yarn-site.xml', OF_NODE_MANAGERS) || (lacksEdits && hasNone);
   if (!isOfClients && !isWrittenElsewhere(source, 'yarn-site.xml', 'ResourceManager')) return [];
   // A node must be as large as the largest container, or the ResourceManager refuses such containers.
   const sizes = NODE_SIZES.flatMap(([nodeKey, containerKey, defaultSize]) => {
