@@ -50,11 +50,20 @@ const rootOnNameNode: AdviceDefinition = {
   *check({ hosts }): Iterable<Advice> {
     const master = hosts.find(({ roles }) => roles.includes('HMaster'));
     const keys = master && plannedKeys(master, HBASE_FILES);
-    const [nameservice] = commaSeparatedItems(keys?.get('dfs.nameservices'));
-    if (!master || commaSeparatedItems(keys?.get(`dfs.ha.namenodes.${nameservice}`)).length < 2)
-      return;
-    const name = hostOf(keys?.get('hbase.rootdir') ?? '');
-    if (!hostNamed({ name: '', hosts }, name)?.roles.includes('NameNode')) return;
+    if (!keys) return;
+    const nameservices = commaSeparatedItems(keys.get('dfs.nameservices'));
+    const name = hostOf(keys.get('hbase.rootdir') ?? '');
+    // Clients look for a nameservice first, even if a host or a Kubernetes Service has the same name.
+    if (nameservices.includes(name)) return;
+    const hostAt = (address = '') => hostNamed({ name: '', hosts }, hostOf(address));
+    const nameNode = hostAt(name);
+    const nameservice = nameservices.find((id) => {
+      const members = commaSeparatedItems(keys.get(`dfs.ha.namenodes.${id}`)).map((member) =>
+        hostAt(keys.get(`dfs.namenode.rpc-address.${id}.${member}`)),
+      );
+      return members.length > 1 && members.includes(nameNode);
+    });
+    if (!nameNode || nameservice === undefined) return;
     yield {
       reason: `\`hbase.rootdir\` points to the NameNode on \`${name}\`, so HBase works only while that NameNode is active`,
       facts: { name },

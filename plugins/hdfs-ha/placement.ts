@@ -44,6 +44,13 @@ export function nameservicesByHost(cluster: ClusterPlan) {
   );
 }
 
+/** Like {@link nameservicesByHost}, without the nameservices of other clusters. */
+export function ownNameservicesByHost(cluster: ClusterPlan) {
+  return nameservicesByHost(cluster).filter(({ planned, nameservice }) =>
+    ownNameserviceIds(plannedKeys(planned.host, HDFS_FILES)).includes(nameservice),
+  );
+}
+
 /** A nameservice and its NameNodes in the order of their ids. */
 export interface PlannedNameservice {
   /** Undefined for a single NameNode without a nameservice. */

@@ -1,7 +1,13 @@
 /** Advice about MapReduce jobs that cannot run. */
 
 import type { Advice, AdviceDefinition } from '../../core/plugin/index.ts';
-import { commaSeparatedItems, plannedHosts, plannedKeys } from '../hadoop-common/api.ts';
+import {
+  commaSeparatedItems,
+  narrowedToRole,
+  type PlannedConf,
+  plannedHosts,
+  plannedKeys,
+} from '../hadoop-common/api.ts';
 import { yarnKeys } from '../yarn-ha/api.ts';
 import { JOB_CLIENT_FILES, mapredKeys } from './keys.ts';
 
@@ -16,8 +22,9 @@ export const noShuffle: AdviceDefinition = {
   stopsService: true,
   symptoms: ['InvalidAuxServiceException'],
   *check(cluster): Iterable<Advice> {
-    for (const planned of plannedHosts(cluster, JOB_CLIENT_FILES)) {
-      if (planned.get(FRAMEWORK) !== 'yarn') continue;
+    const usesYarn = (planned: PlannedConf) => planned.get(FRAMEWORK) === 'yarn';
+    if (!plannedHosts(cluster, JOB_CLIENT_FILES).some(usesYarn)) return;
+    for (const planned of plannedHosts(narrowedToRole(cluster, 'NodeManager'), JOB_CLIENT_FILES)) {
       if (commaSeparatedItems(planned.get(SERVICES)).includes(SHUFFLE)) continue;
       yield {
         reason: `\`${SERVICES.name}\` does not include \`${SHUFFLE}\`, so MapReduce tasks cannot start`,
@@ -37,10 +44,12 @@ export const mapredHome: AdviceDefinition = {
   *check(cluster): Iterable<Advice> {
     const masterEnv = mapredKeys['yarn.app.mapreduce.am.env'];
     const whitelist = yarnKeys['yarn.nodemanager.env-whitelist'];
+    const nodes = plannedHosts(narrowedToRole(cluster, 'NodeManager'), JOB_CLIENT_FILES);
+    if (nodes.every((node) => node.get(whitelist)?.includes(HOME))) return;
     for (const planned of plannedHosts(cluster, JOB_CLIENT_FILES)) {
       const path = planned.get(CLASS_PATH) ?? CLASS_PATH.default ?? '';
       if (planned.get(FRAMEWORK) !== 'yarn' || !path.includes(`$${HOME}`)) continue;
-      if ([masterEnv, whitelist].some((key) => planned.get(key)?.includes(HOME))) continue;
+      if (planned.get(masterEnv)?.includes(HOME) || hasOtherJars(planned)) continue;
       yield {
         reason: `\`${HOME}\` is not set in containers, but the job class path needs it, so they fail with "Could not find or load main class org.apache.hadoop.mapreduce.v2.app.MRAppMaster"`,
         facts: { variable: HOME },
@@ -50,6 +59,15 @@ export const mapredHome: AdviceDefinition = {
     }
   },
 };
+
+/** Whether jobs also get MapReduce from an archive, or from a class path entry without the variable. */
+function hasOtherJars({ host }: PlannedConf): boolean {
+  const keys = plannedKeys(host, JOB_CLIENT_FILES);
+  if (keys.get('mapreduce.application.framework.path') !== undefined) return true;
+  return [CLASS_PATH.name, 'yarn.application.classpath']
+    .flatMap((name) => keys.get(name)?.split(/[,:]/) ?? [])
+    .some((entry) => entry.trim().endsWith('mapreduce/*') && !entry.includes(HOME));
+}
 
 export const noWebAddress: AdviceDefinition = {
   summary: 'a ResourceManager has no explicit web address, so MapReduce jobs fail',

@@ -58,6 +58,15 @@ export function plannedHosts({ hosts }: ClusterPlan, role: RoleFiles): readonly 
   return hosts.filter(hasSiteFile).map((host) => planned(host, fileFinder(host, role)));
 }
 
+/**
+ * Keeps the hosts of a role, for advice about properties that only its daemons read. Keeps all hosts if none has the
+ * role, since a mistake in those properties may be the reason.
+ */
+export function narrowedToRole(cluster: ClusterPlan, role: string): ClusterPlan {
+  const hosts = cluster.hosts.filter(({ roles }) => roles.includes(role));
+  return hosts.length > 0 ? { ...cluster, hosts } : cluster;
+}
+
 /** Like {@link plannedHosts}, but merges all site files, whichever daemon loads them. */
 export function writtenHosts({ hosts }: ClusterPlan): readonly PlannedConf[] {
   return hosts.filter(hasSiteFile).map((host) => planned(host, anySiteFile(host)));

@@ -1,8 +1,9 @@
 /** Advice about fencing methods that do not stop the old active, or may fail to. */
 
 import type { Advice, AdviceDefinition, ClusterPlan } from '../../../core/plugin/index.ts';
+import { narrowedToRole } from '../../hadoop-common/api.ts';
 import { hdfsKeys } from '../keys/index.ts';
-import { nameservicesByHost } from '../placement.ts';
+import { ownNameservicesByHost } from '../placement.ts';
 
 const FENCING = hdfsKeys['dfs.ha.fencing.methods'];
 const AUTOMATIC = hdfsKeys['dfs.ha.automatic-failover.enabled'];
@@ -18,13 +19,15 @@ export function alwaysFences(value: string): boolean {
   return methodsIn(value).some((method) => NO_OP.test(method));
 }
 
-/** Every nameservice with several NameNodes, once for each host that configures it. */
+/** Every nameservice with several NameNodes, once for each NameNode host that configures it. */
 function fencedIn(cluster: ClusterPlan) {
-  return nameservicesByHost(cluster).flatMap(({ planned, nameservice, ids }) => {
-    if (ids.length < 2) return [];
-    const methods = methodsIn(planned.get(FENCING, nameservice));
-    return [{ planned, nameservice, methods, at: planned.at(FENCING, nameservice) }];
-  });
+  return ownNameservicesByHost(narrowedToRole(cluster, 'NameNode')).flatMap(
+    ({ planned, nameservice, ids }) => {
+      if (ids.length < 2) return [];
+      const methods = methodsIn(planned.get(FENCING, nameservice));
+      return [{ planned, nameservice, methods, at: planned.at(FENCING, nameservice) }];
+    },
+  );
 }
 
 export const noFencing: AdviceDefinition = {
@@ -32,8 +35,10 @@ export const noFencing: AdviceDefinition = {
     'automatic failover is enabled without a fencing method, so no failover controller starts',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
-    for (const { planned, nameservice, methods } of fencedIn(cluster)) {
-      if (methods.length > 0 || planned.get(AUTOMATIC, nameservice) !== 'true') continue;
+    for (const { planned, nameservice } of fencedIn(cluster)) {
+      // A controller starts with any value, even one that lists no method.
+      if (planned.get(FENCING, nameservice) || planned.get(AUTOMATIC, nameservice) !== 'true')
+        continue;
       yield {
         reason: `\`${nameservice}\` has no fencing method, so its failover controllers exit with status 4`,
         facts: { nameservice },

@@ -7,9 +7,25 @@ import { journalServersIn } from '../../journalnode/api.ts';
 
 const FILE_SYSTEMS = ['fs.defaultFS', 'fs.default.name', 'hbase.rootdir'];
 const SHARED_EDITS = /^dfs\.namenode\.shared\.edits\.dir(\.|$)/;
-/** The addresses of masters. Hadoop parses each as the authority of a URI. */
-const ADDRESSES =
-  /^(dfs\.namenode\.[\w.]*(rpc|http)-address|yarn\.resourcemanager\.(hostname|([\w-]+\.)?address)|mapreduce\.jobhistory\.address)(\.|$)/;
+/** Hadoop parses each address as the authority of a URI. */
+const OF_NAME_NODES = ['rpc', 'servicerpc', 'lifeline.rpc', 'http'].map(
+  (kind) => `dfs.namenode.${kind}-address`,
+);
+const OF_MANAGERS = [
+  'hostname',
+  'address',
+  'scheduler.address',
+  'resource-tracker.address',
+  'admin.address',
+  'webapp.address',
+].map((name) => `yarn.resourcemanager.${name}`);
+/** Role -> the addresses that matter only if it runs. */
+const ADDRESSES: Readonly<Record<string, readonly string[]>> = {
+  SecondaryNameNode: ['dfs.namenode.secondary.http-address'],
+  ResourceManager: OF_MANAGERS,
+  NodeManager: OF_MANAGERS,
+  JobHistoryServer: ['mapreduce.jobhistory.address'],
+};
 /** A variable or the placeholder of a template, whose value is not known. */
 const PLACEHOLDER = /[${<%]/;
 
@@ -23,13 +39,18 @@ export const invalidHost: AdviceDefinition = {
   needsLog: true,
   symptoms: ['Incomplete HDFS URI', 'valid host:port authority', 'Syntax error in URI'],
   *check({ hosts }): Iterable<Advice> {
+    const roles = new Set(hosts.flatMap((host) => host.roles));
+    const addresses = [...OF_NAME_NODES, ...[...roles].flatMap((role) => ADDRESSES[role] ?? [])];
     // Hosts with equal files share their `conf`.
     const distinct = new Map(hosts.toReversed().map((host) => [host.conf, host]));
-    for (const host of hosts.filter((one) => distinct.get(one.conf) === one)) yield* ofHost(host);
+    for (const host of hosts.filter((one) => distinct.get(one.conf) === one))
+      yield* ofHost(host, addresses);
   },
 };
 
-function* ofHost(host: HostPlan): Iterable<Advice> {
+function* ofHost(host: HostPlan, addresses: readonly string[]): Iterable<Advice> {
+  const namesHost = (key: string) =>
+    isUri(key) || addresses.some((name) => key === name || key.startsWith(`${name}.`));
   const values = writtenKeys(host);
   for (const [file, { keys }] of Object.entries(host.conf)) {
     for (const key of Object.keys(keys).filter(namesHost)) {
@@ -40,13 +61,13 @@ function* ofHost(host: HostPlan): Iterable<Advice> {
   }
 }
 
-function namesHost(key: string): boolean {
-  return FILE_SYSTEMS.includes(key) || SHARED_EDITS.test(key) || ADDRESSES.test(key);
+function isUri(key: string): boolean {
+  return FILE_SYSTEMS.includes(key) || SHARED_EDITS.test(key);
 }
 
 function problemOf(key: string, value: string): Advice | undefined {
   const { scheme, authority = '' } = splitUri(value);
-  if (ADDRESSES.test(key)) return addressProblem(authority || value);
+  if (!isUri(key)) return addressProblem(authority || value);
   if (scheme === 'qjournal' && !isLegalAuthority(authority)) {
     return {
       reason: 'Java cannot parse this URI, so the edits never reach a JournalNode',

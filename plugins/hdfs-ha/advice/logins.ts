@@ -1,7 +1,7 @@
 /** Advice about Kerberos logins without a KDC, and about ZooKeeper ACLs that lock daemons out. */
 
 import type { Advice, AdviceDefinition, HostPlan } from '../../../core/plugin/index.ts';
-import { commonKeys, plannedHosts } from '../../hadoop-common/api.ts';
+import { commaSeparatedItems, commonKeys, plannedHosts } from '../../hadoop-common/api.ts';
 import { HDFS_FILES } from '../keys/index.ts';
 
 const ACL = commonKeys['ha.zookeeper.acl'];
@@ -10,7 +10,6 @@ const INSTEAD = 'override the property with `world:anyone:rwcda`';
 
 export const noKdc: AdviceDefinition = {
   summary: 'daemons are configured for Kerberos, but the cluster has no KDC',
-  stopsService: true,
   *check(cluster): Iterable<Advice> {
     if (cluster.hosts.some(({ roles }) => roles.includes('krb5kdc'))) return;
     for (const planned of plannedHosts(cluster, HDFS_FILES)) {
@@ -33,7 +32,8 @@ export const zookeeperLogin: AdviceDefinition = {
     const server = hosts.find(({ roles }) => roles.includes('QuorumPeerMain'));
     for (const planned of plannedHosts({ hosts, name: '' }, HDFS_FILES)) {
       const acl = planned.get(ACL) ?? '';
-      if (!/(^|,)\s*sasl:/.test(acl) || !planned.host.roles.includes('NameNode')) continue;
+      if (!/(^|,)\s*sasl:/.test(acl) || !planned.host.roles.includes('DFSZKFailoverController'))
+        continue;
       const at = planned.at(ACL);
       if (server && !hasProvider(server)) {
         const provider = 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider';
@@ -43,7 +43,7 @@ export const zookeeperLogin: AdviceDefinition = {
           fix: `Set \`authProvider.1=${provider}\` in \`zoo.cfg\`, or ${INSTEAD}.`,
           at,
         };
-      } else if (!logsIn(planned.host)) {
+      } else if (!logsIn(planned.host) && !admitsOthers(acl)) {
         yield {
           reason: `only \`${acl}\` may change the znodes, but the failover controllers do not authenticate`,
           facts: { variant: 'no-login', acl },
@@ -58,6 +58,13 @@ export const zookeeperLogin: AdviceDefinition = {
 function hasProvider({ conf }: HostPlan): boolean {
   return Object.entries(conf['zoo.cfg']?.keys ?? {}).some(
     ([key, value]) => key.startsWith('authProvider.') && value.includes('SASL'),
+  );
+}
+
+/** Whether an entry of another scheme, such as `world` or `digest`, may create znodes. */
+function admitsOthers(acl: string): boolean {
+  return commaSeparatedItems(acl).some(
+    (entry) => !entry.startsWith('sasl:') && entry.split(':').at(-1)!.includes('c'),
   );
 }
 

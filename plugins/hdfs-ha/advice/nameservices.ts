@@ -12,6 +12,8 @@ const CONFIGURED = 'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailover
 export const proxyProvider: AdviceDefinition = {
   summary: 'a nameservice has no failover proxy provider, so clients treat its name as a hostname',
   stopsService: true,
+  // The clients may use only another nameservice.
+  needsLog: true,
   symptoms: ['UnknownHostException'],
   *check(cluster): Iterable<Advice> {
     for (const { planned, nameservice: id } of nameservicesByHost(cluster)) {

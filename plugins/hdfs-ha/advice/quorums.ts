@@ -17,7 +17,7 @@ import {
 } from '../../hadoop-common/api.ts';
 import { journalServersIn } from '../../journalnode/api.ts';
 import { HDFS_FILES, hdfsKeys } from '../keys/index.ts';
-import { nameservicesByHost } from '../placement.ts';
+import { ownNameservicesByHost } from '../placement.ts';
 
 const ZOOKEEPER_PORT = 2181;
 const JOURNALNODE_PORT = 8485;
@@ -137,7 +137,7 @@ export const nameNodeAddress: AdviceDefinition = {
   summary: 'a NameNode ID has no address',
   stopsService: true,
   *check(cluster): Iterable<Advice> {
-    for (const { planned, nameservice, ids } of nameservicesByHost(cluster)) {
+    for (const { planned, nameservice, ids } of ownNameservicesByHost(cluster)) {
       for (const id of ids) {
         const key = `dfs.namenode.rpc-address.${nameservice}.${id}`;
         const files = [planned.host.conf['hdfs-site.xml'], planned.host.conf['core-site.xml']];

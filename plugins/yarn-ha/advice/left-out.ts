@@ -1,7 +1,7 @@
 /** Advice about settings that are not modelled. */
 
 import type { Advice, AdviceDefinition } from '../../../core/plugin/index.ts';
-import { plannedHosts } from '../../hadoop-common/api.ts';
+import { narrowedToRole, plannedHosts } from '../../hadoop-common/api.ts';
 import { YARN_FILES, yarnKeys } from '../keys/index.ts';
 
 const SCHEDULER = yarnKeys['yarn.resourcemanager.scheduler.class'];
@@ -10,7 +10,7 @@ const ACLS = yarnKeys['yarn.acl.enable'];
 export const unmodelledSettings: AdviceDefinition = {
   summary: 'a setting enables a YARN feature that is not simulated',
   *check(cluster): Iterable<Advice> {
-    for (const planned of plannedHosts(cluster, YARN_FILES)) {
+    for (const planned of plannedHosts(narrowedToRole(cluster, 'ResourceManager'), YARN_FILES)) {
       if (planned.get(ACLS) === 'true') {
         yield {
           reason: 'queue permissions are not simulated, so this property has no effect',

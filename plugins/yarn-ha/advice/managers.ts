@@ -4,6 +4,7 @@ import type { Advice, AdviceDefinition, ClusterPlan } from '../../../core/plugin
 import {
   commaSeparatedItems,
   hostsOf,
+  narrowedToRole,
   type PlannedConf,
   plannedHosts,
 } from '../../hadoop-common/api.ts';
@@ -82,7 +83,7 @@ export const election: AdviceDefinition = {
       { key: yarnKeys['yarn.resourcemanager.cluster-id'], example: 'yarn-cluster' },
       { key: yarnKeys['hadoop.zk.address'], example: 'm1:2181,m2:2181,m3:2181' },
     ];
-    for (const { planned } of haHosts(cluster)) {
+    for (const { planned } of haHosts(narrowedToRole(cluster, 'ResourceManager'))) {
       const automatic = yarnKeys['yarn.resourcemanager.ha.automatic-failover.enabled'];
       if (planned.get(automatic) === 'false') continue;
       for (const { key, example } of needed) {
@@ -101,7 +102,7 @@ export const election: AdviceDefinition = {
 export const recoveryOff: AdviceDefinition = {
   summary: 'recovery is disabled, so a failover loses all applications',
   *check(cluster): Iterable<Advice> {
-    for (const { planned, ids } of haHosts(cluster)) {
+    for (const { planned, ids } of haHosts(narrowedToRole(cluster, 'ResourceManager'))) {
       if (ids.length < 2 || planned.get(RECOVERY) === 'true') continue;
       const isSet = planned.get(RECOVERY) !== undefined;
       yield {
@@ -117,7 +118,7 @@ export const recoveryOff: AdviceDefinition = {
 export const unfencedStore: AdviceDefinition = {
   summary: 'the state store does not fence a formerly active ResourceManager',
   *check(cluster): Iterable<Advice> {
-    for (const { planned, ids } of haHosts(cluster)) {
+    for (const { planned, ids } of haHosts(narrowedToRole(cluster, 'ResourceManager'))) {
       const store = planned.get(STORE) ?? STORE.default ?? '';
       if (ids.length < 2 || planned.get(RECOVERY) !== 'true') continue;
       if (store.endsWith('.ZKRMStateStore')) continue;

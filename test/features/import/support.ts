@@ -7,6 +7,7 @@ import { expect, onTestFinished } from 'vitest';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import type { ConfEdit } from '../../../core/stdlib/formats/conf-edit.ts';
 import { type ImportedCluster, importCluster } from '../../../features/import/index.ts';
+import { tryPredictions } from '../../support/outage-warnings.ts';
 
 export type Texts = Readonly<Record<string, string>>;
 
@@ -60,6 +61,11 @@ export async function imported(texts: Texts, path = '.'): Promise<Imported> {
   if ('problems' in found) throw new Error(found.problems.map(({ message }) => message).join('\n'));
   // A built-in assumption without a code would be identified by its wording.
   expect(found.assumed.filter(({ code = 'custom' }) => code === 'custom')).toEqual([]);
+  const { refuted } = await tryPredictions('./cluster.yaml', {
+    cwd: found.into,
+    texts: found.files,
+  });
+  expect(refuted, 'false warnings of an outage').toEqual([]);
   const marked = (name: string, isGuessed: boolean) => (isGuessed ? `${name}?` : name);
   const placed = found.hosts
     .filter(({ daemons }) => daemons.length > 0)
