@@ -50,10 +50,7 @@ export async function bootOnce(imported: ImportedCluster, page: CommandOutput): 
       ? explainFailure(result, cluster, imported)
       : { quotes: files.problems.map(({ message }) => message), advice: [] };
   const { quotes, advice } = new SecretMask(files.sources).inData(failed);
-  const [reason, ...details] = [
-    ...quotes.map((line) => truncate(sanitizeLine(line), MAX_ERROR_COLUMNS)),
-    ...advice.map(sanitizeLine),
-  ];
+  const [reason, ...details] = [...quotes.map(shortLine), ...advice.map(sanitizeLine)];
   page.print([
     `${style.red(' error')}  it failed to start: ${reason}`,
     ...details.map((line) => `        ${line}`),
@@ -101,7 +98,9 @@ function explainFailure(
     ({ why }) => `This assumption may be the cause: ${why}`,
   );
   const { causes, warning } = result.failure!;
-  const hints = warning ? [describeWarning(warning)] : ofGuesses.slice(0, MAX_HINTS);
+  const hints = warning
+    ? [describeWarning(inSource(warning, imported))]
+    : ofGuesses.slice(0, MAX_HINTS);
   const ofRun = [
     ...causes.map(({ sentence }) => sentence),
     ...hints,
@@ -113,6 +112,15 @@ function explainFailure(
     // A warning has its own fix, which a blank pattern would only distract from.
     advice: warning && !setting ? hints : [...hints, ...describeCorrection(setting)],
   };
+}
+
+export function shortLine(line: string): string {
+  return truncate(sanitizeLine(line), MAX_ERROR_COLUMNS);
+}
+
+/** Points a warning at the user's file, instead of the import's copy in memory. */
+export function inSource(warning: ClusterWarning, imported: ImportedCluster): ClusterWarning {
+  return { ...warning, at: warning.at && imported.placeInSource(warning.at) };
 }
 
 export function describeWarning({ message, hint = '', at }: ClusterWarning): string {

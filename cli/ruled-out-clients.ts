@@ -1,10 +1,10 @@
 /** Finds the clients that `quorate init --conf` leaves out of its first scenario, so that the run gets to the reboots. */
 
-import { uniqueBy } from '../core/base/util/lists.ts';
+import { unique } from '../core/base/util/lists.ts';
 import { SecretMask } from '../core/redaction/secret-mask.ts';
 import { sanitizeLine } from '../core/report/text/clean.ts';
 import type { LoadedCluster } from '../core/scenario/cluster-loader.ts';
-import type { ClusterWarning } from '../core/scenario/result.ts';
+import type { Failure } from '../core/scenario/result.ts';
 import { CLUSTER_FILE, type ImportedCluster } from '../features/import/index.ts';
 import {
   buildWorkloadEntries,
@@ -20,8 +20,16 @@ import {
   STARTER_SCENARIO_FILE,
 } from '../features/trials/starter-scenario.ts';
 import { fatalWarnings } from '../features/trials/user-keys.ts';
+import { logOf } from '../features/trials/working-services.ts';
 import { yamlLines } from '../features/trials/yaml-text.ts';
-import { boot, describeWarning, loadInMemory, MAX_HOSTS } from './first-boot.ts';
+import {
+  boot,
+  describeWarning,
+  inSource,
+  loadInMemory,
+  MAX_HOSTS,
+  shortLine,
+} from './first-boot.ts';
 
 /**
  * A fatal warning only makes clients suspect, since it may concern a host that they do not need. A run decides.
@@ -36,26 +44,39 @@ export async function findRuledOutClients(
   if (suspects.length === 0 || services.length === 1 || imported.hosts.length > MAX_HOSTS)
     return undefined;
   const { files, scenario } = await loadInMemory(imported, clientsScenario(suspects, imported));
-  const failure = scenario && (await boot(scenario)).failure;
-  const failed = failure ? servicesWithFailedClients(suspects, failure) : [];
+  const result = scenario && (await boot(scenario));
+  if (!result?.failure) return undefined;
+  const failed = servicesWithFailedClients(suspects, result.failure);
   if (failed.length === 0 || failed.length === services.length) return undefined;
-  const warnings = failed
-    .flatMap((service) => warningsAgainst(service, cluster))
-    .map(({ code, message, hint, at }): ClusterWarning => {
-      return { code, message, hint, at: imported.placeInSource(at) };
-    });
-  return {
+  const { warning } = result.failure;
+  const ofClients = failed.flatMap((service) => logOf({ result }, service, cluster.registry));
+  return new SecretMask(files.sources).inData({
     services: failed.map(({ name }) => name),
-    warnings: new SecretMask(files.sources).inData(uniqueBy(warnings, ({ code }) => code)),
-  };
+    errors: unique([...ofClients, ...symptomOfWarning(result.failure, cluster)]),
+    warning: warning && inSource(warning, imported),
+  });
 }
 
 export function describeRuledOutClients(ruledOut: RuledOutClients): string[] {
+  const { errors, warning } = ruledOut;
   return [
     `${STARTER_SCENARIO_FILE} does not test ${describeClients(ruledOut)}, which fail even without a fault.`,
-    ...ruledOut.warnings.map((warning) => sanitizeLine(describeWarning(warning))),
+    ...errors.map((line) => shortLine(`| ${line}`)),
+    ...(warning ? [sanitizeLine(describeWarning(warning))] : []),
     RESTORE_CLIENTS,
   ];
+}
+
+/** The daemon's error that confirms the warning. A job's client may learn only that its tasks failed. */
+function symptomOfWarning(
+  { warning, said = [], daemonErrors = [] }: Failure,
+  { registry }: LoadedCluster,
+): string[] {
+  const symptoms = registry.advice.get(warning?.code ?? '')?.definition.symptoms ?? [];
+  return [...said, ...daemonErrors]
+    .map(({ sentence }) => sentence)
+    .filter((error) => symptoms.some((part) => error.includes(part)))
+    .slice(0, 1);
 }
 
 /** The fatal warnings about a service, and about those that it needs. */

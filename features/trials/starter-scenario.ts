@@ -1,6 +1,5 @@
 /** The scenario that `quorate init --conf` generates: routine maintenance, which a sound cluster passes. */
 
-import { unique } from '../../core/base/util/lists.ts';
 import type { ClusterWarning } from '../../core/scenario/result.ts';
 import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
 import { CLUSTER_FILE, type ImportedCluster } from '../import/index.ts';
@@ -22,8 +21,10 @@ const ALL_CLIENTS_FILE = 'reboot-masters-all-clients.yaml';
 /** Clients that fail even without a fault. */
 export interface RuledOutClients {
   readonly services: readonly string[];
-  /** The fatal warnings that predicted it. */
-  readonly warnings: readonly ClusterWarning[];
+  /** The lines that the clients or their daemons logged. */
+  readonly errors: readonly string[];
+  /** Set only if the diagnosis links it to the failure. */
+  readonly warning: ClusterWarning | undefined;
 }
 
 /** What sets one form of the scenario apart. */
@@ -53,8 +54,8 @@ export function starterScenarios(
   const services = listServices(imported.plugins, imported.plan);
   if (!ruledOut) return new Map([[STARTER_SCENARIO_FILE, rebootScenario(imported, { services })]]);
   const clients = describeClients(ruledOut);
-  const codes = unique(ruledOut.warnings.map(({ code }) => code)).join(', ');
-  const why = `${clients} failed even without a fault (warning ${codes}).`;
+  const cause = ruledOut.warning ? ` (warning ${ruledOut.warning.code})` : '';
+  const why = `${clients} failed even without a fault${cause}.`;
   const working = rebootScenario(imported, {
     services: services.filter(({ name }) => !ruledOut.services.includes(name)),
     scope: `; ${clients} are NOT tested`,

@@ -93,7 +93,9 @@ const NO_SHUFFLE = {
 test('jobs that a fatal warning rules out move to a skipped scenario, and the other says so', async () => {
   const { cli, folder } = project(NO_SHUFFLE);
   const { stdout } = await cli('init', '--conf', 'etc');
-  expect(stdout).toMatch(/does not test YARN clients.*mapreduce_shuffle.*remove `skip`/s);
+  expect(stdout).toMatch(
+    /does not test YARN clients.*InvalidAuxServiceException.*Set it to.*remove `skip`/s,
+  );
   const [first, all] = ['reboot-masters.yaml', 'reboot-masters-all-clients.yaml'].map((file) =>
     parse(readFileSync(join(folder, file), 'utf8')),
   );
