@@ -96,7 +96,9 @@ export function unknownReleases(
   const files = [...texts].flatMap(([name, text]) =>
     PROSE_FILE.test(name) ? [] : text.replace(COMMENT, ''),
   );
-  const [sign] = [...software, ...files].join('\n').match(DISTRIBUTION) ?? [];
+  const [exact] = [...software, ...files].join('\n').match(DISTRIBUTION) ?? [];
+  // The first versions of Cloudera Manager's API give only the major version.
+  const sign = exact ?? software.find((name) => /^CDH\d+$/.test(name));
   if (sign === undefined) return [];
   return products
     .filter((product) => !found.some((release) => release.product === product))

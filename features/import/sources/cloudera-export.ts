@@ -91,7 +91,7 @@ export const readClouderaExport: SourceReader = (input, systems) => {
     documents: [root.file],
     copies: [...shared, ...unshared, ...own],
     machines: placed.flatMap(({ machines }) => machines),
-    software: [`CDH-${version[0] ?? ''}`],
+    software: compact([`CDH-${version[0] ?? ''}`, cluster.get('version').text]),
     isManaged: true,
     assumptions: compact([
       clusters.length > 1 && outside(assume('several-clusters', { cluster: nameOf(cluster) })),

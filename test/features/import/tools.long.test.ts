@@ -277,6 +277,15 @@ describe('Cloudera Manager', () => {
     expect(key('elm', HDFS, 'dfs.namenode.servicerpc-address')).toBe('ash:8022');
   });
 
+  test('an export with only a major version says that its release is unknown', async () => {
+    const roles = [{ type: 'SERVER', hostRef: { hostId: 'ash' } }];
+    const clusters = [{ version: 'CDH5', services: [{ type: 'ZOOKEEPER', roles }] }];
+    const { assumed } = await imported({
+      'cm.json': JSON.stringify({ clusters, hosts: [{ hostId: 'ash' }] }),
+    });
+    expect(assumed.map(({ code }) => code)).toContain('unknown-release');
+  });
+
   test('client files stay client files with a stray property of NodeManagers', async () => {
     const yarn = site({
       'yarn.resourcemanager.hostname': 'ash',
