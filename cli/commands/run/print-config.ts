@@ -24,13 +24,15 @@ export function printConfig(
     ([key, { shape }]) => !isMapShape(shape) && key !== 'outOfScope',
   );
   const rows = keys.map(([key, { option }]) => {
-    const place = config?.places.get(option ?? 'paths');
     if (option === undefined) {
-      const from = place ?? (words.length > 0 ? 'the arguments' : 'default');
+      const from = config?.places.get('paths') ?? (words.length > 0 ? 'the arguments' : 'default');
       return [key, words.join(', ') || '.', page.style.dim(from)];
     }
     const flag = option as keyof RunFlags;
-    const from = place ?? describeSource(flag, command.getOptionValueSource(flag));
+    // A level implies `strict`.
+    const setBy = flag === 'strict' && flags.strict === undefined ? 'strictLevel' : flag;
+    const from =
+      config?.places.get(setBy) ?? describeSource(setBy, command.getOptionValueSource(setBy));
     return [key, formatValue(flag, flags, settings), page.style.dim(from)];
   });
   page.print([`configuration  ${config?.file ?? 'no file'}`, '', ...formatTable(rows)]);
