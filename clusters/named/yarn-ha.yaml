@@ -17,6 +17,8 @@ conf:
     dfs.client.socket-timeout: 10000 # default: 60000
     dfs.namenode.avoid.read.stale.datanode: true
     dfs.namenode.avoid.write.stale.datanode: true
-  yarn-site.xml: # both defaults are ten minutes
-    yarn.nm.liveness-monitor.expiry-interval-ms: 30000
-    yarn.am.liveness-monitor.expiry-interval-ms: 60000
+  yarn-site.xml:
+    yarn.nm.liveness-monitor.expiry-interval-ms: 30000 # default: 600000
+    yarn.am.liveness-monitor.expiry-interval-ms: 60000 # default: 600000
+    # After a failover, healthy processes must find the new ResourceManager before they expire.
+    yarn.resourcemanager.connect.retry-interval.ms: 2000 # default: 30000

@@ -1,12 +1,17 @@
 /** Implements `quorate compare`: compares the selected scenarios one at a time, and prints totals. */
 
 import type { Command } from 'commander';
+import { lazy } from '../../../core/base/util/lazy.ts';
 import { maskOfFiles } from '../../../core/redaction/secret-mask.ts';
 import { SIGNAL_EXIT, USAGE_EXIT } from '../../../core/report/exit-code.ts';
 import { prepareWidths } from '../../../core/report/text/width.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
+import {
+  findFormerScenario,
+  formerClusterTexts,
+} from '../../../features/real/compare/legacy-clusters.ts';
 import { type PrepareOptions, prepareRealRuns } from '../../../features/real/prepare.ts';
 import { throwConflict } from '../../flags/conflict.ts';
 import { type RealFlags, realOptionsFromFlags } from '../../flags/real-flags.ts';
@@ -47,16 +52,22 @@ export async function compareCommand(
   const page = new CommandOutput(flags.color);
   const targets = readTargets(words);
   const { param: params, software } = flags;
-  const loaded = await loadProject(targets.paths, {
-    params,
-    software,
-    uptime: uptimeSetting(command),
-  });
+  const loadOptions = { params, software, uptime: uptimeSetting(command) };
+  const loaded = await loadProject(targets.paths, loadOptions);
   const { runs, problems, errors } = selectRuns(loaded, { ...flags, targets });
   await page.problems({ ...loaded, problems });
   page.errors(errors);
   if (problems.length + errors.length > 0) return USAGE_EXIT;
   const scenarios = runs.map(({ scenario }) => scenario);
+  const loadOnFormerClusters = lazy(async () => {
+    const former = await loadProject(targets.paths, {
+      ...loadOptions,
+      texts: formerClusterTexts(),
+    });
+    const selected = selectRuns(former, { ...flags, targets }).runs;
+    // The scenarios are paired by position, so none may be missing.
+    return selected.length === runs.length ? selected.map(({ scenario }) => scenario) : [];
+  });
   const pool = new RunPool(1, 'inline');
   const mask = maskOfFiles(loaded);
   const options = realOptionsFromFlags(flags);
@@ -67,7 +78,8 @@ export async function compareCommand(
     const interruption = new SignalHandler(() => pool.stopAll());
     const context = { pool, real: ahead?.real, save: flags.save ?? false, onProgress };
     for (const [at, scenario] of scenarios.entries()) {
-      const planned = ahead?.planned[at] ?? (await planComparison(scenario, 'saved', pool));
+      const loadFormer = async () => (await loadOnFormerClusters())[at];
+      const planned = ahead?.planned[at] ?? (await planSavedRun(scenario, loadFormer, pool));
       const comparison = mask.inData(
         isPlan(planned) ? await compareScenario(planned, context) : planned,
       );
@@ -84,6 +96,17 @@ export async function compareCommand(
   if (flags.json) page.json(comparisons);
   else page.print(formatComparisonTotals(comparisons));
   return exitCodeOf(comparisons);
+}
+
+/** Simulates the cluster on which the saved outcome ran, even if a built-in cluster has changed since. */
+async function planSavedRun(
+  scenario: ScenarioModel,
+  loadFormer: () => Promise<ScenarioModel | undefined>,
+  pool: RunPool,
+): Promise<ComparisonPlan | ScenarioComparison> {
+  const former = await findFormerScenario(scenario, loadFormer);
+  const planned = await planComparison(former?.scenario ?? scenario, 'saved', pool);
+  return { ...planned, formerCluster: former?.cluster };
 }
 
 /** Simulates all scenarios first, to estimate the total and to install software only for those that can run. */

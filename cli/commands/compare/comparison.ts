@@ -9,6 +9,7 @@ import { STAGES_BEFORE_RUNNING } from '../../../core/scenario/uptime.ts';
 import { type Aspect, aspectsOf } from '../../../features/real/compare/aspects.ts';
 import { compareRuns, isExplainedBySlowMachine } from '../../../features/real/compare/compare.ts';
 import type { LeftOutCheck } from '../../../features/real/compare/left-out.ts';
+import type { FormerCluster } from '../../../features/real/compare/legacy-clusters.ts';
 import type {
   OutcomeDifference,
   SimulatedRange,
@@ -51,6 +52,8 @@ export interface ScenarioComparison {
   readonly leftOut?: readonly LeftOutCheck[];
   /** The checks that may have been added or changed since the outcome was saved. */
   readonly unconfirmed?: readonly UnconfirmedCheck[];
+  /** Set if the outcome was saved on an earlier version of a built-in cluster. The verdict applies only to that one. */
+  readonly formerCluster?: FormerCluster | undefined;
   /** True if the simulation or the real run crashed or hit a limit. */
   readonly isBroken?: boolean;
   /** The simulation passes only when given the extra time that real runs are allowed. */
@@ -86,6 +89,7 @@ export interface ComparisonPlan {
   readonly estimateMs: number;
   /** If set, it stands in for the real software. */
   readonly saved: SavedOutcome | undefined;
+  readonly formerCluster?: FormerCluster | undefined;
 }
 
 export interface CompareContext {
@@ -162,7 +166,7 @@ async function runOnRealHosts(
 
 async function compareWith(
   real: RealPart,
-  { scenario, part, played, first, saved }: ComparisonPlan,
+  { scenario, part, played, first, saved, formerCluster }: ComparisonPlan,
   context: CompareContext,
 ): Promise<ScenarioComparison> {
   const atRealUptime = await compareOutcomes(played, first, real, context.pool);
@@ -179,6 +183,7 @@ async function compareWith(
     verdict: verdictOf(found.differences, [...(leftOut ?? []), ...unconfirmed]),
     leftOut,
     ...(unconfirmed.length > 0 && { unconfirmed }),
+    formerCluster,
     differsIn: aspectsOf(found.differences),
     ...found,
     real,

@@ -64,6 +64,7 @@ export function formatComparison(
       `left out, line ${line}: ${check}   (real hosts lack ${needs.join(', ')})`,
   );
   const reason = [
+    ...formatFormerCluster(comparison),
     why,
     describeSharedFailure(simulated, outcome),
     seeds,
@@ -101,6 +102,15 @@ function describeSharedFailure(
   const title = steps.findLast(({ path }) => path === failure.step)?.title;
   const step = title === undefined ? failure.step : truncate(title, TITLE_WIDTH);
   return `both sides fail at the same step: ${step}`;
+}
+
+function formatFormerCluster({ formerCluster }: ScenarioComparison): string[] {
+  if (!formerCluster) return [];
+  const { name, lacks } = formerCluster;
+  return [
+    `both sides ran on an earlier ${name}, which did not set ${lacks.join(', ')}`,
+    'the current cluster was not compared; save the outcome again to confirm it',
+  ];
 }
 
 function formatUnconfirmed(checks: NonNullable<ScenarioComparison['unconfirmed']>): string[] {
