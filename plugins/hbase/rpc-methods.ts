@@ -93,4 +93,5 @@ export const RPC_METHODS: readonly string[] = Object.keys({
   truncateTable: true,
   unassignRegion: true,
   updateReplicationPeer: true,
+  warmupRegion: true,
 } satisfies Record<Method, true>);

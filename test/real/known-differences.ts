@@ -55,7 +55,7 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   },
   'graceful_stop.sh moves the regions away and back, over a lossy link': {
     at: ['3 output'],
-    why: 'on both sides the first move back is stuck for a minute. The real RegionMover also prints its threads, the full name of the region and a stack trace',
+    why: 'the real RegionMover was stuck for a minute on an empty region. Here a region with data moves back first, and the server reports to the master during its warm-up',
   },
   'a follower that was briefly down catches up with a DIFF': {
     at: ['3 output'],

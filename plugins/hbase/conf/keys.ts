@@ -194,6 +194,11 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   'hbase.regionserver.msginterval': intMs(3_000, 'interval between reports to the master', {
     readBy: HBASE_SERVERS,
   }),
+  'hbase.master.warmup.before.move': bool(
+    true,
+    "whether the destination reads a region's files before the region moves",
+    { readBy: ['HMaster'] },
+  ),
   'hbase.balancer.period': intMs(
     300_000,
     'interval between balancer runs, and the time limit of each run',

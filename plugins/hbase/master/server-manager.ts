@@ -60,6 +60,10 @@ export class ServerManager {
     return this.inService().filter((name) => this.reported.has(name));
   }
 
+  awaitsFirstReport(server: ServerName): boolean {
+    return this.isOnline(server) && !this.reported.has(server);
+  }
+
   /** Returns the servers that are online and not decommissioned. */
   inService(): readonly ServerName[] {
     const all = this.online();

@@ -1,6 +1,7 @@
 /** `AdminService`: the calls of administrators to a RegionServer. */
 
 import type { Bytes } from './bytes.ts';
+import type { RegionInfo } from './regions.ts';
 
 export type CompactionState = 'NONE' | 'MINOR' | 'MAJOR';
 
@@ -13,6 +14,8 @@ export interface AdminService {
   compactionSwitch(params: { enabled: boolean }): boolean;
   /** The kind of compaction that is running on the region. */
   getCompactionState(params: { regionName: Bytes }): CompactionState;
+  /** Reads a region's store files before the region moves to this server. */
+  warmupRegion(params: { region: RegionInfo; families: readonly string[] }): void;
   rollWALWriter(params: Record<string, never>): void;
   stopServer(params: { reason: string }): void;
 }

@@ -16,6 +16,7 @@ import type { WalManager } from './logs.ts';
 import type { Regions } from './regions.ts';
 import { type RpcQuotas, withQuotas } from './rpc-quotas.ts';
 import { Scanners } from './scanners.ts';
+import { RegionWarmUp } from './warm-up.ts';
 
 interface Host {
   readonly server: HBaseServer;
@@ -85,6 +86,7 @@ async function runActions(
 
 export function adminService(host: Host): RpcImplementation<AdminService> {
   const { regions, logs, server } = host;
+  const warmUp = new RegionWarmUp(server);
   const wholeRegion = (command: string, regionName: Bytes, family: string | undefined) => {
     const online = regions.online(regionName);
     if (family && online.region.schema.descriptor.families.some(({ name }) => name !== family)) {
@@ -105,6 +107,7 @@ export function adminService(host: Host): RpcImplementation<AdminService> {
       return old;
     },
     getCompactionState: ({ regionName }) => regions.online(regionName).compaction ?? 'NONE',
+    warmupRegion: whileOpen(host, ({ region, families }) => warmUp.run(region, families)),
     rollWALWriter: () => logs.roll(),
     stopServer: ({ reason }) => server.stop(reason),
   };

@@ -23,6 +23,8 @@ const POLL_MS = 500;
 const ACK_LOG = 'util.MoveWithAck';
 /** `hbase.move.wait.max` */
 const MOVE_WAIT_MS = 60_000;
+/** How long a new JVM needs for its first lookups in `hbase:meta`. An estimate. */
+const FIRST_LOOKUP_MS = 1_500;
 
 interface Move {
   /** The encoded name. */
@@ -124,7 +126,9 @@ class Mover {
         const meta = regions.filter((region) => region === META_REGION.encodedName);
         const others = regions.filter((region) => region !== META_REGION.encodedName);
         const problem = await this.moveAll(await this.movesTo(target, meta));
-        return problem ?? this.moveAll(await this.movesTo(target, others));
+        if (problem !== undefined || others.length === 0) return problem;
+        await sys.sleep(FIRST_LOOKUP_MS);
+        return this.moveAll(await this.movesTo(target, others));
       }
       log.warn(LOG, `Server ${this.address} is not up yet, waiting`);
       await sys.sleep(POLL_MS);

@@ -8,7 +8,10 @@ const cluster = {
     m1: { roles: ['QuorumPeerMain', 'NameNode', 'DataNode', 'HMaster'] },
     'rs[1:2]': { roles: ['HRegionServer'] },
   },
-  conf: { 'hdfs-site.xml': { 'dfs.replication': 1 } },
+  conf: {
+    'hdfs-site.xml': { 'dfs.replication': 1 },
+    'hbase-site.xml': { 'hbase.master.warmup.before.move': false },
+  },
 };
 const shell = (commands: string) => `echo "${commands}" | hbase shell -n`;
 const countsAre = (counts: string) => [

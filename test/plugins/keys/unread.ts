@@ -66,6 +66,7 @@ export const READ_LATER: readonly Unread[] = [
     why: 'a master does not finish its start',
     keys: 'hbase.master.initializationmonitor.haltontimeout',
   },
+  { why: 'a region moves to a new server', keys: 'hbase.master.warmup.before.move' },
   { why: 'a cleaner runs', keys: 'hbase.master.logcleaner.ttl hbase.master.hfilecleaner.ttl' },
   { why: 'a log is split through ZooKeeper', keys: 'hbase.splitlog.*' },
   { why: 'a log cannot be read', keys: 'hbase.hlog.split.skip.errors' },
