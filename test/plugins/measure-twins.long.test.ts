@@ -97,7 +97,7 @@ const TWINS: readonly Twin[] = [
     cluster: single(HDFS),
     client: names,
     steps: [wait(2), ...safeMode(3)],
-    rises: ['errors', 'failed'],
+    rises: ['errors', 'error-rate', 'failed'],
   },
   {
     cause: 'a NameNode that is down',

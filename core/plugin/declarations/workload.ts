@@ -27,6 +27,10 @@ export const STANDARD_MEASURES = {
   ops: { about: 'the number of operations started', unit: 'count' },
   acknowledged: { about: 'successful operations', unit: 'count' },
   errors: { about: 'operations that did not succeed: `failed` and `unknown`', unit: 'count' },
+  'error-rate': {
+    about: '`errors` as a share of the operations that have ended. Checks take a percentage',
+    unit: 'ppm',
+  },
   failed: { about: 'operations that were rejected without being executed', unit: 'count' },
   unknown: {
     about: 'operations without a response, which may or may not have been executed',
@@ -51,12 +55,15 @@ export const STANDARD_MEASURES = {
   rate: { about: 'acknowledged operations per second', unit: 'per second' },
 } as const satisfies Readonly<Record<string, MeasureSpec>>;
 
-/** Whether Quorate computes this measure. A workload's `own` may have `errors`, which was not always standard. */
+/** These were not always standard, so a workload may define its own. */
+const REPLACEABLE_MEASURES = ['errors', 'error-rate'];
+
+/** Whether Quorate computes this measure. */
 export function isStandardMeasure(
   name: string,
   own: Readonly<Record<string, MeasureSpec>> = {},
 ): name is keyof typeof STANDARD_MEASURES {
-  return name in STANDARD_MEASURES && !(name === 'errors' && name in own);
+  return name in STANDARD_MEASURES && !(REPLACEABLE_MEASURES.includes(name) && name in own);
 }
 
 export interface WorkloadDefinition<O extends Options = Options> {

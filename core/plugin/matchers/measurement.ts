@@ -9,8 +9,8 @@ import {
   term,
 } from '../../base/errors/message.ts';
 
-/** How the value of a measure is written in checks and reports. */
-export type MeasureUnit = 'count' | 'duration' | 'per second';
+/** How the value of a measure is written in checks and reports. `ppm` (parts per million) is written as a percentage. */
+export type MeasureUnit = 'count' | 'duration' | 'per second' | 'ppm';
 
 /**
  * The result of a measure. Undefined means that nothing was measured, which differs from 0.
@@ -56,6 +56,7 @@ export function formatValueOrLowerBound(value: number, unit: MeasureUnit, isOpen
 export function measureToMessage(value: number, unit: MeasureUnit): Text {
   if (unit === 'count') return String(value);
   if (unit === 'per second') return msg`[per-second] ${Number(value.toFixed(1))} per second`;
+  if (unit === 'ppm') return `${Number((value / 10_000).toPrecision(4))}%`;
   if (value === 0) return '0 s';
   if (value < 1_000) return `${Math.round(value)} us`;
   if (value < 1_000_000) return `${Number((value / 1_000).toFixed(1))} ms`;

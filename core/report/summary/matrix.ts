@@ -3,7 +3,12 @@
 import { messageAt, msg, type Text } from '../../base/errors/message.ts';
 import { compact, groupBy, maxBy, unique } from '../../base/util/lists.ts';
 import { distributions, seedsWithoutValue } from '../../scenario/over-seeds.ts';
-import type { CheckedMeasure, ScenarioResult, TimeSpent } from '../../scenario/result.ts';
+import type {
+  CheckedMeasure,
+  ScenarioResult,
+  TimeSpent,
+  WorkloadResult,
+} from '../../scenario/result.ts';
 import { compareStepPaths } from '../step-order.ts';
 import { humanDuration } from '../text/units.ts';
 import { type CellMeasureRange, type ComparedCell, describeFindings } from './matrix-findings.ts';
@@ -56,7 +61,8 @@ function tableOf(cells: readonly (readonly ScenarioResult[])[], isVerbose: boole
   const lastStep = lastTimedStep(cells.flat());
   const rows = cells.map((runs) => rowOf(runs, lastStep));
   const names = unique(rows.flatMap(({ ranges }) => [...ranges.keys()]));
-  const telling = names.filter((name) => isTelling(name, rows));
+  const workloads = cells.flat().flatMap((run) => run.workloads);
+  const telling = names.filter((name) => isTelling(name, rows) && !repeatsErrors(name, workloads));
   const compared = checked.length > 0 ? checked : telling;
   return {
     file,
@@ -151,6 +157,14 @@ function withMeasuresOfParts(run: ScenarioResult): ScenarioResult {
     checked.ofPart ? [[nameOf(checked), checked.ofPart] as const] : [],
   );
   return { ...run, measures: { ...run.measures, ...Object.fromEntries(ofParts) } };
+}
+
+/** Tables have `errors`, so they show the standard `error-rate` only if the scenario checks it. */
+export function repeatsErrors(fullName: string, workloads: readonly WorkloadResult[]): boolean {
+  return workloads.some(
+    ({ name, measures }) =>
+      fullName === `${name}.error-rate` && measures['error-rate']?.unit === 'ppm',
+  );
 }
 
 function isTelling(name: string, rows: readonly MatrixRow[]): boolean {

@@ -6,7 +6,7 @@ import { formatOutage } from '../failure/outage.ts';
 import type { ReporterOptions } from '../reporter.ts';
 import type { Style } from '../text/style.ts';
 import { displayWidth, formatTable } from '../text/width.ts';
-import { DETAIL_MEASURES } from './matrix.ts';
+import { DETAIL_MEASURES, repeatsErrors } from './matrix.ts';
 
 const INDENT = '   ';
 const ALWAYS_SHOWN = ['acknowledged', 'errors', 'lost', 'p99', 'longest-outage'];
@@ -18,7 +18,8 @@ export function formatMeasureTable(
     measures,
     failure,
     outages = [],
-  }: Pick<ScenarioResult, 'workloads' | 'measures' | 'failure' | 'outages'>,
+    checkedMeasures = [],
+  }: Pick<ScenarioResult, 'workloads' | 'measures' | 'failure' | 'outages' | 'checkedMeasures'>,
   style: Style,
   { verbose, columns }: Pick<ReporterOptions, 'verbose' | 'columns'>,
 ): string[] {
@@ -26,8 +27,12 @@ export function formatMeasureTable(
   const failed = (failure?.violations ?? []).flatMap((found) =>
     found.kind === 'measure' ? found.measure : [],
   );
-  const matters = (fullName: string, { value }: MeasureResult, isDetail = false) =>
-    verbose || failed.includes(fullName) || (!isDetail && value !== 0);
+  const matters = (fullName: string, { value }: MeasureResult, isDetail = false) => {
+    if (verbose || failed.includes(fullName)) return true;
+    if (repeatsErrors(fullName, workloads))
+      return checkedMeasures.some(({ measure }) => measure === fullName);
+    return !isDetail && value !== 0;
+  };
   const names = unique(
     workloads.flatMap((workload) =>
       Object.entries(workload.measures).flatMap(([name, result]) =>

@@ -8,6 +8,7 @@ import { didYouMean, formatSuggestion, nearest } from '../../plugin/values/names
 import { formatList } from '../../plugin/values/problem.ts';
 import type { MapEntry, SourceNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
+import { measureValueType } from './measure-values.ts';
 import type { Scope } from './scope.ts';
 
 /** Measures of the whole run, which cannot be limited to the period of a fault. */
@@ -37,7 +38,7 @@ export function measureOptions(
     const parameters = { key: period.key, verb: `\`${name}\``, owners };
     return scope.report('language/misplaced', parameters, period.keyAt);
   }
-  const number = unit === 'duration' ? t.duration() : t.int();
+  const number = measureValueType(name, unit);
   return {
     ...declared,
     is: t.quantity(number, { about: 'the expected value: `at most 500ms`, `0`' }),

@@ -5,10 +5,10 @@ import { MatcherReader } from '../../plugin/matchers/matcher.ts';
 import { didYouMean } from '../../plugin/values/names.ts';
 import { formatList } from '../../plugin/values/problem.ts';
 import type { SourceNode } from '../../plugin/values/source.ts';
-import { t } from '../../plugin/values/types.ts';
 import type { ValueType } from '../grammar/word.ts';
 import { type SeedLimit, STATISTICS, type Statistic } from '../over-seeds.ts';
 import { readMeasure } from './measure.ts';
+import { measureValueType } from './measure-values.ts';
 import type { Scope } from './scope.ts';
 import { asList, entryOf, expectMap } from './shape.ts';
 
@@ -50,7 +50,7 @@ function readLimits(node: SourceNode, scope: Scope): readonly SeedLimit[] {
     const parameters = { where: '`over-seeds`', key: 'most', example: 'most: at most 1s' };
     scope.report('language/missing-key', parameters, map.at);
   }
-  const number = measure.unit === 'duration' ? t.duration() : t.int();
+  const number = measureValueType(measure.name, measure.unit);
   return limits.flatMap(({ key, keyAt, value }): readonly SeedLimit[] => {
     if (!NAMES.includes(key)) {
       const hint = didYouMean(key, NAMES) ?? msg`[limits] valid limits: ${formatList(NAMES)}`;

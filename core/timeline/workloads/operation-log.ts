@@ -118,7 +118,9 @@ export class OperationLog {
       case 'acknowledged':
         return acknowledged.length;
       case 'errors':
-        return operations().filter(({ end }) => end === 'failed' || end === 'unknown').length;
+        return operations().filter(isError).length;
+      case 'error-rate':
+        return errorRatePpm(operations());
       case 'failed':
       case 'unknown':
         return operations().filter(({ end }) => end === name).length;
@@ -281,6 +283,19 @@ function isInExtent(operation: LoggedOperation, { periods, counted }: MeasureExt
   return periods.some(({ from, to }) =>
     counted === 'inside' ? beganAt >= from && endedAt <= to : beganAt <= to && endedAt >= from,
   );
+}
+
+function isError({ end }: LoggedOperation): boolean {
+  return end === 'failed' || end === 'unknown';
+}
+
+/** An operation in flight is no success, so it must not lower the rate. */
+function errorRatePpm(operations: readonly LoggedOperation[]): number | Message {
+  const errors = operations.filter(isError).length;
+  const ended = errors + operations.filter(isAcknowledged).length;
+  return ended === 0
+    ? msg`[no-operation-ended] no operation has ended`
+    : (errors * 1_000_000) / ended;
 }
 
 function longestGap(acknowledged: readonly LoggedOperation[], periods: readonly Period[]): Period {

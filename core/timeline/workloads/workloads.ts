@@ -202,7 +202,7 @@ export class Workloads {
       const checkOf = (name: string) =>
         checks.find(({ options }) => options.measure === `${workload}.${name}`);
       const check = checkOf('failed');
-      if (!check || checkOf('unknown') || checkOf('errors')) continue;
+      if (!check || ['unknown', 'errors', 'error-rate'].some(checkOf)) continue;
       const count = Number(running.log.value('unknown', this.extentOf(running)));
       const isMinor = true;
       if (count > 0)

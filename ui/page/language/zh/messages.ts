@@ -393,6 +393,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'no-host': '没有主机',
   'no-longer-holds': '不再成立：{1}',
   'no-operation-acknowledged': '没有操作得到确认',
+  'no-operation-ended': '还没有操作结束',
+  'count-is-no-percentage': '`{1}` 是计数；要使用百分比，请检查工作负载的 `error-rate`',
   'no-operation-started': '没有发起任何操作',
   'no-order-operations': '无论怎样排列这些操作，都不可能出现 `{1}{2}`',
   'not-as-expected': '与期望不符{1}',
