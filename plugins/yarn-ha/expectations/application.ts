@@ -10,14 +10,16 @@ import {
 } from '../../../core/plugin/index.ts';
 import { msg, render } from '../../../core/plugin/internal.ts';
 import { APPLICATION_STATES, FINAL_STATUSES, usualStatus } from '../records/application.ts';
+import { applicationIdText, parseAttemptId } from '../records/ids.ts';
 
 const CHANGED = 'yarn-ha/application';
 const ACTIVATED = 'yarn-ha/activated';
+const ATTEMPT = 'yarn-ha/attempt';
 const REMOVED = 'yarn-ha/application-removed';
 
 export const application = defineExpectation({
   summary:
-    "Checks an application's state or final status, as reported by the active ResourceManager",
+    "Checks an application's state, final status or attempts, as reported by the active ResourceManager",
   options: {
     application: t.text({
       about: "the application's name or ID; if several have the same name, the newest is used",
@@ -31,15 +33,23 @@ export const application = defineExpectation({
       about: 'its final status: `SUCCEEDED`, `FAILED`, `KILLED`, or `UNDEFINED` until it finishes',
       optional: true,
     }),
+    attempts: t.quantity(t.int(), {
+      about:
+        'how many attempts it has had so far; 1 means that its ApplicationMaster was never restarted',
+      optional: true,
+    }),
   },
   example: { application: 'word count', status: 'SUCCEEDED' },
   commands: {
     'State and status': 'yarn application -list -appStates ALL',
+    Attempts: 'yarn applicationattempt -list <application ID>',
   },
-  kinds: () => [CHANGED, ACTIVATED, REMOVED],
-  conflict: ({ is, status }) =>
-    is || status ? undefined : msg`[needs-is-or-status] it needs \`is\` or \`status\``,
-  check({ application: wanted, is, status }, world) {
+  kinds: ({ attempts }) => [CHANGED, ACTIVATED, REMOVED, ...(attempts ? [ATTEMPT] : [])],
+  conflict: ({ is, status, attempts }) =>
+    is || status || attempts
+      ? undefined
+      : msg`[needs-is-or-status] it needs \`is\`, \`status\` or \`attempts\``,
+  check({ application: wanted, is, status, attempts }, world) {
     const manager = servingManager(world);
     if (!manager) {
       const saw = msg`[no-resourcemanager-answers] no active ResourceManager responds, so the result is unknown`;
@@ -66,20 +76,26 @@ export const application = defineExpectation({
     const final = String(last.data.status || usualStatus(state));
     const meansStatus = is !== undefined && describeMatcher(is).includes('SUCCEEDED');
     const shown = meansStatus && state === 'FINISHED' ? final : state;
-    const holds = (!is || world.test(is, shown)) && (!status || world.test(status, final));
+    const attempt = attempts && latestAttempt(String(newest), manager, world);
+    const count = attempt?.number ?? 0;
+    const hasAttempts = !attempts || world.test(attempts, count);
+    const holds =
+      hasAttempts && (!is || world.test(is, shown)) && (!status || world.test(status, final));
     // Who tests only the state of a job that has failed probably means its status.
     const hidesFailure = is && !status && shown === 'FINISHED' && final !== 'SUCCEEDED';
-    const meant = hidesFailure ? world.test(is, final) : holds;
-    const saw =
+    const meant = hidesFailure ? hasAttempts && world.test(is, final) : holds;
+    const sawState =
       state === 'FINISHED'
         ? msg`[application-status] ${newest} is ${state} with the status ${final}`
         : msg`[application-state] ${newest} is ${state}`;
+    const saw = attempts ? msg`[application-attempt] ${sawState}, in attempt ${count}` : sawState;
     const facts = { application: String(newest), status: final };
     const doubt =
       meant === holds ? undefined : ({ meant, code: 'check/job-failed', facts } as const);
     // A job moves on to its next state, and a newer one may take over its name.
     const course = { isTransient: holds, isSetback: final === 'FAILED' || final === 'KILLED' };
-    return render({ holds, saw, doubt, ...course, evidence: [last] });
+    const evidence = [!hasAttempts && attempt ? attempt.event : last];
+    return render({ holds, saw, doubt, ...course, evidence });
   },
 });
 
@@ -111,6 +127,21 @@ function knownTo(
   return changes
     .filter((event) => isFrom(manager, event) && !removed.includes(event.data.application))
     .filter((event) => isRecent(event) || recovered.includes(event.data.application));
+}
+
+/** A deposed ResourceManager may start attempts that never count, so others are heard only if `manager` has seen none. */
+function latestAttempt(
+  applicationId: string,
+  manager: ProcessView,
+  world: CheckWorld,
+): { number: number; event: TraceEvent } | undefined {
+  const all = world.eventsOfRun(ATTEMPT).flatMap((event) => {
+    const id = parseAttemptId(String(event.data.attempt));
+    return applicationIdText(id) === applicationId ? { number: id.attempt, event } : [];
+  });
+  const activeSince = lastActivation(manager, world)?.time ?? 0;
+  const own = all.filter(({ event }) => isFrom(manager, event) && event.time >= activeSince);
+  return (own.length > 0 ? own : all).toSorted((a, b) => b.number - a.number)[0];
 }
 
 function lastActivation(manager: ProcessView, world: CheckWorld): TraceEvent | undefined {
