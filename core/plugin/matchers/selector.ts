@@ -4,7 +4,6 @@
  */
 
 import { concat, msg, type Text } from '../../base/errors/message.ts';
-import { builtInPluginOf } from '../loading/reserved.ts';
 import { hasRange } from '../values/host-range.ts';
 import { didYouMean, findHostByName, formatSuggestion, nearest } from '../values/names.ts';
 import {
@@ -24,6 +23,7 @@ import {
   readLocation,
   readRoleGroup,
 } from './host-group.ts';
+import { hostHint, locationHint, roleHint, roleNames, roleWords } from './selector-hints.ts';
 
 export type Quantifier =
   | 'one'
@@ -166,12 +166,6 @@ function listOfHosts(hosts: readonly string[]): Extract<Selector, { kind: 'list'
   return { kind: 'list', items: hosts.map((name) => ({ kind: 'host', name })) };
 }
 
-/** For the name of a rack or a site without its keyword. */
-function locationHint(text: string, { cluster }: ReadContext): Text | undefined {
-  const host = cluster?.hosts.find(({ rack, site }) => rack === text || site === text);
-  return host && formatSuggestion(`${host.site === text ? 'site' : 'rack'} ${text}`);
-}
-
 /** Splits `each DataNode in rack /r1`. */
 function splitLocation(words: string[]) {
   const location = words.slice(-2);
@@ -210,32 +204,6 @@ function withSubject(
   const meant = roleNames(context).find((name) => holdersOf(name)?.accepts(group));
   const text = msg`[role-holds-no] \`${role} of ${group}\`, since a ${role} holds no such thing,`;
   return reportBadSelector(context, text, at, formatSuggestion(meant && `${meant} of ${group}`));
-}
-
-/** For a word that stands for a role: one of a plugin that is not loaded, its initials (`RM`), or its state (`leader`). */
-function roleHint(word: string, context: ReadContext): Text | undefined {
-  const plugin = builtInPluginOf(word);
-  if (plugin !== undefined)
-    return msg`[role-of-plugin] it is a role of the plugin \`${plugin}\`; load it, as in \`cluster: quorate/${plugin}\``;
-  const letters = word.toUpperCase();
-  const hasInitials = (role: string) => role.replace(/[a-z]/g, '').endsWith(letters);
-  const inState = [...context.roles.values()].flatMap(({ role, states }) =>
-    states.includes(word) ? `${word} ${role}` : [],
-  );
-  if (inState.length > 0)
-    return msg`[state-needs-role] a state must be followed by a role: ${formatList([...new Set(inState)], 'or')}`;
-  return formatSuggestion(letters.length > 1 ? roleNames(context).find(hasInitials) : undefined);
-}
-
-/** Suggests a host name. Lists all hosts instead if the nearest name differs only in its number. */
-function hostHint(text: string, context: ReadContext): Text {
-  const words = [...context.hosts, ...context.bound, ...roleWords(context), 'all', 'rest'];
-  const meant = nearest(text, words);
-  const bare = (name: string) => name.replace(/\d+/g, '');
-  if (meant === undefined || (context.hosts.includes(meant) && bare(meant) === bare(text))) {
-    return msg`[hosts] available hosts: ${formatList(context.hosts)}`;
-  }
-  return formatSuggestion(meant)!;
 }
 
 function readBound(name: string, node: ScalarNode, context: ReadContext): Selector | undefined {
@@ -318,14 +286,6 @@ function takeQuantifier(words: readonly string[]): { quantifier: Quantifier; res
     return { quantifier: { count: Number(first) }, rest: words.slice(2) };
   }
   return { quantifier: 'one', rest: [...words] };
-}
-
-function roleNames(context: ReadContext): string[] {
-  return [...new Set([...context.roles.values()].map((entry) => entry.role))];
-}
-
-function roleWords(context: ReadContext): string[] {
-  return [...roleNames(context), ...context.roles.keys()];
 }
 
 /** Whether `let` treats the text as a selector. Also true for a misspelt role after a state or quantifier. */

@@ -1,0 +1,47 @@
+/** Hints for invalid selectors. */
+
+import { msg, type Text } from '../../base/errors/message.ts';
+import { builtInPluginOf } from '../loading/reserved.ts';
+import { formatSuggestion, nearest } from '../values/names.ts';
+import { formatList } from '../values/problem.ts';
+import type { ReadContext } from '../values/type.ts';
+
+/** For the name of a rack or a site without its keyword. */
+export function locationHint(text: string, { cluster }: ReadContext): Text | undefined {
+  const host = cluster?.hosts.find(({ rack, site }) => rack === text || site === text);
+  return host && formatSuggestion(`${host.site === text ? 'site' : 'rack'} ${text}`);
+}
+
+/** For a word that stands for a role: one of a plugin that is not loaded, its initials (`RM`), or its state (`leader`). */
+export function roleHint(word: string, context: ReadContext): Text | undefined {
+  const plugin = builtInPluginOf(word);
+  if (plugin !== undefined)
+    return msg`[role-of-plugin] it is a role of the plugin \`${plugin}\`; load it, as in \`cluster: quorate/${plugin}\``;
+  const letters = word.toUpperCase();
+  const hasInitials = (role: string) => role.replace(/[a-z]/g, '').endsWith(letters);
+  const inState = [...context.roles.values()].flatMap(({ role, states }) =>
+    states.includes(word) ? `${word} ${role}` : [],
+  );
+  if (inState.length > 0)
+    return msg`[state-needs-role] a state must be followed by a role: ${formatList([...new Set(inState)], 'or')}`;
+  return formatSuggestion(letters.length > 1 ? roleNames(context).find(hasInitials) : undefined);
+}
+
+/** Suggests a host name. Lists all hosts instead if the nearest name differs only in its number. */
+export function hostHint(text: string, context: ReadContext): Text {
+  const words = [...context.hosts, ...context.bound, ...roleWords(context), 'all', 'rest'];
+  const meant = nearest(text, words);
+  const bare = (name: string) => name.replace(/\d+/g, '');
+  if (meant === undefined || (context.hosts.includes(meant) && bare(meant) === bare(text))) {
+    return msg`[hosts] available hosts: ${formatList(context.hosts)}`;
+  }
+  return formatSuggestion(meant)!;
+}
+
+export function roleNames(context: ReadContext): string[] {
+  return [...new Set([...context.roles.values()].map((entry) => entry.role))];
+}
+
+export function roleWords(context: ReadContext): string[] {
+  return [...roleNames(context), ...context.roles.keys()];
+}
