@@ -1,6 +1,6 @@
 /** Hints for invalid selectors. */
 
-import { msg, type Text } from '../../base/errors/message.ts';
+import { concat, msg, type Text } from '../../base/errors/message.ts';
 import { builtInPluginOf } from '../loading/reserved.ts';
 import { formatSuggestion, nearest } from '../values/names.ts';
 import { formatList } from '../values/problem.ts';
@@ -31,6 +31,9 @@ export function roleHint(word: string, context: ReadContext): Text | undefined {
 export function hostHint(text: string, context: ReadContext): Text {
   const words = [...context.hosts, ...context.bound, ...roleWords(context), 'all', 'rest'];
   const meant = nearest(text, words);
+  const isNearName = meant !== undefined && !context.roles.has(meant.toLowerCase());
+  const ofRole = isNearName ? undefined : misplacedRoleHint(text, context);
+  if (ofRole) return ofRole;
   const bare = (name: string) => name.replace(/\d+/g, '');
   if (meant === undefined || (context.hosts.includes(meant) && bare(meant) === bare(text))) {
     return msg`[hosts] available hosts: ${formatList(context.hosts)}`;
@@ -44,4 +47,29 @@ export function roleNames(context: ReadContext): string[] {
 
 export function roleWords(context: ReadContext): string[] {
   return [...roleNames(context), ...context.roles.keys()];
+}
+
+type RoleEntry = NonNullable<ReturnType<ReadContext['roles']['get']>>;
+
+/** Lists the ways to select a role, apart from its states. */
+export function formsHint({ role, holders }: RoleEntry): Text {
+  const ofSubject = holders?.example === undefined ? [] : [`${role} of ${holders.example}`];
+  const forms = [...ofSubject, `any ${role}`, `each ${role}`, `2 of ${role}`];
+  return msg`[selector-forms] other selectors: ${formatList(forms)}`;
+}
+
+/** For a text that has a role in the wrong place: `NameNode active`, `active-namenode` or `DataNode on m3`. */
+export function misplacedRoleHint(text: string, context: ReadContext): Text | undefined {
+  const words = text.split(/\W+/);
+  const entry = words.map((word) => context.roles.get(word.toLowerCase())).findLast(Boolean);
+  if (!entry) return undefined;
+  const { role, states } = entry;
+  const host = words.find(
+    (word) => context.hosts.includes(word) || context.boundKind?.(word) === 'selector',
+  );
+  if (host !== undefined)
+    return msg`[host-beside-role] write \`${role}\` alone, and add \`host: ${host}\``;
+  const state = words.find((word) => states.includes(word));
+  const meant = formatSuggestion(state === undefined ? role : `${state} ${role}`)!;
+  return concat`${meant} ${formsHint(entry)}`;
 }

@@ -23,7 +23,15 @@ import {
   readLocation,
   readRoleGroup,
 } from './host-group.ts';
-import { hostHint, locationHint, roleHint, roleNames, roleWords } from './selector-hints.ts';
+import {
+  formsHint,
+  hostHint,
+  locationHint,
+  misplacedRoleHint,
+  roleHint,
+  roleNames,
+  roleWords,
+} from './selector-hints.ts';
 
 export type Quantifier =
   | 'one'
@@ -203,7 +211,10 @@ function withSubject(
   if (!/[/:]/.test(group)) return selector;
   const meant = roleNames(context).find((name) => holdersOf(name)?.accepts(group));
   const text = msg`[role-holds-no] \`${role} of ${group}\`, since a ${role} holds no such thing,`;
-  return reportBadSelector(context, text, at, formatSuggestion(meant && `${meant} of ${group}`));
+  const hint =
+    formatSuggestion(meant && `${meant} of ${group}`) ??
+    formsHint(context.roles.get(role.toLowerCase())!);
+  return reportBadSelector(context, text, at, hint);
 }
 
 function readBound(name: string, node: ScalarNode, context: ReadContext): Selector | undefined {
@@ -245,7 +256,9 @@ function readRole(words: string[], node: ScalarNode, context: ReadContext): Sele
   const role = context.roles.get(roleWord.toLowerCase());
   if (!role || group === '') {
     const meant =
-      (role ? undefined : roleHint(roleWord, context)) ?? didYouMean(roleWord, roleWords(context));
+      misplacedRoleHint(node.text, context) ??
+      roleHint(roleWord, context) ??
+      didYouMean(roleWord, roleWords(context));
     const hint = meant ?? msg`[roles] available roles: ${formatList(roleNames(context))}`;
     return report(context, 'language/unknown-role', { role: roleWord }, node.at, hint);
   }
@@ -255,7 +268,7 @@ function readRole(words: string[], node: ScalarNode, context: ReadContext): Sele
   if (known !== undefined) return selector;
   const eachWords = quantifier === 'each' ? ['member', 'running'] : [];
   if (eachWords.includes(state)) return { ...selector, includesDead: state === 'member' };
-  return reportUnknownState(context, role, state, node.at, eachWords);
+  return reportUnknownState(context, role, state, node.at, eachWords, formsHint(role));
 }
 
 export function reportUnknownState(
@@ -264,9 +277,11 @@ export function reportUnknownState(
   state: string,
   at: Span,
   otherWords: readonly string[] = [],
+  forms?: Text,
 ): undefined {
   const meant = didYouMean(state, [...states, ...otherWords]);
-  const list = msg`[states] valid states: ${formatList(states)}`;
+  const ofStates = msg`[states] valid states: ${formatList(states)}`;
+  const list = forms ? concat`${ofStates}; ${forms}` : ofStates;
   report(
     to,
     'language/unknown-state',

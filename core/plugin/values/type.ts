@@ -26,7 +26,9 @@ export interface ReadContext {
         | ((host: ClusterPlan['hosts'][number], cluster: ClusterPlan) => string | undefined)
         | undefined;
       /** Tells which words after `of` are something that a daemon holds. */
-      readonly holders?: { accepts(subject: string): boolean } | undefined;
+      readonly holders?:
+        | { readonly example?: string; accepts(subject: string): boolean }
+        | undefined;
     }
   >;
   problem(problem: Problem): void;

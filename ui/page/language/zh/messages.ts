@@ -13,6 +13,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'daemon-stays-down': '{2} 上的 {1} 已停止，不会自行启动。`heal: daemons` 会启动它。',
   'heal-starts-nothing': '杀死或停止是一次性的。`heal: daemons` 会启动已经停止的守护进程。',
   'belongs-to-step': '它属于步骤：请把它移出检查，与 `expect` 并列',
+  'selector-forms': '其他选择器：{1}',
+  'host-beside-role': '请只写 `{1}`，再加上 `host: {2}`',
   'state-needs-role': '状态后面需要角色：{1}',
   'fewer-servers':
     '请只给几台主机（如 3 台或 5 台）这个角色。如果没有主机写 `roles`，每台主机都会运行一个服务器。',
