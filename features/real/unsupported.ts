@@ -6,6 +6,7 @@ import { uniqueBy } from '../../core/base/util/lists.ts';
 import type { ClusterPlan } from '../../core/plugin/cluster-plan.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
+import type { Selector } from '../../core/plugin/matchers/selector.ts';
 import { findPlaceholders } from '../../core/plugin/values/placeholders.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
 import type { Values } from '../../core/plugin/values/types.ts';
@@ -151,6 +152,8 @@ export class SupportChecker {
     const whole = `the ${kind === 'faults' ? 'fault' : 'check'} \`${name}\``;
     const treatment = this.realPlugins.map((real) => real[kind]?.[name]).find(Boolean);
     if (!treatment || 'whyNot' in treatment) return [whole];
+    if (this.namesClient((options.process ?? options.count) as Selector | undefined))
+      return [`${whole} on a command-line client`];
     const refused = treatment.without?.find((option) => options[option] !== undefined);
     if (refused) return [`\`${refused}\` of ${whole}`];
     return Object.entries(treatment.only ?? {}).flatMap(([option, values]) => {
@@ -159,6 +162,13 @@ export class SupportChecker {
         ? []
         : `\`${option}: ${value}\` of ${whole}`;
     });
+  }
+
+  /** Real hosts report only daemons and workloads, so a client would always seem to be gone. */
+  private namesClient(process: Selector | undefined): boolean {
+    if (process?.kind === 'list') return process.items.some((item) => this.namesClient(item));
+    if (process?.kind === 'bound') return process.isTerminal === true;
+    return process?.kind === 'role' && !this.registry.roles.has(process.role);
   }
 
   private ofEvent(kind: string, fields: object): string[] {

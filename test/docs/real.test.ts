@@ -44,3 +44,18 @@ test.each(['faults', 'expectations'] as const)(
     );
   },
 );
+
+test.each([
+  '{ fault: pause, process: [ZooKeeperMain] }',
+  '{ fault: pause, process: alice }',
+  '{ expect: { process: ZooKeeperMain, host: c1, is: gone } }',
+  '{ expect: { count: ZooKeeperMain, is: 0 } }',
+])('real hosts do not observe clients, so they reject %s', async (step) => {
+  const file = join(folder, 'client.yaml');
+  const opening = '{ host: c1, terminal: alice, run: zkCli.sh }';
+  writeFileSync(file, `cluster: quorate/zookeeper\ntimeline: [${opening}, ${step}]\n`);
+  const { scenarios } = await loadScenarios([file]);
+  expect(JSON.stringify(await findUnsupported(scenarios[0]!))).toContain(
+    'on a command-line client',
+  );
+});

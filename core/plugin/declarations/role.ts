@@ -246,6 +246,8 @@ export interface CommandDefinition {
   readonly example?: { readonly run: string; readonly prints: string };
   /** True for commands that `jps` lists while they run. */
   readonly jvm?: boolean;
+  /** The main classes that `jps` prints for it, if they differ from its name. Selectors accept them too. */
+  readonly jpsNames?: readonly string[];
   /** Startup time in milliseconds, chosen by the seed. */
   readonly startup?: Program['startup'];
   /** Whether it may start processes as any user, like `sudo`. */

@@ -219,6 +219,16 @@ export function roleIndex(roles: Entries<RoleDefinition>): ReadContext['roles'] 
   return index;
 }
 
+/** Indexes the commands that `jps` lists, by their own names and by those that it prints. */
+export function clientIndex(commands: Registry['commands']): ReadonlyMap<string, string> {
+  const index = new Map<string, string>();
+  for (const [command, { definition }] of commands) {
+    if (!definition.jvm) continue;
+    for (const name of [command, ...(definition.jpsNames ?? [])]) index.set(name, command);
+  }
+  return index;
+}
+
 /** Creates a `ClusterView`. Roles must already have been assigned to the hosts. */
 export function clusterView(cluster: ClusterPlan, registry: Registry): ClusterView {
   const { name, hosts } = cluster;

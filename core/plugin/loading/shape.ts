@@ -91,6 +91,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       summary: 'text!',
       usage: 'text!',
       example: 'map',
+      jpsNames: 'texts',
       jvm: 'bool',
       startup: 'map',
       javaVariables: 'texts',

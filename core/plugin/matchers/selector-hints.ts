@@ -17,6 +17,8 @@ export function roleHint(word: string, context: ReadContext): Text | undefined {
   const plugin = builtInPluginOf(word);
   if (plugin !== undefined)
     return msg`[role-of-plugin] it is a role of the plugin \`${plugin}\`; load it, as in \`cluster: quorate/${plugin}\``;
+  if (context.clients?.has(word))
+    return msg`[client-under-process] \`${word}\` is a client; write \`process: ${word}\`, and its host under \`host\``;
   const letters = word.toUpperCase();
   const hasInitials = (role: string) => role.replace(/[a-z]/g, '').endsWith(letters);
   const inState = [...context.roles.values()].flatMap(({ role, states }) =>
@@ -62,7 +64,8 @@ export function formsHint({ role, holders }: RoleEntry): Text {
 export function misplacedRoleHint(text: string, context: ReadContext): Text | undefined {
   const words = text.split(/\W+/);
   const entry = words.map((word) => context.roles.get(word.toLowerCase())).findLast(Boolean);
-  if (!entry) return undefined;
+  const client = words.find((word) => context.clients?.has(word));
+  if (!entry) return client && roleHint(client, context);
   const { role, states } = entry;
   const host = words.find(
     (word) => context.hosts.includes(word) || context.boundKind?.(word) === 'selector',

@@ -52,6 +52,8 @@ export type Selector =
       readonly name: string;
       readonly isText?: boolean;
       readonly field?: string;
+      /** The name is that of a terminal, and stands for the clients that run in it. */
+      readonly isTerminal?: boolean;
     }
   /** `name` is set for the hosts of a rack or a site. */
   | { readonly kind: 'list'; readonly items: readonly Selector[]; readonly name?: string }
@@ -291,7 +293,10 @@ export function reportUnknownState(
   );
 }
 
-function takeQuantifier(words: readonly string[]): { quantifier: Quantifier; rest: string[] } {
+export function takeQuantifier(words: readonly string[]): {
+  quantifier: Quantifier;
+  rest: string[];
+} {
   const [first = '', second] = words;
   if (first === 'each' || first === 'any') return { quantifier: first, rest: words.slice(1) };
   if (second === 'of' && (first === 'majority' || first === 'minority')) {

@@ -31,6 +31,8 @@ export interface ReadContext {
         | undefined;
     }
   >;
+  /** Maps each name of a command that `jps` lists to that command. */
+  readonly clients?: ReadonlyMap<string, string>;
   problem(problem: Problem): void;
   /** Named terminals that are open at this point. */
   readonly terminals?: ReadonlySet<string>;

@@ -12,6 +12,7 @@ import {
   NUMERIC_KINDS,
   reportBadMatcher,
 } from '../matchers/matcher.ts';
+import { readProcessSelector } from '../matchers/process-selector.ts';
 import {
   describeSelector,
   readSelector,
@@ -45,6 +46,13 @@ export type { BoundKind, Declared, ReadContext, Type, TypeSpec, Values } from '.
 const selector = declares<Selector>({
   kind: 'selector',
   read: readSelector,
+  schema: () => schemaRef('selector'),
+});
+
+/** Like `selector`, but it can also name a client, as `jps` prints it or by its terminal. */
+const processSelector = declares<Selector>({
+  kind: 'selector',
+  read: readProcessSelector,
   schema: () => schemaRef('selector'),
 });
 
@@ -242,6 +250,7 @@ function event<const F extends Readonly<Record<string, Type<unknown>>>>(
 export const t = {
   ...scalars.declarations,
   selector,
+  processSelector,
   matcher,
   hostMatcher,
   host,

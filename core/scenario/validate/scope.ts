@@ -5,7 +5,12 @@ import { type Facts, type Message, msg, type Text } from '../../base/errors/mess
 import type { ErrorCode } from '../../base/errors/table.ts';
 import type { WarningCode } from '../../base/errors/warnings.ts';
 import type { WorkloadDefinition } from '../../plugin/declarations/workload.ts';
-import { type Entries, type Registry, roleIndex } from '../../plugin/loading/registry.ts';
+import {
+  clientIndex,
+  type Entries,
+  type Registry,
+  roleIndex,
+} from '../../plugin/loading/registry.ts';
 import { SELECTOR_KEYWORDS, type Selector } from '../../plugin/matchers/selector.ts';
 import { unknownNameHint } from '../../plugin/values/names.ts';
 import { problem, reportWrongShape, warning } from '../../plugin/values/problem.ts';
@@ -48,6 +53,10 @@ export class Scope implements ReadContext {
     this.roles = roleIndex(registry.roles);
     this.context = { ...emptyScopeContext(), ...context };
     this.#names = new Map(names);
+  }
+
+  get clients(): ReadonlyMap<string, string> {
+    return clientIndex(this.registry.commands);
   }
 
   get terminals(): ReadonlySet<string> {

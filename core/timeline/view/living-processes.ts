@@ -63,7 +63,7 @@ export class LivingProcesses {
   }
 
   /** Ordered by host and pid. */
-  get all(): readonly ProcessView[] {
+  get all(): readonly LivingProcess[] {
     this.parts.processes.read(ALL);
     this.storeRepeated();
     return this.everyProcess.all;

@@ -78,6 +78,10 @@ export class ObservedCluster {
     return this.living.of(program, host);
   }
 
+  inTerminal(name: string): readonly ProcessView[] {
+    return this.living.all.filter(({ terminal }) => terminal === name);
+  }
+
   get isAnyPaused(): boolean {
     return this.living.isAnyPaused;
   }

@@ -143,6 +143,10 @@ function selectOne(found: readonly ProcessView[], words: Text, selector: RoleSel
   const highest = Math.max(...found.map(({ rank }) => rank));
   const best = selector.state === undefined ? found : found.filter(({ rank }) => rank === highest);
   if (best.length === 1) return best[0]!;
+  if (best.every(({ host }) => host === best[0]!.host))
+    throw new SelectionError(
+      msg`[finds-several-on-host] \`${words}\` matches ${best.length} processes; use \`each\` or \`any\`, or select a client by the name of its terminal`,
+    );
   const names = best.map(({ host }) => host).join(', ');
   throw new SelectionError(
     msg`[finds-write-each] \`${words}\` matches ${best.length} (${names}); use \`each\`, \`any\` or a host name`,

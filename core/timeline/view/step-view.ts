@@ -461,6 +461,7 @@ export class StepView implements CheckWorld, SelectorContext {
         resolveProcesses(process, this, [name]),
       );
     }
+    if (process.kind === 'bound' && process.isTerminal) return this.clientsIn(process.name, hosts);
     // The processes of a workload are not a part of the view.
     this.tracker.untracked();
     const ofWorkload = process.kind === 'bound' ? this.sources.workloads(process.name) : undefined;
@@ -468,8 +469,25 @@ export class StepView implements CheckWorld, SelectorContext {
     if (selected && selected.length > 0) return selected;
     const why = selected
       ? msg`[has-ended] has ended`
-      : msg`[names-no-process] does not match any process`;
+      : msg`[names-no-process] names no process; write a role under \`process\`, and hosts under \`host\``;
     throw new SelectionError(concat`\`${describeSelector(process)}\` ${why}`);
+  }
+
+  /** A daemon that was started from the terminal is no client. */
+  private clientsIn(
+    terminal: string,
+    hosts: readonly string[] | undefined,
+  ): readonly ProcessView[] {
+    const clients = this.sources.view
+      .inTerminal(terminal)
+      .filter(
+        ({ jvm, program, host }) =>
+          jvm && !this.roles.has(program) && (hosts?.includes(host) ?? true),
+      );
+    if (clients.length > 0) return clients;
+    throw new SelectionError(
+      msg`[no-client-in-terminal] no Java client is running in the terminal \`${terminal}\``,
+    );
   }
 
   /** Those of several named hosts that must have the process. */

@@ -44,6 +44,7 @@ export const hbaseShell: CommandDefinition = {
   summary: 'The HBase shell',
   usage: 'hbase shell [-n] [-Dkey=value] [SCRIPTFILE]',
   jvm: true,
+  jpsNames: ['JarBootstrapMain'],
   startup: COMMAND_STARTUP,
   async main(sys, args) {
     const options = readOptions(args);

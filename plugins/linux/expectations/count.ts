@@ -12,14 +12,20 @@ import {
 } from '../../../core/plugin/index.ts';
 import { concat, joinTexts, msg, render, setOf, term } from '../../../core/plugin/internal.ts';
 import { deposedDoubt } from '../leaders.ts';
-import { lastChangeOfCandidate, listedRoles, processesOf, type RoleSelector } from './subject.ts';
+import {
+  lastChangeOfCandidate,
+  listedRoles,
+  processesOf,
+  type RoleSelector,
+  terminalConflict,
+} from './subject.ts';
 import { isTransientCount } from './transient.ts';
 import { possibleMatches, testCount } from './unobserved.ts';
 
 export const count = defineExpectation({
   summary: 'Counts the running processes that match a selector',
   options: {
-    count: t.selector({ about: 'the processes to count, such as `leader QuorumPeerMain`' }),
+    count: t.processSelector({ about: 'the processes to count, such as `leader QuorumPeerMain`' }),
     is: t.quantity(t.int(), { about: 'the expected number: `1`, `at least 2`, `1..3`' }),
     host: t.selector({ about: 'applies only to these hosts', optional: true }),
     except: t.selector({
@@ -33,7 +39,7 @@ export const count = defineExpectation({
   },
   noCommand: '`jps` does not show states. For those, see the commands for the `role` check.',
   conflict({ count }) {
-    if (count.kind !== 'role' || isUncounted(count)) return undefined;
+    if (count.kind !== 'role' || isUncounted(count)) return terminalConflict(count);
     return msg`[count-counts-all] it counts all matches; omit \`any\`, \`majority of\` and similar, and put the number under \`is\``;
   },
   kinds: () => [],

@@ -36,7 +36,7 @@ import { testState } from './unobserved.ts';
 export const process = defineExpectation({
   summary: 'Checks whether a process is running, paused or gone',
   options: {
-    process: t.selector({ about: 'the program, as `jps` prints it' }),
+    process: t.processSelector({ about: 'the program, as `jps` prints it' }),
     ...HOST_OPTIONS,
     host: t.selector({ about: `${HOST_OPTIONS.host.about} (default: all)`, optional: true }),
     is: t.oneOf(['running', 'paused', 'gone', 'stopped'], {

@@ -61,7 +61,17 @@ export function lastChangeOfCandidate(program: string, world: CheckWorld): Event
 export function subjectConflict(subject: Selector): Text | undefined {
   if (listedRoles(subject)) return undefined;
   const name = describeSelector(subject);
-  return msg`[subject-is-role] \`${name}\` is not a role; write the role first, then \`host: ${name}\``;
+  return (
+    terminalConflict(subject) ??
+    msg`[subject-is-role] \`${name}\` is not a role; write the role first, then \`host: ${name}\``
+  );
+}
+
+/** Checks follow a program, and a terminal may run one after another. */
+export function terminalConflict(subject: Selector): Text | undefined {
+  if (subject.kind === 'list') return subject.items.map(terminalConflict).find(Boolean);
+  if (subject.kind !== 'bound' || !subject.isTerminal) return undefined;
+  return msg`[subject-is-terminal] \`${subject.name}\` is a terminal; write the name that \`jps\` prints, such as \`ZooKeeperMain\``;
 }
 
 /** Refuses options that describe something of which the check says that it does not exist. */

@@ -11,7 +11,7 @@ import {
 import { msg, type Text } from '../../../core/plugin/internal.ts';
 
 const CALL_OPTIONS = {
-  process: t.selector({
+  process: t.processSelector({
     about: 'the calling process; defaults to any process or command on `host`',
     optional: true,
   }),

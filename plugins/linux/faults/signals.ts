@@ -11,7 +11,10 @@ import {
 import { msg } from '../../../core/plugin/internal.ts';
 
 const PROCESS_OPTIONS = {
-  process: t.selector({ about: 'the process, such as `leader QuorumPeerMain`' }),
+  process: t.processSelector({
+    about:
+      'the process, such as `leader QuorumPeerMain`, `ZooKeeperMain`, or the name of a terminal or workload',
+  }),
   host: t.selector({ about: 'selects only processes on this host', optional: true }),
 } as const;
 
@@ -57,7 +60,7 @@ export const restart = defineFault({
     'Stops a daemon with SIGTERM and starts it again. The step ends once the daemon is running, without waiting for it to be ready',
   options: {
     ...PROCESS_OPTIONS,
-    process: t.selector({
+    process: t.processSelector({
       about: 'the daemon, such as `DataNode`; to restart a machine, use `reboot`',
     }),
   },

@@ -18,6 +18,7 @@ export const EXIT_INVALID_INVOCATION = 2;
 export interface Command extends Program {
   readonly summary: string;
   readonly usage: string;
+  readonly jpsNames?: readonly string[];
   readonly repl?: ReplDefinition;
 }
 

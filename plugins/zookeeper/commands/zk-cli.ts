@@ -39,6 +39,8 @@ export const zkCli = javaProgram({
   summary: 'The ZooKeeper command-line client',
   usage:
     'zkCli.sh [-server host:port] [-timeout ms] [-r] [-waitforconnection] [-client-configuration file] [cmd args]',
+  // `hbase zkcli` runs it under the second name.
+  jpsNames: ['ZooKeeperMain', 'ZKMainServer'],
   javaVariables: JAVA_VARIABLES,
   repl: {
     prompt: /\[zk: [^\]]*\]/,

@@ -24,7 +24,10 @@ const OPTIONS = {
       'the session ID, in hexadecimal (`0x200001aa5540000`) or decimal; default: the newest session',
     optional: true,
   }),
-  process: t.selector({ about: 'expires all open sessions of this process', optional: true }),
+  process: t.processSelector({
+    about: 'expires all open sessions of this process',
+    optional: true,
+  }),
   host: t.selector({
     about: 'expires only the sessions of processes on this host',
     optional: true,
