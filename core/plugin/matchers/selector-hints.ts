@@ -32,7 +32,7 @@ export function roleHint(word: string, context: ReadContext): Text | undefined {
 /** Suggests a host name. Lists all hosts instead if the nearest name differs only in its number. */
 export function hostHint(text: string, context: ReadContext): Text {
   const words = [...context.hosts, ...context.bound, ...roleWords(context), 'all', 'rest'];
-  const meant = nearest(text, words);
+  const meant = text === 'others' ? 'rest' : nearest(text, words);
   const isNearName = meant !== undefined && !context.roles.has(meant.toLowerCase());
   const ofRole = isNearName ? undefined : misplacedRoleHint(text, context);
   if (ofRole) return ofRole;

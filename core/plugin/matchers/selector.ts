@@ -261,7 +261,8 @@ function readRole(words: string[], node: ScalarNode, context: ReadContext): Sele
       misplacedRoleHint(node.text, context) ??
       roleHint(roleWord, context) ??
       didYouMean(roleWord, roleWords(context));
-    const hint = meant ?? msg`[roles] available roles: ${formatList(roleNames(context))}`;
+    const hint =
+      meant ?? msg`[roles] available roles: ${formatList(roleNames(context), 'and', 20)}`;
     return report(context, 'language/unknown-role', { role: roleWord }, node.at, hint);
   }
   if (state === undefined) return { kind: 'role', quantifier, state, role: role.role, group };

@@ -18,6 +18,14 @@ export interface OptionSource {
   readonly outside?: readonly string[];
 }
 
+/** What users write for an option, where no spelling would suggest it. */
+const SYNONYMS: ReadonlyMap<string, string> = new Map([
+  ['duration', 'for'],
+  ['state', 'is'],
+  ['equals', 'is'],
+  ['value', 'is'],
+]);
+
 /** Returns the values by name, or undefined after reporting all problems. */
 export function readOptions<O extends Options>(
   options: O,
@@ -41,8 +49,9 @@ export function readOptions<O extends Options>(
     const optionList =
       names.length === 0
         ? msg`[no-options] it takes no options`
-        : msg`[options] valid options: ${formatList(names)}`;
+        : msg`[options] valid options: ${formatList(names, 'and', names.length)}`;
     const meant =
+      [...unset, ...beside].find((name) => name === SYNONYMS.get(key)) ??
       nearestStrictly(key, [...unset, ...beside]) ??
       guessOptionByValue(options, unset, value, context);
     if (meant !== undefined) misspelt.add(meant);

@@ -91,6 +91,13 @@ export interface QuantityComparison {
   readonly operands: readonly string[];
 }
 
+const COMPARISON_SYNONYMS: ReadonlyMap<string, QuantityComparison['word']> = new Map([
+  ['below', 'less than'],
+  ['under', 'less than'],
+  ['above', 'more than'],
+  ['over', 'more than'],
+]);
+
 /** Splits a quantity such as `at least 2` into its comparison and operands. The operands are left unparsed. */
 export function splitComparison(text: string): QuantityComparison | { wrong: Text; hint: Text } {
   const trimmed = text.trim();
@@ -107,6 +114,14 @@ export function splitComparison(text: string): QuantityComparison | { wrong: Tex
     return {
       wrong: msg`[uses-symbol-comparison] uses a symbol for a comparison`,
       hint: msg`[use] use \`${suggestion}\``,
+    };
+  }
+  const [first = '', ...operand] = trimmed.split(' ');
+  const meant = COMPARISON_SYNONYMS.get(first);
+  if (meant !== undefined && operand.length > 0) {
+    return {
+      wrong: msg`[unknown-comparison] uses an unknown comparison`,
+      hint: msg`[use] use \`${[meant, ...operand].join(' ')}\``,
     };
   }
   const worded = /^(at least|at most|more than|less than|exactly)\s+(.+)$/.exec(trimmed);

@@ -152,7 +152,7 @@ export function readHandle(node: SourceNode, context: ReadContext): string | und
   const known =
     handles.length === 0
       ? undefined
-      : msg`[handles-so-far] handles defined so far: ${formatList(handles)}`;
+      : msg`[handles-so-far] name a step with \`as\`; handles defined so far: ${formatList(handles)}`;
   const hint = context.absent?.(name) ?? didYouMean(name, handles) ?? known;
   return report(context, 'language/unknown-handle', { name }, node.at, hint);
 }

@@ -18,3 +18,25 @@ export const WRONG_KEY_HINTS: Readonly<Record<string, Text>> = {
   hosts: msg`[write-host-also] write \`host:\`, which also takes a list`,
   node: msg`[write-host-also] write \`host:\`, which also takes a list`,
 };
+
+/** The nearest spelling would mislead here, as `restart` does for `start`. */
+export const WRONG_FAULT_HINTS: ReadonlyMap<string, Text> = new Map([
+  ['start', msg`[write-heal-daemons] to start daemons that are down, write \`{ heal: daemons }\``],
+  [
+    'crash',
+    msg`[write-kill-or-power-off] write \`kill\` for a process, or \`power-off\` for a host`,
+  ],
+  ['freeze', write('pause')],
+  ['resume', write('{ heal: all }')],
+  ['power-on', write('{ heal: everything }')],
+  ['isolate', write('fault: partition, between: [HOST, rest]')],
+  ['disk-full', write('fault: disk, is: full')],
+  [
+    'decommission',
+    msg`[decommission-by-command] list the host in an exclude file and run \`-refreshNodes\`, as docs/cheat-sheet.md#decommissioning shows`,
+  ],
+]);
+
+function write(text: string): Text {
+  return msg`[write] write \`${text}\``;
+}

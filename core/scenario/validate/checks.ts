@@ -133,7 +133,7 @@ function unknownHint(key: string, others: readonly MapEntry[], scope: Scope): Te
   if (misplaced)
     return msg`[first-key-subject] the first key is the check's subject, so put \`${misplaced.key}\` first`;
   const names = [...known.keys(), ...COMBINATORS];
-  return unknownNameHint(key, names, 'expectations');
+  return unknownNameHint(key === 'metric' ? 'measure' : key, names, 'expectations');
 }
 
 function combine(

@@ -73,7 +73,11 @@ export function readMeasure(node: SourceNode, scope: Scope): NamedMeasure | unde
   const ofOwner =
     formatSuggestion(meant && `${owner}.${meant}`) ??
     msg`[measures] available measures: ${formatList(own, 'and', own.length)}`;
-  const hint = own.length > 0 ? ofOwner : (didYouMean(name.text, names) ?? known);
+  const withOwner = names.find((full) => full.endsWith(`.${name.text}`));
+  const hint =
+    own.length > 0
+      ? ofOwner
+      : (formatSuggestion(withOwner) ?? didYouMean(name.text, names) ?? known);
   return scope.report('language/unknown-measure', { name: name.text }, name.at, hint);
 }
 

@@ -5,6 +5,7 @@ import { faultLasts } from '../../plugin/declarations/define.ts';
 import { readOptions } from '../../plugin/values/options.ts';
 import { t } from '../../plugin/values/types.ts';
 import { predictEffects } from '../fault-effects.ts';
+import { WRONG_FAULT_HINTS } from '../grammar/wrong-keys.ts';
 import { commandPrograms, RealMembers } from '../real-members.ts';
 import type { StepTitle } from '../step-title.ts';
 import { entryOf } from '../validate/shape.ts';
@@ -49,12 +50,14 @@ export const fault = defineVerb({
     const name = scope.scalar(verb.value, '`fault`', msg`[name-fault] the name of a fault`);
     if (!name) return undefined;
     const { faults } = scope.registry;
+    const known = faults.has(name.text) ? undefined : WRONG_FAULT_HINTS.get(name.text);
+    if (known) return scope.report('language/unknown-fault', { name: name.text }, name.at, known);
     const definition = scope.lookUp(faults, name, 'language/unknown-fault', 'faults');
     if (!definition) return undefined;
     const owner = msg`[fault] the fault \`${name.text}\``;
     const lasts = entryOf(map, 'for');
     if (lasts && !faultLasts(definition)) {
-      const hint = msg`[over-once-undo] this fault is instantaneous; undo it with a separate step`;
+      const hint = msg`[over-once-undo] this fault is instantaneous; undo it with a separate step, such as \`heal: daemons\` after a \`wait\``;
       const parameters = { key: 'for', verb: owner, owners: '' };
       scope.report('language/misplaced', parameters, lasts.keyAt, hint);
     }
