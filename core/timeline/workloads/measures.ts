@@ -120,8 +120,15 @@ export class Measures {
     const periods = this.periodsIn(filter);
     const isMonitored = measuring !== 'once';
     const isLast = measuring === 'last';
-    if (periods.length === 0 && !isMonitored)
-      return render({ missing: msg`[part-run-took] that part of the run took no time` });
+    if (periods.length === 0 && !isMonitored) {
+      const why = msg`[part-run-took] that part of the run took no time`;
+      const isDuringFault = filter?.counted === 'touching';
+      return render({
+        missing: isDuringFault
+          ? msg`[since-for-instant] ${why}; after an instantaneous fault such as \`kill\`, use \`since\``
+          : why,
+      });
+    }
     const own = context.registry.measures.get(name)?.definition;
     if (!own) {
       const found = this.workloads.checked(...splitName(name), filter, isMonitored);

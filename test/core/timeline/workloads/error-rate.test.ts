@@ -81,3 +81,9 @@ test.each([
 ])('the error for `%s` says: %s', async (check, hint) => {
   await expect(playWith(`eventually: { measure: ${check} }`)).rejects.toThrow(hint);
 });
+
+test('a rate `during` an instantaneous fault points to `since`', async () => {
+  const check = 'eventually: { measure: w.error-rate, during: hit, is: at most 1% }';
+  const run = await playWith(check, 'test/mixed', '{ fault: kill, process: sshd, as: hit }');
+  expect(run.expectFailed().actual).toContain('use `since`');
+});

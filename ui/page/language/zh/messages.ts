@@ -425,6 +425,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'on-hosts': '在 {1} 上',
   'failure-once': '至少一次：{1}',
   only: '，只保持了 {1}',
+  'since-for-instant': '{1}；在 `kill` 这类瞬时故障之后，请使用 `since`',
   'part-run-took': '运行的那一部分没有耗时',
   'paste-what-typed': '请把输入给它的内容也完整地粘贴进来。',
   paused: '，已冻结',
