@@ -115,7 +115,7 @@ export function connectRpc<P>(
         errorOf,
       });
       if (headers.get('content-type') !== TYPE) return { why: `${server}: is no RPC server` };
-      const [value] = decodeValues(body);
+      const value = resultIn(body);
       if (status === STATUS.refused) throw new RpcError(String(value), 'refused');
       return status === STATUS.done ? { value } : { why: `${server}: ${value}` };
     } catch (error) {
@@ -127,7 +127,15 @@ export function connectRpc<P>(
   async function call(name: string, args: readonly unknown[]): Promise<unknown> {
     const paths = () => (typeof args[0] === 'string' ? [args[0]] : []);
     const origin = sys.callOrigin();
-    const sent = { ...encodeValues(args), call: { protocol: 'rpc', method: name, paths, origin } };
+    const description = {
+      protocol: 'rpc',
+      method: name,
+      paths,
+      origin,
+      args: () => args,
+      result: resultIn,
+    };
+    const sent = { ...encodeValues(args), call: description };
     const deadlineMs = sys.clock.monotonic() + waitMs;
     let outcome: RpcError['outcome'] = 'unserved';
     for (;;) {
@@ -156,7 +164,11 @@ export function connectRpc<P>(
 
 function errorOf({ status, headers, body }: ClientResponse): string | undefined {
   if (headers.get('content-type') !== TYPE) return 'is no RPC server';
-  return status === STATUS.done ? undefined : String(decodeValues(body)[0]);
+  return status === STATUS.done ? undefined : String(resultIn(body));
+}
+
+function resultIn(body: Uint8Array): unknown {
+  return decodeValues(body)[0];
 }
 
 /** Encodes values, wrapping each in a list. The codec cannot encode `undefined`, so that becomes an empty list. */

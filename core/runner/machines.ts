@@ -79,6 +79,7 @@ export async function buildMachines(
       network,
       programs: sharedPrograms ?? programsOf(registry, spec),
       keepsCalls: host.roles.some((role) => spec.recordedRoles?.includes(role)),
+      keepsCallValues: spec.keepsCallValues,
       methodAliases: methodAliasesOf(spec.cluster),
       services: [
         ...registry.plugins.flatMap((plugin) => plugin.services ?? []),

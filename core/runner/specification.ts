@@ -17,6 +17,8 @@ export interface RunSpecification {
   /** The hosts of these roles record every call. */
   readonly recordedRoles?: readonly string[] | undefined;
   readonly console?: ConsoleOptions;
+  /** The call log also gets the short scalar arguments and results. */
+  readonly keepsCallValues?: boolean | undefined;
 }
 
 /** The maximum look-ahead, which bounds the delay before the timeline observes a host's event. */

@@ -1,5 +1,6 @@
 /** The calls between the processes of a run. They are kept beside the trace, and have no payloads. */
 
+import type { CallValue } from '../simulator/host/records/call-values.ts';
 import type { CallOutcome, SourceLine } from '../simulator/host/system.ts';
 
 export interface CallLog {
@@ -38,6 +39,12 @@ export interface LoggedCall {
   readonly hasCallerEnded?: true;
   /** The line of the user's code that made the call. */
   readonly place?: SourceLine;
+}
+
+/** A call as the browser page collects it. Results and reports never have these fields. */
+export interface CallWithValues extends LoggedCall {
+  readonly args?: readonly CallValue[] | undefined;
+  readonly result?: readonly CallValue[] | undefined;
 }
 
 export interface CallParty {

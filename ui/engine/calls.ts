@@ -1,7 +1,10 @@
 /** Prepares the calls of a run or a lab for the page. */
 
+import { SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import type { Explainer } from '../../core/diagnosis/explainer.ts';
-import type { CallLog } from '../../core/scenario/call-log.ts';
+import type { SecretMask } from '../../core/redaction/secret-mask.ts';
+import type { CallLog, CallWithValues } from '../../core/scenario/call-log.ts';
+import type { CallValue } from '../../core/simulator/host/records/call-values.ts';
 import type { RunCalls } from './protocol.ts';
 
 const MAX_SHOWN_EVENTS = 20_000;
@@ -10,6 +13,24 @@ export const NO_CALLS: CallLog = { calls: [], console: [], events: [] };
 
 export function withEvents(log: CallLog, explainer: Explainer | undefined): RunCalls {
   return { log, events: explainer?.processEvents(MAX_SHOWN_EVENTS) ?? [] };
+}
+
+/** Masks the input's secrets. A value that contains one is hidden entirely, however short the secret is. */
+export function maskCalls(log: CallLog, mask: SecretMask): CallLog {
+  const secrets = [...mask.spellings.keys()];
+  if (secrets.length === 0) return log;
+  const maskValue = ({ name, text }: CallValue): CallValue => ({
+    name: mask.secrets.has(name) ? SECRET_MASK : name,
+    text: secrets.some((secret) => text.includes(secret)) ? SECRET_MASK : text,
+  });
+  const calls = log.calls.map((call: CallWithValues) => ({
+    ...call,
+    paths: mask.inData(call.paths),
+    ...(call.error !== undefined && { error: mask.inData(call.error) }),
+    args: call.args?.map(maskValue),
+    result: call.result?.map(maskValue),
+  }));
+  return { ...log, calls };
 }
 
 /** Leaves out what happened earlier, as an exercise must with the steps that broke its cluster. */

@@ -121,7 +121,10 @@ class LocalEngine implements Engine {
   async calls(run: number): Promise<RunCalls> {
     const finished = this.runs.get(run);
     const hasEvents = finished !== undefined && finished.result.traceEvents <= MAX_EVENTS;
-    return withEvents(finished?.calls ?? NO_CALLS, hasEvents ? this.explainer(run) : undefined);
+    return withEvents(
+      finished?.readCalls() ?? NO_CALLS,
+      hasEvents ? this.explainer(run) : undefined,
+    );
   }
 
   /** Returns the explainer of a run. Releases the previous run's events, so only one trace is in memory. */

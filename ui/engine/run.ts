@@ -2,12 +2,13 @@
 
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import type { TraceReader } from '../../core/diagnosis/trace/trace-reader.ts';
+import { maskOfFiles } from '../../core/redaction/secret-mask.ts';
 import type { Replay } from '../../core/runner/replay/replay.ts';
 import { settleNotes } from '../../core/runner/verdict/verdict.ts';
 import type { CallLog } from '../../core/scenario/call-log.ts';
 import type { RunChart } from '../../core/scenario/chart.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
-import { NO_CALLS } from './calls.ts';
+import { maskCalls, NO_CALLS } from './calls.ts';
 import { isScenario, type LoadedModel } from './open-files.ts';
 import type { RunProgress, RunRequest } from './protocol.ts';
 import { renderRunReport } from './report-text.ts';
@@ -17,7 +18,7 @@ export interface FinishedRun {
   readonly reader: TraceReader;
   readonly result: ScenarioResult;
   readonly chart: RunChart;
-  readonly calls: CallLog;
+  readCalls(): CallLog;
   readonly text: string;
 }
 
@@ -51,7 +52,7 @@ export async function runAndCollect(
     collect: {
       timeouts: longerMs > 0,
       waits: true,
-      calls: true,
+      calls: { withValues: true },
       aborts: Object.keys(scenario.cell).length > 0,
     },
     interrupted: () => watch.current.stopped,
@@ -67,7 +68,8 @@ export async function runAndCollect(
     },
   });
   const report = await renderRunReport(files.loaded, scenario, await settleNotes(result, scenario));
-  return { ...report, reader, calls, chart: reader.chart() };
+  const readCalls = () => maskCalls(calls, maskOfFiles(files.loaded));
+  return { ...report, reader, readCalls, chart: reader.chart() };
 }
 
 /** The replay in which a step that missed its deadline waits longer, if the user has asked for that. */

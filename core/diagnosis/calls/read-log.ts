@@ -3,7 +3,7 @@
 import { isAbsolute } from 'node:path';
 import { getOrCreate } from '../../base/util/maps.ts';
 import { displayPath } from '../../base/util/paths.ts';
-import type { CallLog, CallParty, LoggedCall } from '../../scenario/call-log.ts';
+import type { CallLog, CallParty, CallWithValues, LoggedCall } from '../../scenario/call-log.ts';
 import type { HostProbe } from '../../simulator/host/control/control.ts';
 import type {
   CallRecords,
@@ -20,13 +20,19 @@ export type HostInspector = (lane: number, probe: HostProbe) => PlainValue | Pro
 type HostRecords = CallRecords & { readonly host: string };
 type PlaceOf = (source: SourceLine) => SourceLine;
 
+interface ReadOptions {
+  /** Includes the arguments and results, if the hosts have kept them. */
+  readonly withValues?: boolean;
+}
+
 /** Returns the log as it was just before `endUs`. Hosts may have run a little further, and not equally far. */
 export async function readCallLog(
   inspect: HostInspector,
   hosts: readonly { readonly index: number; readonly name: string }[],
   endUs: number,
+  options?: ReadOptions,
 ): Promise<CallLog> {
-  return joinRecords(await readRecords(inspect, hosts), endUs);
+  return joinRecords(await readRecords(inspect, hosts), endUs, options);
 }
 
 export async function readRecords(
@@ -41,7 +47,11 @@ export async function readRecords(
   return all;
 }
 
-export function joinRecords(all: readonly HostRecords[], endUs: number): CallLog {
+export function joinRecords(
+  all: readonly HostRecords[],
+  endUs: number,
+  options: ReadOptions = {},
+): CallLog {
   const placeOf = displayedPlaces();
   const isInTime = ({ timeUs }: { timeUs: number }) => timeUs < endUs;
   const prints = all.flatMap(({ host, prints }) =>
@@ -60,7 +70,7 @@ export function joinRecords(all: readonly HostRecords[], endUs: number): CallLog
     untilMs: all.reduce((last, { droppedUntilUs }) => Math.max(last, droppedUntilUs / 1_000), 0),
   };
   return {
-    calls: joinCalls(all, endUs, placeOf),
+    calls: joinCalls(all, endUs, placeOf, options),
     console: prints.sort((a, b) => a.timeMs - b.timeMs),
     events: events.sort((a, b) => a.timeMs - b.timeMs),
     ...(dropped.calls > 0 && { dropped }),
@@ -82,7 +92,12 @@ export function withLatestCalls(log: CallLog, maxCalls: number): CallLog {
   return { ...log, calls: log.calls.filter((call) => kept.has(call)), dropped };
 }
 
-function joinCalls(all: readonly HostRecords[], endUs: number, placeOf: PlaceOf): LoggedCall[] {
+function joinCalls(
+  all: readonly HostRecords[],
+  endUs: number,
+  placeOf: PlaceOf,
+  { withValues }: ReadOptions,
+): CallWithValues[] {
   const listeners = new Map<string, RecordedListener[]>();
   for (const { host, listeners: ofHost } of all) {
     for (const listener of ofHost.filter(({ sinceUs }) => sinceUs < endUs))
@@ -95,7 +110,10 @@ function joinCalls(all: readonly HostRecords[], endUs: number, placeOf: PlaceOf)
       .map((recorded) => {
         const call = asOf(recorded, endUs);
         const server = serverOf(call, listeners.get(`${call.host}:${call.port}`) ?? []);
-        return toLoggedCall(call, host, server, placeOf);
+        const logged = toLoggedCall(call, host, server, placeOf);
+        if (!withValues) return logged;
+        const result = call.outcome === 'answered' ? call.result : undefined;
+        return { ...logged, args: call.args, result };
       }),
   );
   return calls.sort((a, b) => a.startMs - b.startMs);

@@ -7,14 +7,22 @@ import type { Collector } from './collector.ts';
 export interface CallLogSettings {
   /** Keeps at most this many calls, those nearest the end. Default: all that the hosts have kept. */
   readonly maxCalls?: number;
+  /** Adds short arguments and results, in which the caller must mask the input's secrets. */
+  readonly withValues?: boolean;
 }
 
-export function callsCollector({ maxCalls = Infinity }: CallLogSettings = {}): Collector {
+export function callsCollector({
+  maxCalls = Infinity,
+  withValues = false,
+}: CallLogSettings = {}): Collector {
   return {
+    keepsCallValues: withValues,
     async collect({ coordinator, spec, outcome }) {
       const records = await readRecords(coordinator.inspectHost, spec.cluster.hosts);
       const { end } = outcome;
-      return { calls: lazily(() => withLatestCalls(joinRecords(records, end), maxCalls)) };
+      return {
+        calls: lazily(() => withLatestCalls(joinRecords(records, end, { withValues }), maxCalls)),
+      };
     },
   };
 }

@@ -18,6 +18,8 @@ export interface Collector {
   readonly keepsWholeTrace?: boolean;
   /** The hosts of these roles record every call. */
   readonly recordedRoles?: readonly string[] | undefined;
+  /** The call log also gets the short scalar arguments and results. */
+  readonly keepsCallValues?: boolean | undefined;
   /** Called before the run starts. */
   attach?(runner: TimelineRunner): void;
   /** Called after the verdict, while the hosts can still answer. */

@@ -99,6 +99,7 @@ function createBlueprint(original: ScenarioModel, options: SimulationOptions): B
     console: { silentUntilUs: options.silentUntilUs, secrets: options.secrets },
     clientHosts: mode.clientHosts,
     recordedRoles: collectors.find(({ recordedRoles }) => recordedRoles)?.recordedRoles,
+    keepsCallValues: collectors.some(({ keepsCallValues }) => keepsCallValues),
   };
   const hosts = [...scenario.cluster.hosts, ...spec.outside];
   const names = ['the timeline', ...hosts.map(({ name }) => name)];

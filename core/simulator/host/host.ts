@@ -33,6 +33,8 @@ export interface MachineOptions {
   readonly services: readonly string[];
   /** Records every call of its processes. */
   readonly keepsCalls?: boolean;
+  /** The call log also gets the short scalar arguments and results. */
+  readonly keepsCallValues?: boolean | undefined;
   /** A remote method -> another name by which a fault may select it. Both include the protocol. */
   readonly methodAliases?: Readonly<Record<string, string>> | undefined;
   /** Set if external programs take part in the run. */

@@ -74,7 +74,12 @@ export class Machine implements Host {
     const hostAt = (address: string) => this.net.names.hostAt(address)?.name;
     const calls = new HostCalls(this.lane, options.keepsCalls ?? false, hostAt);
     this.audit = new HostAudit(this.lane, this.disk, this.table.living, calls);
-    this.callLog = new CallRecorder(this.lane, this.net.names, network.hosts.length);
+    this.callLog = new CallRecorder(
+      this.lane,
+      this.net.names,
+      network.hosts.length,
+      options.keepsCallValues,
+    );
     this.control = new HostControl(this);
     installImage(this.disk, image, options.self.name);
     this.lane.at(0, () => this.powerOn());

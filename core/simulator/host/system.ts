@@ -206,6 +206,10 @@ export interface RemoteCall {
   readonly method: string;
   /** The paths or keys that the call refers to. */
   paths(): readonly string[];
+  /** The arguments, whose short scalars the sequence diagram shows. Only the browser page asks for them. */
+  args?(): readonly unknown[];
+  /** Likewise, the result in the `reply` that was passed to `CallAttempt.end`. */
+  result?(reply: unknown): unknown;
   /** The result of `sys.callOrigin()` when the program made the call. A fault with `in` needs it. */
   readonly origin?: CallOrigin | undefined;
 }
@@ -241,7 +245,7 @@ export interface CallAttempt {
   /** Records that the request has been written to an open connection. */
   sent(server: SocketAddress): void;
   /** Only the first outcome counts. A call that is `lost` before it was sent is recorded as `refused`. */
-  end(outcome: Exclude<CallOutcome, 'pending'>, error?: string): void;
+  end(outcome: Exclude<CallOutcome, 'pending'>, error?: string, reply?: unknown): void;
 }
 
 export interface Listener {

@@ -127,7 +127,7 @@ export function exchange(sys: System, target: HttpTarget, request: HttpCall): Pr
       if (request.call && status.startsWith('2') && !sys.endCall(request.call, connection)) return;
       const response = { ...message, status: Number(status), reason: reason.join(' ') };
       const error = (request.errorOf ?? errorOfStatus)(response);
-      attempt.end(error === undefined ? 'answered' : 'error', error);
+      attempt.end(error === undefined ? 'answered' : 'error', error, response.body);
       end();
       resolve(response);
     };

@@ -40,6 +40,8 @@ const METHODS: ReadonlyMap<number, string> = new Map([
 /** All other requests begin with their path. */
 const WITHOUT_PATH: readonly number[] = [Op.reconfig, Op.whoAmI, Op.closeSession];
 
+const WRITES: readonly string[] = ['create', 'delete', 'setData', 'setACL', 'multi', 'reconfig'];
+
 export const ZOOKEEPER_METHODS: readonly string[] = [...new Set(METHODS.values())];
 
 export function describeCall(
@@ -49,7 +51,18 @@ export function describeCall(
 ): RemoteCall | undefined {
   const method = METHODS.get(request.type);
   if (method === undefined) return undefined;
-  return { protocol: 'zookeeper', method, paths: () => pathsOf(request, chroot), origin };
+  return {
+    protocol: 'zookeeper',
+    method,
+    paths: () => pathsOf(request, chroot),
+    origin,
+    result: zxidOfWrite,
+  };
+}
+
+/** The reply to a read has a zxid too, but it is that of the server's latest transaction. */
+function zxidOfWrite(this: RemoteCall, zxid: bigint): { zxid: string } | undefined {
+  return WRITES.includes(this.method) ? { zxid: `0x${zxid.toString(16)}` } : undefined;
 }
 
 /** Describes a real client's request, whose header has been read. @throws JuteError */

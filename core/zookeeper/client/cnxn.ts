@@ -290,7 +290,7 @@ export class ClientCnxn {
     }
     // Ignore a zxid of 0 or less, which failed and special packets carry.
     if (header.zxid > 0n) this.session.lastZxid = header.zxid;
-    this.#calls.replied(packet, header.err);
+    this.#calls.replied(packet, header.err, header.zxid);
     this.#finish(packet, { err: header.err, zxid: header.zxid, body });
   }
 

@@ -41,8 +41,9 @@ export class LoggedRequests {
   }
 
   /** For `exists`, a missing node is an answer like any other. */
-  replied({ attempt, type }: ClientPacket, err: number): void {
-    if (err === Code.ok || (type === Op.exists && err === Code.noNode)) attempt?.end('answered');
+  replied({ attempt, type }: ClientPacket, err: number, zxid: bigint): void {
+    if (err === Code.ok || (type === Op.exists && err === Code.noNode))
+      attempt?.end('answered', '', zxid);
     else attempt?.end('error', errorCodeName(err));
   }
 

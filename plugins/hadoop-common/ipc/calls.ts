@@ -3,12 +3,42 @@
 import type { CallOrigin, RemoteCall } from '../../../core/plugin/index.ts';
 import type { JavaException } from '../../../core/stdlib/java/index.ts';
 
+/** Many calls repeat these fields, which would crowd out the telling ones in a sequence diagram. */
+const BOILERPLATE = [
+  'committedTxId',
+  'failedVolumes',
+  'fullBlockReportLeaseId',
+  'httpPort',
+  'inProgressOk',
+  'ipcSerialNumber',
+  'layoutVersion',
+  'nsInfo',
+  'registration',
+  'requestFullBlockReportLease',
+  'source',
+  'xceiverCount',
+];
+
 export function describeCall(
   method: string,
   params: unknown,
   origin: CallOrigin | undefined,
 ): RemoteCall {
-  return { protocol: 'hadoop', method, origin, paths: () => pathsIn(params) };
+  return {
+    protocol: 'hadoop',
+    method,
+    origin,
+    paths: () => pathsIn(params),
+    args: () => [withoutBoilerplate(params)],
+    result: withoutBoilerplate,
+  };
+}
+
+function withoutBoilerplate(message: unknown): unknown {
+  if (typeof message !== 'object' || message === null || Symbol.iterator in message) return message;
+  return Object.fromEntries(
+    Object.entries(message).filter(([name]) => !BOILERPLATE.includes(name)),
+  );
 }
 
 /** The exception without its package. */

@@ -320,8 +320,8 @@ export class ClientConnection {
       call.attempt?.end('error', errorText(exception));
       return call.reject(exception);
     }
-    call.attempt?.end('answered');
     const result = frame.value();
+    call.attempt?.end('answered', '', result);
     const state = frame.optionalValue();
     if (state !== undefined) call.alignment?.receiveState(state, call.description.method);
     call.resolve(result);

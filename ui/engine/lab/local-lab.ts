@@ -23,7 +23,7 @@ import { LiveSession } from '../../../features/interactive/shell/live-session.ts
 import { LoginStack } from '../../../features/interactive/shell/login-stack.ts';
 import type { TypedStepData } from '../../../features/interactive/shell/plain-step.ts';
 import { TroubleHints } from '../../../features/interactive/shell/trouble-hints.ts';
-import { callsSince, withEvents } from '../calls.ts';
+import { callsSince, maskCalls, withEvents } from '../calls.ts';
 import { createGradingRunner } from '../grade.ts';
 import type {
   InspectRequest,
@@ -149,7 +149,7 @@ export class LocalLab implements Lab {
     this.finalCalls = undefined;
     const { result, reader, calls } = await runInline(scenario, {
       seed,
-      collect: { calls: true },
+      collect: { calls: { withValues: true } },
       client,
       ofSweep: true,
       interrupted: () => signal.aborted || this.isClosed,
@@ -229,7 +229,8 @@ export class LocalLab implements Lab {
 
   async calls(): Promise<RunCalls> {
     const { explainer } = await this.traceSoFar();
-    const calls = withEvents(this.finalCalls ?? (await this.readCalls()), explainer);
+    const log = this.finalCalls ?? (await this.readCalls());
+    const calls = withEvents(maskCalls(log, this.base.mask()), explainer);
     return this.tutor ? callsSince(calls, this.startMs!) : calls;
   }
 
@@ -237,7 +238,9 @@ export class LocalLab implements Lab {
     const { hosts } = this.base.scenario.cluster;
     const nameOf = (lane: number) => hosts.find(({ index }) => index === lane)!.name;
     const nowUs = Math.round(this.io.place!.timeMs * 1_000);
-    return readCallLog((lane, probe) => this.live.probes.probe(nameOf(lane), probe), hosts, nowUs);
+    return readCallLog((lane, probe) => this.live.probes.probe(nameOf(lane), probe), hosts, nowUs, {
+      withValues: true,
+    });
   }
 
   async causes(event: EventRef): Promise<readonly ChainLink[]> {

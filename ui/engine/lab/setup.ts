@@ -3,6 +3,7 @@
 import { isSeq, parseDocument } from 'yaml';
 import { uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import { maskOfFiles, type SecretMask } from '../../../core/redaction/secret-mask.ts';
 import type { Breakpoints } from '../../../core/runner/modes/interactive-client.ts';
 import { type LessonSection, lessonSections } from '../../../core/scenario/lesson.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../../../core/scenario/model.ts';
@@ -29,6 +30,8 @@ export interface LabSetup {
   readonly sections: readonly LessonSection[];
   readonly lines: StepLineContext;
   readonly isExercise: boolean;
+  /** Built on demand, since that reads all files. */
+  mask(): SecretMask;
   /** Renders the typed steps as a scenario, to be saved in the folder of the opened file. */
   toScenarioText(name: string, steps: readonly TypedStep[]): string;
 }
@@ -54,6 +57,7 @@ export async function prepareLab(
     sections: isLesson ? sections : [],
     lines: createStepLineContext(model, files.loaded),
     isExercise: exercise !== undefined,
+    mask: () => maskOfFiles(files.loaded),
     toScenarioText: (_, steps) => {
       if (isLesson) return lessonText(source, start, steps);
       const placed = steps.map(({ step, before = AFTER_LAST_STEP }) => ({ step, before }));
@@ -83,6 +87,7 @@ async function prepareClusterLab(
     sections: [],
     lines: createStepLineContext(scenario, loaded),
     isExercise: false,
+    mask: () => maskOfFiles(files.loaded),
     toScenarioText: (name, steps) => formatSession(folder + name, steps, { file, source, choices }),
   };
 }

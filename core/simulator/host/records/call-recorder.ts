@@ -15,6 +15,7 @@ import type {
   SocketAddress,
   SourceLine,
 } from '../system.ts';
+import { argumentsOf, type CallValue, resultOf } from './call-values.ts';
 import { Recent } from './recent.ts';
 
 export type RecordedCall = {
@@ -36,6 +37,9 @@ export type RecordedCall = {
   outcome: CallOutcome;
   error: string;
   hasCallerEnded: boolean;
+  /** Only in a run that keeps values. */
+  args?: readonly CallValue[];
+  result?: readonly CallValue[];
 };
 
 export type RecordedListener = {
@@ -102,6 +106,7 @@ export class CallRecorder {
     readonly lane: Lane,
     private readonly names: HostNames,
     hostsInCluster: number,
+    private readonly keepsValues = false,
   ) {
     const { answered, failed, events, hosts } = CALL_LOG_LIMITS;
     const share = Math.min(1, hosts / hostsInCluster);
@@ -113,7 +118,9 @@ export class CallRecorder {
   begin(caller: Caller, call: RemoteCall): CallAttempt {
     const recorded = this.create(caller, call, false);
     this.pending.push(recorded);
-    return new Attempt(this, recorded);
+    return this.keepsValues
+      ? new AttemptWithValues(this, recorded, call)
+      : new Attempt(this, recorded);
   }
 
   notified(receiver: Caller, call: RemoteCall, server: SocketAddress): void {
@@ -220,7 +227,7 @@ export class CallRecorder {
 class Attempt implements CallAttempt {
   constructor(
     private readonly recorder: CallRecorder,
-    private readonly call: RecordedCall,
+    protected readonly call: RecordedCall,
   ) {}
 
   to(server: SocketAddress): void {
@@ -243,6 +250,23 @@ class Attempt implements CallAttempt {
     call.host = this.recorder.hostOf(server, isConnected);
     call.port = server.port;
     return true;
+  }
+}
+
+class AttemptWithValues extends Attempt {
+  constructor(
+    recorder: CallRecorder,
+    call: RecordedCall,
+    private readonly description: RemoteCall,
+  ) {
+    super(recorder, call);
+    call.args = argumentsOf(description);
+  }
+
+  override end(outcome: Exclude<CallOutcome, 'pending'>, error = '', reply?: unknown): void {
+    if (outcome === 'answered' && this.call.outcome === 'pending' && reply !== undefined)
+      this.call.result = resultOf(this.description, reply);
+    super.end(outcome, error);
   }
 }
 

@@ -1,0 +1,50 @@
+/**
+ * Picks the short scalars from a call's arguments or result. A token that a program generates looks like any other
+ * string, so strings are kept only under a few harmless names. No value is shortened, which would defeat a later mask.
+ */
+
+import { SECRET_MASK } from '../../../base/util/secret-names.ts';
+import type { RemoteCall } from '../system.ts';
+
+/** The name is empty for a positional argument or a bare result. */
+export type CallValue = { readonly name: string; readonly text: string };
+
+const MAX_VALUES = 8;
+const MAX_TEXT_LENGTH = 32;
+/** Reaches the fields of a parameter, and those of the objects directly inside it. */
+const MAX_DEPTH = 2;
+
+/** Wider than the rule for properties, since nothing is lost by hiding too much here. */
+const SENSITIVE_NAME =
+  /pass|pwd|secret|token|auth|cred|login|signin|signature|sasl|digest|ticket|cookie|nonce|salt|(key|pin|otp|pw)s?$/i;
+const HARMLESS_STRING_NAME = /(state|status|role|mode|kind|type|action|leader|zxid)$/i;
+/** The keys of a map are data, and may be secrets themselves. */
+const FIELD_NAME = /^[a-z][a-zA-Z_]{0,31}$/;
+
+export function argumentsOf(call: RemoteCall): CallValue[] {
+  return pick(call, call.args?.() ?? []);
+}
+
+export function resultOf(call: RemoteCall, reply: unknown): CallValue[] {
+  return pick(call, [call.result?.(reply)]);
+}
+
+function pick({ method }: RemoteCall, values: readonly unknown[]): CallValue[] {
+  if (SENSITIVE_NAME.test(method)) return [];
+  return values.flatMap((value) => scalarsIn('', value, 0)).slice(0, MAX_VALUES);
+}
+
+function scalarsIn(name: string, value: unknown, depth: number): CallValue[] {
+  if (value === undefined || value === null) return [];
+  if (SENSITIVE_NAME.test(name)) return [{ name, text: SECRET_MASK }];
+  if (typeof value !== 'object') return isShown(name, value) ? [{ name, text: `${value}` }] : [];
+  if (depth === MAX_DEPTH || Symbol.iterator in value) return [];
+  return Object.entries(value)
+    .filter(([field]) => FIELD_NAME.test(field))
+    .flatMap(([field, inner]) => scalarsIn(field, inner, depth + 1));
+}
+
+function isShown(name: string, value: unknown): boolean {
+  if (typeof value !== 'string') return ['number', 'bigint', 'boolean'].includes(typeof value);
+  return HARMLESS_STRING_NAME.test(name) && value !== '' && value.length <= MAX_TEXT_LENGTH;
+}
