@@ -259,13 +259,21 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
     await page.locator('.source [aria-current]').getByText('backup.append(next)').waitFor();
     expect(await page.locator('.source pre').textContent()).toMatch(/password=…+\n$/);
     await diagram.press('Space');
-    await row(/p1 Primary → b2 Backup: append expected entry 1/)
+    await row(/p1 Primary → b2 Backup: append \d+ expected entry 1/)
       .nth(1)
       .waitFor();
     await page.getByRole('slider', { name: 'Position' }).press('Home');
     await row(/p1 Primary: starting/).waitFor();
 
+    await page.getByRole('button', { name: /expect: role: Backup/ }).click();
+    await diagram.locator('.in-step').getByText('expect: role: Backup').waitFor();
+    expect(await diagram.locator('.in-step.is-fault').count()).toBe(0);
+
     await page.getByRole('combobox', { name: 'Host' }).selectOption('b1');
+    await page.getByRole('checkbox', { name: 'periodic' }).check();
+    await row(/p1 Primary → b1 Backup: append ×/)
+      .first()
+      .waitFor();
     await page.getByRole('button', { name: 'Copy as Mermaid' }).click();
     await page.getByRole('button', { name: 'Copied' }).waitFor();
     const mermaid = await page.evaluate<string>('navigator.clipboard.readText()');

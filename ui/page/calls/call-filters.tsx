@@ -6,7 +6,7 @@ import { unique } from '../../../core/base/util/lists.ts';
 import { t } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';
 import type { DiagramEntries } from './entries.ts';
-import type { DiagramFilter } from './filter.ts';
+import { type DiagramFilter, showsPeriodic } from './filter.ts';
 
 interface CallFiltersProps {
   /** Before filtering. */
@@ -56,6 +56,17 @@ export function CallFilters({ entries, filter, children, onFilter }: CallFilters
           }
         />
         {t('only problems')}
+      </label>
+      <label title={t('Also show heartbeats and other periodic calls that succeeded')}>
+        <input
+          type="checkbox"
+          checked={showsPeriodic(filter)}
+          disabled={showsPeriodic({ ...filter, withPeriodic: false })}
+          onChange={({ currentTarget }) =>
+            onFilter({ ...filter, withPeriodic: currentTarget.checked })
+          }
+        />
+        {t('periodic')}
       </label>
       {children}
     </div>

@@ -7,18 +7,28 @@ import type { SelectedEvent } from '../chart/picking.ts';
 import { t } from '../language/language.ts';
 import { Legend, type LegendEntry } from '../parts/legend.tsx';
 import { SourceViewerContext } from '../source/source-link.tsx';
+import { classifyCalls, mergeBundles } from './bundles.ts';
 import { CallFilters } from './call-filters.tsx';
 import { Diagram } from './diagram.tsx';
-import { collectEntries, type DiagramEntry, type DiagramInput } from './entries.ts';
-import { type DiagramFilter, filterEntries, isFiltering, NO_FILTER } from './filter.ts';
+import {
+  collectEntries,
+  type DiagramEntry,
+  type DiagramInput,
+  membersOf,
+  type StepSpan,
+} from './entries.ts';
+import { type DiagramFilter, filterEntries, NO_FILTER, showsPeriodic } from './filter.ts';
 import { MermaidButton } from './mermaid-button.tsx';
-import { findSeries, type Series } from './repeats.ts';
+import { findSeries } from './repeats.ts';
 import { RowDetails } from './row-details.tsx';
-import { type DiagramRow, layOutDiagram, rowIndexAt } from './rows.ts';
+import { callsOf, type DiagramRow, type Fold, layOutDiagram, rowIndexAt } from './rows.ts';
+import { coversTime, stepOf } from './step-span.ts';
 
 export interface CallsViewProps extends DiagramInput {
   readonly momentMs: number;
   readonly filter: DiagramFilter;
+  /** The step that was last selected in the list of steps. */
+  readonly listedStep: StepSpan | undefined;
   /** A call to select. */
   readonly wanted?: LoggedCall | undefined;
   onWantedShown?(): void;
@@ -43,16 +53,20 @@ export function CallsView(props: CallsViewProps) {
     props;
   const sourceViewer = useContext(SourceViewerContext);
   const [isFolding, setFolding] = useState(true);
-  /** The first entries of the series that the user has opened, or closed if nothing else is folded. */
-  const [toggled, setToggled] = useState<readonly DiagramEntry[]>([]);
+  /** What the user has expanded, or collapsed if nothing else is folded. */
+  const [toggled, setToggled] = useState<readonly Fold[]>([]);
+  const [step, setStep] = useState<StepSpan>();
   const [selection, setSelection] = useState<DiagramRow>();
   const middle = useRef(0);
 
-  const all = useMemo(() => collectEntries(props), [log, events, chart, steps, failure]);
+  const all = useMemo(
+    () => classifyCalls(collectEntries(props)),
+    [log, events, chart, steps, failure],
+  );
   const entries = useMemo(() => filterEntries(all, filter), [all, filter]);
-  const series = useMemo(() => findSeries(entries), [entries]);
+  const series = useMemo(() => findSeries(mergeBundles(entries)), [entries]);
   const rows = useMemo(() => {
-    const isOpen = ([first]: Series) => toggled.includes(first!) === isFolding;
+    const isOpen = (fold: Fold) => toggled.includes(fold) === isFolding;
     return layOutDiagram(entries, series, isOpen);
   }, [series, toggled, isFolding]);
   const selected = useMemo(() => (selection ? indexOfRow(rows, selection) : -1), [rows, selection]);
@@ -60,15 +74,15 @@ export function CallsView(props: CallsViewProps) {
 
   const select = (row: DiagramRow) => {
     setSelection(row);
+    setStep(stepOf(row) ?? step);
     onMoment(row.timeMs);
     sourceViewer?.mark(row.entry.place);
   };
-  const toggle = (row: DiagramRow) => {
-    const first = row.series?.[0];
-    if (!first) return;
+  const toggle = (row: DiagramRow, fold: Fold) => {
     setToggled(
-      toggled.includes(first) ? toggled.filter((other) => other !== first) : [...toggled, first],
+      toggled.includes(fold) ? toggled.filter((other) => other !== fold) : [...toggled, fold],
     );
+    const first = 'timeMs' in fold ? fold : entries.calls.find(({ bundle }) => bundle === fold)!;
     select(row.isFolded ? row : { entry: first, timeMs: first.timeMs, part: 'whole' });
   };
   const causesOf = ({ entry }: DiagramRow) => {
@@ -82,16 +96,21 @@ export function CallsView(props: CallsViewProps) {
     causesOf(row)?.();
   };
   useLayoutEffect(() => {
+    setStep(props.listedStep);
+    setSelection(undefined);
+  }, [props.listedStep]);
+  useLayoutEffect(() => {
     if (!wanted) return;
     const row = findRowOfCall(rows, wanted);
+    if (!row && !filter.withPeriodic) return onFilter({ ...filter, withPeriodic: true });
     if (row) select(row);
     props.onWantedShown?.();
-  }, [wanted]);
+  }, [wanted, filter]);
 
   return (
     <section class="calls" aria-label={t('Calls')}>
       <CallFilters entries={all} {...{ filter, onFilter }}>
-        <label>
+        <label title={t('Show repeats and quorum calls as one row each')}>
           <input
             type="checkbox"
             checked={isFolding}
@@ -100,15 +119,23 @@ export function CallsView(props: CallsViewProps) {
               setToggled([]);
             }}
           />
-          {t('collapse repeats')}
+          {t('collapse')}
         </label>
         <small role="status">{describeCount(entries.calls.length, all.calls.length)}</small>
         <MermaidButton rows={rows} lifelines={entries.lifelines} middle={() => middle.current} />
       </CallFilters>
-      {entries.calls.length === 0 && isFiltering(filter) && (
+      {entries.calls.length === 0 && all.calls.length > 0 && (
         <p class="note">
-          {t('No calls match the filter.')}{' '}
-          <button type="button" class="link" onClick={() => onFilter(NO_FILTER)}>
+          {t(
+            all.calls.every(({ isRoutine }) => isRoutine) && !showsPeriodic(filter)
+              ? 'All calls are periodic, and succeeded.'
+              : 'No calls match the filter.',
+          )}{' '}
+          <button
+            type="button"
+            class="link"
+            onClick={() => onFilter({ ...NO_FILTER, withPeriodic: true })}
+          >
             {t('Show all calls')}
           </button>
         </p>
@@ -124,6 +151,8 @@ export function CallsView(props: CallsViewProps) {
       <Diagram
         {...{ entries, rows, selected }}
         current={chosen?.timeMs === momentMs ? selected : rowIndexAt(rows, momentMs)}
+        step={step && coversTime(step, momentMs) ? step : undefined}
+        isAtStep={!selection && step === props.listedStep && step?.endMs === momentMs}
         onSelect={select}
         onToggle={toggle}
         onActivate={activate}
@@ -146,24 +175,23 @@ export function CallsView(props: CallsViewProps) {
 
 /** Rows are laid out anew after each change, so they are compared by what they show. */
 function indexOfRow(rows: readonly DiagramRow[], { entry, part, timeMs }: DiagramRow): number {
+  const firstOf = (shown: DiagramEntry) => membersOf(shown)[0] ?? shown;
   for (let at = rowIndexAt(rows, timeMs); rows[at]?.timeMs === timeMs; at--) {
     const row = rows[at]!;
-    if (row.entry === entry && (row.part === 'end') === (part === 'end')) return at;
+    if (firstOf(row.entry) === firstOf(entry) && (row.part === 'end') === (part === 'end'))
+      return at;
   }
   return -1;
 }
 
 /** Returns the last row that shows a call of a report, which is another object than its twin in the replay. */
 function findRowOfCall(rows: readonly DiagramRow[], call: LoggedCall): DiagramRow | undefined {
-  const isSame = (entry: DiagramEntry) =>
-    entry.kind === 'call' &&
+  const isSame = (entry: LoggedCall) =>
     entry.startMs === call.startMs &&
     entry.method === call.method &&
     entry.from.host === call.from.host &&
     entry.to.host === call.to.host;
-  return rows.findLast(({ entry, series, isFolded }) =>
-    isFolded ? series!.some(isSame) : isSame(entry),
-  );
+  return rows.findLast((row) => callsOf(row).some(isSame));
 }
 
 function describeCount(shown: number, all: number): string {

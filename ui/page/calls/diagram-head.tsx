@@ -3,29 +3,22 @@
 import { runsOf } from '../../../core/base/util/lists.ts';
 import { t } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';
-import { type DiagramGeometry, GUTTER_PX, ROW_PX } from './geometry.ts';
+import { type DiagramGeometry, GUTTER_PX, NARROW_COLUMN_PX, ROW_PX } from './geometry.ts';
 import { countStates, type Lifeline } from './lifelines.ts';
 import type { DiagramRow } from './rows.ts';
 
 interface DiagramHeadProps {
   readonly columns: readonly Lifeline[];
   readonly columnPx: number;
-  /** The number of lifelines, including those for which there is no room. */
-  readonly all: number;
   /** The lifelines of the selected row. */
   readonly marked: readonly Lifeline[];
 }
 
-export function DiagramHead({ columns, columnPx, all, marked }: DiagramHeadProps) {
+export function DiagramHead({ columns, columnPx, marked }: DiagramHeadProps) {
   const names = useHostNames();
   return (
-    <div class="diagram-head" aria-hidden="true">
+    <div class={`diagram-head ${columnPx < NARROW_COLUMN_PX ? 'narrow' : ''}`} aria-hidden="true">
       <span class="corner">
-        {columns.length < all && (
-          <span title={t('Processes with no visible rows are hidden.')}>
-            {t('{count} of {all} shown', { count: columns.length, all })}
-          </span>
-        )}
         <span>{t('time (s)')}</span>
       </span>
       {runsOf(columns, ({ host }) => host).map((ofHost) => {
@@ -40,7 +33,7 @@ export function DiagramHead({ columns, columnPx, all, marked }: DiagramHeadProps
                   title={line.role}
                   class={marked.includes(line) ? 'marked' : undefined}
                 >
-                  <span>{withBreaks(line.role)}</span>
+                  <span class="head-role">{withBreaks(line.role)}</span>
                 </span>
               ))}
             </div>

@@ -1,15 +1,25 @@
 /** Draws one row of a sequence diagram: its time, its arrows and its label. */
 
 import type { ComponentChildren } from 'preact';
+import { uniqueBy } from '../../../core/base/util/lists.ts';
+import { isFailed } from '../../../core/diagnosis/calls/filter.ts';
 import { formatTimestamp } from '../../../core/report/text/units.ts';
 import { t } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';
-import type { CallEntry, DiagramEntry } from './entries.ts';
-import { type DiagramGeometry, GUTTER_PX, ROW_PX } from './geometry.ts';
-import type { Lifeline } from './lifelines.ts';
-import type { DiagramRow } from './rows.ts';
 import {
+  type CallEntry,
+  type DiagramEntry,
+  isAnswered,
+  lifelinesOf,
+  membersOf,
+} from './entries.ts';
+import { type DiagramGeometry, GUTTER_PX, ROW_PX } from './geometry.ts';
+import type { DiagramRow, Fold } from './rows.ts';
+import { describeArguments, describeReturned } from './values.ts';
+import {
+  describeBundle,
   describeNote,
+  describeParties,
   describeParty,
   describeRepeats,
   describeResult,
@@ -25,8 +35,10 @@ interface DiagramLineProps {
   readonly isSelected: boolean;
   /** The row is the other half of the selected call. */
   readonly isRelated: boolean;
+  /** The row belongs to the selected step. */
+  readonly isInStep: boolean;
   onSelect(): void;
-  onToggle(): void;
+  onToggle(fold: Fold): void;
 }
 
 /** The space between a lifeline and the label beside it. */
@@ -38,18 +50,19 @@ const LOOP_PX = 24;
 const RIGHTWARD_SHARE = 0.6;
 
 export function DiagramLine(props: DiagramLineProps) {
-  const { id, row, index, count, geometry, isSelected, isRelated, onSelect, onToggle } = props;
+  const { id, row, index, count, geometry, isSelected, isRelated, isInStep, onSelect, onToggle } =
+    props;
   const { entry } = row;
   const text = describeRowInFull(row, useHostNames());
   const time = formatTimestamp(row.timeMs);
-  const repeats = <RepeatsToggle row={row} onToggle={onToggle} />;
+  const toggles = <Toggles row={row} onToggle={onToggle} />;
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list has the keys
     // biome-ignore lint/a11y/useFocusableInteractive: the list keeps the focus, and names its active option
     <div
       id={id}
       role="option"
-      class={`diagram-row is-${toneOf(row)} ${isRelated ? 'related' : ''}`}
+      class={`diagram-row is-${toneOf(entry)} ${isRelated ? 'related' : ''} ${isInStep ? 'in-step' : ''}`}
       style={{ top: `${index * ROW_PX}px` }}
       aria-label={`${time} s, ${text}`}
       aria-selected={isSelected}
@@ -61,19 +74,20 @@ export function DiagramLine(props: DiagramLineProps) {
       <time>{time}</time>
       {entry.kind === 'call' ? (
         <Call {...{ row, geometry }} call={entry}>
-          {repeats}
+          {toggles}
         </Call>
       ) : (
-        <Note {...{ entry, geometry }}>{repeats}</Note>
+        <Note {...{ entry, geometry }}>{toggles}</Note>
       )}
     </div>
   );
 }
 
-function toneOf({ entry }: DiagramRow): string {
+function toneOf(entry: DiagramEntry): string {
   if (entry.kind !== 'call') return entry.kind;
   if (entry.isNotification) return 'notification';
-  return entry.outcome === 'answered' || entry.outcome === 'pending' ? entry.outcome : 'failed';
+  if (membersOf(entry).some(isFailed)) return 'failed';
+  return isAnswered(entry) ? 'answered' : 'pending';
 }
 
 interface Drawn {
@@ -81,7 +95,55 @@ interface Drawn {
   readonly children: ComponentChildren;
 }
 
-function Call({ row, call, geometry, children }: Drawn & { row: DiagramRow; call: CallEntry }) {
+interface DrawnCall {
+  readonly row: DiagramRow;
+  readonly call: CallEntry;
+  readonly geometry: DiagramGeometry;
+}
+
+function Call({ row, call, geometry, children }: Drawn & DrawnCall) {
+  const names = useHostNames();
+  const { xOf } = geometry;
+  const lengthOf = ({ caller, callee }: CallEntry) => Math.abs(xOf(callee) - xOf(caller));
+  // The longest arrow is drawn first, so that it covers no other.
+  const arrows = uniqueBy(membersOf(call), ({ caller, callee }) => xOf(callee) - xOf(caller)).sort(
+    (a, b) => lengthOf(b) - lengthOf(a),
+  );
+  const { caller, callee } = arrows[0]!;
+  const isEnd = row.part === 'end';
+  const args = describeArguments(row);
+  const returned = describeReturned(row);
+  const result = describeResult(row, call, names);
+  return (
+    <>
+      {arrows.map((member, at) => (
+        <Exchange key={at} {...{ row, geometry }} call={member} />
+      ))}
+      {call.members &&
+        arrows.map((member, at) => (
+          <span
+            key={at}
+            class="dot sender"
+            style={{ left: `${GUTTER_PX + xOf(member.caller)}px` }}
+          />
+        ))}
+      <Label x={xOf(caller)} isRightward={xOf(callee) >= xOf(caller)} geometry={geometry}>
+        {!isInView(call, geometry) && <span class="paths">{describeParties(call, names)}</span>}
+        <b class={isEnd ? 'again' : undefined}>{call.method}</b>
+        {!isEnd && call.paths.length > 0 && (
+          <span class="paths">{endOf(call.paths.join(' '))}</span>
+        )}
+        {args && <span class="values">{args}</span>}
+        {returned && <span class="values">⇒ {returned}</span>}
+        {children}
+        {result && <span class="result">{result}</span>}
+      </Label>
+    </>
+  );
+}
+
+/** The arrows of one request and its reply. */
+function Exchange({ row, call, geometry }: DrawnCall) {
   const from = geometry.xOf(call.caller);
   const to = call.callee === call.caller ? from + LOOP_PX : geometry.xOf(call.callee);
   const hasReply =
@@ -89,23 +151,14 @@ function Call({ row, call, geometry, children }: Drawn & { row: DiagramRow; call
   const isEnd = row.part === 'end';
   const hasArrived = hasReply || call.isNotification || row.part === 'request';
   const tip = hasArrived ? 'arrives' : call.outcome === 'pending' ? 'waits' : 'breaks';
-  const result = describeResult(row, call);
+  const tone = `is-${toneOf(call)}`;
   return (
     <>
-      {!isEnd && <Arrow from={from} to={to} class={`request ${tip}`} />}
+      {!isEnd && <Arrow from={from} to={to} class={`request ${tone} ${tip}`} />}
       {hasReply && row.part !== 'request' && (
-        <Arrow from={to} to={from} class={`reply arrives ${isEnd ? '' : 'quick'}`} />
+        <Arrow from={to} to={from} class={`reply ${tone} arrives ${isEnd ? '' : 'quick'}`} />
       )}
       {isEnd && !hasReply && <Arrow from={from} to={to} class={`reply ${tip}`} />}
-      <Label x={from} isRightward={to > from} geometry={geometry}>
-        <DistantParties lifelines={[call.caller, call.callee]} geometry={geometry} />
-        <b class={isEnd ? 'again' : undefined}>{call.method}</b>
-        {!isEnd && call.paths.length > 0 && (
-          <span class="paths">{endOf(call.paths.join(' '))}</span>
-        )}
-        {children}
-        {result && <span class="result">{result}</span>}
-      </Label>
     </>
   );
 }
@@ -116,7 +169,8 @@ function endOf(paths: string): string {
 }
 
 function Note({ entry, geometry, children }: Drawn & { entry: Exclude<DiagramEntry, CallEntry> }) {
-  const text = describeNote(entry, useHostNames());
+  const names = useHostNames();
+  const text = describeNote(entry, names);
   if (!('on' in entry)) {
     return (
       <Label x={geometry.left} isRightward geometry={geometry}>
@@ -135,7 +189,7 @@ function Note({ entry, geometry, children }: Drawn & { entry: Exclude<DiagramEnt
         isRightward={x - geometry.left < geometry.width * RIGHTWARD_SHARE}
         geometry={geometry}
       >
-        <DistantParties lifelines={[entry.on]} geometry={geometry} />
+        {!isInView(entry, geometry) && <span class="paths">{describeParty(entry.on, names)}</span>}
         <span class={`pill is-${look}`}>{text}</span>
         {children}
       </Label>
@@ -143,20 +197,9 @@ function Note({ entry, geometry, children }: Drawn & { entry: Exclude<DiagramEnt
   );
 }
 
-/** Names the processes of a row if one of their lifelines is scrolled out of view. */
-function DistantParties({
-  lifelines,
-  geometry,
-}: {
-  lifelines: Lifeline[];
-  geometry: DiagramGeometry;
-}) {
-  const names = useHostNames();
-  const { left, width, xOf } = geometry;
-  if (lifelines.every((line) => xOf(line) >= left && xOf(line) <= left + width)) return null;
-  return (
-    <span class="paths">{lifelines.map((line) => describeParty(line, names)).join(' → ')}</span>
-  );
+/** A row names its processes if one of their lifelines is scrolled out of view. */
+function isInView(entry: DiagramEntry, { left, width, xOf }: DiagramGeometry): boolean {
+  return lifelinesOf(entry).every((line) => xOf(line) >= left && xOf(line) <= left + width);
 }
 
 function Arrow({ from, to, class: name }: { from: number; to: number; class: string }) {
@@ -184,21 +227,31 @@ function Label({
   );
 }
 
-function RepeatsToggle({ row, onToggle }: Pick<DiagramLineProps, 'row' | 'onToggle'>) {
-  if (!row.series || row.part === 'end') return null;
-  const onClick = (event: MouseEvent) => {
-    event.stopPropagation();
-    onToggle();
+function Toggles({ row, onToggle }: Pick<DiagramLineProps, 'row' | 'onToggle'>) {
+  const { entry, bundle, series, isFolded, part } = row;
+  if (part === 'end') return null;
+  const button = (fold: Fold, label: string, title: string) => {
+    const onClick = (event: MouseEvent) => {
+      event.stopPropagation();
+      onToggle(fold);
+    };
+    return (
+      <button type="button" class="repeats" tabIndex={-1} title={title} onClick={onClick}>
+        {label || '−'}
+      </button>
+    );
   };
+  const members = entry.kind === 'call' ? describeBundle(entry) : '';
   return (
-    <button
-      type="button"
-      class="repeats"
-      tabIndex={-1}
-      title={t(row.isFolded ? 'Show each repeat' : 'Collapse the repeats')}
-      onClick={onClick}
-    >
-      {row.isFolded ? describeRepeats(row) : '−'}
-    </button>
+    <>
+      {isFolded && members && <span class="paths">{members}</span>}
+      {bundle && button(bundle, members, t(members ? 'Show each call' : 'Collapse the calls'))}
+      {series &&
+        button(
+          series[0]!,
+          describeRepeats(row),
+          t(isFolded ? 'Show each repeat' : 'Collapse the repeats'),
+        )}
+    </>
   );
 }

@@ -3,20 +3,19 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../language/language.ts';
 import { useSize } from '../parts/hooks.ts';
-import { chooseColumns } from './columns.ts';
 import { DiagramHead, LifelineStripes } from './diagram-head.tsx';
 import { DiagramLine } from './diagram-line.tsx';
-import { type DiagramEntries, lifelinesOf } from './entries.ts';
+import { type DiagramEntries, isAnswered, lifelinesOf, type StepSpan } from './entries.ts';
 import {
+  columnWidthPx,
   type DiagramGeometry,
   GUTTER_PX,
   HEAD_PX,
-  MAX_COLUMN_PX,
   MIN_COLUMN_PX,
   ROW_PX,
 } from './geometry.ts';
-import type { Lifeline } from './lifelines.ts';
-import type { DiagramRow } from './rows.ts';
+import { type DiagramRow, type Fold, foldOf } from './rows.ts';
+import { coversRow } from './step-span.ts';
 
 interface DiagramProps {
   readonly entries: DiagramEntries;
@@ -25,8 +24,12 @@ interface DiagramProps {
   readonly current: number;
   /** The selected row, or -1. */
   readonly selected: number;
+  /** The selected step, whose rows are highlighted. */
+  readonly step: StepSpan | undefined;
+  /** Keeps the start of `step` in view, instead of `current`. */
+  readonly isAtStep: boolean;
   onSelect(row: DiagramRow): void;
-  onToggle(row: DiagramRow): void;
+  onToggle(row: DiagramRow, fold: Fold): void;
   onActivate(row: DiagramRow): void;
   onClear(): void;
   /** Reports the index of the row in the middle of the view. */
@@ -37,7 +40,7 @@ interface DiagramProps {
 const SHARE_ABOVE = 0.7;
 
 export function Diagram(props: DiagramProps) {
-  const { entries, rows, current, selected, onSelect, onToggle } = props;
+  const { entries, rows, current, selected, step, isAtStep, onSelect, onToggle } = props;
   const id = useId();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
@@ -50,19 +53,8 @@ export function Diagram(props: DiagramProps) {
   const inView = rows.slice(first, Math.ceil((top + viewPx) / ROW_PX));
 
   const width = Math.max(MIN_COLUMN_PX, size.width - GUTTER_PX);
-  const shown = useRef<readonly Lifeline[]>([]);
-  const needed = new Set(inView.flatMap(({ entry }) => lifelinesOf(entry)));
-  const columns = chooseColumns(
-    entries.lifelines,
-    needed,
-    shown.current,
-    Math.floor(width / MIN_COLUMN_PX),
-  );
-  shown.current = columns;
-  const columnPx = Math.max(
-    MIN_COLUMN_PX,
-    Math.min(MAX_COLUMN_PX, Math.floor(width / columns.length)),
-  );
+  const columns = entries.lifelines;
+  const columnPx = columnWidthPx(columns.length, width);
   const wholePx = Math.max(width, columns.length * columnPx);
   const geometry: DiagramGeometry = {
     xOf: (line) => Math.round((columns.indexOf(line) + 0.5) * columnPx),
@@ -72,9 +64,13 @@ export function Diagram(props: DiagramProps) {
 
   useLayoutEffect(() => {
     const element = frame.current!;
-    element.scrollTop = scrollTopFor(Math.max(0, current), element.scrollTop, viewPx);
+    const start = step && isAtStep ? rows.findIndex((row) => coversRow(step, row)) : -1;
+    element.scrollTop =
+      start >= 0
+        ? (start - 1) * ROW_PX
+        : scrollTopFor(Math.max(0, current), element.scrollTop, viewPx);
     readScroll();
-  }, [current, rows, viewPx]);
+  }, [current, rows, viewPx, step, isAtStep]);
   useLayoutEffect(() => props.onView(first + (inView.length >> 1)));
 
   const onKeyDown = (event: KeyboardEvent) => {
@@ -98,11 +94,7 @@ export function Diagram(props: DiagramProps) {
       onKeyDown={onKeyDown}
     >
       <div style={{ width: `${GUTTER_PX + wholePx}px` }}>
-        <DiagramHead
-          {...{ columns, columnPx }}
-          all={entries.lifelines.length}
-          marked={chosen ? lifelinesOf(chosen.entry) : []}
-        />
+        <DiagramHead {...{ columns, columnPx }} marked={chosen ? lifelinesOf(chosen.entry) : []} />
         <div class="diagram-rows" style={{ height: `${rows.length * ROW_PX}px` }}>
           <LifelineStripes {...{ columns, first, geometry }} rows={inView} endMs={entries.endMs} />
           {inView.map((row, at) => (
@@ -114,8 +106,9 @@ export function Diagram(props: DiagramProps) {
               count={rows.length}
               isSelected={row === chosen}
               isRelated={row.entry === chosen?.entry}
+              isInStep={step !== undefined && coversRow(step, row)}
               onSelect={() => onSelect(row)}
-              onToggle={() => onToggle(row)}
+              onToggle={(fold) => onToggle(row, fold)}
             />
           ))}
           <span class="now" style={{ top: `${(current + 1) * ROW_PX}px` }} />
@@ -142,6 +135,7 @@ function keyAction(key: string, props: DiagramProps, pageRows: number): (() => v
   // The first key selects the row at the selected time.
   const by = (distance: number) => go(selected === current ? current + distance : current);
   const row = rows[selected];
+  const fold = row && foldOf(row);
   if (rows.length === 0) return undefined;
   switch (key) {
     case 'ArrowDown':
@@ -161,7 +155,7 @@ function keyAction(key: string, props: DiagramProps, pageRows: number): (() => v
     case 'N':
       return goToProblem(rows.findLastIndex((other, at) => at < current && isProblem(other)));
     case ' ':
-      return row && (() => props.onToggle(row));
+      return row && (() => fold && props.onToggle(row, fold));
     case 'Enter':
       return row && (() => props.onActivate(row));
     case 'Escape':
@@ -172,6 +166,6 @@ function keyAction(key: string, props: DiagramProps, pageRows: number): (() => v
 }
 
 function isProblem({ entry }: DiagramRow): boolean {
-  if (entry.kind === 'call') return entry.outcome !== 'answered';
+  if (entry.kind === 'call') return !isAnswered(entry);
   return entry.kind === 'fault' || entry.kind === 'failure';
 }

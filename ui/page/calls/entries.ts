@@ -1,21 +1,34 @@
 /** Joins the calls, states, events, steps and faults of a run into the entries of a sequence diagram. */
 
 import { messageAt, type Text } from '../../../core/base/errors/message.ts';
-import type { LocatedEvent, LoggedCall } from '../../../core/scenario/call-log.ts';
+import { unique } from '../../../core/base/util/lists.ts';
+import type { CallWithValues, LocatedEvent } from '../../../core/scenario/call-log.ts';
 import type { RunChart, StateSpan } from '../../../core/scenario/chart.ts';
-import type { Failure } from '../../../core/scenario/result.ts';
+import type { Failure, StepResult } from '../../../core/scenario/result.ts';
 import type { SourceLine } from '../../../core/simulator/host/system.ts';
 import type { EventRef } from '../../../core/simulator/kernel/trace.ts';
 import type { RunCalls } from '../../engine/protocol.ts';
 import type { StepBar } from '../chart/scene.ts';
 import { type Lifeline, Lifelines } from './lifelines.ts';
 
-export interface CallEntry extends LoggedCall {
+export interface CallEntry extends CallWithValues {
   readonly kind: 'call';
   readonly timeMs: number;
   readonly caller: Lifeline;
   readonly callee: Lifeline;
+  /** Set for a periodic call that succeeded promptly. */
+  readonly isRoutine?: boolean;
+  readonly bundle?: Bundle | undefined;
+  /** Set if the entry stands for these calls of its bundle. Its other fields are those of the first. */
+  readonly members?: readonly CallEntry[];
 }
+
+/** Calls that have the same bundle object share a row. An `outage` holds the failures of a periodic call. */
+export interface Bundle {
+  readonly kind: 'quorum' | 'outage';
+}
+
+export type StepSpan = Pick<StepResult, 'path' | 'startMs' | 'endMs'>;
 
 export interface StateEntry {
   readonly kind: 'state';
@@ -41,6 +54,7 @@ export interface BannerEntry {
   readonly timeMs: number;
   readonly text: Text;
   readonly place?: SourceLine;
+  readonly step?: StepSpan | undefined;
 }
 
 export type DiagramEntry = CallEntry | StateEntry | NoteEntry | BannerEntry;
@@ -89,8 +103,16 @@ export function collectEntries(input: DiagramInput): DiagramEntries {
 }
 
 export function lifelinesOf(entry: DiagramEntry): Lifeline[] {
-  if (entry.kind === 'call') return [entry.caller, entry.callee];
-  return 'on' in entry ? [entry.on] : [];
+  if (entry.kind !== 'call') return 'on' in entry ? [entry.on] : [];
+  return entry.members ? unique(entry.members.flatMap(lifelinesOf)) : [entry.caller, entry.callee];
+}
+
+export function membersOf(entry: DiagramEntry): readonly CallEntry[] {
+  return entry.kind === 'call' ? (entry.members ?? [entry]) : [];
+}
+
+export function isAnswered(call: CallEntry): boolean {
+  return membersOf(call).every(({ outcome }) => outcome === 'answered');
 }
 
 /** Finds the line of the user's code that emitted an event. */
@@ -132,16 +154,20 @@ function bannersOf({ chart, steps, failure }: DiagramInput): BannerEntry[] {
   const banners = steps
     .filter(({ isFault }) => !isFault)
     .map(
-      ({ fromMs, title, typed }): BannerEntry => ({
+      (bar): BannerEntry => ({
         kind: 'step',
-        timeMs: fromMs,
-        text: typed || title,
+        timeMs: bar.fromMs,
+        text: bar.typed || bar.title,
+        step: spanOf(bar),
       }),
     );
   for (const fault of chart.faults) {
     const { fromMs, toMs } = fault;
     const text = messageAt(fault, 'title') ?? '';
-    banners.push({ kind: 'fault', timeMs: fromMs, text });
+    const bar = steps.findLast(
+      (step) => step.isFault && step.fromMs <= fromMs && fromMs <= step.toMs,
+    );
+    banners.push({ kind: 'fault', timeMs: fromMs, text, step: bar && spanOf(bar) });
     if (toMs > fromMs && toMs < chart.endMs) banners.push({ kind: 'healed', timeMs: toMs, text });
   }
   if (failure) {
@@ -149,4 +175,8 @@ function bannersOf({ chart, steps, failure }: DiagramInput): BannerEntry[] {
     banners.push({ kind: 'failure', timeMs: failure.atMs, text, place: failure.at });
   }
   return banners;
+}
+
+function spanOf({ path, fromMs, toMs }: StepBar): StepSpan {
+  return { path, startMs: fromMs, endMs: toMs };
 }

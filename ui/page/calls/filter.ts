@@ -13,6 +13,8 @@ export interface DiagramFilter {
   readonly path: string;
   /** Hides the calls that were answered without an error. */
   readonly onlyProblems: boolean;
+  /** Also shows the periodic calls that succeeded. Asking for a method or a path implies this. */
+  readonly withPeriodic: boolean;
 }
 
 export const NO_FILTER: DiagramFilter = {
@@ -21,15 +23,15 @@ export const NO_FILTER: DiagramFilter = {
   method: '',
   path: '',
   onlyProblems: false,
+  withPeriodic: false,
 };
 
-export function isFiltering(filter: DiagramFilter): boolean {
-  return Object.values(filter).some(Boolean);
+export function showsPeriodic({ withPeriodic, method, path }: DiagramFilter): boolean {
+  return withPeriodic || method !== '' || path !== '';
 }
 
 /** Steps and faults always stay, and so do the states of the processes that remain. */
 export function filterEntries(entries: DiagramEntries, filter: DiagramFilter): DiagramEntries {
-  if (!isFiltering(filter)) return entries;
   const { host, role, method, path, onlyProblems } = filter;
   const isChosen = (line: Lifeline) =>
     (host === '' || line.host === host) && (role === '' || line.role === role);
@@ -38,6 +40,7 @@ export function filterEntries(entries: DiagramEntries, filter: DiagramFilter): D
   }).filter(
     (call) =>
       (isChosen(call.caller) || isChosen(call.callee)) &&
+      (!call.isRoutine || showsPeriodic(filter)) &&
       (method === '' || call.method === method) &&
       !(onlyProblems && call.outcome === 'answered'),
   );

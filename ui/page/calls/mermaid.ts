@@ -7,6 +7,7 @@ import { t } from '../language/language.ts';
 import { type CallEntry, lifelinesOf } from './entries.ts';
 import type { Lifeline } from './lifelines.ts';
 import type { DiagramRow } from './rows.ts';
+import { describeArguments, describeReturned } from './values.ts';
 import {
   describeNote,
   describeOutcome,
@@ -14,6 +15,7 @@ import {
   describeRepeats,
   describeRequest,
   describeResult,
+  describeRowInFull,
 } from './wording.ts';
 
 /** With these limits, a diagram stays below the 50,000 characters that Mermaid renders by default. */
@@ -37,8 +39,14 @@ export function toMermaid(
   const everyone = labels.length === 1 ? 'P1' : `P1,P${labels.length}`;
   const statements = rows.flatMap((row) => {
     const { entry } = row;
+    if (entry.kind === 'call' && entry.members) {
+      // A Mermaid message has one sender and one receiver, so a bundle becomes a note across its lifelines.
+      const own = lifelinesOf(entry);
+      const ids = shown.filter((line) => own.includes(line)).map(idOf);
+      return `Note over ${ids[0]},${ids.at(-1)}: ${escaped(describeRowInFull(row, names), 2 * MAX_TEXT_LENGTH)}`;
+    }
     if (entry.kind === 'call')
-      return messagesOf(row, entry, idOf(entry.caller), idOf(entry.callee));
+      return messagesOf(row, entry, idOf(entry.caller), idOf(entry.callee), names);
     const text = compact([describeNote(entry, names), describeRepeats(row)]).join(' ');
     if ('on' in entry) return `Note over ${idOf(entry.on)}: ${escaped(text)}`;
     return `Note over ${everyone}: ${escaped(`${formatTimestamp(row.timeMs)} s ${text}`)}`;
@@ -47,9 +55,21 @@ export function toMermaid(
   return `${['sequenceDiagram', ...participants, ...statements].join('\n  ')}\n`;
 }
 
-function messagesOf(row: DiagramRow, call: CallEntry, caller: string, callee: string): string[] {
-  const request = compact([describeRequest(call), describeRepeats(row)]).join(' ');
-  const result = describeResult(row, call) || describeOutcome(call);
+function messagesOf(
+  row: DiagramRow,
+  call: CallEntry,
+  caller: string,
+  callee: string,
+  names: ShortHostNames,
+): string[] {
+  const request = compact([
+    describeRequest(call),
+    describeArguments(row),
+    describeRepeats(row),
+  ]).join(' ');
+  const result =
+    compact([describeReturned(row), describeResult(row, call, names)]).join(' ') ||
+    describeOutcome(call);
   const sent = `${caller}->>${callee}: ${escaped(request)}`;
   if (call.isNotification) return [`${caller}--)${callee}: ${escaped(request)}`];
   if (row.part === 'request') return [sent];
@@ -63,10 +83,10 @@ function messagesOf(row: DiagramRow, call: CallEntry, caller: string, callee: st
   return [`${caller}${arrow}${callee}: ${escaped(`${request} (${result})`)}`];
 }
 
-function escaped(text: string): string {
+function escaped(text: string, maxLength = MAX_TEXT_LENGTH): string {
   let written = '';
   for (const character of text.replace(/\s+/g, ' ').trim()) {
-    if (written.length >= MAX_TEXT_LENGTH) return `${written}…`;
+    if (written.length >= maxLength) return `${written}…`;
     written += PLAIN.test(character) ? character : `#${character.codePointAt(0)};`;
   }
   return written || '-';

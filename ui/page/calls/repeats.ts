@@ -1,9 +1,20 @@
 /** Finds the heartbeats, retries and other repeats that a sequence diagram shows as one row. */
 
 import { english } from '../../../core/base/errors/message.ts';
-import { groupBy } from '../../../core/base/util/lists.ts';
-import { groupRepeats, withoutNumbers } from '../../../core/diagnosis/calls/fold.ts';
-import { type CallEntry, type DiagramEntries, lifelinesOf, type NoteEntry } from './entries.ts';
+import { groupBy, runsOf } from '../../../core/base/util/lists.ts';
+import {
+  groupRepeats,
+  requestKey,
+  resultKey,
+  withoutNumbers,
+} from '../../../core/diagnosis/calls/fold.ts';
+import {
+  type CallEntry,
+  type DiagramEntries,
+  lifelinesOf,
+  membersOf,
+  type NoteEntry,
+} from './entries.ts';
 import { countStates } from './lifelines.ts';
 import { countUntil } from './sorted.ts';
 
@@ -15,39 +26,69 @@ const MIN_REPEATS = 3;
 const PAUSE_FACTOR = 10;
 const MIN_PAUSE_MS = 2_000;
 
-export function findSeries({ calls, notes, banners, lifelines }: DiagramEntries): Series[] {
-  const faultsMs = banners
-    .filter(({ kind }) => kind !== 'step')
-    .map(({ timeMs }) => timeMs)
-    .sort((a, b) => a - b);
+export function findSeries(entries: DiagramEntries): Series[] {
+  const { calls, notes, lifelines } = entries;
+  const faultsMs = faultTimes(entries);
   const numbers = new Map(lifelines.map((line, at) => [line, at]));
   const likeNotes = groupBy(
     notes,
     ({ kind, on, text }) => `${kind} ${numbers.get(on)} ${withoutNumbers(english(text))}`,
   );
-  return [...groupRepeats(calls), ...likeNotes]
+  return [...groupCalls(calls), ...likeNotes]
     .flatMap((group) => splitAtChanges(group, faultsMs))
     .flatMap((series) =>
       series.length >= MIN_REPEATS ? [series] : series.map((entry) => [entry]),
     );
 }
 
+/** When faults began and ended, in ascending order. */
+export function faultTimes({ banners }: DiagramEntries): number[] {
+  return banners
+    .filter(({ kind }) => kind !== 'step')
+    .map(({ timeMs }) => timeMs)
+    .sort((a, b) => a - b);
+}
+
+/** Counts the `breaksMs` up to an entry, and the states that its processes have entered by then. */
+export function countChanges(entry: CallEntry | NoteEntry, breaksMs: readonly number[]): number {
+  return lifelinesOf(entry).reduce(
+    (sum, line) => sum + countStates(line, entry.timeMs),
+    countUntil(breaksMs, entry.timeMs, (breakMs) => breakMs),
+  );
+}
+
+/** A quorum call repeats the previous one if each server responds as before. An outage already holds its repeats. */
+function groupCalls(calls: readonly CallEntry[]): Series[] {
+  const merged = calls.filter(({ members }) => members);
+  const outages = merged.filter(({ bundle }) => bundle?.kind === 'outage');
+  const quorumCalls = groupBy(
+    merged.filter(({ bundle }) => bundle?.kind === 'quorum'),
+    (call) => `${call.from.host} ${call.from.pid} ${requestKey(call)}`,
+  );
+  return [
+    ...groupRepeats(calls.filter(({ members }) => !members)),
+    ...quorumCalls.flatMap((alike) => runsOf(alike, responsesKey)),
+    ...outages.map((outage) => [outage]),
+  ];
+}
+
+function responsesKey(quorumCall: CallEntry): string {
+  return membersOf(quorumCall)
+    .map((call) => `${call.to.host}:${call.to.port} ${resultKey(call)}`)
+    .sort()
+    .join();
+}
+
 /** The same call means something else after a fault, a pause, or a new state of either process. */
 function splitAtChanges(group: Series, faultsMs: readonly number[]): Series[] {
   if (group.length < MIN_REPEATS) return [group];
-  const lifelines = lifelinesOf(group[0]!);
-  const changesUntil = (timeMs: number) =>
-    lifelines.reduce(
-      (sum, line) => sum + countStates(line, timeMs),
-      countUntil(faultsMs, timeMs, (faultMs) => faultMs),
-    );
   const gapsMs = group.slice(1).map(({ timeMs }, at) => timeMs - group[at]!.timeMs);
   const usualGapMs = Float64Array.from(gapsMs).sort()[(gapsMs.length - 1) >> 1]!;
   const pauseMs = Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * usualGapMs);
   const parts: (CallEntry | NoteEntry)[][] = [];
   let changes = -1;
   for (const [at, entry] of group.entries()) {
-    const now = changesUntil(entry.timeMs);
+    const now = countChanges(entry, faultsMs);
     if (now !== changes || gapsMs[at - 1]! > pauseMs) parts.push([]);
     parts.at(-1)!.push(entry);
     changes = now;

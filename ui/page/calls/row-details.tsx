@@ -8,12 +8,16 @@ import { useHostNames } from '../parts/host-names.ts';
 import { SourceLink } from '../source/source-link.tsx';
 import type { CallEntry } from './entries.ts';
 import type { DiagramRow } from './rows.ts';
+import { describeValues, valuesOf } from './values.ts';
 import {
+  describeBundle,
   describeDuration,
   describeNote,
   describeOutcome,
+  describeParties,
   describeParty,
   describeRequest,
+  describeResult,
 } from './wording.ts';
 
 interface RowDetailsProps {
@@ -38,7 +42,7 @@ export function RowDetails({ row, onCauses, onClose }: RowDetailsProps) {
     <section class="row-details" aria-label={t('Selected row')}>
       <div>
         {entry.kind === 'call' ? (
-          <CallDetails call={entry} />
+          <CallDetails row={row} call={entry} />
         ) : (
           <p class="said">{describeNote(entry, names)}</p>
         )}
@@ -61,17 +65,28 @@ export function RowDetails({ row, onCauses, onClose }: RowDetailsProps) {
   );
 }
 
-function CallDetails({ call }: { call: CallEntry }) {
+function CallDetails({ row, call }: { row: DiagramRow; call: CallEntry }) {
+  const names = useHostNames();
+  const args = describeValues(valuesOf(row, 'args'));
+  const returned = describeValues(valuesOf(row, 'result'));
+  const problems = call.members && describeResult(row, call, names);
   return (
     <p>
       <code>{describeRequest(call)}</code>
-      <span class={`outcome is-${call.outcome}`}>{describeOutcome(call)}</span>
+      {args && <span>{args}</span>}
+      {returned && <span>⇒ {returned}</span>}
+      {problems ? (
+        <span class="outcome">{problems}</span>
+      ) : (
+        <span class={`outcome is-${call.outcome}`}>{describeOutcome(call)}</span>
+      )}
     </p>
   );
 }
 
 function Parties({ call }: { call: CallEntry }) {
   const names = useHostNames();
+  if (call.members) return <small>{describeParties(call, names)}</small>;
   const describe = (party: CallParty) => {
     const { pid, port } = party;
     const numbers = compact([pid && `pid ${pid}`, port && t('port {port}', { port })]).join(', ');
@@ -82,6 +97,7 @@ function Parties({ call }: { call: CallEntry }) {
 
 function describeTimes({ entry }: DiagramRow): string {
   const time = formatTimestamp(entry.timeMs);
+  if (entry.kind === 'call' && entry.members) return `${time} s, ${describeBundle(entry)}`;
   if (entry.kind !== 'call' || entry.endMs === undefined || entry.isNotification)
     return `${time} s`;
   return t('{time} s, took {duration}', {

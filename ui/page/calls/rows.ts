@@ -1,6 +1,14 @@
 /** Lays out the entries of a sequence diagram as rows, in the order of time. */
 
-import { type CallEntry, type DiagramEntries, type DiagramEntry, lifelinesOf } from './entries.ts';
+import {
+  type Bundle,
+  type CallEntry,
+  type DiagramEntries,
+  type DiagramEntry,
+  isAnswered,
+  lifelinesOf,
+  membersOf,
+} from './entries.ts';
 import type { Lifeline } from './lifelines.ts';
 import type { Series } from './repeats.ts';
 import { countUntil } from './sorted.ts';
@@ -17,7 +25,12 @@ export interface DiagramRow {
   readonly series?: Series | undefined;
   /** Whether the row stands for all of `series`. */
   readonly isFolded?: boolean;
+  /** The bundle that the row stands for, or that was expanded to show it. */
+  readonly bundle?: Bundle | undefined;
 }
+
+/** What the user can expand: a bundle, or a series, which its first entry identifies. */
+export type Fold = Bundle | DiagramEntry;
 
 /** A call that takes this long ends in a row of its own, unless it is answered before the next row. */
 const SLOW_MS = 100;
@@ -35,15 +48,19 @@ const RANKS = {
   failure: 5,
 };
 
+/** A series can have thousands of calls, and its row is drawn again at each scroll. */
+const CALLS_OF_SERIES = new WeakMap<Series, readonly CallEntry[]>();
+
 export function layOutDiagram(
   entries: DiagramEntries,
   allSeries: readonly Series[],
-  isOpen: (series: Series) => boolean,
+  isOpen: (fold: Fold) => boolean,
 ): DiagramRow[] {
   const single = [...entries.banners, ...entries.states].map((entry) => wholeRow(entry));
-  const rows = [...single, ...allSeries.flatMap((series) => rowsOfSeries(series, isOpen))].sort(
-    byTime,
-  );
+  const repeatable = allSeries
+    .flatMap((series) => rowsOfSeries(series, isOpen))
+    .flatMap((row) => rowsOfBundle(row, isOpen));
+  const rows = [...single, ...repeatable].sort(byTime);
   const actions = actionsByLifeline(rows);
   const result: DiagramRow[] = [];
   for (const [at, row] of rows.entries()) {
@@ -60,9 +77,30 @@ export function rowIndexAt(rows: readonly DiagramRow[], timeMs: number): number 
   return countUntil(rows, timeMs, timeOfRow) - 1;
 }
 
-function rowsOfSeries(series: Series, isOpen: (series: Series) => boolean): DiagramRow[] {
+/** The calls that a row stands for. */
+export function callsOf({ entry, series, isFolded, part }: DiagramRow): readonly CallEntry[] {
+  if (!series || !isFolded || part === 'last') return membersOf(entry);
+  if (!CALLS_OF_SERIES.has(series)) CALLS_OF_SERIES.set(series, series.flatMap(membersOf));
+  return CALLS_OF_SERIES.get(series)!;
+}
+
+/** What the space bar expands or collapses in a row. */
+export function foldOf({ bundle, series }: DiagramRow): Fold | undefined {
+  return bundle ?? series?.[0];
+}
+
+function rowsOfBundle(row: DiagramRow, isOpen: (fold: Fold) => boolean): DiagramRow[] {
+  const { entry, isFolded } = row;
+  if (isFolded || entry.kind !== 'call' || !entry.members) return [row];
+  const { bundle, members } = entry;
+  return isOpen(bundle!)
+    ? members.map((call) => ({ ...wholeRow(call), bundle }))
+    : [{ ...row, bundle }];
+}
+
+function rowsOfSeries(series: Series, isOpen: (fold: Fold) => boolean): DiagramRow[] {
   if (series.length === 1) return [wholeRow(series[0]!)];
-  if (isOpen(series)) return series.map((entry) => wholeRow(entry, series));
+  if (isOpen(series[0]!)) return series.map((entry) => wholeRow(entry, series));
   return [wholeRow(series[0]!, series, true)];
 }
 
@@ -92,12 +130,13 @@ function closingRow(
   runEndMs: number,
 ): DiagramRow | undefined {
   const { entry, series, isFolded } = row;
-  if (entry.kind !== 'call') return undefined;
+  if (entry.kind !== 'call' || entry.bundle?.kind === 'outage') return undefined;
   if (isFolded) {
     const last = series!.at(-1)!;
-    const isRepeatedLater = entry.outcome !== 'answered' && nextMs < last.timeMs;
+    const isRepeatedLater = !isAnswered(entry) && nextMs < last.timeMs;
     return isRepeatedLater ? { ...row, entry: last, timeMs: last.timeMs, part: 'last' } : undefined;
   }
+  if (entry.members) return undefined;
   const endMs = entry.endMs ?? runEndMs;
   if (nextMs >= endMs && entry.outcome === 'answered') return undefined;
   const isSplit = endMs - entry.startMs >= SLOW_MS || actsMeanwhile(entry, actions);

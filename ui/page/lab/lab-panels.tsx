@@ -65,7 +65,7 @@ export function LabSidebar({ lab }: PanelProps) {
       {own.length > 0 && (
         <section>
           <h2>{t('What you did')}</h2>
-          <StepList steps={own} momentMs={momentMs} onStep={({ endMs }) => setSelectedMs(endMs)} />
+          <StepList steps={own} momentMs={momentMs} onStep={lab.selectStep} />
         </section>
       )}
       {chart && (isPast || !info.exercise) && (

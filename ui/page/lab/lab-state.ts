@@ -1,7 +1,7 @@
 /** The state that a lab's panels share. It is kept above them, since a narrow page unmounts the hidden ones. */
 
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import type { CauseLink } from '../../../core/scenario/result.ts';
+import type { CauseLink, StepResult } from '../../../core/scenario/result.ts';
 import { NO_FILTER } from '../calls/filter.ts';
 import { useCalls } from '../calls/use-calls.ts';
 import { stepBars } from '../chart/steps.ts';
@@ -25,7 +25,13 @@ export function useLabState(session: LabSession) {
   const needsCalls = chart !== undefined && (navigation.isAtCalls || navigation.isAtConsole);
   const loaded = useCalls(async () => (await session.lab).calls(), result ?? chart, needsCalls);
   const [filter, onFilter] = useState(NO_FILTER);
-  const calls = { loaded, filter, onFilter, failure: result?.failure };
+  const calls = {
+    loaded,
+    filter,
+    onFilter,
+    listedStep: moment.listedStep,
+    failure: result?.failure,
+  };
   return { session, calls, ...run, ...navigation, ...moment, ...target };
 }
 
@@ -82,13 +88,18 @@ function useMoment(session: LabSession) {
   const timeMs = useStore(session.timeMs);
   const [selectedMs, setSelectedMs] = useState<number>();
   const [chain, setChain] = useState<readonly CauseLink[]>();
+  const [listedStep, setListedStep] = useState<StepResult>();
+  const selectStep = (step: StepResult) => {
+    setListedStep({ ...step });
+    setSelectedMs(step.endMs);
+  };
   const isPast = selectedMs !== undefined && selectedMs < timeMs;
   const momentMs = isPast ? selectedMs : timeMs;
   useEffect(() => {
     setSelectedMs(undefined);
     setChain(undefined);
   }, [timeMs]);
-  return { isPast, momentMs, setSelectedMs, chain, setChain };
+  return { isPast, momentMs, setSelectedMs, listedStep, selectStep, chain, setChain };
 }
 
 /** The host that gets typed lines and faults. */

@@ -13,7 +13,7 @@ interface ClusterPanelProps extends ChartProps, PlayerProps {
   readonly view: readonly [view: number, setView: (view: number) => void];
   readonly calls: Pick<
     CallsPanelProps,
-    'loaded' | 'filter' | 'onFilter' | 'failure' | 'wanted' | 'onWantedShown'
+    'loaded' | 'filter' | 'onFilter' | 'failure' | 'listedStep' | 'wanted' | 'onWantedShown'
   >;
 }
 

@@ -13,7 +13,7 @@ import { runningTimeouts } from '../../../core/report/failure/later.ts';
 import { humanDuration } from '../../../core/report/text/units.ts';
 import type { LoggedCall } from '../../../core/scenario/call-log.ts';
 import type { ChartPeriod, EventQuery } from '../../../core/scenario/chart.ts';
-import type { CauseLink } from '../../../core/scenario/result.ts';
+import type { CauseLink, StepResult } from '../../../core/scenario/result.ts';
 import { NO_FILTER } from '../calls/filter.ts';
 import { useCalls } from '../calls/use-calls.ts';
 import type { SelectedEvent } from '../chart/picking.ts';
@@ -135,6 +135,7 @@ function RunPanels({ workspace, run }: RunViewProps) {
     isAtCalls || tab === MOMENT_TABS.console,
   );
   const [filter, onFilter] = useState(NO_FILTER);
+  const [listedStep, setListedStep] = useState<StepResult>();
   const [wanted, setWanted] = useState<LoggedCall>();
   const showCall = (call: LoggedCall) => {
     view[1](VIEWS.calls);
@@ -157,9 +158,11 @@ function RunPanels({ workspace, run }: RunViewProps) {
           steps={stepResults}
           momentMs={momentMs}
           names={language.value === 'zh' ? lesson?.steps : undefined}
-          onStep={({ startMs, endMs }) => {
+          onStep={(step) => {
             sourceViewer.mark(undefined);
-            goTo(endMs, startMs);
+            // A copy, so that selecting the same step again returns to its start.
+            setListedStep({ ...step });
+            goTo(step.endMs, step.startMs);
           }}
         />
         {!failure && <Divider name="steps" edge="right" area="steps" />}
@@ -180,6 +183,7 @@ function RunPanels({ workspace, run }: RunViewProps) {
             loaded,
             filter,
             onFilter,
+            listedStep,
             wanted,
             onWantedShown: () => setWanted(undefined),
             failure: shown.result.failure,

@@ -2,72 +2,25 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { hostNames } from '../../../../core/base/util/host-names.ts';
-import type { LoggedCall } from '../../../../core/scenario/call-log.ts';
-import type { RunChart, StateSpan } from '../../../../core/scenario/chart.ts';
+import type { StateSpan } from '../../../../core/scenario/chart.ts';
 import { callsSince } from '../../../../ui/engine/calls.ts';
-import { chooseColumns } from '../../../../ui/page/calls/columns.ts';
-import { collectEntries } from '../../../../ui/page/calls/entries.ts';
-import { type DiagramFilter, filterEntries, NO_FILTER } from '../../../../ui/page/calls/filter.ts';
+import type { DiagramFilter } from '../../../../ui/page/calls/filter.ts';
 import { MAX_MERMAID_ROWS, toMermaid } from '../../../../ui/page/calls/mermaid.ts';
-import { findSeries } from '../../../../ui/page/calls/repeats.ts';
-import { layOutDiagram } from '../../../../ui/page/calls/rows.ts';
-import { describeRowInFull } from '../../../../ui/page/calls/wording.ts';
+import { coversRow } from '../../../../ui/page/calls/step-span.ts';
+import { A, B, C, call, draw, EVENT, everySecond, NAMES } from './draw.ts';
 
-const NAMES = hostNames([]);
-const EVENT = { lane: 1, sequence: 1 };
-const CHART: RunChart = { endMs: 100_000, hosts: [], faults: [], screens: [] };
-const A = { host: 'a', role: 'Client', pid: 1 };
-const B = { host: 'b', role: 'Proxy', pid: 1 };
-const C = { host: 'c', role: 'Store', pid: 1 };
-
-function call(method: string, startMs: number, more: Partial<LoggedCall> = {}): LoggedCall {
-  return {
-    protocol: 'rpc',
-    method,
-    paths: [],
-    from: A,
-    to: B,
-    startMs,
-    endMs: startMs + 1,
-    outcome: 'answered',
-    ...more,
-  };
-}
-
-function everySecond(method: string, count: number, more?: Partial<LoggedCall>): LoggedCall[] {
-  return Array.from({ length: count }, (_, at) => call(method, at * 1_000, more));
-}
-
-interface Options {
-  readonly chart?: Partial<RunChart>;
-  readonly filter?: Partial<DiagramFilter>;
-  readonly isOpen?: boolean;
-}
-
-function draw(unsorted: readonly LoggedCall[], { chart, filter, isOpen = false }: Options = {}) {
-  const log = {
-    calls: unsorted.toSorted((a, b) => a.startMs - b.startMs),
-    console: [],
-    events: [],
-  };
-  const all = collectEntries({ log, events: [], steps: [], chart: { ...CHART, ...chart } });
-  const entries = filterEntries(all, { ...NO_FILTER, ...filter });
-  const rows = layOutDiagram(entries, findSeries(entries), () => isOpen);
-  const { lifelines } = entries;
-  return { lifelines, rows, texts: rows.map((row) => describeRowInFull(row, NAMES)) };
-}
+const filter = { withPeriodic: true };
 
 test('heartbeats are one row until a fault, and can be unfolded', () => {
   const chart = {
     faults: [{ fromMs: 4_500, toMs: 100_000, title: 'cut', hosts: [], event: EVENT }],
   };
-  expect(draw(everySecond('beat', 9), { chart }).texts).toEqual([
+  expect(draw(everySecond('beat', 9), { filter, chart }).texts).toEqual([
     'a Client → b Proxy: beat ×5',
     'fault: cut',
     'a Client → b Proxy: beat ×4',
   ]);
-  expect(draw(everySecond('beat', 9), { chart, isOpen: true }).rows).toHaveLength(10);
+  expect(draw(everySecond('beat', 9), { filter, chart, isOpen: true }).rows).toHaveLength(10);
 });
 
 test('a call after a pause, or after a new state of its callee, is not hidden in an earlier row', () => {
@@ -140,12 +93,21 @@ test.each<[Partial<DiagramFilter>, string[]]>([
   );
 });
 
-test('without room for all lifelines, those in view stay, and then those that were shown', () => {
-  const [a, b, c, d] = ['a', 'b', 'c', 'd'].map((host) => ({ host, role: '', spans: [] }));
-  const all = [a!, b!, c!, d!];
-  expect(chooseColumns(all, new Set([d!]), [], 4)).toEqual(all);
-  expect(chooseColumns(all, new Set([d!]), [b!, c!], 2)).toEqual([b, d]);
-  expect(chooseColumns(all, new Set([d!, a!, c!]), [b!], 2)).toEqual([a, c, d]);
+test("a step's span has its own rows, but not the row of the step that begins as it ends", () => {
+  const steps = ['1.1', '1.2', '10'].map((path, at) => ({
+    path,
+    title: path,
+    typed: '',
+    isFault: false,
+    passed: true,
+    fromMs: at * 10,
+    toMs: at * 10 + 10,
+  }));
+  const { rows, texts } = draw([call('get', 15), call('put', 25)], { steps });
+  const covered = texts.filter((_, at) =>
+    coversRow({ path: '1', startMs: 0, endMs: 20 }, rows[at]!),
+  );
+  expect(covered).toEqual(['1.1', '1.2', 'a Client → b Proxy: get']);
 });
 
 test("an exercise's diagram lacks what happened before the student's turn", () => {
