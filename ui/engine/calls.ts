@@ -4,7 +4,7 @@ import { SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import type { Explainer } from '../../core/diagnosis/explainer.ts';
 import type { SecretMask } from '../../core/redaction/secret-mask.ts';
 import type { CallLog, CallWithValues } from '../../core/scenario/call-log.ts';
-import type { CallValue } from '../../core/simulator/host/records/call-values.ts';
+import { type CallValue, isSensitiveName } from '../../core/simulator/host/records/call-values.ts';
 import type { RunCalls } from './protocol.ts';
 
 const MAX_SHOWN_EVENTS = 20_000;
@@ -18,14 +18,16 @@ export function withEvents(log: CallLog, explainer: Explainer | undefined): RunC
 /** Masks the input's secrets. A value that contains one is hidden entirely, however short the secret is. */
 export function maskCalls(log: CallLog, mask: SecretMask): CallLog {
   const secrets = [...mask.spellings.keys()];
-  if (secrets.length === 0) return log;
   const maskValue = ({ name, text }: CallValue): CallValue => ({
     name: mask.secrets.has(name) ? SECRET_MASK : name,
     text: secrets.some((secret) => text.includes(secret)) ? SECRET_MASK : text,
   });
   const calls = log.calls.map((call: CallWithValues) => ({
     ...call,
-    paths: mask.inData(call.paths),
+    // The path of an `rpc` call is its first argument, as in `login(password)`.
+    paths: isSensitiveName(call.method)
+      ? call.paths.map(() => SECRET_MASK)
+      : mask.inData(call.paths),
     ...(call.error !== undefined && { error: mask.inData(call.error) }),
     args: call.args?.map(maskValue),
     result: call.result?.map(maskValue),

@@ -13,6 +13,7 @@ const BOILERPLATE = [
   'ipcSerialNumber',
   'layoutVersion',
   'nsInfo',
+  'permission',
   'registration',
   'requestFullBlockReportLease',
   'source',

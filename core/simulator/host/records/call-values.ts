@@ -21,6 +21,10 @@ const HARMLESS_STRING_NAME = /(state|status|role|mode|kind|type|action|leader|zx
 /** The keys of a map are data, and may be secrets themselves. */
 const FIELD_NAME = /^[a-z][a-zA-Z_]{0,31}$/;
 
+export function isSensitiveName(name: string): boolean {
+  return SENSITIVE_NAME.test(name);
+}
+
 export function argumentsOf(call: RemoteCall): CallValue[] {
   return pick(call, call.args?.() ?? []);
 }
@@ -30,13 +34,13 @@ export function resultOf(call: RemoteCall, reply: unknown): CallValue[] {
 }
 
 function pick({ method }: RemoteCall, values: readonly unknown[]): CallValue[] {
-  if (SENSITIVE_NAME.test(method)) return [];
+  if (isSensitiveName(method)) return [];
   return values.flatMap((value) => scalarsIn('', value, 0)).slice(0, MAX_VALUES);
 }
 
 function scalarsIn(name: string, value: unknown, depth: number): CallValue[] {
   if (value === undefined || value === null) return [];
-  if (SENSITIVE_NAME.test(name)) return [{ name, text: SECRET_MASK }];
+  if (isSensitiveName(name)) return [{ name, text: SECRET_MASK }];
   if (typeof value !== 'object') return isShown(name, value) ? [{ name, text: `${value}` }] : [];
   if (depth === MAX_DEPTH || Symbol.iterator in value) return [];
   return Object.entries(value)
