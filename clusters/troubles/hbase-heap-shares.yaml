@@ -5,7 +5,7 @@ exercise:
   task: "The RegionServer on m3 serves."
   hints:
     - "Read the log of the RegionServer on m3."
-    - "The message names two keys. Add their values."
+    - "The message names two properties. Add their values."
   reason: "The block cache and the memstores get 0.4 of the heap each, and may have 0.8 together. A larger cache alone is too much."
   fix: "Lower hbase.regionserver.global.memstore.size by as much as you raise hfile.block.cache.size."
   zh:

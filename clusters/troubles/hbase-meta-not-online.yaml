@@ -5,7 +5,7 @@ exercise:
   task: "A master is active."
   hints:
     - "`zkCli.sh get /hbase/meta-region-server` names a server that does not run any more."
-  reason: "The master waits for a server that had the region and that it does not know. Often the folder in HDFS is new, but ZooKeeper still says where hbase:meta was. After a crash, the same line is harmless for a few seconds."
+  reason: "The master waits for a server that had the region and that it does not know. Often the directory in HDFS is new, but ZooKeeper still says where hbase:meta was. After a crash, the same line is harmless for a few seconds."
   fix: "To begin anew, stop HBase, delete both /hbase in HDFS and /hbase in ZooKeeper, and start it. That deletes all tables. With data to keep, use HBCK2 instead."
   zh:
     task: "让一台 HMaster 成为 active。"

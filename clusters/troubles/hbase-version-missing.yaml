@@ -6,7 +6,7 @@ exercise:
   hints:
     - "Read the log of the master on m1."
     - "`hdfs dfs -ls / /hbase` shows what is there."
-  reason: "The master found hbase:meta, but not the file that says which layout the folder has. It does not guess."
+  reason: "The master found hbase:meta, but not the file that says which layout the directory has. It does not guess."
   fix: "Check hbase.rootdir. Bring the file back from the trash or from a backup, or copy it from any other cluster of HBase 2. Then start HBase."
   zh:
     task: "有一个 Master 处于 active 状态，并且表 orders 的数据行还在。"

@@ -5,9 +5,9 @@ exercise:
   task: "Clients on c1 reach HDFS again."
   hints:
     - "The log of the NameNode says `Auth failed`."
-    - "On the KDC, `kadmin.local getprinc nn/m1` shows the version of the key. On m1, `klist -kt` shows that of the key table."
-  reason: "The NameNode cannot read the tickets of its clients: its key table is older than the key in the KDC. `ktadd` gives a principal a new key each time, unless `-norandkey` is there. If the message goes on with `Failed to find any Kerberos tgt`, the client has no ticket: use `kinit`."
-  fix: "Copy the newest key table to the host. The NameNode reads it at once. Clients that have tickets for the old key log in again."
+    - "On the KDC, `kadmin.local getprinc nn/m1` shows the version of the key. On m1, `klist -kt` shows that of the keytab."
+  reason: "The NameNode cannot read the tickets of its clients: its keytab is older than the key in the KDC. `ktadd` gives a principal a new key each time, unless `-norandkey` is there. If the message goes on with `Failed to find any Kerberos tgt`, the client has no ticket: use `kinit`."
+  fix: "Copy the newest keytab to the host. The NameNode reads it at once. Clients that have tickets for the old key log in again."
   zh:
     task: "让 c1 上的客户端重新访问 HDFS。"
     hints:

@@ -4,10 +4,10 @@ exercise:
   message: "Unable to obtain password from user"
   task: "The DataNode on m1 serves again."
   hints:
-    - "The log of the DataNode names the principal and the key table."
-    - "`klist -kt FILE` shows the entries of a key table."
-  reason: "The key table is missing, the daemon may not read it, or it has no entry for exactly this principal. Often the name of the host differs, as `dn/HOST` and `dn/HOST.example.com`."
-  fix: "Compare the principal in the log with `klist -kt FILE`. Make a key table with `kadmin.local ktadd -k FILE PRINCIPAL` on the KDC and copy it, or correct the path in hdfs-site.xml."
+    - "The log of the DataNode names the principal and the keytab."
+    - "`klist -kt FILE` shows the entries of a keytab."
+  reason: "The keytab is missing, the daemon may not read it, or it has no entry for exactly this principal. Often the name of the host differs, as `dn/HOST` and `dn/HOST.example.com`."
+  fix: "Compare the principal in the log with `klist -kt FILE`. Make a keytab with `kadmin.local ktadd -k FILE PRINCIPAL` on the KDC and copy it, or correct the path in hdfs-site.xml."
   zh:
     task: "让 m1 上的 DataNode 重新提供服务。"
     hints:

@@ -6,7 +6,7 @@ exercise:
   hints:
     - "Read the log of the DataNode on m1."
     - "hdfs-site.xml is in /root/hadoop-3.3.6/etc/hadoop."
-    - "One of two keys is missing: `dfs.data.transfer.protection` and `dfs.http.policy`."
+    - "One of two properties is missing: `dfs.data.transfer.protection` and `dfs.http.policy`."
   reason: "With Kerberos, clients must be sure that they reach the real DataNode. Its ports are not below 1024, and the data transfer or the web pages are not protected."
   fix: "Set `dfs.data.transfer.protection: authentication` and `dfs.http.policy: HTTPS_ONLY` on all hosts, also for clients. The older way is ports below 1024, with `jsvc`."
   zh:

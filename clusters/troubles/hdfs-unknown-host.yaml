@@ -5,7 +5,7 @@ exercise:
   task: "`hdfs dfs -mkdir /reports` on m3 creates the directory."
   hints:
     - "Compare /root/hadoop-3.3.6/etc/hadoop on m3 and m1."
-  reason: "The name is probably no host, but a nameservice. hdfs-site.xml says which NameNodes it has, and the client lacks this file or these keys."
+  reason: "The name is probably no host, but a nameservice. hdfs-site.xml says which NameNodes it has, and the client lacks this file or these properties."
   fix: "Copy hdfs-site.xml from a host of the cluster. A client needs dfs.nameservices, dfs.ha.namenodes, dfs.namenode.rpc-address and dfs.client.failover.proxy.provider."
   zh:
     task: "让 m3 上的 hdfs dfs -mkdir /reports 成功创建目录。"

@@ -5,8 +5,8 @@ exercise:
   task: "The ResourceManager on m1 is active."
   hints:
     - "Read the log of the ResourceManager on m1."
-    - "Look for capacity-scheduler.xml in the folder of the configuration, and in /root."
-  reason: "The scheduler has no queues of its own. It reads them from capacity-scheduler.xml, which a new folder of configuration files often lacks."
+    - "Look for capacity-scheduler.xml in the configuration directory, and in /root."
+  reason: "The scheduler has no queues of its own. It reads them from capacity-scheduler.xml, which a new configuration directory often lacks."
   fix: "Copy capacity-scheduler.xml of the distribution beside yarn-site.xml on every ResourceManager, also on a standby."
   zh:
     task: "让 m1 上的 ResourceManager 成为 active。"

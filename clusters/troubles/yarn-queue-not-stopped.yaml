@@ -6,7 +6,7 @@ exercise:
   hints:
     - "`yarn queue -status etl` shows the state of the queue."
   reason: "A queue that vanished would leave its jobs without a place. A standby that was started with the queue refuses to take over for the same reason."
-  fix: "Set yarn.scheduler.capacity.root.QUEUE.state to STOPPED, and refresh again. Keep that key until every standby has restarted."
+  fix: "Set yarn.scheduler.capacity.root.QUEUE.state to STOPPED, and refresh again. Keep that property until every standby has restarted."
   zh:
     task: "让一个 pi 作业在队列 reports 中运行完成。程序在 /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar 中。"
     hints:

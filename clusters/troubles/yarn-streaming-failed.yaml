@@ -2,10 +2,10 @@
 name: a streaming job fails because `grep` finds no match in one input split
 exercise:
   message: "PipeMapRed.waitOutputThreads(): subprocess failed with code 1"
-  task: "A streaming job has written the lines of /hosts with `m1` to the folder /found."
+  task: "A streaming job has written the lines of /hosts with `m1` to the directory /found."
   hints:
     - "`grep m1 /etc/passwd; echo $?` shows what `grep` returns if it finds nothing."
-  reason: "A mapper or reducer must end with exit code 0. `grep` ends with 1 if it finds nothing, and each part of the file has a mapper of its own. Other usual reasons are a mistake in a script, and a language that is missing on the nodes (code 127). `yarn logs` shows what the command printed."
+  reason: "A mapper or reducer must exit with status 0. `grep` exits with 1 if it finds nothing, and each part of the file has a mapper of its own. Other usual reasons are a mistake in a script, and a language that is missing on the nodes (code 127). `yarn logs` shows what the command printed."
   fix: "Let the command succeed, as `-mapper 'awk /WORD/'` does in place of `grep`. Or add `-D stream.non.zero.exit.is.failure=false` as the first option."
   zh:
     task: "用 streaming 作业把 /hosts 中含有 m1 的行写入目录 /found。"

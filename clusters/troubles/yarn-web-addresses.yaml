@@ -5,7 +5,7 @@ exercise:
   task: "A `pi` job has finished. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."
   hints:
     - "The log of the ApplicationMaster is `syslog` in logs/userlogs on its node."
-  reason: "With high availability, an ApplicationMaster needs yarn.resourcemanager.webapp.address for each id. It does not derive it from the host name, and ends with a NullPointerException. The client sees only exit code 1."
+  reason: "With high availability, an ApplicationMaster needs yarn.resourcemanager.webapp.address for each id. It does not derive it from the host name, and ends with a NullPointerException. The client sees only exit status 1."
   fix: "Set yarn.resourcemanager.webapp.address.rm1 and .rm2 in yarn-site.xml on all hosts."
   zh:
     task: "让一个 pi 作业运行完成。程序在 /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar 中。"

@@ -5,7 +5,7 @@ exercise:
   task: "The ZooKeeper server on m3 runs again. Nobody needs the file in /var."
   hints:
     - "`zkServer.sh start-foreground` shows on the terminal why the server ends."
-  reason: "The server ended within a second. The end of its log in the folder logs says why. If the disk is full, the log itself may stop in the middle of a line. `df -h` shows it."
+  reason: "The server ended within a second. The end of its log in the logs directory says why. If the disk is full, the log itself may stop in the middle of a line. `df -h` shows it."
   fix: "Correct what the log names. With a full disk, delete what nobody needs, and start the server. `zkCleanup.sh` deletes old snapshots and logs, and autopurge.purgeInterval does it every few hours."
   zh:
     task: "让 m3 上的 ZooKeeper 服务器重新运行。/var 中的文件没有人需要。"

@@ -6,7 +6,7 @@ exercise:
   hints:
     - "Read the log of the server on m3."
     - "Where are the files log.* now?"
-  reason: "The server would not find its newest transactions in the new directory, so it refuses to start. It does the same if the two keys are swapped."
+  reason: "The server would not find its newest transactions in the new directory, so it refuses to start. It does the same if the two properties are swapped."
   fix: "Move the files log.* from dataDir/version-2 to dataLogDir/version-2. Do not delete them."
   zh:
     task: "让 m3 上的 ZooKeeper 服务器重新运行，日志放在 /root/txlog。"

@@ -6,7 +6,7 @@ exercise:
   hints:
     - "Read the log of the server on m3."
     - "Look at the line server.3 in zoo.cfg on m3."
-  reason: "A server listens at the host of its own line in zoo.cfg. `Unresolved address`: that name does not resolve. `Cannot assign requested address`: the address is not on this host, as with the public address of a cloud machine, or myid is that of another server. After three attempts the server ends with exit code 14."
+  reason: "A server listens at the host of its own line in zoo.cfg. `Unresolved address`: that name does not resolve. `Cannot assign requested address`: the address is not on this host, as with the public address of a cloud machine, or myid is that of another server. After three attempts the server exits with status 14."
   fix: "Correct the name or myid. Behind NAT, set quorumListenOnAllIPs=true."
   zh:
     task: "让 m3 上的 ZooKeeper 服务器重新提供服务。"

@@ -7,7 +7,7 @@ exercise:
     - "Read the log of the server on m3."
     - "Compare conf/java.env on m3 with that on m1."
   reason: "A server reads no record above twice its jute.maxbuffer, from the leader or from its own log. The servers have different limits, or the limit was lowered after a large znode was written. A session with very many ephemeral znodes makes such a record too."
-  fix: "Give all servers and clients the same limit, above the length in the message: `-Djute.maxbuffer=…` in JVMFLAGS, in conf/java.env. The key has no effect in zoo.cfg."
+  fix: "Give all servers and clients the same limit, above the length in the message: `-Djute.maxbuffer=…` in JVMFLAGS, in conf/java.env. The property has no effect in zoo.cfg."
   zh:
     task: "让 m3 上的 ZooKeeper 服务器重新提供服务。"
     hints:

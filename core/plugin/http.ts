@@ -62,7 +62,7 @@ export interface RequestOptions extends OutgoingContent {
   readonly method?: string;
   /** The timeout for each response, measured from the start of its connection. Default: 30 s. */
   readonly timeoutMs?: number;
-  /** The configuration key that sets `timeoutMs`, for reports. */
+  /** The configuration property that sets `timeoutMs`, for reports. */
   readonly timeoutKey?: string;
   /** Default: true. */
   readonly followRedirects?: boolean;

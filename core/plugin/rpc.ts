@@ -28,7 +28,7 @@ export type Remote<P> = {
 export interface RpcOptions<P> {
   /** How long to wait for each server's response. Default: 10 s. */
   readonly timeoutMs?: number;
-  /** The configuration key that sets `timeoutMs`, for reports. */
+  /** The configuration property that sets `timeoutMs`, for reports. */
   readonly timeoutKey?: string;
   /** How long a call keeps retrying until a server accepts it. 0 tries each server once. Default: 60 s. */
   readonly waitMs?: number;

@@ -15,7 +15,7 @@ const FIRST_ID = -2;
 const NAMED_SECTIONS = {
   expectations: 'check',
   invariants: 'invariant',
-  measures: 'measure',
+  measures: 'metric',
   faults: 'fault',
   events: 'event',
   roles: 'role',

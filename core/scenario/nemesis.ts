@@ -39,7 +39,7 @@ export const NEMESIS_OPTIONS = {
   }),
   vary: t.bool({ about: 'also vary the properties that plugins suggest', default: 'false' }),
   keys: t.map(t.map(t.list(t.text())), {
-    about: 'additional properties to vary: file, key, and a list of values',
+    about: 'additional properties to vary: file, property, and a list of values',
     optional: true,
   }),
 };

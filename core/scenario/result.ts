@@ -532,7 +532,7 @@ export interface TimeSpent {
   /** The two parts of `what`, if a program's timer was running. */
   readonly program?: string | undefined;
   readonly awaited?: string | undefined;
-  /** The configuration key that sets the time-out. */
+  /** The configuration property that sets the time-out. */
   readonly key: string | undefined;
   /** The configured length of the time-out, or 0 if the wait is unlimited. */
   readonly limitMs: number;
@@ -564,7 +564,7 @@ export interface CauseLink extends Translatable {
   readonly host: string;
   readonly process: string;
   readonly sentence: string;
-  /** The configuration key that sets a timeout. */
+  /** The configuration property that sets a timeout. */
   readonly key: string | undefined;
   /** For a timeout: what the process waited for, as `m1:2181/1003` or a session. */
   readonly awaits?: readonly string[];

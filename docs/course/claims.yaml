@@ -66,7 +66,7 @@ A21:
   so: As printed. The script sends SIGTERM, and SIGKILL after five seconds. The failover controller keeps running
 A22:
   says: getServiceState nn1 then reports a refused connection
-  so: As printed, after one retry a second later. Both lines go to stderr, and the exit code is 255. The message has the caller's own host name, where the book has 0003/0.0.0.3
+  so: As printed, after one retry a second later. Both lines go to stderr, and the exit status is 255. The message has the caller's own host name, where the book has 0003/0.0.0.3
 A23:
   says: The other NameNode takes over immediately
   so: It takes one to six seconds to detect the failure and to fence the old NameNode. No session has to expire, because the failover controller releases the lock itself

@@ -26,7 +26,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
   'process/exited': t.event(
     {
       program,
-      code: t.int({ about: 'the exit code' }),
+      code: t.int({ about: 'the exit status' }),
       signal: t.text({
         about: 'the signal that ended it, such as `KILL`; empty if none',
         among: ['', 'TERM', 'KILL', 'INT', 'HUP', 'POWER'],
@@ -43,7 +43,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
   'process/timed-out': t.event(
     {
       label: t.text({ about: 'what the process waited for' }),
-      key: t.text({ about: 'the configuration key that sets the time' }),
+      key: t.text({ about: 'the configuration property that sets the time' }),
       ms: t.int({ about: 'the time in milliseconds; 0 is no limit' }),
     },
     (data) => {
@@ -89,7 +89,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
     {
       terminal,
       id: line,
-      code: t.int({ about: 'the exit code' }),
+      code: t.int({ about: 'the exit status' }),
       prompt: t.text({ about: 'the prompt that comes next' }),
     },
     ({ code }) => `the command exits with status ${code}`,
@@ -131,7 +131,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
   'workload/measured': t.event(
     {
       workload,
-      measure: t.text({ about: 'the name of the measure' }),
+      measure: t.text({ about: 'the name of the metric' }),
       value: t.int({ about: 'the value' }),
     },
     ({ workload, measure, value }) => `${workload}.${measure} is ${value}`,

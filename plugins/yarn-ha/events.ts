@@ -49,7 +49,7 @@ export const events = {
     { importance: 'low' },
   ),
   'container-completed': t.event(
-    { container, exitStatus: t.int({ about: 'its exit code, or a negative reason' }) },
+    { container, exitStatus: t.int({ about: 'its exit status, or a negative reason' }) },
     (event) => `${event.container} ended with ${event.exitStatus}`,
     { importance: 'low' },
   ),

@@ -47,9 +47,9 @@ const HEAD = `# The command line
 \`fish\`) prints a script that completes commands and flags.
 `;
 
-const EXITS = `## Exit codes
+const EXITS = `## Exit statuses
 
-| Code | Meaning |
+| Status | Meaning |
 |---|---|
 | 0 | everything passed |
 | 1 | a check failed, or an invariant was violated |
@@ -103,8 +103,10 @@ const SHAPES: Readonly<Record<ConfigShape, string>> = {
 };
 
 function configuration(options: readonly Option[]): string {
-  const rows = Object.entries(CONFIG_KEYS).map(([key, { shape, about, option }]) => {
-    const flag = options.find((candidate) => candidate.attributeName() === option)?.long;
+  const rows = Object.entries(CONFIG_KEYS).flatMap(([key, { shape, about, option }]) => {
+    const found = options.find((candidate) => candidate.attributeName() === option);
+    if (found && isOtherName(found)) return [];
+    const flag = found?.long;
     return `| \`${key}\` | ${SHAPES[shape]} | ${flag ? `\`${flag}\`` : about} |`;
   });
   return `## Configuration

@@ -32,14 +32,14 @@ export function errorsPage(): string {
   return `${HEAD}\n${parts.filter((part) => part !== '').join('\n')}\n${warnings()}`;
 }
 
-/** The table of warnings, which do not change the exit code. Plugins' advice is on the plugins' pages. */
+/** The table of warnings, which do not change the exit status. Plugins' advice is on the plugins' pages. */
 function warnings(): string {
   const rows = Object.entries(WARNINGS).map(
     ([code, { message, hint }]) => `| \`${code}\` | ${cell(message)} | ${cell(hint)} |`,
   );
   return `## Warnings
 
-Warnings do not change the exit code. A cluster can turn one off with \`without\`. [Plugins](plugins.md) add their own.
+Warnings do not change the exit status. A cluster can turn one off with \`without\`. [Plugins](plugins.md) add their own.
 
 | Code | Message | What to do |
 |---|---|---|
@@ -51,9 +51,9 @@ const HEAD = `# Errors
 
 <!-- Generated from core/base/errors/ by \`npm run generate\`; do not edit. -->
 
-Every error message has a code. Words in braces are replaced by names or values. The exit code is 2, for
+Every error message has a code. Words in braces are replaced by names or values. The exit status is 2, for
 invalid input, unless the row says 3, for an internal error or a limit. A check or invariant that
-does not hold is a failure, not an error, and has exit code 1.
+does not hold is a failure, not an error, and has exit status 1.
 `;
 
 function section(title: string, codes: readonly string[]): string {

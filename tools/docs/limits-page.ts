@@ -19,7 +19,7 @@ export function limitsPage(): string {
 ## Fixed limits
 
 Quorate rejects larger input immediately, with a message that names the limit. For a scenario or a flag, the
-exit code is 2. A command on a simulated host fails with \`not modelled\`, and the run continues. A host that
+exit status is 2. A command on a simulated host fails with \`not modelled\`, and the run continues. A host that
 has too many events at the same virtual time ends the run.
 
 | Maximum | Limit on |
@@ -28,7 +28,7 @@ ${sizes.join('\n')}
 
 ## Limits that you can change
 
-A run that reaches one of these ends with exit code 3.
+A run that reaches one of these ends with exit status 3.
 
 | Default | Meaning | Setting |
 |--:|---|---|

@@ -213,7 +213,7 @@ function workloadsOf(plugin: PluginDefinition): string {
   const workloads = entriesOf(plugin.workloads).map(([key, workload]) => {
     const { summary, example, options, measures: own = {} } = workload;
     const more = Object.entries(own).map(
-      ([name, { about, unit }]) => `- measure **\`${name}\`** (${unit}): ${asSentence(about)}`,
+      ([name, { about, unit }]) => `- metric **\`${name}\`** (${unit}): ${asSentence(about)}`,
     );
     return [
       `## Workload \`${qualifiedName(plugin.name, 'workloads', key)}\``,
@@ -226,7 +226,7 @@ function workloadsOf(plugin: PluginDefinition): string {
     ([key, { about, unit }]) =>
       `- **\`${qualifiedName(plugin.name, 'measures', key)}\`** (${unit}): ${asSentence(about)}`,
   );
-  return [...workloads, section('Measures', lines)].filter((part) => part !== '').join('\n\n');
+  return [...workloads, section('Metrics', lines)].filter((part) => part !== '').join('\n\n');
 }
 
 function section(title: string, lines: readonly string[]): string {

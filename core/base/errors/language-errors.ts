@@ -231,7 +231,7 @@ export const LANGUAGE_ERRORS = {
     hint: 'Use the form `plugin/workload`, and load the plugin that defines it.',
   },
   'language/unknown-measure': {
-    message: 'there is no measure `{name}`',
+    message: 'there is no metric `{name}`',
     hint: 'Use the form `workload.measure` or `plugin.measure`.',
   },
   'language/unknown-breaker': {

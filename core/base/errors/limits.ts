@@ -29,7 +29,7 @@ export const SIZE_LIMITS = {
   shellDepth: { most: 500, of: 'nested commands and calls in a shell' },
   scpDepth: {
     most: 32,
-    of: 'nested folders in `scp`, as a link to a parent or a target in the source makes them',
+    of: 'nested directories in `scp`, as a link to a parent or a target in the source makes them',
   },
   braceWords: { most: 1_000_000, of: 'words from a brace expansion' },
   fieldWidth: { most: 16 * MIB, of: 'characters in a field of `printf`' },

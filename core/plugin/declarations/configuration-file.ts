@@ -16,14 +16,14 @@ export interface DocumentSpec {
 }
 
 /**
- * A configuration file, declared in full, by its JSON Schema, or only by its keys. In the keys-only form, the file
- * name determines the format, the path is `/etc/<plugin>/<name>`, and each key's `from` function supplies its value.
+ * A configuration file, declared in full, by its JSON Schema, or only by its properties. In the keys-only form, the file
+ * name determines the format, the path is `/etc/<plugin>/<name>`, and each property's `from` function supplies its value.
  */
 export type ConfigurationSpec = ConfigurationFile | DocumentSpec | Options;
 
-/** A key's status in one release. */
+/** A property's status in one release. */
 export interface KeyInRelease {
-  /** Whether the release has the key. */
+  /** Whether the release has the property. */
   readonly exists: boolean;
   /** Its default in that release, if it differs from the modelled release. */
   readonly default?: string;
@@ -34,25 +34,25 @@ export interface ConfigurationFile {
   readonly format: 'properties' | 'hadoop-xml' | 'document' | 'text';
   /** The path on a host. */
   readonly path: string;
-  /** Maps each key (or a pattern such as `server.*`) to its type, default, unit and description. */
+  /** Maps each property (or a pattern such as `server.*`) to its type, default, unit and description. */
   readonly keys: Readonly<Record<string, Type<unknown>>>;
-  /** Other files of this plugin that are loaded together with this file. Their keys are also valid here. */
+  /** Other files of this plugin that are loaded together with this file. Their properties are also valid here. */
   readonly readWith?: readonly string[];
-  /** Maps deprecated keys to their current names. Deprecated keys cause a warning. */
+  /** Maps deprecated properties to their current names. Deprecated properties cause a warning. */
   readonly renamed?: Readonly<Record<string, string>>;
   /**
-   * Returns the keys that the real software accepts (`*` is a wildcard). If this is set, undeclared keys cause a
+   * Returns the properties that the real software accepts (`*` is a wildcard). If this is set, undeclared properties cause a
    * warning.
    */
   readonly known?: () => readonly string[];
-  /** Returns a key's default in the real software, even if the key is not declared. */
+  /** Returns a property's default in the real software, even if the property is not declared. */
   defaultOf?(key: string): string | undefined;
   /**
-   * Returns the keys whose existence or default in the versions under `software:` differs from what `known` and
+   * Returns the properties whose existence or default in the versions under `software:` differs from what `known` and
    * `defaultOf` report.
    */
   inRelease?(versions?: Readonly<Record<string, string>>): ReadonlyMap<string, KeyInRelease>;
-  /** Returns which roles read an undeclared key, and what changing it means. */
+  /** Returns which roles read an undeclared property, and what changing it means. */
   factsOf?(key: string): KeyFacts;
   /**
    * For a properties file: returns how the programs interpret a value, if that differs from its apparent meaning. Such
@@ -60,27 +60,27 @@ export interface ConfigurationFile {
    */
   misread?(key: string, value: string, release?: Release): string | undefined;
   /**
-   * Whether an unmodelled key may affect recovery on a real cluster. Reports list such keys. `value` is passed only for
-   * keys that the real software recognises.
+   * Whether an unmodelled property may affect recovery on a real cluster. Reports list such properties. `value` is passed only for
+   * properties that the real software recognises.
    */
   bearsOnRecovery?(key: string, value?: string): boolean;
   /**
-   * Whether the programs or their scripts read this undeclared key or variable. If this method
-   * exists, `quorate assess` drops the values of all other undeclared keys.
+   * Whether the programs or their scripts read this undeclared property or variable. If this method
+   * exists, `quorate assess` drops the values of all other undeclared properties.
    */
   reads?(name: string): boolean;
-  /** The default contents. The cluster's keys override them. */
+  /** The default contents. The cluster's properties override them. */
   readonly base?: Readonly<Record<string, string>>;
   /** For the `document` format: the JSON Schema, or its path relative to the plugin's directory. */
   readonly schema?: DocumentSpec['schema'];
   /** For the `document` format: the default contents. */
   readonly contents?: DocumentSpec['contents'];
-  /** If true, undeclared keys are errors. Otherwise they are ignored. */
+  /** If true, undeclared properties are errors. Otherwise they are ignored. */
   readonly closed?: boolean;
   /** Validates the file as a whole. Returns one sentence per problem. */
   check?(keys: ReadonlyMap<string, string>): readonly string[];
   /**
-   * Returns the keys that list an ensemble's servers, and the file on this host that contains those keys. The number of
+   * Returns the properties that list an ensemble's servers, and the file on this host that contains those properties. The number of
    * servers is limited.
    */
   ensemble?(conf: HostPlan['conf']): { readonly file: string; readonly keys: readonly string[] };

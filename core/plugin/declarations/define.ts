@@ -65,7 +65,7 @@ export interface PluginDefinition {
   readonly version?: string;
   /** Maps plugin names (or `quorate`) to required semver ranges. The roles of the required plugins start first. */
   readonly requires?: Readonly<Record<string, string>>;
-  /** Maps each configuration file name to the file's keys or its full declaration. */
+  /** Maps each configuration file name to the file's properties or its full declaration. */
   readonly configuration?: Readonly<Record<string, ConfigurationSpec>>;
   /** Returns the hosts that the plugin's configuration files mention, for [an import](docs/import.md). */
   namedHosts?(host: HostPlan): readonly NamedHost[];
@@ -139,15 +139,15 @@ export interface PluginDefinition {
     configured?(host: HostPlan, cluster: ClusterPlan): FileTree;
   };
   /**
-   * The default configuration, as a map from file name to keys or text, computed from `roles:` (`host.roles`, which may
-   * be empty). Keys in the cluster file override the default keys, and a file given as text replaces the default file.
+   * The default configuration, as a map from file name to properties or text, computed from `roles:` (`host.roles`, which may
+   * be empty). Properties in the cluster file override the default properties, and a file given as text replaces the default file.
    */
   conf?(
     cluster: ClusterPlan,
     written: WrittenKeys,
   ): Readonly<Record<string, string | Readonly<Record<string, string>>>>;
   /**
-   * Returns the configuration keys that connect the daemons to each other. Called if `roles:` includes one of this
+   * Returns the configuration properties that connect the daemons to each other. Called if `roles:` includes one of this
    * plugin's roles. At that point, the hosts already have the files that the cluster and lower-level plugins provide.
    * Return undefined to use those files unchanged.
    */

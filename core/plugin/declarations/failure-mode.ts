@@ -22,7 +22,7 @@ export interface FailureMode {
   /** The role that has too few processes. If an import had to guess the number of processes, the verdict is unknown. */
   readonly tooFew?: string;
   /**
-   * Returns the keys that the fix sets on all hosts, or an empty list if the failure cannot occur in this cluster.
+   * Returns the properties that the fix sets on all hosts, or an empty list if the failure cannot occur in this cluster.
    * Returns undefined if configuration alone cannot fix the failure.
    */
   change?(cluster: ClusterPlan): readonly KeyChange[] | undefined;
@@ -31,24 +31,24 @@ export interface FailureMode {
 export interface KeyChange {
   /** The configuration file, as named under `conf:`, such as `hdfs-site.xml`. */
   readonly file: string;
-  /** The name of the key. */
+  /** The name of the property. */
   readonly key: string;
   /** The new value. If `floor` is set, this is the lowest sensible value, and must be numeric. */
   readonly value: string;
-  /** Whether clients, daemons or both read the key. Default: taken from its `facts`. */
+  /** Whether clients, daemons or both read the property. Default: taken from its `facts`. */
   readonly readers?: 'clients' | 'daemons' | 'both';
-  /** The roles that must be restarted to apply the change. Default: taken from the key's `facts`. */
+  /** The roles that must be restarted to apply the change. Default: taken from the property's `facts`. */
   readonly restart?: readonly string[];
   /** Set if the change lowers a limit. `assess` then searches for the highest value that still fixes the failure. */
   readonly floor?: KeyFloor;
 }
 
 export interface KeyFloor {
-  /** The key's current value in the cluster, or `Infinity` if there is no limit. */
+  /** The property's current value in the cluster, or `Infinity` if there is no limit. */
   readonly present: number;
   /** The unit of the value: milliseconds, or a number of attempts or ticks. */
   readonly unit: 'ms' | 'count';
-  /** Why the key should not be lower. */
+  /** Why the property should not be lower. */
   readonly reason: string;
   /** The source that recommends the floor value. */
   readonly source: string;
@@ -70,7 +70,7 @@ export interface FailureFacts {
   readonly daemon: { readonly role: string; readonly state: string } | undefined;
   /** The roles without a leader. */
   readonly leaderless: readonly string[];
-  /** The names of the non-zero measures that count lost or wrong data, such as `lost` or `hdfs-ha.stale-reads`. */
+  /** The names of the non-zero metrics that count lost or wrong data, such as `lost` or `hdfs-ha.stale-reads`. */
   readonly harms: readonly string[];
   /** True if the workload could not read its data back. */
   readonly isUnverified: boolean;
@@ -78,9 +78,9 @@ export interface FailureFacts {
   readonly invariant: string | undefined;
   /** The `name` of the step that failed. */
   readonly step: string | undefined;
-  /** The values of the plugins' measures, by name. */
+  /** The values of the plugins' metrics, by name. */
   readonly measures: Readonly<Record<string, number>>;
-  /** The configuration keys for the timeouts that expired. */
+  /** The configuration properties for the timeouts that expired. */
   readonly timeouts: readonly string[];
   /** The part of the outage that no timeout accounts for, such as retry back-off and recovery work. */
   readonly untimedMs: number;

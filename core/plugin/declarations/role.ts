@@ -63,15 +63,15 @@ export interface RoleDefinition {
   /** The command that `start: running` uses to start the daemon. Default: its program, in the background. */
   readonly startedWith?: string;
   /**
-   * The files whose keys the daemon merges, in load order. Each file, including its defaults, overrides the earlier
-   * ones. In a cluster defined by roles, a key counts as set only if its value reaches the daemons after this merge.
+   * The files whose properties the daemon merges, in load order. Each file, including its defaults, overrides the earlier
+   * ones. In a cluster defined by roles, a property counts as set only if its value reaches the daemons after this merge.
    */
   readonly files?: readonly string[];
   /** Whether the configuration assigns this role to the host. Return undefined to let the `roles:` key decide. */
   runsOn?(host: Omit<HostPlan, 'roles'>): boolean | undefined;
   /** Infers a host from the configuration if `roles:` assigns the role to no host. Users get a warning. */
   impliedOn?(hosts: readonly HostPlan[]): string | undefined;
-  /** The keys or files that `runsOn` reads, for messages: `the file workers`. */
+  /** The properties or files that `runsOn` reads, for messages: `the file workers`. */
   readonly decidedBy?: string;
   /** The client port, from this host's configuration. */
   port?(host: Omit<HostPlan, 'roles'>): number;
@@ -95,7 +95,7 @@ export interface RoleDefinition {
    * ready when no process is in a `seeks` state. If the role has only `seeks` and `leads` states, one leader is enough.
    */
   readonly ready?: Readonly<Record<string, unknown>>;
-  /** Runs the daemon and returns its exit code (0 if it returns nothing). `args` excludes `argv[0]`. */
+  /** Runs the daemon and returns its exit status (0 if it returns nothing). `args` excludes `argv[0]`. */
   main(sys: System, args: readonly string[]): ReturnType<Program['main']>;
 }
 
@@ -256,6 +256,6 @@ export interface CommandDefinition {
   readonly javaVariables?: readonly string[];
   /** For an interactive command: how `quorate shell` and `quorate grade` recognise its prompt and complete input. */
   readonly repl?: ReplDefinition;
-  /** Runs the command and returns its exit code (0 if it returns nothing). `args` excludes `argv[0]`. */
+  /** Runs the command and returns its exit status (0 if it returns nothing). `args` excludes `argv[0]`. */
   main(sys: System, args: readonly string[]): ReturnType<Program['main']>;
 }

@@ -80,7 +80,7 @@ export interface ServiceDefinition {
    * a connection.
    */
   idleSessions?(usual: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>>;
-  /** The configuration key that sets the ZooKeeper session timeout of the service's daemons, for reports. */
+  /** The configuration property that sets the ZooKeeper session timeout of the service's daemons, for reports. */
   readonly sessionKey?: string;
   /** @deprecated Declare `failureModes`. */
   cures?(cluster: ClusterPlan): readonly Cure[];

@@ -1,6 +1,6 @@
 /**
- * Workloads are programs that run during the timeline and report their operations. Measures are
- * numbers that checks compare (`writer.p99`). A measure is standard, defined by a workload, or computed
+ * Workloads are programs that run during the timeline and report their operations. Metrics are
+ * numbers that checks compare (`writer.p99`). A metric is standard, defined by a workload, or computed
  * from the trace by a plugin.
  */
 
@@ -18,11 +18,11 @@ export interface MeasureSpec {
   readonly about: string;
   /** The unit for checks and reports. */
   readonly unit: MeasureUnit;
-  /** Whether the measure counts wrong results. If so, `quorate assess` and `quorate explore` require 0. */
+  /** Whether the metric counts wrong results. If so, `quorate assess` and `quorate explore` require 0. */
   readonly isHarm?: boolean;
 }
 
-/** The measures of every workload. Durations are in microseconds. */
+/** The metrics of every workload. Durations are in microseconds. */
 export const STANDARD_MEASURES = {
   ops: { about: 'the number of operations started', unit: 'count' },
   acknowledged: { about: 'successful operations', unit: 'count' },
@@ -58,7 +58,7 @@ export const STANDARD_MEASURES = {
 /** These were not always standard, so a workload may define its own. */
 const REPLACEABLE_MEASURES = ['errors', 'error-rate'];
 
-/** Whether Quorate computes this measure. */
+/** Whether Quorate computes this metric. */
 export function isStandardMeasure(
   name: string,
   own: Readonly<Record<string, MeasureSpec>> = {},
@@ -73,7 +73,7 @@ export interface WorkloadDefinition<O extends Options = Options> {
   readonly options: O;
   /** An example entry of `workloads:`, with `workload` first. */
   readonly example: Readonly<Record<string, unknown>>;
-  /** Custom measures, in addition to `STANDARD_MEASURES`. Reported with {@link Operations.measure}. */
+  /** Custom metrics, in addition to `STANDARD_MEASURES`. Reported with {@link Operations.measure}. */
   readonly measures?: Readonly<Record<string, MeasureSpec>>;
   /**
    * The consistency model: `register`, `key-value`, `counter`, `queue`, a custom model, or a function from options to a
@@ -145,7 +145,7 @@ export interface Operations {
    * `model`.
    */
   verified(lost: number): void;
-  /** Sets one of the workload's custom measures, replacing any earlier value. */
+  /** Sets one of the workload's custom metrics, replacing any earlier value. */
   measure(name: string, value: number): void;
 }
 
@@ -158,8 +158,8 @@ export interface Operation {
   /** There was no response. The operation may have succeeded. */
   unknown(why: string): void;
   /**
-   * Attributes this operation to the `lost` measure or to a custom measure, so that failure reports can show the
-   * operation. Call this before `verified` or `measure`. It does not change the measure's value.
+   * Attributes this operation to the `lost` metric or to a custom metric, so that failure reports can show the
+   * operation. Call this before `verified` or `measure`. It does not change the metric's value.
    */
   countsAs(measure: string): void;
 }

@@ -6,7 +6,7 @@ import type { KeyFloor } from '../declarations/failure-mode.ts';
 import type { ChangeJudgement } from '../declarations/procedure.ts';
 
 export interface KeyFacts {
-  /** The roles that read the key, plus `clients` if clients do. Default: all roles that load its file. */
+  /** The roles that read the property, plus `clients` if clients do. Default: all roles that load its file. */
   readonly readBy?: readonly string[];
   /** The roles that can load a new value without a restart, each with the releases that support this. */
   readonly reloadedBy?: Readonly<Record<string, VersionRange>>;

@@ -145,7 +145,7 @@ const KINDS = {
   events: 'an event',
   invariants: 'an invariant',
   workloads: 'a workload',
-  measures: 'a measure',
+  measures: 'a metric',
   advice: 'advice',
   failureModes: 'a failure mode',
 } as const;

@@ -162,7 +162,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
     },
   },
   measures: {
-    noun: 'measure',
+    noun: 'metric',
     shape: {
       about: 'text!',
       unit: 'text!',

@@ -65,10 +65,10 @@ export interface Type<T> {
   readonly optional: boolean;
   /** The implied unit of a bare number, such as `milliseconds`. Shown in docs and editors. */
   readonly unit?: string;
-  /** For configuration keys: computes the default from the roles in the cluster. */
+  /** For configuration properties: computes the default from the roles in the cluster. */
   readonly from?: (cluster: ClusterView) => string;
   readonly among?: TypeSpec['among'];
-  /** For configuration keys: true if the real software reads the key, but it has no effect in the simulation. */
+  /** For configuration properties: true if the real software reads the key, but it has no effect in the simulation. */
   readonly inert?: boolean;
   readonly facts?: KeyFacts;
   /** Returns the value, or `undefined` after reporting a problem. */
@@ -96,9 +96,9 @@ export interface TypeSpec {
   readonly optional?: boolean;
   /** The implied unit of a bare number, such as `milliseconds`. Shown in docs and editors. */
   readonly unit?: string;
-  /** For configuration keys: computes the default from the roles in the cluster. */
+  /** For configuration properties: computes the default from the roles in the cluster. */
   readonly from?: (cluster: ClusterView) => string;
-  /** For configuration keys: which roles read the key, and what changing it means. */
+  /** For configuration properties: which roles read the property, and what changing it means. */
   readonly facts?: KeyFacts;
   /**
    * For an event field: all possible values, or a list that the loaded plugins contribute to. Filtering on any other

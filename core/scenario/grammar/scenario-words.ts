@@ -110,7 +110,7 @@ export const SCENARIO_KEYWORDS = {
     example: 'sometimes: { event: zookeeper/truncated }',
   },
   'over-seeds': {
-    about: 'Limits on measures across all seeds in `--seeds`, checked after the last run',
+    about: 'Limits on metrics across all seeds in `--seeds`, checked after the last run',
     takes: seedLimitsType,
     example:
       'over-seeds: { measure: zookeeper.without-leader, median: at most 1s, most: at most 13s }',

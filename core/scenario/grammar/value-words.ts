@@ -44,7 +44,7 @@ export const RESULT_KEYWORDS = {
     example: 'output: { contains: Mode }',
   },
   exit: {
-    about: 'The exit code',
+    about: 'The exit status',
     takes: 'exit',
     example: 'exit: 255',
   },

@@ -93,7 +93,7 @@ function selectorSchema({ roles }: Registry): JsonSchema {
 }
 
 function exitSchema(): JsonSchema {
-  const message = 'An exit code from 0 to 255, a list of them, `any` or `nonzero`.';
+  const message = 'An exit status from 0 to 255, a list of them, `any` or `nonzero`.';
   const code = { type: ['integer', 'string'], minimum: 0, maximum: 255, errorMessage: message };
   const digits = '\\d{1,3}';
   return {

@@ -54,14 +54,14 @@ export function readMeasure(node: SourceNode, scope: Scope): NamedMeasure | unde
   const name = scope.scalar(
     node,
     '`measure`',
-    msg`[measure-writer] a measure, such as \`writer.p99\``,
+    msg`[measure-writer] a metric, such as \`writer.p99\``,
   );
   if (!name) return undefined;
   const measures = measuresOf(scope);
   const unit = measures.get(name.text);
   if (unit !== undefined) return { name: name.text, unit };
   const names = [...measures.keys()];
-  const none = msg`[give-scenario-workloads] add \`workloads:\` to the scenario, or load a plugin with measures`;
+  const none = msg`[give-scenario-workloads] add \`workloads:\` to the scenario, or load a plugin with metrics`;
   const known =
     names.length === 0 ? none : msg`[measures] available measures: ${formatList(names)}`;
   // Compare without the owner, which would make all its measures look alike.

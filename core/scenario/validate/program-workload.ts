@@ -33,7 +33,7 @@ const OPERATIONS: Readonly<Record<ModelName, Readonly<Record<string, readonly st
 const FIELDS = ['key', 'expected', 'value', 'client'];
 const NAMES: ReadonlySet<string> = new Set([...FIELDS, 'server']);
 
-const code = t.quantity(t.int(), { about: 'the HTTP status, or the exit code', optional: true });
+const code = t.quantity(t.int(), { about: 'the HTTP status, or the exit status', optional: true });
 
 const codeAndText = createMapType(msg`[answer] an answer`, {
   code,
@@ -74,7 +74,7 @@ const operation = createMapType(msg`[operation] an operation`, {
     about: 'the field of a JSON response that holds the result, such as `data.value`',
     optional: true,
   }),
-  ok: answers('answers that mean success; default: the statuses 200 to 299, or exit code 0'),
+  ok: answers('answers that mean success; default: the statuses 200 to 299, or exit status 0'),
   empty: answers('answers that mean that there is no value'),
   mismatch: answers('answers that mean that a compare-and-set has found another value'),
   failed: answers('answers after which the operation will never take effect'),

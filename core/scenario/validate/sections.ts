@@ -69,7 +69,7 @@ export const RESTART_POLICY_OPTIONS = {
     default: 'docker',
   }),
   restart: t.oneOf(['on-failure', 'always'], {
-    about: '`on-failure` does not restart after exit code 0',
+    about: '`on-failure` does not restart after exit status 0',
     default: 'always',
   }),
   retries: t.int({ about: 'the maximum number of restarts per daemon', min: 1, optional: true }),

@@ -40,7 +40,7 @@ export const run = defineVerb({
     'at once': atOnce,
     terminal,
     exit: {
-      about: 'The expected exit code: a number, a list, `any` or `nonzero`',
+      about: 'The expected exit status: a number, a list, `any` or `nonzero`',
       takes: exit,
       example: 'exit: 255',
       default: '0',

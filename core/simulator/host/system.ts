@@ -112,7 +112,7 @@ export interface TimerOrigin {
   readonly label: Text;
   /** Reports show it in place of `label`, after "waiting for": `a packet from the leader`. Rewording it changes no trace. */
   readonly description?: Text | undefined;
-  /** The configuration key that sets the delay: `syncLimit * tickTime`. */
+  /** The configuration property that sets the delay: `syncLimit * tickTime`. */
   readonly key?: string;
   /** The total timeout that the key configures, if this timer covers only part of it. 0 means no limit. */
   readonly limitMs?: number;
@@ -293,7 +293,7 @@ export interface ListenOptions {
 export interface SocketConnectOptions {
   /** Time until the connection fails with ETIMEDOUT. Default: about 127 s, as on Linux. */
   readonly timeoutMs?: number;
-  /** The configuration key that sets `timeoutMs`, for the trace. */
+  /** The configuration property that sets `timeoutMs`, for the trace. */
   readonly timeoutKey?: string;
   /** Skips the lookup of `host` and uses this earlier result. `address` is undefined if that lookup failed. */
   readonly resolved?: { readonly address: string | undefined };

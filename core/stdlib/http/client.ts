@@ -32,7 +32,7 @@ export interface HttpCall {
   readonly readTimeoutMs?: number;
   /** How the trace and failure reports name `timeoutMs`. */
   readonly timeoutOrigin?: TimerOrigin;
-  /** The configuration key that sets these time-outs. Failure reports cite it. */
+  /** The configuration property that sets these time-outs. Failure reports cite it. */
   readonly timeoutKey?: string;
   /** Identifies the request for call faults. */
   readonly call?: RemoteCall | undefined;

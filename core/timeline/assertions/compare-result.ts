@@ -118,7 +118,7 @@ function failedOnlyAsUnmodelled(command: TypedCommand, result: ExpectedResult): 
 
 function refusalMismatch(command: TypedCommand): ResultMismatch {
   return {
-    message: msg`[not-modelled-so] ${[...command.refused].join(', ')} is not modelled, so the exit code proves nothing`,
+    message: msg`[not-modelled-so] ${[...command.refused].join(', ')} is not modelled, so the exit status proves nothing`,
     expected: msg`[failure-real-software] a failure that the real software would also produce`,
     actual: withOutput(msg`[exit] exit ${command.exit}`, command),
     hint: msg`[use-command-modelled] Use a command that is modelled, or expect \`not modelled\` in its output.`,

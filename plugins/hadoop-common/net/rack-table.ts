@@ -46,7 +46,7 @@ export const rackDefaults: NonNullable<PluginDefinition['conf']> = ({ hosts }, w
 };
 
 export const unknownRacks: AdviceDefinition = {
-  summary: 'hosts have a `rack`, but Hadoop cannot determine the rack of every DataNode',
+  summary: "hosts have a `rack`, but Hadoop cannot determine some DataNodes' racks",
   *check(cluster: ClusterPlan): Iterable<Advice> {
     if (!cluster.hosts.some(({ rack }) => rack)) return;
     const nameNodes = plannedHosts(cluster, NAMENODE_FILES).filter(({ host }) =>

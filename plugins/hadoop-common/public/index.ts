@@ -15,7 +15,7 @@ export interface ElectionOptions {
   readonly name?: string;
   /** The session timeout. Default: 10 s. */
   readonly timeoutMs?: number;
-  /** The configuration key that sets `timeoutMs`, for reports. */
+  /** The configuration property that sets `timeoutMs`, for reports. */
   readonly timeoutKey?: string;
   /**
    * Fences the previous leader, unless it left voluntarily. If this throws a `ProgramError`, the

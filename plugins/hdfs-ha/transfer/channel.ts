@@ -19,7 +19,7 @@ import {
 } from '../../../core/plugin/internal.ts';
 import { JAVA, JavaException, joinBytes } from '../../hadoop-common/api.ts';
 
-/** A timeout and the configuration key that sets it. */
+/** A timeout and the configuration property that sets it. */
 export interface KeyedTimeout {
   readonly ms: number;
   readonly key: string;

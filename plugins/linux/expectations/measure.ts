@@ -11,7 +11,7 @@ import {
 } from '../../../core/plugin/internal.ts';
 
 export const measure = defineExpectation({
-  summary: 'Checks a workload or plugin measure, over all or part of the timeline',
+  summary: 'Checks a workload or plugin metric, over all or part of the timeline',
   options: {
     measure: t.text({ about: 'its name, such as `writer.p99` or `zookeeper.without-leader`' }),
     is: t.quantity(t.int(), { about: 'the expected value: `at most 500ms`, `0`' }),
@@ -27,7 +27,7 @@ export const measure = defineExpectation({
   },
   example: { measure: 'writer.p99', is: 'at most 500ms', outside: 'cut' },
   noCommand:
-    'No command shows a measure. It is computed from client and daemon activity over a period.',
+    'No command shows a metric. It is computed from client and daemon activity over a period.',
   kinds: () => [],
   check({ measure, is, during, outside, since }, world) {
     const found = world.measure(measure, { during, outside, since });

@@ -23,8 +23,8 @@ const LINK_OPTIONS = {
     about: 'groups of hosts; affects both directions between them',
     optional: true,
   }),
-  from: t.selector({ about: 'affects one direction only: the sending hosts', optional: true }),
-  to: t.selector({ about: 'affects one direction only: the receiving hosts', optional: true }),
+  from: t.selector({ about: 'the sending hosts of a one-way fault', optional: true }),
+  to: t.selector({ about: 'the receiving hosts of a one-way fault', optional: true }),
   ports: t.list(t.int(), { about: 'affects only connections to these ports', optional: true }),
 } as const;
 

@@ -117,7 +117,7 @@ export interface Assigned<T> {
 
 export interface Completed<T> extends Assigned<T> {
   /**
-   * The exit code. -100 means that the container was released or its node was lost. -1000 means that the container did
+   * The exit status. -100 means that the container was released or its node was lost. -1000 means that the container did
    * not start.
    */
   readonly exitStatus: number;

@@ -22,7 +22,7 @@ describe('unmodelled commands', () => {
     ['another host', 'sleep 1; ssh m2 sysctl -a', 'nonzero'],
   ])('an unmodelled command does not satisfy an expected failure: %s', async (_, run, exit) => {
     const { failure, steps, caveats = [] } = await resultOf([{ host: 'm1', run, exit }]);
-    expect(failure?.message).toMatch(/is not modelled, so the exit code proves nothing$/);
+    expect(failure?.message).toMatch(/is not modelled, so the exit status proves nothing$/);
     expect(caveats).toMatchObject([{ kind: 'not-modelled' }]);
     expect(steps.at(-1)?.commands[0]?.notModelled).toEqual([caveats[0]?.name]);
   });

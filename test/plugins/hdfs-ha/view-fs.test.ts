@@ -22,7 +22,7 @@ test('each client refuses ViewFS by name, and the refusal does not count as a mi
     timeline: [...refused, { host: 'm1', run: 'hdfs dfs -test -e /a', exit: 1 }],
   });
   expect(result.failure?.message).toContain(
-    'ViewFS is not modelled, so the exit code proves nothing',
+    'ViewFS is not modelled, so the exit status proves nothing',
   );
 });
 

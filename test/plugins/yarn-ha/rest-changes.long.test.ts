@@ -43,7 +43,7 @@ test('PUT of the state KILLED kills an application, and other changes are refuse
   ];
   const scenario = { cluster, let: { rm: 'active ResourceManager' }, timeline };
   const { failure, caveats } = (await play(scenario, { executor: 'inline' })).result;
-  expect(failure?.message).toMatch(/new-application\) is not modelled, so the exit code/);
+  expect(failure?.message).toMatch(/new-application\) is not modelled, so the exit status/);
   expect(caveats?.map(({ name }) => name)).toEqual([
     'ResourceManager (PUT /ws/v1/cluster/apps/*/queue)',
     'ResourceManager ?name',

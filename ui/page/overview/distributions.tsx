@@ -20,7 +20,7 @@ export function MeasureDistributions({ runs }: { runs: readonly Run[] }) {
   const labels = Object.values(LABELS).map((label) => t(label));
   return (
     <table class="spread">
-      <TableHead titles={[t('measure'), t('{count} seeds', { count: runs.length }), ...labels]} />
+      <TableHead titles={[t('metric'), t('{count} seeds', { count: runs.length }), ...labels]} />
       <tbody>
         {measured.map(([measure, distribution]) => (
           <Measure key={measure} measure={measure} distribution={distribution} runs={runs} />

@@ -41,7 +41,7 @@ export function EntryRow({ entry, showsMeasures }: EntryRowProps) {
       )}
       {runs.length > 1 && (
         <details class="measures" open={showsMeasures}>
-          <summary>{t('Measures')}</summary>
+          <summary>{t('Metrics')}</summary>
           <MeasureDistributions runs={runs} />
         </details>
       )}

@@ -59,7 +59,7 @@ export function Summary({ result }: { result: ScenarioResult }) {
           </li>
         ))}
       </ul>
-      {measured.length > 0 && <h3>{t('Measures')}</h3>}
+      {measured.length > 0 && <h3>{t('Metrics')}</h3>}
       <dl class="facts">
         {measured.map(([name, measure]) => (
           <>

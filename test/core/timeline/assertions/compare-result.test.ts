@@ -159,7 +159,7 @@ describe('unmodelled commands', () => {
     'an unmodelled command does not count as the failure that a step expects with %j',
     (stdout) => {
       expect(compare({ exit: 'nonzero', stdout }, refused(1))).toEqual([
-        'a, b is not modelled, so the exit code proves nothing',
+        'a, b is not modelled, so the exit status proves nothing',
         'a failure that the real software would also produce',
         `exit 1\n${WORDS}`,
       ]);
