@@ -21,7 +21,7 @@ import { namedClustersFile } from './named-clusters.ts';
 import { performancePage } from './performance-page.ts';
 import { pluginApiPage } from './plugin-api-page.ts';
 import { pluginPages } from './plugins-page.ts';
-import { fidelityPage, invariantsPage, proofPage } from './proof-page.ts';
+import { fidelityPage, proofPage } from './proof-page.ts';
 import { propertiesPage } from './properties-page.ts';
 import { readmePage, realPage } from './real-pages.ts';
 import { releasesPage } from './releases-page.ts';
@@ -53,7 +53,6 @@ const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
   'docs/reference/properties.md': propertiesPage,
   'docs/evidence/proof.md': proofPage,
   'docs/evidence/fidelity.md': fidelityPage,
-  'docs/contributing/invariants.md': invariantsPage,
   'docs/real.md': realPage,
   'docs/reference/releases.md': releasesPage,
   'docs/reference/znodes.md': znodesPage,

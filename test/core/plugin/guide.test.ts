@@ -18,18 +18,18 @@ describe('plugins from the guide', () => {
     folder = mkdtempSync(join(tmpdir(), 'quorate-guide-'));
     for (const { text } of GUIDES.flatMap(snippetsOf)) {
       const name = /^ {2}name: '(\w+)'/m.exec(text)?.[1];
-      if (name && !text.includes("from 'vitest'")) writeFileSync(join(folder, `${name}.ts`), text);
+      if (name) writeFileSync(join(folder, `${name}.ts`), text);
     }
   });
   afterAll(() => rmSync(folder, { recursive: true }));
 
   test("the guide's plugins behave as described", async () => {
     const hosts = {
-      m1: { roles: ['QuorumPeerMain', 'Store', 'Worker'] },
-      m2: { roles: ['QuorumPeerMain', 'Counter', 'Worker'] },
-      m3: { roles: ['QuorumPeerMain', 'Printer', 'QueueServer'] },
+      m1: { roles: ['QuorumPeerMain', 'Store', 'Printer'] },
+      m2: { roles: ['QuorumPeerMain', 'Counter', 'Printer'] },
+      m3: { roles: ['QuorumPeerMain', 'QueueServer'] },
     };
-    const own = ['greeter', 'store', 'queue', 'counter', 'worker', 'printer'];
+    const own = ['greeter', 'store', 'queue', 'counter', 'printer'];
     const plugins = ['zookeeper', ...own.map((name) => `./${name}.ts`)];
     const timeline = [
       { host: 'm1', run: 'greet Ada', expect: 'Hello, Ada.' },
@@ -42,7 +42,7 @@ describe('plugins from the guide', () => {
       { host: 'm1', run: 'pkill -f Store' },
       { expect: { process: 'Store', host: 'm1', is: 'gone' }, within: '3s' },
       { expect: { event: 'process/exited', program: 'Store', code: 0 } },
-      { expect: { count: 'working Worker', is: 1 }, within: '5s' },
+      { expect: { count: 'printing Printer', is: 1 }, within: '5s' },
       { expect: { event: 'printer/printed', page: 3 }, within: '5s' },
     ];
     (await play({ cluster: { hosts, plugins }, timeline }, { folder })).expectPassed();
@@ -61,7 +61,7 @@ describe('plugins from the guide', () => {
     (await play(scenario, { folder })).expectPassed();
   });
 
-  test("the guide's measure counts events during a fault and outside it", async () => {
+  test("the guide's metric counts events during a fault and outside it", async () => {
     const guide = readFileSync(GUIDES[0]!, 'utf8');
     const scenario = parse(/^```yaml ticker.yaml\n([\s\S]*?)^```/m.exec(guide)![1]!);
     (await play(scenario, { folder })).expectPassed();
