@@ -9,12 +9,10 @@ import {
 import { filledIn } from './markdown.ts';
 import { loaded } from './scenarios.ts';
 
-/** Tutorial -> its lab. */
+/** Tutorial -> its lab. Those on YARN and HBase have their own session, and link to the lab. */
 export const TUTORIALS: Readonly<Record<string, string>> = {
   'docs/course/first-ensemble.md': 'clusters/zk-ensemble/lab.yaml',
   'docs/course/first-failover.md': 'clusters/ha-hdfs/lab.yaml',
-  'docs/course/first-yarn-failover.md': 'clusters/yarn-ha/lab.yaml',
-  'docs/course/first-hbase-crash.md': 'clusters/hbase/lab.yaml',
 };
 
 export const lessonPages: Readonly<Record<string, () => string>> = Object.fromEntries(
