@@ -191,12 +191,12 @@ export const mapredKeys = keysWith(USUAL_FACTS, 'mapred-site.xml', {
   'mapreduce.job.tags': list('', 'job tags, for filtering with `yarn application -list -appTags`'),
   'mapreduce.map.java.opts': text(
     '',
-    "Java options for the ApplicationMaster; `-Xmx` counts toward the container's virtual memory",
+    "Java options for map tasks; `-Xmx` counts toward the container's virtual memory",
     { onChange: [MAP_MEMORY, rule.passedOn] },
   ),
   'mapreduce.reduce.java.opts': text(
     '',
-    "Java options for the ApplicationMaster; `-Xmx` counts toward the container's virtual memory",
+    "Java options for reduce tasks; `-Xmx` counts toward the container's virtual memory",
     { onChange: [REDUCE_MEMORY, rule.passedOn] },
   ),
 });
