@@ -20,10 +20,12 @@ export function commandLinePage(): string {
     configuration(options),
     ENVIRONMENT,
     ...commands.map((command) => section(command, common)),
-    `## Common flags\n\nA row applies to the commands that list its flag as common.\n\n${flagTable(common)}\n`,
+    `## Common flags\n\nEvery command except \`completion\` takes ${codeList(GLOBAL_FLAGS)}. Any other row applies to the commands that list its flag as common.\n\n${flagTable(common)}\n`,
     `## Other names\n\nThese flags keep working, but overlap with the ones above.\n\n${flagTable(uniqueBy(options.filter(isOtherName), rowOf))}\n`,
   ].join('\n');
 }
+
+const GLOBAL_FLAGS = ['--config', '--no-config', '--color', '--no-color'];
 
 const visibleOptions = (command: Command) => command.options.filter(({ hidden }) => !hidden);
 const isOtherName = (option: Option) => option.helpGroupHeading === OTHER_NAMES;
@@ -70,8 +72,7 @@ const TOGETHER = `## Flags of \`run\`
 | \`-t\`, \`--tag\` | A scenario must match both. With several \`--tag\` flags, matching one is enough. \`--tag '!word'\` always excludes |
 | \`--seeds\` | The report shows each scenario's first failure in full, and the others on one line each. \`sometimes\` must hold with at least one seed |
 | \`--seed\` | Selects one run, whereas \`--seeds\` starts a sweep. They cannot be combined. If one of them is in the configuration file or the environment, the source with higher precedence wins |
-| \`-j\` | The report keeps the scenarios in order |
-| \`--bail\` | No scenarios are reported after the first failure |
+| \`-j\` | The report keeps the scenarios in order, and with \`--bail\` it ends at the first failure |
 | \`--timeout\`, \`--max-time\` | Apply to each run. Exit status 3 |
 | \`--trace\` | Cannot be combined with \`-j\`. With several seeds, the file name needs \`{seed}\` |
 | \`--verify-determinism\` | Checks each seed. Cannot be combined with \`--executor\` |
@@ -153,7 +154,10 @@ function section(command: Command, common: readonly Option[]): string {
   }
   if (own.length > 0) parts.push(flagTable(own));
   parts.push(
-    ...flagNames('[Common flags](#common-flags)', options.filter(isCommon)),
+    ...flagNames(
+      '[Common flags](#common-flags)',
+      options.filter((option) => isCommon(option) && !GLOBAL_FLAGS.includes(option.long!)),
+    ),
     ...flagNames('[Other names](#other-names)', options.filter(isOtherName)),
   );
   const after = afterOptions(command);

@@ -39,7 +39,7 @@ function warnings(): string {
   );
   return `## Warnings
 
-Warnings do not change the exit status. A cluster can turn one off with \`without\`. [Plugins](plugins.md) add their own.
+Warnings do not change the exit status. The \`check/\` codes are notes, which [can fail a strict run](language.md#notes-and-strict-levels). A cluster can turn one off with \`without\`. [Plugins](plugins.md) add their own.
 
 | Code | Message | What to do |
 |---|---|---|

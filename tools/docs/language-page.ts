@@ -32,7 +32,7 @@ const SHAPES: Readonly<Record<string, string>> = {
   'text map': 'map of strings',
   map: 'map of strings',
   name: '[name](#names-and-handles)',
-  bool: '`true` or `false`',
+  bool: 'boolean',
   int: 'integer',
   duration: '[duration](#durations-and-sizes)',
   range: '[duration or range](#durations-and-sizes)',

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path/posix';
+import { groupBy } from '../../core/base/util/lists.ts';
 import type { Type } from '../../core/plugin/values/types.ts';
 import { asSentence } from '../../core/scenario/schema/words.ts';
 
@@ -61,12 +62,23 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
   return [line(head), `|${head.map(() => '---').join('|')}|`, ...rows.map(line)].join('\n');
 }
 
+/** Joins the rows that differ only in one column. */
+export function mergeRows(
+  rows: readonly string[][],
+  column: number,
+  separator: string,
+): string[][] {
+  return groupBy(rows, (row) => row.toSpliced(column, 1).join('|')).map((group) =>
+    group[0]!.with(column, group.map((row) => row[column]).join(separator)),
+  );
+}
+
 const KINDS: Readonly<Record<string, string>> = {
   text: 'string',
   path: 'absolute path',
   int: 'integer',
   long: '64-bit integer',
-  bool: '`true` or `false`',
+  bool: 'boolean',
   duration: 'duration',
   range: 'range of durations',
   bytes: 'size',

@@ -16,6 +16,7 @@ import { toFlowYaml } from '../../core/scenario/schema/examples.ts';
 import { eventTemplate } from '../../core/scenario/schema/sentences.ts';
 import { asSentence } from '../../core/scenario/schema/words.ts';
 import { builtInRegistry } from '../schemas/schema-pages.ts';
+import { BUGS } from './historical-bugs-page.ts';
 import { code, codeList, filledIn, optionList, table, typeWords, yaml } from './markdown.ts';
 import { pageOfRole } from './role-pages.ts';
 import { SharedEntries } from './shared-entries.ts';
@@ -113,8 +114,11 @@ function rolesOf({ roles }: PluginDefinition): string {
     const page = pageOfRole(name);
     const details = page ? `See [its page](../roles/${page}).` : `States: ${known}.`;
     const line = `- **\`${name}\`**: ${asSentence(summary)} ${details}${also}${holds}`;
-    const doors = Object.entries(hooks).map(([hook, about]) => `\n  - hook \`${hook}\`: ${about}`);
-    return `${line}${doors.join('')}`;
+    const hookLines = Object.entries(hooks).map(([hook, about]) => {
+      const isHistorical = hook.replace('mutant:', '').toUpperCase() in BUGS;
+      return `\n  - hook \`${hook}\`: ${isHistorical ? '[historical bug](../historical-bugs.md)' : about}`;
+    });
+    return `${line}${hookLines.join('')}`;
   });
   return section('Roles', lines);
 }
@@ -134,15 +138,23 @@ function commandsOf({ commands }: PluginDefinition): string {
     : `## Commands\n\n${table(['Command', 'What it does', 'Usage'], rows)}`;
 }
 
+function sharedOptions(
+  shared: SharedEntries,
+  kind: string,
+  name: string,
+  options: Parameters<typeof optionList>[0],
+): string {
+  const entries = entriesOf(options).map(
+    ([option, type]) => [option, optionList({ [option]: type })] as const,
+  );
+  return shared.list(`[${code(name)}](${anchorOf(kind, name)})`, entries);
+}
+
 function faultsOf(plugin: PluginDefinition): string {
   const shared = new SharedEntries();
   return entriesOf(plugin.faults)
     .map(([key, fault]) => {
       const name = qualifiedName(plugin.name, 'faults', key);
-      const link = `[${code(name)}](${anchorOf('fault', name)})`;
-      const options = entriesOf(fault.options).map(
-        ([option, type]) => [option, optionList({ [option]: type })] as const,
-      );
       const lasts = faultLasts(fault)
         ? 'Stays active until `for` expires or the fault is healed.'
         : 'Happens once.';
@@ -150,13 +162,14 @@ function faultsOf(plugin: PluginDefinition): string {
         `## Fault \`${name}\``,
         `${asSentence(fault.summary)} ${lasts}`,
         yaml(`- ${toFlowYaml(fault.example)}`),
-        shared.list(link, options),
+        sharedOptions(shared, 'fault', name, fault.options),
       ].join('\n\n');
     })
     .join('\n\n');
 }
 
 function checksOf(plugin: PluginDefinition): string {
+  const shared = new SharedEntries();
   return entriesOf(plugin.expectations)
     .map(([key, { summary, example, options, commands = {}, noCommand }]) => {
       const name = qualifiedName(plugin.name, 'expectations', key);
@@ -165,7 +178,7 @@ function checksOf(plugin: PluginDefinition): string {
         `## Check \`${name}\``,
         asSentence(summary),
         yaml(`- expect: ${toFlowYaml(example)}`),
-        optionList(options),
+        sharedOptions(shared, 'check', name, options),
         ...(typed.length > 0 ? ['Equivalent operator commands:', typed.join('\n')] : []),
         ...(noCommand ? [noCommand] : []),
       ].join('\n\n');

@@ -128,7 +128,7 @@ const TAKES: Readonly<Record<KeyKind, string>> = {
   choice: 'keyword',
   number: 'integer',
   float: 'number',
-  bool: '`true` or `false`',
+  bool: 'boolean',
   time: 'time',
   size: 'size',
 };

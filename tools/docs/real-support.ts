@@ -7,7 +7,7 @@ import type { RealTreatment } from '../../core/plugin/real.ts';
 import type { RealPlugin } from '../../features/real/plugins.ts';
 import { SupportChecker } from '../../features/real/unsupported.ts';
 import { builtInRegistry } from '../schemas/schema-pages.ts';
-import { code, table } from './markdown.ts';
+import { code, mergeRows, table } from './markdown.ts';
 
 type Kind = 'faults' | 'expectations';
 
@@ -19,8 +19,8 @@ export async function supportTables(plugins: readonly RealPlugin[]): Promise<str
       ...describe(treatment),
     ]);
   return [
-    table(['Fault', 'Supported', 'How, or why not'], rows('faults')),
-    table(['Check', 'Supported', 'How, or why not'], rows('expectations')),
+    table(['Fault', 'Supported', 'How, or why not'], mergeRows(rows('faults'), 0, ', ')),
+    table(['Check', 'Supported', 'How, or why not'], mergeRows(rows('expectations'), 0, ', ')),
     table(['Kind', 'Names'], otherRows(registry, plugins)),
   ].join('\n\n');
 }

@@ -20,7 +20,7 @@ import mapreduce from '../../plugins/mapreduce/index.ts';
 import yarn from '../../plugins/yarn-ha/index.ts';
 import zookeeper from '../../plugins/zookeeper/index.ts';
 import { describeConfirmation } from './confirmed-lines.ts';
-import { code, filledIn, table } from './markdown.ts';
+import { code, filledIn, mergeRows, table } from './markdown.ts';
 
 const PLUGINS = [
   hadoopCommon,
@@ -66,7 +66,7 @@ export function releasesPage(): string {
   return filledIn('docs/reference/releases.md', {
     products: table(['Product', 'Default release', 'Minimum Java'], products),
     lines: table(['Product', 'Line', 'Read from', 'Confirmed on the real software'], lines),
-    differences: table(['Releases', 'Difference', 'Source'], differences),
+    differences: table(['Releases', 'Difference', 'Source'], mergeRows(differences, 1, '<br>')),
     bugs: table(['Bug', 'Releases', 'The real server', 'Source'], bugs),
     bundles: table(['From HBase', 'Hadoop client'], bundles),
   });
@@ -95,7 +95,7 @@ function describe(difference: ReleaseDifference): string {
   if ('notModelled' in difference)
     return `${asSentence(difference.notModelled)} Not modelled: verdicts that depend on it are unknown.`;
   if ('renamedKey' in difference)
-    return `${code(difference.renamedKey)} is named ${code(difference.formerName)}, and a warning says so.`;
+    return `${code(difference.renamedKey)} is named ${code(difference.formerName)}.`;
   if (!difference.default) return `${code(difference.key)} does not exist.`;
   const [key, value] = [code(difference.key), code(difference.default)];
   return difference.isMissing
