@@ -9,14 +9,21 @@ import {
 import { filledIn } from './markdown.ts';
 import { loaded } from './scenarios.ts';
 
-/** Tutorial -> its lab. Those on YARN and HBase have their own session, and link to the lab. */
-export const TUTORIALS: Readonly<Record<string, string>> = {
+/** Tutorial -> the lab that it prints. */
+const PRINTED_LABS = {
   'docs/course/first-ensemble.md': 'clusters/zk-ensemble/lab.yaml',
   'docs/course/first-failover.md': 'clusters/ha-hdfs/lab.yaml',
 };
 
+/** Tutorial -> its lab. Those on YARN and HBase show a session of their own instead. */
+export const TUTORIALS: Readonly<Record<string, string>> = {
+  ...PRINTED_LABS,
+  'docs/course/first-yarn-failover.md': 'clusters/yarn-ha/lab.yaml',
+  'docs/course/first-hbase-crash.md': 'clusters/hbase/lab.yaml',
+};
+
 export const lessonPages: Readonly<Record<string, () => string>> = Object.fromEntries(
-  Object.entries(TUTORIALS).flatMap(([english, lab]) =>
+  Object.entries(PRINTED_LABS).flatMap(([english, lab]) =>
     [english, english.replace(/\.md$/, '.zh.md')].map((page) => [
       page,
       () => filledIn(page, blocksOf(lab, page !== english)),
