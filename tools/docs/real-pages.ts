@@ -5,7 +5,7 @@ import { findSavedOutcome, type SavedOutcome } from '../../features/real/compare
 import { loggedEventFields } from '../../features/real/hosts/daemons.ts';
 import { loadRealPlugins } from '../../features/real/plugins.ts';
 import { KNOWN_DIFFERENCES } from '../../test/real/known-differences.ts';
-import { code, filledIn, table } from './markdown.ts';
+import { code, filledIn, mergeRows, table } from './markdown.ts';
 import { supportTables } from './real-support.ts';
 import { scenarios } from './scenarios.ts';
 
@@ -25,7 +25,7 @@ export async function realPage(): Promise<string> {
   const rows = [...events].map(([kind, fields]) => [code(kind), fields.map(code).join(', ')]);
   return filledIn('docs/real.md', {
     support: await supportTables(plugins),
-    events: table(['Event', 'Fields'], rows),
+    events: table(['Event', 'Fields'], mergeRows(rows, 0, ', ')),
   });
 }
 
