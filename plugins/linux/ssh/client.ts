@@ -89,8 +89,11 @@ export class SshChannel {
     };
     const timeOut = () => channel.timeOut(port);
     const timer = timeoutMs === undefined ? undefined : sys.timer(timeoutMs, timeOut, origin);
-    channel.greeting = new TextDecoder().decode((await channel.receive()).payload).split(' ');
-    timer?.cancel();
+    try {
+      channel.greeting = new TextDecoder().decode((await channel.receive()).payload).split(' ');
+    } finally {
+      timer?.cancel();
+    }
     return channel;
   }
 

@@ -2,11 +2,11 @@
 
 import { millisToMicros } from '../../kernel/time.ts';
 import type { Host } from '../host.ts';
-import { emitTimeout } from '../records/timeout.ts';
+import { emitTimeout, isAwaited } from '../records/timeout.ts';
 import type { Timer, TimerOrigin } from '../system.ts';
 import type { Process } from './process.ts';
 
-/** A timer with an `origin` is a time-out and is traced when it fires. */
+/** A timer with an `origin` is a time-out and is traced when it fires, unless its wait has already ended. */
 export function armTimer(
   machine: Host,
   process: Process,
@@ -22,8 +22,10 @@ export function armTimer(
   const deadline = clock.monotonicMicros(lane.now) + delay;
   const due = () => {
     process.timers.remove(timer);
+    // Decided now, since a paused process learns of a later failure only after this timer.
+    const isTimeout = origin && !origin.isInterim && isAwaited(origin);
     machine.enter(process, () => {
-      if (origin && !origin.isInterim) emitTimeout(lane, origin, ms, process.pid);
+      if (isTimeout) emitTimeout(lane, origin, ms, process.pid);
       return fire();
     });
   };

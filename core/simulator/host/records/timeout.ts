@@ -36,7 +36,17 @@ export function timeoutDescription({ awaits }: TraceRecord): Text | undefined {
 /** The time-outs of a process that have not expired yet. A paused process waits for nothing. */
 export function runningTimeouts({ timers, pid, stopped }: Process): Timeout[] {
   if (stopped) return [];
-  return timers.all.flatMap(({ origin, ms }) => (origin ? describeTimeout(origin, ms, pid) : []));
+  return timers.all.flatMap(({ origin, ms }) =>
+    origin && isAwaited(origin) ? describeTimeout(origin, ms, pid) : [],
+  );
+}
+
+/** False for a timer that a program has left running, although it knows that the connection is closed. */
+export function isAwaited({ awaits = [] }: TimerOrigin): boolean {
+  const peers = [awaits].flat();
+  const isKnownClosed = (peer: AwaitedPeer) =>
+    typeof peer === 'object' && peer.state === 'closed' && peer.onError !== undefined;
+  return peers.length === 0 || !peers.every(isKnownClosed);
 }
 
 function describeTimeout(origin: TimerOrigin, ms: number, pid: number): Timeout {
