@@ -12,15 +12,16 @@ interface Bucket {
 }
 
 /** A class, since a getter in an object literal is slow to create, and every ping needs one. */
-class BucketOrigin implements TimerOrigin {
+class BucketOrigin<T> implements TimerOrigin {
   readonly label: TimerOrigin['label'];
   readonly description: TimerOrigin['description'];
   readonly key: TimerOrigin['key'];
 
   constructor(
     { label, description, key }: TimerOrigin,
-    readonly limitMs: number,
-    private readonly awaited: () => AwaitedPeer[],
+    private readonly members: () => T[],
+    private readonly awaited: (member: T) => AwaitedPeer,
+    private readonly timeoutsMs: ReadonlyMap<T, number>,
   ) {
     this.label = label;
     this.description = description;
@@ -28,13 +29,19 @@ class BucketOrigin implements TimerOrigin {
   }
 
   get awaits(): AwaitedPeer[] {
-    return this.awaited();
+    return this.members().map(this.awaited);
+  }
+
+  /** The member that opened the bucket may have left it, and may have had another timeout. */
+  get limitMs(): number {
+    return this.timeoutsMs.get(this.members()[0]!) ?? 0;
   }
 }
 
 export class ExpiryQueue<T> {
   /** Each member's deadline, in the order in which the deadlines were set. */
   private readonly deadlines = new Map<T, number>();
+  private readonly timeoutsMs = new Map<T, number>();
   /** Buckets by deadline. An empty bucket is kept until its deadline, because `dump` lists it. */
   private readonly buckets = new Map<number, Bucket>();
 
@@ -53,16 +60,18 @@ export class ExpiryQueue<T> {
     if (this.deadlines.get(member) === dueMs) return;
     this.remove(member);
     this.deadlines.set(member, dueMs);
+    this.timeoutsMs.set(member, timeoutMs);
     const bucket = this.buckets.get(dueMs) ?? { count: 0 };
     if (bucket.count++ > 0) return;
     this.dropPastBuckets();
     this.buckets.set(dueMs, bucket);
-    bucket.timer = this.startTimer(dueMs, timeoutMs);
+    bucket.timer = this.startTimer(dueMs);
   }
 
   remove(member: T): void {
     const bucket = this.buckets.get(this.deadlines.get(member) ?? -1);
     this.deadlines.delete(member);
+    this.timeoutsMs.delete(member);
     if (bucket && --bucket.count === 0) bucket.timer?.cancel();
   }
 
@@ -81,15 +90,15 @@ export class ExpiryQueue<T> {
     return [...this.deadlines.keys()].filter((member) => this.deadlines.get(member) === timeMs);
   }
 
-  private startTimer(dueMs: number, limitMs: number): Timer {
-    const awaited = () => this.dueAt(dueMs).map(this.awaited);
+  private startTimer(dueMs: number): Timer {
+    const members = () => this.dueAt(dueMs);
     const expireDue = () => {
-      for (const member of this.dueAt(dueMs)) {
+      for (const member of members()) {
         this.remove(member);
         this.expire(member);
       }
     };
-    const origin = new BucketOrigin(this.origin, limitMs, awaited);
+    const origin = new BucketOrigin(this.origin, members, this.awaited, this.timeoutsMs);
     return this.sys.timer(Math.max(0, dueMs - this.sys.clock.monotonic()), expireDue, origin);
   }
 
