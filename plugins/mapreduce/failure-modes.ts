@@ -6,6 +6,7 @@ import { yarnKeys } from '../yarn-ha/api.ts';
 import { JOB_CLIENT_FILES, mapredKeys } from './keys.ts';
 
 const TASK_TIMEOUT = mapredKeys['mapreduce.task.timeout'];
+const NODE_RETRY = yarnKeys['yarn.client.nodemanager-connect.retry-interval-ms'];
 const NODE_WAIT = yarnKeys['yarn.client.nodemanager-connect.max-wait-ms'];
 
 export const failureModes: Readonly<Record<string, FailureMode>> = {
@@ -20,7 +21,7 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
     change: lowerLimits(JOB_CLIENT_FILES, TASK_TIMEOUT),
   },
   'cleanup-on-lost-node': {
-    matches: (facts) => delayedBy(NODE_WAIT.name)(facts) || jobsHang(facts),
+    matches: (facts) => delayedBy(NODE_RETRY.name)(facts) || jobsHang(facts),
     needs: faultIs('kill', 'stop', 'partition', 'power-off'),
     why: 'Before rerunning a task from a lost node, the ApplicationMaster tries 19 times to stop it on that node. If the host is unresponsive, this takes more than nine minutes.',
     fix: 'Give up on a NodeManager sooner.',

@@ -52,9 +52,13 @@ export function nodeProxy(
       } catch (error) {
         const isUnreachable =
           error instanceof JavaException && !error.remote && UNREACHABLE.includes(error.javaClass);
-        if (!isUnreachable || retries >= maxRetries) throw error;
+        if (!isUnreachable) throw error;
+        if (retries >= maxRetries) {
+          sys.ranOut(wait.name, waitMs);
+          throw error;
+        }
         const [awaits] = nodeId.split(':');
-        const about = { label: `${nodeId} cannot be reached`, key: wait.name, awaits };
+        const about = { label: `${nodeId} cannot be reached`, key: pause.name, awaits };
         await sys.promise<void>((resolve) => void sys.timer(pauseMs, resolve, about));
       }
     }
