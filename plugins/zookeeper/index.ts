@@ -107,5 +107,5 @@ export default definePlugin({
   running: startEnsembleSteps,
   conf: defaultZooCfg,
   wiring,
-  routineErrors: ['only one server specified', 'running in standalone mode'],
+  routineErrors: ['only one server specified', 'running in standalone mode', 'Suggested leader: '],
 });

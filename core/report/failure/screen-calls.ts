@@ -81,7 +81,7 @@ function newCalls({ calls = [], actual = '', daemons }: Failure): FailingCall[] 
 
 /** Loggers write the class of an exception in different ways, so only its message is compared. */
 function quotes(text: string, { outcome, error = '' }: FailingCall): boolean {
-  const message = withoutNumbers(error.replace(/^\w+Exception: /, ''));
+  const message = withoutNumbers(error.replace(/^[\w.$]+(?:Exception|Error): /, ''));
   return outcome === 'error' && error !== '' && withoutNumbers(text).includes(message);
 }
 
