@@ -29,7 +29,6 @@ export interface Causes {
 }
 
 interface CauseSources {
-  readonly runner: TimelineRunner;
   readonly explainer: Explainer;
   readonly hosts: HostRecords;
   readonly evidence: readonly TraceRecord[];
@@ -47,7 +46,7 @@ const MAX_LISTED_STEPS = 4;
 export async function readHostRecords(
   coordinator: Coordinator,
   history: TraceIndex,
-  plugins: readonly string[],
+  { scenario, steps }: TimelineRunner,
   end: number,
 ): Promise<HostRecords> {
   const usage = await Usage.read(coordinator, history);
@@ -56,21 +55,24 @@ export async function readHostRecords(
     history,
     usage,
     analyzer,
+    changes: [
+      ...changesByLines(history, scenario.writtenKeys ?? []),
+      ...changesBySteps(history, usage, steps),
+    ],
     end,
     isWaiting: (daemon) => analyzer.isWaiting(daemon),
     readLog: ({ lane, program }) =>
       askHost<LogWarning>(coordinator, lane, { kind: 'complaints', program }),
     readMinorExceptions: ({ lane, program }) =>
       askHost<LogWarning>(coordinator, lane, { kind: 'minor-exceptions', program }),
-    placeOf: (stack) => placeInPlugins(stack, plugins),
+    placeOf: (stack) => placeInPlugins(stack, scenario.cluster.plugins),
   };
 }
 
 export async function findCauses(draft: FailureDraft, sources: CauseSources): Promise<Causes> {
-  const { runner, explainer, hosts, evidence, command, atMs } = sources;
+  const { explainer, hosts, evidence, command, atMs } = sources;
   const { history } = explainer;
-  const { scenario, steps } = runner;
-  const { usage, analyzer } = hosts;
+  const { usage, analyzer, changes } = hosts;
   const known = usage.isKnown ? command : undefined;
   const diagnosis = diagnoseFailure(draft, evidence, history, analyzer, known);
   const { parts = [] } = diagnosis ?? {};
@@ -82,10 +84,6 @@ export async function findCauses(draft: FailureDraft, sources: CauseSources): Pr
     return { diagnosis, causes: explainer.joinParts(parts, atMs), faults: [], suspects: [] };
 
   const symptoms = await findSymptoms(diagnosis, command, hosts);
-  const changes = [
-    ...changesByLines(history, scenario.writtenKeys ?? []),
-    ...changesBySteps(history, usage, steps),
-  ];
   const blame = new Blame(history, usage, changes, command);
   const chain = new ErrorChain(explainer, blame, atMs).complete(parts, symptoms);
   const isProven =

@@ -134,7 +134,8 @@ function eventsOf(parts: readonly ChainPart[]): TraceRecord[] {
 function messageWith(line: string, { message, kind }: Symptom): string {
   const short = shortened(line);
   const standsAlone = kind === 'client' || short === message || /\wException: /.test(line);
-  return standsAlone ? short : `${message} … ${short}`;
+  if (standsAlone) return short;
+  return message.endsWith(short) ? message : `${message} … ${short}`;
 }
 
 /** The chain from the failure to the event that the error explains. */

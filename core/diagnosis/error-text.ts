@@ -3,6 +3,7 @@
 import { compact, unique } from '../base/util/lists.ts';
 import { type LogWarning, WARNING_LEVEL } from '../simulator/host/records/log-warnings.ts';
 import { messageSignature } from '../timeline/workloads/error-messages.ts';
+import { hasToken } from './mentions.ts';
 
 export interface ErrorText {
   readonly time: number;
@@ -26,6 +27,8 @@ const COMPLAINT =
 /** Entries this close together belong to one attempt. */
 const ATTEMPT_US = 500_000;
 const MAX_MESSAGE_LENGTH = 240;
+/** Leaves room on the screen for the line that names a property. */
+const MAX_INTRODUCTION_LENGTH = 110;
 const MAX_OUTPUT_LINES = 50;
 
 /** Whether the error says only that a peer did not answer or does not lead. The trace explains that better. */
@@ -36,13 +39,16 @@ export function isOfSilentPeer(message: string): boolean {
 }
 
 /** The error of the last attempt in a log. The first exception of an attempt is the cause of the others. */
-export function lastError(log: readonly LogWarning[]): ErrorText | undefined {
+export function lastError(
+  log: readonly LogWarning[],
+  editedKeys: readonly string[] = [],
+): ErrorText | undefined {
   const severe = log.filter(([, text]) => SEVERE.test(text) || !WARNING_LEVEL.test(text));
   const [time] = severe.at(-1) ?? [];
   if (time === undefined) return undefined;
   const attempt = severe.filter(([at]) => at >= time - ATTEMPT_US);
   const entries = wholeEntries(attempt).map(([, text]) => linesOf(text));
-  const thrown = entries.flatMap((lines) => innermostException(lines) ?? []);
+  const thrown = entries.flatMap((lines) => innermostException(lines, editedKeys) ?? []);
   const line =
     thrown.find((text) => !isOfSilentPeer(text)) ?? thrown.at(-1) ?? headline(entries[0]);
   return { time, message: shortened(line ?? ''), text: entries.flat().join('\n') };
@@ -56,10 +62,13 @@ export function lastWarning(log: readonly LogWarning[]): ErrorText | undefined {
 }
 
 /** Every warning and error of a log. */
-export function allErrors(log: readonly LogWarning[]): (ErrorText & { isSevere: boolean })[] {
+export function allErrors(
+  log: readonly LogWarning[],
+  editedKeys: readonly string[] = [],
+): (ErrorText & { isSevere: boolean })[] {
   return wholeEntries(log).map(([time, text]) => {
     const lines = linesOf(text);
-    const thrown = innermostException(lines.slice(1));
+    const thrown = innermostException(lines.slice(1), editedKeys);
     // `Connection refused` alone does not say who called whom.
     const line =
       thrown && !isOfSilentPeer(thrown) ? thrown : compact([lines[0], thrown]).join(': ');
@@ -83,10 +92,23 @@ function headline([first = '', second]: readonly string[] = []): string {
   return first.startsWith('Error occurred during') ? (second ?? first) : first;
 }
 
-/** A message that ends with a colon introduces a list, whose last item is added. */
-function innermostException(lines: readonly string[]): string | undefined {
-  const line = lines.findLast((text) => EXCEPTION.test(text));
-  return line?.endsWith(':') && line !== lines.at(-1) ? `${line} … ${lines.at(-1)}` : line;
+/** Of a message with several lines, adds the one that names an edited property, or else the last item of its list. */
+function innermostException(
+  lines: readonly string[],
+  editedKeys: readonly string[],
+): string | undefined {
+  const at = lines.findLastIndex((text) => EXCEPTION.test(text));
+  const line = lines[at];
+  if (line === undefined || at === lines.length - 1) return line;
+  const message = lines.slice(at);
+  const [naming] = editedKeys.flatMap((key) => message.find((text) => hasToken(text, key)) ?? []);
+  if (naming && naming !== line) return `${introduction(shortened(line))} … ${naming}`;
+  return line.endsWith(':') ? `${line} … ${lines.at(-1)}` : line;
+}
+
+function introduction(line: string): string {
+  if (line.length <= MAX_INTRODUCTION_LENGTH) return line;
+  return line.slice(0, line.lastIndexOf(' ', MAX_INTRODUCTION_LENGTH));
 }
 
 /** The times at which a log has this error. */

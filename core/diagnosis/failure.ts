@@ -51,8 +51,7 @@ export async function explainFailure(
   const outages = checkedOutages.map(({ model, outage }) =>
     explainOutage(model, outage, reader, ofMasters),
   );
-  const { plugins } = runner.scenario.cluster;
-  const hosts = await readHostRecords(coordinator, history, plugins, Math.round(atMs * 1_000));
+  const hosts = await readHostRecords(coordinator, history, runner, Math.round(atMs * 1_000));
   const failed = runner.steps.find(({ path, passed }) => path === draft.step && !passed);
   const command = failedCommand(failed, history, hosts.usage);
   const waits = command ? waitsOfCommand(command, hosts.end, history) : [];

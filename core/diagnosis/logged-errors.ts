@@ -7,7 +7,7 @@ import type { LogWarning } from '../simulator/host/records/log-warnings.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 import { messageSignature } from '../timeline/workloads/error-messages.ts';
 import { allErrors, type ErrorText, isOfSilentPeer } from './error-text.ts';
-import { isStillRepeated, type SymptomSources, unusualLog } from './symptoms.ts';
+import { editedKeys, isStillRepeated, type SymptomSources, unusualLog } from './symptoms.ts';
 import type { HostProgram } from './trace-index.ts';
 
 const MAX_ERRORS = 3;
@@ -68,7 +68,7 @@ export async function errorsOfDaemons(
 async function warningsOf(start: TraceRecord, sinceUs: number, sources: SymptomSources) {
   const { history, end } = sources;
   const daemon = history.actorOf(start);
-  const all = allErrors(await unusualLog(daemon, sources));
+  const all = allErrors(await unusualLog(daemon, sources), editedKeys(daemon, sources));
   const ofSetup = all.flatMap(({ time, message }) =>
     time < sinceUs ? messageSignature(message) : [],
   );

@@ -7,6 +7,7 @@ import type { LogWarning } from '../simulator/host/records/log-warnings.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 import { WORKLOAD_KIND } from '../timeline/workloads/operations.ts';
 import type { Diagnosis } from './cause-analyzer.ts';
+import type { RecordedChange } from './changes.ts';
 import {
   type ErrorText,
   errorInOutput,
@@ -44,6 +45,8 @@ export interface FailedCommand {
 export interface SymptomSources {
   readonly history: TraceIndex;
   readonly usage: Usage;
+  /** What the user's configuration and the steps have written, oldest first. */
+  readonly changes: readonly RecordedChange[];
   readonly end: number;
   isWaiting(daemon: HostProgram): boolean;
   readLog(actor: HostProgram): Promise<readonly LogWarning[]>;
@@ -94,8 +97,12 @@ export async function findSymptoms(
   const { history } = sources;
   const events = diagnosis?.parts.flatMap((part) => part.events) ?? [];
   const found: (Symptom | undefined)[] = [];
-  const exit = events.findLast((record) => endedByItself(record, history));
-  if (exit) found.push(await errorAtExit(exit, sources));
+  // The oldest exit may be the orderly half of a restart, which has no error.
+  for (const exit of events.filter((record) => endedByItself(record, history)).reverse()) {
+    const error = await errorAtExit(exit, sources);
+    found.push(error);
+    if (error) break;
+  }
   for (const { events: [first] = [] } of diagnosis?.parts.toReversed() ?? []) {
     if (!first || !history.changes.has(first) || !sources.isWaiting(history.actorOf(first)))
       continue;
@@ -123,6 +130,11 @@ export async function lastErrorOf(
   return errorOfAttempt(daemon, change, sources);
 }
 
+/** The properties that the user has set on the daemon's host, latest first. */
+export function editedKeys({ lane }: HostProgram, { changes }: SymptomSources): string[] {
+  return changes.flatMap((change) => (change.lane === lane && change.key) || []).reverse();
+}
+
 /** Some daemons give up with exit code 0. */
 function endedByItself(record: TraceRecord, history: TraceIndex): boolean {
   const isClean = record.kind === EVENT_KIND.exited && record.data.code === 0;
@@ -145,7 +157,7 @@ async function errorAtExit(
   const log = (await logOfProcess(exit, time, sources)).filter(([at]) => at >= time - MAX_DELAY_US);
   // A daemon that is shut down in good order may warn of all sorts of exceptions on its way.
   const hasFailed = history.exitedWithError(exit) || log.some(([, text]) => ERROR_LEVEL.test(text));
-  const error = hasFailed ? lastError(log) : undefined;
+  const error = hasFailed ? lastError(log, editedKeys(about.actor, sources)) : undefined;
   return error && { ...error, ...about };
 }
 
@@ -162,7 +174,7 @@ async function errorOfAttempt(
   const isCurrent = (error: ErrorText) =>
     isStillRepeated([timesOf(error, log).at(-2) ?? error.time, error.time], end);
   const about = { kind: 'attempt', actor, effect } as const;
-  const error = lastError(log);
+  const error = lastError(log, editedKeys(actor, sources));
   if (error && isCurrent(error))
     return { ...error, ...about, isVague: isOfSilentPeer(error.message) };
   const warning = lastWarning(log);
