@@ -22,6 +22,7 @@ import { fixFor } from './fixes.ts';
 import { linkedWarning } from './linked-warning.ts';
 import { firstLines, type LogSource, quoteLog } from './log-quote.ts';
 import { errorsOfDaemons } from './logged-errors.ts';
+import { ineffectiveActions } from './operator-actions.ts';
 import { ownEvents } from './own-events.ts';
 import { readRunningTimeouts, timeoutsBeforeTakeover } from './running-timeouts.ts';
 import { failedCommand } from './symptoms.ts';
@@ -76,6 +77,7 @@ export async function explainFailure(
   const linked = pluginsBehindCheck(draft, runner, hosts.usage);
   const ofAll = draft.exit === 1 ? await errorsOfDaemons(hosts, runner.startedAt, linked) : [];
   const logged = ofAll.filter(({ sentence }) => !own.some((event) => event.sentence === sentence));
+  const actions = draft.exit === 1 ? ineffectiveActions(runner.steps, hosts, linked) : [];
   const { otherFailures } = runner;
   // What built-in daemons did matters only for a defect, or if it changed them while a check was waiting.
   const waitedFrom = draft.comparable ? undefined : draft.looks?.firstMs;
@@ -112,6 +114,7 @@ export async function explainFailure(
     causes: withoutItself(causes, runner.stepTracker.stepAt(draft.step ?? '')?.at),
     ...(faults.length > 0 && { faults: links(faults) }),
     ...(suspects.length > 0 && { suspects: links(suspects) }),
+    ...(actions.length > 0 && { actions }),
     ...(own.length > 0 && { ownEvents: own }),
     daemons: await daemonHealth(runner, hosts),
     lastEvents:

@@ -1,7 +1,7 @@
 /** Finds the error behind a failure: one that ended a daemon, one that keeps it from its work, or a client's. */
 
 import { uniqueBy } from '../base/util/lists.ts';
-import type { CauseLink, StepResult } from '../scenario/result.ts';
+import type { CauseLink, CommandResult, StepResult } from '../scenario/result.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
 import type { LogWarning } from '../simulator/host/records/log-warnings.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
@@ -76,8 +76,7 @@ export function failedCommand(
   const programs = uniqueBy(starts, ({ data }) => data.program).map((start) =>
     history.actorOf(start),
   );
-  const printed = command.output.filter(({ stream }) => stream !== 'typed');
-  const output = command.exit === 0 ? '' : printed.map(({ text }) => text).join('');
+  const output = command.exit === 0 ? '' : printedBy(command);
   return {
     lane,
     text: command.text,
@@ -86,6 +85,10 @@ export function failedCommand(
     peers: programs.flatMap((actor) => usage.peersOf(actor, startedAt)),
     error: errorInOutput(output, Math.round((step?.endMs ?? 0) * 1_000)),
   };
+}
+
+export function printedBy({ output }: CommandResult): string {
+  return output.map(({ stream, text }) => (stream === 'typed' ? '' : text)).join('');
 }
 
 /** The errors that may explain the failure, the one nearest to its root first. */

@@ -55,6 +55,7 @@ function shownFailure(failure: Failure, names: ShortHostNames, isOfCommand: bool
     said: links(failure.said),
     faults: links(failure.faults),
     suspects: links(failure.suspects),
+    actions: failure.actions?.map((action) => ({ ...action, host: names.of(action.host) })) ?? [],
     daemonErrors:
       failure.daemonErrors?.map((error) => ({ ...error, host: names.of(error.host) })) ?? [],
     calls: failure.calls?.map((call) => shownCall(call, names)) ?? [],

@@ -414,6 +414,8 @@ export interface Failure extends Translatable {
   readonly faults?: readonly CauseLink[];
   /** If no error names its cause: the latest steps that edited a file, oldest first. */
   readonly suspects?: readonly CauseLink[];
+  /** Commands whose failure was tolerated, and edited properties that daemons have not reread, latest first. */
+  readonly actions?: readonly CauseLink[];
   /** If the cluster has roles of the user: the faults that fired, and their rare events and warnings, oldest first. */
   readonly ownEvents?: readonly OwnEvent[];
   /** The daemons that do not work at the end of the run, and the number of those that do. */

@@ -116,6 +116,7 @@ function reasonRows(failure: Failure, style: Style): LabelledRow[] {
     ['why', isUnexplained(failure) ? ['no event was identified as the cause'] : []],
     ['also', eventLines(faults, style)],
     ['edits', eventLines(failure.suspects ?? [], style)],
+    ['earlier', eventLines(failure.actions ?? [], style)],
     ['log', logLines(failure, style)],
   ];
 }

@@ -107,6 +107,14 @@ export function errorsPart(failure: Failure, style: Style): Part {
   return { label: 'errors', lines, minHeight: 0, usualHeight: 6, maxHeight: 8 };
 }
 
+/** They may be harmless, so they are shown only for want of a cause. */
+export function actionsPart(failure: Failure, style: Style): Part {
+  const actions = rootOf(failure) ? [] : (failure.actions ?? []);
+  const format = (link: CauseLink, height: number) => formatEvent(link, style, height);
+  const lines = (height: number) => (height < 2 ? [] : bestLines(actions, format, height));
+  return { label: 'earlier', lines, minHeight: 0, usualHeight: 4, maxHeight: 7 };
+}
+
 /** The errors in the chain, of the clients and in the logs, without those that other parts show. */
 function tellingErrors(failure: Failure): CauseLink[] {
   const { causes, said = [], daemons, daemonErrors = [] } = failure;

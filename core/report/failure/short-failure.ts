@@ -39,6 +39,7 @@ import {
 import { awaitsPart, callsPart, withoutLoggedCalls } from './screen-calls.ts';
 import { brokenPart } from './screen-daemons.ts';
 import {
+  actionsPart,
   causePart,
   errorsPart,
   eventsPart,
@@ -92,6 +93,7 @@ export function drawShortFailure(
   const members = memberParts(scenario.realProcesses?.members ?? []);
   const errors = errorsPart(failure, style);
   const events = eventsPart(failure, style);
+  const actions = actionsPart(failure, style);
   const advice = [
     causePart(failure, scenario.steps, style),
     wholePart('warning', warningLines(failure, style)),
@@ -104,8 +106,8 @@ export function drawShortFailure(
       ? [events, broken]
       : [broken, events];
   const ranked = hasReason
-    ? [...result, wait, broken, ...advice, ...calls, errors, others, events, outage]
-    : [...result, ...calls, wait, ...advice, errors, others, ...context, outage];
+    ? [...result, wait, broken, ...advice, ...calls, errors, others, actions, events, outage]
+    : [...result, ...calls, wait, ...advice, errors, others, actions, ...context, outage];
   const inOrder = [
     ...result,
     others,
@@ -116,6 +118,7 @@ export function drawShortFailure(
     ...calls,
     errors,
     events,
+    actions,
     ...advice,
   ];
   const height =

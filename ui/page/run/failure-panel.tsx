@@ -90,6 +90,7 @@ export function FailurePanel({
       {events('Why operations failed', said)}
       {events(causes.at(-1)?.isCause ? 'Causes' : 'What led up to it', causes, age)}
       {events('Last change to the znode', failure.lastChange ? [failure.lastChange] : [])}
+      {events('Failed commands and unread edits', failure.actions ?? [])}
       {events('Logged errors', failure.daemonErrors ?? [])}
       {events('Other faults', failure.faults ?? [])}
       {events('Events from your roles', failure.ownEvents ?? [])}

@@ -184,6 +184,7 @@ export const PAGE = {
   'Other faults': '其他故障',
   'Last change to the znode': '该 znode 的最后一次变化',
   'Logged errors': '日志中的错误',
+  'Failed commands and unread edits': '失败的命令和尚未读取的修改',
   'Recent edits': '最近的修改',
   'Events from your roles': '你的角色的事件',
   'Also fails: {check}': '同样失败：{check}',
