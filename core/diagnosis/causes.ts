@@ -17,6 +17,7 @@ import { placeInStack } from './error-text.ts';
 import type { ChainPart, Explainer } from './explainer.ts';
 import { isInForce } from './injected-faults.ts';
 import { askHost } from './log-quote.ts';
+import type { LostDaemon } from './lost-daemons.ts';
 import { type FailedCommand, findSymptoms, type SymptomSources } from './symptoms.ts';
 import type { TraceIndex } from './trace-index.ts';
 import { Usage } from './usage.ts';
@@ -32,6 +33,7 @@ interface CauseSources {
   readonly explainer: Explainer;
   readonly hosts: HostRecords;
   readonly evidence: readonly TraceRecord[];
+  readonly lost: readonly LostDaemon[];
   readonly command: FailedCommand | undefined;
   readonly atMs: number;
 }
@@ -70,11 +72,12 @@ export async function readHostRecords(
 }
 
 export async function findCauses(draft: FailureDraft, sources: CauseSources): Promise<Causes> {
-  const { explainer, hosts, evidence, command, atMs } = sources;
+  const { explainer, hosts, evidence, lost, command, atMs } = sources;
   const { history } = explainer;
   const { usage, analyzer, changes } = hosts;
   const known = usage.isKnown ? command : undefined;
-  const diagnosis = diagnoseFailure(draft, evidence, history, analyzer, known);
+  const subjects = lost.length > 0 ? lost.map(({ event }) => event) : evidence;
+  const diagnosis = diagnoseFailure(draft, subjects, history, analyzer, known);
   const { parts = [] } = diagnosis ?? {};
   if (draft.exit === 3) {
     const causes = explainer.causes(parts[0]?.events[0], true);
@@ -94,7 +97,7 @@ export async function findCauses(draft: FailureDraft, sources: CauseSources): Pr
   return {
     diagnosis,
     causes: isProven ? withCauseMarked(chain.causes) : chain.causes,
-    faults: otherFaults(analyzer, chain.parts),
+    faults: otherFaults(analyzer, [...chain.parts, { events: lost.map(({ step }) => step) }]),
     suspects: chain.change ? [] : earlierEdits.slice(-MAX_LISTED_STEPS),
   };
 }

@@ -22,6 +22,7 @@ import { fixFor } from './fixes.ts';
 import { linkedWarning } from './linked-warning.ts';
 import { firstLines, type LogSource, quoteLog } from './log-quote.ts';
 import { errorsOfDaemons } from './logged-errors.ts';
+import { lostDaemons } from './lost-daemons.ts';
 import { ineffectiveActions } from './operator-actions.ts';
 import { ownEvents } from './own-events.ts';
 import { readRunningTimeouts, timeoutsBeforeTakeover } from './running-timeouts.ts';
@@ -57,7 +58,10 @@ export async function explainFailure(
   const command = failedCommand(failed, history, hosts.usage);
   const waits = command ? waitsOfCommand(command, hosts.end, history) : [];
   const pending = draft.kind === 'expectation' ? pendingTimeouts(running, hosts.end, history) : [];
-  const sources = { runner, explainer, hosts, evidence, command, atMs };
+  const lost = ofDaemons.length > 1 ? lostDaemons(evidence, hosts) : [];
+  const joint =
+    lost.length > 0 ? unique(lost.flatMap(({ step, event }) => [step, event])) : ofDaemons;
+  const sources = { runner, explainer, hosts, evidence, lost, command, atMs };
   const { diagnosis, causes, faults, suspects } = await findCauses(draft, sources);
   const events = diagnosis?.parts.flatMap((part) => part.events) ?? [];
   const { violations = [], during = [] } = draft;
@@ -104,7 +108,7 @@ export async function explainFailure(
     ...(otherFailures.length > 0 && { otherFailures }),
     ...(violations.length > 0 && { violations }),
     ...(timeouts.length > 0 && { timeouts }),
-    evidence: ofDaemons.length > 1 ? links(ofDaemons) : [],
+    evidence: joint.length > 1 ? links(joint) : [],
     ...(errors.length > 0 && { said: links(errors) }),
     ...(outages.length > 0 && { outages }),
     ...(waits.length > 0 && { waits }),

@@ -17,6 +17,17 @@ export const journalsInReach: Quorum = {
     const { peers = [] } = nameNode.published;
     return peers.length === 0 || isMajority(peers, (peer) => acceptsEdits(peer, nameNode, world));
   },
+  lostMembers(nameNode, world) {
+    const { peers = [] } = nameNode.published;
+    const lost = peers.filter(
+      (peer) =>
+        world.reaches(nameNode.host, peer.host, peer.port) && !hasJournal(peer, nameNode, world),
+    );
+    const wouldAccept = (peer: Peer) => lost.includes(peer) || acceptsEdits(peer, nameNode, world);
+    return isMajority(peers, wouldAccept)
+      ? lost.map(({ host }) => ({ role: 'JournalNode', host }))
+      : [];
+  },
   describeLag(nameNode, world) {
     const {
       host,

@@ -2,6 +2,7 @@
 
 import {
   Absence,
+  type CheckWorld,
   defineMeasure,
   type HostPlan,
   type Period,
@@ -89,6 +90,17 @@ export function lagOf(leaders: readonly ProcessView[], world: QuorumWorld): Text
   return leaders.flatMap(
     (one) => world.roles.get(one.program)?.quorum?.describeLag?.(one, world) ?? [],
   )[0];
+}
+
+/** The last changes of the members whose loss has cost these leaders their quorum. */
+export function lossesOf(leaders: readonly ProcessView[], world: CheckWorld): EventPlace[] {
+  return leaders.flatMap((leader) => {
+    const { quorum } = world.roles.get(leader.program) ?? {};
+    if (leader.stopped || !quorum?.lostMembers || quorum.isInReach(leader, world)) return [];
+    return quorum
+      .lostMembers(leader, world)
+      .flatMap(({ role, host }) => world.lastChange(role, host) ?? []);
+  });
 }
 
 /** The doubt about a check that counts leaders of which none can act. */

@@ -23,6 +23,16 @@ export const votersInReach: Quorum = {
       ),
     );
   },
+  lostMembers(server, world) {
+    const { peers = [] } = server.published;
+    const isLinked = ({ host, port }: Peer) => world.reaches(server.host, host, port);
+    const runs = (peer: Peer) =>
+      world.processes(ROLE).some(({ host, stopped }) => host === peer.host && !stopped);
+    if (!isMajority(peers, isLinked)) return [];
+    return peers
+      .filter((peer) => isLinked(peer) && !runs(peer))
+      .map(({ host }) => ({ role: ROLE, host }));
+  },
 };
 
 /**

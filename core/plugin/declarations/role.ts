@@ -164,6 +164,11 @@ export interface Quorum {
   isInReach(leader: ProcessView, world: QuorumWorld): boolean;
   /** Names the members that are out of sync, if the leader would have a quorum once they caught up. */
   describeLag?(leader: ProcessView, world: QuorumWorld): Text | undefined;
+  /** The members that are down or have restarted, if the leader would have a quorum with them. Reports start from these. */
+  lostMembers?(
+    leader: ProcessView,
+    world: QuorumWorld,
+  ): readonly { readonly role: string; readonly host: string }[];
   /** True if the leader closes idle connections to its quorum, and keeps its state while it cannot open new ones. */
   readonly needsNewConnections?: boolean;
 }

@@ -149,7 +149,10 @@ function isShownElsewhere(link: CauseLink, failure: Failure): boolean {
 
 /** The events that say most, oldest first. */
 export function eventsPart(failure: Failure, style: Style): Part {
-  const ranked = uniqueBy(tellingEvents(failure), ({ host, sentence }) => `${host} ${sentence}`)
+  const ranked = uniqueBy(
+    tellingEvents(failure),
+    ({ host, sentence, place }) => `${host || place?.line} ${sentence}`,
+  )
     .slice(0, MAX_EVENTS)
     .map((link) => ({ link, line: formatEvent(link, style) }));
   // Of events at one moment, a chain has the effect before its cause.
@@ -186,17 +189,19 @@ function tellingEvents(failure: Failure): CauseLink[] {
   const own = ['fault', 'event', 'warning'].map((kind) =>
     ownEvents.filter((event) => event.kind === kind && !isShown(event)).toReversed(),
   );
+  const steps = evidence.filter(({ place, process }) => place && !process);
   const reactions = causes.filter((link) => !isAboutState(link));
   const hasError = causes.some(quotedError);
   return compact([
     lastChange,
+    ...steps,
     ...own.map(([last]) => last),
     // What a step did to a file or a key.
     reactions.find(({ isInferred, process, host }) => isInferred && host && !process),
     !hasError && !lastChange && reactions.find(({ process }) => process),
     ...own.flat(),
     otherOperationErrors(failure)[0],
-    ...evidence.toReversed().slice(0, 2),
+    ...(steps.length > 0 ? [] : evidence.toReversed().slice(0, 2)),
   ]).filter((link) => !isShown(link));
 }
 

@@ -228,7 +228,7 @@ export class Monitor {
       at: check.at,
       expected: concat`${term(word)} ${check.title}`,
       actual: messageAt(verdict, 'saw'),
-      evidence: evidenceEvents(verdict).slice(-2),
+      evidence: evidenceEvents(verdict),
       znode: recording.run.failingZnode,
       about,
     });

@@ -20,7 +20,7 @@ import {
   type Text,
   withEvidence,
 } from '../../../core/plugin/internal.ts';
-import { lagOf, mayBeLockedOut, planOf } from '../leaders.ts';
+import { lagOf, lossesOf, mayBeLockedOut, planOf } from '../leaders.ts';
 import { defectOf } from '../readiness.ts';
 import { checkRedundant } from '../redundant.ts';
 import { checkServing } from '../serving.ts';
@@ -37,6 +37,8 @@ interface Defect {
   readonly deposed?: readonly string[];
   /** Why they cannot write although they reach their quorum. */
   readonly lag?: Text | undefined;
+  /** The last changes of the members that their quorum lacks. */
+  readonly losses?: readonly EventPlace[];
   /** The hosts of the group that has no leader, if the role has several groups. */
   readonly among?: readonly string[];
 }
@@ -106,8 +108,12 @@ function failureOf(defects: readonly Defect[]): Verdict {
     saw: joinTexts(defects.map(describe), ', '),
     violations: defects.map(({ violation }) => violation),
     // Report only the first defect, because later roles depend on earlier ones.
-    evidence: defects.slice(0, 1).flatMap(({ changed }) => changed ?? []),
+    evidence: defects.slice(0, 1).flatMap(evidenceOf),
   });
+}
+
+function evidenceOf({ changed, losses = [] }: Defect): readonly EventPlace[] {
+  return losses.length === 0 && changed ? [changed] : losses;
 }
 
 /** Lists the daemons only if someone asks, since each of thousands that come back is a reason to evaluate. */
@@ -143,7 +149,7 @@ function explained(verdict: Verdict<Truth>, world: CheckWorld): Verdict<Truth> {
   if (verdict.holds !== false || verdict.evidence) return verdict;
   return withEvidence(verdict, () => {
     const [defect] = [...leaderlessRoles(world), ...unreadyDaemons(world)];
-    return defect?.changed && [defect.changed];
+    return defect && evidenceOf(defect);
   });
 }
 
@@ -253,10 +259,18 @@ function leaderlessRoles(world: CheckWorld): Defect[] {
       const violation = { kind: 'no-leader', role, state: leading } as const;
       const deposed = own.map(({ host }) => host);
       const lag = lagOf(own, world);
+      const losses = lossesOf(own, world);
       if (groups.length === 1)
-        return [{ violation, deposed, lag, changed: lastChangeOfCandidate(role, world) }];
+        return [{ violation, deposed, lag, losses, changed: lastChangeOfCandidate(role, world) }];
       return [
-        { violation, deposed, lag, among, changed: world.lastChange(role, deposed[0] ?? among[0]) },
+        {
+          violation,
+          deposed,
+          lag,
+          losses,
+          among,
+          changed: world.lastChange(role, deposed[0] ?? among[0]),
+        },
       ];
     });
   });

@@ -1,0 +1,48 @@
+/** Follows the recorded causes from the daemons that made a check false to the steps that stopped or restarted them. */
+
+import { unique } from '../base/util/lists.ts';
+import { EVENT_KIND } from '../simulator/host/kinds.ts';
+import type { TraceRecord } from '../simulator/kernel/trace.ts';
+import { STEP_KIND } from './origins.ts';
+import type { SymptomSources } from './symptoms.ts';
+
+/** `event` is the daemon's last change. */
+export interface LostDaemon {
+  readonly event: TraceRecord;
+  readonly step: TraceRecord;
+}
+
+/** Oldest first. Empty unless steps account for all of the evidence, since the rest may matter more. */
+export function lostDaemons(
+  evidence: readonly TraceRecord[],
+  sources: SymptomSources,
+): LostDaemon[] {
+  const lost = unique(evidence).flatMap((event) => {
+    const step = stepBehind(event, sources);
+    return step ? { event, step } : [];
+  });
+  return lost.length === unique(evidence).length
+    ? lost.sort((a, b) => a.event.time - b.event.time)
+    : [];
+}
+
+function stepBehind(event: TraceRecord, sources: SymptomSources): TraceRecord | undefined {
+  const { history } = sources;
+  if (!history.isDaemon(event) || history.exitedWithError(event)) return undefined;
+  const isDown = event.kind === EVENT_KIND.exited || event.kind === EVENT_KIND.stopped;
+  if (!isDown && !isFreshlyStarted(event, sources)) return undefined;
+  const origin = isDown ? event : history.startOf(event.lane, event.pid);
+  const root = history.origins.reactions(origin).at(-1);
+  const isOfTimeline = root?.kind === STEP_KIND && !String(root.data.path).startsWith('0');
+  return isOfTimeline ? root : undefined;
+}
+
+/** Whether a daemon is still in its first state. A restart does not explain why it is stuck, or why it leads. */
+function isFreshlyStarted(event: TraceRecord, { history, isWaiting }: SymptomSources): boolean {
+  const daemon = history.actorOf(event);
+  const states = history
+    .changesOf(daemon)
+    .filter(({ kind, pid }) => kind === EVENT_KIND.state && pid === event.pid);
+  const isFirst = event.kind === EVENT_KIND.state && states.length === 1;
+  return isFirst && !isWaiting(daemon) && !history.takesLead(states[0]!);
+}
