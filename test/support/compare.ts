@@ -5,6 +5,7 @@
 import { expect } from 'vitest';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
+import { falseTimeouts } from '../../tools/combinations/timeout-law.ts';
 import { OtherProcess, type Outcome } from './other-process.ts';
 import { INLINE, play, waysOf } from './ways.ts';
 
@@ -33,17 +34,20 @@ export class Comparison {
     this.processes = processes;
   }
 
-  /** Runs inline and then in these modes, and asserts that the traces are equal. Returns the inline result. */
+  /** Runs inline and then in these modes, and asserts that the traces are equal and their timeouts true. Returns the inline result. */
   async compare(
     scenario: ScenarioModel,
     seed: number,
     modes: readonly Mode[],
     before: ScenarioModel,
   ): Promise<ScenarioResult & { readonly errors: readonly string[] }> {
-    const { result, errors = [] } = await play(scenario, seed, {
-      ...INLINE,
-      collect: { errors: true },
-    });
+    const way = { ...INLINE, collect: { errors: true, calls: true } } as const;
+    const { result, errors = [], trace = [], calls } = await play(scenario, seed, way, true);
+    const events = trace.map((event) => ({
+      ...event,
+      host: scenario.cluster.hosts[event.lane - 1]?.name ?? '',
+    }));
+    expect(falseTimeouts({ result, trace: events, callLog: calls! })).toEqual([]);
     const first = { traceHash: result.traceHash, failure: result.failure?.message };
     for (const mode of modes) {
       const outcome = await this.outcome(mode, scenario, seed, before);

@@ -4,6 +4,8 @@ import { OPPOSITE_STEPS, type TwinKind } from './draw/combination.ts';
 
 export interface Outcome {
   readonly traceHash: string;
+  /** What breaks the law `timeouts`. */
+  readonly falseTimeout?: string | undefined;
   readonly failure?: {
     /** The name of the failed step, or else its verb; `start` or `end` outside the timeline. */
     readonly where: string;
@@ -14,7 +16,7 @@ export interface Outcome {
 }
 
 /** `recovers`: after all faults are healed, the cluster is whole, has its data and serves clients. */
-export type Law = 'recovers' | TwinKind;
+export type Law = 'recovers' | 'timeouts' | TwinKind;
 
 export interface BrokenLaw {
   readonly law: Law;
@@ -49,11 +51,13 @@ const TWIN_LAWS: Readonly<Record<TwinKind, TwinLaw>> = {
 };
 
 export function judgePlain(plain: Outcome): BrokenLaw | undefined {
+  if (plain.falseTimeout) return { law: 'timeouts', text: plain.falseTimeout };
   const text = passes(plain);
   return text === undefined ? undefined : { law: 'recovers', text };
 }
 
 export function judgeTwin(law: TwinKind, twin: Outcome, plain: Outcome): BrokenLaw | undefined {
+  if (twin.falseTimeout) return { law: 'timeouts', text: twin.falseTimeout };
   const text = TWIN_LAWS[law](twin, plain);
   return text === undefined ? undefined : { law, text };
 }

@@ -8,6 +8,7 @@ import { USER_PLUGIN } from './draw/cluster.ts';
 import type { Combination } from './draw/combination.ts';
 import type { YamlMap } from './draw/model.ts';
 import { type BrokenLaw, judgePlain, judgeTwin, type Outcome } from './laws.ts';
+import { falseTimeouts } from './timeout-law.ts';
 
 /** `play` of the built package, which is the only one that has threads. */
 export type Play = typeof import('../../features/test-api/index.ts').play;
@@ -22,7 +23,7 @@ export async function tryCombination(
 ): Promise<BrokenLaw | undefined> {
   const write = (file: string, content: YamlMap) => writeInto(folder, file, content);
   const plain = await playFile(write(`${name}.yaml`, scenario), 'inline', play);
-  if (plain.failure || !twin) return judgePlain(plain);
+  if (plain.failure || plain.falseTimeout || !twin) return judgePlain(plain);
 
   for (const [file, content] of Object.entries(twin.files ?? {})) write(file, content);
   const path = write(`${name}.${twin.kind}.yaml`, twin.scenario);
@@ -46,7 +47,7 @@ async function playFile(
   try {
     const run = await play(path, { executor });
     if (run.failure) writeFileSync(`${path}.txt`, run.report());
-    return outcomeOf(run);
+    return { ...outcomeOf(run), falseTimeout: falseTimeouts(run)[0] };
   } catch (error) {
     return { traceHash: '', failure: { where: 'start', isVerdict: false, text: String(error) } };
   }

@@ -18,6 +18,7 @@ import { ProgressBoard } from '../../../core/workers/progress-board.ts';
 import { ClusterKeys } from '../../../features/why/cluster-keys.ts';
 import { FailedCheck } from '../../../features/why/failed-check.ts';
 import { withoutSteps } from '../../../features/why/steps.ts';
+import { timeoutsAfterEffect } from '../../../tools/combinations/timeout-law.ts';
 import { flawsOf, labelsOf } from './findings.ts';
 
 const FOLDER = 'test/fixtures/findings';
@@ -100,6 +101,7 @@ test.each(FILES)('the report for %s names its cause, and no unrelated daemon', a
   const text = readFileSync(file, 'utf8');
   const report = failureReasons(failed.failure).join('\n');
   expect(flawsOf(text, failed.failure), report).toEqual(labelsOf(text, 'flaw'));
+  expect(timeoutsAfterEffect(failed.failure.causes), report).toEqual([]);
   if (process.env.EVERY_FINDING || QUICK.test(file))
     expect(await blamedInVain(failed), report).toEqual([]);
 });

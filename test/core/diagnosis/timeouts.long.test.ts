@@ -1,0 +1,61 @@
+/** Reports blame only timeouts that expired while something waited for them. */
+
+import { expect, test } from 'vitest';
+import type { PluginDefinition, System } from '../../../core/plugin/index.ts';
+import { play } from '../../../features/test-api/index.ts';
+import { falseTimeouts } from '../../../tools/combinations/timeout-law.ts';
+
+const TIMEOUT = 'process/timed-out';
+
+test('`sshfence` without a route blames the power loss, and not its connect timeout', async () => {
+  const run = await play(`
+cluster:
+  extends: quorate/hdfs-ha
+  conf:
+    hdfs-site.xml:
+      dfs.ha.fencing.methods: sshfence
+      dfs.ha.fencing.ssh.private-key-files: /root/.ssh/id_rsa
+timeline:
+  - { let: { old: active NameNode } }
+  - { fault: power-off, host: old }
+  - { expect: { count: active NameNode, except: old, is: 1 }, within: 90s }
+`);
+  expect(falseTimeouts(run)).toEqual([]);
+  expect(run.expectFailed().causes.at(-1)?.sentence).toContain('power-off');
+  expect(run.report()).not.toContain('connect-timeout');
+});
+
+test.each([
+  ['is no timeout once the program knows that its connection has failed', true, 0],
+  ['is a timeout if the program has no other way to notice the failure', false, 1],
+])('a timer %s', async (_, handlesErrors, timeouts) => {
+  const main = (sys: System) => {
+    const connection = sys.net.connect('b', 1234);
+    if (handlesErrors) connection.onError = () => {};
+    sys.timer(5_000, () => sys.state('fired'), { label: 'no greeting', awaits: connection });
+    sys.state('up');
+    return sys.forever();
+  };
+  const roles = { App: { summary: 'Connects', states: ['up', 'fired'], main } };
+  const plugins: PluginDefinition[] = [{ name: 'app', summary: 'Connects', roles }];
+  const scenario = `
+cluster: { hosts: { a: { roles: App }, b: {} } }
+timeline: [{ expect: { role: App, host: a, is: fired }, within: 10s }]
+`;
+  const run = await play(scenario, { plugins });
+  expect(run.expectPassed().events(TIMEOUT)).toHaveLength(timeouts);
+});
+
+test('an expired session has its own timeout, and not that of another with the same deadline', async () => {
+  const run = await play(`
+cluster: { hosts: { m1: { roles: [QuorumPeerMain] }, c1: {}, c2: {} } }
+timeline:
+  - { host: c1, run: "(sleep 4; echo quit) | zkCli.sh -server m1 -timeout 20000 >out 2>&1 &" }
+  - { wait: 2s }
+  - { host: c2, run: "sleep 99 | zkCli.sh -server m1 -timeout 18000 >out 2>&1 &" }
+  - { wait: 2s }
+  - { fault: power-off, host: c2 }
+  - { expect: { event: zookeeper/session-expired }, within: 30s }
+`);
+  expect(falseTimeouts(run.expectPassed())).toEqual([]);
+});
