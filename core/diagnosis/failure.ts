@@ -22,7 +22,7 @@ import { fixFor } from './fixes.ts';
 import { linkedWarning } from './linked-warning.ts';
 import { firstLines, type LogSource, quoteLog } from './log-quote.ts';
 import { errorsOfDaemons } from './logged-errors.ts';
-import { lostDaemons } from './lost-daemons.ts';
+import { describeLosses, lostDaemons } from './lost-daemons.ts';
 import { ineffectiveActions } from './operator-actions.ts';
 import { ownEvents } from './own-events.ts';
 import { readRunningTimeouts, timeoutsBeforeTakeover } from './running-timeouts.ts';
@@ -59,8 +59,6 @@ export async function explainFailure(
   const waits = command ? waitsOfCommand(command, hosts.end, history) : [];
   const pending = draft.kind === 'expectation' ? pendingTimeouts(running, hosts.end, history) : [];
   const lost = ofDaemons.length > 1 ? lostDaemons(evidence, hosts) : [];
-  const joint =
-    lost.length > 0 ? unique(lost.flatMap(({ step, event }) => [step, event])) : ofDaemons;
   const sources = { runner, explainer, hosts, evidence, lost, command, atMs };
   const { diagnosis, causes, faults, suspects } = await findCauses(draft, sources);
   const events = diagnosis?.parts.flatMap((part) => part.events) ?? [];
@@ -71,6 +69,7 @@ export async function explainFailure(
   const lanes = events[0]?.lane ? [events[0].lane] : [...names.keys()].slice(1);
   const links = (records: readonly TraceRecord[]) =>
     records.map((record) => explainer.linkTo(record));
+  const joint = lost.length > 0 ? describeLosses(lost, explainer) : links(ofDaemons);
   const quote = (some: readonly LogSource[]) => quoteLog(coordinator, names, some, outcome.end);
   const children = outages.some(({ saidFurther }) => saidFurther)
     ? failedChild(runner, reader)
@@ -108,7 +107,7 @@ export async function explainFailure(
     ...(otherFailures.length > 0 && { otherFailures }),
     ...(violations.length > 0 && { violations }),
     ...(timeouts.length > 0 && { timeouts }),
-    evidence: joint.length > 1 ? links(joint) : [],
+    evidence: joint.length > 1 ? joint : [],
     ...(errors.length > 0 && { said: links(errors) }),
     ...(outages.length > 0 && { outages }),
     ...(waits.length > 0 && { waits }),

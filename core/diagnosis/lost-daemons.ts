@@ -1,8 +1,10 @@
 /** Follows the recorded causes from the daemons that made a check false to the steps that stopped or restarted them. */
 
-import { unique } from '../base/util/lists.ts';
+import { groupBy, unique } from '../base/util/lists.ts';
+import type { CauseLink } from '../scenario/result.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
+import type { Explainer } from './explainer.ts';
 import { STEP_KIND } from './origins.ts';
 import type { SymptomSources } from './symptoms.ts';
 
@@ -24,6 +26,17 @@ export function lostDaemons(
   return lost.length === unique(evidence).length
     ? lost.sort((a, b) => a.event.time - b.event.time)
     : [];
+}
+
+/** Each step, followed by its effects. The title of a command does not name its host, so its link names that of the daemon. */
+export function describeLosses(lost: readonly LostDaemon[], explainer: Explainer): CauseLink[] {
+  return groupBy(lost, ({ step }) => String(step.data.path)).flatMap((ofStep) => {
+    const { step } = ofStep[0]!;
+    const effects = ofStep.map(({ event }) => explainer.linkTo(event));
+    const isFault = explainer.history.sources.stepAt(String(step.data.path))?.verb === 'fault';
+    const host = isFault || effects.length > 1 ? '' : effects[0]!.host;
+    return [{ ...explainer.linkTo(step), host }, ...effects];
+  });
 }
 
 function stepBehind(event: TraceRecord, sources: SymptomSources): TraceRecord | undefined {

@@ -2,12 +2,13 @@
 
 import type {
   CheckWorld,
+  EventPlace,
   Peer,
   ProcessView,
   RedundancyDefinition,
 } from '../../core/plugin/index.ts';
-import { hostPlan, msg, render, type Text } from '../../core/plugin/internal.ts';
-import { acceptsEdits, hasJournal, journalPeers } from '../journalnode/api.ts';
+import { hostPlan, msg, render, type Text, withEvidence } from '../../core/plugin/internal.ts';
+import { acceptsEdits, hasJournal, journalPeers, journalsInReach } from '../journalnode/api.ts';
 import { indispensableMember, isMajority, redundantUnless } from '../zookeeper/api.ts';
 import { NAMENODE } from './expectations/namenodes.ts';
 import type { RedundancyView } from './namenode/namesystem/redundancy-view.ts';
@@ -25,11 +26,18 @@ export const redundancy: RedundancyDefinition = {
         journalProblem(nameNode, view, world) ??
         tailingProblem(nameNode, view, world) ??
         blockProblem(nameNode, view, world);
-      if (missing) return redundantUnless(missing);
+      if (missing)
+        return withEvidence(redundantUnless(missing), () => lostJournals(nameNode, world));
     }
     return redundantUnless(standbyProblem(world));
   },
 };
+
+/** The last changes of the JournalNodes that have restarted since the last edit log roll. */
+function lostJournals(nameNode: ProcessView, world: CheckWorld): EventPlace[] {
+  const lost = journalsInReach.lostMembers?.(nameNode, world) ?? [];
+  return lost.flatMap(({ role, host }) => world.lastChange(role, host) ?? []);
+}
 
 /** An observer takes no part in failover. */
 function standbyProblem(world: CheckWorld): Text | undefined {

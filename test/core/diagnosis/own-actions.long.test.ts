@@ -37,6 +37,17 @@ describe('a lost quorum', () => {
     expect(failure.faults).toMatchObject([{ place: { line: 4 } }]);
   });
 
+  test('is foreseen by `redundant`, whose chain starts at the restarted JournalNode', async () => {
+    const restart = 'fault: restart, process: JournalNode, host: m3';
+    const { failure } = await failedRun(
+      'quorate/hdfs-ha',
+      restart,
+      'expect: { cluster: redundant }, within: 5s',
+    );
+    expect(failure.causes[0]).toMatchObject({ host: 'm3', process: 'JournalNode' });
+    expect(failure.causes.at(-1)?.place?.line).toBe(3);
+  });
+
   test('names the steps that stopped ZooKeeper followers', async () => {
     const { failure, screen } = await failedRun(
       'quorate/zookeeper',
@@ -44,7 +55,7 @@ describe('a lost quorum', () => {
       'fault: pause, process: QuorumPeerMain, host: m1',
       IS_LED,
     );
-    expect(screen).toContain('run: zkServer.sh stop');
+    expect(screen).toContain('m3: run: zkServer.sh stop');
     expect(failure.causes.at(-1)?.place?.line).toBe(4);
   });
 
