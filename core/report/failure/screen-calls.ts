@@ -13,6 +13,8 @@ import { clip, fits, type Part } from './screen.ts';
 const MAX_PATH_LENGTH = 40;
 const MAX_CALL_HEIGHT = 4;
 const MAX_SHOWN_CALLS = 3;
+/** A logged line that was cut short quotes an error if it has this much of it. */
+const MIN_QUOTE_LENGTH = 40;
 
 export function callsPart(failure: Failure, style: Style): Part {
   const calls = newCalls(failure);
@@ -82,7 +84,8 @@ function newCalls({ calls = [], actual = '', daemons }: Failure): FailingCall[] 
 /** Loggers write the class of an exception in different ways, so only its message is compared. */
 function quotes(text: string, { outcome, error = '' }: FailingCall): boolean {
   const message = withoutNumbers(error.replace(/^[\w.$]+(?:Exception|Error): /, ''));
-  return outcome === 'error' && error !== '' && withoutNumbers(text).includes(message);
+  const wanted = text.endsWith('…') ? message.slice(0, MIN_QUOTE_LENGTH) : message;
+  return outcome === 'error' && error !== '' && withoutNumbers(text).includes(wanted);
 }
 
 /** The first line, cut if necessary, and as many of the next as fit. */
