@@ -59,3 +59,23 @@ timeline:
 `);
   expect(falseTimeouts(run.expectPassed())).toEqual([]);
 });
+
+test('a timeout that was due during a pause does not expire if the wait ends first', async () => {
+  const main = (sys: System) => {
+    const timeout = sys.timer(6_000, () => sys.state('late'), { label: 'no answer' });
+    sys.timer(5_000, () => timeout.cancel());
+    sys.state('up');
+    return sys.forever();
+  };
+  const roles = { App: { summary: 'Waits', states: ['up', 'late'], main } };
+  const plugins: PluginDefinition[] = [{ name: 'app', summary: 'Waits', roles }];
+  const scenario = `
+cluster: { hosts: { a: { roles: App } } }
+timeline:
+  - { fault: pause, process: App, host: a, for: 10s }
+  - { wait: 11s }
+  - { expect: { role: App, host: a, is: up } }
+`;
+  const run = await play(scenario, { plugins });
+  expect(run.expectPassed().events(TIMEOUT)).toEqual([]);
+});

@@ -20,11 +20,14 @@ export function armTimer(
   // Round tiny positive delays up to 1 µs, so that a program cannot loop without time passing.
   const delay = Math.max(ms > 0 ? 1 : 0, millisToMicros(ms));
   const deadline = clock.monotonicMicros(lane.now) + delay;
+  let isCancelled = false;
   const due = () => {
     process.timers.remove(timer);
     // Decided now, since a paused process learns of a later failure only after this timer.
     const isTimeout = origin && !origin.isInterim && isAwaited(origin);
     machine.enter(process, () => {
+      // After a pause, an earlier event may have ended the wait.
+      if (isTimeout && isCancelled) return;
       if (isTimeout) emitTimeout(lane, origin, ms, process.pid);
       return fire();
     });
@@ -37,6 +40,7 @@ export function armTimer(
   const timer = process.timers.add(event, ms, origin);
   return {
     cancel: () => {
+      isCancelled = true;
       if (process.timers.remove(timer)) lane.cancel(event);
     },
   };
