@@ -22,6 +22,8 @@ export interface ObservedRun {
 }
 
 const TIMEOUT = 'process/timed-out';
+/** This timeout spans the attempts at all servers, so the first may fail long before it. */
+const SPANS_RETRIES = 'not connected to ZooKeeper';
 
 /** Describes each timeout that breaks the law. */
 export function falseTimeouts({ result, trace, callLog }: ObservedRun): string[] {
@@ -52,6 +54,7 @@ function isTimeout({ messages }: CauseLink): boolean {
 
 /** The call log is kept apart from timers, so it is an independent witness of what a process waited for. */
 function outlivesItsCall(timeout: HostEvent, calls: readonly LoggedCall[]): boolean {
+  if (timeout.data.label === SPANS_RETRIES) return false;
   const armedUs = timeout.time - Number(timeout.data.ms) * 1_000;
   const guarded = calls.filter(
     ({ from, startMs }) => isSameProcess(from, timeout) && Math.round(startMs * 1_000) === armedUs,
