@@ -7,7 +7,7 @@ import { msg } from '../base/errors/message.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 import { WORKLOAD_KIND } from '../timeline/workloads/operations.ts';
 import { type BlockedAttempt, blockedAttempts, retriedAttempt } from './blocked-attempts.ts';
-import { isFault } from './disturbances.ts';
+import { hasTimeoutAfter, isFault } from './disturbances.ts';
 import { isOfSilentPeer } from './error-text.ts';
 import { type ChainPart, describeUnfinished, filesLostInPowerLoss } from './explainer.ts';
 import { findInjectedFaults, type InjectedFault } from './injected-faults.ts';
@@ -228,7 +228,10 @@ export class CauseAnalyzer {
     // Keep only the client's events, since the server's work on a rejected operation is not a cause.
     const events = own.events.filter((event) => history.isEventOf(event, client));
     const head = { ...own, events };
-    if (!cause) return { ...this.withLostWrites(head), stuck };
+    const hasFailedBefore =
+      Boolean(record.data.why) &&
+      cause?.parts.some((part) => hasTimeoutAfter(part.events, record.time));
+    if (!cause || hasFailedBefore) return { ...this.withLostWrites(head), stuck };
     return { ...cause, parts: [head, ...cause.parts], stuck };
   }
 

@@ -191,6 +191,10 @@ export function canCauseTimeout(
   );
 }
 
+export function hasTimeoutAfter(events: readonly TraceRecord[], timeUs: number): boolean {
+  return events.some(({ kind, time }) => kind === EVENT_KIND.timeout && time > timeUs);
+}
+
 /** Whether this event marks the start of a fault, either immediate or fired by a trigger. */
 export function isFault({ kind }: TraceRecord): boolean {
   return kind === 'timeline/fault' || kind === EVENT_KIND.fired;

@@ -6,7 +6,7 @@ import { EVENT_KIND } from '../simulator/host/kinds.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 import type { Blame } from './blame.ts';
 import { baseName, type RecordedChange } from './changes.ts';
-import { isFault } from './disturbances.ts';
+import { hasTimeoutAfter, isFault } from './disturbances.ts';
 import { shortened } from './error-text.ts';
 import type { ChainPart, Explainer } from './explainer.ts';
 import { isRefusal } from './mentions.ts';
@@ -71,6 +71,9 @@ export class ErrorChain {
     const causes = this.join(parts);
     const gist = symptom.message.replace(/^\w+: /, '');
     if (causes.some(({ sentence }) => sentence.includes(gist))) return { parts, causes };
+    // The chain would show a later timeout as the cause of the error. `broken` quotes the error anyway.
+    const below = eventsOf(parts).slice(eventsOf(head).length);
+    if (hasTimeoutAfter(below, symptom.time)) return { parts, causes };
     const effect = this.join(head).at(-1);
     const at = causes.findIndex(
       ({ host, sentence }) => host === effect?.host && sentence === effect.sentence,

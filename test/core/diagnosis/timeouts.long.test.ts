@@ -79,3 +79,45 @@ timeline:
   const run = await play(scenario, { plugins });
   expect(run.expectPassed().events(TIMEOUT)).toEqual([]);
 });
+
+test("a daemon's error is not put down to a later timeout", async () => {
+  const main = async (sys: System) => {
+    sys.state('up');
+    await sys.sleep(3_000);
+    sys.state('joining');
+    for (;;) {
+      await sys.sleep(2_000, undefined, { label: 'no answer', awaits: 'b' });
+      sys.stderr.write('ERROR IllegalStateException: no seed\n');
+      await sys.sleep(10, undefined, { label: 'no answer', awaits: 'b' });
+    }
+  };
+  const standing = { joining: 'seeks' } as const;
+  const roles = { App: { summary: 'Joins', states: ['up', 'joining'], standing, main } };
+  const plugins: PluginDefinition[] = [{ name: 'app', summary: 'Joins', roles }];
+  const scenario = `
+cluster: { hosts: { a: { roles: App }, b: {} } }
+timeline:
+  - { fault: power-off, host: b }
+  - { wait: 10s }
+  - { expect: { role: App, host: a, is: up } }
+`;
+  const run = await play(scenario, { plugins });
+  expect(falseTimeouts(run)).toEqual([]);
+  expect(run.report()).toContain('no seed');
+});
+
+test('a rejected operation is not put down to the timeouts of a later fault', async () => {
+  const run = await play(`
+cluster: { hosts: { m1: { roles: [NameNode, DataNode] }, c1: {} } }
+workloads: { users: { workload: hdfs-ha/append, host: c1, every: 1s } }
+timeline:
+  - { wait: 5s }
+  - { host: m1, run: hdfs dfsadmin -safemode enter; sleep 10; hdfs dfsadmin -safemode leave }
+  - { wait: 10s }
+  - { fault: partition, between: [c1, rest] }
+  - { wait: 130s }
+  - { expect: { measure: users.errors, is: 0 } }
+`);
+  run.expectFailed();
+  expect(falseTimeouts(run), run.report()).toEqual([]);
+});
