@@ -3,6 +3,7 @@
 import { isDown } from '../../diagnosis/broken-daemons.ts';
 import { withoutNumbers } from '../../diagnosis/calls/fold.ts';
 import { isOfSilentPeer } from '../../diagnosis/error-text.ts';
+import { hasToken } from '../../diagnosis/mentions.ts';
 import type { FailingCall } from '../../scenario/call-log.ts';
 import type { BrokenDaemon, CauseLink, Failure } from '../../scenario/result.ts';
 import { quotedError } from '../display.ts';
@@ -53,6 +54,7 @@ export function withoutLoggedCalls(failure: Failure): Failure {
     daemons?.broken.some(({ role }) => role === process);
   const isNews = (link: CauseLink) =>
     !isRepeated(link) &&
+    !isServersCopy(link, first) &&
     !(link.process === first.from.role && isOfSilentPeer(link.sentence)) &&
     // If the user's code is at fault, a single warning of an unrelated daemon is chance.
     (!first.place || isInvolved(link) || link.times !== undefined);
@@ -65,6 +67,13 @@ export function withoutLoggedCalls(failure: Failure): Failure {
     // With another error, `broken` comes first on the screen, and may leave no room for the call.
     ...(daemons && !broken.some(({ error }) => error) && { daemons: { ...daemons, broken } }),
   };
+}
+
+/** Whether the server logged this while it rejected the call, about a path that its reply names too. */
+function isServersCopy({ host, process, timeMs, sentence }: CauseLink, call: FailingCall): boolean {
+  const { to, startMs, endMs = startMs, error = '' } = call;
+  if (host !== to.host || process !== to.role || timeMs < startMs || timeMs > endMs) return false;
+  return sentence.split(' ').some((word) => word.startsWith('/') && hasToken(error, word));
 }
 
 /** The reason for an exit stays with its daemon. */

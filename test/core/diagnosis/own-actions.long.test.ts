@@ -129,5 +129,6 @@ test('an exception of a nested class is quoted once', async () => {
     'host: m2, run: hdfs --daemon start datanode',
     'expect: { datanode: m2, is: live }, within: 30s',
   );
+  expect(screen.match(/default-rack/g)).toHaveLength(1);
   expect(screen.match(/Failed to add/g)).toHaveLength(1);
 });
