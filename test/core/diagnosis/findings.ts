@@ -47,7 +47,7 @@ export function flawsOf(file: string, failure: Failure): string[] {
 }
 
 function textOf(links: readonly CauseLink[]): string {
-  // The name of the file says the cause too.
-  const placeless = links.map((link) => ({ ...link, place: undefined }));
+  // The name of the file says the cause too, and the labels do not say which links are inferred.
+  const placeless = links.map((link) => ({ ...link, place: undefined, isInferred: false }));
   return formatCauses(placeless, 'chain', styleFor(false)).join('\n');
 }
