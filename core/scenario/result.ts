@@ -390,7 +390,7 @@ export interface Failure extends Translatable {
   readonly timeouts?: readonly string[];
   /** Events that jointly caused the failure, oldest first, if there are several. */
   readonly evidence?: readonly CauseLink[];
-  /** For a measure that missed its limit: the errors of the workload's operations, most frequent first. */
+  /** For a metric that missed its limit: the errors of the workload's operations, most frequent first. */
   readonly said?: readonly CauseLink[];
   /** If the scenario sets a limit on outages: each workload's longest outage, longest first. */
   readonly outages?: readonly OutageResult[];
@@ -437,7 +437,7 @@ export interface Failure extends Translatable {
   readonly detail: string | undefined;
   /** The command line that repeats the run, up to the failure if possible. */
   readonly replay?: string;
-  /** With `--why`: the keys and steps without each of which the failed check holds, with other seeds too. */
+  /** With `--why`: the properties and steps without each of which the failed check holds, with other seeds too. */
   readonly passesWithout?: readonly LeftOut[];
   /** With `--why`: the higher limits with each of which it holds. */
   readonly passesWith?: readonly RaisedLimit[];
