@@ -300,7 +300,13 @@ describe('YARN', () => {
   ])(
     'an ApplicationMaster may exit only after a success (recovery: %s)',
     async (recovers, expected) => {
-      const conf = { 'yarn-site.xml': { 'yarn.resourcemanager.recovery.enabled': recovers } };
+      const conf = {
+        'yarn-site.xml': {
+          'yarn.resourcemanager.recovery.enabled': recovers,
+          // Delays the exit, so that only a replay sees it.
+          'yarn.resourcemanager.connect.retry-interval.ms': 30_000,
+        },
+      };
       const kill = { fault: 'kill', process: 'active ResourceManager' };
       const timeline = [
         submit(90_000),
