@@ -197,7 +197,7 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
   'hbase.master.warmup.before.move': bool(
     true,
     "whether the destination reads a region's files before the region moves",
-    { readBy: ['HMaster'] },
+    { onChange: rule.untried, readBy: ['HMaster'] },
   ),
   'hbase.balancer.period': intMs(
     300_000,
