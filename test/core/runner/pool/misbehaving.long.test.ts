@@ -88,7 +88,7 @@ test.each([
 test.each([
   ['check', 'inline', 'the check `open` of the plugin `desk` did not return within 1 s'],
   ['invariant', 'inline', 'the invariant `polite` of the plugin `desk` did not return within 1 s'],
-  ['measure', 'inline', 'the measure `questions` of the plugin `desk` did not return within 1 s'],
+  ['measure', 'inline', 'the metric `questions` of the plugin `desk` did not return within 1 s'],
   ['view', 'threads', 'a view of Desk (pid'],
 ])(
   'an endless loop in a %s ends the run, and names its line (%s)',
