@@ -8,7 +8,7 @@ export { refuseViewFs } from './client/view-fs.ts';
 export { replacedView, writablePath } from './client/view-substitute.ts';
 export { binaryPrefix } from './commands/fs/format.ts';
 export { PathData } from './commands/fs/path-data.ts';
-export { HDFS_FILES, HDFS_SITE } from './keys/index.ts';
+export { HDFS_FILES, HDFS_SITE, hdfsKeys } from './keys/index.ts';
 export { daemonUserOf, superuserOf } from './placement.ts';
 export { asSuperuser, isSecured } from './planned-superuser.ts';
 export { readsBack } from './procedures/beans.ts';

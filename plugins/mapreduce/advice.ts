@@ -8,6 +8,7 @@ import {
   plannedHosts,
   plannedKeys,
 } from '../hadoop-common/api.ts';
+import { HDFS_FILES, hdfsKeys } from '../hdfs-ha/api.ts';
 import { yarnKeys } from '../yarn-ha/api.ts';
 import { JOB_CLIENT_FILES, mapredKeys } from './keys.ts';
 
@@ -32,6 +33,32 @@ export const noShuffle: AdviceDefinition = {
         fix: `Set it to \`${SHUFFLE}\` in \`yarn-site.xml\`.`,
         at: planned.at(planned.get(SERVICES) === undefined ? FRAMEWORK : SERVICES),
       };
+    }
+  },
+};
+
+export const submitReplication: AdviceDefinition = {
+  summary: 'job files need more replicas than the NameNode allows, so MapReduce jobs fail',
+  stopsService: true,
+  symptoms: ['Requested replication factor'],
+  *check(cluster): Iterable<Advice> {
+    if (!cluster.hosts.some(({ roles }) => roles.includes('ResourceManager'))) return;
+    const submit = mapredKeys['mapreduce.client.submit.file.replication'];
+    const limit = hdfsKeys['dfs.replication.max'];
+    const requests = plannedHosts(cluster, JOB_CLIENT_FILES).map((planned) =>
+      Number(planned.get(submit) ?? submit.default),
+    );
+    // The user may have lowered it only on the hosts that submit jobs.
+    const requested = Math.min(...requests);
+    for (const planned of plannedHosts(narrowedToRole(cluster, 'NameNode'), HDFS_FILES)) {
+      const max = Number(planned.get(limit) ?? limit.default);
+      if (requested > max)
+        yield {
+          reason: `\`${limit.name}\` is ${max}, but \`${submit.name}\` is ${requested}, so MapReduce jobs cannot be submitted to YARN`,
+          facts: { key: limit.name, max, otherKey: submit.name, requested },
+          fix: `Set \`${submit.name}\` to ${max} in \`mapred-site.xml\`.`,
+          at: planned.at(limit),
+        };
     }
   },
 };

@@ -4,7 +4,7 @@ import { definePlugin } from '../../core/plugin/index.ts';
 import { NO_REPLICAS, NO_WRITES, rejectUnmodelledOptions } from '../../core/plugin/internal.ts';
 import { hadoopArchive, siteFile, textFile, underHadoopHome } from '../hadoop-common/api.ts';
 import { ABSENT_OPTIONS } from './absent.ts';
-import { mapredHome, noShuffle, noWebAddress } from './advice.ts';
+import { mapredHome, noShuffle, noWebAddress, submitReplication } from './advice.ts';
 import { hadoopStreaming, runJar } from './client/run-jar.ts';
 import { jobCli } from './commands/job/job-cli.ts';
 import { failureModes } from './failure-modes.ts';
@@ -33,7 +33,12 @@ export default definePlugin({
   },
   missingConf,
   importing,
-  advice: { 'no-shuffle': noShuffle, 'mapred-home': mapredHome, 'web-address': noWebAddress },
+  advice: {
+    'no-shuffle': noShuffle,
+    'submit-replication': submitReplication,
+    'mapred-home': mapredHome,
+    'web-address': noWebAddress,
+  },
   roles: { JobHistoryServer: jobHistoryServer, MRAppMaster: mrAppMaster, YarnChild: yarnChild },
   commands: rejectUnmodelledOptions(ABSENT_OPTIONS, {
     mapred,

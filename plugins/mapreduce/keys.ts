@@ -127,6 +127,11 @@ export const mapredKeys = keysWith(USUAL_FACTS, 'mapred-site.xml', {
       pauses: ['YarnChild'],
     },
   }),
+  'mapreduce.client.submit.file.replication': int(
+    10,
+    "replication factor of a job's files; only checked against the limits in the client's `hdfs-site.xml`",
+    { onChange: rule.jobReplicas },
+  ),
   'mapreduce.client.progressmonitor.pollinterval': intMs(
     1_000,
     "interval at which the client polls a job's progress",

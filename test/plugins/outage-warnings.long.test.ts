@@ -88,6 +88,7 @@ test.each(
     ),
     'yarn-ha/election': everywhere('yarn-ha', yarn({ [CLUSTER_ID]: '' })),
     'yarn-ha/no-shuffle': everywhere('yarn-ha', yarn({ [SHUFFLE]: '' })),
+    'yarn-ha/submit-replication': everywhere('yarn-ha', hdfs({ 'dfs.replication.max': 3 })),
     'yarn-ha/mapred-home': everywhere('yarn-ha', mapred(NEEDS_HOME)),
   }),
 )('clients confirm %s', async (code, cluster) => {

@@ -165,6 +165,7 @@ export const rule = {
     'it is passed to programs that are not simulated, which may not start with it',
     TRY_A_JOB,
   ),
+  jobReplicas: always("the replicas of a job's files are not simulated", TRY_A_JOB),
   mixed: always(
     'daemons and clients that differ in it may not understand each other, and that is not simulated',
     'roll it out on a test cluster while clients work',

@@ -8,7 +8,7 @@ import {
   tokenText,
   userOf,
 } from '../../hadoop-common/api.ts';
-import { getDelegationToken, PathData } from '../../hdfs-ha/api.ts';
+import { getDelegationToken, hdfsKeys, PathData } from '../../hdfs-ha/api.ts';
 import { logResourceTypesLookup, YarnClient, yarnKeys } from '../../yarn-ha/api.ts';
 import { jobIdOf } from '../ids.ts';
 import { fileSplits, hdfsOnlyResolver } from '../io/file-input.ts';
@@ -57,6 +57,7 @@ export async function submitJob(tool: JobTool, type: AnyJobType, spec: JobSpec, 
     };
     for (const [name, content] of Object.entries(files))
       await writeFile(fs, `${folder}/${name}`, content);
+    await checkReplication(tool, `${folder}/job.jar`);
     if (number === 1) logResourceTypesLookup(tool);
     const submission = await masterSubmission(tool, applicationId, folder, tokens);
     const { trackingUrl } = await client.submit(submission);
@@ -67,6 +68,17 @@ export async function submitJob(tool: JobTool, type: AnyJobType, spec: JobSpec, 
     await exceptionOf(() => fs.delete(folder, true));
     throw error;
   }
+}
+
+/**
+ * `JobResourceUploader.copyJar` always sets the replication. The extra replicas are not simulated, so the NameNode is
+ * asked only if the client's configuration suggests that it will refuse. @throws JavaException
+ */
+async function checkReplication({ conf, fs }: JobTool, path: string): Promise<void> {
+  const replication = conf.read(mapredKeys['mapreduce.client.submit.file.replication']);
+  const min = conf.read(hdfsKeys['dfs.namenode.replication.min']);
+  const max = conf.read(hdfsKeys['dfs.replication.max']);
+  if (replication < min || replication > max) await fs.setReplication(path, replication);
 }
 
 /** Writes the job into the configuration. @throws JavaException FileAlreadyExistsException */
