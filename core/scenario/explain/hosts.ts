@@ -67,7 +67,7 @@ function explainPlacement(role: string, host: HostPlan, cluster: LoadedCluster):
   const keys = Object.values(host.conf).flatMap((file) =>
     decidingKeys(file, host, definition.runsOn!),
   );
-  const by = keys.length > 0 ? `${formatList(keys)} names it` : undefined;
+  const by = keys.length > 0 ? `implied by ${formatList(keys)}` : undefined;
   const files = formatList(Object.keys(host.conf));
   const why =
     by ?? (english(files) === 'none' ? 'it needs no configuration' : `of ${files} as a whole`);
