@@ -143,7 +143,7 @@ function settingNamedIn(
 
 function describeCorrection(setting: string | undefined): string[] {
   return [
-    `Add the failing daemon's configuration files to the source, or add its real ${setting ? 'value' : 'settings'} to ${CLUSTER_FILE}:`,
+    `Set the right ${setting ? 'value' : 'properties'} in the source, or in ${CLUSTER_FILE}:`,
     `  conf: { ${setting ?? 'FILE: { PROPERTY: VALUE }'} }`,
   ];
 }

@@ -62,6 +62,7 @@ test('if the cluster does not start, `init` writes the project, quotes the error
   expect(code).toBe(0);
   expect(existsSync(join(folder, 'cluster.yaml'))).toBe(true);
   expect(stdout).toMatch(/failed to start.*Connection refused.*listens on 9999/s);
+  expect(stdout).toContain('Set the right value in the source, or in cluster.yaml');
   expect(stdout).toContain('conf: { hdfs-site.xml: { dfs.namenode.shared.edits.dir: VALUE } }');
 });
 
