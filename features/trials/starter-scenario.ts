@@ -1,7 +1,8 @@
 /** The scenario that `quorate init --conf` generates: routine maintenance, which a sound cluster passes. */
 
+import { compact } from '../../core/base/util/lists.ts';
 import type { ClusterWarning } from '../../core/scenario/result.ts';
-import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
+import { masterRoleQuorums, voteOf } from '../../core/scenario/single-points.ts';
 import { CLUSTER_FILE, type ImportedCluster } from '../import/index.ts';
 import { namesOfCluster, unusedName } from './handles.ts';
 import {
@@ -41,7 +42,7 @@ export const RESTORE_CLIENTS = `After the fix, remove \`skip\` from ${ALL_CLIENT
 const RECOVERY_LIMIT = '15m';
 const COMMENT = `yaml-language-server: $schema=./schemas/scenario.json
 
-The masters go down one at a time while clients work, as in a kernel upgrade. Each step waits until the cluster is redundant again.
+The masters go down one at a time while clients work, as in a kernel upgrade. Each step waits until the cluster has recovered.
 This checks that clients recover and lose no data, but not how long they wait.
 \`systemd\` starts the daemons at boot. If yours also restarts crashed daemons, set \`restart: on-failure\`.
 To test power loss, hangs and partitions against an outage limit, run \`npx quorate assess .\``;
@@ -112,11 +113,7 @@ function rebootScenario(
         each: { [variable]: targets },
         steps: [
           fault,
-          {
-            ...manualFailoverNote(plugins, plan),
-            expect: { cluster: 'redundant' },
-            within: RECOVERY_LIMIT,
-          },
+          recoveryStep(plugins, plan),
           // An operation that succeeded while the host was shutting down proves no recovery.
           { wait: '1s', as: back },
           { expect: allServedChecks(services, back), within: RECOVERY_LIMIT },
@@ -127,9 +124,29 @@ function rebootScenario(
   });
 }
 
+/** A quorum of two can never be redundant, so such a cluster only has to be whole again. */
+function recoveryStep(plugins: ImportedCluster['plugins'], plan: ImportedCluster['plan']) {
+  const votersOf = (role: string) =>
+    plan.hosts.filter(
+      (host) => host.roles.includes(role) && voteOf(host, role, plugins).weight > 0,
+    );
+  const ofPairs = [...masterRoleQuorums(plugins)]
+    .filter(([role, needed]) => needed === 'majority' && votersOf(role).length === 2)
+    .map(
+      ([role]) =>
+        `${role} has only two voters, so it loses its quorum while one is down. Add a third, then expect \`redundant\` here.`,
+    );
+  const note = compact([manualFailoverNote(plugins, plan), ...ofPairs]).join(' ');
+  return {
+    ...(note && { note }),
+    expect: { cluster: ofPairs.length > 0 ? 'whole' : 'redundant' },
+    within: RECOVERY_LIMIT,
+  };
+}
+
 /** Such a cluster needs an operator's command here, which the failure alone would not say. */
 function manualFailoverNote(plugins: ImportedCluster['plugins'], plan: ImportedCluster['plan']) {
   const modes = plugins.flatMap(({ failureModes }) => failureModes?.['manual-failover'] ?? []);
   const mode = modes.find(({ change }) => change?.(plan)?.length !== 0);
-  return mode && { note: `${mode.why} Add your failover command before this step.` };
+  return mode && `${mode.why} Add your failover command before this step.`;
 }

@@ -15,7 +15,8 @@ export function indispensableMember(role: string, peers: readonly Peer[] = []): 
   if (peers.length < 2) return undefined;
   const needed = peers.find((peer) => !isMajority(peers, (other) => other !== peer));
   return (
-    needed && msg`[quorum-has-no-spare] there is no quorum without the ${role} on ${needed.host}`
+    needed &&
+    msg`[quorum-has-no-spare] there is no quorum without the ${role} on ${needed.host}: there are too few voters to be redundant, even with all running`
   );
 }
 

@@ -142,7 +142,9 @@ test.each([
     cluster: { hosts: { 'm[1:2]': { roles } } },
     timeline: [{ expect: redundant, within: '10s' }],
   });
-  expect(run.expectFailed().actual).toContain(`no quorum without the ${role} on m1`);
+  expect(run.expectFailed().actual).toContain(
+    `no quorum without the ${role} on m1: there are too few voters`,
+  );
 });
 
 test('a JournalNode that answers late is not in sync', async () => {

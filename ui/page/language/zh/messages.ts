@@ -754,7 +754,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'peer-out-of-sync': '{1} 不同步',
   'peer-unreachable': '{1} 不可达',
   'hdfs-no-standby': '{1} 上没有备用 NameNode',
-  'quorum-has-no-spare': '缺少 {2} 上的 {1} 就没有法定多数',
+  'quorum-has-no-spare': '缺少 {2} 上的 {1} 就没有法定多数：投票成员太少，即使全部运行也没有冗余',
   'no-spare-worker': '{2} 上的 {1} 已退役，没有多余的 {1}',
   'hdfs-standby-finds-no-journal':
     '{1} 上的备用 NameNode 读不到编辑日志：它在 {2} 找不到自己的日志',
