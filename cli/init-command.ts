@@ -164,6 +164,7 @@ function describeImport(imported: ImportedCluster, hasWorkflow: boolean, style: 
   // Facts that the source states are cut before guesses.
   const ranked = imported.assumed.toSorted((a, b) => Number(isStandIn(b)) - Number(isStandIn(a)));
   const notes = shortened(describeAssumptions(ranked), '`quorate run -v` lists all guesses');
+  notes.unshift(...imported.remarks.map(({ why }) => why));
   if (!hasWorkflow) notes.push(NO_WORKFLOW);
   return [
     '',

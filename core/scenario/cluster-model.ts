@@ -77,4 +77,8 @@ export interface Unsettled {
   readonly assumptions: readonly RunAssumption[];
   /** The real cluster may have more daemons of these roles. */
   readonly guessedRoles: readonly string[];
+  /** Reported with the assumptions, but part of no fingerprint. */
+  readonly remarks?: readonly RunAssumption[];
+  /** The assumptions in the words of 0.1.6, whose saved outcomes hashed them. */
+  readonly asReleased?: readonly RunAssumption[];
 }

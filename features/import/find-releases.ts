@@ -36,7 +36,7 @@ const VERSION = String.raw`(\d+\.\d+(?:\.\d+)?(?:-hadoop[23]\b)?)`;
 /** Matches a distribution's name and version, as in `HDP-2.6`, `/usr/hdp/3.1.5.0-152` or `CDH-6.3.2`. */
 const DISTRIBUTION = /\b(HDP|CDH|BIGTOP)[-/](\d+\.\d+)(\.\d+)?(?:\.\d+)*/gi;
 const COMMENT = /<!--.*?-->|^\s*#.*?$/gms;
-const PROSE_FILE = /^(README|NOTICE|LICENSE|CHANGE)/i;
+const PROSE_FILE = /(^|\/)(README|NOTICE|LICENSE|CHANGE)[^/]*$/i;
 /** Matches images of third-party tools, whose tags are not versions of the product. */
 const TOOL_IMAGE = /exporter|operator|navigator|proxy|-ui\b/;
 

@@ -45,6 +45,7 @@ import type { RolePlacer } from './placement.ts';
 import { type Pod, withLostDirectories } from './pods.ts';
 import { readSource } from './read-source.ts';
 import type { SourceContents } from './reading.ts';
+import { remarksOnEntrypoints, remarksOnReleases } from './remarks.ts';
 import { restartPoliciesOf } from './restart-policies.ts';
 import { startCommands } from './scripts/project-scripts.ts';
 import { withStartScripts } from './scripts/start-scripts.ts';
@@ -135,6 +136,10 @@ async function clusterOf(
     client: layout.client,
     assumptions: describeAssumptions(placed.assumed),
     assumed: placed.assumed,
+    remarks: [
+      ...remarksOnEntrypoints(context, layout.placement),
+      ...remarksOnReleases(context, runningSoftware(context, layout).running),
+    ],
     guesses,
     sourceTexts: () => input.allTexts(),
     ...sourceLookups(context, cluster),

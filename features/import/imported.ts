@@ -2,6 +2,7 @@
 
 import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
 import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import type { Statement } from '../../core/plugin/declarations/statement.ts';
 import type { Problem, Span } from '../../core/plugin/values/source.ts';
 import type { ClusterModel } from '../../core/scenario/cluster-model.ts';
 import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
@@ -31,6 +32,8 @@ export interface ImportedCluster {
   readonly assumptions: readonly string[];
   /** The same assumptions, each with the verdicts that it can affect. */
   readonly assumed: readonly Assumption[];
+  /** What the import did not check or apply. These affect no verdict. */
+  readonly remarks: readonly Remark[];
   /** The numbers, places and keys that were guessed. */
   readonly guesses: readonly Guess[];
   /** Every file of the source, sorted by path. */
@@ -49,6 +52,11 @@ export interface ImportedCluster {
   isComposed(at: Span): boolean;
   /** Applies the edits to in-memory copies of the user's files. Writes nothing to disk. */
   patch(edits: readonly ConfEdit[]): Patch;
+}
+
+export interface Remark extends Statement {
+  /** If set, `run` repeats the remark under this label. */
+  readonly summary?: string;
 }
 
 export interface IdentifiedAssumption {

@@ -209,10 +209,19 @@ export function withoutSharedFiles(
 const MAX_TEXT_LENGTH = 1_000_000;
 
 /** Returns name -> text for the source's small files. If several have the same name, the longest wins. */
-export function readSmallFiles(
+export function readSmallFiles(input: ImportInput, reading: SourceContents): Map<string, string> {
+  const { texts = new Map(), copies } = reading;
+  const found = listSmallFiles(input, reading).map(
+    ([path, text]) => [basename(path), text] as const,
+  );
+  const all = [...found, ...texts, ...copies.map(({ name, text }) => [name, text] as const)];
+  return new Map(all.sort(([, a], [, b]) => a.length - b.length));
+}
+
+export function listSmallFiles(
   input: ImportInput,
-  { texts = new Map(), copies, foreign = [], machines = [] }: SourceContents,
-): Map<string, string> {
+  { foreign = [], machines = [] }: SourceContents,
+): (readonly [path: string, text: string])[] {
   const usable =
     /^[^.]+$|\.(sh|py|map|data|txt|conf|cfg|env|include|exclude|hosts|table|list|properties|dynamic|\d+)$/;
   // If the user names a Compose file, the images that it builds still tell their releases.
@@ -222,9 +231,7 @@ export function readSmallFiles(
     (path) =>
       (usable.test(basename(path)) || isDockerfile(path)) && !foreign.includes(dirname(path)),
   );
-  const found = paths
-    .map((path) => [basename(path), input.text(path) ?? ''] as const)
+  return paths
+    .map((path) => [path, input.text(path) ?? ''] as const)
     .filter(([, text]) => text !== '' && text.length < MAX_TEXT_LENGTH);
-  const all = [...found, ...texts, ...copies.map(({ name, text }) => [name, text] as const)];
-  return new Map(all.sort(([, a], [, b]) => a.length - b.length));
 }

@@ -35,6 +35,12 @@ export function isReleasedText(stored: string, statements: readonly StatementDat
   return [statements, withAdvice].flatMap(releasedTexts).some((text) => matches(stored, text));
 }
 
+/** The statement as 0.1.6 worded it. Undefined if it is newer, or has free text. */
+export function lastReleasedText(statement: StatementData): string | undefined {
+  const [text] = releasedTexts([statement]);
+  return text?.includes(ANY_TEXT) ? undefined : text;
+}
+
 function releasedTexts(statements: readonly StatementData[]): string[] {
   return RELEASES.filter((templates) => statements.every(({ code }) => code in templates)).map(
     (templates) => statements.map((statement) => render(statement, templates)).join(' '),

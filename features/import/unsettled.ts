@@ -4,12 +4,47 @@ import { unique, uniqueBy } from '../../core/base/util/lists.ts';
 import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
 import { idOf, statementOf } from '../../core/plugin/declarations/statement.ts';
 import type { Unsettled } from '../../core/scenario/cluster-model.ts';
+import type { RunAssumption } from '../../core/scenario/result.ts';
 import type { Guess, ImportedCluster } from './imported.ts';
+import { lastReleasedText } from './released-wordings.ts';
 import { assumedNames, isStandIn } from './stand-ins.ts';
 import { assume } from './wordings.ts';
 
+export function listUnsettled(imported: ImportedCluster): Unsettled {
+  const { assumed, guesses, remarks } = imported;
+  const uncounted = guesses.filter(({ isCounted }) => !isCounted);
+  return {
+    assumptions: listAssumptions(assumed, guesses),
+    guessedRoles: unique(uncounted.flatMap(({ roles }) => roles)),
+    remarks: [
+      ...remarks.flatMap((remark) => (remark.summary ? describe(remark) : [])),
+      ...describeRolesFromNames(imported),
+    ],
+    asReleased: listAssumptions(assumed.map(withReleasedWording), guesses),
+  };
+}
+
+function withReleasedWording(assumption: Assumption): Assumption {
+  const why = lastReleasedText(statementOf(assumption));
+  if (why === undefined || why === assumption.why) return assumption;
+  return { ...assumption, why, lead: statementOf({ why }).lead };
+}
+
+/** A container that is named after its daemon has a `?` in the host table, but is not among the `guesses`. */
+function describeRolesFromNames({ hosts, guesses }: ImportedCluster): RunAssumption[] {
+  if (hosts.length === 1) return [];
+  const listed = guesses.flatMap(({ kind, roles }) => (kind === 'keys' ? [] : roles));
+  const marked = hosts.flatMap(({ daemons }) => daemons.filter(({ isGuessed }) => isGuessed));
+  const roles = unique(marked.map(({ role }) => role)).filter((role) => !listed.includes(role));
+  if (roles.length === 0) return [];
+  return [describe(assume('roles-from-names', { roles }), `which hosts run ${roles.join(', ')}`)];
+}
+
 /** Those that are most likely to change a verdict come first. */
-export function listUnsettled({ assumed, guesses }: ImportedCluster): Unsettled {
+function listAssumptions(
+  assumed: readonly Assumption[],
+  guesses: readonly Guess[],
+): RunAssumption[] {
   const open = uniqueBy(assumed.filter(isStandIn), idOf);
   const placement = describePlacement(guesses.filter(({ kind }) => kind !== 'keys'));
   const ofKind = (kind: ReturnType<typeof kindOf>) =>
@@ -19,11 +54,7 @@ export function listUnsettled({ assumed, guesses }: ImportedCluster): Unsettled 
         // Guesses that only place daemons share one summary.
         describe(one, one.places && !('conf' in one) ? placement[0]?.summary : undefined),
       );
-  const uncounted = guesses.filter(({ isCounted }) => !isCounted);
-  return {
-    assumptions: [...ofKind('doubt'), ...ofKind('guess'), ...placement, ...ofKind('equivalent')],
-    guessedRoles: unique(uncounted.flatMap(({ roles }) => roles)),
-  };
+  return [...ofKind('doubt'), ...ofKind('guess'), ...placement, ...ofKind('equivalent')];
 }
 
 function kindOf({ affects }: Assumption) {

@@ -74,10 +74,23 @@ export const assume = defineStatements({
   'restart-policy':
     'A restart policy restarts the daemons of {hosts:4} when they exit, except in a rehearsal',
   'unknown-restart':
-    'A daemon that exits on {hosts:4} stays down here, since the source does not show how the restart policy brings it back',
+    'A daemon that exits on {hosts:4} stays down here, since Quorate could not tell how the restart policy brings it back',
   'guessed-placement': {
     lead: 'The source does not say which hosts run {roles|, }',
     rest: "List each host's `daemons` in the cluster file.",
+  },
+  'roles-from-configuration': {
+    lead: 'Roles on {hosts:4} come from the configuration',
+    rest: "Quorate starts these daemons itself instead of running the containers' entrypoints, so it does not test that yours start them.",
+  },
+  'no-start-command': 'Quorate found no command that starts {roles|, } in the scripts that it read',
+  'roles-from-names': {
+    lead: 'Quorate guessed which hosts run {roles|, }',
+    rest: "List each host's `daemons` in the cluster file.",
+  },
+  'release-not-applied': {
+    lead: '{product} {modelled} is simulated, although {shownBy} suggests {version}',
+    rest: 'If that is your release, add `{name}: "{version}"` under `software` in the cluster file.',
   },
   'unused-entry': 'This entry in `settled` does not match any assumption: `{entry}`',
   'mistyped-entry': {

@@ -78,6 +78,7 @@ function collectAssumptions({ cluster }: ScenarioModel): Pick<ScenarioResult, 'a
   const listed = (cluster.assumed ?? [])
     .map(statementOf)
     .map(({ id, lead, why }) => ({ id, summary: lead, text: why }));
-  const all = [...(cluster.unsettled?.assumptions ?? []), ...listed];
+  const { remarks = [], assumptions = [] } = cluster.unsettled ?? {};
+  const all = [...remarks, ...assumptions, ...listed];
   return all.length > 0 ? { assumptions: uniqueBy(all, ({ id }) => id) } : {};
 }

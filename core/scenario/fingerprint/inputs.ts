@@ -50,7 +50,7 @@ function clusterInputs(cluster: ClusterModel) {
       names: touches && names,
     })),
     unsettled: unsettled && {
-      ...unsettled,
+      ...omit(unsettled, ['remarks', 'asReleased']),
       assumptions: unsettled.assumptions.map(({ id }) => id),
     },
   };

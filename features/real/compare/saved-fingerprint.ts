@@ -3,6 +3,7 @@
  * a new field of the model must be undefined in scenarios that do not use it.
  */
 
+import { compact } from '../../../core/base/util/lists.ts';
 import { isRecord, mapValues, omit } from '../../../core/base/util/records.ts';
 import type { ConfPlan, HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import { fingerprint } from '../../../core/scenario/fingerprint/fingerprint.ts';
@@ -60,14 +61,17 @@ export function scenarioFingerprint(scenario: ScenarioModel): string {
   return fingerprint(countedInputs(scenario), (value) => withoutWording(withoutWarnings(value)));
 }
 
-/** Up to 0.1.6, the sentences of assumptions and warnings counted too. Such a hash matches until one is reworded. */
+/** Up to 0.1.6, the sentences of assumptions and warnings counted too. Such a hash matches until a warning is reworded. */
 export function fingerprintsWithSentences(scenario: ScenarioModel): string[] {
   const { unsettled } = scenario.cluster;
   const counted = countedInputs(scenario);
   if (!unsettled) return [fingerprint(counted, withoutWording)];
-  const assumptions = unsettled.assumptions.map((one) => omit(one, ['id']));
-  const cluster = { ...counted.cluster, unsettled: { ...unsettled, assumptions } };
-  return [fingerprint({ ...counted, cluster }, withoutWording)];
+  const { guessedRoles } = unsettled;
+  return compact([unsettled.assumptions, unsettled.asReleased]).map((worded) => {
+    const assumptions = worded.map((one) => omit(one, ['id']));
+    const cluster = { ...counted.cluster, unsettled: { assumptions, guessedRoles } };
+    return fingerprint({ ...counted, cluster }, withoutWording);
+  });
 }
 
 function countedInputs(scenario: ScenarioModel) {

@@ -10,7 +10,7 @@ export const assume = defineStatements({
   'hadoop-2-scripts': 'Hadoop 2 reads `slaves`, and its scripts need no variables for users',
   'hadoop-2-files': {
     lead: 'These are Hadoop 2 files ({sign})',
-    rest: 'Hadoop 3.3.6 is simulated with them, unless you specify the release: `--software hadoop=2.10`.',
+    rest: 'Hadoop 3.3.6 is simulated with them, unless you set `software: { hadoop: "2.10" }` in the cluster file, or pass `--software hadoop=2.10` to `run` or `assess`.',
   },
   'padded-server-lines': {
     lead: 'Server lines in `zoo.cfg` have trailing whitespace',

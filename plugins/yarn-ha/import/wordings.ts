@@ -28,7 +28,7 @@ export const assume = defineStatements({
     rest: 'One in HDFS is used instead.',
   },
   'resourcemanager-web-addresses':
-    'Each ResourceManager is given a web address, which only Hadoop 3 requires',
+    'Each ResourceManager without a web address is given one, since simulated jobs need it',
   'nodemanager-properties': {
     lead: 'NodeManager properties are missing',
     rest: 'It is assumed that they have the MapReduce shuffle service, and room for the largest container.',

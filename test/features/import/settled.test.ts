@@ -48,13 +48,15 @@ test('the identifier that `init` writes settles its assumption in any directory,
 
 test('an identifier depends on all hosts, but not on their order or on any wording', () => {
   const hosts = ['a', 'b', 'c', 'd', 'e'];
-  const { id, why } = assume('unknown-restart', { hosts });
+  const { id } = assume('unknown-restart', { hosts });
+  const released =
+    'A daemon that exits on `a`, `b`, `c`, `d`, … stays down here, since the source does not show how the restart policy brings it back.';
   const reworded = defineStatements({ 'unknown-restart': '{hosts} {detail}' })('unknown-restart', {
     hosts,
     detail: 'stay down',
   });
   expect(settledBy([id], [reworded])).toEqual([id]);
-  expect(settledBy([why], [reworded])).toEqual([id]);
+  expect(settledBy([released], [reworded])).toEqual([id]);
   expect(assume('unknown-restart', { hosts: hosts.toReversed() }).id).toBe(id);
   expect(assume('unknown-restart', { hosts: hosts.with(4, 'f') }).id).not.toBe(id);
 });

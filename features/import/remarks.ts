@@ -1,0 +1,62 @@
+/** What an import did not check or apply. Unlike assumptions, remarks change no verdict and no fingerprint. */
+
+import { unique } from '../../core/base/util/lists.ts';
+import type { Product } from '../../core/plugin/declarations/releases.ts';
+import { findReleases } from './find-releases.ts';
+import type { Remark } from './imported.ts';
+import type { ImportContext } from './layout.ts';
+import type { RolePlacer } from './placement.ts';
+import { listSmallFiles } from './reading.ts';
+import { startCommands } from './scripts/project-scripts.ts';
+import { startedBy } from './sources/container.ts';
+import { assume } from './wordings.ts';
+
+/** Matches commands that start daemons without naming them, such as `start-dfs.sh` and `start $ROLE`. */
+const STARTS_UNNAMED = /\bstart-\w+\.sh|\b(start|hdfs|yarn|hbase) +["']?\$/;
+
+/** Covers the daemons of containers whose own commands do not show them. */
+export function remarksOnEntrypoints(context: ImportContext, placement: RolePlacer): Remark[] {
+  const implied = placement.hosts.flatMap((host) => {
+    const { name, machine } = host;
+    if (!machine?.start) return [];
+    return [...placement.rolesOf(host)]
+      .filter(([role, isGuessed]) => !isGuessed && !machine.roles.includes(role))
+      .map(([role]) => ({ name, role }));
+  });
+  if (implied.length === 0) return [];
+  const hosts = unique(implied.map(({ name }) => name));
+  const roles = unstartedRoles(context, unique(implied.map(({ role }) => role)));
+  return [
+    assume('roles-from-configuration', { hosts }),
+    ...(roles.length > 0 ? [assume('no-start-command', { roles })] : []),
+  ];
+}
+
+/** Empty unless the source's scripts start daemons, and name each one. */
+function unstartedRoles({ input, reading, systems }: ImportContext, roles: string[]): string[] {
+  const scripts = startCommands(input, reading).join('\n');
+  const started = startedBy(scripts, systems);
+  if (started.length === 0 || STARTS_UNNAMED.test(scripts)) return [];
+  // The launcher of a system with one daemon, such as `zkServer.sh`, need not name it.
+  for (const { launchers = [], daemons = {} } of systems.hints) {
+    const own = Object.keys(daemons);
+    if (own.length === 1 && launchers.some((name) => scripts.includes(name))) started.push(...own);
+  }
+  return roles.filter((role) => !started.includes(role));
+}
+
+/** Releases are detected from one file of each name. This reports those in the others, such as a second Dockerfile. */
+export function remarksOnReleases(context: ImportContext, running: readonly Product[]): Remark[] {
+  const { input, reading, systems, source } = context;
+  const undetected = running.filter(({ name }) => !source.releases?.[name]);
+  if (undetected.length === 0) return [];
+  const texts = new Map(
+    listSmallFiles(input, reading).map(([path, text]) => [input.nameOf(path), text]),
+  );
+  return findReleases(systems.plugins, reading, texts)
+    .filter(({ product }) => undetected.includes(product))
+    .map(({ product: { name, title, modelled }, version, shownBy }) => ({
+      ...assume('release-not-applied', { product: title, name, version, modelled, shownBy }),
+      summary: `${title} ${modelled} instead of ${version}`,
+    }));
+}
