@@ -58,7 +58,11 @@ function fold<L extends CauseLink>(chain: readonly RankedLink<L>[]): RankedLink<
     const same = known.get(key);
     const before = same === undefined ? undefined : folded[same];
     if (before) {
-      folded[same!] = { ...before, link: { ...before.link, times: (before.link.times ?? 1) + 1 } };
+      const repeats = {
+        times: (before.link.times ?? 1) + 1,
+        ...(link.sentence !== before.link.sentence && { countsSimilar: true }),
+      };
+      folded[same!] = { ...before, link: { ...before.link, ...repeats } };
       continue;
     }
     if (link.place === undefined && link.sentence !== '') known.set(key, folded.length);

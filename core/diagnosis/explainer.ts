@@ -30,6 +30,7 @@ import {
 } from '../timeline/workloads/error-messages.ts';
 import { WORKLOAD_KIND } from '../timeline/workloads/operations.ts';
 import { condenseCauseChain } from './condense.ts';
+import { countRepeats, type Repeats } from './repeats.ts';
 import { TraceIndex, type TraceIndexSources } from './trace-index.ts';
 
 const MAX_LAST_EVENTS = 8;
@@ -231,7 +232,7 @@ export class Explainer {
   }
 
   /** Counts the workload's operations with the same error, and finds the configuration key in the message. */
-  private countSameErrors(record: TraceRecord): Pick<CauseLink, 'times' | 'key'> {
+  private countSameErrors(record: TraceRecord): Repeats & Pick<CauseLink, 'key'> {
     const { kind, data } = record;
     const like = messageSignature(String(data.why));
     const same = this.sources.trace.filter(
@@ -240,7 +241,8 @@ export class Explainer {
         record.data.workload === data.workload &&
         messageSignature(String(record.data.why)) === like,
     );
-    return { times: same.length, key: confKeyInMessage(String(data.why), record, this.sources) };
+    const repeats = countRepeats(same.map((other) => english(this.sentence(other))));
+    return { times: 1, ...repeats, key: confKeyInMessage(String(data.why), record, this.sources) };
   }
 
   private repeats(record: TraceRecord): Pick<CauseLink, 'times'> {

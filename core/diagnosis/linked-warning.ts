@@ -9,7 +9,7 @@ import type { FailureDraft } from '../timeline/outcome.ts';
 import type { TimelineRunner } from '../timeline/timeline-runner.ts';
 import { failedPrograms, pluginsBehind, pluginsOf } from './failed-programs.ts';
 import { hasToken } from './mentions.ts';
-import { type FailedCommand, type SymptomSources, unusualLog } from './symptoms.ts';
+import { type FailedCommand, type SymptomSources, unusualEntries } from './symptoms.ts';
 
 interface FailedPrograms {
   /** Their errors and warnings. */
@@ -42,7 +42,8 @@ export async function linkedWarning(
   const programs = unique([...daemons, ...clients.map(({ program }) => program)]);
   const logs: string[] = [];
   for (const { host, role: program } of suspects) {
-    const log = await unusualLog({ lane: runner.timeline.laneOf(host), program }, sources);
+    const daemon = { lane: runner.timeline.laneOf(host), program };
+    const log = unusualEntries(await sources.readLog(daemon), sources);
     logs.push(...log.map(([, text]) => text));
   }
   // The error of a workload that has exited appears only in the quoted log.

@@ -3,11 +3,12 @@
 import { groupBy, uniqueBy } from '../base/util/lists.ts';
 import type { CauseLink } from '../scenario/result.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
-import type { LogWarning } from '../simulator/host/records/log-warnings.ts';
+import { type LogWarning, mayBeTruncated } from '../simulator/host/records/log-warnings.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 import { messageSignature } from '../timeline/workloads/error-messages.ts';
 import { allErrors, type ErrorText, isOfSilentPeer } from './error-text.ts';
-import { editedKeys, isStillRepeated, type SymptomSources, unusualLog } from './symptoms.ts';
+import { countRepeats, type Repeats } from './repeats.ts';
+import { editedKeys, isStillRepeated, type SymptomSources, unusualEntries } from './symptoms.ts';
 import type { HostProgram } from './trace-index.ts';
 
 const MAX_ERRORS = 3;
@@ -24,6 +25,7 @@ const EXCEPTION_CLASS = /[\w.$]+Exception\b/;
 interface DistinctError extends ErrorText, HostProgram {
   readonly isSevere: boolean;
   readonly timesUs: readonly number[];
+  readonly repeats: Repeats;
   readonly attemptUs: number;
   /** Its position among the entries of that attempt. */
   readonly position: number;
@@ -55,20 +57,21 @@ export async function errorsOfDaemons(
   );
   return uniqueBy(found, ({ message }) => messageSignature(message))
     .slice(0, MAX_ERRORS)
-    .map(({ time, lane, program, message, timesUs }) => ({
+    .map(({ time, lane, program, message, repeats }) => ({
       timeMs: time / 1_000,
       host: history.sources.cluster.hosts[lane - 1]!.name,
       process: program,
       sentence: message,
       key: undefined,
-      ...(timesUs.length > 1 && { times: timesUs.length }),
+      ...repeats,
     }));
 }
 
 async function warningsOf(start: TraceRecord, sinceUs: number, sources: SymptomSources) {
   const { history, end } = sources;
   const daemon = history.actorOf(start);
-  const all = allErrors(await unusualLog(daemon, sources), editedKeys(daemon, sources));
+  const log = await sources.readLog(daemon);
+  const all = allErrors(unusualEntries(log, sources), editedKeys(daemon, sources));
   const ofSetup = all.flatMap(({ time, message }) =>
     time < sinceUs ? messageSignature(message) : [],
   );
@@ -76,7 +79,7 @@ async function warningsOf(start: TraceRecord, sinceUs: number, sources: SymptomS
     .filter(({ time }) => time >= sinceUs && time <= end)
     .filter(({ time, isSevere }) => isSevere || time > start.time + STARTUP_US);
   // Connections fail at every restart, and what a good start has logged is harmless, unless either goes on.
-  return distinct(errors, daemon).filter(({ message, timesUs }) => {
+  return distinct(errors, daemon, mayBeTruncated(log)).filter(({ message, timesUs }) => {
     const isUsual = isOfSilentPeer(message) || ofSetup.includes(messageSignature(message));
     return !isUsual || isStillRepeated(timesUs, end);
   });
@@ -86,20 +89,25 @@ async function warningsOf(start: TraceRecord, sinceUs: number, sources: SymptomS
 async function failingAttemptsOf(start: TraceRecord, sources: SymptomSources) {
   const { history, end } = sources;
   const daemon = history.actorOf(start);
-  const log = (await sources.readMinorExceptions(daemon))
+  const kept = await sources.readMinorExceptions(daemon);
+  const log = kept
     .filter(([time]) => time >= start.time && time <= end)
     .map(
       ([time, text]): LogWarning => [time, text.slice(Math.max(0, text.search(EXCEPTION_CLASS)))],
     );
   const errors = allErrors(log).map((error) => ({ ...error, isSevere: false }));
-  return distinct(errors, daemon).filter(
+  return distinct(errors, daemon, mayBeTruncated(kept)).filter(
     ({ message, timesUs }) =>
       !isOfSilentPeer(message) && timesUs.length >= MIN_ATTEMPTS && isStillRepeated(timesUs, end),
   );
 }
 
 /** Each error once, at its last time. */
-function distinct(errors: ReturnType<typeof allErrors>, daemon: HostProgram): DistinctError[] {
+function distinct(
+  errors: ReturnType<typeof allErrors>,
+  daemon: HostProgram,
+  isCountPartial: boolean,
+): DistinctError[] {
   return groupBy(errors, ({ message }) => messageSignature(message)).map((same) => {
     const last = same.at(-1)!;
     const attempt = errors.filter(({ time }) => Math.abs(time - last.time) <= ATTEMPT_US);
@@ -108,6 +116,10 @@ function distinct(errors: ReturnType<typeof allErrors>, daemon: HostProgram): Di
       ...daemon,
       isSevere: attempt.some(({ isSevere }) => isSevere),
       timesUs: same.map(({ time }) => time),
+      repeats: countRepeats(
+        same.map(({ message }) => message),
+        isCountPartial,
+      ),
       attemptUs: attempt[0]!.time,
       position: attempt.indexOf(last),
     };

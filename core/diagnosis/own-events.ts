@@ -2,12 +2,14 @@
 
 import { groupBy, unique } from '../base/util/lists.ts';
 import type { CauseLink, OwnEvent } from '../scenario/result.ts';
+import { mayBeTruncated } from '../simulator/host/records/log-warnings.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 import { messageSignature } from '../timeline/workloads/error-messages.ts';
 import { isFault } from './disturbances.ts';
 import { lastWarning } from './error-text.ts';
 import type { Explainer } from './explainer.ts';
-import { type SymptomSources, unusualLog } from './symptoms.ts';
+import { countRepeats } from './repeats.ts';
+import { type SymptomSources, unusualEntries } from './symptoms.ts';
 import type { HostProgram } from './trace-index.ts';
 
 /** An event that a daemon emits more often belongs to its routine. */
@@ -64,8 +66,8 @@ function rareEvents(explainer: Explainer, sinceUs: number, sources: SymptomSourc
 
 /** Each distinct warning once, at its last time. */
 async function warningsOf(daemon: HostProgram, sinceUs: number, sources: SymptomSources) {
-  const log = await unusualLog(daemon, sources);
-  const entries = log
+  const log = await sources.readLog(daemon);
+  const entries = unusualEntries(log, sources)
     .filter(([time]) => time >= sinceUs && time <= sources.end)
     .map((entry) => ({ ...lastWarning([entry])!, logged: entry[1] }))
     .filter(({ logged }) => !logged.startsWith('\tat '));
@@ -78,7 +80,10 @@ async function warningsOf(daemon: HostProgram, sinceUs: number, sources: Symptom
       sentence: message,
       key: undefined,
       place: placeOf(daemon.lane, logged, time, sources),
-      ...(same.length > 1 && { times: same.length }),
+      ...countRepeats(
+        same.map((entry) => entry.message),
+        mayBeTruncated(log),
+      ),
     };
   });
 }

@@ -192,10 +192,9 @@ export function isStillRepeated(timesUs: readonly number[], endUs: number): bool
 }
 
 /** The log of a program, without what its plugins say that a healthy cluster logs too. */
-export async function unusualLog(actor: HostProgram, sources: SymptomSources) {
+export function unusualEntries(log: readonly LogWarning[], sources: SymptomSources) {
   const { plugins } = sources.history.sources.registry;
   const routine = plugins.flatMap(({ routineErrors = [] }) => routineErrors);
-  const log = await sources.readLog(actor);
   return log.filter(([, text]) => !routine.some((part) => text.includes(part)));
 }
 
@@ -203,5 +202,6 @@ export async function unusualLog(actor: HostProgram, sources: SymptomSources) {
 async function logOfProcess(event: TraceRecord, until: number, sources: SymptomSources) {
   const actor = sources.history.actorOf(event);
   const since = sources.history.changesOf(actor).find(({ pid }) => pid === event.pid)?.time ?? 0;
-  return (await unusualLog(actor, sources)).filter(([time]) => time >= since && time <= until);
+  const log = unusualEntries(await sources.readLog(actor), sources);
+  return log.filter(([time]) => time >= since && time <= until);
 }

@@ -579,4 +579,8 @@ export interface CauseLink extends Translatable {
   readonly isCause?: boolean;
   /** Number of occurrences, if more than one. */
   readonly times?: number;
+  /** True if the log may have more occurrences than `times`. */
+  readonly isCountPartial?: boolean;
+  /** True if `times` includes occurrences whose text differs, as in a number or a file name. */
+  readonly countsSimilar?: boolean;
 }

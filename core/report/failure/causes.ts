@@ -5,6 +5,7 @@ import type { CauseLink } from '../../scenario/result.ts';
 import { type Style, styled } from '../text/style.ts';
 import { formatTimestamp } from '../text/units.ts';
 import { displayWidth, padEnd, padStart } from '../text/width.ts';
+import { describeRepeats } from './repeats.ts';
 
 /** `chain` draws an arrow from each event to its cause; `side by side` lists independent events without arrows. */
 export type CauseLayout = 'chain' | 'side by side';
@@ -28,10 +29,12 @@ export function formatCauses(
   });
 }
 
-function remarks({ key, times = 1, between = 0, place }: CauseLink, style: Style): Text {
+function remarks(link: CauseLink, style: Style): Text {
+  const { key, between = 0, place } = link;
+  const repeats = describeRepeats(link);
   const parts = [
     key === undefined ? '' : style.yellow(key),
-    times > 1 ? styled(style.dim, msg`[shell-times] (${times} times)`) : '',
+    repeats && styled(style.dim, repeats),
     between > 0 ? styled(style.dim, msg`[after-more] (${between} not shown)`) : '',
     place ? style.dim(`${place.file}:${place.line}`) : '',
   ];

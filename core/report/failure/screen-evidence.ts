@@ -1,6 +1,6 @@
 /** The parts of the failure screen that show evidence: the longest wait, errors, events and the cause. */
 
-import { isMessage, type Message } from '../../base/errors/message.ts';
+import { english, isMessage, type Message } from '../../base/errors/message.ts';
 import { compact, maxBy, uniqueBy } from '../../base/util/lists.ts';
 import { isDown } from '../../diagnosis/broken-daemons.ts';
 import { errorInOutput, isOfSilentPeer } from '../../diagnosis/error-text.ts';
@@ -19,6 +19,7 @@ import { formatTimestamp, humanDuration } from '../text/units.ts';
 import { hitRemark } from '../transcript.ts';
 import { otherOperationErrors } from './failure.ts';
 import { describeWait, limitRemark, longOutages } from './outage.ts';
+import { describeRepeats } from './repeats.ts';
 import { clip, fits, heightOf, type Part, textPart } from './screen.ts';
 
 const MAX_EVENTS = 8;
@@ -220,10 +221,11 @@ function eventOf({ messages }: CauseLink): Message | undefined {
 }
 
 function formatEvent(link: CauseLink, style: Style, height = 3): string {
-  const { timeMs, host, process, sentence, key, times = 1 } = link;
+  const { timeMs, host, process, sentence, key } = link;
+  const repeats = english(describeRepeats(link));
   const who = compact([process, host]).join(' on ');
   const text = `${style.dim(`at ${formatTimestamp(timeMs)} s,`)} ${who && `${who}: `}${sanitizeLine(sentence)}`;
-  const remarks = compact([key && style.yellow(key), times > 1 && style.dim(`(${times} times)`)]);
+  const remarks = compact([key && style.yellow(key), repeats && style.dim(repeats)]);
   const end = [...remarks, ...placeOf(link, style)].map((part) => `   ${part}`).join('');
   return clip(text, height, end);
 }

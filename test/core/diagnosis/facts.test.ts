@@ -182,7 +182,7 @@ describe('logged errors', () => {
     async (sys) => {
       for (let time = 0; time < times; time++) {
         await sys.sleep(4_000);
-        sys.print(line);
+        sys.print(line.replace('#', String(time)));
       }
     };
   const RETRY = 'INFO retrying: java.net.UnknownHostException: db';
@@ -197,6 +197,18 @@ describe('logged errors', () => {
     const scenario = scenarioOf(APPS, 'wait: 40s', 'expect: { file: /absent, host: a }');
     const { screen } = await failedRun(scenario, plugins);
     expect(/App on a: .*db/.test(screen), screen).toBe(isShown);
+  });
+
+  test.each([
+    ['WARN db is odd', 4, '(4 times)'],
+    ['WARN db is odd', 30, '(at least 20 times)'],
+    [RETRY, 30, '(at least 20 times)'],
+    ['WARN file # is open', 4, '(and 3 similar)'],
+    ['WARN file # is open', 30, '(and at least 19 similar)'],
+  ])('`%s`, logged %d times, is marked %s', async (line, times, remark) => {
+    const scenario = scenarioOf(APPS, 'wait: 122s', 'expect: { file: /absent, host: a }');
+    const { screen } = await failedRun(scenario, appThat(logging(line, times)));
+    expect(screen).toContain(remark);
   });
 });
 

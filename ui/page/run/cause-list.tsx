@@ -1,8 +1,9 @@
 /** Lists a chain of causes, nearest first. Clicking an event selects its time. */
 
+import { describeRepeats } from '../../../core/report/failure/repeats.ts';
 import { formatTimestamp } from '../../../core/report/text/units.ts';
 import type { CauseLink } from '../../../core/scenario/result.ts';
-import { t, translateField } from '../language/language.ts';
+import { t, translate, translateField } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';
 import { SourceLink } from '../source/source-link.tsx';
 
@@ -25,9 +26,7 @@ export function CauseList({ links, onMoment }: CauseListProps) {
             <span>
               <b>{names.of(link.host)}</b> {link.process}{' '}
               {names.inText(translateField(link, 'sentence'))}
-              {!!link.times && link.times > 1 && (
-                <small>{t('({count} times)', { count: link.times })}</small>
-              )}
+              {!!link.times && link.times > 1 && <small>{translate(describeRepeats(link))}</small>}
               {link.isInferred && <small>{t('(inferred)')}</small>}
               {link.key && <code>{link.key}</code>}
             </span>

@@ -15,6 +15,11 @@ const BELOW_WARN = /\b(?:INFO|DEBUG|TRACE)\b/;
 /** Plain output that is older says nothing about an exit. */
 const LAST_OUTPUT_US = 100_000;
 
+/** Whether older entries may have been dropped to make room for these. */
+export function mayBeTruncated(log: readonly LogWarning[]): boolean {
+  return log.length >= MAX_KEPT;
+}
+
 export class LogWarnings {
   private readonly byFile = new Map<string, LogWarning[]>();
   /** Keyed by the text without its numbers, so that repeated errors count once. */

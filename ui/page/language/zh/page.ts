@@ -201,7 +201,6 @@ export const PAGE = {
   'Find the steps and properties that cause it': '找出导致失败的步骤和配置项',
   'Reproduce it on the command line': '在命令行中重现',
   'events in between: {count}': '其间还有 {count} 个事件',
-  '({count} times)': '（{count} 次）',
 
   // The picture and the chart
   Cluster: '集群',
