@@ -108,13 +108,20 @@ function summary(experiment: ExperimentResult, hasFound: boolean, isBrief: boole
       msg`[why-ran-out] limits that were reached: ${ranOut.join(', ')}`,
   ]);
   return compact([
-    isInVain &&
-      msg`[why-nothing-single] no single step, property or limit was found to cause the failure`,
+    isInVain && describeNoFinding(experiment),
     end === 'interrupted' && msg`[why-interrupted] the search was interrupted`,
     end === 'budget' && msg`[why-budget] the run budget is exhausted; raise it with --why-runs`,
     aboutSeeds(experiment, hasFound),
     ...(isBrief && hasFound ? [] : counts),
   ]);
+}
+
+/** This clears no step: a check that expects a failover also fails without the fault. */
+function describeNoFinding({ failsDifferently = [] }: ExperimentResult): Text {
+  const nothing = msg`[why-nothing-single] no single removal or raised limit made the check pass`;
+  const step = failsDifferently.findLast(({ key }) => key === undefined);
+  if (!step) return nothing;
+  return msg`[why-differs-without] ${nothing}; it fails differently without ${lineOfLeftOut(step).place}`;
 }
 
 function aboutSeeds(experiment: ExperimentResult, hasFound: boolean): Text | undefined {

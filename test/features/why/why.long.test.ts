@@ -76,7 +76,14 @@ test('takes a run that fails earlier, or lacks an output, for no evidence', asyn
   - { host: m1, run: 'test -z "\${{ listed.stdout }}"' }`);
   expect(found).toEqual([]);
   expect(experiment?.withoutEvidence.map(({ line }) => line)).toEqual([3, 4]);
-  expect(stdout).toContain('no single step, property or limit');
+  expect(stdout).toContain('no single removal or raised limit');
+});
+
+test('does not clear a step without which the check fails differently', async () => {
+  const { stdout } = await why(`${BARE}
+  - { host: m1, run: echo wrong > /tmp/a }
+  - { expect: { file: /tmp/a, host: m1, contains: right } }`);
+  expect(stdout).toMatch(/fails\s+differently\s+without\s+s.yaml:3/);
 });
 
 test('explains each cell of a matrix by its own steps', async () => {
@@ -333,7 +340,7 @@ test('says when its budget is used up, and does not claim that nothing helps', a
   const { stdout, experiment } = await why(MANY, {}, '--why-runs', '4');
   expect(experiment).toMatchObject({ end: 'budget', runs: 4 });
   expect(stdout).toContain('--why-runs');
-  expect(stdout).not.toContain('no single step');
+  expect(stdout).not.toContain('no single');
 });
 
 test.skipIf(process.platform === 'win32')('keeps the failure at Ctrl-C', async () => {
