@@ -31,7 +31,7 @@ test('passing cells are compared by the checked measure, and name their longest 
 test('a run that passes explains its outage with -v', async () => {
   const here = project({ 'a.yaml': `cluster: quorate/zookeeper${WITH_CLIENTS}` });
   expect((await here.run('run', 'a.yaml', '-v')).stdout).toMatch(
-    /users: .* waited .*\n.*syncLimit/,
+    /users: .* went unserved .*\n.*syncLimit/,
   );
 });
 

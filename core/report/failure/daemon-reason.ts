@@ -1,5 +1,6 @@
 /** Says why a daemon does not work: its state or how it ended, and its error. */
 
+import { compact, unique } from '../../base/util/lists.ts';
 import type { BrokenDaemon, DaemonEnding, SignalSender } from '../../scenario/result.ts';
 
 /**
@@ -24,8 +25,26 @@ function describeEnding(
 ): string {
   if (signal === undefined) return `exited with status ${code}`;
   if (signal === 'POWER') return 'died in a power failure';
+  return describeSignal(signal, describeSender(sender, file), count);
+}
+
+/** Such as `were killed by lines 7 and 8`, if several steps of `file` ended all these daemons with the same signal. */
+export function describeEndingBySteps(
+  daemons: readonly BrokenDaemon[],
+  file: string,
+): string | undefined {
+  const signal = daemons[0]?.ending?.signal;
+  const isAlike = ({ ending }: BrokenDaemon) =>
+    ending?.signal === signal && ending?.sender?.step?.file === file;
+  const lines = unique(compact(daemons.map(({ ending }) => ending?.sender?.step?.line)));
+  if (signal === undefined || lines.length < 2 || !daemons.every(isAlike)) return undefined;
+  lines.sort((a, b) => a - b);
+  const agent = `lines ${lines.slice(0, -1).join(', ')} and ${lines.at(-1)}`;
+  return describeSignal(signal, agent, daemons.length);
+}
+
+function describeSignal(signal: string, agent: string | undefined, count: number): string {
   const was = count > 1 ? 'were' : 'was';
-  const agent = describeSender(sender, file);
   if (signal === 'KILL') return `${was} killed by ${agent ?? 'SIGKILL'}`;
   if (signal === 'TERM') return `${was} stopped by ${agent ?? 'SIGTERM'}`;
   return `${was} ended by SIG${signal}${agent ? ` from ${agent}` : ''}`;

@@ -1,7 +1,7 @@
 /** Formats an outage: who waited how long, and where the time went. */
 
 import type { Failure, OutageResult, TimeSpent } from '../../scenario/result.ts';
-import { humanDuration } from '../text/units.ts';
+import { formatTimestamp, humanDuration } from '../text/units.ts';
 import { padStart } from '../text/width.ts';
 
 /** Unexplained time below this is not reported. */
@@ -21,7 +21,9 @@ export function formatOutage(outage: OutageResult): string[] {
 }
 
 export function describeWait({ subject, fromMs, toMs, isOpen }: OutageResult): string {
-  return `${subject} ${isOpen ? 'is still waiting after' : 'waited'} ${humanDuration(toMs - fromMs)}`;
+  const length = humanDuration(toMs - fromMs);
+  if (isOpen) return `${subject} is still unserved after ${length}`;
+  return `${subject} went unserved for ${length}, from ${formatTimestamp(fromMs)} s`;
 }
 
 /** Returns the parts of an outage, each as its duration and what the client waited for. */

@@ -7,7 +7,7 @@ import { formatHosts } from '../summary/roles.ts';
 import { sanitizeLine } from '../text/clean.ts';
 import type { Style } from '../text/style.ts';
 import { pluralize } from '../text/units.ts';
-import { describeCondition, hasUnplannedReason } from './daemon-reason.ts';
+import { describeCondition, describeEndingBySteps, hasUnplannedReason } from './daemon-reason.ts';
 import { markedPlace } from './interrupted-steps.ts';
 import { clip, heightOf, type Part } from './screen.ts';
 
@@ -39,7 +39,8 @@ export function brokenPart(failure: Failure, style: Style): Part {
       );
       more -= group.length;
     }
-    const counts = heightOf(shown) < height && countDaemons(more, healthy, unstarted);
+    const counts =
+      heightOf(shown) < height && countDaemons(more, healthy, unstarted, shown.length > 0);
     return [...shown, ...compact([counts]).map(style.dim)];
   };
   const hasReason = broken.some(hasUnplannedReason);
@@ -70,22 +71,29 @@ function describeBroken(
   const isShared = group.every((daemon) => describeCondition(daemon, file) === condition);
   const subject = `${role}${hosts.length > 1 ? 's' : ''} on ${where}`;
   if (isShared) return sanitizeLine(`${subject} ${describeCondition(example, file, hosts.length)}`);
+  const bySteps = describeEndingBySteps(group, file);
+  if (bySteps) return sanitizeLine(`${subject} ${bySteps}`);
   const { host, ending, error } = example;
   const detail = ending ? `the one on ${host} ${condition}` : error && `on ${host}: ${error}`;
   return sanitizeLine(compact([`${subject} are ${state}`, detail]).join('; '));
 }
 
-/** Such as `2 more daemons are broken, 9 are running`. */
-function countDaemons(moreBroken: number, healthy: number, unstarted: number): string {
+/** Such as `2 more daemons are broken, 9 others are running`. */
+function countDaemons(
+  moreBroken: number,
+  healthy: number,
+  unstarted: number,
+  followsList: boolean,
+): string {
   const counts = [
     [moreBroken, 'more daemon', 'is broken', 'are broken'],
-    [healthy, 'daemon', 'is running', 'are running'],
+    [healthy, followsList ? 'other daemon' : 'daemon', 'is running', 'are running'],
     [unstarted, 'daemon', 'has not been started', 'have not been started'],
   ] as const;
   return counts
     .filter(([count]) => count > 0)
     .map(([count, noun, singular, plural], at) => {
-      const subject = at === 0 ? pluralize(count, noun) : count;
+      const subject = at === 0 ? pluralize(count, noun) : pluralize(count, 'other');
       return `${subject} ${count === 1 ? singular : plural}`;
     })
     .join(', ');

@@ -199,11 +199,24 @@ function tellingEvents(failure: Failure): CauseLink[] {
     ...own.map(([last]) => last),
     // What a step did to a file or a key.
     reactions.find(({ isInferred, process, host }) => isInferred && host && !process),
-    !hasError && !lastChange && reactions.find(({ process }) => process),
+    !hasError &&
+      !lastChange &&
+      (faultNearOutage(failure) ?? reactions.find(({ process }) => process)),
     ...own.flat(),
     otherOperationErrors(failure)[0],
     ...(steps.length > 0 ? [] : evidence.toReversed().slice(0, 2)),
   ]).filter((link) => !isShown(link));
+}
+
+/** The fault nearest in time to the start of an outage that is over. The chain only explains how it ended. */
+function faultNearOutage(failure: Failure): CauseLink | undefined {
+  const { causes, faults = [] } = failure;
+  const outage = failedOutage(failure);
+  if (!outage || outage.isOpen || rootOf(failure)) return undefined;
+  const distanceMs = ({ timeMs }: CauseLink) => Math.abs(timeMs - outage.fromMs);
+  const steps = [...faults, ...causes.filter(({ place, process }) => place && !process)];
+  const near = steps.filter((step) => distanceMs(step) < outage.toMs - outage.fromMs);
+  return maxBy(near, (step) => -distanceMs(step));
 }
 
 /** The part `broken` has the states. */

@@ -10,11 +10,11 @@ import { collapsibleSections } from '../transcript.ts';
 /** Maximum width of a command quoted in a hint. */
 const COMMAND_WIDTH = 32;
 
-/** Describes failovers, such as `m1 was the active NameNode until 65.412 s. m2 took over 1.4 s later.` */
+/** Describes failovers, such as `m1 served as the active NameNode until 65.412 s. m2 took over 1.4 s later.` */
 export function formatTakeovers(scenario: ScenarioReport): string[] {
   return lastTakeovers(scenario).map(({ of, before, after, fromMs, toMs }) => {
     const later = humanDuration(toMs - fromMs);
-    return `   ${before} was the ${of} until ${formatTimestamp(fromMs)} s. ${after} took over ${later} later.`;
+    return `   ${before} served as the ${of} until ${formatTimestamp(fromMs)} s. ${after} took over ${later} later.`;
   });
 }
 

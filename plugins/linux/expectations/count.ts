@@ -76,7 +76,9 @@ export const count = defineExpectation({
       const states = all().map(({ host, state }) => concat`${host} ${term(state ?? 'starting')}`);
       const list = states.length > 0 ? concat` (${joinTexts(states, ', ')})` : '';
       const only = host ? msg`[on-hosts]  on ${world.hosts(host).join(', ')}` : '';
-      const others = except ? msg`[except-hosts]  except on ${world.hosts(except).join(', ')}` : '';
+      const others = except
+        ? msg`[except-hosts] , not counting ${world.hosts(except).join(', ')}`
+        : '';
       return render({ saw: concat`${seen} ${describeSelector(count)}${only}${others}${list}` });
     };
     return {

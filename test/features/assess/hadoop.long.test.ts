@@ -209,7 +209,7 @@ describe('a power failure under the workloads of a new project', () => {
       },
     });
     expect(code).toBe(1);
-    expect(stdout).toMatch(/rows: the region of r0\d waited [23] min/);
+    expect(stdout).toMatch(/rows: the region of r0\d went unserved for [23] min/);
     expect(stdout).toMatch(
       /HRegionServer: waiting for its session to expire; timeout 2 min, set by `zookeeper.session.timeout`/,
     );

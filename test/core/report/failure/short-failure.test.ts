@@ -91,10 +91,38 @@ test('similar daemons share a line, healthy ones are counted, and guesses appear
   };
   const short = await screenOf(parts);
   expect(short).toContain('NameNodes on m1, m2 are gone: IOException: bad epoch');
-  expect(short).toContain('5 daemons are running');
+  expect(short).toContain('5 other daemons are running');
   expect(short).not.toMatch(/^ +cause /m);
   expect(short).not.toMatch(/harmless|DataNode/);
   expect(await screenOf(parts, true)).toMatch(/harmless[\s\S]*bad epoch[\s\S]*DataNode/);
+});
+
+test.each([
+  ['KILL', 'NameNodes on m1, m2 were killed by lines 7 and 8'],
+  ['TERM', 'are gone; the one on m1 was killed'],
+])('daemons that two steps ended, with KILL and %s: %s', async (second, sentence) => {
+  const broken = ['KILL', second].map((signal, at) => {
+    const step = { title: 'fault', file: 's.yaml', line: 7 + at };
+    const ending = { code: 137, signal, sender: { step } };
+    return { host: `m${at + 1}`, role: 'NameNode', state: 'gone', ending };
+  });
+  expect(await screenOf({ daemons: { broken, healthy: 0, unstarted: 0 } })).toContain(sentence);
+});
+
+test('an outage is shown with its start, and with a fault only if one is near it', async () => {
+  const kill = (host: string, timeMs: number) =>
+    link(`kill ${host}`, { timeMs, host: '', process: '', place: { file: 's.yaml', line: 8 } });
+  const outage = { workload: 'u', subject: 'a region', isOpen: false, said: undefined, spent: [] };
+  const screenFrom = (fromMs: number) =>
+    screenOf({
+      outages: [{ ...outage, fromMs, toMs: fromMs + 16_000 }],
+      causes: [link('is acknowledged'), kill('m4', 47_000)],
+      faults: [kill('m2', 32_000), kill('m3', 37_000)],
+    });
+  const text = await screenFrom(37_020);
+  expect(text).toContain('a region went unserved for 16.0 s, from 37.020 s');
+  expect(text.match(/kill m\d|is acknowledged/g)).toEqual(['kill m3']);
+  expect(await screenFrom(90_000)).not.toContain('kill');
 });
 
 test('`later` names the longest timeout, and `events` omits what `broken` already says', async () => {
