@@ -19,6 +19,15 @@ export const WRONG_KEY_HINTS: Readonly<Record<string, Text>> = {
   node: msg`[write-host-also] write \`host:\`, which also takes a list`,
 };
 
+/** Only for steps that run or type a command: a fault or a check may have options with these names. */
+export const WRONG_COMMAND_KEY_HINTS: ReadonlyMap<string, Text> = new Map([
+  ['contains', write('expect: { contains: TEXT }')],
+  [
+    'input',
+    msg`[write-type-or-stdin] write \`{ terminal: NAME, type: LINE }\` to type into a running program, or \`stdin:\` on a \`run\` step`,
+  ],
+]);
+
 /** The nearest spelling would mislead here, as `restart` does for `start`. */
 export const WRONG_FAULT_HINTS: ReadonlyMap<string, Text> = new Map([
   ['start', msg`[write-heal-daemons] to start daemons that are down, write \`{ heal: daemons }\``],

@@ -5,7 +5,7 @@ import { didYouMean } from '../../plugin/values/names.ts';
 import { formatList, reportWrongShape } from '../../plugin/values/problem.ts';
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/values/source.ts';
 import { readKeyword, readKeywords } from '../grammar/word.ts';
-import { WRONG_KEY_HINTS } from '../grammar/wrong-keys.ts';
+import { WRONG_COMMAND_KEY_HINTS, WRONG_KEY_HINTS } from '../grammar/wrong-keys.ts';
 import type { Step } from '../model.ts';
 import type { StepBase } from '../step-parts.ts';
 import { stepTitle } from '../step-title.ts';
@@ -132,7 +132,7 @@ function reportMissingVerb(map: MapNode, scope: Scope): undefined {
   for (const { key, keyAt } of unknown) {
     const hint = scope.registry.faults.has(key)
       ? msg`[write-fault-options] write \`fault: ${key}\`, followed by its options`
-      : wrongKeyHint(key, [...VERB_NAMES, ...Object.keys(MODIFIERS)]);
+      : (commandKeyHint(key, map) ?? wrongKeyHint(key, [...VERB_NAMES, ...Object.keys(MODIFIERS)]));
     scope.report('language/unknown-key', { key, where: msg`[step] a step` }, keyAt, hint);
   }
   if (unknown.length > 0) return;
@@ -161,11 +161,17 @@ function checkKeys(map: MapNode, entry: MapEntry, scope: Scope): boolean {
       continue;
     }
     const hint =
+      commandKeyHint(key, map) ??
       wrongKeyHint(key, [verb, ...beside, ...VERB_NAMES]) ??
       msg`[takes] \`${verb}\` takes ${formatList(beside, 'and', 20)}`;
     scope.report('language/unknown-key', { key, where: `\`${verb}\`` }, keyAt, hint);
   }
   return reported.length > 0;
+}
+
+function commandKeyHint(key: string, { entries }: MapNode): Text | undefined {
+  const isCommand = entries.some((entry) => ['run', 'type', 'terminal'].includes(entry.key));
+  return isCommand ? WRONG_COMMAND_KEY_HINTS.get(key) : undefined;
 }
 
 function wrongKeyHint(key: string, candidates: readonly string[]): Text | undefined {

@@ -36,6 +36,9 @@ import { describeOwnerMismatch, resolveOwnerSelector, SESSION_HELD } from './own
 
 const NUMBERS = ['dataVersion', 'cversion', 'aclVersion', 'numChildren', 'dataLength'] as const;
 
+/** Valid as data, but more likely meant as a state. */
+const ABSENCE_WORDS: readonly string[] = ['gone', 'absent', 'deleted', 'missing'];
+
 const COMMITTED = 'zookeeper/committed';
 
 const count = (about: string) => t.quantity(t.int(), { about, optional: true });
@@ -138,10 +141,15 @@ function checkView(
   const absent = newest.exists ? undefined : `${znode} never existed`;
   const wrong = differences(options, newest, world);
   const there = newest.exists ? describe(newest) : msg`[does-not-exist] ${znode} does not exist`;
-  const saw = wrong.length === 0 ? there : joinTexts(wrong, '\n');
+  const saw = wrong.length === 0 ? there : concat`${joinTexts(wrong, '\n')}${absenceHint(options)}`;
   // The last transaction that changed the node.
   const made = world.events(COMMITTED).findLast(({ data }) => data.zxid === newest.mzxid);
   return render({ holds: wrong.length === 0, saw, absent, evidence: made && [made] });
+}
+
+function absenceHint({ is }: Wanted): Text {
+  if (is?.kind !== 'text' || !ABSENCE_WORDS.includes(is.text)) return '';
+  return msg`[znode-is-data] ; \`is\` compares the data: did you mean \`exists: false\`?`;
 }
 
 interface ZnodeView {

@@ -1228,6 +1228,9 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'unknown-comparison': '使用了未知的比较词',
   'write-wait': '请写 `wait:`',
   'write-with-unit': '请写 `{1}{2}`',
+  'write-type-or-stdin':
+    '要向运行中的程序输入，请写 `{ terminal: NAME, type: LINE }`；或在 `run` 步骤中写 `stdin:`',
+  'znode-is-data': '；`is` 比较的是数据：是否想写 `exists: false`？',
   'write-within': '请写 `within:`',
   wrong: '有误',
 
