@@ -20,5 +20,5 @@ it('a time-out of a traced client names the server that it waited for', async ()
     },
   });
   const timeout = trace.find(({ data }) => data.label === 'no session from the server');
-  expect(timeout?.awaits).toEqual(['m1:2181']);
+  expect(timeout?.awaits).toEqual(['m1:2181', expect.stringContaining('awaits-session')]);
 });
