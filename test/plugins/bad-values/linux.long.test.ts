@@ -43,8 +43,8 @@ test.each([
   [`bash -c 'groupadd -g 77 staff2; getent group staff2'`, 'staff2:x:77:'],
   [`bash -c 'rsync -a d d/in; find d -name f'`, 'd/f\nd/in/d/f\n'],
   [`cat d/${'here/'.repeat(39)}f`, '1\n2\n3'],
-  ['scp -r d m2:/tmp', 'more than 32 nested folders'],
-  [`bash -c 'mkdir -p e/in; scp -r e m1:/tmp/e/in'`, 'more than 32 nested folders'],
+  ['scp -r d m2:/tmp', 'more than 32 nested directories'],
+  [`bash -c 'mkdir -p e/in; scp -r e m1:/tmp/e/in'`, 'more than 32 nested directories'],
   [`bash -c 'f() { f; f; }; f'`, 'not modelled: more than 500 nested commands'],
   [`bash -c '(sleep 8; touch done) & until [ -f done ]; do :; done; echo seen'`, 'seen'],
 ])('`%s` ends by itself', async (line, output) => {
