@@ -42,7 +42,7 @@ export const application = defineExpectation({
   example: { application: 'word count', status: 'SUCCEEDED' },
   commands: {
     'State and status': 'yarn application -list -appStates ALL',
-    Attempts: 'yarn applicationattempt -list <application ID>',
+    Attempts: 'yarn applicationattempt -list APPLICATION_ID',
   },
   kinds: ({ attempts }) => [CHANGED, ACTIVATED, REMOVED, ...(attempts ? [ATTEMPT] : [])],
   conflict: ({ is, status, attempts }) =>

@@ -29,6 +29,7 @@ export interface Question {
   /** The check is unknown while the command's answer is out of date. */
   readonly mayBeUnknown?: boolean;
   readonly logFile?: string;
+  readonly applicationId?: string;
 }
 
 export interface Subject {
@@ -82,7 +83,9 @@ function commandOf(question: Question): string {
   return CHECKS[checkName(question)]!.commands![question.command]!.replace(
     /<(\w+)>/g,
     (_, option) => String(check[option]),
-  ).replace('LOGFILE', question.logFile ?? '');
+  )
+    .replace('LOGFILE', question.logFile ?? '')
+    .replace('APPLICATION_ID', question.applicationId ?? '');
 }
 
 /** A command takes time, so its checks are evaluated before and after it. */

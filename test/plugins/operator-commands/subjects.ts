@@ -248,6 +248,16 @@ function yarn(recovers: boolean): Subject {
           listed(name, 'status', 'SUCCEEDED'),
         ]),
       },
+      {
+        command: 'Attempts',
+        applicationId:
+          '$(timeout 60 yarn application -list -appStates ALL|grep Sleep|cut -f1|sort|tail -1)',
+        answered: /^Total number of application attempts/m,
+        checks: [1, 2].map((attempts) => [
+          { application: 'Sleep job', attempts },
+          (output) => output.includes(`attempts :${attempts}\n`),
+        ]),
+      },
     ],
   };
 }
