@@ -16,4 +16,5 @@ export const BEHAVIOURS = {
   fipsServerRefusesDigest: 'ZOOKEEPER-5043',
   fipsSkipsPeerNames: 'fips-skips-peer-names',
   noQuorumReverseLookup: 'no-quorum-reverse-lookup',
+  zxidInWatchEvents: 'zxid-in-watch-events',
 } as const;

@@ -135,6 +135,12 @@ export const releases: ReleaseTable = {
       affects: { verdicts: 'replacements', roles: [ROLE] },
       source: '`QuorumPeer` of 3.4.6 and 3.4.7',
     },
+    {
+      since: '3.9',
+      behaviour: BEHAVIOURS.zxidInWatchEvents,
+      about: 'a watch event has the zxid that triggered it, which `zkCli.sh` prints',
+      source: '`WatchedEvent` of 3.9.0',
+    },
     ...SECURITY_DEFAULTS,
     ...FIXED_BUGS,
   ],

@@ -278,7 +278,8 @@ export class ClientCnxn {
     if (header.xid === Xid.notification) {
       const { type, state, path } = WatcherEvent.read(body);
       this.#calls.notified(type, path);
-      this.#events.queueEvent({ type, state, path: withoutChroot(this.chroot, path) });
+      const event = { type, state, path: withoutChroot(this.chroot, path) };
+      this.#events.queueEvent(header.zxid < 0n ? event : { ...event, zxid: `${header.zxid}` });
       return;
     }
     if (this.#sasl.isRunning) return this.#sasl.onReply(header, body);

@@ -17,6 +17,8 @@ export interface WatchedEvent {
   readonly state: number;
   /** The client's path (without chroot). Null for a session event. */
   readonly path: string | null;
+  /** The triggering transaction in decimal, if the server sends it, as it does since ZooKeeper 3.9. */
+  readonly zxid?: string;
 }
 
 export type Watcher = (event: WatchedEvent) => void;

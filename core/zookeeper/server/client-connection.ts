@@ -19,6 +19,7 @@ import {
   isAllowed,
   mergeIds,
 } from '../tree/acl.ts';
+import { BEHAVIOURS } from '../version.ts';
 import type { ConnectedClient } from './connected-client.ts';
 import type { ConnectedClients } from './connected-clients.ts';
 import { ConnectionLog } from './connection-log.ts';
@@ -100,18 +101,19 @@ export class ClientConnection implements ConnectedClient {
   }
 
   /** Sends a watch event, unless the client may not read the node. */
-  notify(type: number, path: string, acl?: readonly Acl[]): void {
+  notify(type: number, path: string, acl?: readonly Acl[], zxid = -1n): void {
     const { sys } = this.clients;
     const { skipACL, auth } = this.clients.config;
     const isHidden = acl !== undefined && !skipACL && !isAllowed(acl, Perm.read, this.ids, auth);
     if (isHidden && !mutant(sys, 'tell-without-permission')) return;
-    if (mutant(sys, 'watch-after-data')) return sys.soon(() => this.sendEvent(type, path));
-    if (mutant(sys, 'watch-fires-twice')) this.sendEvent(type, path);
-    this.sendEvent(type, path);
+    if (mutant(sys, 'watch-after-data')) return sys.soon(() => this.sendEvent(type, path, zxid));
+    if (mutant(sys, 'watch-fires-twice')) this.sendEvent(type, path, zxid);
+    this.sendEvent(type, path, zxid);
   }
 
-  private sendEvent(type: number, path: string): void {
-    const size = this.reply(Xid.notification, -1n, Code.ok, (output) => {
+  private sendEvent(type: number, path: string, zxid: bigint): void {
+    const hasZxid = this.clients.sys.release.behaviours.includes(BEHAVIOURS.zxidInWatchEvents);
+    const size = this.reply(Xid.notification, hasZxid ? zxid : -1n, Code.ok, (output) => {
       output.int(type);
       output.int(KeeperState.syncConnected);
       output.string(path);

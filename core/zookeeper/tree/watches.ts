@@ -12,7 +12,7 @@ export interface ServerWatcher {
   /** True if the watcher can no longer receive events. */
   readonly closed: boolean;
   /** Delivers an event. If `acl` is given, the event is dropped unless the watcher has read permission. */
-  notify(type: number, path: string, acl?: readonly Acl[]): void;
+  notify(type: number, path: string, acl?: readonly Acl[], zxid?: bigint): void;
 }
 
 export type WatchMode = 'standard' | 'persistent' | 'recursive';
@@ -76,6 +76,7 @@ export class WatchTable {
   trigger(
     path: string,
     type: number,
+    zxid: bigint,
     acl: readonly Acl[],
     notified?: ReadonlySet<ServerWatcher>,
   ): ReadonlySet<ServerWatcher> | undefined {
@@ -89,7 +90,7 @@ export class WatchTable {
     }
     if (this.recursive > 0 && !isChildEvent) this.collectRecursive(path, targets);
     for (const watcher of targets) {
-      if (!notified?.has(watcher)) watcher.notify(type, path, acl);
+      if (!notified?.has(watcher)) watcher.notify(type, path, acl, zxid);
     }
     if (targets.size === 0) return undefined;
     this.metrics?.watchesFired(type, targets.size);

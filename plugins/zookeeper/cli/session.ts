@@ -7,6 +7,7 @@
  * - Without a live session, commands print "Not connected" and succeed.
  */
 
+import { BEHAVIOURS } from '../../../core/plugin/internal.ts';
 import {
   JavaException,
   numberFormatException,
@@ -131,7 +132,9 @@ export class CliSession {
       return new ZooKeeper(this.sys, this.servers, {
         ...this.options,
         watcher: (event) => {
-          if (this.showsEvents) this.sys.print(`\nWATCHER::\n\n${eventText(event)}`);
+          const hasZxid = this.sys.release.behaviours.includes(BEHAVIOURS.zxidInWatchEvents);
+          const zxid = hasZxid ? ` zxid: ${event.zxid ?? -1}` : '';
+          if (this.showsEvents) this.sys.print(`\nWATCHER::\n\n${eventText(event)}${zxid}`);
         },
       });
     } catch (error) {

@@ -73,6 +73,8 @@ export default {
   // Optional, because this event only serves to explain a failed znode check.
   optionalEvents: ['zookeeper/committed'],
   masks: [
+    // JLine 3 complains because the input of a real host's terminal is a pipe.
+    [/.* org\.jline\.utils\.Log logr$|^WARNING: Unable to create a system terminal.*/, ''],
     [/^ERROR \[.*?\] - /, 'ERROR '],
     [/^(Zookeeper version|Latency min\/avg\/max|Received|Sent|Connections): .*/, '$1: …'],
   ],
