@@ -24,8 +24,7 @@ timeline:
   - let: { old: active NameNode, new: standby NameNode }
   - host: new
     run: |
-      ssh-keygen -q -t rsa -N '' -f ~/.ssh/id_rsa
-      ssh-copy-id ${{ old.host }}
+      ssh-keygen -p -N '' -f ~/.ssh/id_rsa
       ssh ${{ old.host }} true
   - { fault: kill, process: NameNode, host: old }
   - expect:
