@@ -67,7 +67,7 @@ export default {
         // It is in the election even if this call fails, as on an old connection to a restarted NameNode.
         standby:
           /ZKFailoverController: (Successfully transitioned|Couldn't transition) .* to standby state$/,
-        withdrawn: /Quitting master election for/,
+        withdrawn: /Quitting master election for|Quitting election marking fencing necessary/,
       },
       events: [
         {
