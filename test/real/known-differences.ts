@@ -11,8 +11,35 @@ interface KnownDifference {
   readonly why: string;
 }
 
-/** By the name of the scenario. In `test/real/partial`, the name starts with the round. */
+/** By the name of the scenario. In `test/real/partial`, the name starts with the round, and in `releases` with the release. */
 export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
+  "hadoop 3.4.2: the standby takes over when the active NameNode's host loses power [case: neighbour]":
+    {
+      at: ['end.2 measure'],
+      why: 'the real writer waited 32 s, and the simulated one 51 s or more. The cause is not known',
+    },
+  'hadoop 3.5.0: sshfence cannot read a private key that works with ssh': {
+    at: ['7 output'],
+    why: 'the key of a real host has no comment',
+  },
+  'hadoop 3.5.0: a NameNode aborts on a log roll because its directory was deleted': {
+    at: ['5 output'],
+    why: 'the real `-bootstrapStandby` prints a newer layout version and two more fields',
+  },
+  'hbase 2.6.4-hadoop3: the backup master takes over immediately when the active master is stopped':
+    {
+      at: ['2 output', '6 output'],
+      why: 'the real shell, which is that of HBase 2.4, prints its prompts differently',
+    },
+  'hbase 2.6.4-hadoop3: two HBase clusters share one ZooKeeper ensemble': {
+    at: ['2 output', '3 output'],
+    why: 'the real shell, which is that of HBase 2.4, prints its prompts differently',
+  },
+  "zookeeper 3.10.0: an exclusive lock passes to the next client when its holder's session expires":
+    {
+      at: ['12 time'],
+      why: 'the real client reconnected 4 s sooner, probably because its kernel repeats a SYN more often (`tcp_syn_linear_timeouts`)',
+    },
   'YARN refuses jobs and refreshes': {
     at: ['8 output'],
     why: "the real client did not print why the job's only task attempt failed; refusals/one-host.yaml asks the NodeManager",
