@@ -82,7 +82,7 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   },
   'graceful_stop.sh moves the regions away and back, over a lossy link': {
     at: ['3 output'],
-    why: 'the real RegionMover was stuck for a minute on an empty region. Here a region with data moves back first, and the server reports to the master during its warm-up',
+    why: 'the real warm-up took only 0.7 s, so the region moved before the server had reported, and RegionMover was stuck for a minute. The simulation wins that race, with a note',
   },
   'a follower that was briefly down catches up with a DIFF': {
     at: ['3 output'],

@@ -8,7 +8,7 @@ import { SYSTEM_NAMESPACE, tableParts } from '../protocols/names.ts';
 import { EXECUTE_PROCEDURES, type ExecuteProcedures } from '../protocols/servers.ts';
 import { hasReferences } from '../regionserver/reference.ts';
 import { encodeThrottleSwitch, readThrottleSwitch } from '../zookeeper/znode-contents.ts';
-import { needsWarmUp, warmUp } from './assignment/warm-up.ts';
+import { needsWarmUp, noteEarlyMove, warmUp } from './assignment/warm-up.ts';
 import { clusterStatus } from './cluster-status.ts';
 import type { HMaster } from './master.ts';
 import { isRunning } from './procedure-executor.ts';
@@ -76,8 +76,10 @@ export function masterService(master: HMaster): RpcImplementation<MasterService>
     moveRegion: async ({ region, destServerName }) => {
       const node = states.get(region);
       if (destServerName !== undefined && destServerName === node.server) return;
-      if (destServerName !== undefined && needsWarmUp(master, destServerName))
-        await warmUp(master, node.info, destServerName);
+      if (destServerName !== undefined) {
+        noteEarlyMove(master, destServerName);
+        if (needsWarmUp(master, destServerName)) await warmUp(master, node.info, destServerName);
+      }
       return run(regionTransition(node, 'MOVE', destServerName));
     },
     assignRegion: ({ region }) => run(regionTransition(states.get(region), 'ASSIGN')),

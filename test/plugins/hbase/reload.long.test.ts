@@ -27,6 +27,7 @@ async function isStuck(seed: number, commands: string, properties = {}): Promise
   const { commands: typed } = run.steps.findLast(({ title }) => title.includes('graceful_stop'))!;
   const output = typed.flatMap((command) => command.output.map(({ text }) => text)).join('');
   expect(output).toContain('Moving 2 regions to rs2');
+  expect(run.result.caveats?.map(({ name }) => name) ?? []).toContain('HBASE-25032');
   return output.includes('stuck on rs1');
 }
 

@@ -198,6 +198,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'value-left-out': '它的值没有包含在所运行的集群中',
   webhdfs: 'WebHDFS 的 {1}',
   'would-fail': '{1} 在这里会出错（{2}）：{3}',
+  'move-before-report':
+    '在服务器首次汇报之前移过去的 Region 可能落到别处，或者让 RegionMover 等待一分钟',
   'test-jar-lacks': '它的测试 jar 不认识程序 {1}',
   'write-last-time': '上次是 active 时的一次写入很晚才失败，使 ResourceManager 又变回 standby',
 
