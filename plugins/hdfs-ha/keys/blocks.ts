@@ -48,6 +48,9 @@ export const DEAD_AFTER = rule.combinedLimit({
 const RELOADS_REPLICATION = { since: '3.1.3', except: [{ since: '3.2', before: '3.2.1' }] };
 const USUAL_FACTS: HadoopFacts = { readBy: NAMESYSTEM, reloadedBy: NO_DAEMON };
 
+/** Unlike a real one, a simulated job client reads the limits too, to decide whether it must ask the NameNode. */
+const LIMIT_READERS = [...NAMESYSTEM, 'clients'];
+
 export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   'dfs.replication': int(
     3,
@@ -58,9 +61,11 @@ export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
     },
   ),
   'dfs.replication.max': int(512, 'maximum replication factor that a client may request', {
+    readBy: LIMIT_READERS,
     onChange: rule.tighterLimit(),
   }),
   'dfs.namenode.replication.min': int(1, 'number of replicas required to complete a block', {
+    readBy: LIMIT_READERS,
     onChange: rule.lessProtection(rule.raised),
   }),
   'dfs.blocksize': size('134217728', 'block size for new files', {
