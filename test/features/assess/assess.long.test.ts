@@ -109,7 +109,7 @@ describe('an ensemble', () => {
       harmless: 1,
     });
     const { stdout } = await here.run('run', 'rows/ash-loses-power-while-it-leads.yaml');
-    expect(stdout).toContain('ash was the leader of ZooKeeper');
+    expect(stdout).toContain('ash served as the leader of ZooKeeper');
     expect(await here.assess('etc', '--only', 'power', '--limit', '5s')).toMatchObject({ code: 1 });
   });
 
