@@ -107,7 +107,7 @@ export class DataTree {
     node.data = data;
     node.stat = { ...node.stat, version, mzxid: zxid, mtime: time };
     this.metrics?.wrote(path, data.length);
-    this.dataWatches.trigger(path, EventType.nodeDataChanged, zxid, node.acl);
+    this.dataWatches.trigger(path, EventType.nodeDataChanged, node.acl, undefined, zxid);
   }
 
   apply(header: TxnHeader, txn: Txn): TxnResult {
@@ -216,8 +216,14 @@ export class DataTree {
     const stat = node.clientStat();
     this.quotas.created(path, node);
     this.metrics?.wrote(path, node.data?.length ?? 0);
-    this.dataWatches.trigger(path, EventType.nodeCreated, zxid, node.acl);
-    this.childWatches.trigger(parentPath || '/', EventType.nodeChildrenChanged, zxid, parent.acl);
+    this.dataWatches.trigger(path, EventType.nodeCreated, node.acl, undefined, zxid);
+    this.childWatches.trigger(
+      parentPath || '/',
+      EventType.nodeChildrenChanged,
+      parent.acl,
+      undefined,
+      zxid,
+    );
     return { type, path, err: Code.ok, stat };
   }
 
@@ -236,9 +242,21 @@ export class DataTree {
     this.unindex(path, node.stat.ephemeralOwner);
     this.quotas.deleted(path, node);
     this.metrics?.wrote(path, 0);
-    const notified = this.dataWatches.trigger(path, EventType.nodeDeleted, zxid, node.acl);
-    this.childWatches.trigger(path, EventType.nodeDeleted, zxid, node.acl, notified);
-    this.childWatches.trigger(parentPath || '/', EventType.nodeChildrenChanged, zxid, parent.acl);
+    const notified = this.dataWatches.trigger(
+      path,
+      EventType.nodeDeleted,
+      node.acl,
+      undefined,
+      zxid,
+    );
+    this.childWatches.trigger(path, EventType.nodeDeleted, node.acl, notified, zxid);
+    this.childWatches.trigger(
+      parentPath || '/',
+      EventType.nodeChildrenChanged,
+      parent.acl,
+      undefined,
+      zxid,
+    );
     return Code.ok;
   }
 
@@ -253,7 +271,13 @@ export class DataTree {
     if (type !== Op.setACL) {
       this.quotas.changed(path, before, node);
       this.metrics?.wrote(path, node.data?.length ?? 0);
-      this.dataWatches.trigger(path || '/', EventType.nodeDataChanged, node.stat.mzxid, node.acl);
+      this.dataWatches.trigger(
+        path || '/',
+        EventType.nodeDataChanged,
+        node.acl,
+        undefined,
+        node.stat.mzxid,
+      );
     }
     return { type, path, err: Code.ok, stat };
   }

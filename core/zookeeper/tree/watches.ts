@@ -76,9 +76,9 @@ export class WatchTable {
   trigger(
     path: string,
     type: number,
-    zxid: bigint,
     acl: readonly Acl[],
     notified?: ReadonlySet<ServerWatcher>,
+    zxid?: bigint,
   ): ReadonlySet<ServerWatcher> | undefined {
     if (this.byPath.size === 0) return undefined;
     const targets = new Set<ServerWatcher>();
