@@ -49,7 +49,7 @@ const RELOADS_REPLICATION = { since: '3.1.3', except: [{ since: '3.2', before: '
 const USUAL_FACTS: HadoopFacts = { readBy: NAMESYSTEM, reloadedBy: NO_DAEMON };
 
 /** Unlike a real one, a simulated job client reads the limits too, to decide whether it must ask the NameNode. */
-const LIMIT_READERS = [...NAMESYSTEM, 'clients'];
+const LIMIT_READERS = [...NAMESYSTEM, 'clients'] as const;
 
 export const blockKeys = keysWith(USUAL_FACTS, 'hdfs-site.xml', {
   'dfs.replication': int(
