@@ -7,6 +7,7 @@ import type { Terminals } from './actions/terminals.ts';
 import type { ClientEvidence } from './assertions/client-evidence.ts';
 import type { CheckNotes } from './assertions/notes.ts';
 import type { FailureDraft, FailureReason } from './outcome.ts';
+import type { RandomLabels } from './random-labels.ts';
 import type { TimelineHost } from './timeline.ts';
 import type { TimelineMode } from './timeline-mode.ts';
 import type { BoundNames } from './view/names.ts';
@@ -23,6 +24,7 @@ export interface RunContext {
   readonly terminals: Terminals;
   readonly names: BoundNames;
   readonly notes: CheckNotes;
+  readonly randomLabels: RandomLabels;
   /** The faults that were skipped, have not fired, or changed nothing. */
   readonly missedFaults: Set<Step>;
   readonly clientEvidence: ClientEvidence;
@@ -32,7 +34,7 @@ export interface RunContext {
   readonly uptimeUs: number;
   readonly mode: TimelineMode;
   readonly failure: FailureDraft | undefined;
-  /** Creates the view of the cluster that checks and faults read. `label` seeds random choices, so must be unique. */
+  /** Creates the view of the cluster that checks and faults read. `label` seeds its random choices. */
   stepView(scope: { readonly names: BoundNames }, label: string, since?: number): StepView;
   /** Called by `accept-loss`, with a role and the hosts that lose its data. */
   onLossAccepted: (role: string, hosts: readonly string[]) => void;

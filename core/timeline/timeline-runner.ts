@@ -52,6 +52,7 @@ import {
   type StepOutcome,
   type StepScope,
 } from './outcome.ts';
+import { RandomLabels } from './random-labels.ts';
 import { StepTracker } from './step-tracker.ts';
 import { setupWithUptime } from './steps/idle.ts';
 import { dispatchStep } from './steps/index.ts';
@@ -99,6 +100,7 @@ export class TimelineRunner implements StepContext {
   /** Set in a replay that suspends its steps to watch early checks. */
   watch: CheckWatch | undefined;
   readonly names = new BoundNames();
+  readonly randomLabels = new RandomLabels();
   readonly workloads: Workloads;
   readonly measures: Measures;
   readonly stepTracker = new StepTracker();
@@ -357,11 +359,12 @@ export class TimelineRunner implements StepContext {
     return `${name}-${++this.faults}`;
   }
 
-  async bind(bindings: ScenarioModel['bindings'], names: BoundNames): Promise<void> {
-    for (const { name, value, at } of bindings) {
+  async bind(bindings: ScenarioModel['bindings'], names: BoundNames, path = ''): Promise<void> {
+    for (const binding of bindings) {
+      const { name, value, at } = binding;
       if ('text' in value) names.bindText(name, expandPlaceholders(value.text, names.text));
       else {
-        const world = this.stepView({ names }, `let/${name}`);
+        const world = this.stepView({ names }, this.randomLabels.of(binding, `let/${name}`, path));
         const hosts = world.hosts(value.selector);
         noteSkippedMembers(this.notes, world, { title: `let: ${name}`, at });
         names.bindHosts(name, hosts, this.idsOf(value.selector, hosts));

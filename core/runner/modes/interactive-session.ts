@@ -199,7 +199,7 @@ export class InteractiveSession {
 
   private async bind(bindings: readonly Binding[], scope: StepScope): Promise<boolean> {
     const names = this.namesIn(scope).branch();
-    const isBound = await passes(() => this.context.bind(bindings, names));
+    const isBound = await passes(() => this.context.bind(bindings, names, scope.path));
     if (isBound) this.ownNames = names;
     return isBound;
   }

@@ -11,6 +11,8 @@ export class NamedTerminal {
   constructor(
     readonly name: string,
     readonly host: string,
+    /** Where the step that has opened it is written. */
+    readonly openedBy: string,
     private readonly commands: Commands,
   ) {}
 
@@ -34,10 +36,15 @@ export class Terminals {
 
   constructor(private readonly commands: Commands) {}
 
-  /** Returns the named terminal, opening it on one of `hosts` if it does not exist yet. @throws StepFailure */
-  at(name: string, hosts: () => readonly string[]): NamedTerminal {
+  /**
+   * Returns the named terminal, opening it on one of `hosts` if it does not exist yet. If the step that has opened it runs
+   * again, as in a loop, it selects the host again, unless a program is waiting there for input.
+   * @param source where the step is written
+   * @throws StepFailure
+   */
+  at(name: string, source: string, hosts: () => readonly string[]): NamedTerminal {
     const known = this.open.get(name);
-    if (known) return known;
+    if (known && (known.openedBy !== source || known.waiting !== undefined)) return known;
     const [host, second] = hosts();
     if (host === undefined || second !== undefined) {
       const found = host === undefined ? msg`[no-host] no host` : hosts().join(', ');
@@ -45,7 +52,8 @@ export class Terminals {
         msg`[terminal-one-host] the terminal \`${name}\` is on one host, not on ${found}`,
       );
     }
-    const terminal = new NamedTerminal(name, host, this.commands);
+    if (known?.host === host) return known;
+    const terminal = new NamedTerminal(name, host, source, this.commands);
     this.open.set(name, terminal);
     return terminal;
   }

@@ -149,7 +149,8 @@ export class Monitor {
 
   private open(word: Word, check: Check, names: BoundNames): MonitoredCheck {
     const { context } = this;
-    const world = context.stepView({ names }, 'monitor', context.timeline.now);
+    const label = context.randomLabels.of(check, 'monitor', this.group);
+    const world = context.stepView({ names }, label, context.timeline.now);
     if (word !== 'sometimes') world.measuring = 'so far';
     const run = new CheckRun(context, [check], world, { isMonitored: true });
     const recording = new SignalRecording(context.timeline, run, {

@@ -19,7 +19,7 @@ interface StepOnHosts {
 
 /** Resolves the `host` of a step, and notes the members that it skips. @throws SelectionError */
 export function selectHosts({ context, step, scope }: StepOnHosts): readonly string[] {
-  const world = context.stepView(scope, scope.path);
+  const world = context.stepView(scope, context.randomLabels.of(step, scope.path));
   const hosts = world.hosts(step.host);
   if (!scope.setup) noteSkippedMembers(context.notes, world, step);
   return hosts;

@@ -98,7 +98,11 @@ export class StepSignals {
     const checks = checksOf(step);
     const lasts = step.verb === 'expect' ? step.throughout : undefined;
     // Events from before the timeline never count, so that an election during the setup cannot satisfy a check.
-    const world = context.stepView({ names }, label, context.startedAt);
+    const world = context.stepView(
+      { names },
+      context.randomLabels.of(step, label),
+      context.startedAt,
+    );
     if (lasts !== undefined) world.measuring = 'so far';
     world.windowStart = this.firstEventTime(step, names, since);
     const run = new CheckRun(context, checks, world, { isMonitored: lasts !== undefined });

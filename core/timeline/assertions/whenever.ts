@@ -21,6 +21,7 @@ const FOLLOWING = { isMonitored: true, follows: true };
 
 export class WheneverMonitor {
   readonly condition: SignalRecording;
+  private readonly label: string;
   private readonly world: StepView;
   private readonly answers: Promise<void>[] = [];
   private openWindows = 0;
@@ -36,7 +37,8 @@ export class WheneverMonitor {
     private readonly group: string | undefined,
   ) {
     const { timeline } = context;
-    this.world = context.stepView({ names }, 'whenever', timeline.now);
+    this.label = context.randomLabels.of(rule, 'whenever', group);
+    this.world = context.stepView({ names }, this.label, timeline.now);
     this.world.measuring = 'so far';
     const run = new CheckRun(context, rule.when, this.world, FOLLOWING);
     this.condition = new SignalRecording(timeline, run, {
@@ -90,7 +92,11 @@ export class WheneverMonitor {
     const { context, rule } = this;
     const { timeline } = context;
     this.openWindows++;
-    const world = context.stepView({ names: this.names }, `whenever/${this.answers.length}`, time);
+    const world = context.stepView(
+      { names: this.names },
+      `${this.label}/${this.answers.length}`,
+      time,
+    );
     // Hosts that change at the same instant report one after another. An answer must hold after all of them.
     await timeline.sleepUntil(timeline.now + 1);
     const run = new CheckRun(context, rule.answer, world, FOLLOWING);

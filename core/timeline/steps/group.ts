@@ -25,11 +25,12 @@ export async function runGroup({
 
 /** Returns the steps that a group runs this time, and the names that they see. */
 export function openGroup({ context, step, scope }: RunningStep<'steps'>) {
-  const hosts = step.over && context.stepView(scope, scope.path).hostsOfLoop(step.over);
+  const label = context.randomLabels.of(step, scope.path);
+  const hosts = step.over && context.stepView(scope, label).hostsOfLoop(step.over);
   const names = step.names === 'open' ? scope.names : scope.names.inner(step.names);
   const steps = hosts
     ? roundsFor(hosts, step)
-    : chosen(step, new RandomStream(context.viewSources.seed, `timeline/${scope.path}`));
+    : chosen(step, new RandomStream(context.viewSources.seed, `timeline/${label}`));
   context.actions.order.select(step, steps);
   return { steps, names };
 }

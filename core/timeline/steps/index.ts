@@ -29,7 +29,7 @@ const RUNNERS: { readonly [V in Step['verb']]: StepRunner<V> } = {
   fault: runFault,
   heal: runHeal,
   'accept-loss': runAcceptLoss,
-  let: ({ context, step, scope }) => context.bind(step.bindings, scope.names),
+  let: ({ context, step, scope }) => context.bind(step.bindings, scope.names, scope.path),
   steps: runGroup,
   parallel: runParallel,
 };

@@ -56,7 +56,7 @@ export interface StepContext extends RunContext {
   /** Called when a final check with these names has failed. If `fails` names it, the run goes on. */
   setAsideIfKnown(labels: readonly string[]): boolean;
   nextFaultId(name: string): string;
-  bind(bindings: readonly Binding[], names: BoundNames): Promise<void>;
+  bind(bindings: readonly Binding[], names: BoundNames, path: string): Promise<void>;
   runSteps(steps: readonly Step[], scope: StepScope): Promise<void>;
   runStep(step: Step, scope: StepScope): Promise<StepOutcome>;
   /** Runs a step that gets no result, and whose failure does not fail the run. */

@@ -13,6 +13,7 @@ import {
   type ResultMismatch,
 } from '../assertions/compare-result.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
+import { sourceOf } from '../random-labels.ts';
 import { samplesWhileRunning } from '../temporal/attempts.ts';
 import type { Sample } from '../temporal/signal.ts';
 import { type Window, windowFrom, within } from '../temporal/within.ts';
@@ -175,7 +176,9 @@ function finish(
 }
 
 function openTerminal({ context, step, scope }: RunningStep<'run' | 'type'>, name: string) {
-  return context.terminals.at(name, () => context.stepView(scope, scope.path).hosts(step.host));
+  const hosts = () =>
+    context.stepView(scope, context.randomLabels.of(step, scope.path)).hosts(step.host);
+  return context.terminals.at(name, sourceOf(step, scope.path), hosts);
 }
 
 function withCommands(error: unknown, commands: readonly CommandResult[]): unknown {
