@@ -2,7 +2,7 @@
 
 import { type Text, TranslatableError } from '../base/errors/message.ts';
 import type { Violation } from '../plugin/matchers/world.ts';
-import { PlaceholderNumberError } from '../plugin/values/bound-options.ts';
+import { UnavailableValueError } from '../plugin/values/bound-options.ts';
 import type { Span } from '../plugin/values/source.ts';
 import type { Step } from '../scenario/model.ts';
 import type {
@@ -64,9 +64,7 @@ export class StepFailure extends TranslatableError {
 
 /** Whether the error is an expected kind of step failure, as opposed to a bug. */
 export function isStepError(error: unknown): error is Error {
-  return [StepFailure, SelectionError, PlaceholderNumberError].some(
-    (type) => error instanceof type,
-  );
+  return [StepFailure, SelectionError, UnavailableValueError].some((type) => error instanceof type);
 }
 
 /** The place of a step in its list. `outer` is the place of the group, if later steps see the group's names. */

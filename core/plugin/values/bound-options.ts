@@ -8,8 +8,11 @@ import { type Parsed, parseDuration } from './duration.ts';
 import { expandPlaceholders } from './placeholders.ts';
 import { comparisonBounds, parseBytes, parsePercent } from './quantity.ts';
 
+/** Thrown if a placeholder has no usable value when its step runs. */
+export class UnavailableValueError extends TranslatableError {}
+
 /** Thrown if a placeholder in a comparison expands to something that is not a valid number. */
-export class PlaceholderNumberError extends TranslatableError {}
+export class PlaceholderNumberError extends UnavailableValueError {}
 
 type ComparisonMatcher = Extract<Matcher, { kind: 'comparison' }>;
 

@@ -1,16 +1,16 @@
 /** Finds and checks `${{ name }}` and `${{ name.field }}`, which the runner fills in. */
 
 import { msg, type Text } from '../../base/errors/message.ts';
-import { didYouMean } from './names.ts';
+import { didYouMean, unknownNameHint } from './names.ts';
 import { formatList, report, substringSpan } from './problem.ts';
-import type { ScalarNode } from './source.ts';
+import type { ScalarNode, Span } from './source.ts';
 import type { BoundKind, ReadContext } from './type.ts';
 
 export interface Placeholder {
   readonly start: number;
   readonly end: number;
   readonly name: string;
-  /** The part after the dot: `host` in `${{ old.host }}`. */
+  /** The part after the first dot: `host` in `${{ old.host }}`. */
   readonly field: string | undefined;
 }
 
@@ -25,7 +25,10 @@ const PLACEHOLDER_FIELDS: Readonly<Record<BoundKind, readonly string[]>> = {
   workload: [],
 };
 
-const PLACEHOLDER = /\$\{\{\s*([\w-]+)(?:\.([\w-]+))?\s*\}\}/g;
+/** Stands for all hosts of a step, in `${{ terms.all.stdout }}`. No host or name can be called so. */
+export const ALL_HOSTS = 'all';
+
+const PLACEHOLDER = /\$\{\{\s*([\w-]+)(?:\.([\w-]+(?:\.[\w-]+)*))?\s*\}\}/g;
 
 const WITHOUT_DOLLAR = /(?<!\$)\{\{\s*([\w-]+)(?:\.([\w-]+))?\s*\}\}/g;
 
@@ -70,6 +73,12 @@ function findAll(text: string, pattern: RegExp): Placeholder[] {
     const [whole, name = '', field] = match;
     return { start: match.index, end: match.index + whole.length, name, field };
   });
+}
+
+/** Splits the `m1.stdout` of a command's handle. The name of a host can contain dots. */
+export function splitResultField(path: string): { where: string | undefined; field: string } {
+  const dot = path.lastIndexOf('.');
+  return { where: dot < 0 ? undefined : path.slice(0, dot), field: path.slice(dot + 1) };
 }
 
 export function expandPlaceholders(
@@ -119,8 +128,23 @@ function checkPlaceholder(
   if (kind === undefined) return true;
   const fields = PLACEHOLDER_FIELDS[kind];
   if (field === undefined ? kind === 'text' : fields.includes(field)) return true;
+  const { where, field: last } = splitResultField(field ?? '');
+  if (kind === 'run' && where !== undefined && fields.includes(last))
+    return checkResultHost(where, at, context);
   const written = `${name}${field === undefined ? '' : `.${field}`}`;
   report(context, 'language/bad-field', { written }, at, fieldHint(name, kind));
+  return false;
+}
+
+function checkResultHost(where: string, at: Span, context: ReadContext): boolean {
+  const selectors = [...context.bound].filter((name) => context.boundKind?.(name) === 'selector');
+  const known = [ALL_HOSTS, ...context.hosts, ...selectors];
+  if (known.includes(where)) return true;
+  const hint =
+    context.loopValue?.(where) === undefined
+      ? unknownNameHint(where, known, 'hosts')
+      : msg`[write-placeholder] write \`\${{ ${where} }}\``;
+  report(context, 'language/unknown-host', { text: where }, at, hint);
   return false;
 }
 

@@ -14,6 +14,7 @@ import { formatPlainSeconds, formatSeconds } from '../../simulator/kernel/time.t
 import { type TypedCommand, visibleOutput } from '../actions/commands.ts';
 import { StepFailure } from '../outcome.ts';
 import type { Window } from '../temporal/within.ts';
+import { CommandResults, type HostResult, type OneHostListener } from '../view/command-results.ts';
 import type { BoundNames, StepHandle } from '../view/names.ts';
 import type { Attempts } from './attempts.ts';
 import { describeMiss, type Miss } from './missed-window.ts';
@@ -32,7 +33,7 @@ export interface ResultMismatch {
 export function compareResult(
   command: TypedCommand,
   result: ExpectedResult,
-  names: BoundNames,
+  names: Pick<BoundNames, 'text' | 'bindCaptures'>,
   exit: ExitMatcher = [0],
 ): ResultMismatch | undefined {
   const wrong = compareExit(command, result, exit) ?? silenceMismatch(command, result);
@@ -74,7 +75,7 @@ function describeDuration(tookUs: number, matcher: Matcher): Text {
 function nearestLine(
   matcher: Matcher,
   text: string,
-  names: BoundNames,
+  names: Pick<BoundNames, 'text'>,
 ): Pick<ResultMismatch, 'nearest'> {
   const lines = trimmedLines(text);
   const missing = requiredParts(matcher).find(
@@ -203,15 +204,25 @@ export function missedWindowFailure(
   });
 }
 
-export function commandHandle(command: TypedCommand): StepHandle {
+/** @param all the commands of all hosts of the step, of which `last` has finished last */
+export function commandHandle(
+  last: TypedCommand,
+  all: readonly TypedCommand[] = [last],
+  onOneHostRead?: OneHostListener,
+): StepHandle {
   return {
-    endedAt: command.endedAt,
-    typedAt: command.startedAt,
-    command: {
-      stdout: visibleOutput(command, 'stdout'),
-      stderr: visibleOutput(command, 'stderr'),
-      output: visibleOutput(command),
-      exit: command.exit ?? -1,
-    },
+    endedAt: last.endedAt,
+    typedAt: Math.min(...all.map(({ startedAt }) => startedAt)),
+    command: new CommandResults(all.map(hostResult), hostResult(last), onOneHostRead),
+  };
+}
+
+function hostResult(command: TypedCommand): HostResult {
+  return {
+    host: command.host,
+    stdout: visibleOutput(command, 'stdout'),
+    stderr: visibleOutput(command, 'stderr'),
+    output: visibleOutput(command),
+    exit: command.exit ?? -1,
   };
 }

@@ -5,10 +5,11 @@ import { mapValues } from '../../base/util/records.ts';
 import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
 import type { CommandResult } from '../../scenario/result.ts';
 import { commandResult, type TypedCommand, visibleOutput } from '../actions/commands.ts';
-import { commandHandle, compareResult } from '../assertions/compare-result.ts';
+import { compareResult } from '../assertions/compare-result.ts';
 import { selectHosts } from '../assertions/skipped-members.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { untilSettled } from './hanging.ts';
+import { bindResults, type FinishedHost } from './host-results.ts';
 import { Retries } from './retries.ts';
 import type { RunningStep } from './step-context.ts';
 import { heldAt, windowOf } from './within.ts';
@@ -16,12 +17,13 @@ import { heldAt, windowOf } from './within.ts';
 interface HostRun {
   readonly host: string;
   readonly retries: Retries;
+  finished?: FinishedHost;
 }
 
 export async function runCommandStep(running: RunningStep<'run'>): Promise<StepOutcome> {
   const { context, step } = running;
   const window = windowOf(running);
-  const runs = selectHosts(running).map((host) => ({
+  const runs: HostRun[] = selectHosts(running).map((host) => ({
     host,
     retries: new Retries(context.timeline, window, step.within?.every ?? 0),
   }));
@@ -33,6 +35,13 @@ export async function runCommandStep(running: RunningStep<'run'>): Promise<StepO
     if (error instanceof StepFailure) error.commands = results;
     throw error;
   }
+  const last = runs.find(({ host }) => host === results.at(-1)?.host);
+  if (last)
+    bindResults(
+      running,
+      runs.map(({ finished }) => finished!),
+      last.finished!,
+    );
   const endedAt = Math.max(...results.map(({ endMs }) => Math.round(endMs * 1_000)));
   return { commands: results, ...heldAt(running, endedAt) };
 }
@@ -57,25 +66,31 @@ async function runInTurn(
 /** Types the command once, and returns whether the host is done. @throws StepFailure */
 async function attempt(
   running: RunningStep<'run'>,
-  { host, retries }: HostRun,
+  run: HostRun,
   hostsLeft: number,
   results: CommandResult[],
 ): Promise<boolean> {
   const { context, step, scope } = running;
+  const { host, retries } = run;
   const { text, options } = fillCommand(running);
   const command = context.commands.typeFor(scope, host, text, options);
   const earlier = retries.count;
   try {
     await untilSettled(running, command, retries.window);
     if (command.exit === undefined) throw inputWaitFailure(command);
-    const mismatch = compareResult(command, step.result, scope.names);
+    const mismatch = compareResult(command, step.result, {
+      text: scope.names.text,
+      bindCaptures(captures) {
+        scope.names.bindCaptures(captures);
+        run.finished = { command, captures };
+      },
+    });
     if (!retries.isDone(command, mismatch, hostsLeft)) return false;
   } catch (error) {
     results.push(commandResult(command, earlier));
     throw error;
   }
   results.push(commandResult(command, earlier));
-  if (step.as !== undefined) scope.names.setHandle(step.as, commandHandle(command));
   return true;
 }
 

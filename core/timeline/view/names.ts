@@ -1,8 +1,8 @@
 /** The names that `let`, `as` and captures have bound in a run. Each branch of `parallel` gets a copy. */
 
-import { trimmedLines } from '../../plugin/matchers/pattern.ts';
 import type { BoundKind } from '../../plugin/values/types.ts';
 import type { NameValues } from '../../scenario/step-parts.ts';
+import type { CommandResults } from './command-results.ts';
 
 /** The result of a step with `as:`. */
 export interface StepHandle {
@@ -10,14 +10,9 @@ export interface StepHandle {
   endedAt: number | undefined;
   /** When a fault began. `since` counts from this time. */
   beganAt?: number | undefined;
-  /** When a command was typed. */
+  /** When a command was typed on its first host. */
   readonly typedAt?: number;
-  readonly command?: {
-    readonly stdout: string;
-    readonly stderr: string;
-    readonly output: string;
-    readonly exit: number;
-  };
+  readonly command?: CommandResults;
   heal?: () => void;
   readonly wasSkipped?: boolean;
 }
@@ -27,6 +22,7 @@ export class BoundNames {
   private hosts = new Map<string, { hosts: readonly string[]; ids: readonly string[] }>();
   private texts = new Map<string, string>();
   private handles = new Map<string, StepHandle>();
+  private readListeners = new Map<string, () => void>();
   /** Grows whenever a name is bound. */
   revision = 0;
 
@@ -50,6 +46,7 @@ export class BoundNames {
     copy.hosts = new Map(this.hosts);
     copy.texts = new Map(this.texts);
     copy.handles = new Map(this.handles);
+    copy.readListeners = new Map(this.readListeners);
     return copy;
   }
 
@@ -63,6 +60,12 @@ export class BoundNames {
     this.revision += 1;
     this.hosts.delete(name);
     this.texts.set(name, text);
+    this.readListeners.delete(name);
+  }
+
+  /** Calls `listener` whenever a placeholder uses the present text of this name. */
+  onRead(name: string, listener: () => void): void {
+    this.readListeners.set(name, listener);
   }
 
   bindCaptures(captures: Readonly<Record<string, string>>): void {
@@ -79,6 +82,9 @@ export class BoundNames {
       }
       for (const [name, text] of branch.texts) {
         if (before.texts.get(name) !== text) this.bindText(name, text);
+      }
+      for (const [name, listener] of branch.readListeners) {
+        if (before.readListeners.get(name) !== listener) this.onRead(name, listener);
       }
       for (const [name, handle] of branch.handles) this.handles.set(name, handle);
     }
@@ -97,7 +103,7 @@ export class BoundNames {
   /** Returns the values of these names as a text to compare, or undefined if one is not bound yet. */
   valuesOf(names: readonly string[]): string | undefined {
     if (!names.every((name) => this.has(name))) return undefined;
-    return JSON.stringify(names.map((name) => [this.text(name), this.text(name, 'id')]));
+    return JSON.stringify(names.map((name) => [this.peek(name), this.peek(name, 'id')]));
   }
 
   hostsOf(name: string): readonly string[] | undefined {
@@ -127,7 +133,7 @@ export class BoundNames {
   values(): NameValues {
     const entries = [...this.hosts.keys(), ...this.texts.keys()].map((name) => [
       name,
-      { text: this.text(name), id: this.text(name, 'id'), hosts: this.hostsOf(name) },
+      { text: this.peek(name), id: this.peek(name, 'id'), hosts: this.hostsOf(name) },
     ]);
     return Object.fromEntries(entries);
   }
@@ -142,18 +148,21 @@ export class BoundNames {
     return this.faults.filter(({ endedAt }) => endedAt === undefined);
   }
 
-  /** Returns the value of `${{ name.field }}`. Scenario validation has already rejected unknown names. */
+  /** Returns the value of `${{ name.field }}`. Scenario validation has already rejected unknown names. @throws UnavailableValueError */
   text = (name: string, field?: string): string => {
+    const command = this.handles.get(name)?.command;
+    if (command) return command.read(field ?? 'stdout', (other) => this.hostsOf(other));
+    this.readListeners.get(name)?.();
+    return this.peek(name, field);
+  };
+
+  private peek(name: string, field?: string): string {
     const text = this.texts.get(name);
     if (text !== undefined) return text;
     const bound = this.hosts.get(name);
     if (bound) return (field === 'id' ? bound.ids : bound.hosts).join(' ');
-    const command = this.handles.get(name)?.command;
-    if (!command) return '';
-    if (field === 'exit') return String(command.exit);
-    const printed = field === 'stderr' || field === 'output' ? command[field] : command.stdout;
-    return trimmedLines(printed).join('\n');
-  };
+    return this.handles.get(name)?.command?.summary ?? '';
+  }
 }
 
 /** Whether the user chose the name. Faults without `as:` get internal names that start with NUL. */

@@ -234,11 +234,12 @@ test.each<[Miss, number, string]>([
 );
 
 test("a command's handle exposes its streams, and exit code -1 while it is running", () => {
-  expect(commandHandle(command({ exit: 3 }))).toMatchObject({
-    endedAt: 5e6,
-    command: { stdout: 'out 1\n', stderr: 'err 2\n', output: 'out 1\nerr 2\n', exit: 3 },
-  });
-  expect(commandHandle(command({ exit: undefined })).command?.exit).toBe(-1);
+  const read = (exit: number | undefined, field: string) =>
+    commandHandle(command({ exit })).command?.read(field, () => undefined);
+  const fields = ['stdout', 'stderr', 'output', 'exit'].map((field) => read(3, field));
+  expect(fields).toEqual(['out 1', 'err 2', 'out 1\nerr 2', '3']);
+  expect(commandHandle(command({ exit: 3 })).endedAt).toBe(5e6);
+  expect(read(undefined, 'exit')).toBe('-1');
 });
 
 test.each([
