@@ -3,6 +3,7 @@
 export {
   concat,
   english,
+  type Facts,
   joinTexts,
   messageAt,
   msg,
@@ -87,7 +88,7 @@ export { isMissingClass } from './keys/class-names.ts';
 export { matchesNamePattern, UNUSED_VALUE } from './keys/configuration-keys.ts';
 export { fileThatSets, type LoadedFile } from './keys/loaded-files.ts';
 export { matcherToMessage, testMatcher } from './matchers/match.ts';
-export { measureToMessage } from './matchers/measurement.ts';
+export { type Measurement, measureToMessage } from './matchers/measurement.ts';
 export { MAX_SHOWN_LINES, NearestLine, requiredParts } from './matchers/nearest-line.ts';
 export { withEvidence } from './matchers/verdict.ts';
 export { deriveOwnAddress, isLocal } from './own-addresses.ts';

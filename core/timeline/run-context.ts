@@ -36,6 +36,8 @@ export interface RunContext {
   readonly failure: FailureDraft | undefined;
   /** Creates the view of the cluster that checks and faults read. `label` seeds its random choices. */
   stepView(scope: { readonly names: BoundNames }, label: string, since?: number): StepView;
+  /** Whether an `accept-loss` step has run. */
+  hasAcceptedLoss: boolean;
   /** Called by `accept-loss`, with a role and the hosts that lose its data. */
   onLossAccepted: (role: string, hosts: readonly string[]) => void;
   /** Ends the run now. Only the first failure counts. */

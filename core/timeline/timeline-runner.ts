@@ -68,6 +68,7 @@ import { BoundNames } from './view/names.ts';
 import type { ObservedCluster } from './view/observed-cluster.ts';
 import { ProbeMonitor } from './view/probe-monitor.ts';
 import { StepView, type ViewSources } from './view/step-view.ts';
+import { WorkloadHistories } from './workloads/histories.ts';
 import { Measures } from './workloads/measures.ts';
 import { Workloads } from './workloads/workloads.ts';
 
@@ -101,6 +102,7 @@ export class TimelineRunner implements StepContext {
   watch: CheckWatch | undefined;
   readonly names = new BoundNames();
   readonly randomLabels = new RandomLabels();
+  readonly histories = new WorkloadHistories(this);
   readonly workloads: Workloads;
   readonly measures: Measures;
   readonly stepTracker = new StepTracker();
@@ -123,6 +125,7 @@ export class TimelineRunner implements StepContext {
   currentAt: Span;
   hooks: TimelineHooks = {};
   readonly viewSources: ViewSources;
+  hasAcceptedLoss = false;
   onLossAccepted: StepContext['onLossAccepted'] = () => {};
   private readonly refusedHarm: RefusedHarm;
   private readonly jobHarm: JobHarm;
@@ -183,7 +186,7 @@ export class TimelineRunner implements StepContext {
     this.terminals = new Terminals(this.commands);
     this.edits = new FileEdits(timeline);
     this.shutdowns = new Shutdowns(this);
-    this.workloads = new Workloads(this);
+    this.workloads = new Workloads(this, this.histories);
     this.measures = new Measures(this, this.workloads);
     this.runWatch = scenario.earlyChecks && mode.findsEmptyChecks ? new RunWatch(this) : undefined;
     // Record these event kinds from the start, since a later check may refer to earlier events.

@@ -89,9 +89,10 @@ function withPassingChecks(
 ): ScenarioUnderTest {
   const { registry } = subject;
   const harms = result.workloads.flatMap(({ name, workload, measures }) => {
-    const ownMeasures = registry.workloads.get(workload)!.definition.measures;
+    const { measures: ownMeasures, countsLosses = true } =
+      registry.workloads.get(workload)!.definition;
     const all = measuresThatMustBeZero(ownMeasures);
-    if (result.passed && !measures.lost)
+    if (result.passed && countsLosses && !measures.lost)
       notes.push(
         remark(
           'explore/unverified-workload',

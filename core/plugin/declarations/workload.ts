@@ -80,6 +80,8 @@ export interface WorkloadDefinition<O extends Options = Options> {
    * model. The run fails unless the operations that record their input are [linearizable](docs/reference/histories.md#models) under this model.
    */
   readonly model?: ModelName | Model | ModelOf<O>['modelOf'];
+  /** False if the workload never reads its results back. Reports then have no `lost`, and a check of it gets a note. */
+  readonly countsLosses?: boolean;
   /** Derives omitted options from the cluster. */
   fromCluster?(options: Values<O>, cluster: ClusterPlan): Partial<Values<O>>;
   /**
@@ -142,7 +144,7 @@ export interface Operations {
   uniqueValue(): number;
   /**
    * Reports how many acknowledged results are missing. Call it after the last operation, unless the workload has a
-   * `model`.
+   * `model` or sets `countsLosses: false`.
    */
   verified(lost: number): void;
   /** Sets one of the workload's custom metrics, replacing any earlier value. */

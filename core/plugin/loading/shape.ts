@@ -156,6 +156,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       example: 'map!',
       measures: 'map',
       model: 'model',
+      countsLosses: 'bool',
       fromCluster: 'function',
       placeOfKeys: 'function',
       main: 'function!',

@@ -27,6 +27,8 @@ export type Measurement =
       readonly isOpen?: boolean;
       /** The value is meaningless, because the workload had no operations to count. */
       readonly isIdle?: boolean;
+      /** Set if nothing was measured, and 0 stands in for the value. A check that passes on it gets this note. */
+      readonly assumed?: { readonly message: Text; readonly hint: Text; readonly isMinor: boolean };
       /** The workload was dead for part of the period, and could not have noticed a problem. */
       readonly hadNoClient?: boolean;
       /** Finds the events that explain a bad value. The last one is the most relevant. */

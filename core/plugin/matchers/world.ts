@@ -209,6 +209,8 @@ export interface Doubt {
   readonly facts: Facts;
   /** Set for a case of the warning that has its own strict level. */
   readonly rule?: 'check/deposed-leader:out-of-sync' | 'check/deposed-leader:several';
+  /** If true, the note only informs. */
+  readonly isMinor?: boolean;
   /** Replaces the texts of the warning, if they do not describe this case. */
   readonly wording?: { readonly message: Text; readonly hint: Text };
 }

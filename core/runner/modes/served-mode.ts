@@ -79,7 +79,7 @@ function serve(
     afterSetup: () => live?.onReady(runner.timeline.now),
     async afterFinalChecks() {
       // These failures are reported only at the end of a run, so the run must end.
-      const hasFailed = runner.scenario.fails || histories.check(runner.timeline.now, undefined);
+      const hasFailed = runner.scenario.fails || histories.check(runner.timeline.now);
       if (!hasFailed) await controller.runUntilStopped();
     },
     wasStoppedEarly: () => controller.wasStoppedEarly,

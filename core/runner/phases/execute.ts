@@ -32,7 +32,8 @@ export async function execute(run: PreparedRun): Promise<Execution> {
     timelineFailure: failure && { failure, failedIn },
     stalledStep: reason === 'idle' ? { title: runner.current, at: run.scenario.at } : undefined,
     sightings: runner.sightings,
-    historyFailure: wasInterrupted ? undefined : histories.check(end, options.progress),
+    historyFailure: wasInterrupted ? undefined : histories.check(end),
+    isLossUnknown: runner.workloads.isLossUnknown,
     knownFailure: runner.knownFailure,
   };
   const reader = run.readTrace((wants) => log.merged(wants), end);

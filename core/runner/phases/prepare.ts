@@ -14,7 +14,7 @@ import { TimelineHost } from '../../timeline/timeline.ts';
 import { TimelineRunner } from '../../timeline/timeline-runner.ts';
 import { ObservedCluster } from '../../timeline/view/observed-cluster.ts';
 import { ReadTracker } from '../../timeline/view/reads.ts';
-import { WorkloadHistories } from '../../timeline/workloads/histories.ts';
+import type { WorkloadHistories } from '../../timeline/workloads/histories.ts';
 import type { ClientProbe } from '../clients/client-probe.ts';
 import type { Collector } from '../collectors/collector.ts';
 import { createCollectors } from '../collectors/collectors.ts';
@@ -81,7 +81,7 @@ export async function prepare(
     executor,
     coordinator,
     readTrace,
-    histories: new WorkloadHistories(runner),
+    histories: runner.histories,
   };
   const hooks = mode.attach(attached);
   runner.hooks = hooks;

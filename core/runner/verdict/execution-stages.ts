@@ -19,6 +19,8 @@ export interface ExecutionEvidence {
   readonly sightings: readonly Sighting[];
   /** A history that is not linearizable, or that could not be judged. */
   readonly historyFailure: FailureDraft | undefined;
+  /** Whether a check has asked for `lost`, which a history without a verdict could not tell. */
+  readonly isLossUnknown?: boolean;
   /** The failed check of `eventually` that `fails` names, which the timeline has set aside. */
   readonly knownFailure: LocatedFailure | undefined;
 }
@@ -39,10 +41,15 @@ export function failIfNeverHeld(selected: Selected, evidence: ExecutionEvidence)
   return failure && outsideSteps(failure);
 }
 
-/** A linearizability violation replaces a failed check, because it happened earlier. */
-export function failByHistory(selected: Selected, { historyFailure }: ExecutionEvidence): Selected {
+/**
+ * A linearizability violation replaces a failed check, because it happened earlier. A history without a verdict
+ * replaces only the check that it has left unknown.
+ */
+export function failByHistory(selected: Selected, evidence: ExecutionEvidence): Selected {
+  const { historyFailure, isLossUnknown } = evidence;
   if (!historyFailure) return selected;
-  const replacesCheck = selected?.failure.exit === 1 && historyFailure.kind === 'invariant';
+  const isCause = historyFailure.kind === 'invariant' || isLossUnknown;
+  const replacesCheck = selected?.failure.exit === 1 && isCause;
   return !selected || replacesCheck ? outsideSteps(historyFailure) : selected;
 }
 

@@ -30,5 +30,6 @@ export async function runAcceptLoss({ context, step, scope }: RunningStep<'accep
     const hint = msg`[accept-loss-when-stopped] Put \`accept-loss\` after all of them have stopped and before they restart.`;
     throw new StepFailure(message, { hint });
   }
+  context.hasAcceptedLoss = true;
   for (const { role, named } of losers) context.onLossAccepted(role, named);
 }

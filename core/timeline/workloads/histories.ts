@@ -1,11 +1,13 @@
 /** Records the operation histories of workloads that have a data model, and checks linearizability after the run. */
 
-import { msg } from '../../base/errors/message.ts';
+import { type Message, msg } from '../../base/errors/message.ts';
 import { QuorateError } from '../../base/errors/quorate-error.ts';
 import type { MissingEvidence } from '../../plugin/history/evidence.ts';
+import { countLostWrites } from '../../plugin/history/lost-writes.ts';
 import { MODELS } from '../../plugin/history/models.ts';
 import { valueKey } from '../../plugin/history/value-key.ts';
 import {
+  type CheckResult,
   type Counterexample,
   checkLinearizable,
   type HistoryOperation,
@@ -33,6 +35,8 @@ interface History {
   readonly model: Model;
   /** The operations, keyed by process and id. Failed operations are removed, since they had no effect. */
   readonly operations: Map<string, Recorded>;
+  /** The result of the search, until another operation is recorded. */
+  checked?: CheckResult | undefined;
 }
 
 export class WorkloadHistories {
@@ -62,9 +66,9 @@ export class WorkloadHistories {
   }
 
   /** Returns the earliest violation, or else a failure for a history without a verdict. `endTime` is in microseconds. */
-  check(endTime: number, progress: ProgressListener | undefined): FailureDraft | undefined {
+  check(endTime: number): FailureDraft | undefined {
     const failures = [...this.histories.values()].flatMap(
-      (history) => this.checkOne(history, endTime, progress) ?? [],
+      (history) => this.checkOne(history, endTime) ?? [],
     );
     const rank = ({ kind }: FailureDraft) => (kind === 'invariant' ? 0 : 1);
     return failures.sort((a, b) => rank(a) - rank(b) || a.time - b.time)[0];
@@ -72,17 +76,47 @@ export class WorkloadHistories {
 
   addTo(result: WorkloadResult): WorkloadResult {
     const history = this.results.get(result.name);
-    if (!history) return result;
-    // A workload may rely on the model to detect losses, so report `lost: 0` only for a linearizable history.
-    const { lost, ...others } = result.measures;
-    const isUnproven = lost?.value === 0 && history.linearizable !== true;
-    return { ...result, measures: isUnproven ? others : result.measures, history };
+    return history ? { ...result, history } : result;
+  }
+
+  has(workload: string): boolean {
+    return this.histories.has(workload);
+  }
+
+  /**
+   * Returns how many acknowledged writes are missing, or why that is unknown. Only a linearizable history shows that
+   * there are none: any other may have lost a write that a later one has replaced.
+   */
+  countLost(workload: string): number | Message {
+    const history = this.histories.get(workload)!;
+    const undecided = msg`[history-has-no-verdict] its history could not be checked`;
+    try {
+      const { linearizable, vacuous } = this.search(history);
+      if (linearizable)
+        return vacuous ? msg`[history-proves-nothing] its history proves nothing` : 0;
+      const lost = countLostWrites(history.model, [...history.operations.values()]);
+      if (lost) return lost;
+      return linearizable === false
+        ? msg`[history-hides-losses] its history is not linearizable, and does not show how many writes are missing`
+        : undecided;
+    } catch {
+      // `check` reports the error of the model.
+      return undecided;
+    }
+  }
+
+  private search(history: History): CheckResult {
+    const model = withWatchdog(history.model, this.context.timeline.lane.progress);
+    history.checked ??= checkLinearizable(model, [...history.operations.values()]);
+    return history.checked;
   }
 
   private began(begin: TraceRecord): void {
     const { data, lane, time } = begin;
-    if (data.input === undefined) return;
-    this.histories.get(String(data.workload))?.operations.set(idOf(begin), {
+    const history = this.histories.get(String(data.workload));
+    if (!history || data.input === undefined) return;
+    history.checked = undefined;
+    history.operations.set(idOf(begin), {
       client: `${this.context.view.hostOf(lane)}/${data.client}`,
       input: JSON.parse(String(data.input)),
       startMs: time / 1_000,
@@ -92,27 +126,26 @@ export class WorkloadHistories {
 
   private ended(end: TraceRecord): void {
     const { data, time } = end;
-    const operations = this.histories.get(String(data.workload))?.operations;
-    const operation = operations?.get(idOf(end));
-    if (!operations || !operation) return;
+    const history = this.histories.get(String(data.workload));
+    const operation = history?.operations.get(idOf(end));
+    if (!history || !operation) return;
+    const { operations } = history;
+    history.checked = undefined;
     if (data.end === 'failed') operations.delete(idOf(end));
     if (data.end !== 'acknowledged') return;
     const output = data.output === undefined ? undefined : JSON.parse(String(data.output));
     operations.set(idOf(end), { ...operation, output, endMs: time / 1_000, end });
   }
 
-  private checkOne(
-    { workload: { name, at }, model, operations }: History,
-    endTime: number,
-    progress: ProgressListener | undefined,
-  ): FailureDraft | undefined {
+  private checkOne(history: History, endTime: number): FailureDraft | undefined {
+    const { workload, operations } = history;
+    const { name, at } = workload;
     const noVerdict = ({ code, message, hint, detail }: QuorateError): FailureDraft => {
       return { kind: code, message, hint, detail, at, exit: 3, time: endTime };
     };
     this.results.set(name, { operations: operations.size, linearizable: undefined });
     try {
-      const result = checkLinearizable(withWatchdog(model, progress), [...operations.values()]);
-      const { linearizable, counterexample, vacuous } = result;
+      const { linearizable, counterexample, vacuous } = this.search(history);
       if (vacuous) return { ...missingEvidenceFailure(name, vacuous), at, exit: 1, time: endTime };
       this.results.set(name, { operations: operations.size, linearizable });
       if (counterexample) return { ...linearizabilityFailure(name, counterexample), at };

@@ -143,6 +143,7 @@ export class Measures {
       return {
         ...toMeasurement(value ?? 0, own.unit),
         ...(!isLast && { isOpen: false }),
+        ...(isLast && value === undefined && { assumed: neverMeasured(name) }),
         evidence,
       };
     if (value === undefined)
@@ -168,6 +169,15 @@ export class Measures {
       return { of: takeover.of, before, after, fromMs: from / 1_000, toMs: to / 1_000 };
     });
   }
+}
+
+/** A metric counts as 0 until it has a value, so that `always` can watch it from the start. */
+function neverMeasured(measure: string) {
+  return {
+    message: msg`[metric-never-measured] \`${measure}\` never had a value, so nothing was checked`,
+    hint: msg`[add-measured-step] Add the step or workload that it measures.`,
+    isMinor: false,
+  };
 }
 
 function splitName(name: string): [workload: string, measure: string] {

@@ -92,9 +92,14 @@ export class OperationLog {
     return this.eventsOf('lost').length;
   }
 
+  /** The sum of what the processes have reported. */
+  get lost(): number {
+    return sum(this.eventsOf('lost').map(numberIn));
+  }
+
   /** Returns the value of a measure, or a message that explains why it has no value. */
   value(name: string, extent: MeasureExtent): Exclude<MeasureValue, undefined> | Message {
-    if (name === 'lost') return sum(this.eventsOf(name).map(numberIn));
+    if (name === 'lost') return this.lost;
     if (name === 'unserved') return this.unserved(extent).length;
     if (name === 'longest-outage') {
       const outage = this.longestOutage(extent);

@@ -3,6 +3,7 @@
 import {
   english,
   isMessage,
+  type Message,
   messageFromNotes,
   msg,
   render,
@@ -36,6 +37,7 @@ import { StepFailure } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { StepHandle } from '../view/names.ts';
 import type { TrackedPart } from '../view/reads.ts';
+import type { WorkloadHistories } from './histories.ts';
 import { KEY_SUFFIX_VARIABLE, KeySuffixes } from './key-suffixes.ts';
 import { OpenOutages, outageLimitUs } from './open-outages.ts';
 import { type MeasureExtent, OperationLog } from './operation-log.ts';
@@ -48,6 +50,7 @@ import {
   WORKLOAD_KIND,
 } from './operations.ts';
 import { MIN_OUTAGE_US, type Outage, periodLength } from './subject.ts';
+import { assumedLosses, uncountedLosses } from './uncounted-losses.ts';
 
 /** How long a workload may take to exit after it is asked to stop. */
 const STOP_TIMEOUT_US = 300_000_000;
@@ -68,6 +71,7 @@ interface Worker {
   readonly host: string;
   pid?: number;
   start?: TraceRecord;
+  exit?: TraceRecord;
   exitedAt?: number;
   /** How the process exited, if it exited before it was asked to stop. */
   early?: Text;
@@ -97,7 +101,13 @@ export class Workloads {
   /** By workload: all that its measures are computed from, except for the time. */
   private readonly part: TrackedPart;
 
-  constructor(private readonly context: RunContext) {
+  /** Whether a check has asked for `lost` before anything failed, and a history could not tell. */
+  isLossUnknown = false;
+
+  constructor(
+    private readonly context: RunContext,
+    private readonly histories: WorkloadHistories,
+  ) {
     this.part = context.view.tracker.part('workloads');
     if (context.scenario.workloads.length > 0) this.listen();
   }
@@ -165,7 +175,7 @@ export class Workloads {
       [...this.running.values()].find(({ workers }) => workers.some((worker) => !worker.exitedAt));
     const deadline = timeline.now + STOP_TIMEOUT_US;
     const ended = await timeline.until(() => (open() ? undefined : true), deadline);
-    if (ended) return;
+    if (ended) return this.announceLosses();
     const { model, workers } = open()!;
     const endless = workers.find((worker) => !worker.exitedAt && worker.endless)?.endless;
     if (endless) throw stillWaits(model, endless);
@@ -178,6 +188,25 @@ export class Workloads {
       actual: msg`[still-runs] it is still running on ${where.join(', ')}`,
       about: workers.find((worker) => !worker.exitedAt)?.start,
     });
+  }
+
+  /** A workload that leaves `lost` to its history cannot report it, so checks of `workload/verified` learn it here. */
+  private announceLosses(): void {
+    for (const [workload, running] of this.running) {
+      if (!this.hasCompleteHistory(running) || running.log.verifications > 0) continue;
+      const lost = this.histories.countLost(workload);
+      if (isMessage(lost)) continue;
+      for (const [at, { exit }] of running.workers.entries()) {
+        const data = { workload, lost: at === 0 ? lost : 0 };
+        this.context.timeline.observe({ ...exit!, kind: WORKLOAD_KIND.verified, data });
+      }
+    }
+  }
+
+  private hasCompleteHistory({ model, workers, log }: RunningWorkload): boolean {
+    const isVerified = log.verifications >= workers.length;
+    const isOver = isVerified || workers.every(({ hasFinished }) => hasFinished);
+    return isOver && this.histories.has(model.name);
   }
 
   /** A workload that ended with an error has measured or verified only a part. */
@@ -279,6 +308,10 @@ export class Workloads {
     const running = this.running.get(workload);
     if (running && name === 'longest-gap') running.isGapChecked = true;
     const found = this.measure(workload, name, cut);
+    if (running && name === 'lost' && 'missing' in found) {
+      if (!this.countsLosses(running.model)) return assumedLosses(running.model, this.context);
+      this.isLossUnknown ||= this.hasCompleteHistory(running) && !this.context.failure;
+    }
     if (!running || !['longest-outage', 'unserved'].includes(name)) return found;
     // A check after the first failure must not change the facts of that failure.
     if (!this.context.failure) running.isOutageChecked = true;
@@ -294,19 +327,9 @@ export class Workloads {
   private measure(workload: string, name: string, cut: PeriodFilter | undefined): Measurement {
     const running = this.running.get(workload);
     if (!running) return render({ missing: msg`[not-begun] \`${workload}\` has not started` });
-    const { model, log, workers } = running;
-    // A model finds losses in the history, and the run fails if it does.
-    const hasModel = this.context.registry.workloads.get(model.workload)!.definition.model;
-    const isJudgedByModel = hasModel && workers.every(({ hasFinished }) => hasFinished);
-    if (name === 'lost' && log.verifications < workers.length && !isJudgedByModel) {
-      const early = workers.find((worker) => worker.early);
-      const why = early
-        ? msg`[ended-early-so] \`${workload}\` ended early on ${early.host} (${early.early}), so its data was not verified`
-        : msg`[not-verified-yet] \`${workload}\` verifies its data only after the last step, so check this under \`eventually\``;
-      return render({ missing: why });
-    }
+    const { model, log } = running;
     const extent = this.extentOf(running, cut);
-    const value = log.value(name, extent);
+    const value = name === 'lost' ? this.lostWrites(running) : log.value(name, extent);
     if (isMessage(value)) return render({ missing: value });
     const evidence = () =>
       log
@@ -323,6 +346,23 @@ export class Workloads {
     const showsTrouble = isStandard ? !AMOUNTS_OF_WORK.includes(name) : spec?.isHarm === true;
     const hadNoClient = showsTrouble && this.timeWithoutClient(running, cut) >= MIN_OUTAGE_US;
     return { ...toMeasurement(value, spec?.unit ?? 'count'), evidence, isIdle, hadNoClient };
+  }
+
+  /** A workload's own count of 0 is not enough if it has a model, since it may have left the counting to that. */
+  private lostWrites(running: RunningWorkload): number | Message {
+    const { model, log, workers } = running;
+    const { name } = model;
+    if (!this.countsLosses(model)) return uncountedLosses(model);
+    if (this.hasCompleteHistory(running)) return log.lost || this.histories.countLost(name);
+    if (log.verifications >= workers.length) return log.lost;
+    const early = workers.find((worker) => worker.early);
+    return early
+      ? msg`[ended-early-so] \`${name}\` ended early on ${early.host} (${early.early}), so its data was not verified`
+      : msg`[not-verified-yet] \`${name}\` verifies its data only after the last step, so check this under \`eventually\``;
+  }
+
+  private countsLosses({ workload }: WorkloadModel): boolean {
+    return this.context.registry.workloads.get(workload)!.definition.countsLosses !== false;
   }
 
   /** For how long, within the measured periods, all processes of the workload had been killed. */
@@ -461,6 +501,7 @@ export class Workloads {
     );
     this.onWorkerEvent(EVENT_KIND.exited, (record, worker, running) => {
       const { time, data } = record;
+      worker.exit = record;
       worker.exitedAt = time;
       if (data.signal === '' && data.code !== 0) worker.errorCode = Number(data.code);
       const gaveUp = running.stoppedAt === undefined && data.signal === '' && data.code !== 0;

@@ -14,6 +14,7 @@ export const reads = defineWorkload({
     every: t.duration({ about: 'average interval between reads', positive: true, default: '1s' }),
   },
   example: { workload: 'hdfs-ha/reads', host: 'm3', every: '1s' },
+  countsLosses: false,
   async main(sys, { path, every }, operations) {
     await logInWorkload(sys);
     const conf = Configuration.load(sys, ...HDFS_FILES);
@@ -24,6 +25,5 @@ export const reads = defineWorkload({
       if (error) operation.failed(error.message);
       else operation.acknowledged();
     }
-    operations.verified(0);
   },
 });

@@ -3,6 +3,8 @@
 import type { Truth } from '../../../core/plugin/index.ts';
 import { type CheckWorld, defineExpectation, type Matcher, t } from '../../../core/plugin/index.ts';
 import {
+  type Facts,
+  type Measurement,
   matcherToMessage,
   measureToMessage,
   messageAt,
@@ -59,7 +61,7 @@ export const measure = defineExpectation({
       return render({
         holds,
         saw: said,
-        doubt: idle ?? dead,
+        doubt: assumptionIn(found, facts) ?? idle ?? dead,
         isTransient: isWorkSoFar(measure, is),
       });
     return {
@@ -74,6 +76,12 @@ export const measure = defineExpectation({
     };
   },
 });
+
+function assumptionIn({ assumed }: Exclude<Measurement, { missing: string }>, facts: Facts) {
+  if (!assumed) return undefined;
+  const { isMinor, ...wording } = assumed;
+  return { meant: 'unknown', code: 'check/no-operations', facts, wording, isMinor } as const;
+}
 
 /** A workload that has done a stated amount of work goes on to do more. */
 function isWorkSoFar(measure: string, matcher: Matcher): boolean {

@@ -37,8 +37,6 @@ export class Clients {
     ];
     await Promise.all(servers.map((own, index) => this.runClient(index + 1, own)));
     await this.readBack();
-    // Reports no lost writes here: the linearizability check finds them, as reads that no order can explain.
-    this.operations.verified(0);
   }
 
   private async runClient(client: number, servers: readonly string[]): Promise<void> {

@@ -30,6 +30,7 @@ export const idle = defineWorkload({
     },
     expired: { about: 'sessions that expired', unit: 'count' },
   },
+  countsLosses: false,
   fromCluster: (_, cluster) => ({ servers: clientAddresses(cluster) }),
   async main(sys, { clients, path, timeout, servers = [] }, operations) {
     const sessions = new IdleSessions(sys, operations);
@@ -39,7 +40,6 @@ export const idle = defineWorkload({
     };
     await Promise.all(Array.from({ length: clients }, (_, at) => keep(at + 1)));
     sessions.reportExpired();
-    operations.verified(0);
   },
 });
 

@@ -31,6 +31,7 @@ export const sessions = defineWorkload({
     ...connectionOptions('6s'),
   },
   example: { workload: 'zookeeper/sessions', host: 'm1', every: '100ms' },
+  countsLosses: false,
   fromCluster: (_, cluster) => ({ servers: clientAddresses(cluster) }),
   async main(sys, options, operations) {
     const { path, timeout } = options;
@@ -41,7 +42,6 @@ export const sessions = defineWorkload({
       return session.run(operations, options.every);
     });
     await Promise.all(all);
-    operations.verified(0);
   },
 });
 

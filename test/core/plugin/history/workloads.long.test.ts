@@ -59,12 +59,12 @@ describe('Node program workloads', () => {
     expect(outputs).toContain('true');
   });
 
-  test("a Node program's workload detects data lost in a restart, and does not report `lost`", async () => {
+  test("a Node program's workload detects and counts the data lost in a restart", async () => {
     const run = await playService({ operations: { get, put } }, { timeline: RESTART });
     run.expectFailed('linearizability');
     expect(run.result.failure?.history?.at(-1)).toMatchObject({ output: 'null' });
     expect(run.report()).toMatch(/put k\d \d+ at m1 .*\n.*get k\d at m1 → null +impossible/);
-    expect(run.result.workloads[0]!.measures.lost).toBeUndefined();
+    expect(run.result.workloads[0]!.measures.lost?.value).toBeGreaterThan(0);
   });
 
   test("a Node program's workload reports a violation instead of a later failed check", async () => {

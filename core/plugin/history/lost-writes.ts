@@ -1,0 +1,104 @@
+/**
+ * Counts the acknowledged writes that the last reads of a history did not show. It counts only certain losses: whatever
+ * an operation without a response could explain is left out, so a linearizable history always has none.
+ */
+
+import { groupBy, maxBy } from '../../base/util/lists.ts';
+import { type HistoryOperation, isComplete, type Model } from './model.ts';
+import { MODELS, type ModelInput } from './models.ts';
+import { isEqual, valueKey } from './value-key.ts';
+
+type Operation = HistoryOperation<ModelInput>;
+
+const COUNTERS = new Map<Model, (operations: readonly Operation[]) => number>([
+  [MODELS.register, lostFromRegister],
+  [MODELS['key-value'], lostFromKeys],
+  [MODELS.counter, lostFromCounter],
+  [MODELS.queue, lostFromQueue],
+]);
+
+/** Returns undefined for a custom model, which does not say what a write is. */
+export function countLostWrites(
+  model: Model,
+  operations: readonly HistoryOperation[],
+): number | undefined {
+  return COUNTERS.get(model)?.(operations as readonly Operation[]);
+}
+
+function lostFromKeys(operations: readonly Operation[]): number {
+  const keys = groupBy(operations, ({ input }) => valueKey(input.key));
+  return keys.reduce((total, ofKey) => total + lostFromRegister(ofKey), 0);
+}
+
+/**
+ * The last read shows the state that the register has gone back to. A write is lost if it began after every write of that
+ * value had ended, and ended before the read. After `put 1`, `put 2`, `put 3` in a row, `get → 1` has lost two.
+ */
+function lostFromRegister(operations: readonly Operation[]): number {
+  const isRead = ({ input }: Operation) => input.op === 'read' || input.op === 'get';
+  const read = lastAnswered(operations.filter(isRead));
+  if (!read) return 0;
+  const shown = read.output ?? null;
+  const writes = operations.filter((one) => !isRead(one) && !isFailedCas(one));
+  const sources = writes.filter((write) => isEqual(writtenValue(write), shown));
+  // A value that nobody has written is wrong, but says nothing about which writes survived.
+  if (sources.length === 0 && shown !== null) return 0;
+  const shownUntilMs = sources.reduce((latest, one) => Math.max(latest, endOf(one)), -Infinity);
+  return writes
+    .filter(({ input, output }) => input.op !== 'cas' || output === true)
+    .filter((write) => write.startMs > shownUntilMs && precedes(write, read)).length;
+}
+
+function isFailedCas({ input, output }: Operation): boolean {
+  return input.op === 'cas' && output === false;
+}
+
+function writtenValue({ input }: Operation): unknown {
+  return input.op === 'delete' ? null : (input.value ?? null);
+}
+
+/** With different amounts, this is the smallest number of additions that explains what is missing. */
+function lostFromCounter(operations: readonly Operation[]): number {
+  const read = lastAnswered(operations.filter(({ input }) => input.op === 'read'));
+  const additions = operations.filter(({ input }) => input.op === 'add');
+  const amountOf = ({ input }: Operation) => Number(input.value ?? 1);
+  if (!read || additions.some((one) => amountOf(one) < 0)) return 0;
+  const amounts = additions.filter((one) => precedes(one, read)).map(amountOf);
+  let missing = amounts.reduce((sum, amount) => sum + amount, 0) - Number(read.output ?? 0);
+  let lost = 0;
+  for (const amount of amounts.sort((a, b) => b - a)) {
+    if (missing > 0) lost++;
+    missing -= amount;
+  }
+  return lost;
+}
+
+/** A value is lost if the queue was later found empty, and no dequeue can have taken it. */
+function lostFromQueue(operations: readonly Operation[]): number {
+  const dequeues = operations.filter(({ input }) => input.op === 'dequeue');
+  const empty = lastAnswered(dequeues.filter(({ output }) => (output ?? null) === null));
+  if (!empty) return 0;
+  const missing = new Map<string, number>();
+  const add = (value: unknown, count: number) =>
+    missing.set(valueKey(value ?? null), (missing.get(valueKey(value ?? null)) ?? 0) + count);
+  for (const one of operations)
+    if (one.input.op === 'enqueue' && precedes(one, empty)) add(one.input.value, 1);
+  for (const { output } of dequeues.filter(isComplete)) add(output, -1);
+  const neverSeen = [...missing.values()].reduce((sum, count) => sum + Math.max(0, count), 0);
+  const unanswered = dequeues.filter((one) => !isComplete(one)).length;
+  return Math.max(0, neverSeen - unanswered);
+}
+
+function lastAnswered(operations: readonly Operation[]): Operation | undefined {
+  return maxBy(operations.filter(isComplete), ({ startMs }) => startMs);
+}
+
+function endOf(operation: Operation): number {
+  return isComplete(operation) ? operation.endMs! : Infinity;
+}
+
+/** A client's own operations keep their order, even if one starts at the instant that the other ends. */
+function precedes(first: Operation, second: Operation): boolean {
+  if (endOf(first) !== second.startMs) return endOf(first) < second.startMs;
+  return first.client === second.client && first.startMs < endOf(second);
+}

@@ -1,0 +1,24 @@
+/** `lost` of a workload that never reads its results back. */
+
+import { type Message, msg } from '../../base/errors/message.ts';
+import type { Measurement } from '../../plugin/matchers/measurement.ts';
+import type { WorkloadModel } from '../../scenario/model.ts';
+import type { RunContext } from '../run-context.ts';
+
+export function uncountedLosses({ workload }: WorkloadModel): Message {
+  return msg`[losses-not-counted] \`${workload}\` does not count lost writes`;
+}
+
+/**
+ * Saved findings check `lost` of every workload, so such a check passes with a note. The note only informs while the
+ * invariants would fail a run that loses data: none is turned off, and no step has told them to accept a loss.
+ */
+export function assumedLosses(
+  model: WorkloadModel,
+  { hasAcceptedLoss, scenario }: RunContext,
+): Measurement {
+  const message = uncountedLosses(model);
+  const hint = msg`[use-counting-workload] Remove the check, or use a workload that reads its writes back.`;
+  const isMinor = !hasAcceptedLoss && scenario.without.length === 0;
+  return { value: 0, unit: 'count', assumed: { message, hint, isMinor } };
+}

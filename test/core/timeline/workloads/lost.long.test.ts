@@ -1,0 +1,97 @@
+/** `lost` and other metrics are measured or unknown, and never assumed without a note. */
+
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { ScenarioResult } from '../../../../core/scenario/result.ts';
+import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { play } from '../../../../features/test-api/index.ts';
+import { project, scenarioOf } from '../../../plugins/node/support.ts';
+
+const FILES = {
+  'counter.js': `let sum = 0;
+require('http').createServer(({ method }, response) => {
+  if (method === 'PUT' && process.env.READ_ONLY) response.statusCode = 503;
+  else if (method === 'PUT') sum++;
+  response.end(String(sum));
+}).listen(80);`,
+  'model.js': `module.exports = {
+  init: () => 0,
+  step(sum, { op }, output) {
+    const next = op === 'add' ? sum + 1 : sum;
+    return output === undefined || output === next ? next : undefined;
+  },
+};`,
+};
+const RESTART = [
+  { fault: 'restart', process: 'App' },
+  { expect: { cluster: 'whole' }, within: '5s' },
+];
+
+const notesOf = ({ vacuous }: ScenarioResult) => vacuous.filter(({ code }) => code);
+
+async function playCounter(model: string, steps: readonly object[], env = {}, more = {}) {
+  const directory = project(FILES);
+  const operations = { read: { http: 'GET /' }, add: { http: 'PUT /', failed: 503 } };
+  const workload = { model: model.endsWith('.js') ? join(directory, model) : model, operations };
+  const program = { script: join(directory, 'counter.js'), http: 80, env, workload };
+  const { result } = await play({
+    ...scenarioOf(program, [{ wait: '8s' }, ...steps], ['m1']),
+    workloads: { users: { workload: 'node/clients', host: ['m1', 'm2'] } },
+    eventually: { measure: 'users.lost', is: 0 },
+    ...more,
+  });
+  const lost = result.workloads[0]!.measures.lost?.value;
+  return { ...result, lost, hasCheckPassed: result.steps.at(-1)!.passed };
+}
+
+test.each(['counter', 'model.js'])('with %s, a correct service has lost nothing', async (model) => {
+  const eventually = [
+    { measure: 'users.lost', is: 0 },
+    { event: 'workload/verified', host: 'm2', lost: 0 },
+  ];
+  expect(await playCounter(model, [], {}, { eventually })).toMatchObject({ passed: true, lost: 0 });
+});
+
+test('the additions that a restart has forgotten are counted', async () => {
+  const { lost, hasCheckPassed, failure } = await playCounter('counter', RESTART);
+  expect(lost).toBeGreaterThan(10);
+  expect([hasCheckPassed, failure?.by]).toEqual([false, 'linearizability']);
+});
+
+test('with a custom model, the number is unknown, and the history still meets `fails`', async () => {
+  const fails = { by: 'linearizability' };
+  const result = await playCounter('model.js', RESTART, {}, { fails });
+  expect(result).toMatchObject({ passed: true, lost: undefined, hasCheckPassed: false });
+});
+
+test('a history without a write fails as such, and not as an unknown metric', async () => {
+  const { lost, failure } = await playCounter('counter', [], { READ_ONLY: 1 });
+  expect([lost, failure?.kind]).toEqual([undefined, 'history/no-write']);
+});
+
+test.each([
+  ['zookeeper/sessions', [], Number.POSITIVE_INFINITY],
+  ['zookeeper/idle', [], Number.POSITIVE_INFINITY],
+  ['zookeeper/sessions', [{ invariant: 'zookeeper/*', because: 'a test' }], 1],
+])('%s reports no `lost`, and a check of it gets a note', async (workload, without, level) => {
+  const { result } = await play({
+    cluster: { hosts: { z1: { roles: 'QuorumPeerMain' } } },
+    workloads: { users: { workload, host: 'z1' } },
+    timeline: [{ wait: '1s' }],
+    eventually: { measure: 'users.lost', is: 0 },
+    ...(without.length > 0 && { without }),
+  });
+  expect(result.workloads[0]!.measures.lost).toBeUndefined();
+  expect([result.passed, notesOf(result).map(failingLevel)]).toEqual([true, [level]]);
+});
+
+test('a limit on a metric that never had a value gets a note', async () => {
+  const { result } = await play({
+    cluster: { plugins: ['zookeeper', 'recipes'], hosts: { z1: { roles: 'QuorumPeerMain' } } },
+    timeline: [{ wait: '1s' }],
+    always: { measure: 'recipes.messages-per-release', is: 'at most 5' },
+  });
+  expect(notesOf(result).map((note) => [note.code, failingLevel(note)])).toEqual([
+    ['check/no-operations', 1],
+  ]);
+});
