@@ -125,7 +125,8 @@ export class Socket extends Duplex {
     this.#connection = connection;
     this.#isPaused = this.#hasEnded = this.#isBroken = this.#resets = false;
     // Closes the parser when the process exits. Otherwise it would keep the whole simulated process in memory.
-    this.#forget = guest.onEnd(() => this.parser?.close());
+    // A process can end inside a request handler, while its parser runs. Closing it then would crash Node.
+    this.#forget = guest.onEnd(() => loop.cleanUp(() => this.parser?.close()));
     connection.onOpen = () => handle(() => this.#opened(connection, address));
     connection.onData = (bytes) => {
       if (incoming.push(bytes) === 1)

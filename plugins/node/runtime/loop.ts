@@ -24,6 +24,7 @@ export class Loop {
   private readonly lease: ThreadLease;
   private readonly tasks: Task[] = [];
   private readonly outputs: Task[] = [];
+  private readonly cleanups: Task[] = [];
   private readonly keepers = new Set<object>();
   private immediates: Task[] = [];
   private isDraining = false;
@@ -134,6 +135,12 @@ export class Loop {
     this.outputs.push(call);
   }
 
+  /** Runs `cleanup` as soon as no code of the program is on the stack. */
+  cleanUp(cleanup: Task): void {
+    if (this.isDraining) this.cleanups.push(cleanup);
+    else cleanup();
+  }
+
   flush(isLast = false): void {
     if (!isLast && (this.blocks > 0 || this.aheadMs > 0)) return;
     for (const call of this.outputs.splice(0)) if (this.guest.isAlive) call();
@@ -172,6 +179,7 @@ export class Loop {
       this.flush();
     }
     this.isDraining = false;
+    for (const cleanup of this.cleanups.splice(0)) cleanup();
   }
 }
 

@@ -1,4 +1,4 @@
-/** How a Node program is started. */
+/** How a Node program starts and ends. */
 
 import { join } from 'node:path';
 import { test } from 'vitest';
@@ -16,4 +16,16 @@ test('`configure` changes the arguments and variables of later starts on its hos
     { host: 'm2', run: 'App', expect: 'old 1 1' },
   ];
   (await play(scenarioOf(program, timeline))).expectPassed();
+});
+
+test('a program can exit inside a request handler, while the HTTP parser runs', async () => {
+  const folder = project({
+    'app.js': `require('node:http').createServer(() => process.exit(3)).listen(80, () => console.log('up'))`,
+  });
+  const program = { script: join(folder, 'app.js'), states: { up: 'up' } };
+  const timeline = [
+    { host: 'm2', run: 'curl -s -H "Accept: text/plain" -d text http://m1/', exit: 52 },
+    { expect: { event: 'process/exited', program: 'App', code: 3 } },
+  ];
+  (await play(scenarioOf(program, timeline, ['m1']))).expectPassed();
 });
