@@ -17,7 +17,7 @@ import { lineReader } from './states.ts';
 const STARTED = 'started';
 
 export function programRole(program: ProgramPlan): RoleDefinition {
-  const { script, http } = program;
+  const { script, http, readyWithinUs } = program;
   const unknownState = program.command?.poll && UNKNOWN_STATE;
   const states = Object.keys(program.states ?? {}).concat(unknownState ?? []);
   return {
@@ -26,6 +26,7 @@ export function programRole(program: ProgramPlan): RoleDefinition {
     standing: standingOf(program),
     ...(unknownState && { unknownState }),
     ready: readyOf(program),
+    ...(readyWithinUs !== undefined && { readyWithinMs: readyWithinUs / 1_000 }),
     jvm: false,
     startup: { minMs: 40, maxMs: 120 },
     ...(http !== undefined && { webPort: () => http }),

@@ -25,6 +25,7 @@ export interface ProgramPlan extends ProgramStart {
   readonly states?: StatePatterns | undefined;
   readonly exclusive?: StatePatterns | undefined;
   readonly standing?: Readonly<Record<string, Standing>> | undefined;
+  readonly readyWithinUs?: number | undefined;
   readonly http?: number | undefined;
   readonly workload?: WorkloadPlan | undefined;
 }

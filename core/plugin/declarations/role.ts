@@ -95,6 +95,8 @@ export interface RoleDefinition {
    * ready when no process is in a `seeks` state. If the role has only `seeks` and `leads` states, one leader is enough.
    */
   readonly ready?: Readonly<Record<string, unknown>>;
+  /** How long `start: running` waits for the role to become ready. Default: a minute. */
+  readonly readyWithinMs?: number;
   /** Runs the daemon and returns its exit status (0 if it returns nothing). `args` excludes `argv[0]`. */
   main(sys: System, args: readonly string[]): ReturnType<Program['main']>;
 }

@@ -70,6 +70,11 @@ export const PROGRAM_OPTIONS = {
     about: 'the class of each state: a process `leads`, `follows`, or is not ready yet (`seeks`)',
     optional: true,
   }),
+  'ready-within': t.duration({
+    about: 'how long its members have to become ready before the timeline; default: `60s`',
+    positive: true,
+    optional: true,
+  }),
   http: t.int({
     about: 'the port of its HTTP server on the simulated host',
     min: 1,
@@ -150,6 +155,7 @@ function readProgram(
     command: _line,
     files: _files,
     'write-files': writeFiles,
+    'ready-within': readyWithinUs,
     stop,
     poll,
     ...others
@@ -165,6 +171,7 @@ function readProgram(
     ...others,
     name,
     script,
+    ...(readyWithinUs !== undefined && { readyWithinUs }),
     ...(command && { command: { ...command, writeFiles, stop, poll } }),
     ...(plan && { workload: plan }),
   };

@@ -1,6 +1,7 @@
 /** The default steps that start roles, and the dependency order of plugins. */
 
 import type { PluginDefinition, RoleDefinition } from '../../plugin/declarations/define.ts';
+import { formatDuration } from '../../plugin/values/duration.ts';
 import type { ClusterModel } from '../model.ts';
 
 /** Sorts plugins topologically, dependencies first, and otherwise keeps the load order. */
@@ -38,10 +39,12 @@ export function defaultStartSteps(
     for (let on = hosts; on.length > 0; on = hostsWith(name, starts.length + 1, cluster)) {
       starts.push({ host: on, run: startCommand(name, role) });
     }
-    return [
-      ...starts,
-      { expect: role.ready ?? readyCheck(name, role, hosts), within: READY_WITHIN },
-    ];
+    const { ready = readyCheck(name, role, hosts), readyWithinMs } = role;
+    const within =
+      readyWithinMs === undefined
+        ? READY_WITHIN
+        : formatDuration(Math.round(readyWithinMs * 1_000));
+    return [...starts, { expect: ready, within }];
   });
 }
 

@@ -1,7 +1,7 @@
 /** How a Node program starts and ends. */
 
 import { join } from 'node:path';
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
 import { play } from '../../../features/test-api/index.ts';
 import { project, scenarioOf } from './support.ts';
 
@@ -28,4 +28,15 @@ test('a program can exit inside a request handler, while the HTTP parser runs', 
     { expect: { event: 'process/exited', program: 'App', code: 3 } },
   ];
   (await play(scenarioOf(program, timeline, ['m1']))).expectPassed();
+});
+
+test.each([
+  [undefined, false],
+  ['2m', true],
+  ['80s', false],
+])('with `ready-within: %s`, a start that takes 90 s passes: %s', async (limit, passes) => {
+  const folder = project({ 'app.js': "setInterval(() => console.log('up'), 90_000)" });
+  const program = { script: join(folder, 'app.js'), states: { up: 'up' }, 'ready-within': limit };
+  const { result } = await play(scenarioOf(program, [{ wait: '1ms' }], ['m1']));
+  expect(result.passed).toBe(passes);
 });
