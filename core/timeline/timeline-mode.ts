@@ -1,7 +1,9 @@
 /** What a timeline needs to know about the mode of its run: simulated, real, served or interactive. */
 
 import type { Step } from '../scenario/model.ts';
+import type { Check } from '../scenario/step-parts.ts';
 import type { StepScope } from './outcome.ts';
+import type { StepView } from './view/step-view.ts';
 
 export interface TimelineMode {
   /** False if the run goes on until it is stopped. It then has no time limit, and its monitors stay open. */
@@ -24,6 +26,8 @@ export interface TimelineHooks {
   /** `path` is the step's position in the file. */
   beforeStep?(step: Step, scope: StepScope, nextPath: NextPath, path: string): Promise<void>;
   onStepBegin?(step: Step, scope: StepScope): void;
+  /** Called when the checks of an `expect` or a `wait` have passed in this view. */
+  onChecksPassed?(checks: readonly Check[], world: StepView): void;
   onStepFailure?(step: Step, scope: StepScope, error: Error): Promise<void>;
   afterLastStep?(scope: StepScope, nextPath: NextPath): Promise<void>;
   afterFinalChecks?(): Promise<void>;

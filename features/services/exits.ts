@@ -1,7 +1,6 @@
-/** Notices the members that exit although no step has stopped them, and the clients that cannot run. */
+/** Notices the members that cannot start or do not survive a restart, and the clients that cannot run. */
 
 import { msg, type Text } from '../../core/base/errors/message.ts';
-import { unique } from '../../core/base/util/lists.ts';
 import type { RunHooks } from '../../core/runner/modes/run-mode.ts';
 import { isPluginSpan } from '../../core/scenario/plugin-span.ts';
 import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
@@ -9,30 +8,16 @@ import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { isAction } from '../../core/timeline/assertions/step-order.ts';
 import { SHORT_WATCH_US } from '../../core/timeline/assertions/watch/watchable-checks.ts';
+import type { FailureReason } from '../../core/timeline/outcome.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import { mayExpectExits } from './expected-exits.ts';
+import type { MemberExits } from './member-exits.ts';
 import { processOf } from './member-states.ts';
 
 /** A member without `states` never says that it is ready, so it has started once it has survived this long. */
 const PROBATION_US = 2_000_000;
 /** The shell's statuses for a command that it cannot find or execute. */
 const CANNOT_RUN = [126, 127];
-
-export function noteUnexpectedExits({ timeline, scenario, view, notes }: TimelineRunner): void {
-  const exits: { role: string; host: string; status: string }[] = [];
-  timeline.on('node/quit', ({ lane, data }) => {
-    const { name, command } = commandPrograms(scenario.cluster).find(
-      ({ name }) => name === data.role,
-    )!;
-    exits.push({ role: name, host: view.hostOf(lane), status: String(data.status) });
-    const own = exits
-      .filter(({ role }) => role === name)
-      .sort((a, b) => a.host.localeCompare(b.host, 'en', { numeric: true }));
-    const list = (field: 'host' | 'status') => unique(own.map((exit) => exit[field])).join(', ');
-    const facts = { role: name, host: list('host'), status: list('status') };
-    notes.remove('check/member-exited', command.at);
-    notes.add('check/member-exited', facts, { title: 'command', at: command.at }, []);
-  });
-}
 
 /** A step that expects a refusal would otherwise accept the failure of a client that is not installed. */
 export function noteUnusableClients({ timeline, scenario, view, notes }: TimelineRunner): void {
@@ -64,21 +49,43 @@ export function watchRestartedMembers(
     runWatch?.continueUntil(lastStartUs + SHORT_WATCH_US);
 }
 
-/** A run whose member cannot start would otherwise wait for a timeout, or pass without that member. */
+/**
+ * A run whose member cannot start would otherwise wait for a timeout, or pass without that member. If a later check may
+ * expect the exit of a member without states, the failure waits until the run would otherwise pass, or a step fails.
+ */
 export function failOnExitAtStart(
   runner: TimelineRunner,
-): Pick<RunHooks, 'onStepBegin' | 'afterFinalChecks'> {
+  exits: MemberExits,
+): Pick<RunHooks, 'onStepBegin' | 'onStepFailure' | 'afterFinalChecks'> {
   const { timeline, scenario, view } = runner;
   const programOf = (role: unknown) =>
     commandPrograms(scenario.cluster).find(({ name }) => name === role);
   const mayExit = scenario.silencedNotes?.includes('check/member-exited');
+  const mayBeExpected = mayExpectExits(scenario);
   /** When the probation of each process ends. */
   const probationEndsUs = new Map<string, number>();
+  const postponed: { readonly exit: TraceRecord; readonly reason: FailureReason }[] = [];
   let startingStep: string | undefined;
   let hasActed = false;
 
-  function fail({ command }: CommandProgram, about: TraceRecord, message: Text, hint?: Text): void {
-    runner.fail({ kind: 'expectation', message, at: command.at, step: startingStep, about, hint });
+  function fail(program: CommandProgram, about: TraceRecord, message: Text, hint?: Text): void {
+    const { command, states } = program;
+    const reason = {
+      kind: 'expectation',
+      message,
+      at: command.at,
+      step: startingStep,
+      about,
+      hint,
+    };
+    const hasRun = !CANNOT_RUN.includes(Number(about.data.status ?? about.data.code));
+    if (mayBeExpected && hasRun && !states) postponed.push({ exit: about, reason });
+    else runner.fail(reason);
+  }
+
+  function failIfUnexpected(): void {
+    const first = postponed.find(({ exit }) => !exits.isExpected(exit));
+    if (first && !runner.failure) runner.fail(first.reason);
   }
 
   timeline.on(EVENT_KIND.state, (record) => {
@@ -110,9 +117,11 @@ export function failOnExitAtStart(
       startingStep = setup && isPluginSpan(step.at) ? path : undefined;
       hasActed ||= startingStep === undefined && isAction(step);
     },
+    onStepFailure: async () => failIfUnexpected(),
     async afterFinalChecks() {
       const lastEndUs = Math.max(...probationEndsUs.values());
       if (!runner.failure && lastEndUs > timeline.now) await timeline.sleepUntil(lastEndUs);
+      failIfUnexpected();
     },
   };
 }

@@ -4,12 +4,8 @@ import { servingDeclaration } from '../../core/plugin/loading/served-role.ts';
 import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.ts';
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
-import {
-  failOnExitAtStart,
-  noteUnexpectedExits,
-  noteUnusableClients,
-  watchRestartedMembers,
-} from './exits.ts';
+import { failOnExitAtStart, noteUnusableClients, watchRestartedMembers } from './exits.ts';
+import { MemberExits } from './member-exits.ts';
 import type { MemberStates } from './member-states.ts';
 import type { RealProcesses } from './real-processes.ts';
 
@@ -27,12 +23,13 @@ export function servicesMode(processes: RealProcesses, members: MemberStates): R
       processes.servers = clientPorts(runner);
       gateway.serving = servingDeclaration(runner.registry);
       members.attach(runner);
-      noteUnexpectedExits(runner);
+      const exits = new MemberExits(runner);
       noteUnusableClients(runner);
-      const starts = failOnExitAtStart(runner);
+      const starts = failOnExitAtStart(runner, exits);
       let setupEndUs = 0;
       return {
         ...starts,
+        onChecksPassed: (checks, world) => exits.onChecksPassed(checks, world),
         afterSetup() {
           setupEndUs = runner.timeline.now;
           processes.beginTimeline();

@@ -69,7 +69,11 @@ function standingOf(program: ProgramPlan): NonNullable<RoleDefinition['standing'
 }
 
 /** A program with a leader state is ready only when it has a leader: in Raft, all start as followers. */
-function readyOf({ name, states = {}, standing = {} }: ProgramPlan): RoleDefinition['ready'] {
+function readyOf(program: ProgramPlan): RoleDefinition['ready'] {
+  const { name, states = {}, standing = {} } = program;
+  // One may exit before the others have started. The run decides later whether the scenario expects that.
+  if (program.command && !program.states)
+    return { role: name, host: `each member of ${name}`, is: `<${STARTED}|gone>` };
   const settled = Object.keys(states).filter((state) => standing[state] !== 'seeks');
   const leading = settled.filter((state) => standing[state] === 'leads');
   if (leading.length === 0 || leading.length === settled.length) return undefined;

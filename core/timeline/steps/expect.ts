@@ -1,6 +1,7 @@
 /** `expect`: its checks must hold now, become true in time (`within`), or stay true (`for`). */
 
 import { messageAt, msg, type Text } from '../../base/errors/message.ts';
+import { isPluginSpan } from '../../scenario/plugin-span.ts';
 import { failingLevel } from '../../scenario/strict-levels.ts';
 import { formatSeconds } from '../../simulator/kernel/time.ts';
 import { evidenceEvents } from '../assertions/check-run.ts';
@@ -28,6 +29,7 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
     if (decision.at < beganAt && context.timeline.now < window.deadline)
       await context.timeline.until(holds, window.deadline);
     if (!scope.setup) addNotes(running, recording, decision, window);
+    if (!isPluginSpan(step.at)) context.hooks.onChecksPassed?.(step.checks, recording.run.world);
     const passed = handOver(recording, decision);
     scope.names.bindCaptures(recording.run.captured);
     return { ...heldAt(running, decision.at), passed };

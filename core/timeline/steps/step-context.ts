@@ -16,6 +16,7 @@ import type { RunWatch } from '../assertions/watch/run-watch.ts';
 import type { StepOutcome, StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { StepTracker } from '../step-tracker.ts';
+import type { TimelineHooks } from '../timeline-mode.ts';
 import type { FaultState } from '../view/fault-state.ts';
 import type { BoundNames, StepHandle } from '../view/names.ts';
 import type { ViewSources } from '../view/step-view.ts';
@@ -35,6 +36,7 @@ export interface ArmedStep {
 }
 
 export interface StepContext extends RunContext {
+  readonly hooks: TimelineHooks;
   readonly commands: Commands;
   readonly edits: FileEdits;
   readonly supervisor: Supervisor;

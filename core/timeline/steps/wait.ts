@@ -23,6 +23,7 @@ export async function runWait(running: RunningStep<'wait'>): Promise<StepOutcome
   try {
     const { window, decision } = await decided;
     if (decision.kind === 'held') {
+      context.hooks.onChecksPassed?.([until.event], recording.run.world);
       scope.names.bindCaptures(recording.run.captured);
       return heldAt(running, decision.at);
     }

@@ -1,11 +1,14 @@
 /** A member that ends without being asked to is noticed. */
 
 import { expect, test } from 'vitest';
+import type { ScenarioResult } from '../../../core/scenario/result.ts';
 import { play } from '../../../features/test-api/index.ts';
 import { IDLE, ONE, playMember, TWO } from './support.ts';
 
 const NO_CRASH = { never: { event: 'node/crashed' } };
 const GONE = { expect: { count: 'Member', is: 0 }, within: '1m' };
+/** Waits without a check that would expect the exit. */
+const UNTIL_GONE = { host: 's1', run: 'while pgrep Member; do sleep 0.05; done' };
 
 /** Restarts a member whose second start runs `script`, and waits until that has ended. */
 function playRestart(script: string, more = {}) {
@@ -14,7 +17,7 @@ function playRestart(script: string, more = {}) {
     { configure: 'Member', host: 's1', env: { SCRIPT: `echo again; ${script}` } },
     { fault: 'restart', process: 'Member' },
     { expect: { log: 'Member', host: 's1', contains: 'again' }, within: '1m' },
-    GONE,
+    UNTIL_GONE,
   ];
   return playMember(member, timeline, ONE, more);
 }
@@ -56,7 +59,7 @@ test('neither a stopped member nor a failing client has crashed', async () => {
 
 test.each([
   ['./no-such-program', [{ host: 's1', run: 'true' }, GONE]],
-  ['exit 3', [GONE]],
+  ['exit 3', [{ expect: { count: 'Member', is: 'at most 1' } }]],
   ['sleep 0.1; exit 4', [{ wait: '1ms' }]],
 ])('a member without states fails the run if it is `%s`', async (command, timeline) => {
   const { result } = await playMember({ command }, timeline);
@@ -108,10 +111,35 @@ test('the note names every member of the program that has exited', async () => {
   const member = { ...IDLE, command: `[ -z "$CRASH" ] || exit 7; ${IDLE.command}` };
   const timeline = [
     { configure: 'Member', host: ['s1', 's2'], env: { CRASH: 'yes' } },
-    { fault: 'restart', process: 'each Member', as: 'restarts' },
-    { expect: { event: 'node/crashed', since: 'restarts', times: 2 }, within: '1m' },
+    { fault: 'restart', process: 'each Member' },
+    { ...UNTIL_GONE, host: ['s1', 's2'] },
   ];
   const { result } = await playMember(member, timeline, TWO);
   const note = result.vacuous.find(({ code }) => code === 'check/member-exited');
   expect(note?.why).toContain('Member on s1, s2 exited with status 7,');
+});
+
+const exitNotes = ({ vacuous }: ScenarioResult) =>
+  vacuous.filter(({ code }) => code === 'check/member-exited').map(({ why }) => why);
+
+test.each([
+  { count: 'Member', is: 0 },
+  { process: 'Member', host: 's1', is: 'gone' },
+  { event: 'node/crashed', status: 3 },
+])('the check %j expects an exit, even one at the start', async (check) => {
+  const run = await playMember({ command: 'exit 3' }, [{ expect: check, within: '1m' }]);
+  run.expectPassed();
+  expect(exitNotes(run.result)).toEqual([]);
+});
+
+test('a check that expects the exit of one member does not excuse another', async () => {
+  const member = { ...IDLE, command: `[ -z "$CRASH" ] || exit 7; ${IDLE.command}` };
+  const timeline = [
+    { configure: 'Member', host: ['s1', 's2'], env: { CRASH: 'yes' } },
+    { fault: 'restart', process: 'each Member' },
+    { ...UNTIL_GONE, host: ['s1', 's2'] },
+    { expect: { process: 'Member', host: 's1', is: 'gone' } },
+  ];
+  const { result } = await playMember(member, timeline, TWO);
+  expect(exitNotes(result)).toEqual([expect.stringContaining('Member on s2 exited')]);
 });

@@ -1,0 +1,93 @@
+/** Decides which exits of members the scenario has asked for. */
+
+import type { ProcessView } from '../../core/plugin/declarations/define.ts';
+import { allSteps, type ScenarioModel } from '../../core/scenario/model.ts';
+import { type Check, leaves } from '../../core/scenario/step-parts.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import { checksOf } from '../../core/timeline/assertions/check-needs.ts';
+import { CheckRun } from '../../core/timeline/assertions/check-run.ts';
+import { finalSteps } from '../../core/timeline/assertions/watch/watchable-checks.ts';
+import { isStepError } from '../../core/timeline/outcome.ts';
+import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { StepView } from '../../core/timeline/view/step-view.ts';
+
+/** The checks that can see an exit. They ask no host, so they can be evaluated at once. */
+const SEES_EXITS = ['process', 'role', 'count', 'event'];
+const EXIT_KINDS = ['node/quit', 'node/crashed', EVENT_KIND.exited];
+
+/** Whether any step could turn out to expect an exit. */
+export function mayExpectExits(scenario: ScenarioModel): boolean {
+  const steps = allSteps([...scenario.timeline, ...finalSteps(scenario)]);
+  return checksThatSeeExits(steps.flatMap(checksOf)).length > 0;
+}
+
+/**
+ * An exit is expected if a check has passed because of it: the check is evaluated again as if the process were still
+ * there, and no longer holds. So `is: gone` expects it, and `count: leader Etcd, is: 1` does not. Where any of several
+ * exits would do, as for `event: node/crashed`, each is tried alone.
+ * @param world the view in which `checks` have just passed
+ */
+export function findExpected(
+  runner: TimelineRunner,
+  checks: readonly Check[],
+  world: StepView,
+  exited: readonly ProcessView[],
+): ProcessView[] {
+  const holdsWithout = (check: Check, undone: readonly ProcessView[]) =>
+    holds(runner, check, withoutExits(world.copy(), undone));
+  return exited.filter((process) => {
+    const others = exited.filter((other) => other !== process);
+    return checksThatSeeExits(checks).some(
+      (check) =>
+        (holdsWithout(check, []) && !holdsWithout(check, [process])) ||
+        (holdsWithout(check, others) && !holdsWithout(check, exited)),
+    );
+  });
+}
+
+function checksThatSeeExits(checks: readonly Check[]): Check[] {
+  return checks.flatMap((check) => {
+    if (check.kind === 'all') return checksThatSeeExits(check.checks);
+    return leaves([check]).every(({ expectation }) => SEES_EXITS.includes(expectation))
+      ? check
+      : [];
+  });
+}
+
+function holds(runner: TimelineRunner, check: Check, world: StepView): boolean {
+  world.isQuiet = true;
+  let run: CheckRun | undefined;
+  try {
+    run = new CheckRun(runner, [check], world, { onQuietAnswer: () => {} });
+    return run.evaluate().holds === true;
+  } catch (error) {
+    if (isStepError(error)) return false;
+    throw error;
+  } finally {
+    run?.close();
+  }
+}
+
+/** A process that has been started again is not brought back, or it would be counted twice. */
+function withoutExits(world: StepView, undone: readonly ProcessView[]): StepView {
+  const revived = undone.filter(({ host, program, pid }) =>
+    world.processesOn(host, program).every((living) => living.pid < pid),
+  );
+  const overrides: Partial<StepView> = {
+    processes: (program) => [
+      ...world.processes(program),
+      ...revived.filter((one) => (program ?? one.program) === one.program),
+    ],
+    processesOn: (host, program) =>
+      overrides.processes!(program).filter((one) => one.host === host),
+    eventsOfRun: (kind) =>
+      world
+        .eventsOfRun(kind)
+        .filter(
+          ({ host, pid }) =>
+            !EXIT_KINDS.includes(kind) ||
+            !undone.some((one) => one.host === host && one.pid === pid),
+        ),
+  };
+  return Object.assign(Object.create(world), overrides);
+}

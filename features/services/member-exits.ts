@@ -1,0 +1,74 @@
+/** The members that have exited although no step has stopped them, and no check has expected it. */
+
+import { unique } from '../../core/base/util/lists.ts';
+import type { ProcessView } from '../../core/plugin/declarations/define.ts';
+import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
+import type { Check } from '../../core/scenario/step-parts.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { StepView } from '../../core/timeline/view/step-view.ts';
+import { findExpected } from './expected-exits.ts';
+import { processOf } from './member-states.ts';
+
+interface Exit {
+  readonly program: CommandProgram;
+  readonly process: ProcessView;
+  readonly status: string;
+}
+
+export class MemberExits {
+  /** By lane and pid. */
+  private readonly unexpected = new Map<string, Exit>();
+  private readonly expected = new Set<string>();
+
+  constructor(private readonly runner: TimelineRunner) {
+    runner.timeline.on('node/quit', (record) => this.onQuit(record));
+  }
+
+  /** `record` is an event of the process. */
+  isExpected(record: TraceRecord): boolean {
+    return this.expected.has(processOf(record));
+  }
+
+  onChecksPassed(checks: readonly Check[], world: StepView): void {
+    const exited = [...this.unexpected.values()].map(({ process }) => process);
+    const found = findExpected(this.runner, checks, world, exited);
+    for (const [id, { process, program }] of this.unexpected) {
+      if (!found.includes(process)) continue;
+      this.unexpected.delete(id);
+      this.expected.add(id);
+      this.updateNote(program);
+    }
+  }
+
+  private onQuit(record: TraceRecord): void {
+    const { scenario, view } = this.runner;
+    const program = commandPrograms(scenario.cluster).find(
+      ({ name }) => name === record.data.role,
+    )!;
+    const last = view
+      .running(program.name, view.hostOf(record.lane))
+      .find(({ pid }) => pid === record.pid)!;
+    // Nobody knows which state it would be in, had it lived. As a leader, it would seem to spoil a count of leaders.
+    const process = program.states ? { ...last, state: undefined } : last;
+    this.unexpected.set(processOf(record), {
+      program,
+      process,
+      status: String(record.data.status),
+    });
+    this.updateNote(program);
+  }
+
+  private updateNote({ name, command }: CommandProgram): void {
+    const { notes } = this.runner;
+    const exits = [...this.unexpected.values()]
+      .filter(({ program }) => program.name === name)
+      .map(({ process, status }) => ({ host: process.host, status }))
+      .sort((a, b) => a.host.localeCompare(b.host, 'en', { numeric: true }));
+    const list = (field: 'host' | 'status') => unique(exits.map((exit) => exit[field])).join(', ');
+    notes.remove('check/member-exited', command.at);
+    if (exits.length === 0) return;
+    const facts = { role: name, host: list('host'), status: list('status') };
+    notes.add('check/member-exited', facts, { title: 'command', at: command.at }, []);
+  }
+}
