@@ -190,6 +190,13 @@ export interface FaultDefinition<O extends Options = Options> {
    */
   noEffect?(world: FaultWorld, options: BoundValues<O>): Text | undefined;
   /**
+   * Returns the options that have no effect together with the others, each with the reason. They get a note, which fails
+   * a strict run unless it `isMinor`.
+   */
+  ignoredOptions?(
+    options: BoundValues<O>,
+  ): readonly { readonly option: string; readonly why: Text; readonly isMinor?: boolean }[];
+  /**
    * Returns random options for a `quorate explore` storm, or undefined to exclude the fault from storms. Default: the
    * example's options, with random hosts, processes and choices.
    */

@@ -112,6 +112,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       example: 'map!',
       kinds: 'texts',
       noEffect: 'function',
+      ignoredOptions: 'function',
       draw: 'function',
       begin: 'function!',
       end: 'function',

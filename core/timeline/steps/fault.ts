@@ -23,7 +23,7 @@ import type { ActiveFault } from '../view/fault-state.ts';
 import type { StepHandle } from '../view/names.ts';
 import { SelectionError } from '../view/selection.ts';
 import { failOnHungStart } from './hanging.ts';
-import { checkMissedEffects } from './missed-effects.ts';
+import { checkMissedEffects, noteUnseenWrites } from './missed-effects.ts';
 import type { RunningStep, StepContext } from './step-context.ts';
 
 export async function runFault(running: RunningStep<'fault'>): Promise<StepOutcome> {
@@ -60,6 +60,7 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
     const message = msg`[fault-would-no] the fault \`${step.fault}\` would have no effect: ${noEffectReason}`;
     throw new StepFailure(message, { kind: 'fault' });
   }
+  noteIgnoredOptions(running, definition.ignoredOptions?.(options));
   const lasts = faultLasts(definition);
   const handle: StepHandle = { endedAt: undefined, beganAt: undefined };
   const end = () => definition.end?.(injector, options);
@@ -99,6 +100,17 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   if (injector.restarted.length > 0)
     await failOnHungStart(context, await startAgain(context, injector));
   return injector.targetHosts();
+}
+
+function noteIgnoredOptions(
+  { context, step }: RunningStep<'fault'>,
+  ignored: ReturnType<NonNullable<FaultDefinition['ignoredOptions']>> = [],
+): void {
+  for (const { option, why, isMinor = false } of ignored) {
+    const message = msg`[fault-option-ignored] \`${option}\` has no effect, because ${why}`;
+    const wording = { message, hint: msg`[remove-option] Remove it, or use a separate step.` };
+    context.notes.add('check/misplaced-option', {}, step, [], { isMinor, wording });
+  }
 }
 
 async function shutDown(
@@ -189,6 +201,7 @@ function arm(
     throw new StepFailure(msg`[touches-no-host] it touches no host where it could be armed`);
   const target = planned.find(({ host, control }) => host === place && 'pid' in control);
   const pid = target && 'pid' in target.control ? { pid: target.control.pid } : {};
+  noteUnseenWrites(running, place, pid.pid);
   const own = planned.filter(({ host }) => host === place).map(({ control }) => control);
   const others = planned.filter(({ host }) => host !== place);
   const disarm = () => {

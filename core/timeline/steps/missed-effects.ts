@@ -42,6 +42,26 @@ export function checkMissedEffects(
   });
 }
 
+/**
+ * Notes a trigger at the writes of a real process. They are not seen, so it fires when the process that stands in for it
+ * copies a line to the log. `pid` is undefined if any process of the host can fire it.
+ */
+export function noteUnseenWrites(
+  { context: { notes, scenario, view }, step }: RunningStep<'fault'>,
+  host: string,
+  pid: number | undefined,
+): void {
+  const { subject } = step.armed!;
+  if (!('call' in subject) || subject.call !== 'write') return;
+  const isReal = commandPrograms(scenario.cluster)
+    .flatMap(({ name }) => view.running(name))
+    .some((process) => process.host === host && (pid ?? process.pid) === process.pid);
+  if (!isReal) return;
+  const outcome = msg`[writes-not-seen] fires this trigger after it has printed a line, because its writes are not seen`;
+  const fix = msg`[trigger-on-printed] Use \`after: { event: node/printed }\`, with the \`text\` to wait for.`;
+  notes.add('check/real-disk', { host, outcome, fix }, step, []);
+}
+
 function reject(
   { context, step, scope }: RunningStep<'fault'>,
   code: NonNullable<MissedEffect['error']>,

@@ -34,6 +34,8 @@ function describeDisk(place: string, fault: DiskFault): Text {
   }
 }
 
+const DEFAULT_FACTOR = 100;
+
 export const disk = defineFault({
   summary: "Makes a host's disk, or a single directory, fill up, slow down, hang or fail",
   options: {
@@ -44,7 +46,7 @@ export const disk = defineFault({
       optional: true,
     }),
     free: t.bytes({ about: 'for `full`: the remaining free space', default: '0B' }),
-    factor: t.int({ about: 'for `slow`: the slowdown factor', default: '100' }),
+    factor: t.int({ about: 'for `slow`: the slowdown factor', default: `${DEFAULT_FACTOR}` }),
   },
   example: { fault: 'disk', host: 'm1', is: 'hung', for: '20s' },
   draw: (random) => ({
@@ -67,6 +69,12 @@ export const disk = defineFault({
       return undefined;
     return msg`[disk-already] the disk of ${hosts[0]} is already ${is}`;
   },
+  // These only inform, since a matrix of states may share one step.
+  ignoredOptions: ({ is, free, factor }) =>
+    [
+      ...(is !== 'full' && free !== 0 ? ['free'] : []),
+      ...(is !== 'slow' && factor !== DEFAULT_FACTOR ? ['factor'] : []),
+    ].map((option) => ({ option, why: msg`[disk-state-is] the disk is \`${is}\``, isMinor: true })),
   begin(world, options) {
     for (const name of world.hosts(options.host)) world.disk(name, faultOf(options), options.dir);
   },

@@ -55,6 +55,12 @@ function directions(world: CheckWorld, options: LinkValues): Pick<LinkRule, 'fro
   return [{ from: sending, to: receiving }];
 }
 
+function ignoredOptions({ between, from, to }: LinkValues) {
+  if (!between || !(from ?? to)) return [];
+  const why = msg`[between-selects-links] \`between\` selects the links`;
+  return [{ option: from ? 'from' : 'to', why }];
+}
+
 /** @returns why the options select no link, or undefined if they do */
 function namesNoLink(world: CheckWorld, options: LinkValues): Text | undefined {
   const all = directions(world, options);
@@ -125,6 +131,7 @@ export const partition = defineFault({
   },
   begin: (world, options) =>
     beginLinks(world, options, options['only-new'] ? { blocksNew: true } : { cut: true }),
+  ignoredOptions,
   end: endLinks,
   describe(world, options) {
     const links = describeLinks(world, options);
@@ -156,6 +163,7 @@ export const delay = defineFault({
     const change = { delayMs: options.by / 1_000, jitterMs: options.jitter / 1_000 };
     beginLinks(world, options, change);
   },
+  ignoredOptions,
   end: endLinks,
   describe(world, options) {
     const min = measureToMessage(options.by, 'duration');
@@ -179,6 +187,7 @@ export const loss = defineFault({
       : namesNoLink(world, options);
   },
   begin: (world, options) => beginLinks(world, options, { lossPpm: options.rate }),
+  ignoredOptions,
   end: endLinks,
   describe: (world, options) => [
     msg`[traffic-has-been-lossy] traffic ${describeLinks(world, options)} has had ${options.rate / 10_000}% packet loss`,

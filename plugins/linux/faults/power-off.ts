@@ -28,6 +28,10 @@ export const powerOff = defineFault({
     if (hosts.some((name) => world.isPowered(name))) return undefined;
     return msg`[already-powered-off] ${hosts[0]} is already powered off`;
   },
+  ignoredOptions: ({ torn, synced }) =>
+    torn && synced
+      ? [{ option: 'torn', why: msg`[synced-leaves-nothing] \`synced\` leaves no unsynced data` }]
+      : [],
   begin(world, { host, torn, synced }) {
     for (const name of world.hosts(host)) {
       if (synced) world.writeBack(name);

@@ -16,6 +16,15 @@ export const ignoreLostLock = defineFault({
   },
   example: { fault: 'recipes/ignore-lost-lock', process: 'master of master-candidate', for: '15s' },
   draw: () => undefined,
+  noEffect(world, { process, host }) {
+    const other = world
+      .targets(process, host)
+      .find(({ program }) => world.roles.get(program)?.hooks?.[HOOK] === undefined);
+    return (
+      other &&
+      msg`[holds-no-recipe-lock] ${other.program} is neither a \`lock-user\` nor a \`master-candidate\``
+    );
+  },
   begin(world, { process, host }) {
     for (const target of world.targets(process, host)) world.hook(target, HOOK, true);
   },

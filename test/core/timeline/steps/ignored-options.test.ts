@@ -1,0 +1,20 @@
+/** An option of a fault that another option overrules. */
+
+import { expect, test } from 'vitest';
+import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { resultOf } from '../lamp.ts';
+
+test.each([
+  ['power-off, host: m2, torn: true, synced: true', 'torn', true],
+  ['partition, between: [m1, m2], from: m2, to: m1', 'from', true],
+  ['delay, by: 1s, between: [m1, m2], to: m1', 'to', true],
+  ['disk, host: m1, is: slow, free: 1MB', 'free', false],
+  ['disk, host: m1, is: hung, factor: 5', 'factor', false],
+])('`%s` gets a note about `%s`, which fails a strict run: %s', async (fault, option, isStrict) => {
+  const { vacuous } = await resultOf([`{ fault: ${fault} }`]);
+  const notes = vacuous.filter(({ code }) => code === 'check/misplaced-option');
+  expect(notes.map(({ why }) => why)).toEqual([
+    expect.stringContaining(`\`${option}\` has no effect`),
+  ]);
+  expect(failingLevel(notes[0]!) <= 4).toBe(isStrict);
+});
