@@ -14,6 +14,7 @@ import type { StartChange } from '../simulator/host/process/start-changes.ts';
 import type { Connection, System } from '../simulator/host/system.ts';
 
 export { localizeTemporal } from '../base/util/temporal-locale.ts';
+export { asShownOnTerminal } from '../base/util/terminal-escapes.ts';
 export type { Inode, OpenNode } from '../simulator/host/disk/device.ts';
 export { loginEnvironment } from '../simulator/host/host.ts';
 export {
@@ -29,6 +30,7 @@ export { withoutTraps } from '../workers/traps.ts';
 export * from './declarations/programs.ts';
 export { loadModel } from './history/load-model.ts';
 export { HttpError, request } from './http.ts';
+export { launchContextOf } from './launches.ts';
 export { testMatcher } from './matchers/match.ts';
 export { expandPlaceholders } from './values/placeholders.ts';
 

@@ -87,6 +87,13 @@ export * from './keys/change-rules.ts';
 export { isMissingClass } from './keys/class-names.ts';
 export { matchesNamePattern, UNUSED_VALUE } from './keys/configuration-keys.ts';
 export { fileThatSets, type LoadedFile } from './keys/loaded-files.ts';
+export {
+  addScenarioVariable,
+  inLaunchContext,
+  launchContextOf,
+  reportMissingRemotely,
+  reportUnseen,
+} from './launches.ts';
 export { matcherToMessage, testMatcher } from './matchers/match.ts';
 export { type Measurement, measureToMessage } from './matchers/measurement.ts';
 export { MAX_SHOWN_LINES, NearestLine, requiredParts } from './matchers/nearest-line.ts';

@@ -14,6 +14,10 @@ export interface TimelineMode {
   readonly findsEmptyChecks: boolean;
   /** Whether the cluster's `restart-times` can be imposed on its daemons. */
   readonly appliesRestartTimes: boolean;
+  /** Set if waiting takes wall-clock time. A command is then killed this long after its limit. */
+  readonly commandGraceUs?: number;
+  /** Turns the output of commands into what a terminal shows of it. */
+  readonly onScreen?: (output: string) => string;
 }
 
 /** Returns the path of the next step. Steps that a user types are numbered too. */

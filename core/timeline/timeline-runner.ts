@@ -182,7 +182,7 @@ export class TimelineRunner implements StepContext {
       holders: new HolderMonitor(timeline, view.tracker.part('holders'), this.probes),
       seed: options.seed,
     };
-    this.commands = new Commands(timeline, view, options.update ? [] : undefined);
+    this.commands = new Commands(timeline, view, options.update ? [] : undefined, mode.onScreen);
     this.terminals = new Terminals(this.commands);
     this.edits = new FileEdits(timeline);
     this.shutdowns = new Shutdowns(this);

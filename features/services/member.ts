@@ -3,6 +3,7 @@
 import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { unique } from '../../core/base/util/lists.ts';
 import { mapValues } from '../../core/base/util/records.ts';
 import {
   type PollPlan,
@@ -10,10 +11,12 @@ import {
   startSettings,
 } from '../../core/plugin/declarations/programs.ts';
 import { expandPlaceholders, findPlaceholders } from '../../core/plugin/values/placeholders.ts';
+import { loginEnvironment } from '../../core/simulator/host/host.ts';
+import type { InputChunk } from '../../core/simulator/host/outside/input-relay.ts';
 import type { StartRequest } from '../../core/simulator/host/outside/stand-ins.ts';
 import { withoutRemovedVariables } from '../../core/simulator/host/process/start-changes.ts';
 import { listenOnLoopback } from '../serve/listen.ts';
-import type { Launch, Poll } from './keeper/protocol.ts';
+import type { Input, Launch, Poll } from './keeper/protocol.ts';
 
 export interface Member {
   readonly host: string;
@@ -42,15 +45,17 @@ export function launchOf(program: ProgramPlan, member: Member, request: StartReq
     );
   const { line, cwd, files, writeFiles, stop, poll } = program.command!;
   const { args, env } = startSettings(program, host, request.change);
+  const declared = {
+    ...DEFAULT_ENV,
+    ...process.env,
+    ...mapValues(env, (value) => value && fill(value)),
+  };
   return {
     command: fill(line),
     args: [...args.map(fill), ...request.args],
     cwd,
-    env: withoutRemovedVariables({
-      ...DEFAULT_ENV,
-      ...process.env,
-      ...mapValues(env, (value) => value && fill(value)),
-    }),
+    env: withTypedVariables(withoutRemovedVariables(declared), request),
+    input: request.input && inputOf(request.input),
     directory,
     dataDirectory,
     files: mapValues(files, fill),
@@ -58,6 +63,22 @@ export function launchOf(program: ProgramPlan, member: Member, request: StartReq
     stopsMainProcessOnly: stop === 'main-process',
     poll: poll && pollOf(poll, fill),
   };
+}
+
+/** A step's PATH needs the simulated host's directories to find the program. For the real process, they stand for its own. */
+function withTypedVariables(
+  own: Readonly<Record<string, string>>,
+  { host, env }: StartRequest,
+): Record<string, string> {
+  if (env.PATH === undefined) return { ...own, ...env };
+  const simulated = loginEnvironment(host).get('PATH')!.split(':');
+  const real = own.PATH?.split(':') ?? simulated;
+  const directories = env.PATH.split(':').flatMap((one) => (simulated.includes(one) ? real : one));
+  return { ...own, ...env, PATH: unique(directories).join(':') };
+}
+
+export function inputOf({ bytes, isLast }: InputChunk): Input {
+  return { bytes: Buffer.from(bytes).toString('latin1'), isLast };
 }
 
 /** A URL is fetched by a process too, so that the request comes from wherever the member runs. */

@@ -1,9 +1,12 @@
-/** The one place where the output of real processes enters a run. It is cleaned, limited and, on request, kept. */
+/** The one place where the output of real processes enters a run. It is limited, split into lines and, on request, kept. */
 
-import { stripVTControlCharacters } from 'node:util';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { getOrCreate } from '../../core/base/util/maps.ts';
-import type { StartRequest } from '../../core/simulator/host/outside/stand-ins.ts';
+import { asShownOnTerminal } from '../../core/base/util/terminal-escapes.ts';
+import type {
+  RealProcessReport,
+  StartRequest,
+} from '../../core/simulator/host/outside/stand-ins.ts';
 import type { KeeperEvent } from './keeper/protocol.ts';
 
 /** The most that one process may print in a minute. */
@@ -31,20 +34,30 @@ export class RealOutput {
 
   constructor(private readonly abort: (error: QuorateError) => void) {}
 
-  /** Returns the event with the text that a user would see in a terminal. */
-  admit(event: KeeperEvent, source: OutputSource, nowUs: number): KeeperEvent {
+  /** Lines and answers become the text that a user would see in a terminal. Only a client's bytes are passed on too. */
+  admit(event: KeeperEvent, source: StartRequest, nowUs: number): RealProcessReport {
     switch (event.kind) {
       case 'printed': {
-        this.count(event.id, event.lines, source, nowUs);
-        const lines = event.lines.map(withoutEscapes);
+        const bytes = Buffer.from(event.bytes, 'latin1');
+        const written = bytes
+          .toString()
+          .replace(/\r?\n$/, '')
+          .split(/\r?\n/);
+        this.count(event.id, written, source, nowUs);
+        const lines = written.map(asShownOnTerminal);
         this.onLines?.(source, lines);
-        return { ...event, lines };
+        const unchanged = !source.isDaemon && { bytes: new Uint8Array(bytes) };
+        return { kind: 'printed', stream: event.stream, lines, ...unchanged };
       }
-      case 'polled':
-        return { ...event, answer: { ...event.answer, text: withoutEscapes(event.answer.text) } };
-      case 'exited':
-        this.volumes.delete(event.id);
-        return event;
+      case 'polled': {
+        const { outcome, text } = event.answer;
+        return { kind: 'polled', answer: { outcome, text: asShownOnTerminal(text) } };
+      }
+      case 'exited': {
+        const { id, ...exit } = event;
+        this.volumes.delete(id);
+        return exit;
+      }
     }
   }
 
@@ -77,8 +90,4 @@ export class RealOutput {
       );
     }
   }
-}
-
-function withoutEscapes(text: string): string {
-  return text.includes('\u001b') ? stripVTControlCharacters(text) : text;
 }

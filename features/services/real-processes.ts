@@ -16,7 +16,7 @@ import { RealTimeClock } from '../serve/real-time.ts';
 import { standInInput } from '../serve/recording.ts';
 import type { KeeperEvent, KeeperRequest } from './keeper/protocol.ts';
 import { KeeperLink, type KeeperSpawner } from './keeper-link.ts';
-import { choosePorts, launchOf, type Member } from './member.ts';
+import { choosePorts, inputOf, launchOf, type Member } from './member.ts';
 import { IsolatedHosts } from './network/isolated-hosts.ts';
 import type { NetworkContext, ProcessNetwork } from './network/process-network.ts';
 import { openSharedNetwork } from './network/shared-network.ts';
@@ -97,9 +97,13 @@ export class RealProcesses {
 
   private onRequest(request: ProcessRequest, nowUs: number): void {
     if (request.kind === 'start') return this.start(request, nowUs);
-    const { name, pid, signal } = request;
+    const { name, pid } = request;
     const id = this.started.findLastIndex((one) => one.name === name && one.pid === pid);
-    this.pace.holdFor(() => this.tellKeeper({ kind: 'signal', id, signal }));
+    this.pace.holdFor(async () => {
+      if (request.kind === 'signal')
+        await this.tellKeeper({ kind: 'signal', id, signal: request.signal });
+      else void this.tellKeeper({ kind: 'input', id, input: inputOf(request.input) });
+    });
   }
 
   private start(request: StartRequest, nowUs: number): void {
@@ -153,11 +157,11 @@ export class RealProcesses {
   private onEvent(raw: KeeperEvent): void {
     const source = this.started[raw.id]!;
     const { name, host, pid } = source;
-    const { id, ...event } = this.output.admit(raw, source, this.clock.wall());
+    const event = this.output.admit(raw, source, this.clock.wall());
     const { index } = this.cluster.hosts.find((plan) => plan.name === host)!;
     this.clock.push(standInInput(index, name, { ...event, pid }));
-    if (event.kind === 'printed' && event.wantsReceipt)
-      this.flowOf(id).onReceiptRequest(this.clock.wall());
+    if (raw.kind === 'printed' && raw.wantsReceipt)
+      this.flowOf(raw.id).onReceiptRequest(this.clock.wall());
   }
 
   private flowOf(id: number): OutputFlow {

@@ -1,5 +1,6 @@
 /** The mode of a run in which some roles are real processes on this machine. */
 
+import { asShownOnTerminal } from '../../core/base/util/terminal-escapes.ts';
 import { servingDeclaration } from '../../core/plugin/loading/served-role.ts';
 import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.ts';
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
@@ -9,12 +10,17 @@ import { MemberExits } from './member-exits.ts';
 import type { MemberStates } from './member-states.ts';
 import type { RealProcesses } from './real-processes.ts';
 
+/** Long enough for a client that is about to give up to print why. */
+const COMMAND_GRACE_US = 5_000_000;
+
 export function servicesMode(processes: RealProcesses, members: MemberStates): RunMode {
   const { gateway, pace } = processes;
   return {
     ...SIMULATED_MODE,
     isReplayable: false,
     runsCommands: true,
+    commandGraceUs: COMMAND_GRACE_US,
+    onScreen: asShownOnTerminal,
     pace,
     neighbours: [],
     withOwnLanes: (hosts, spec) =>

@@ -1,6 +1,7 @@
 /** Turns a program from the cluster file into a role whose state is derived from the program's output. */
 
 import {
+  launchContextOf,
   loginEnvironment,
   type ProgramPlan,
   startChangeOf,
@@ -92,7 +93,10 @@ function environmentOf(
   declared: Record<string, string | null>,
 ): Record<string, string> {
   const login = loginEnvironment(sys.host.name);
-  const typed = [...sys.env].filter(([name, value]) => login.get(name) !== value);
+  const { variables } = launchContextOf(sys);
+  const typed = [...sys.env].filter(
+    ([name, value]) => variables.has(name) || login.get(name) !== value,
+  );
   return withoutRemovedVariables({
     ...Object.fromEntries(sys.env),
     ...declared,

@@ -15,6 +15,7 @@ import type { Sink, Source } from './process/streams.ts';
 import type { HostAudit } from './records/audit.ts';
 import type { CallRecorder } from './records/call-recorder.ts';
 import type { Caveat } from './records/caveat.ts';
+import type { Gap } from './records/gaps.ts';
 import type { LogWarnings } from './records/log-warnings.ts';
 import type { Mistake } from './records/mistakes.ts';
 import type { ExitStatus, ProcessInfo, Program, Signal, Terminal, TraceData } from './system.ts';
@@ -89,6 +90,11 @@ export interface HostProcesses {
   readonly startTimes: Map<string, Program['startup']>;
   /** By program name. Like a unit file, they survive a reboot. */
   readonly startChanges: Map<string, StartChange>;
+  /** Whether the stand-in of a real process is alive. */
+  readonly hasRealProcess: boolean;
+  /** Whether a daemon of this host has been a real process, even if it is gone. */
+  hasHadRealDaemon: boolean;
+  readonly mayHaveRealServer: boolean;
   start(name: string, argv: readonly string[], options: StartOptions): Process;
   /** Starts a process without a parent, and discards its output. */
   startService(
@@ -118,6 +124,7 @@ export interface Host {
     readonly calls: CallFaults;
     recordCaveat(process: Process, caveat: Caveat): void;
     recordMistake(process: Process, mistake: Mistake): void;
+    recordGap(process: Process, gap: Gap): void;
   };
   readonly logWarnings: LogWarnings;
   readonly audit: HostAudit;

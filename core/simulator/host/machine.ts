@@ -68,6 +68,9 @@ export class Machine implements Host {
     this.net = new NetworkStack(this.lane, self, network, {
       wake: (owner, run) => this.wake(owner, run),
       checkBytes: () => this.checkBytes(),
+      mayHaveRealServer: () => options.standIns !== undefined && this.table.mayHaveRealServer,
+      onUnknownPort: (owner, host, port) =>
+        this.control.recordGap(owner, { kind: 'port', host, port }),
       hostsFile: () => this.disk.fileAt(HOSTS_FILE),
     });
     this.table = new ProcessTable(this, this.random('start-up'));

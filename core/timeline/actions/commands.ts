@@ -8,10 +8,13 @@ import {
   type TerminalInput,
 } from '../../simulator/host/control/control.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { ReportedGap } from '../../simulator/host/records/gaps.ts';
 import type { TypedLine } from '../../simulator/host/system.ts';
 import type { EventRef, TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { StepScope } from '../outcome.ts';
 import type { TimelineHost } from '../timeline.ts';
+import type { ObservedCluster } from '../view/observed-cluster.ts';
+import { CommandGaps } from './command-gaps.ts';
 
 export interface TypedCommand {
   readonly id: number;
@@ -24,6 +27,7 @@ export interface TypedCommand {
   readonly behindPrompt: boolean;
   /** The unmodelled features that the command's processes, or any daemon, rejected while the command ran. */
   readonly refused: Set<string>;
+  readonly gaps: CommandGaps;
   /** Set while a program waits for keyboard input. */
   waits: InputWait | undefined;
   /** The exit code. Set once the command has exited and the shell is ready for the next line. */
@@ -61,18 +65,22 @@ export class Commands {
   private readonly typed = new Map<number, TypedCommand>();
   /** The latest command of each terminal, by `host/terminal`. */
   private readonly latest = new Map<string, TypedCommand>();
+  /** By name: the last program or feature that a command lacked which had come through ssh. */
+  private readonly remoteGaps = new Map<string, ReportedGap>();
   private nextId = 1;
 
   constructor(
     private readonly timeline: TimelineHost,
-    view: { isPowered(host: string): boolean },
+    private readonly view: Pick<ObservedCluster, 'isPowered' | 'hostOf'>,
     /** With `-u`: collects the updates for transcripts whose output differs. */
     readonly rewrites?: Rewrite[],
+    onScreen: (text: string) => string = (text) => text,
   ) {
     timeline.on(EVENT_KIND.output, ({ data }) => {
       const command = this.typed.get(data.id as number);
       if (!command) return;
-      appendOutput(command.output, data as unknown as ScreenPart);
+      const part = data as unknown as ScreenPart;
+      appendOutput(command.output, { ...part, text: onScreen(part.text) });
       this.remember(command);
     });
     timeline.on(EVENT_KIND.waits, (record) => {
@@ -92,6 +100,23 @@ export class Commands {
       this.remember(command);
     });
     timeline.on(EVENT_KIND.refused, (record) => this.noteRefusal(record));
+    timeline.onGap = (lane, gap) => this.addGap(lane, gap);
+  }
+
+  /**
+   * A remote host cannot tell whose ssh session it serves, and a daemon's script may lack a program too. So for a missing
+   * one, wait until the ssh client reports it. Other remote gaps go to the commands that are running.
+   */
+  private addGap(lane: number, gap: ReportedGap): void {
+    const { remoteGaps, latest } = this;
+    if (gap.kind === 'remote') {
+      const met = remoteGaps.get(gap.name);
+      const isTested = gap.isTested || met?.isTested === true;
+      if (met) this.addGap(lane, { ...met, terminal: gap.terminal, isTested });
+    } else if (gap.terminal !== '')
+      latest.get(`${this.view.hostOf(lane)}/${gap.terminal}`)?.gaps.add(gap);
+    else if ('name' in gap) remoteGaps.set(gap.name, gap);
+    else for (const { exit, gaps } of latest.values()) if (exit === undefined) gaps.add(gap);
   }
 
   private remember({ terminal, history, output, waits, exit }: TypedCommand): void {
@@ -153,7 +178,7 @@ export class Commands {
     const behindPrompt = prompt !== '' && textIn(before.output).endsWith(prompt);
     const still = before.behindPrompt && before.output.length === 0;
     const next = this.begin({ id, host, terminal, text: '' }, behindPrompt || still);
-    Object.assign(next, { waits, exit, lostPower, endedAt: this.timeline.now });
+    Object.assign(next, { waits, exit, lostPower, gaps: before.gaps, endedAt: this.timeline.now });
     this.remember(next);
     return next;
   }
@@ -168,6 +193,7 @@ export class Commands {
       output: [],
       behindPrompt,
       refused: new Set(),
+      gaps: new CommandGaps(),
       waits: undefined,
       exit: undefined,
       endedAt: 0,

@@ -27,12 +27,30 @@ export async function untilSettled(
   command: TypedCommand,
   window?: Window,
 ): Promise<void> {
-  const allowedUs = window ? window.deadline - window.start : patienceUs(running);
-  const deadline = window
-    ? Math.max(window.deadline, command.startedAt) + OVERRUN_US
+  const { context } = running;
+  const { commandGraceUs } = context.mode;
+  const limit =
+    window ?? (commandGraceUs === undefined ? undefined : limitOfTook(running, command));
+  const allowedUs = limit ? limit.deadline - limit.start : patienceUs(running);
+  const deadline = limit
+    ? Math.max(limit.deadline, command.startedAt) + (commandGraceUs ?? OVERRUN_US)
     : command.startedAt + allowedUs;
-  if (await untilExitOrPrompt(running.context.timeline, command, deadline)) return;
-  throw await notEnded(running.context, command, allowedUs, window ? undefined : hintFor(running));
+  if (await untilExitOrPrompt(context.timeline, command, deadline)) return;
+  const failure = await notEnded(context, command, allowedUs, limit ? undefined : hintFor(running));
+  if (commandGraceUs !== undefined) killTerminal(context, command);
+  throw failure;
+}
+
+function limitOfTook({ step }: CommandStep, { startedAt }: TypedCommand) {
+  const took = step.verb === 'transcript' ? undefined : step.result.took;
+  if (took?.kind !== 'quantity' || !Number.isFinite(took.max)) return undefined;
+  return { start: startedAt, deadline: startedAt + took.max };
+}
+
+/** The other steps of `eventually` still run, and would wait behind the command. In the main terminal, the run ends. */
+function killTerminal({ timeline, view }: StepContext, { host, terminal }: TypedCommand): void {
+  for (const { pid } of view.inTerminal(terminal).filter((process) => process.host === host))
+    timeline.send(host, { verb: 'signal', pid, signal: 'KILL' });
 }
 
 /** For steps that start daemons. @throws StepFailure */

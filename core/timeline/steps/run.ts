@@ -6,6 +6,7 @@ import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
 import type { CommandResult } from '../../scenario/result.ts';
 import { commandResult, type TypedCommand, visibleOutput } from '../actions/commands.ts';
 import { compareResult } from '../assertions/compare-result.ts';
+import { noteGaps } from '../assertions/gap-notes.ts';
 import { selectHosts } from '../assertions/skipped-members.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { untilSettled } from './hanging.ts';
@@ -91,6 +92,7 @@ async function attempt(
     throw error;
   }
   results.push(commandResult(command, earlier));
+  noteGaps(running, command, step.result);
   return true;
 }
 

@@ -12,6 +12,7 @@ import {
   missedWindowFailure,
   type ResultMismatch,
 } from '../assertions/compare-result.ts';
+import { noteGaps } from '../assertions/gap-notes.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { sourceOf } from '../random-labels.ts';
 import { samplesWhileRunning } from '../temporal/attempts.ts';
@@ -116,6 +117,7 @@ async function typeAndCompare(
     } catch (error) {
       throw withCommands(error, [result()]);
     }
+    noteGaps(running, command, step.result);
     return finish(running, terminal, command, result(), time ?? command.endedAt);
   }
 }

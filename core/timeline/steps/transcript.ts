@@ -11,6 +11,7 @@ import type { CommandResult } from '../../scenario/result.ts';
 import type { PastedCommand, PastedLine } from '../../scenario/verbs/transcript.ts';
 import { commandResult, type TypedCommand, visibleOutput } from '../actions/commands.ts';
 import { mismatchFailure, noPowerMismatch } from '../assertions/compare-result.ts';
+import { noteGaps } from '../assertions/gap-notes.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { untilSettled } from './hanging.ts';
 import type { RunningStep } from './step-context.ts';
@@ -81,7 +82,11 @@ function compare(
   const expected = pasted.map(({ text }) => text);
   const seen = visibleOutput(command);
   const captures = matchText(expected.join('\n'), seen, scope.names.text);
-  if (captures) return scope.names.bindCaptures(captures);
+  if (captures) {
+    const output = { kind: 'text', text: expected.join('\n') } as const;
+    noteGaps(run, command, { output, exit: undefined, at: undefined });
+    return scope.names.bindCaptures(captures);
+  }
   if (context.commands.rewrites && step.rewritable) {
     const blank = expected.length - trimmedLines(expected.join('\n')).length;
     const fresh = updateExpectedScreen(expected, seen, scope.names.text);

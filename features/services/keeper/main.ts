@@ -10,12 +10,13 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { InputPipe } from './input-pipe.ts';
 import { answerNetworkCall } from './network-calls.ts';
 import type { NetworkCall } from './network-protocol.ts';
 import { OutputForwarder } from './output-forwarder.ts';
 import { Poller } from './poller.ts';
 import { ProcessTree } from './process-tree.ts';
-import type { CloseRequest, KeeperMessage, KeeperRequest, Launch } from './protocol.ts';
+import type { CloseRequest, Input, KeeperMessage, KeeperRequest, Launch } from './protocol.ts';
 import { spawnShell } from './spawn.ts';
 
 /** How long to wait for the last output, in case a process that was not found keeps the pipe open. */
@@ -26,6 +27,7 @@ const CANNOT_START = 127;
 interface Kept {
   readonly launch: Launch;
   readonly tree: ProcessTree;
+  readonly input: InputPipe | undefined;
   readonly output: OutputForwarder;
   readonly poller: Poller | undefined;
   /** After a signal to end, children may finish their own shutdown although their parent has exited. */
@@ -53,8 +55,13 @@ async function handle(request: KeeperRequest | CloseRequest): Promise<void> {
     await kills;
     if (!isClosing) await start(request.id, request.launch);
   } else if (request.kind === 'receipt') kept.get(request.id)?.output.onReceipt();
+  else if (request.kind === 'input') write(kept.get(request.id)?.input, request.input);
   else signal(kept.get(request.id), `SIG${request.signal}`);
   tell({ kind: 'done' });
+}
+
+function write(pipe: InputPipe | undefined, { bytes, isLast }: Input): void {
+  pipe?.write(Buffer.from(bytes, 'latin1'), isLast);
 }
 
 function signal(target: Kept | undefined, name: NodeJS.Signals): void {
@@ -71,13 +78,17 @@ async function start(id: number, launch: Launch): Promise<void> {
   try {
     mkdirSync(launch.dataDirectory, { recursive: true, mode: 0o700 });
     writeFiles(launch);
-    const child = await spawnShell(launch, marker);
+    const input =
+      launch.input && (await InputPipe.create(join(root, `stdin-${id}`), launch.env.PATH));
+    if (launch.input) write(input, launch.input);
+    const child = await spawnShell(launch, marker, input?.descriptor);
     const poller = launch.poll && new Poller(launch, launch.poll, nextMarker());
     const output = new OutputForwarder(child, (printed) =>
       tell({ kind: 'printed', id, ...printed }),
     );
     kept.set(id, {
       launch,
+      input,
       output,
       poller,
       tree: new ProcessTree(marker, child.pid),
@@ -86,7 +97,12 @@ async function start(id: number, launch: Launch): Promise<void> {
     void reportExit(id, child);
     void poller?.run((answer) => tell({ kind: 'polled', id, answer }));
   } catch (error) {
-    tell({ kind: 'printed', id, stream: 'stderr', lines: [String(error)] });
+    tell({
+      kind: 'printed',
+      id,
+      stream: 'stderr',
+      bytes: Buffer.from(`${error}\n`).toString('latin1'),
+    });
     tell({ kind: 'exited', id, code: CANNOT_START });
   }
 }
@@ -104,14 +120,15 @@ function writeFiles({ directory, files, keepsExistingFiles }: Launch): void {
 async function reportExit(id: number, child: ChildProcess): Promise<void> {
   const closed = once(child, 'close');
   const [code, name] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
-  const { tree, output, poller, isStopping } = kept.get(id)!;
+  const { tree, input, output, poller, isStopping } = kept.get(id)!;
   await (isStopping ? tree.untilEmpty() : tree.kill());
   await poller?.stop();
   output.drain();
   kept.delete(id);
   await Promise.race([closed, setTimeout(DRAIN_MS)]);
-  if (code !== null) tell({ kind: 'exited', id, code });
-  else tell({ kind: 'exited', id, code: 128 + constants.signals[name], signal: name.slice(3) });
+  const status =
+    code === null ? { code: 128 + constants.signals[name], signal: name.slice(3) } : { code };
+  tell({ kind: 'exited', id, ...status, ...(input && { readBytes: await input.close() }) });
 }
 
 async function close(): Promise<void> {

@@ -1,16 +1,19 @@
-/** Sends the output of a process to the run in lines, and stops reading it while the run is behind. */
+/** Sends the output of a process to the run unchanged, and stops reading it while the run is behind. */
 
-import type { PrintedLines } from './protocol.ts';
+import type { Latin1, PrintedLines } from './protocol.ts';
 import type { Shell } from './spawn.ts';
 
-const MAX_LINE_LENGTH = 65_536;
-const CHARACTERS_PER_RECEIPT = 65_536;
+/** A longer line is sent in parts. */
+const MAX_LINE_BYTES = 65_536;
+/** The last character of UTF-8 that has several bytes, which may be incomplete. */
+const LAST_CHARACTER = /[\xc0-\xff][\x80-\xbf]{0,3}$/;
+const BYTES_PER_RECEIPT = 65_536;
 /** With two, a run that keeps up never makes the process wait. */
 const MAX_OPEN_RECEIPTS = 2;
 const STREAMS = ['stdout', 'stderr'] as const;
 
 export class OutputForwarder {
-  private charactersSinceReceipt = 0;
+  private bytesSinceReceipt = 0;
   private openReceipts = 0;
   private isDraining = false;
 
@@ -34,23 +37,24 @@ export class OutputForwarder {
 
   private forward(stream: PrintedLines['stream']): void {
     let unfinished = '';
-    const source = this.shell[stream].setEncoding('utf8');
-    source.on('data', (text: string) => {
-      const lines = (unfinished + text).split(/\r?\n/);
-      unfinished = lines.at(-1)!.length < MAX_LINE_LENGTH ? lines.pop()! : '';
-      this.charactersSinceReceipt += text.length;
-      if (lines.length > 0) this.print(stream, lines);
+    const source = this.shell[stream].setEncoding('latin1');
+    source.on('data', (more: Latin1) => {
+      const bytes = unfinished + more;
+      const end = endOfSendable(bytes);
+      unfinished = bytes.slice(end);
+      this.bytesSinceReceipt += more.length;
+      if (end > 0) this.print(stream, bytes.slice(0, end));
     });
     source.on('end', () => {
-      if (unfinished !== '') this.print(stream, [unfinished]);
+      if (unfinished !== '') this.print(stream, unfinished);
     });
   }
 
-  private print(stream: PrintedLines['stream'], lines: readonly string[]): void {
-    const wantsReceipt = this.charactersSinceReceipt >= CHARACTERS_PER_RECEIPT;
-    this.send({ stream, lines, wantsReceipt });
+  private print(stream: PrintedLines['stream'], bytes: Latin1): void {
+    const wantsReceipt = this.bytesSinceReceipt >= BYTES_PER_RECEIPT;
+    this.send({ stream, bytes, wantsReceipt });
     if (!wantsReceipt) return;
-    this.charactersSinceReceipt = 0;
+    this.bytesSinceReceipt = 0;
     this.openReceipts++;
     this.updateFlow();
   }
@@ -62,4 +66,11 @@ export class OutputForwarder {
       else this.shell[stream].pause();
     }
   }
+}
+
+/** Whole lines, so that no reader meets half of a character, a colour or a secret. */
+function endOfSendable(bytes: Latin1): number {
+  const endOfLines = bytes.lastIndexOf('\n') + 1;
+  if (bytes.length - endOfLines < MAX_LINE_BYTES) return endOfLines;
+  return bytes.length - (LAST_CHARACTER.exec(bytes.slice(-4))?.[0].length ?? 0);
 }

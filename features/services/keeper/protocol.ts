@@ -17,6 +17,16 @@ export interface Launch {
   readonly keepsExistingFiles: boolean;
   readonly stopsMainProcessOnly: boolean;
   readonly poll?: Poll | undefined;
+  /** Without it, the process reads from /dev/null. */
+  readonly input?: Input | undefined;
+}
+
+/** Bytes, as a string with one character for each, because messages are JSON. */
+export type Latin1 = string;
+
+export interface Input {
+  readonly bytes: Latin1;
+  readonly isLast: boolean;
 }
 
 /** A command that runs again and again while a process lives, with the other settings of its launch. */
@@ -27,6 +37,7 @@ export interface Poll extends Pick<Launch, 'command' | 'args'> {
 
 export type KeeperRequest =
   | { readonly kind: 'start'; readonly id: number; readonly launch: Launch }
+  | { readonly kind: 'input'; readonly id: number; readonly input: Input }
   | { readonly kind: 'receipt'; readonly id: number }
   | { readonly kind: 'signal'; readonly id: number; readonly signal: Signal };
 
@@ -37,7 +48,8 @@ export interface CloseRequest {
 
 export interface PrintedLines {
   readonly stream: 'stdout' | 'stderr';
-  readonly lines: readonly string[];
+  /** Whole lines with their ends, except at the end of the output and for the parts of a very long line. */
+  readonly bytes: Latin1;
   /** Asks for a `receipt` once the simulation has handled these lines. */
   readonly wantsReceipt?: boolean;
 }
@@ -51,6 +63,8 @@ export type KeeperEvent =
       readonly id: number;
       readonly code: number;
       readonly signal?: string;
+      /** How much of its input the process has read. */
+      readonly readBytes?: number;
     };
 
 /** `done` answers the oldest open request. */

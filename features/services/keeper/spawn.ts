@@ -8,15 +8,15 @@ import type { Launch } from './protocol.ts';
 
 export type Shell = ChildProcessByStdio<null, Readable, Readable>;
 
-/** The shell leads a new session and process group. Rejects if it cannot start. */
-export async function spawnShell(launch: Launch, marker: string): Promise<Shell> {
+/** The shell leads a new session and process group. Rejects if it cannot start. `stdin` is a file descriptor. */
+export async function spawnShell(launch: Launch, marker: string, stdin?: number): Promise<Shell> {
   const { args, cwd, env } = launch;
   const child = spawn('/bin/sh', ['-c', limitCommand(marker) + scriptOf(launch), 'sh', ...args], {
     cwd,
     env: { ...env, [MARKER]: marker },
     detached: true,
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
+    stdio: [stdin ?? 'ignore', 'pipe', 'pipe'],
+  }) as Shell;
   if (child.pid === undefined) await once(child, 'spawn');
   return child;
 }

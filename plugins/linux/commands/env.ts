@@ -1,5 +1,6 @@
 /** env and printenv: print the environment. env also runs a command in a modified environment. */
 
+import { addScenarioVariable } from '../../../core/plugin/internal.ts';
 import { command } from '../lib/command.ts';
 import { execAsChild } from '../lib/relay.ts';
 
@@ -21,6 +22,7 @@ export const env = command({
     while (argv[0]?.includes('=')) {
       const [name = '', value = ''] = argv.shift()!.split(/=(.*)/s);
       environment.set(name, value);
+      addScenarioVariable(sys, name);
     }
     const describe = (word: string, reason: string) => `‘${word}’: ${reason}`;
     if (argv.length > 0) return execAsChild(sys, 'env', argv, { env: environment }, describe);

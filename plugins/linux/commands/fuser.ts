@@ -1,6 +1,7 @@
 /** fuser: lists the processes that use a port; -k kills them. Only pids go to stdout. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { reportUnseen } from '../../../core/plugin/internal.ts';
 import { command } from '../lib/command.ts';
 import { NotModelled, UsageError } from '../lib/errors.ts';
 
@@ -21,7 +22,10 @@ export const fuser = command({
       const name = operand.replace(/\/tcp$/, '');
       if (name === operand && space !== 'tcp') throw new NotModelled(`name space ${space}`);
       const holders = sys.net.holders(Number(name));
-      if (holders.length === 0) continue;
+      if (holders.length === 0) {
+        reportUnseen(sys, 'fuser', operand);
+        continue;
+      }
       if (options.has('v') && !isFound) {
         sys.stderr.write(`${' '.repeat(NAME_WIDTH)}USER        PID ACCESS COMMAND\n`);
       }

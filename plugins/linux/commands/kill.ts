@@ -1,5 +1,6 @@
 /** kill, killall and pidof. The last two find processes by name, which is `java` for all Java programs. */
 
+import { reportUnseen } from '../../../core/plugin/internal.ts';
 import { command, rawCommand } from '../lib/command.ts';
 import { failureOf, NotModelled, UsageError } from '../lib/errors.ts';
 import { parseOptions } from '../lib/options.ts';
@@ -57,6 +58,7 @@ export const killall = rawCommand({
       const found = sortedProcesses(sys).filter((info) => commandName(info) === program);
       if ('signal' in choice) for (const { pid } of found) sys.kill(pid, choice.signal);
       if (found.length > 0) continue;
+      reportUnseen(sys, 'killall', program);
       code = 1;
       if (!options.has('q')) sys.stderr.write(`${program}: no process found\n`);
     }
@@ -73,7 +75,10 @@ export const pidof = command({
     const found = sortedProcesses(sys)
       .filter((info) => options.operands.includes(commandName(info)))
       .reverse();
-    if (found.length === 0) return 1;
+    if (found.length === 0) {
+      reportUnseen(sys, 'pidof', options.operands.join(' '));
+      return 1;
+    }
     const shown = options.has('s') ? found.slice(0, 1) : found;
     sys.print(shown.map(({ pid }) => pid).join(' '));
     return 0;

@@ -1,6 +1,7 @@
 /** lsof: the processes that use TCP ports. Addresses are not replaced by names. */
 
 import type { SocketInfo, System } from '../../../core/plugin/index.ts';
+import { reportUnseen } from '../../../core/plugin/internal.ts';
 import { printColumns } from '../lib/columns.ts';
 import { rawCommand } from '../lib/command.ts';
 import { CommandError, NotModelled } from '../lib/errors.ts';
@@ -31,7 +32,10 @@ export const lsof = rawCommand({
       .filter(parseAddressFilter(wanted))
       .filter((socket) => state === undefined || socket.state === state)
       .sort((a, b) => a.pid - b.pid);
-    if (found.length === 0) return 1;
+    if (found.length === 0) {
+      reportUnseen(sys, 'lsof', wanted);
+      return 1;
+    }
     if (options.has('t')) {
       for (const pid of new Set(found.map((socket) => socket.pid))) sys.print(String(pid));
     } else print(sys, found);

@@ -1,7 +1,7 @@
 /** ps: the processes of this host. CPU time and memory are not modelled and show as `-`. */
 
 import type { ProcessInfo, System } from '../../../core/plugin/index.ts';
-import { msg } from '../../../core/plugin/internal.ts';
+import { msg, reportUnseen } from '../../../core/plugin/internal.ts';
 import { accountOf } from '../lib/accounts.ts';
 import { rawCommand } from '../lib/command.ts';
 import { BareError, NotModelled } from '../lib/errors.ts';
@@ -26,6 +26,7 @@ export const ps = rawCommand({
   summary: 'Lists the processes on this host',
   usage: 'ps [-e | aux | -p PID | -u USER | -C NAME] [-f | -o COLUMN,...] [--no-headers]',
   main(sys, [first, ...rest]) {
+    reportUnseen(sys, 'ps');
     // `-aux` and `-ax` are read as if they had no dash.
     const isBsd = first !== undefined && /^([^-]|-[auw]*x)/.test(first);
     const args = first === undefined ? [] : [first.replace(/^(?=[a-z])/i, '-'), ...rest];

@@ -1,10 +1,12 @@
 /** ss and netstat: the TCP sockets of this host. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { reportUnseen } from '../../../core/plugin/internal.ts';
 import { printColumns } from '../lib/columns.ts';
 import { command, rawCommand } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
+import { baseName } from '../lib/paths.ts';
 import { commandName } from '../lib/process-table.ts';
 
 const OPTIONS = {
@@ -16,6 +18,7 @@ const OPTIONS = {
 function selectSockets(sys: System, options: Options) {
   if (options.operands.length > 0) throw new NotModelled(`filter ${options.operands.join(' ')}`);
   if (options.has('u') && !options.has('t')) return [];
+  reportUnseen(sys, baseName(sys.argv[0]!));
   const names = new Map(sys.processes().map((info) => [info.pid, commandName(info)]));
   return sys.net
     .sockets()

@@ -1,6 +1,6 @@
 /** sudo: runs a command as another user. Every user may do this, and the PATH stays the same. */
 
-import { msg, reportIgnoredOptions } from '../../../core/plugin/internal.ts';
+import { addScenarioVariable, msg, reportIgnoredOptions } from '../../../core/plugin/internal.ts';
 import { accountOf, loginEnvironment } from '../lib/accounts.ts';
 import { command } from '../lib/command.ts';
 import { CommandError, UsageError } from '../lib/errors.ts';
@@ -33,6 +33,7 @@ export const sudo = command({
     while (/^\w+=/.test(words[0] ?? '')) {
       const [variable = '', value = ''] = words.shift()!.split(/=(.*)/s);
       env.set(variable, value);
+      addScenarioVariable(sys, variable);
     }
     const settings = { env, user: account.name, ...(isLogin && { cwd: account.home }) };
     if (isLogin || words.length === 0) {

@@ -7,6 +7,7 @@
 import { type Child, remembered } from '../../../core/plugin/index.ts';
 import { memoize } from '../../../core/plugin/internal.ts';
 import { type Command, literalCommand, type Script } from './ast.ts';
+import { launching } from './launch-context.ts';
 import { withOverwrittenNames } from './overwrites.ts';
 import type { Shell, ShellOption } from './shell.ts';
 import { childStreams, type Streams } from './streams.ts';
@@ -56,11 +57,14 @@ export function fork(
     .map(([name, code]) => `[${JSON.stringify(name)},${bodyText(code)}]`);
   env.set(STATE_VARIABLE, JSON.stringify(state));
   env.set(FUNCTIONS_VARIABLE, `[${functions.join(',')}]`);
-  return shell.sys.spawnProgram('bash', shell.sys.argv, {
-    env: withOverwrittenNames(env, shell.variables, () => true),
-    cwd: shell.sys.cwd,
-    ...childStreams(shell.sys, streams),
-  });
+  // The snapshot says which variables the scenario has set.
+  return launching(shell, [], streams, () =>
+    shell.sys.spawnProgram('bash', shell.sys.argv, {
+      env: withOverwrittenNames(env, shell.variables, () => true),
+      cwd: shell.sys.cwd,
+      ...childStreams(shell.sys, streams),
+    }),
+  );
 }
 
 /** Forks a placeholder for a command that failed to start. It takes over the streams and exits with `code`. */

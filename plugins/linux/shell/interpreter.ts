@@ -38,6 +38,8 @@ class Interpreter implements Runner {
   private isInterrupted = false;
   private stopWaiting: () => void = () => {};
   private conditions = 0;
+  /** Those of the conditions whose status is thrown away. */
+  private idleConditions = 0;
   private depth = 0;
   private readonly pending: TrapName[] = [];
   private isInTrap = false;
@@ -65,12 +67,18 @@ class Interpreter implements Runner {
     return this.shell.exitsOnError && this.conditions === 0;
   }
 
-  async runCondition(run: () => Promise<number>): Promise<number> {
+  get isTesting(): boolean {
+    return this.conditions > this.idleConditions;
+  }
+
+  async runCondition(run: () => Promise<number>, isIdle = false): Promise<number> {
     this.conditions += 1;
+    this.idleConditions += Number(isIdle);
     try {
       return await run();
     } finally {
       this.conditions -= 1;
+      this.idleConditions -= Number(isIdle);
     }
   }
 
@@ -80,7 +88,7 @@ class Interpreter implements Runner {
       if (i > 0 && (this.shell.status === 0) !== (when === '&&')) continue;
       const run = () => this.runPipeline(pipeline, this.input.applyTo(streams));
       const isChecked = i === steps.length - 1 && !pipeline.negated;
-      const status = await (isChecked ? run() : this.runCondition(run));
+      const status = await (isChecked ? run() : this.runCondition(run, isOrTrue(steps[i + 1])));
       if (isChecked && status !== 0 && this.conditions === 0) await this.runTrap('ERR', streams);
       if (isChecked && status !== 0 && this.endsOnFailure) throw new ExitShell(status);
       for (const name of this.pending.splice(0)) await this.runTrap(name, streams);
@@ -303,6 +311,11 @@ class Interpreter implements Runner {
     this.shell.status = this.shell.substitutionStatus;
     return output;
   }
+}
+
+function isOrTrue(next: { when: string; pipeline: Pipeline } | undefined): boolean {
+  const [command, piped] = next?.when === '||' ? next.pipeline.commands : [];
+  return !piped && (command?.text === 'true' || command?.text === ':');
 }
 
 /** Converts `$(< file)` to `cat < file`, which has the same result. */

@@ -96,6 +96,7 @@ export class ShellSession {
         ? OWN_STREAMS
         : { ...OWN_STREAMS, stdin: { from: 'text', text: new TextInput(stdin) } };
     shell.isInBranch = isInBranch;
+    shell.hasStepDirectory = dir !== undefined;
     const endCommand = this.shared.beginCommand(shell, dir);
     const restoreVariables = shell.variables.exportTemporarily(Object.entries(env));
     const stopObserving = options.place && this.shared.observeBranch(shell, options.place);

@@ -17,6 +17,8 @@ export type TrapName = 'EXIT' | 'ERR' | 'HUP' | 'INT' | 'TERM';
 export interface Runner {
   /** Whether a failing command would make the shell exit at this point (`set -e`). */
   readonly endsOnFailure: boolean;
+  /** Whether the exit status of the current command decides what happens next. `|| true` decides nothing. */
+  readonly isTesting: boolean;
   /** @throws ExitShell, LoopJump, ReturnFromSource, Interrupted */
   runScript(script: Script, streams: Streams): Promise<number>;
   runList(list: List, streams: Streams): Promise<number>;
@@ -77,6 +79,8 @@ export class Shell {
   readonly calls: Map<string, () => void>[] = [];
   /** Whether the current command belongs to a parallel branch, so that others may overlap with it. */
   isInBranch = false;
+  /** Whether the step of the current command has a `dir`. */
+  hasStepDirectory = false;
   onDirectoryChanged: (() => void) | undefined;
   /** Whether error messages include the line number. False in an interactive shell. */
   tellsLines = true;

@@ -15,6 +15,7 @@ import { DECLARATIONS } from './command-parser.ts';
 import { launch } from './execute.ts';
 import { type Expander, ExpansionFailure } from './expander.ts';
 import { fork, forkFailure } from './fork.ts';
+import { launching } from './launch-context.ts';
 import { openRedirects, RedirectFailure } from './redirects.ts';
 import type { Shell } from './shell.ts';
 import { NeedsFork, OWN_STREAMS, type Streams, writeTo } from './streams.ts';
@@ -182,7 +183,10 @@ function launchPrepared(
   const environment = variables.environment();
   for (const [name, value] of assignments) environment.set(name, value);
   const search = new Map(assignments).get('PATH') ?? variables.get('PATH');
-  return launch(shell, argv, environment, search, streams, command.line);
+  const written = [...variables.scenarioNames(), ...assignments.map(([name]) => name)];
+  return launching(shell, written, streams, () =>
+    launch(shell, argv, environment, search, streams, command.line),
+  );
 }
 
 /** Assignments before a builtin apply only while it runs. */

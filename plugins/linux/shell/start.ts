@@ -1,5 +1,6 @@
 /** The start of a shell: the variables that bash sets, and its start-up files. */
 
+import { launchContextOf } from '../../../core/plugin/internal.ts';
 import { accountOf, DEFAULT_PATH } from '../lib/accounts.ts';
 import { statOf } from '../lib/files.ts';
 import { takeInheritedObserver } from './overwrites.ts';
@@ -23,6 +24,7 @@ export function setUpVariables(shell: Shell): void {
   variables.set('IFS', ' \t\n');
   if (variables.get('PATH') === undefined) variables.set('PATH', DEFAULT_PATH);
   if (variables.get('HOSTNAME') === undefined) variables.set('HOSTNAME', sys.host.name);
+  variables.markPreset(launchContextOf(sys).variables);
 }
 
 /**
@@ -36,6 +38,7 @@ export async function readStartFiles(
   const home = shell.variables.get('HOME') ?? '/root';
   if (kind !== 'login') return readStartFile(shell, `${home}/.bashrc`);
   await readStartFile(shell, '/etc/profile');
+  shell.variables.markPreset(launchContextOf(shell.sys).variables);
   const own = ['.bash_profile', '.bash_login', '.profile'].map((name) => `${home}/${name}`);
   const first = own.find((path) => statOf(shell.sys, path)?.kind === 'file');
   if (first !== undefined) await readStartFile(shell, first);

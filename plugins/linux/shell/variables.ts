@@ -9,6 +9,8 @@ interface Variable {
   /** A name can be exported before it has a value. Arrays never reach the environment. */
   readonly value: string | Elements | undefined;
   readonly isExported: boolean;
+  /** Whether the value is the host's own, and no command of the scenario has assigned it. */
+  readonly isPreset?: boolean | undefined;
 }
 
 /** Sees the reads and assignments of variables that are not local. */
@@ -75,7 +77,8 @@ export class Variables {
   /** `export NAME`, or `export NAME=VALUE`. */
   export(name: string, value?: string): void {
     if (value !== undefined) this.set(name, value);
-    this.bindings.set(name, { value: this.follow(name), isExported: true });
+    const { isPreset } = this.bindings.get(name) ?? {};
+    this.bindings.set(name, { value: this.follow(name), isExported: true, isPreset });
   }
 
   unexport(name: string): void {
@@ -104,6 +107,21 @@ export class Variables {
     return environment;
   }
 
+  /** Declares that the values so far are the host's own, except for these. */
+  markPreset(except: ReadonlySet<string>): void {
+    for (const [name, { value, isExported, isPreset }] of this.bindings.entries())
+      if (!isPreset && !except.has(name))
+        this.bindings.set(name, { value, isExported, isPreset: true });
+  }
+
+  /** The exported variables to which the scenario has assigned a value. */
+  scenarioNames(): string[] {
+    return this.bindings
+      .entries()
+      .filter(([, { isExported, isPreset }]) => isExported && !isPreset)
+      .map(([name]) => name);
+  }
+
   /** `export -p`: exported names, sorted. */
   exportedNames(): string[] {
     const exported = this.bindings.entries().filter(([, { isExported }]) => isExported);
@@ -117,8 +135,9 @@ export class Variables {
   }
 
   snapshot(): VariableSnapshot {
-    return this.bindings.entries().map(([name, { value, isExported }]) => ({
+    return this.bindings.entries().map(([name, { value, isExported, isPreset }]) => ({
       name,
+      isPreset,
       value: typeof value === 'object' ? [...value] : value,
       isExported,
     }));
@@ -126,8 +145,10 @@ export class Variables {
 
   static restore(snapshot: VariableSnapshot): Variables {
     const table = new Map<string, Variable>();
-    for (const { name, value, isExported } of snapshot)
-      table.set(name, { value: typeof value === 'object' ? new Map(value) : value, isExported });
+    for (const { name, value, isExported, isPreset } of snapshot) {
+      const restored = typeof value === 'object' ? new Map(value) : value;
+      table.set(name, { value: restored, isExported, isPreset });
+    }
     return new Variables(new Bindings(table));
   }
 
@@ -152,4 +173,5 @@ export type VariableSnapshot = readonly {
   readonly name: string;
   readonly value: string | readonly (readonly [number, string])[] | undefined;
   readonly isExported: boolean;
+  readonly isPreset?: boolean | undefined;
 }[];

@@ -6,7 +6,7 @@ import {
   type System,
   type SystemError,
 } from '../../../core/plugin/index.ts';
-import { msg } from '../../../core/plugin/internal.ts';
+import { msg, reportMissingRemotely } from '../../../core/plugin/internal.ts';
 import {
   decodeJson,
   type ExecRequest,
@@ -104,8 +104,7 @@ export class SshChannel {
       const frame = await this.receive();
       if (frame.kind === 'q') {
         const { code, signalled, mayRetry = false, missing = [] } = decodeJson<ExitReply>(frame);
-        for (const name of missing)
-          this.sys.reportMistake({ code: 'check/script-incomplete', facts: { name } });
+        for (const name of missing) reportMissingRemotely(this.sys, name);
         this.mayRetry = mayRetry;
         return signalled ? 255 : code;
       }

@@ -1,6 +1,7 @@
 /** Sends one operation of a workload: as an HTTP request, or as a command on the host of the clients. */
 
 import {
+  asShownOnTerminal,
   expandPlaceholders,
   HttpError,
   type OperationPlan,
@@ -76,7 +77,8 @@ async function runCommand(sys: System, line: string, { timeoutMs }: Target): Pro
   timer.cancel();
   if (hasTimedOut) return { why: `no answer in ${timeoutMs} ms`, wasSent: true };
   if (signal) return { why: `ended by SIG${signal}`, wasSent: true };
-  return { code, text: Buffer.concat(stdout).toString(), errors: Buffer.concat(stderr).toString() };
+  const textOf = (parts: Uint8Array[]) => asShownOnTerminal(Buffer.concat(parts).toString());
+  return { code, text: textOf(stdout), errors: textOf(stderr) };
 }
 
 function killWithChildren(sys: System, pid: number): void {

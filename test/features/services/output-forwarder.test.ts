@@ -11,7 +11,7 @@ test('output is read only as fast as the run confirms it, until the process has 
   const forwarder = new OutputForwarder(shell, send);
   const sentLines = async () => {
     await setImmediate();
-    return send.mock.calls.flatMap(([{ lines }]) => lines).length;
+    return send.mock.calls.flatMap(([{ bytes }]) => bytes.match(/\n/g) ?? []).length;
   };
   for (let line = 0; line < 20; line++) shell.stdout.write(`${'x'.repeat(70_000)}\n`);
   const beforeReceipt = await sentLines();

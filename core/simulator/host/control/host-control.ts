@@ -11,6 +11,7 @@ import { mirrorNetworkCommand } from '../outside/real-network.ts';
 import type { Process } from '../process/process.ts';
 import { mergeStartChanges } from '../process/start-changes.ts';
 import { type Caveat, CERTAIN_BUG, describeCaveat } from '../records/caveat.ts';
+import { GAP_MESSAGE, type Gap } from '../records/gaps.ts';
 import { type HitCall, hitCallToWords } from '../records/hit-call.ts';
 import { annotateMistake, type Mistake, SCRIPT_INCOMPLETE } from '../records/mistakes.ts';
 import { runningTimeouts } from '../records/timeout.ts';
@@ -117,15 +118,30 @@ export class HostControl {
       const terminal = this.terminalOf(process) ?? '';
       const { harm } = caveat;
       lane.emit(EVENT_KIND.refused, { name, terminal, ...(harm && { harm }) }, process.pid);
+      // A harmful command gets a note of its own.
+      if (!harm) this.recordGap(process, { kind: 'refused', name });
       this.recordMistake(process, { code: SCRIPT_INCOMPLETE, facts: { name } });
     }
   }
 
   recordMistake(process: Process, mistake: Mistake): void {
     if (this.isAboutRemovedCommand(process, mistake)) return;
+    if (mistake.code === SCRIPT_INCOMPLETE && mistake.facts.notFound !== undefined)
+      this.recordGap(process, { kind: 'missing', name: mistake.facts.name! });
     if (mistake.code === SCRIPT_INCOMPLETE) process.missing?.add(mistake.facts.name!);
     const owner = mistake.code === SCRIPT_INCOMPLETE ? this.roleBehind(process) : process;
     if (owner) annotateMistake(this.machine.lane, { ...mistake, program: owner.program.name });
+  }
+
+  /** Tells the timeline, if a step can have started the process: in a terminal, or through ssh. */
+  recordGap(process: Process, gap: Gap): void {
+    const role = process.program.kind === 'role' ? process : this.roleBehind(process);
+    const isRemote =
+      role !== undefined && this.machine.options.services.includes(role.program.name);
+    const terminal = isRemote ? '' : this.terminalOf(process);
+    if (terminal === undefined || (role && role !== process && !isRemote)) return;
+    const { isTested } = process.launchContext;
+    this.machine.lane.sendToTimelineFirst([GAP_MESSAGE, { ...gap, terminal, isTested }]);
   }
 
   /** Every host starts with the commands of its shell's plugin. If one is not found, that is the scenario's doing. */

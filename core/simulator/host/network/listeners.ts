@@ -50,6 +50,10 @@ export class Listeners {
     return { port, close };
   }
 
+  hasBeenOpen(port: number): boolean {
+    return this.histories.has(port);
+  }
+
   /** Returns the event that closed a port, or undefined if the port is open or was never opened. */
   closedBy(port: number): EventRef | undefined {
     return this.histories.get(port)?.closedBy;

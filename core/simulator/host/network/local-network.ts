@@ -19,6 +19,10 @@ export interface NetworkHost {
   /** Wakes a process in the current event or in a new one. */
   wake(owner: Process, run: () => void): void;
   checkBytes(): void;
+  /** Whether a real process may listen on a port that the simulation does not know. */
+  mayHaveRealServer?(): boolean;
+  /** Called if a connection of `owner` is refused at such a port. */
+  onUnknownPort?(owner: Process, host: string, port: number): void;
   readonly hostsFile?: () => HostsFile | undefined;
 }
 

@@ -35,7 +35,8 @@ export interface Packet {
   readonly bytes: Uint8Array | null;
   /** For `unacknowledged`: the packet that was not acknowledged. */
   readonly about: Packet | null;
-  readonly why: 'off' | 'unreachable' | 'backlog' | null;
+  /** `unknown-port` is for `refused`: a real process may listen there. The others are for `unacknowledged`. */
+  readonly why: 'off' | 'unreachable' | 'backlog' | 'unknown-port' | null;
 }
 
 export function replyTo(packet: Packet, kind: Packet['kind'], from: number): Packet {

@@ -214,6 +214,8 @@ export class Socket implements Connection {
         this.endedBy = this.stack.lane.cause;
         return this.scheduleDelivery();
       case 'refused':
+        if (packet.why === 'unknown-port')
+          this.stack.machine.onUnknownPort?.(this.owner, this.peer.name, this.remote.port);
         return this.fail('ECONNREFUSED');
       case 'reset':
         return this.fail('ECONNRESET');

@@ -293,7 +293,8 @@ export class NetworkStack implements LocalNetwork {
   refuse(syn: Packet): void {
     this.listeners.recordRefusal(syn.port, syn.from);
     this.attachReason(this.listeners.closedBy(syn.port));
-    this.answer(syn, 'refused');
+    const isUnknown = !this.listeners.hasBeenOpen(syn.port) && this.machine.mayHaveRealServer?.();
+    this.answer(syn, 'refused', isUnknown ? 'unknown-port' : null);
   }
 
   /** Adds `reason` to the current cause, so that the trace can explain a refused, reset or accepted connection. */
@@ -316,11 +317,11 @@ export class NetworkStack implements LocalNetwork {
     });
   }
 
-  private answer(packet: Packet, kind: Packet['kind']): void {
+  private answer(packet: Packet, kind: Packet['kind'], why: Packet['why'] = null): void {
     const peer = this.peer(packet.from);
     const back = this.links.state(this.hostName, peer.name, packet.port);
     if (back.cut) return this.notAcknowledged(packet, 'off');
-    this.sendControl(peer, replyTo(packet, kind, this.self.lane));
+    this.sendControl(peer, { ...replyTo(packet, kind, this.self.lane), why });
   }
 
   private peer(lane: number): PeerHost {

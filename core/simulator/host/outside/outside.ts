@@ -88,7 +88,8 @@ export class OutsideHost {
     if (tag === 'packet') this.net.receive(body as unknown as Packet);
     else if (tag === 'moved') this.net.move(...(body as [string, string]));
     else if (tag === 'ports') this.gate?.listening(...(body as [string, boolean, number[]]));
-    else if (tag === 'process') this.gate?.request(body as ProcessRequest, this.lane.now);
+    else if (tag === 'process')
+      this.gate?.request(body as unknown as ProcessRequest, this.lane.now);
     else if (tag === 'network')
       this.gate?.changeNetwork(...(body as unknown as [string, NetworkCommand]));
     else if (tag === 'stand-in') this.forward(body as unknown as StandInOutput);

@@ -17,6 +17,7 @@ import {
   ExternalConnections,
   OUTSIDE_EVENT_KIND,
 } from './external-connections.ts';
+import { type InputChunk, InputRelay } from './input-relay.ts';
 
 /** What a stand-in tells the real side. */
 export type StandInGateway = ConnectionGateway;
@@ -37,15 +38,24 @@ interface RealProcessListener {
 }
 
 /** `pid` is that of the stand-in. */
-type RealProcessEvent = { readonly pid: number } & (
+type RealProcessEvent = { readonly pid: number } & RealProcessReport;
+
+export type RealProcessReport =
   | {
       readonly kind: 'printed';
       readonly stream: 'stdout' | 'stderr';
+      /** As a terminal would show them. */
       readonly lines: readonly string[];
+      /** For a client: the same output, unchanged. */
+      readonly bytes?: Uint8Array;
     }
   | { readonly kind: 'polled'; readonly answer: PollAnswer }
-  | { readonly kind: 'exited'; readonly code: number; readonly signal?: string }
-);
+  | {
+      readonly kind: 'exited';
+      readonly code: number;
+      readonly signal?: string;
+      readonly readBytes?: number;
+    };
 
 /** What a stand-in wants done to its real process. `name` and `pid` are its own. */
 export type ProcessRequest = { readonly name: string; readonly pid: number } & (
@@ -55,7 +65,13 @@ export type ProcessRequest = { readonly name: string; readonly pid: number } & (
       readonly program: string;
       readonly args: readonly string[];
       readonly change?: StartChange;
+      /** The variables that the scenario has set for this command. */
+      readonly env: Readonly<Record<string, string>>;
+      readonly isDaemon: boolean;
+      /** The start of its standard input, if it has any. */
+      readonly input?: InputChunk;
     }
+  | { readonly kind: 'input'; readonly input: InputChunk }
   | { readonly kind: 'signal'; readonly signal: Signal }
 );
 
@@ -132,6 +148,7 @@ function gatewayOf(machine: Host, name: string): StandInGateway {
 class StandIn {
   private readonly gate: StandInGateway;
   private readonly connections: ExternalConnections;
+  private readonly input: InputRelay;
   private listener: RealProcessListener | undefined;
   private dialled = 0;
   private isStopped = false;
@@ -143,16 +160,20 @@ class StandIn {
     private readonly name: string,
   ) {
     this.gate = gatewayOf(sys.machine, name);
+    this.input = new InputRelay(sys);
     this.connections = new ExternalConnections(this.gate, (kind, data) => this.emit(kind, data));
     sys.process.onExit.push(() => {
       for (const connection of this.connections.numbers) this.gate.failed(connection);
     });
   }
 
-  /** Starts the real process. It gets the signals of this one, and this one gets its output and exit status. */
+  /** Starts the real process. It gets the signals and the input of this one, and this one gets its output and exit status. */
   start(args: readonly string[], listener: RealProcessListener): void {
     const { name, sys } = this;
-    const { process, pid } = sys;
+    const { machine, process, pid } = sys;
+    const { variables, hasDirectory } = process.launchContext;
+    const isDaemon = this.isDaemon();
+    const input = this.input.first();
     this.listener = listener;
     this.request({
       kind: 'start',
@@ -162,7 +183,15 @@ class StandIn {
       program: process.program.name,
       args,
       ...(process.startChange && { change: process.startChange }),
+      env: Object.fromEntries([...sys.env].filter(([variable]) => variables.has(variable))),
+      isDaemon,
+      ...(input && { input }),
     });
+    if (input && !input.isLast)
+      this.input.follow((more) => this.request({ kind: 'input', name, pid, input: more }));
+    if (hasDirectory)
+      machine.control.recordGap(process, { kind: 'directory', program: process.program.name });
+    machine.table.hasHadRealDaemon ||= isDaemon;
     process.forwardSignal = (signal) => this.forward(signal);
     process.onExit.push(() => {
       if (!this.hasExited) this.forward('KILL');
@@ -220,13 +249,15 @@ class StandIn {
     if (event.kind === 'polled') return this.listener?.onAnswer(event.answer);
     if (event.kind === 'exited') {
       this.hasExited = true;
+      this.input.giveBack(event.readBytes ?? 0);
       if (this.isDaemon() && !this.wasAskedToEnd(event.signal))
         this.listener?.onUnexpectedExit(event.code);
       const signal = FATAL_SIGNALS.find((known) => known === event.signal);
       return sys.machine.table.end(sys.process, { code: event.code, ...(signal && { signal }) });
     }
+    if (event.bytes) sys[event.stream].write(event.bytes);
     for (const line of event.lines) {
-      sys[event.stream].write(`${line}\n`);
+      if (!event.bytes) sys[event.stream].write(`${line}\n`);
       this.listener?.onLine(line);
     }
   }
@@ -256,7 +287,7 @@ class StandIn {
   }
 
   private request(request: ProcessRequest): void {
-    sendOutside(this.sys.machine, ['process', request]);
+    sendOutside(this.sys.machine, ['process', request as unknown as PlainValue]);
   }
 
   private emit(kind: string, data: TraceData): void {

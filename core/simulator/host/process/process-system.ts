@@ -467,6 +467,7 @@ export class ProcessSystem implements System {
       mainClass: options.mainClass,
       streams: childStreams(machine, process, this.streams, options),
     });
+    child.launchContext = process.launchContext;
     child.missing = options.missing ?? process.missing;
     if (options.takesSignals) process.successor = child;
     const exited = machine.table.exitOf(child, process);

@@ -33,6 +33,7 @@ export class ProcessTable implements HostProcesses {
   readonly logs = new Map<string, string>();
   readonly startTimes = new Map<string, Program['startup']>();
   readonly startChanges = new Map<string, StartChange>();
+  hasHadRealDaemon = false;
   private readonly hooks = new Map<string, Set<string>>();
   private nextPid = FIRST_PID;
 
@@ -67,6 +68,14 @@ export class ProcessTable implements HostProcesses {
     if (parent?.stopped && machine.lane.current === parent) this.holdChild(parent, process, load);
     else load();
     return process;
+  }
+
+  get hasRealProcess(): boolean {
+    return [...this.living.values()].some(({ forwardSignal }) => forwardSignal);
+  }
+
+  get mayHaveRealServer(): boolean {
+    return this.hasHadRealDaemon || this.hasRealProcess;
   }
 
   setHook(program: string, hook: string, open: boolean): void {

@@ -5,7 +5,7 @@ import { JavaDnsCache } from '../network/java-dns-cache.ts';
 import { type Clock, type Network, type SocketInfo, SystemError } from '../system.ts';
 import type { Process } from './process.ts';
 
-export function createClock({ lane, clock }: Host, process: Process): Clock {
+export function createClock({ lane, clock, control, table }: Host, process: Process): Clock {
   const readNow = () => {
     process.hasReadClock = true;
     return lane.now;
@@ -17,6 +17,7 @@ export function createClock({ lane, clock }: Host, process: Process): Clock {
     set(wallMs) {
       if (!process.isPrivileged) throw new SystemError('EPERM', 'settimeofday');
       clock.change(lane.now, wallMs - wall());
+      if (table.mayHaveRealServer) control.recordGap(process, { kind: 'clock' });
     },
   };
 }

@@ -15,6 +15,7 @@ import type {
   SocketAddress,
   TraceValue,
 } from '../system.ts';
+import { type LaunchContext, PLAIN_LAUNCH } from './launch-context.ts';
 import type { StartChange } from './start-changes.ts';
 import { TimerList } from './timer-list.ts';
 
@@ -54,6 +55,7 @@ export class Process {
   mainClass: string | undefined;
   /** The changes that were in effect when it was started. */
   startChange: StartChange | undefined;
+  launchContext: LaunchContext = PLAIN_LAUNCH;
   startedMicros = 0;
   dnsCache: JavaDnsCache | undefined;
   /** Name in reports: `QuorumPeerMain (pid 1203)`. */

@@ -60,6 +60,13 @@ export class BytePipe implements Sink, Source, Pipe {
     this.signal();
   }
 
+  /** Puts back bytes that a reader has taken but not used. */
+  unread(bytes: Uint8Array): void {
+    if (bytes.length === 0) return;
+    this.parts.unshift(bytes);
+    this.signal();
+  }
+
   close(): void {
     assert(this.writers > 0, 'each writer closes a pipe once');
     this.writers--;

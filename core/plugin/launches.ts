@@ -1,0 +1,49 @@
+/** Lets the built-in shell and tools describe the commands that they start, and report what those could not do. */
+
+import type { LaunchContext } from '../simulator/host/process/launch-context.ts';
+import type { ProcessSystem } from '../simulator/host/process/process-system.ts';
+import { SCRIPT_INCOMPLETE } from '../simulator/host/records/mistakes.ts';
+import type { System } from '../simulator/host/system.ts';
+
+export function launchContextOf(sys: System): LaunchContext {
+  return (sys as ProcessSystem).process.launchContext;
+}
+
+/** Calls `act` as if this process had been launched with these changes, which affects what it starts and reports. */
+export function inLaunchContext<T>(sys: System, changes: Partial<LaunchContext>, act: () => T): T {
+  const { process } = sys as ProcessSystem;
+  const own = process.launchContext;
+  process.launchContext = { ...own, ...changes };
+  try {
+    return act();
+  } finally {
+    process.launchContext = own;
+  }
+}
+
+/** For a wrapper such as `env`, whose children get a variable that the scenario has written. */
+export function addScenarioVariable(sys: System, name: string): void {
+  const { process } = sys as ProcessSystem;
+  const { launchContext } = process;
+  process.launchContext = {
+    ...launchContext,
+    variables: new Set(launchContext.variables).add(name),
+  };
+}
+
+/** For an ssh client, whose remote command has needed a program or feature that is missing. */
+export function reportMissingRemotely(sys: System, name: string): void {
+  const { machine, process } = sys as ProcessSystem;
+  sys.reportMistake({ code: SCRIPT_INCOMPLETE, facts: { name } });
+  machine.control.recordGap(process, { kind: 'remote', name });
+}
+
+/**
+ * A tool that lists processes or sockets sees only the stand-ins of real processes. Call this with `wanted` if a search
+ * has found nothing, and without it for a listing.
+ */
+export function reportUnseen(sys: System, tool: string, wanted?: string): void {
+  const { machine, process } = sys as ProcessSystem;
+  if (machine.table.hasRealProcess)
+    machine.control.recordGap(process, { kind: 'unseen', tool, ...(wanted && { wanted }) });
+}

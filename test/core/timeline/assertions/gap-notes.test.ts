@@ -1,0 +1,49 @@
+/** A command that did not run proves nothing. */
+
+import { expect, test } from 'vitest';
+import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { resultOf } from '../lamp.ts';
+
+/** `strict`: the step's note fails a strict run. */
+async function noteOf(step: object): Promise<'strict' | 'informs' | 'none'> {
+  const { failure, vacuous } = await resultOf([JSON.stringify({ host: 'm1', ...step })]);
+  expect(failure).toBeUndefined();
+  const levels = vacuous.filter(({ code }) => code === 'check/script-incomplete').map(failingLevel);
+  if (levels.length === 0) return 'none';
+  return Math.min(...levels) <= 4 ? 'strict' : 'informs';
+}
+
+test.each([
+  { run: 'psql -c select', exit: 'nonzero' },
+  { run: 'psql 2>/dev/null', exit: 'any', expect: '' },
+  { run: 'psql 2>/dev/null || echo unavailable', expect: 'unavailable' },
+  { run: '! psql' },
+  { run: 'if psql; then echo up; fi' },
+  { run: 'psql | wc -l', expect: { stdout: '0' } },
+  { run: 'test -z "$(psql)"' },
+  { run: "bash -c 'psql; exit 1'", exit: 1 },
+  { run: 'timeout 5 psql', exit: 'nonzero' },
+  { run: 'sudo psql', exit: 'nonzero' },
+  { run: './psql', exit: 'nonzero' },
+  { run: 'ssh m2 psql', exit: 'nonzero' },
+  { run: "ssh m2 'psql || echo unavailable'", expect: { contains: 'unavailable' } },
+  { run: 'ps --forest || echo refused', expect: 'refused' },
+])('the pass of %j rests on a command that did not run', async (step) => {
+  expect(await noteOf(step)).toBe('strict');
+});
+
+test.each([{ run: 'psql; echo next', expect: { contains: 'next' } }, { run: 'psql || true' }])(
+  '%j only informs, since nothing uses the result',
+  async (step) => {
+    expect(await noteOf(step)).toBe('informs');
+  },
+);
+
+test.each([
+  { run: 'psql', exit: 127 },
+  { run: 'psql', exit: 'nonzero', expect: { stderr: { contains: 'command not found' } } },
+  { run: 'which psql', exit: 1 },
+  { run: 'false', exit: 'nonzero' },
+])('%j gets no note', async (step) => {
+  expect(await noteOf(step)).toBe('none');
+});
