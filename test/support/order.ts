@@ -7,6 +7,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 const LONGEST = [
   'clusters/labs',
+  'options/real.long',
   'rehearse/rehearse.long',
   'clusters/clusters.long',
   'compare/damages.long',
@@ -33,6 +34,7 @@ const LONGEST = [
   'explore/own-service.long',
   'pool/misbehaving.long',
   'real/isolation.long',
+  'options/node.long',
   'bad-values/tools.long',
 ];
 
