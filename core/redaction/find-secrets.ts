@@ -1,9 +1,8 @@
 /** Collects the secret values of the user's input, so that reports can mask them wherever they turn up. */
 
 import { DataReader } from './readers/data.ts';
-import { READERS } from './readers/formats.ts';
 import { Passage } from './readers/passage.ts';
-import type { Sighting } from './readers/sighting.ts';
+import type { FormatReaders, Sighting } from './readers/sighting.ts';
 
 /** Switches, references, paths and class names, which settings with a secret-like name often hold. */
 const NOT_SECRET =
@@ -22,8 +21,8 @@ export interface FoundSecrets {
 }
 
 /** @param input any nesting of file contents, models and parameters. Invalid files have only their contents */
-export function findSecrets(input: unknown): FoundSecrets {
-  const reader = new DataReader(READERS);
+export function findSecrets(input: unknown, read: FormatReaders): FoundSecrets {
+  const reader = new DataReader(read);
   const spellings = new Map<string, string>();
   for (const { value } of byLine(reader.find(input)).filter(isSecret)) {
     spellings.set(value.text, value.text);
@@ -44,8 +43,8 @@ function withLines(spelling: string): string[] {
 }
 
 /** The values of a file or text that may be secrets, line by line. The name may be empty. */
-export function sightingsIn(name: string, text: string): Sighting[] {
-  return byLine(READERS.file(name, Passage.of(text)));
+export function sightingsIn(name: string, text: string, read: FormatReaders): Sighting[] {
+  return byLine(read.file(name, Passage.of(text)));
 }
 
 function byLine(sightings: readonly Sighting[]): Sighting[] {

@@ -2,8 +2,10 @@
 
 import { SECRET_MASK } from '../base/util/secret-names.ts';
 import { findSecrets, isDistinctive, sightingsIn } from './find-secrets.ts';
+import { READERS, readersFor } from './readers/formats.ts';
+import { ProgramCommands } from './readers/program-commands.ts';
 import { signOfName } from './readers/settings.ts';
-import { editsFor, type Sighting } from './readers/sighting.ts';
+import { editsFor, type FormatReaders, type Sighting } from './readers/sighting.ts';
 import { digestOf } from './secrets.ts';
 import { applyEdits } from './text-edits.ts';
 
@@ -62,6 +64,7 @@ export class SecretMask {
   private readonly distinctive: ReadonlyMap<string, string>;
   /** Words that are masked only where they stand as a value. */
   private readonly common: ReadonlySet<string>;
+  private readonly read: FormatReaders;
   /** Reporters compare results by identity, so each object has one masked copy. */
   private readonly copies = new WeakMap<object, object>();
 
@@ -69,7 +72,10 @@ export class SecretMask {
   constructor(...inputs: unknown[]) {
     const isKnown = (input: unknown) =>
       input instanceof SecretMask || input instanceof KnownSecrets;
-    const { spellings, names } = findSecrets(inputs.filter((input) => !isKnown(input)));
+    const programs = inputs.map((one) => (one instanceof SecretMask ? one.read.programs : one));
+    this.read = readersFor(new ProgramCommands(programs));
+    const unread = inputs.filter((input) => !isKnown(input));
+    const { spellings, names } = findSecrets(unread, this.read);
     this.spellings = new Map([
       ...spellings,
       ...inputs.filter(isKnown).flatMap((known) => [...known.spellings]),
@@ -113,7 +119,7 @@ export class SecretMask {
     return (file) => {
       const text = read(file);
       if (!text) return text;
-      const doubtful = sightingsIn(file, text).filter(({ sign }) => sign !== 'opaque');
+      const doubtful = sightingsIn(file, text, this.read).filter(({ sign }) => sign !== 'opaque');
       return replaceSightings(this.inSource(text, file), doubtful, maskEachCharacter);
     };
   }
@@ -202,7 +208,9 @@ export class SecretMask {
   /** Replaces the secrets that stand where the format of the text has a secret. */
   private inPlace(text: string, name: string, replace: RangeReplacer): string {
     if (![...this.spellings.keys()].some((spelling) => text.includes(spelling))) return text;
-    const known = sightingsIn(name, text).filter(({ value }) => this.secrets.has(value.text));
+    const known = sightingsIn(name, text, this.read).filter(({ value }) =>
+      this.secrets.has(value.text),
+    );
     return replaceSightings(text, known, replace);
   }
 
@@ -259,7 +267,7 @@ export function maskOfFiles(
 
 /** Masks every value of a log line that may be a secret, since no input tells which are. */
 export function maskSecrets(line: string): string {
-  const sightings = sightingsIn('', line).filter(({ sign }) => sign !== 'opaque');
+  const sightings = sightingsIn('', line, READERS).filter(({ sign }) => sign !== 'opaque');
   return replaceSightings(line, sightings, maskOnce);
 }
 

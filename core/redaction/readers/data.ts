@@ -1,9 +1,10 @@
 /** Finds the secrets in nested data: a parsed YAML file, a loaded model or parameters. A field's name tells its format. */
 
-import { Passage } from './passage.ts';
+import { Passage, passageOf } from './passage.ts';
+import { commandLineOf } from './program-commands.ts';
 import { inArguments } from './program-options.ts';
 import { inServiceFile } from './service-files.ts';
-import { asSecret, inSetting, looksRandom, mayContainSecret, signOfName } from './settings.ts';
+import { asSecret, inSetting, looksRandom, signOfName } from './settings.ts';
 import { inAnswers } from './shell.ts';
 import type { FormatReaders, Sighting } from './sighting.ts';
 
@@ -78,7 +79,7 @@ export class DataReader {
 
   private visitRecord(parent: string, record: Fields): void {
     this.addNames(record);
-    if (Array.isArray(record.args)) this.visitArguments(record.command, record.args);
+    this.visitProgram(record);
     if (parent === 'files') this.visitServiceFiles(record);
     const done = [...this.visitStep(record), ...this.visitHostFile(record)];
     const [key, given] = [passageOf(record.name ?? record.key), passageOf(record.value)];
@@ -106,7 +107,7 @@ export class DataReader {
   /** Reads a step as it is written or as it is loaded. Returns the fields that need no other visit. */
   private visitStep(step: Fields): string[] {
     const [script, input] = [passageOf(step.run ?? step.text), passageOf(step.stdin)];
-    if (script && input) this.sightings.push(inAnswers(script, input));
+    if (script && input) this.sightings.push(inAnswers(script, input, this.read));
     const target = passageOf([step.write ?? step.targets].flat()[0]);
     if (target) {
       const contents = Object(step.source ?? step) as Fields;
@@ -119,12 +120,26 @@ export class DataReader {
     return step.verb === 'run' ? ['text', ...STEP_TITLE_FIELDS] : STEP_TITLE_FIELDS;
   }
 
-  /** An option and its value are separate items, and the command tells what the option means. */
-  private visitArguments(command: unknown, args: readonly unknown[]): void {
-    const line = passageOf(command) ?? passageOf((command as Fields | undefined)?.line);
+  /** Reads the `args` of a program, or of a `configure` step as it is written or as it is loaded. */
+  private visitProgram(record: Fields): void {
+    const line = commandLineOf(record);
     // The command's own options are read with the rest of its line.
-    const names = line?.matches(/\S+/dg).filter(({ text }) => !text.startsWith('-')) ?? [];
-    this.sightings.push(inArguments([...names, ...args.flatMap((arg) => passageOf(arg) ?? [])]));
+    const own = line?.matches(/\S+/dg).filter(({ text }) => !text.startsWith('-')) ?? [];
+    this.visitArguments(own, record);
+    if (line)
+      for (const start of Object.values(record.hosts ?? {})) this.visitArguments(own, start);
+    const configured = passageOf(record.verb === 'configure' ? record.file : record.configure);
+    for (const words of configured ? this.read.programs.commandsOf(configured.text) : [])
+      this.visitArguments(words, record.start ?? record);
+  }
+
+  /** An option and its value are separate items, and the command tells what the option means. */
+  private visitArguments(command: readonly Passage[], start: unknown): void {
+    const { args } = Object(start) as Fields;
+    if (!Array.isArray(args)) return;
+    const words = args.flatMap((arg) => passageOf(arg) ?? []);
+    const found = inArguments([...command, ...words]);
+    this.sightings.push(found.filter(({ value }) => words.some(({ root }) => root === value.root)));
   }
 
   private visitServiceFiles(files: Fields): void {
@@ -172,7 +187,7 @@ export class DataReader {
   }
 
   private hasClue(text: string): boolean {
-    const hasClue = this.clues.get(text) ?? mayContainSecret(text);
+    const hasClue = this.clues.get(text) ?? this.read.programs.mayContainSecret(text);
     this.clues.set(text, hasClue);
     return hasClue;
   }
@@ -195,9 +210,4 @@ export class DataReader {
     const ofKeys = Object.keys(keys ?? {}).flatMap((key) => key.split('.'));
     for (const word of [...ofHost, ...ofFile, ...ofKeys]) this.names.add(String(word));
   }
-}
-
-function passageOf(value: unknown): Passage | undefined {
-  if (typeof value === 'string') return Passage.of(value);
-  return value instanceof Passage ? value : undefined;
 }

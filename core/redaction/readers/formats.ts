@@ -6,7 +6,8 @@ import { DataReader } from './data.ts';
 import { inJaas, jaasComments } from './jaas.ts';
 import type { Passage } from './passage.ts';
 import { inPlainText } from './plain-text.ts';
-import { inSetting, mayContainSecret } from './settings.ts';
+import { ProgramCommands } from './program-commands.ts';
+import { inSetting } from './settings.ts';
 import { inShell } from './shell.ts';
 import type { FormatReaders, Sighting } from './sighting.ts';
 import { inXml } from './xml.ts';
@@ -23,12 +24,15 @@ const PROPERTY_ESCAPE = /(\\\r?\n\s*)|\\(?:u.{4}|.)/y;
 /** Lines that a backslash joins, without the `#` of a comment. Chinese has no blank after its punctuation. */
 const COMMAND_LINE = /[^\s#](?:\\\r?\n|[^\r\n，。])*/dg;
 
-export const READERS: FormatReaders = readersAt(0);
+export const READERS: FormatReaders = readersFor(new ProgramCommands());
 
-function readersAt(depth: number): FormatReaders {
+export function readersFor(programs: ProgramCommands, depth = 0): FormatReaders {
   const nested = (text: Passage, reader: (read: FormatReaders) => Sighting[]) =>
-    depth < MAX_DEPTH && mayContainSecret(text.text) ? reader(readersAt(depth + 1)) : [];
+    depth < MAX_DEPTH && programs.mayContainSecret(text.text)
+      ? reader(readersFor(programs, depth + 1))
+      : [];
   return {
+    programs,
     file: (name, text) => nested(text, (read) => inFile(posix.basename(name), text, read)),
     shell: (script) => nested(script, (read) => inShell(script, read)),
     text: (text) => nested(text, (read) => inText(text, read)),

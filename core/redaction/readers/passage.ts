@@ -23,6 +23,11 @@ export class Passage {
     return new Passage(text);
   }
 
+  /** The outermost text. */
+  get root(): Passage {
+    return this.source?.parent.root ?? this;
+  }
+
   slice(start: number, end = this.text.length): Passage {
     const origin: Origin = (index) => ({ start: start + index, end: start + index + 1 });
     return new Passage(this.text.slice(start, end), { parent: this, origin });
@@ -96,6 +101,11 @@ export class Passage {
     };
     return new Passage(text, { parent: this, origin });
   }
+}
+
+export function passageOf(value: unknown): Passage | undefined {
+  if (typeof value === 'string') return Passage.of(value);
+  return value instanceof Passage ? value : undefined;
 }
 
 function indexesOf({ start, end }: TextRange): number[] {

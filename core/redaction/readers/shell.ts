@@ -31,14 +31,31 @@ const WILDCARD = /^\W*(\.[*+]|\[\^)/;
 export function inShell(script: Passage, read: FormatReaders): Sighting[] {
   const { commands, comments } = splitScript(script);
   return [
-    ...commands.flatMap((command) => withoutExpansions(inCommand(command, read), command)),
+    ...commands
+      .flatMap((command) => formsOf(command, read))
+      .flatMap((command) => withoutExpansions(inCommand(command, read), command))
+      .filter(({ value }) => value.root === script.root),
     ...comments.flatMap((comment) => read.text(comment)),
   ];
 }
 
 /** The secrets in the standard input of a script, if one of its commands asks for a password. */
-export function inAnswers(script: Passage, input: Passage): Sighting[] {
-  return splitScript(script).commands.flatMap((command) => inInput(command, input));
+export function inAnswers(script: Passage, input: Passage, read: FormatReaders): Sighting[] {
+  return splitScript(script)
+    .commands.flatMap((command) => formsOf(command, read))
+    .flatMap((command) => inInput(command, input));
+}
+
+/** The command as it is written, and as it runs if it names one of the cluster's `programs`. */
+function formsOf(command: WrittenCommand, { programs }: FormatReaders): WrittenCommand[] {
+  const printed = new Set(printingWords(command));
+  const expanded = command.words.flatMap((name, at) =>
+    (printed.has(name) ? [] : programs.commandsOf(name.value.text)).map((line) => {
+      const words = line.map((word): DecodedWord => ({ written: word, value: word, parts: [] }));
+      return { ...command, words: command.words.toSpliced(at, 1, ...words) };
+    }),
+  );
+  return [command, ...expanded];
 }
 
 /** What the program of a command does with its arguments. */

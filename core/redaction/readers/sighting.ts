@@ -20,7 +20,16 @@ export interface Sighting {
   readonly login?: { readonly user: string; readonly part: 'password' | 'hash' };
 }
 
+/** What the readers know about the cluster's `programs`. */
+export interface KnownPrograms {
+  /** The words that each command line of this program begins with. They are part of no text that is being read. */
+  commandsOf(name: string): Passage[][];
+  /** Like `mayContainSecret`, but the clue may be in the command of a program that the text names. */
+  mayContainSecret(text: string): boolean;
+}
+
 export interface FormatReaders {
+  readonly programs: KnownPrograms;
   /** Chooses the format by the name, which may be empty, and by the contents. */
   file(name: string, text: Passage): Sighting[];
   shell(script: Passage): Sighting[];

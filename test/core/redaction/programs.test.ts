@@ -29,6 +29,9 @@ test.each([
   { files: { 'app.conf': `  auth_pass ${SECRET}\n` } },
   { files: { '.pgpass': `*:5432:*:app:${SECRET}\n` } },
   { files: { 'patroni.yml': `zookeeper:\n  auth_data: { digest: "app:${SECRET}" }\n` } },
+  { command: 'redis-cli', hosts: { s1: { args: ['-a', SECRET] } } },
+  { command: 'redis-server', poll: { command: `redis-cli -a ${SECRET} role` } },
+  { command: 'redis-cli', workload: { operations: { get: { run: `Member -a ${SECRET} get` } } } },
   { files: { 'keys/password.txt': `${SECRET}\n` } },
 ])('%j has a secret', (program) => {
   expect(secretsOf(program)).toContain(SECRET);
@@ -41,4 +44,52 @@ test.each([
   { files: { 'app.conf': 'password_length 123456\nsentinel monitor main4711 r1 6379 2\n' } },
 ])('%j has none', (program) => {
   expect(secretsOf(program)).toEqual([]);
+});
+
+const CLIENTS = {
+  Cli: { command: './bin/redis-cli -p ${{ port }}' },
+  Wrapped: { command: `sh -c 'redis-cli "$@"' --` },
+  Sql: { command: 'docker', args: ['exec', 'db', 'mysql'] },
+  Local: { command: 'env', hosts: { c1: { args: ['redis-cli'] } } },
+  Admin: { command: 'redis-cli', args: ['-a'] },
+  Login: { command: 'docker login --password-stdin' },
+  Other: { command: 'ls' },
+};
+
+/** The cluster and the scenario are separate files, and neither has been loaded. */
+function maskOf(step: object): SecretMask {
+  const files = {
+    'test.yaml': JSON.stringify({ timeline: [step] }),
+    'cluster.yaml': JSON.stringify({ programs: CLIENTS }),
+  };
+  return new SecretMask(new Map(Object.entries(files)));
+}
+
+test.each([
+  { run: `Cli -a ${SECRET} get k` },
+  { run: `echo get k | timeout 5 Cli -a '${SECRET}' | wc -l` },
+  { run: `ssh c1 "Cli -a ${SECRET} get k"` },
+  { run: `Wrapped -a ${SECRET}` },
+  { run: `Sql -p${SECRET}` },
+  { run: `Local -a ${SECRET}` },
+  { run: `Admin ${SECRET} get k` },
+  { run: `echo ${SECRET} | Login` },
+  { run: 'Login', stdin: SECRET },
+  { transcript: `root@c1:~# Cli -a ${SECRET} get k\nOK\n` },
+  { configure: 'Cli', args: ['-a', SECRET] },
+  { run: 'Cli get k', env: { REDISCLI_AUTH: SECRET } },
+  { run: `REDISCLI_AUTH=${SECRET} Cli get k` },
+  { run: `PGPASSWORD=${SECRET} Other` },
+])('the step %j has a secret', (step) => {
+  expect([...maskOf(step).secrets]).toEqual([SECRET]);
+});
+
+test.each([{ run: `Other -a ${SECRET}` }, { run: `Cli get ${SECRET}` }])(
+  'the step %j has none',
+  (step) => expect([...maskOf(step).secrets]).toEqual([]),
+);
+
+test("a short password is masked after a program's option, also by a mask that extends this one", () => {
+  const mask = new SecretMask(maskOf({ run: 'Cli -a abc get abc' }));
+  expect(mask.inData('Cli -a abc get abc')).toBe('Cli -a … get abc');
 });

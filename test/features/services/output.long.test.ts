@@ -102,3 +102,20 @@ test('`--keep-logs` is rejected if nothing is real', async () => {
   const folder = project({ 'test.yaml': '{ cluster: { hosts: [s1] }, timeline: [wait: 1s] }' });
   expect((await quorate(['run', 'test.yaml', '--keep-logs', 'logs'], {}, folder)).code).toBe(2);
 });
+
+test("no report has a password that a step gives to a program's command", async () => {
+  const programs = { Cli: { command: 'true redis-cli' } };
+  const cluster = { programs, hosts: ['c1'], plugins: [] };
+  const timeline = [
+    { host: 'c1', run: 'Cli -a MadeUp4713 get k' },
+    { host: 'c1', run: 'Cli -a plain get k' },
+    { host: 'c1', run: 'Cli get k', env: { REDISCLI_AUTH: 'MadeUp4714' } },
+    { configure: 'Cli', host: 'c1', args: ['-a', 'MadeUp4715'] },
+    { host: 'c1', run: 'PGPASSWORD=MadeUp4716 Cli get k', expect: 'nothing' },
+  ];
+  const folder = project({ 'test.yaml': JSON.stringify({ cluster, timeline }, undefined, 1) });
+  const flags = ['--allow-commands', '--reporter', 'pretty', '--reporter', 'json=r.json', '-v'];
+  const { stdout } = await quorate(['run', 'test.yaml', ...flags], {}, folder);
+  expect(stdout).toContain('Cli -a … get k');
+  expect(stdout + readFileSync(join(folder, 'r.json'), 'utf8')).not.toMatch(/MadeUp|-a plain/);
+});
