@@ -145,7 +145,9 @@ export class DataReader {
   private visitServiceFiles(files: Fields): void {
     for (const [path, content] of Object.entries(files)) {
       const text = passageOf(content);
-      if (text) this.sightings.push(inServiceFile(path, text));
+      if (!text) continue;
+      this.sightings.push(inServiceFile(path, text));
+      this.visitFile(path, content as string | Passage);
     }
   }
 
