@@ -34,6 +34,9 @@ const USUAL_GROUPS = 'daemon docker hadoop nobody nogroup root staff supergroup 
 );
 /** A letter next to a digit, or a symbol, which words rarely have. */
 const RANDOM = /^(?=\S{6,}$)(?=.*[a-z]).*([a-z]\d|\d[a-z]|[!#%*+^~])/i;
+/** Words, quantities and short labels, as in `OrdersService`, `customer42`, `60000000ms` and `k8s`. */
+const ORDINARY_PART = /^(.{0,7}|[A-Z]?[a-z]+\d*|[A-Z]+\d*|[a-z]*([A-Z][a-z]{2,})+|\d+[a-z]*)$/;
+const MAX_WORD_LENGTH = 24;
 const AUTH_VARIABLE = /^[A-Z\d_]+_AUTH$/;
 const USER_VARIABLE = /^[A-Z\d_]+_USER$/;
 const AFTER_USER = /^[\w.@-]+:(.+)/dg;
@@ -50,6 +53,12 @@ export function mayContainSecret(text: string): boolean {
 
 export function looksRandom(value: string): boolean {
   return RANDOM.test(value);
+}
+
+/** Whether a value reads like a name that somebody chose, such as `orders.v2`, rather than a generated key. */
+export function isMadeOfWords(value: string): boolean {
+  const isOrdinary = (part: string) => part.length <= MAX_WORD_LENGTH && ORDINARY_PART.test(part);
+  return /^[\w .:/@-]+$/.test(value) && value.split(/[\W_]/).every(isOrdinary);
 }
 
 /** Only property names get the wide rule, since `key` or `auth` alone is a common option of a step. */
@@ -82,9 +91,13 @@ export function inSetting(name: string, value: Passage): Sighting[] {
   if (sign === 'suspect' && !name.includes('.') && ANY_TOKEN.test(name) && !looksRandom(text))
     return [];
   if (sign !== undefined) return asSecret(value, sign);
-  if (INNER_TOKEN.test(name) && text.length >= MIN_TOKEN_LENGTH) return ifRandom(value);
+  if (INNER_TOKEN.test(name) && mayBeToken(name, text)) return ifRandom(value);
   if (USER_VARIABLE.test(name)) return inPossibleLogin(value);
   return AUTH_VARIABLE.test(name) ? inAuthValue(value) : [];
+}
+
+function mayBeToken(name: string, value: string): boolean {
+  return value.length >= MIN_TOKEN_LENGTH || !(ABOUT_SECRET.test(name) || isMadeOfWords(value));
 }
 
 /** The password of `USER:PASSWORD`, unless it looks like the group of `USER:GROUP`. */
