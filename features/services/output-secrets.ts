@@ -5,22 +5,30 @@
 
 import { mayBeSecret } from '../../core/base/util/secret-names.ts';
 import { isDistinctive } from '../../core/redaction/find-secrets.ts';
+import { isMadeOfWords } from '../../core/redaction/readers/settings.ts';
 import { SecretMask } from '../../core/redaction/secret-mask.ts';
 import type { RunReport } from '../../core/runner/run.ts';
 
 /** Their names only resemble those of passwords. */
 const DIRECTORY_VARIABLES = ['PWD', 'OLDPWD'];
+/** A name that ends in `KEY` without saying that the key protects something. Most such keys are identifiers. */
+const ANY_KEY = /(?<!(auth|deploy|encryption|licen[cs]e|master|signing|ssh)_?)key$/i;
 
 /** The secrets in the environment that every real process inherits. */
 export function inheritedSecrets(): SecretMask {
   const variables = Object.entries(process.env).filter(
     ([name]) => !DIRECTORY_VARIABLES.includes(name),
   );
-  // CI keeps its credentials here, so names such as `PAYMENT_KEY` count too.
   const suspects = variables.flatMap(([name, value = '']) =>
-    mayBeSecret(name, '') && isDistinctive(value) ? { secret: value } : [],
+    isSuspect(name, value) ? { secret: value } : [],
   );
   return new SecretMask(Object.fromEntries(variables), suspects);
+}
+
+/** CI keeps its credentials in variables, so `PAYMENT_KEY` counts too. Only its value tells it from `ROUTING_KEY`. */
+function isSuspect(name: string, value: string): boolean {
+  if (!mayBeSecret(name, '') || !isDistinctive(value)) return false;
+  return !ANY_KEY.test(name) || !isMadeOfWords(value);
 }
 
 /** Masks the known secrets, and those that the data names itself, as in `password=…`. */
