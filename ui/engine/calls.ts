@@ -4,7 +4,7 @@ import { SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import type { Explainer } from '../../core/diagnosis/explainer.ts';
 import type { SecretMask } from '../../core/redaction/secret-mask.ts';
 import type { CallLog, CallWithValues } from '../../core/scenario/call-log.ts';
-import { type CallValue, isSensitiveName } from '../../core/simulator/host/records/call-values.ts';
+import type { CallValue } from '../../core/simulator/host/records/call-values.ts';
 import type { RunCalls } from './protocol.ts';
 
 const MAX_SHOWN_EVENTS = 20_000;
@@ -24,10 +24,7 @@ export function maskCalls(log: CallLog, mask: SecretMask): CallLog {
   });
   const calls = log.calls.map((call: CallWithValues) => ({
     ...call,
-    // The path of an `rpc` call is its first argument, as in `login(password)`.
-    paths: isSensitiveName(call.method)
-      ? call.paths.map(() => SECRET_MASK)
-      : mask.inData(call.paths),
+    paths: mask.inData(call.paths),
     ...(call.error !== undefined && { error: mask.inData(call.error) }),
     args: call.args?.map(maskValue),
     result: call.result?.map(maskValue),

@@ -23,6 +23,8 @@ type PlaceOf = (source: SourceLine) => SourceLine;
 interface ReadOptions {
   /** Includes the arguments and results, if the hosts have kept them. */
   readonly withValues?: boolean;
+  /** Restores what the hosts have masked. */
+  readonly isUnmasked?: boolean;
 }
 
 /** Returns the log as it was just before `endUs`. Hosts may have run a little further, and not equally far. */
@@ -96,7 +98,7 @@ function joinCalls(
   all: readonly HostRecords[],
   endUs: number,
   placeOf: PlaceOf,
-  { withValues }: ReadOptions,
+  { withValues, isUnmasked }: ReadOptions,
 ): CallWithValues[] {
   const listeners = new Map<string, RecordedListener[]>();
   for (const { host, listeners: ofHost } of all) {
@@ -108,7 +110,7 @@ function joinCalls(
       .filter(({ startUs }) => startUs < endUs)
       .sort((a, b) => a.number - b.number)
       .map((recorded) => {
-        const call = asOf(recorded, endUs);
+        const call = asOf(isUnmasked ? { ...recorded, ...recorded.unmasked } : recorded, endUs);
         const server = serverOf(call, listeners.get(`${call.host}:${call.port}`) ?? []);
         const logged = toLoggedCall(call, host, server, placeOf);
         if (!withValues) return logged;

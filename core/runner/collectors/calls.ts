@@ -9,20 +9,22 @@ export interface CallLogSettings {
   readonly maxCalls?: number;
   /** Adds short arguments and results, in which the caller must mask the input's secrets. */
   readonly withValues?: boolean;
+  /** Keeps the paths of logins and the like, for the assertions of a test. No report may show such a log. */
+  readonly isUnmasked?: boolean;
 }
 
 export function callsCollector({
   maxCalls = Infinity,
   withValues = false,
+  isUnmasked = false,
 }: CallLogSettings = {}): Collector {
   return {
     keepsCallValues: withValues,
     async collect({ coordinator, spec, outcome }) {
       const records = await readRecords(coordinator.inspectHost, spec.cluster.hosts);
       const { end } = outcome;
-      return {
-        calls: lazily(() => withLatestCalls(joinRecords(records, end, { withValues }), maxCalls)),
-      };
+      const options = { withValues, isUnmasked };
+      return { calls: lazily(() => withLatestCalls(joinRecords(records, end, options), maxCalls)) };
     },
   };
 }

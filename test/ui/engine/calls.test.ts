@@ -42,8 +42,3 @@ test("a value that contains one of the input's secrets is masked", () => {
     { args: masked, result: masked },
   ]);
 });
-
-test('the first argument of a login is masked, although no file declares it', () => {
-  const log = { ...NO_CALLS, calls: [call('authenticate', 0, { paths: ['Zq81x'] })] };
-  expect(maskCalls(log, new SecretMask()).calls[0]!.paths).toEqual(['…']);
-});

@@ -1,6 +1,7 @@
 /** Faults that wait for one remote call. They act on its TCP connection, so the caller sees only what a network can do. */
 
 import type { HeldSocket, Process } from '../process/process.ts';
+import { maskPaths } from '../records/call-values.ts';
 import type { HitCall } from '../records/hit-call.ts';
 import type { Connection, RemoteCall } from '../system.ts';
 
@@ -56,7 +57,8 @@ export class CallFaults {
       // A call fails only once. A second fault for it takes the next call.
       if (armed.left > 0 || socket.state === 'closed') continue;
       this.waiting.delete(id);
-      this.onFired(id, process, { name, paths: call.paths(), place: call.origin?.place ?? '' });
+      const paths = maskPaths(call.method, call.paths());
+      this.onFired(id, process, { name, paths, place: call.origin?.place ?? '' });
       if (armed.fault.effect === 'hold') {
         this.held.set(id, socket);
         socket.setHeld(true);

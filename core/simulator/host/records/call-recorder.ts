@@ -15,7 +15,7 @@ import type {
   SocketAddress,
   SourceLine,
 } from '../system.ts';
-import { argumentsOf, type CallValue, resultOf } from './call-values.ts';
+import { argumentsOf, type CallValue, maskError, maskPaths, resultOf } from './call-values.ts';
 import { Recent } from './recent.ts';
 
 export type RecordedCall = {
@@ -37,6 +37,8 @@ export type RecordedCall = {
   outcome: CallOutcome;
   error: string;
   hasCallerEnded: boolean;
+  /** Set if `paths` is masked. Only the assertions of a test may read it. */
+  unmasked?: { readonly paths: readonly string[]; error: string };
   /** Only in a run that keeps values. */
   args?: readonly CallValue[];
   result?: readonly CallValue[];
@@ -134,7 +136,11 @@ export class CallRecorder {
   /** Only the first outcome of a call counts. */
   end(call: RecordedCall, outcome: CallOutcome, error: string): void {
     if (!removeItem(this.pending, call)) return;
-    if (error !== '') call.error = cut(firstLine(error), MAX_TEXT_LENGTH);
+    if (error !== '') {
+      const { unmasked } = call;
+      if (unmasked) unmasked.error = errorLine(error);
+      call.error = errorLine(unmasked ? maskError(error, unmasked.paths) : error);
+    }
     this.keep(call, outcome);
   }
 
@@ -194,13 +200,15 @@ export class CallRecorder {
     call: RemoteCall,
     isNotification: boolean,
   ): RecordedCall {
-    return {
+    const paths = call.paths();
+    const masked = maskPaths(call.method, paths);
+    const recorded: RecordedCall = {
       number: this.count++,
       pid,
       program: program.name,
       protocol: call.protocol,
       method: call.method,
-      paths: bounded(call.paths()),
+      paths: bounded(masked),
       source: call.origin?.source ?? null,
       isNotification,
       startUs: this.lane.now,
@@ -212,6 +220,8 @@ export class CallRecorder {
       error: '',
       hasCallerEnded: false,
     };
+    if (masked !== paths) recorded.unmasked = { paths: bounded(paths), error: '' };
+    return recorded;
   }
 
   private keep(call: RecordedCall, outcome: CallOutcome): void {
@@ -275,6 +285,10 @@ const NO_PATHS: readonly string[] = [];
 function bounded(paths: readonly string[]): readonly string[] {
   if (paths.length === 0) return NO_PATHS;
   return paths.slice(0, MAX_PATHS).map((path) => cut(path, MAX_TEXT_LENGTH));
+}
+
+function errorLine(error: string): string {
+  return cut(firstLine(error), MAX_TEXT_LENGTH);
 }
 
 /** Java's exceptions often begin with their class and an empty line. */

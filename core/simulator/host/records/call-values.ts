@@ -13,6 +13,8 @@ const MAX_VALUES = 8;
 const MAX_TEXT_LENGTH = 32;
 /** Reaches the fields of a parameter, and those of the objects directly inside it. */
 const MAX_DEPTH = 2;
+/** A shorter text would occur in an error by chance. */
+const MIN_REPEATED_LENGTH = 6;
 
 /** Wider than the rule for properties, since nothing is lost by hiding too much here. */
 const SENSITIVE_NAME =
@@ -21,8 +23,20 @@ const HARMLESS_STRING_NAME = /(state|status|role|mode|kind|type|action|leader|zx
 /** The keys of a map are data, and may be secrets themselves. */
 const FIELD_NAME = /^[a-z][a-zA-Z_]{0,31}$/;
 
-export function isSensitiveName(name: string): boolean {
+function isSensitiveName(name: string): boolean {
   return SENSITIVE_NAME.test(name);
+}
+
+/** The path of an `rpc` call is its first argument, as in `login(password)`. Returns `paths` itself if it has no secret. */
+export function maskPaths(method: string, paths: readonly string[]): readonly string[] {
+  return paths.length > 0 && isSensitiveName(method) ? paths.map(() => SECRET_MASK) : paths;
+}
+
+/** A server may repeat the token that it rejects. */
+export function maskError(error: string, secrets: readonly string[]): string {
+  return secrets
+    .filter((secret) => secret.length >= MIN_REPEATED_LENGTH)
+    .reduce((text, secret) => text.replaceAll(secret, SECRET_MASK), error);
 }
 
 export function argumentsOf(call: RemoteCall): CallValue[] {
