@@ -43,7 +43,7 @@ interface ReportedRun {
   findReplayable(): Promise<PluginSource>;
 }
 
-const COLLECTED = { trace: true, calls: true } as const;
+const COLLECTED = { trace: true, calls: { isUnmasked: true } } as const;
 const NO_FINDINGS: ClientFindings = { changes: [], notes: [] };
 
 /** @throws QuorateError plugin/not-repeatable */
