@@ -2,7 +2,7 @@
 
 import { DataReader } from './readers/data.ts';
 import { Passage } from './readers/passage.ts';
-import type { FormatReaders, Sighting } from './readers/sighting.ts';
+import type { FormatReaders, SecretSign, Sighting } from './readers/sighting.ts';
 
 /** Switches, references, paths and class names, which settings with a secret-like name often hold. */
 const NOT_SECRET =
@@ -16,6 +16,8 @@ export function isDistinctive(secret: string): boolean {
 export interface FoundSecrets {
   /** Maps each way in which the input writes a secret to that secret. */
   readonly spellings: ReadonlyMap<string, string>;
+  /** The secrets that their name or option identifies beyond doubt, and that do not occur by chance. */
+  readonly certain: ReadonlySet<string>;
   /** The words in the names of hosts, roles, files and properties. Reports show them even if a password repeats one. */
   readonly names: ReadonlySet<string>;
 }
@@ -24,16 +26,22 @@ export interface FoundSecrets {
 export function findSecrets(input: unknown, read: FormatReaders): FoundSecrets {
   const reader = new DataReader(read);
   const spellings = new Map<string, string>();
-  for (const { value } of byLine(reader.find(input)).filter(isSecret)) {
+  const certain = new Set<string>();
+  for (const { value, sign } of byLine(reader.find(input)).filter(isSecret)) {
+    if (isDeclared(sign) && isDistinctive(value.text)) certain.add(value.text);
     spellings.set(value.text, value.text);
     for (const spelling of value.spellings().flatMap(withLines))
       if (!spellings.has(spelling)) spellings.set(spelling, value.text);
   }
-  return { spellings, names: reader.names };
+  return { spellings, certain, names: reader.names };
 }
 
 function isSecret({ value, sign }: Sighting): boolean {
-  return sign === 'named' || sign === 'typed' || (sign !== 'opaque' && isDistinctive(value.text));
+  return isDeclared(sign) || (sign !== 'opaque' && isDistinctive(value.text));
+}
+
+function isDeclared(sign: SecretSign): boolean {
+  return sign === 'named' || sign === 'typed';
 }
 
 /** A secret can continue on the next line, and a report may quote one of the lines. */

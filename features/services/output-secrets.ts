@@ -40,12 +40,12 @@ export function maskedReport(
   { result, trace, ...collected }: RunReport,
   known: SecretMask,
 ): RunReport {
-  // The first two identify the run. `--update` writes the last to the scenario file, where they must still match.
+  // The first two identify the run. `--update` writes the last to the scenario file, and masks only the copy that it reports.
   const { name, cell, rewrites, ...reported } = result;
   const mask = new SecretMask(known, reported, collected);
   return {
     ...mask.inData(collected),
-    result: { ...mask.inData(reported), name, cell, rewrites: inheritedSecrets().inData(rewrites) },
+    result: { ...mask.inData(reported), name, cell, rewrites },
     trace: trace.map((record) => withoutSecrets(record, mask)),
   };
 }

@@ -98,3 +98,38 @@ test('does not write if the old lines have moved', () => {
   expect(rewriteText('  $ x\n  z\n', [rewrite])).toBeUndefined();
   expect(rewriteText('- $ x\n  a\n', [rewrite])).toBeUndefined();
 });
+
+describe('-u with secrets', () => {
+  const SECRET = 'MadeUp4711';
+  const CONF = `conf: { /root/app.properties: "db.password=${SECRET}\\n" }`;
+  const TIMELINE = `timeline:
+  - transcript: |
+      root@m1:~# cat app.properties
+      root@m1:~# hostname
+`;
+
+  test('does not copy a secret from another file, says so, and fails', async () => {
+    writeFileSync(join(folder, 'cluster.yaml'), `{ hosts: [m1], plugins: [], ${CONF} }`);
+    const lab = `cluster: ./cluster.yaml\n${TIMELINE}`;
+    const { code, stdout, stderr, text } = await update(lab);
+    expect({ code, text }).toEqual({ code: 1, text: `${lab}      m1\n` });
+    expect(stdout).toContain('the output contains a secret');
+    expect(stdout + stderr).not.toContain(SECRET);
+  });
+
+  test('writes a value whose name only resembles that of a secret', async () => {
+    const conf = CONF.replace('db.password', 'routing.key');
+    writeFileSync(join(folder, 'cluster.yaml'), `{ hosts: [m1], plugins: [], ${conf} }`);
+    const { code, text } = await update(`cluster: ./cluster.yaml\n${TIMELINE}`);
+    expect(text).toContain(`routing.key=${SECRET}`);
+    expect(code).toBe(0);
+  });
+
+  test('writes a secret that the same file already has', async () => {
+    const { code, text } = await update(
+      `cluster: { hosts: [m1], plugins: [], ${CONF} }\n${TIMELINE}`,
+    );
+    expect(text).toContain(`cat app.properties\n      db.password=${SECRET}\n`);
+    expect(code).toBe(0);
+  });
+});

@@ -46,11 +46,13 @@ async function runFiles(given: RunArguments): Promise<number> {
   await invocation.reporter.reportProblems(plan.selection.problems);
   const info = describeRuns(invocation, plan.selection);
   const executed = await executePlan(invocation, plan, info);
-  return finish(invocation, plan, info, executed);
+  const exitCode = await finish(invocation, plan, info, executed);
+  invocation.updates?.write();
+  return exitCode;
 }
 
 async function executePlan(
-  { flags, settings, loaded, reporter, pool, interruption, interactive }: Invocation,
+  { flags, settings, loaded, reporter, pool, interruption, interactive, updates }: Invocation,
   { selection, real }: RunPlan,
   info: RunInfo,
 ): Promise<ExecutedRuns> {
@@ -63,7 +65,7 @@ async function executePlan(
   const why = info.findsCauses ? await import('./why.ts') : undefined;
   const experiments = why && new why.Experiments(loaded, flags, settings.timeoutMs);
   const session = { settings, real, reporter, progress, pool, interruption, interactiveRun };
-  const executed = await executeRuns(runs, info, { ...session, experiments });
+  const executed = await executeRuns(runs, info, { ...session, experiments, updates });
   await experiments?.close();
   return executed;
 }
@@ -91,7 +93,6 @@ async function finish(
   const slow = slowRunNote(scenarios, flags);
   if (slow)
     process.stderr.write(`${formatNote(slow, styleForStream(flags.color, process.stderr))}\n`);
-  if (flags.update) (await import('./rewrite.ts')).updateTranscripts(scenarios, loaded);
   return exitCode;
 }
 

@@ -25,6 +25,7 @@ import { commandsRunner } from './commands.ts';
 import type { InteractiveRun } from './interactive-run.ts';
 import { withLaterOutcome } from './later.ts';
 import type { ProgressLine } from './progress.ts';
+import type { TranscriptUpdates } from './rewrite.ts';
 import { executorOf, type RunSettings } from './settings.ts';
 import type { Experiments } from './why.ts';
 
@@ -37,6 +38,7 @@ export interface RunSession {
   readonly interruption: SignalHandler;
   readonly interactiveRun?: InteractiveRun | undefined;
   readonly experiments?: Experiments | undefined;
+  readonly updates?: TranscriptUpdates | undefined;
 }
 
 export interface ExecutedRun {

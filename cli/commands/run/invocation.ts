@@ -8,6 +8,7 @@ import { openReporters } from '../../output/reporters.ts';
 import type { Selection } from '../../selection/selection.ts';
 import { SignalHandler } from '../../signal-handler.ts';
 import { repeatFailed } from './repeat-failed.ts';
+import type { TranscriptUpdates } from './rewrite.ts';
 import { type LoadedRuns, type RunArguments, selectAll } from './run-arguments.ts';
 
 export interface Invocation extends RunArguments {
@@ -19,6 +20,8 @@ export interface Invocation extends RunArguments {
   readonly selection: Selection;
   readonly mask: SecretMask;
   readonly reporter: ReporterGroup;
+  /** Set only for `-u`. */
+  readonly updates: TranscriptUpdates | undefined;
   /** Loaded only for `--break` and `--pause`. */
   readonly interactive: typeof import('./interactive-run.ts') | undefined;
 }
@@ -47,6 +50,7 @@ export async function openInvocation(asked: RunArguments): Promise<Invocation> {
     reduceSources: async () =>
       (await import('./shared-sources.ts')).sharedSources(loaded, mask, options),
   });
+  const rewrite = flags.update ? await import('./rewrite.ts') : undefined;
   return {
     ...given,
     startedAtMs,
@@ -56,6 +60,7 @@ export async function openInvocation(asked: RunArguments): Promise<Invocation> {
     selection,
     mask,
     reporter,
+    updates: rewrite && new rewrite.TranscriptUpdates(loaded, mask),
     interactive,
   };
 }

@@ -4,17 +4,74 @@ import { readFileSync } from 'node:fs';
 import { describeFileError } from '../../../core/base/errors/file-reason.ts';
 import { replaceFile } from '../../../core/base/output/write-file.ts';
 import { groupBy } from '../../../core/base/util/lists.ts';
+import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import type { ScenarioReport } from '../../../core/report/reporter.ts';
+import { conclude } from '../../../core/runner/verdict/verdict.ts';
+import { blankFailure } from '../../../core/scenario/blank.ts';
 import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
-import type { Rewrite } from '../../../core/scenario/result.ts';
+import type { Failure, Rewrite } from '../../../core/scenario/result.ts';
+import { inheritedSecrets } from '../../../features/services/output-secrets.ts';
 
-/** Rewrites outdated transcripts. Logs to stderr, since stdout may carry a machine-readable report. */
-export function updateTranscripts(
-  reports: readonly ScenarioReport[],
-  { problems, sources }: LoadedFiles,
-): void {
-  const all = reports.flatMap(({ rewrites = [] }) => rewrites);
+const HAS_SECRET = 'the output contains a secret';
+
+/** Collects the updates of all runs, and writes them at the end. */
+export class TranscriptUpdates {
+  private readonly accepted: Rewrite[] = [];
+  private readonly declined: Rewrite[] = [];
+
+  constructor(
+    private readonly loaded: LoadedFiles,
+    private readonly mask: SecretMask,
+  ) {}
+
+  /** Keeps a run's updates unmasked. Returns the report to show, which fails if an update would add a secret to a file. */
+  take(report: ScenarioReport): ScenarioReport {
+    const { rewrites = [], realProcesses } = report;
+    if (rewrites.length === 0) return report;
+    // The reporters' mask knows neither what real processes inherit nor what they print.
+    const inherited = realProcesses ? inheritedSecrets() : new SecretMask();
+    const printed = new SecretMask(inherited, realProcesses && rewrites);
+    // A doubtful value, such as that of `routing.key`, must not prevent an update.
+    const secrets = [...this.mask.certain, ...inherited.secrets, ...printed.certain];
+    const declined = rewrites.filter((rewrite) => this.addsSecret(rewrite, secrets));
+    const accepted = rewrites.filter((rewrite) => !declined.includes(rewrite));
+    this.accepted.push(...accepted);
+    this.declined.push(...declined);
+    const shown = { ...report, rewrites: printed.inData(accepted) };
+    const [first] = declined;
+    return first && report.passed ? conclude(shown, { failure: failureOf(first, report) }) : shown;
+  }
+
+  /** Logs to stderr, since stdout may carry a machine-readable report. */
+  write(): void {
+    const placeOf = ({ file, line }: Rewrite) => `${file}:${line}`;
+    const declined = new Set(this.declined.map(placeOf));
+    const accepted = this.accepted.filter((rewrite) => !declined.has(placeOf(rewrite)));
+    const refusals = [...declined].map((place) => `not updated  ${place}: ${HAS_SECRET}\n`);
+    process.stderr.write(rewriteFiles(accepted, this.loaded) + refusals.join(''));
+  }
+
+  private addsSecret({ file, after }: Rewrite, secrets: readonly string[]): boolean {
+    const text = this.loaded.sources.get(file) ?? '';
+    const others = secrets.filter((secret) => !text.includes(secret));
+    const mask = SecretMask.of(others.map((secret) => [secret, secret]));
+    return after.some((line) => mask.inData(line) !== line);
+  }
+}
+
+function failureOf({ file, line, indent }: Rewrite, { virtualTimeMs }: ScenarioReport): Failure {
+  const at = { file, line, column: indent + 1, length: 1 };
+  const message = `the transcript is out of date, and was not updated because ${HAS_SECRET}`;
+  return {
+    ...blankFailure({ kind: 'expectation', by: 'expectation', message, at }),
+    atMs: virtualTimeMs,
+    cure: 'Write that line yourself, with `<...>` in place of the secret. A run without `-u` shows the output.',
+  };
+}
+
+/** Returns a line for each file, which says whether it was updated. */
+function rewriteFiles(all: readonly Rewrite[], { problems, sources }: LoadedFiles): string {
   let updated = '';
   let refused = '';
   for (const rewrites of groupBy(all, ({ file }) => file)) {
@@ -25,7 +82,7 @@ export function updateTranscripts(
     if (typeof lines === 'string') refused += `not updated  ${file}: ${lines}\n`;
     else updated += `updated  ${file}  below ${noun} ${lines.join(', ')}\n`;
   }
-  process.stderr.write(updated + refused);
+  return updated + refused;
 }
 
 /** Updates one file. Returns the line numbers of the updated commands, or the reason why nothing was updated. */

@@ -14,7 +14,7 @@ export async function executeRuns(
   info: RunInfo,
   session: RunSession,
 ): Promise<ExecutedRuns> {
-  const { reporter, progress, settings, interruption, pool, experiments } = session;
+  const { reporter, progress, settings, interruption, pool, experiments, updates } = session;
   const shouldBail = ({ passed, interrupted }: ScenarioReport) =>
     settings.bail && !passed && !interrupted;
   const jobs = jobsFor(runs, settings);
@@ -47,7 +47,7 @@ export async function executeRuns(
     if (failed) await reporter.emit('onScenarioRepeat', failed);
     const executed = await task.report;
     const next = runs[at + 1]?.scenario;
-    const judged = judge.judge(executed.report, {
+    const judged = judge.judge(updates?.take(executed.report) ?? executed.report, {
       strictLevel: settings.strictLevel,
       seeds: planned.sweep ?? settings.sweep,
       isLastSeed: next !== planned.scenario,

@@ -119,3 +119,34 @@ test("no report has a password that a step gives to a program's command", async 
   expect(stdout).toContain('Cli -a … get k');
   expect(stdout + readFileSync(join(folder, 'r.json'), 'utf8')).not.toMatch(/MadeUp|-a plain/);
 });
+
+async function updateTranscript(env: Record<string, string>, old: string) {
+  const text = `cluster: { programs: { Show: { command: echo $SHOWN_KEY $DB_PASSWORD 2.1 } }, hosts: [c1], plugins: [] }
+timeline:
+  - transcript: |
+      root@c1:~# Show
+      ${old}
+`;
+  const folder = project({ 'test.yaml': text });
+  const flags = ['--allow-commands', '-u', '--reporter', 'json'];
+  const { code, stdout } = await quorate(['run', 'test.yaml', ...flags], env, folder);
+  const line = readFileSync(join(folder, 'test.yaml'), 'utf8').trim().split('\n').at(-1)!.trim();
+  return { code, stdout, line };
+}
+
+test('`-u` writes an ordinary value whose variable ends in KEY', async () => {
+  const updated = await updateTranscript({ SHOWN_KEY: 'orders-service' }, 'todo');
+  expect(updated).toMatchObject({ code: 0, line: 'orders-service 2.1' });
+});
+
+test('`-u` writes neither an inherited secret nor its mask, and fails', async () => {
+  const { stdout, ...updated } = await updateTranscript({ DB_PASSWORD: 'MadeUp4711' }, 'todo');
+  expect(updated).toEqual({ code: 1, line: 'todo' });
+  expect(stdout).not.toMatch(ANY_SECRET);
+});
+
+test('`-u` updates a line that already has an inherited secret, which the report masks', async () => {
+  const { stdout, ...updated } = await updateTranscript(INHERITED, 'MadeUp4711 2.0');
+  expect(updated).toEqual({ code: 0, line: 'MadeUp4711 2.1' });
+  expect(stdout).not.toMatch(ANY_SECRET);
+});
