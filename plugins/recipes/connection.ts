@@ -19,7 +19,7 @@ export type Sys<State extends string = never, Hook extends string = never> = Plu
  */
 export function connectToZooKeeper(sys: Sys, wire = withTracedConnections(sys)): Promise<Client> {
   const conf = sys.conf('recipes.properties');
-  return connect(wire, conf.quorum, { timeout: conf['session.timeout'] });
+  return connect(wire, conf.quorum, { timeout: conf['session.timeout'], onDemand: false });
 }
 
 /** A client that waits for its turn at a lock is healthy, provided that it is connected. */

@@ -1,4 +1,4 @@
-/** Finds a daemon, of any role, whose ZooKeeper session has expired. */
+/** Finds a daemon, of any role, that relies on a ZooKeeper session that has expired. */
 
 import type { CheckWorld, ProcessView, TraceEvent } from '../../core/plugin/index.ts';
 import { ROLE } from './zoo-cfg.ts';

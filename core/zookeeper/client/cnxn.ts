@@ -34,6 +34,7 @@ import {
 } from './packets.ts';
 import { type ConnectString, withoutChroot } from './paths.ts';
 import { ReadWriteProbe } from './read-write-probe.ts';
+import { Reliance, type RelianceOptions } from './reliance.ts';
 import { SaslExchange } from './sasl-exchange.ts';
 import { ServerLink } from './server-link.ts';
 import { Watches } from './watches.ts';
@@ -51,11 +52,11 @@ export class ClientCnxn {
   readonly #probe: ReadWriteProbe;
   readonly #events: EventThread;
   readonly #watches = new Watches();
-  readonly #isOnDemand: boolean;
   readonly #auth: Identity[] = [];
 
   readonly session: ClientSession;
   readonly chroot: string;
+  readonly reliance: Reliance;
   #state: ClientState = 'CONNECTING';
 
   #link: ServerLink | undefined;
@@ -73,10 +74,10 @@ export class ClientCnxn {
   readonly #sasl: SaslExchange;
 
   /** `options.watcher` gets all session events. */
-  constructor(sys: System, connect: ConnectString, options: ClientOptions) {
+  constructor(sys: System, connect: ConnectString, options: ClientOptions, needs: RelianceOptions) {
     const { timeoutMs = DEFAULT_TIMEOUT_MS, readOnly = false, watcher = () => {} } = options;
     this.#sys = sys;
-    this.#isOnDemand = options.onDemand ?? false;
+    this.reliance = new Reliance(sys, this.#watches, needs);
     this.#lastReceivedMs = sys.clock.monotonic();
     this.chroot = connect.chroot;
     this.session = new ClientSession(timeoutMs, readOnly, options.session);
@@ -84,7 +85,7 @@ export class ClientCnxn {
     this.#calls = new LoggedRequests(sys);
     this.#hosts = new HostList(connect.servers, sys.random('zookeeper client'));
     this.#connector = new Connector(sys, options);
-    this.#events = new EventThread(sys, this.#watches, watcher);
+    this.#events = new EventThread(sys, this.#watches, watcher, () => this.reliance.update());
     this.#probe = new ReadWriteProbe(sys, this.#hosts, () => this.#dropConnection());
     this.#sasl = new SaslExchange(sys, options, this.#events, {
       send: (packet) => this.#send({ ...packet, xid: this.#newXid() }),
@@ -119,8 +120,20 @@ export class ClientCnxn {
   request(request: ClientRequest): void {
     const call = describeCall(request, this.chroot, this.#sys.callOrigin());
     const attempt = this.#calls.begin(call);
-    const { type, path, write, done, watch, unwatch } = request;
-    const packet: ClientPacket = { type, path, write, done, watch, unwatch, xid: 0, call, attempt };
+    const { type, path, write, done, watch, unwatch, createsEphemeral } = request;
+    const packet: ClientPacket = {
+      type,
+      path,
+      write,
+      done,
+      watch,
+      unwatch,
+      createsEphemeral,
+      xid: 0,
+      call,
+      attempt,
+    };
+    this.reliance.requested(packet);
     if (!this.isAlive || this.#closing) return this.#fail(packet);
     if (request.type === Op.closeSession) this.#closing = true;
     this.#startRequestTimer(packet);
@@ -187,7 +200,7 @@ export class ClientCnxn {
 
   #reportSession(change: SessionChange): void {
     const { id } = this.session;
-    if (id !== 0n && !this.#isOnDemand && !this.#closing) this.#sys.reportSession(id, change);
+    if (id !== 0n && !this.#closing) this.reliance.sessionChanged(id, change);
   }
 
   #reportCappedTimeout(): void {
@@ -292,6 +305,7 @@ export class ClientCnxn {
     // Ignore a zxid of 0 or less, which failed and special packets carry.
     if (header.zxid > 0n) this.session.lastZxid = header.zxid;
     this.#calls.replied(packet, header.err, header.zxid);
+    this.reliance.answered(packet);
     this.#finish(packet, { err: header.err, zxid: header.zxid, body });
   }
 

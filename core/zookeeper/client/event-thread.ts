@@ -16,6 +16,7 @@ export class EventThread {
     private readonly sys: System,
     private readonly watches: Watches,
     private readonly defaultWatcher: Watcher,
+    private readonly onIdle: () => void,
   ) {}
 
   /** Queues an event for its current watchers. The default watcher also gets session events. */
@@ -56,5 +57,6 @@ export class EventThread {
     this.waiting[0]?.();
     this.waiting.shift();
     if (this.waiting.length > 0) this.sys.soon(() => this.next());
+    else this.onIdle();
   }
 }

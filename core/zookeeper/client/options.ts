@@ -11,7 +11,10 @@ export interface ClientOptions {
   readonly watcher?: Watcher;
   /** If true, the first call after the session has expired opens a new session. */
   readonly renew?: boolean;
-  /** If true, the daemon needs no session between its requests, so `cluster: redundant` ignores an expiry. */
+  /**
+   * If true, `cluster: redundant` ignores an expiry of the daemon's session, and if false, it never does. By default,
+   * a session counts while it has an ephemeral znode, a watch, a `watcher` or an `onSession` listener.
+   */
   readonly onDemand?: boolean;
   /**
    * Allows connecting to a server without a quorum (`canBeReadOnly`). Such a server serves possibly stale reads, and

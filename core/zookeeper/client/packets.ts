@@ -37,6 +37,7 @@ export interface ClientRequest {
   readonly watch?: Watch;
   /** The watches to remove once the reply arrives or is lost. */
   readonly unwatch?: Unwatch;
+  readonly createsEphemeral?: boolean;
 }
 
 /** A queued request. The xid is assigned when it is sent. */

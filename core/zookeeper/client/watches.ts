@@ -73,6 +73,10 @@ export class Watches {
     recursive: new Map(),
   };
 
+  get isEmpty(): boolean {
+    return WATCH_TABLES.every((table) => this.#tables[table].size === 0);
+  }
+
   /** Registers a watch after its reply. On NoNode, only `exists` and persistent watches are registered. */
   register({ table, path, watcher }: Watch, err: number): void {
     if (err === Code.ok) this.#add(table === 'exists' ? 'data' : table, path, watcher);

@@ -97,8 +97,14 @@ export class ZooKeeper {
     const servers = parseConnectString(quorum);
     this.servers = servers.servers.map(({ host, port }) => `${host}:${port}`);
     this.#options = { ...options, watcher: this.defaultWatcher };
+    const { onDemand, watcher } = options;
     this.#open = (cnxnOptions) => {
-      const cnxn = new ClientCnxn(sys, servers, cnxnOptions);
+      // A resumed session may own znodes that this client does not know.
+      const isAlwaysNeeded = watcher !== undefined || cnxnOptions.session !== undefined;
+      const cnxn = new ClientCnxn(sys, servers, cnxnOptions, {
+        isNeeded: onDemand === undefined ? isAlwaysNeeded || undefined : !onDemand,
+        hasListeners: () => this.#listeners.size > 0,
+      });
       for (const [scheme, auth] of this.#identities) cnxn.addAuth(scheme, auth);
       cnxn.start();
       return cnxn;
@@ -140,7 +146,11 @@ export class ZooKeeper {
   /** Calls `listener` for each session event until the returned function is called. */
   onSession(listener: Watcher): () => void {
     this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    this.#cnxn.reliance.update();
+    return () => {
+      this.#listeners.delete(listener);
+      this.#cnxn.reliance.update();
+    };
   }
 
   /**
@@ -207,24 +217,35 @@ export class ZooKeeper {
     if (withStat) return (await this.create2(path, data, options)).path;
     checkCreateOptions(this.sys, 'create', options);
     const write = writeCreate(this.chroot, path, data, options);
-    return this.call(Op.create, path, write, (body) => this.clientPath(PathRecord.read(body).path));
+    const read = (body: JuteReader) => this.#created(PathRecord.read(body).path, options);
+    return this.call(Op.create, path, write, read, { createsEphemeral: isEphemeral(options) });
   }
 
   /** Like {@link create}, but returns the Stat of the new znode too. */
   async create2(path: string, data: Data, options: CreateOptions = {}): Promise<Create2Response> {
     checkCreateOptions(this.sys, 'create', options);
     const write = writeCreate(this.chroot, path, data, options);
-    return this.call(createOp(options.mode), path, write, (body) => {
+    const read = (body: JuteReader) => {
       const { path: created, stat } = Create2Response.read(body);
-      return { path: this.clientPath(created), stat };
-    });
+      return { path: this.#created(created, options), stat };
+    };
+    const extras = { createsEphemeral: isEphemeral(options) };
+    return this.call(createOp(options.mode), path, write, read, extras);
+  }
+
+  /** Returns the client's path of the new znode. */
+  #created(serverPath: string, options: CreateOptions): string {
+    const path = this.clientPath(serverPath);
+    if (isEphemeral(options)) this.#cnxn.reliance.ephemerals.add(path);
+    return path;
   }
 
   /** Deletes a znode without children. The version -1 matches any. */
   async delete(path: string, version = -1): Promise<void> {
     validatePath(path);
     const record = { path: this.serverPath(path), version };
-    return this.call(Op.delete, path, (out) => PathVersionRequest.write(out, record), NOTHING);
+    const deleted = () => void this.#cnxn.reliance.ephemerals.delete(path);
+    return this.call(Op.delete, path, (out) => PathVersionRequest.write(out, record), deleted);
   }
 
   /** Returns the Stat, or undefined. The watch fires once, on creation, change or deletion. */
@@ -297,9 +318,18 @@ export class ZooKeeper {
     const records = operations.map((operation) => multiOperation(this.chroot, operation));
     if (records.length === 0) return [];
     const write = (out: JuteWriter) => MultiRequest.write(out, records);
-    return this.call(Op.multi, undefined, write, (body) =>
-      multiResults(this.chroot, operations, MultiResponse.read(body)),
-    );
+    const isOwned = (operation: MultiOp) => 'create' in operation && isEphemeral(operation.options);
+    const read = (body: JuteReader) => {
+      const results = multiResults(this.chroot, operations, MultiResponse.read(body));
+      const { ephemerals } = this.#cnxn.reliance;
+      for (const [at, operation] of operations.entries()) {
+        if (isOwned(operation)) ephemerals.add(results[at]!.path!);
+        else if ('delete' in operation) ephemerals.delete(operation.delete);
+      }
+      return results;
+    };
+    const extras = { createsEphemeral: operations.some(isOwned) };
+    return this.call(Op.multi, undefined, write, read, extras);
   }
 
   /** Performs several reads at the same point in time. A failed read does not affect the others. */
@@ -389,7 +419,7 @@ export class ZooKeeper {
     path: string | undefined,
     write: (output: JuteWriter) => void,
     read: (body: JuteReader) => T,
-    watches: Pick<ClientRequest, 'watch' | 'unwatch'> = {},
+    extras: Pick<ClientRequest, 'watch' | 'unwatch' | 'createsEphemeral'> = {},
   ): Promise<T> {
     this.#renew();
     return this.sys.promise((resolve, reject) => {
@@ -397,7 +427,7 @@ export class ZooKeeper {
         type,
         path,
         write,
-        ...watches,
+        ...extras,
         done: (reply) => {
           if (reply.err !== Code.ok) return reject(new KeeperException(reply.err, path));
           try {
@@ -461,6 +491,10 @@ export class ZooKeeper {
     const write = (out: JuteWriter) => PathTypeRequest.write(out, record);
     return this.call(type, path, write, NOTHING, { unwatch: { path, kind, watcher, local } });
   }
+}
+
+function isEphemeral(options: CreateOptions | undefined): boolean {
+  return options?.mode === 'ephemeral' || options?.mode === 'ephemeralSequential';
 }
 
 function nodeData(body: JuteReader): NodeData {
