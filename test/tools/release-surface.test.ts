@@ -1,15 +1,16 @@
-/** The guard of the public surface notices each kind of loss, and ignores additions and internal changes. */
+/** The guard of the public surface notices losses and the additions that break programs, and ignores other changes. */
 
 import { readFileSync } from 'node:fs';
 import { Command, Option } from 'commander';
 import { expect, test } from 'vitest';
+import { findAdditions } from '../../tools/release/surface/additions.ts';
 import { readCodes } from '../../tools/release/surface/codes.ts';
 import { readCommands } from '../../tools/release/surface/commands.ts';
 import { readExports } from '../../tools/release/surface/exports.ts';
 import { readJsonOutputs } from '../../tools/release/surface/json.ts';
 import { partOfXml } from '../../tools/release/surface/junit.ts';
 import { findLosses } from '../../tools/release/surface/losses.ts';
-import { outlineOf } from '../../tools/release/surface/outline.ts';
+import { outlineOf, surfaceOf } from '../../tools/release/surface/outline.ts';
 import { leaves, type Part, partOf } from '../../tools/release/surface/part.ts';
 import { addRecord, readRecords } from '../../tools/release/surface/records.ts';
 import { Sources } from '../../tools/release/surface/sources.ts';
@@ -64,6 +65,65 @@ test.each([
   ['name: string, limit: number', '...rest: [string, number]'],
 ])('replacing `%s` with `%s` loses nothing', (from, to) => {
   expect(lostExports(from, to)).toEqual([]);
+});
+
+const GROWING = `
+  const ERRORS = { 'a/one': '', 'a/two': '' };
+  type ErrorCode = keyof typeof ERRORS;
+  interface Result { unit: 'count' | 'duration'; name: string | 1; code: ErrorCode }
+  interface Options { mode: 'fast' | 'slow'; limit?: number; onEnd?(state: 'up' | 'down'): void }
+  interface System { pid: number }
+  interface Watches { trigger(path: string, acl: string[], notified?: string[]): void }
+  export declare function play(options: Options, sys: System, file: string): Promise<Result>;
+  export declare function defineRun(options: Options): Options;
+  export declare const watches: Watches;
+  export type ReporterFactory = () => { onStep?(step: { verb: 'run' | 'wait' }): void };`;
+
+async function surfaceWithCodes(source: string): Promise<Part> {
+  const sources = compile(source);
+  return partOf([...readExports(sources).members(), ...(await readCodes(sources)).members()]);
+}
+
+async function added(from: string, to: string): Promise<string[]> {
+  expect(GROWING).toContain(from);
+  const released = surfaceOf(outlineOf(await surfaceWithCodes(GROWING)));
+  const additions = findAdditions(released, await surfaceWithCodes(GROWING.replace(from, to)));
+  return additions.map(({ path }) => path.replace('quorate/api ', ''));
+}
+
+test.each([
+  ["'duration'", "'duration' | 'ppm'", 'value play () <1> .unit "ppm"'],
+  ["'count' | 'duration'", 'string', 'value play () <1> .unit string'],
+  ["'down'", "'down' | 'gone'", 'value defineRun (1) .onEnd (1) "gone"'],
+  ["'wait'", "'wait' | 'kill'", 'type ReporterFactory () .onStep (1) .verb "kill"'],
+  ['file: string', 'file: string, seed: number', 'value play (4)'],
+  ['acl: string[]', 'zxid: number, acl: string[]', 'value watches .trigger (3)'],
+  ['limit?: number', 'limit: number', 'value defineRun (1) .limit'],
+  ['limit?: number', 'limit?: number; seed: number', 'value defineRun (1) .seed'],
+])('replacing `%s` with `%s` breaks programs at %s', async (from, to, path) => {
+  expect(await added(from, to)).toEqual([path]);
+});
+
+test.each([
+  ["'slow'", "'slow' | 'steady'"],
+  ["'a/two': ''", "'a/two': '', 'a/three': ''"],
+  ['code: ErrorCode', 'code: ErrorCode; seed: number'],
+  ['limit?: number', 'limit?: number; seed?: number'],
+  ['notified?: string[]', 'notified?: string[], zxid?: number, ...rest: string[]'],
+  ["'down'", "'down', timeMs: number"],
+  ['pid: number', 'pid: number; user: string'],
+  ['file: string', 'file: string | { path: string }'],
+])('replacing `%s` with `%s` breaks no program', async (from, to) => {
+  expect(await added(from, to)).toEqual([]);
+});
+
+test('the records show that 0.1.7 added a unit to the reports of 0.1.6', () => {
+  const records = readRecords();
+  const surface = (name: string) => surfaceOf(records.find((one) => one.name === name)!.outline);
+  expect(findAdditions(surface('0.1.6'), surface('0.1.7'))).toContainEqual({
+    path: expect.stringMatching(/^JSON of run: .* \.unit "ppm"$/),
+    kind: 'value',
+  });
 });
 
 test('a lost alias, hidden flag, variable or choice is reported', () => {

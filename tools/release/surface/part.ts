@@ -10,6 +10,10 @@ export interface Part {
   members(): ReadonlyMap<string, Part>;
   /** Whether the part accepts something that it does not list, as `string` accepts `"leads"`. */
   covers?(label: string): boolean;
+  /** Whether a property or a parameter can be left out. */
+  isOptional?(label: string): boolean;
+  /** Whether only Quorate creates such objects. This is not recorded. */
+  isHandle?(): boolean;
 }
 
 export type Member = readonly [label: string, part: Part];

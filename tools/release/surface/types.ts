@@ -21,6 +21,8 @@ const OBJECT = ts.TypeFlags.Object | ts.TypeFlags.Intersection;
 const ABSENT = ts.TypeFlags.VoidLike | ts.TypeFlags.Null | ts.TypeFlags.Never;
 /** The properties by which our unions tell their variants apart. */
 const DISCRIMINANTS = ['kind', 'type', 'verb'];
+/** Interfaces that only Quorate implements, although users pass them back to it. */
+const HANDLES = ['System'];
 
 export class TypeParts {
   private readonly ids = new Map<ts.Type, number>();
@@ -37,6 +39,8 @@ export class TypeParts {
       return {
         members: () => (members ??= this.membersOf(choices)),
         covers: (label) => choices.some((type) => coversValue(type, label)),
+        isOptional: (label) => this.isOptional(choices, label),
+        isHandle: () => choices.length > 0 && choices.every(isHandle),
       };
     });
   }
@@ -62,6 +66,35 @@ export class TypeParts {
       members.set(label, this.partOf(group.flatMap(([, type]) => type ?? [])));
     }
     return members;
+  }
+
+  /** Whether any object or overload among the choices does without this property or parameter. */
+  private isOptional(choices: readonly ts.Type[], label: string): boolean {
+    const objects = choices.filter((type) => type.flags & OBJECT && !isLibraryType(type));
+    if (label.startsWith('.'))
+      return objects
+        .filter((type) => type.getProperties().some(isOurPublicProperty))
+        .some((type) => {
+          const property = type.getProperties().find((one) => labelOf(one) === label);
+          return !property || (property.flags & ts.SymbolFlags.Optional) !== 0;
+        });
+    const [, isNew, position] = /^(new)?\((\d+)\)$/.exec(label) ?? [];
+    if (position === undefined) return false;
+    return objects
+      .flatMap((type) => (isNew ? type.getConstructSignatures() : type.getCallSignatures()))
+      .some((signature) => this.countRequired(signature) < Number(position));
+  }
+
+  private countRequired({ parameters }: ts.Signature): number {
+    const { checker } = this;
+    const counts = parameters.map((parameter) => {
+      const declaration = parameter.valueDeclaration;
+      if (!declaration || !ts.isParameter(declaration)) return 1;
+      if (!declaration.dotDotDotToken) return checker.isOptionalParameter(declaration) ? 0 : 1;
+      const type = checker.getTypeOfSymbol(parameter);
+      return checker.isTupleType(type) ? (type as ts.TupleTypeReference).target.minLength : 0;
+    });
+    return counts.reduce((sum, count) => sum + count, 0);
   }
 
   /** Without these, one variant could lose a property that another one still has. */
@@ -132,6 +165,15 @@ function coversValue({ flags }: ts.Type, label: string): boolean {
 /** The compiler's name for a property such as `[Symbol.iterator]` ends with a number that differs between builds. */
 function labelOf({ name }: ts.Symbol): string {
   return `.${name.replace(/^__(@\w+)@\d+$/, '$1')}`;
+}
+
+/** An instance of a class, or an object that extends one of `HANDLES`. */
+function isHandle(type: ts.Type): boolean {
+  if (type.isIntersection()) return type.types.some(isHandle);
+  const symbol = type.getSymbol();
+  if (!symbol || isLibraryType(type)) return false;
+  if (symbol.flags & ts.SymbolFlags.Class || HANDLES.includes(symbol.name)) return true;
+  return ((type as ts.TypeReference).target ?? type).getBaseTypes()?.some(isHandle) ?? false;
 }
 
 function isLibraryType(type: ts.Type): boolean {

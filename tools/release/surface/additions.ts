@@ -1,0 +1,110 @@
+/**
+ * Finds the additions that break programs. That depends on who supplies a value: a program may handle every value that
+ * it receives, and passes only the arguments and members that were required when it was written.
+ */
+
+import { getOrCreate } from '../../../core/base/util/maps.ts';
+import { type Part, pathTo } from './part.ts';
+
+/** Who supplies a value. The caller of a function supplies its arguments. */
+type Supplier = 'quorate' | 'user';
+
+interface Pair {
+  readonly path: string;
+  readonly before: Part;
+  readonly now: Part;
+  readonly supplier: Supplier;
+}
+
+export interface Addition {
+  readonly path: string;
+  readonly kind: 'value' | 'requirement';
+}
+
+/** Users export these from their files, so no function's parameters lead to them. */
+const EXPORTED_BY_USERS = ['type ReporterFactory', 'type Model'];
+/** The result of `definePlugin` and its like is the user's own argument. */
+const RETURNS_ITS_ARGUMENT = / value define\w+ \(\)$/;
+const PARAMETER = /^(new)?\(\d+\)$/;
+const LITERAL = /^["\d-]/;
+const PRIMITIVES = ['string', 'number', 'boolean', 'bigint'];
+
+/** An addition that many paths lead to is listed once, by the shortest. */
+export function findAdditions(released: Part, current: Part): Addition[] {
+  const additions: Addition[] = [];
+  const compared = new Map<Part, Record<Supplier, Set<Part>>>();
+  const listed = new Map<Part, Set<string>>();
+  const queue = rootsOf(released, current);
+  for (const pair of queue) {
+    const { path, before, now, supplier } = pair;
+    const partners = getOrCreate(compared, before, () => ({ quorate: new Set(), user: new Set() }));
+    if (partners[supplier].has(now) || RETURNS_ITS_ARGUMENT.test(path)) continue;
+    partners[supplier].add(now);
+    // Users only pass such an object back, so it has whatever members it needs.
+    if (supplier === 'user' && now.isHandle?.()) continue;
+    const labels = getOrCreate(listed, now, () => new Set<string>());
+    for (const label of now.members().keys()) {
+      const kind = kindOfAddition(pair, label);
+      if (!kind || labels.has(label) || isCode(label, current)) continue;
+      labels.add(label);
+      additions.push({ path: pathTo(path, label), kind });
+    }
+    queue.push(...sharedMembers(pair));
+  }
+  return additions;
+}
+
+/** The codes of errors, warnings and notes are documented as an open set. A strict rule may add `:variant` to one. */
+function isCode(label: string, surface: Part): boolean {
+  const [, code = ''] = /^"([^":]+)/.exec(label) ?? [];
+  return surface.members().get('code')?.members().has(code) ?? false;
+}
+
+function rootsOf(before: Part, now: Part): Pair[] {
+  return sharedMembers({ path: '', before, now, supplier: 'quorate' }).flatMap((area): Pair[] => {
+    if (area.path.startsWith('JSON of ')) return [area];
+    const exported = area.path.startsWith('quorate/') ? sharedMembers(area) : [];
+    return exported.flatMap((pair): Pair[] => {
+      const label = pair.path.slice(area.path.length + 1);
+      if (EXPORTED_BY_USERS.includes(label)) return [{ ...pair, supplier: 'user' }];
+      return label.startsWith('value ') ? [pair] : [];
+    });
+  });
+}
+
+function sharedMembers({ path, before, now, supplier }: Pair): Pair[] {
+  const caller = supplier === 'user' ? 'quorate' : 'user';
+  return [...before.members()].flatMap(([label, member]) => {
+    const kept = now.members().get(label);
+    const ofMember = PARAMETER.test(label) ? caller : supplier;
+    return kept ? { path: pathTo(path, label), before: member, now: kept, supplier: ofMember } : [];
+  });
+}
+
+function kindOfAddition(pair: Pair, label: string): Addition['kind'] | undefined {
+  if (LITERAL.test(label) || PRIMITIVES.includes(label))
+    return pair.supplier === 'quorate' && extendsClosedSet(pair.before, label)
+      ? 'value'
+      : undefined;
+  return isNewlyRequired(pair, label) ? 'requirement' : undefined;
+}
+
+function extendsClosedSet(before: Part, label: string): boolean {
+  const labels = [...before.members().keys()];
+  const primitive = label.startsWith('"') ? 'string' : LITERAL.test(label) ? 'number' : label;
+  return (
+    labels.some((one) => LITERAL.test(one)) &&
+    !labels.includes(label) &&
+    !labels.includes(primitive)
+  );
+}
+
+function isNewlyRequired({ before, now, supplier }: Pair, label: string): boolean {
+  const labels = [...before.members().keys()];
+  if (now.isOptional?.(label) || (labels.includes(label) && !before.isOptional?.(label)))
+    return false;
+  // A function or an object is no new requirement where the release took only something else.
+  if (PARAMETER.test(label))
+    return supplier === 'quorate' && labels.includes(label.replace(/\d+/, ''));
+  return supplier === 'user' && label.startsWith('.') && labels.some((one) => one.startsWith('.'));
+}
