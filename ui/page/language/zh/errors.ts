@@ -382,7 +382,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   ],
   'language/bad-field': [
     '`${{ {written} }}` 没有这个字段',
-    '选择器有 `host`；命令的句柄有 `stdout`, `stderr`, `output` 和 `exit`。',
+    '选择器有 `host`；命令的句柄有 `stdout`, `stderr`, `output` 和 `exit`，前面也可以加主机名或 `all`。',
   ],
   'language/no-text': [
     '`{written}` 是{got}，不能作为字符串的一部分',

@@ -1267,4 +1267,42 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'no-heartbeat': '没有 {1} 的心跳',
   'nothing-from': '没有收到 {1} 的数据',
   'nothing-taken': '{1} 没有接收数据',
+
+  // Commands that could not do their job
+  'gap-missing': '没有找到 `{1}`，因此它没有运行',
+  'gap-missing-hint':
+    '请改正名字，或在 `programs` 下声明它。若要测试它不存在，请期望其输出中含有 `not found`。',
+  'gap-refused': '{1} 未被模拟，因此其结果不能证明任何事情',
+  'gap-port': '模拟的命令无法连接到 {1} 上的真实进程，因此总是被拒绝',
+  'gap-port-hint': '请把该端口声明为程序的 `http`，或使用 `programs` 中的真实客户端。',
+  'gap-unseen': '`{1}` 看不到 {2} 上的真实进程及其套接字',
+  'gap-unseen-hint': '请使用程序的名字、`process` 检查，或 `programs` 中的真实客户端。',
+  'set-clock-elsewhere': '请在不运行真实进程的主机上设置时钟。',
+  'gap-directory': '`dir` 位于模拟的主机上，因此真实进程 {1} 不会在其中运行',
+  'gap-directory-hint': '请在程序的 `command` 中切换目录。',
+
+  // Options of faults that have no effect
+  'fault-option-ignored': '`{1}` 不起作用，因为{2}',
+  'remove-option': '请删除它，或另写一个步骤。',
+  'disk-state-is': '磁盘的状态是 `{1}`',
+  'between-selects-links': '链路已由 `between` 选定',
+  'synced-leaves-nothing': '`synced` 不会留下未同步的数据',
+  'holds-no-recipe-lock': '{1} 既不是 `lock-user`，也不是 `master-candidate`',
+  'writes-not-seen': '会在打印一行之后才触发该故障，因为它的写操作不可见',
+  'trigger-on-printed': '请使用 `after: { event: node/printed }`，并用 `text` 指定要等待的内容。',
+
+  // Results of several hosts
+  'value-of-one-host': '该步骤在 {2} 台主机上运行，而 `{1}` 只是其中一台的结果',
+  'capture-on-one-host': '请在只涉及一台主机的步骤中捕获它，或用 `each` 遍历这些主机。',
+  'write-all-or-one-host': '要得到所有主机的结果，请写 `{1}`；只要一台的结果，请写 `{2}`。',
+  'no-result-on-host': '该命令在 {1} 上没有结果，因为它只在 {2} 上运行过',
+
+  // Metrics without a value
+  'history-has-no-verdict': '无法检查它的历史',
+  'history-proves-nothing': '它的历史不能证明任何事情',
+  'history-hides-losses': '它的历史不可线性化，而且看不出丢失了多少次写入',
+  'metric-never-measured': '`{1}` 从未有过值，因此什么也没有检查',
+  'add-measured-step': '请添加它所度量的步骤或工作负载。',
+  'losses-not-counted': '`{1}` 不统计丢失的写入',
+  'use-counting-workload': '请删除该检查，或使用会读回其写入的工作负载。',
 };
