@@ -92,7 +92,7 @@ export const LANGUAGE_ERRORS = {
   },
   'language/bad-field': {
     message: '`${{ {written} }}` refers to a field that does not exist',
-    hint: 'A selector has `host`; the handle of a `run` step has `stdout`, `stderr`, `output` and `exit`.',
+    hint: 'A selector has `host`; the handle of a `run` step has `stdout`, `stderr`, `output` and `exit`, also after a host or `all`.',
   },
   'language/no-text': {
     message: '`{written}` is {got} and cannot be part of a string',
