@@ -1,12 +1,15 @@
 /** Condenses the warnings about files to one note for each kind. A probable misspelling always has its own. */
 
 import { compact, groupBy, unique } from '../../core/base/util/lists.ts';
+import { memoize } from '../../core/base/util/maps.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
+import type { ScenarioRef } from '../../core/report/reporter.ts';
 import { consequenceOf } from '../../core/report/summary/short-notes.ts';
 import { pluralize } from '../../core/report/text/units.ts';
-import type { LoadedFiles } from '../../core/scenario/load-files.ts';
+import { type LoadedFiles, warningsOf } from '../../core/scenario/load-files.ts';
 import { allSteps, type ScenarioModel } from '../../core/scenario/model.ts';
 import type { CaveatResult } from '../../core/scenario/result.ts';
+import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
 import {
   IGNORED_KEYS_FILE,
   ignoredKeyOf,
@@ -19,8 +22,8 @@ const SEE_VALIDATE = '(see `quorate validate`)';
 
 export interface WarningNotes {
   readonly notes: readonly string[];
-  /** Whether a caveat of a run would only repeat these notes. */
-  isNoted(caveat: CaveatResult): boolean;
+  /** Whether a caveat of a run would only repeat the notes about its own scenario; without one, about any. */
+  isNoted(caveat: CaveatResult, scenario?: ScenarioRef): boolean;
 }
 
 /** With `isWhole`, all keys are named, also the recorded ones. */
@@ -47,14 +50,32 @@ export function warningNotes(
     ...groupBy(remaining, ({ code }) => code).map(noteOfKind),
     ...accepted.notes,
   ]);
-  const isNoted = (caveat: CaveatResult) =>
-    accepted.keys.has(caveat.name) ||
-    (ofRecovery.includes(caveat.name) && consequenceOf(caveat)?.code === 'real-daemon-may-notice');
+  const notedKeys = memoize((scenario: LoadedScenario) => keysNotedFor(scenario, isWhole));
+  const isNoted = (caveat: CaveatResult, scenario?: ScenarioRef) => {
+    const mayNotice = consequenceOf(caveat)?.code === 'real-daemon-may-notice';
+    return scenarios
+      .filter(({ model }) => !scenario || model.file === scenario.file)
+      .map(notedKeys)
+      .some(
+        (own) => own.accepted.has(caveat.name) || (mayNotice && own.ofRecovery.has(caveat.name)),
+      );
+  };
   return { notes, isNoted };
 }
 
+/** A key that a scenario sets is under test, so it never counts as accepted. */
+function keysNotedFor(scenario: LoadedScenario, isWhole: boolean) {
+  const warnings = warningsOf(scenario);
+  const { covers } = acceptedKeys(warnings, [scenario], isWhole);
+  const fresh = warnings.filter((warning) => !covers(warning));
+  const named = keysOf(fresh);
+  return {
+    accepted: new Set(keysOf(warnings).filter((key) => !named.includes(key))),
+    ofRecovery: new Set(fresh.flatMap(({ recoveryKey }) => recoveryKey ?? [])),
+  };
+}
+
 interface AcceptedKeys {
-  readonly keys: ReadonlySet<string>;
   /** Printed in place of their warnings. */
   readonly notes: readonly string[];
   covers(warning: Problem): boolean;
@@ -66,28 +87,32 @@ export function acceptedKeys(
   loaded: LoadedFiles['loaded'],
   isWhole = false,
 ): AcceptedKeys {
-  const keys = isWhole ? new Set<string>() : recordedKeys(warnings, loaded);
-  const note = `the simulation ignores ${pluralize(keys.size, 'setting')} listed in ${IGNORED_KEYS_FILE}`;
-  return {
-    keys,
-    notes: keys.size > 0 ? [note] : [],
-    covers: (warning) => keys.has(ignoredKeyOf(warning) ?? ''),
-  };
+  const accepted = isWhole ? new Set<string>() : acceptedWarnings(loaded);
+  const covers = (warning: Problem) => accepted.has(identityOf(warning));
+  const count = unique(keysOf(warnings.filter(covers))).length;
+  const note = `the simulation ignores ${pluralize(count, 'setting')} listed in ${IGNORED_KEYS_FILE}`;
+  return { notes: count > 0 ? [note] : [], covers };
 }
 
-/** The keys that each cluster which has them lists. A key that a scenario sets is under test, so it is always named. */
-function recordedKeys(warnings: readonly Problem[], loaded: LoadedFiles['loaded']) {
-  const scenarios = loaded.filter((item) => 'cluster' in item);
+/** The warnings whose key is listed by each cluster that has them, except those in a scenario's own files. */
+function acceptedWarnings(loaded: LoadedFiles['loaded']): Set<string> {
   const listed = new Set<string>();
   const unlisted = new Set<string>();
+  const scenarios = loaded.filter((item) => 'cluster' in item);
+  const tested = new Set(scenarios.flatMap(({ model }) => filesOfScenario(model)));
   for (const cluster of unique(loaded.map((item) => ('cluster' in item ? item.cluster : item)))) {
     const list = readIgnoredKeys(cluster);
-    for (const key of keysOf(cluster.warnings)) (list.has(key) ? listed : unlisted).add(key);
+    for (const warning of warningsOf(cluster)) {
+      const isListed = list.has(ignoredKeyOf(warning) ?? '') && !tested.has(warning.at.file);
+      (isListed ? listed : unlisted).add(identityOf(warning));
+    }
   }
-  const files = new Set(scenarios.flatMap(({ model }) => filesOfScenario(model)));
-  const tested = keysOf(warnings.filter(({ at }) => files.has(at.file)));
-  const isRecorded = (key: string) => listed.has(key) && !unlisted.has(key);
-  return new Set(keysOf(warnings).filter((key) => isRecorded(key) && !tested.includes(key)));
+  return new Set([...listed].filter((identity) => !unlisted.has(identity)));
+}
+
+function identityOf(warning: Problem): string {
+  const { file, line, column } = warning.at;
+  return JSON.stringify([warning.code, ignoredKeyOf(warning), file, line, column]);
 }
 
 function keysOf(warnings: readonly Problem[]): string[] {

@@ -151,7 +151,7 @@ function hasTimeline({ name }: FoundFile, sources: Sources): boolean {
   return read !== undefined && 'text' in read && /\btimeline["']?\s*:/.test(read.text);
 }
 
-function warningsOf(loaded: LoadedScenario | LoadedCluster): readonly Problem[] {
+export function warningsOf(loaded: LoadedScenario | LoadedCluster): readonly Problem[] {
   return 'warnings' in loaded
     ? placedWarnings(loaded)
     : [

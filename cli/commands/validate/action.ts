@@ -1,7 +1,9 @@
 /** Implements `quorate validate`: reads and checks files and calls the reporters. */
 
-import { uniqueBy } from '../../../core/base/util/lists.ts';
+import { groupBy, uniqueBy } from '../../../core/base/util/lists.ts';
+import type { Problem } from '../../../core/plugin/values/source.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import { loadCourse } from '../../../features/interactive/course/load-course.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
@@ -19,13 +21,9 @@ export async function validateCommand(
   const startedAt = performance.now();
   const course = await loadCourse(paths, { params: flags.param, checkSteps: true });
   const { scenarios, clusters, stepsFiles, problems, sources } = course.loaded;
-  // `run` shows these as notes of each scenario.
-  const notes = scenarios.flatMap(({ notes = [], silencedNotes = [] }) =>
-    notes.map(({ problem }) => problem).filter(({ code }) => !silencedNotes.includes(code)),
-  );
   const warnings = [
     ...course.loaded.warnings,
-    ...uniqueBy(notes, ({ code, at }) => JSON.stringify([code, at])),
+    ...notesOf(scenarios),
     ...schemaWarnings(course, config?.file),
   ];
   const accepted = acceptedKeys(warnings, course.loaded.loaded, flags.verbose);
@@ -44,4 +42,15 @@ export async function validateCommand(
     stepsFiles: stepsFiles.length,
   });
   return reporter.finish({ wallTimeMs: performance.now() - startedAt, problems, warnings });
+}
+
+/** `run` shows these with each scenario. The cells of a matrix share a note, but other files may get another one there. */
+function notesOf(scenarios: readonly ScenarioModel[]): Problem[] {
+  const all = groupBy(scenarios, ({ file }) => file).flatMap((cells) => {
+    const ofCells = cells.flatMap(({ notes = [], silencedNotes = [] }) =>
+      notes.map(({ problem }) => problem).filter(({ code }) => !silencedNotes.includes(code)),
+    );
+    return uniqueBy(ofCells, ({ code, at }) => JSON.stringify([code, at]));
+  });
+  return uniqueBy(all, ({ code, at, message }) => JSON.stringify([code, at, message]));
 }

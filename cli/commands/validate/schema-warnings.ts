@@ -4,13 +4,10 @@ import { basename, dirname, relative, resolve } from 'node:path';
 import { unescape as decodePath } from 'node:querystring';
 import { parse } from 'yaml';
 import { readText } from '../../../core/base/input/text.ts';
-import { maxBy } from '../../../core/base/util/lists.ts';
+import { memoize } from '../../../core/base/util/maps.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
-import {
-  BUILT_IN_PLUGINS,
-  pluginNames,
-  type Registry,
-} from '../../../core/plugin/loading/registry.ts';
+import type { PluginDefinition } from '../../../core/plugin/declarations/define.ts';
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import type { JsonSchema } from '../../../core/plugin/values/json-schema.ts';
 import { warning } from '../../../core/plugin/values/problem.ts';
 import type { Problem, SourceNode, Span } from '../../../core/plugin/values/source.ts';
@@ -51,18 +48,23 @@ export function schemaWarnings(course: LoadedCourse, configFile?: string): reado
     }
     return checks.get(key);
   };
-  return files.flatMap(({ file, text, data, kind, registry }) => {
+  // Plugins of the same name can differ: they may come from different files, or include a cluster's programs.
+  let pluginCount = 0;
+  const idOf = memoize((_: PluginDefinition) => pluginCount++);
+  const usualCheckOf = ({ kind, registry }: Pick<CheckedFile, 'kind' | 'registry'>) => {
+    // A file of steps names no cluster, so its plugins are unknown.
+    if (kind === 'steps') return undefined;
+    return checkOf(`${kind} ${registry?.plugins.map(idOf)}`, () =>
+      registry
+        ? buildUncompactedSchema(kind as SchemaKind, registry)
+        : readSchemaFile(schemaPath(kind)),
+    );
+  };
+  return files.flatMap(({ file, text, data, ...about }) => {
     const [, named] = SCHEMA_LINE.exec(text) ?? [];
     const path = named && resolve(dirname(file), decodePath(named));
-    const names = registry && [...pluginNames([registry]), ...registry.roles.keys()];
-    const check =
-      (path && checkOf(path, () => readSchemaFile(path))) ||
-      checkOf(`${kind} ${names}`, () =>
-        registry
-          ? buildUncompactedSchema(kind as SchemaKind, registry)
-          : readSchemaFile(schemaPath(kind)),
-      )!;
-    const mismatches = check(data);
+    const check = (path && checkOf(path, () => readSchemaFile(path))) || usualCheckOf(about);
+    const mismatches = check?.(data) ?? [];
     const root = mismatches.length > 0 ? readYaml(file, text).root : undefined;
     if (!root) return [];
     return mismatches.map(({ path, why, advice }) =>
@@ -82,12 +84,7 @@ function filesOf({ loaded, courseFiles }: LoadedCourse, configFile: string | und
     // No editor opens a built-in cluster.
     if (!isClusterName(model.file)) add(model.file, 'cluster', registry);
   }
-  // A file of steps names no cluster, so it gets the plugins of the largest one.
-  const largest = maxBy([...loaded.registries.values()], ({ plugins }) => plugins.length);
-  const hasOwnPlugins = pluginNames(loaded.registries.values()).some(
-    (name) => !BUILT_IN_PLUGINS.includes(name),
-  );
-  for (const file of loaded.stepsFiles) add(file, 'steps', hasOwnPlugins ? largest : undefined);
+  for (const file of loaded.stepsFiles) add(file, 'steps');
   for (const file of courseFiles) add(file, 'course');
   if (configFile && /(rc|\.ya?ml|(?<!package)\.json)$/.test(configFile)) {
     const text = readText(configFile);

@@ -73,7 +73,7 @@ class DotReporter extends TextReporter {
   private printCaveats(scenarios: readonly ScenarioReport[]): void {
     const all = scenarios.flatMap((scenario) =>
       (scenario.caveats ?? [])
-        .filter((caveat) => !this.info?.isNoted?.(caveat) && !isStopOrder(caveat))
+        .filter((caveat) => !this.info?.isNoted?.(caveat, scenario) && !isStopOrder(caveat))
         .map((caveat) => ({ scenario, caveat })),
     );
     for (const { scenario, caveat } of uniqueBy(all, (entry) => entry.caveat.name))

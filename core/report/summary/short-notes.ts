@@ -4,17 +4,17 @@ import { isMessage } from '../../base/errors/message.ts';
 import { groupBy, unique } from '../../base/util/lists.ts';
 import type { CaveatResult, VacuousCheck } from '../../scenario/result.ts';
 import { checkNotes, formatCaveat, MAX_LISTED, type Note, runNotes } from '../outcome.ts';
-import type { ScenarioReport } from '../reporter.ts';
+import type { RunInfo, ScenarioReport } from '../reporter.ts';
 import { isStopOrder } from './assumptions.ts';
 import { formatHosts } from './roles.ts';
 
 export function shortNotes(
   scenario: ScenarioReport,
-  isNoted: (caveat: CaveatResult) => boolean = () => false,
+  isNoted: RunInfo['isNoted'] = () => false,
 ): Note[] {
   const { vacuous, caveats = [] } = scenario;
   const placed = vacuous.filter(({ at }) => at !== undefined);
-  const unnoted = caveats.filter((caveat) => !isNoted(caveat) && !isStopOrder(caveat));
+  const unnoted = caveats.filter((caveat) => !isNoted(caveat, scenario) && !isStopOrder(caveat));
   return [
     ...groupBy(placed, ({ code, why, hint }) => `${code} ${why} ${hint}`).map(noteOfChecks),
     ...groupBy(unnoted, kindOfCaveat).map((same) => ({ text: textOfCaveats(same), at: undefined })),
