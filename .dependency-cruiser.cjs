@@ -12,7 +12,7 @@ const LAYERS = [
   ['core/diagnosis', 'core/redaction'],
   ['core/report'],
   ['core/runner'],
-  ['features/import', 'features/real', 'features/serve', 'features/why'],
+  ['features/config', 'features/import', 'features/real', 'features/serve', 'features/why'],
   ['features/services', 'features/trials'],
   ['features/changes'],
   ['features/assess', 'features/explore', 'features/rehearse', 'features/interactive'],

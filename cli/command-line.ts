@@ -8,9 +8,9 @@ import { SIGNAL_EXIT, USAGE_EXIT } from '../core/report/exit-code.ts';
 import { fittedText } from '../core/report/text/fit.ts';
 import { styleForStream } from '../core/report/text/style.ts';
 import { packageVersion } from '../core/scenario/version.ts';
+import { ConfigProblems } from '../features/config/problems.ts';
 import { asQuorateError, toReportedError } from './output/errors.ts';
 import { makeProgram } from './program.ts';
-import { ConfigProblems } from './settings/problems.ts';
 
 /** Runs `quorate` with these arguments. Returns the exit code and does not end the process. */
 export async function main(argv: readonly string[]): Promise<number> {

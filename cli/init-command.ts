@@ -12,6 +12,7 @@ import { capitalized } from '../core/report/document/wording.ts';
 import type { Style } from '../core/report/text/style.ts';
 import { CLUSTER_NAMES, NAME_PREFIX, namedClusterText } from '../core/scenario/named-clusters.ts';
 import { packageVersion } from '../core/scenario/version.ts';
+import { CONFIG_FILE_NAMES } from '../features/config/find.ts';
 import {
   CLUSTER_FILE,
   describeAssumptions,
@@ -40,7 +41,6 @@ import {
   type SchemaDirectory,
   withSchemaDirectory,
 } from './schema-directory.ts';
-import { CONFIG_FILE_NAMES } from './settings/find.ts';
 import { printProgress, printSaveCommands } from './source-argument.ts';
 
 export interface InitFlags extends SharedFlags {

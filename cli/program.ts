@@ -1,12 +1,12 @@
 /** Builds the program with all subcommands, for the command line and for the documentation. */
 
 import { Command } from 'commander';
+import { hasConfig } from '../features/config/find.ts';
 import { type AppliedConfig, addSharedFlags, type LazyAction } from './commands/command.ts';
 import { addCompletion } from './commands/completion/command.ts';
 import { COMMAND_GROUPS } from './commands/index.ts';
 import { addJsonFlags } from './flags/json-flags.ts';
 import { HELP_LAYOUT } from './help-layout.ts';
-import { hasConfig } from './settings/find.ts';
 
 const INTRODUCTION = `
 Examples:
@@ -49,7 +49,7 @@ export function makeProgram(version: string, end: (exitCode: number) => void): C
     const named = typeof config === 'string' ? config : undefined;
     if (named === undefined && !hasConfig(process.cwd())) return;
     const [{ loadConfig }, { applyConfig }] = await Promise.all([
-      import('./settings/load.ts'),
+      import('../features/config/load.ts'),
       import('./settings/apply.ts'),
     ]);
     const loaded = await loadConfig(named);

@@ -1,8 +1,9 @@
 /** Lets `--json` and `--reporter json` stand for each other, in a command that declares one of them. */
 
 import { type Command, Option } from 'commander';
+import { InvalidValue } from '../../features/config/values.ts';
 import { OTHER_NAMES } from './other-names.ts';
-import { InvalidValue, readReporter } from './values.ts';
+import { readReporter } from './values.ts';
 
 /** An option that stores its value under the name of another one. */
 class Synonym extends Option {

@@ -1,16 +1,15 @@
 /** Flags that several subcommands share. */
 
 import { type Command, Option } from 'commander';
+import { readDuration, readVersions } from '../../features/config/values.ts';
 import { readName, readTag } from '../selection/filters.ts';
 import {
-  readDuration,
   readJobs,
   readJunitFormat,
   readParam,
   readReporter,
   readStartTimes,
   readToken,
-  readVersions,
 } from './values.ts';
 
 export function nameOption(): Option {

@@ -3,8 +3,8 @@
 import type { Command, Option } from 'commander';
 import type { DurationRange } from '../../core/plugin/values/duration.ts';
 import type { UptimeSetting } from '../../core/scenario/uptime.ts';
+import { readDurationRange } from '../../features/config/values.ts';
 import { optionWithEnv } from './selection-flags.ts';
-import { readDurationRange } from './values.ts';
 
 export function uptimeOption(): Option {
   const about =

@@ -1,6 +1,6 @@
 /** Selects scenarios by name or tags. */
 
-import { throwInvalidValue } from '../flags/values.ts';
+import { throwInvalidValue } from '../../features/config/values.ts';
 
 export interface NameFilter {
   readonly text: string;

@@ -10,6 +10,7 @@ import type { Problem } from '../../core/plugin/values/source.ts';
 import { maskOfFiles, type SecretMask } from '../../core/redaction/secret-mask.ts';
 import type { ReportedError } from '../../core/report/reporter.ts';
 import { type PlannedRun, uniqueNameFilter } from '../../core/runner/pool/planned-run.ts';
+import { truncateAtLine } from '../../core/runner/up-to-line.ts';
 import type { LoadedFiles } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
@@ -17,7 +18,6 @@ import { toReportedError } from '../output/errors.ts';
 import type { TagFilter } from './filters.ts';
 import { cellLabel, publicName } from './public-names.ts';
 import type { RunTargets } from './targets.ts';
-import { truncateAtLine } from './up-to-line.ts';
 
 interface SelectionCriteria extends Pick<RunFlags, 'name' | 'tag' | 'uptime'> {
   readonly targets: RunTargets;

@@ -4,8 +4,8 @@ import type { Command, Option } from 'commander';
 import { isHidden } from '../../cli/commands/completion/candidates.ts';
 import { OTHER_NAMES } from '../../cli/flags/other-names.ts';
 import { makeProgram } from '../../cli/program.ts';
-import { CONFIG_KEYS, type ConfigShape } from '../../cli/settings/keys.ts';
 import { groupBy, uniqueBy } from '../../core/base/util/lists.ts';
+import { CONFIG_KEYS, type ConfigShape } from '../../features/config/keys.ts';
 import { codeList, table } from './markdown.ts';
 
 export function commandLinePage(): string {

@@ -1,10 +1,10 @@
 /** The JSON Schemas of the reports and of the project's configuration, derived from their types. */
 
-import { CONFIG_KEYS } from '../../cli/settings/keys.ts';
 import { unique } from '../../core/base/util/lists.ts';
 import { mapValues } from '../../core/base/util/records.ts';
 import type { JsonSchema } from '../../core/plugin/values/json-schema.ts';
 import { ASSESSMENT_SCHEMA } from '../../features/assess/assessment.ts';
+import { CONFIG_KEYS } from '../../features/config/keys.ts';
 import { EXPLORATION_SCHEMA } from '../../features/explore/exploration.ts';
 import { type TypeSchemaOptions, typeSchemas } from './type-schema.ts';
 
@@ -65,7 +65,7 @@ const SOURCES: Readonly<Record<string, Source>> = {
   },
   config: {
     title: 'The configuration of a Quorate project',
-    file: 'cli/settings/keys.ts',
+    file: 'features/config/keys.ts',
     type: 'QuorateConfig',
     complete: asConfig,
   },

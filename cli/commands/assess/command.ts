@@ -1,6 +1,7 @@
 /** `quorate assess`: tests a cluster against each single failure, and proposes changes. */
 
 import { Option } from 'commander';
+import { readDuration, readSeed } from '../../../features/config/values.ts';
 import {
   connectToOption,
   documentReporterOption,
@@ -10,7 +11,7 @@ import {
   softwareOption,
   startupOption,
 } from '../../flags/selection-flags.ts';
-import { readAcceptance, readDuration, readLimit, readSeed } from '../../flags/values.ts';
+import { readAcceptance, readLimit } from '../../flags/values.ts';
 import { readName } from '../../selection/filters.ts';
 import type { AddCommand } from '../command.ts';
 

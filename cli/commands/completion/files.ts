@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { listDirectory } from '../../settings/find.ts';
+import { listDirectory } from '../../../features/config/find.ts';
 import type { CompletionCandidate } from './names.ts';
 
 /** `pattern` filters file names. Folders are always included. */

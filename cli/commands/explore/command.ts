@@ -1,12 +1,13 @@
 /** `quorate explore`: searches for failures that take several faults. */
 
+import { readDuration, readSeed } from '../../../features/config/values.ts';
 import {
   documentReporterOption,
   jobsOption,
   junitFormatOption,
   softwareOption,
 } from '../../flags/selection-flags.ts';
-import { readDuration, readParam, readRuns, readSeed, readShard } from '../../flags/values.ts';
+import { readParam, readRuns, readShard } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
 
 const EXAMPLES = `

@@ -1,6 +1,7 @@
 /** `quorate grade`: grades the answers to an exercise or a course. */
 
-import { readDuration, readJobs } from '../../flags/values.ts';
+import { readDuration } from '../../../features/config/values.ts';
+import { readJobs } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
 
 const EXAMPLES = `

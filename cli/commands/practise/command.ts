@@ -1,8 +1,8 @@
 /** `quorate practise`: opens a shell on the broken cluster of an exercise. */
 
 import { Option } from 'commander';
+import { readSeed } from '../../../features/config/values.ts';
 import { SEED_HELP } from '../../flags/selection-flags.ts';
-import { readSeed } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
 
 const EXAMPLES = `

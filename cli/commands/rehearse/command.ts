@@ -1,5 +1,6 @@
 /** `quorate rehearse`: simulates a planned change or a rolling restart before it is done in production. */
 
+import { readDuration, readSeed } from '../../../features/config/values.ts';
 import {
   connectToOption,
   documentReporterOption,
@@ -9,7 +10,7 @@ import {
   softwareOption,
   startupOption,
 } from '../../flags/selection-flags.ts';
-import { readAcceptance, readDuration, readSeed } from '../../flags/values.ts';
+import { readAcceptance } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
 
 const EXAMPLES = `

@@ -2,6 +2,12 @@
 
 import { Option } from 'commander';
 import { STRICT_LEVEL_CHOICES } from '../../../core/scenario/strict-levels.ts';
+import {
+  readDuration,
+  readSeed,
+  readSeeds,
+  readStrictLevel,
+} from '../../../features/config/values.ts';
 import { OTHER_NAMES } from '../../flags/other-names.ts';
 import {
   junitFormatOption,
@@ -17,14 +23,10 @@ import {
 import { uptimeOption } from '../../flags/uptime-flag.ts';
 import {
   readBreakpoint,
-  readDuration,
   readJobs,
   readRunBudget,
   readRunExecutor,
-  readSeed,
-  readSeeds,
   readShard,
-  readStrictLevel,
 } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
 

@@ -8,7 +8,7 @@ import type { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import type { ScenarioReport } from '../../../core/report/reporter.ts';
 import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
 import { isAboutAllRuns } from '../../../core/scenario/strict.ts';
-import { findUpwards } from '../../settings/find.ts';
+import { findUpwards } from '../../../features/config/find.ts';
 import { identityOf, optionsToStore, type StoredOptions } from './run-options.ts';
 import type { RunSettings } from './settings.ts';
 

@@ -16,9 +16,9 @@ import { didYouMean } from '../../../core/plugin/values/names.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
 import { USAGE_EXIT } from '../../../core/report/exit-code.ts';
 import { buildSchema, SCHEMA_KINDS, type SchemaKind } from '../../../core/scenario/schema/index.ts';
+import { findUpwards } from '../../../features/config/find.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
 import { CommandOutput } from '../../output/command-output.ts';
-import { findUpwards } from '../../settings/find.ts';
 import type { SharedFlags } from '../command.ts';
 
 interface SchemaFlags extends SharedFlags {

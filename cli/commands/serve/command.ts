@@ -1,8 +1,9 @@
 /** `quorate serve`: runs a cluster in real time for real clients. */
 
 import { Option } from 'commander';
+import { readSeed } from '../../../features/config/values.ts';
 import { paramOption, SEED_HELP, tokenOption } from '../../flags/selection-flags.ts';
-import { readExecutor, readPort, readPortMap, readPorts, readSeed } from '../../flags/values.ts';
+import { readExecutor, readPort, readPortMap, readPorts } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
 
 const EXAMPLES = `

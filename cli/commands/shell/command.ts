@@ -1,8 +1,9 @@
 /** `quorate shell`: opens an interactive shell on a cluster in virtual time. */
 
 import type { Command } from 'commander';
+import { readSeed } from '../../../features/config/values.ts';
 import { SEED_HELP, tokenOption } from '../../flags/selection-flags.ts';
-import { readExecutor, readParam, readSeed } from '../../flags/values.ts';
+import { readExecutor, readParam } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
 import type { ShellFlags } from './action.ts';
 

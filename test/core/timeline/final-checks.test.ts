@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { truncateAtLine } from '../../../cli/selection/up-to-line.ts';
+import { truncateAtLine } from '../../../core/runner/up-to-line.ts';
 import { scenarioFingerprint } from '../../../features/real/compare/saved-fingerprint.ts';
 import { play } from '../../../features/test-api/index.ts';
 import { scenarioOf } from '../../support/scenario-text.ts';

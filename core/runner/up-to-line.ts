@@ -3,10 +3,10 @@
  * the earlier step, and the heading of a group selects the whole group.
  */
 
-import { QuorateError } from '../../core/base/errors/quorate-error.ts';
-import type { Truncation } from '../../core/runner/pool/planned-run.ts';
-import { allSteps, type ScenarioModel, type Step } from '../../core/scenario/model.ts';
-import { JOB_RUNNING } from '../../core/timeline/assertions/job-harm.ts';
+import { QuorateError } from '../base/errors/quorate-error.ts';
+import { allSteps, type ScenarioModel, type Step } from '../scenario/model.ts';
+import { JOB_RUNNING } from '../timeline/assertions/job-harm.ts';
+import type { Truncation } from './pool/planned-run.ts';
 
 export interface TruncatedScenario {
   readonly scenario: ScenarioModel;
