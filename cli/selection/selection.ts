@@ -23,8 +23,6 @@ interface SelectionCriteria extends Pick<RunFlags, 'name' | 'tag' | 'uptime'> {
   readonly targets: RunTargets;
   /** Each scenario runs once per seed. If undefined, each scenario uses its own seed. */
   readonly seeds?: readonly number[] | undefined;
-  /** Microseconds of virtual time; overrides the limit of the cluster. */
-  readonly maxTime?: number | undefined;
   readonly flags?: readonly string[];
 }
 
@@ -95,18 +93,12 @@ export function allowEmptySelection({ problems, errors, notes, ...rest }: Select
 
 function planRuns(
   { scenario, ...part }: Pick<PlannedRun, 'scenario' | 'cut' | 'nameFlag' | 'index'>,
-  { seeds, maxTime, uptime, flags: shared = [] }: SelectionCriteria,
+  { seeds, uptime, flags: shared = [] }: SelectionCriteria,
 ): PlannedRun[] {
   // The scenario's own range may have replaced the configured one, so a replay names the one in effect.
   const range = uptime && scenario.uptime;
   const flags = range ? [...shared, '--uptime', formatDurationRange(range)] : shared;
-  const limited = maxTime === undefined ? scenario : withTimeLimit(scenario, maxTime);
-  return (seeds ?? [scenario.seed]).map((seed) => ({ ...part, scenario: limited, seed, flags }));
-}
-
-function withTimeLimit(scenario: ScenarioModel, time: number): ScenarioModel {
-  const { cluster } = scenario;
-  return { ...scenario, cluster: { ...cluster, limits: { ...cluster.limits, time } } };
+  return (seeds ?? [scenario.seed]).map((seed) => ({ ...part, scenario, seed, flags }));
 }
 
 /** Returns the matching scenarios, or an error if there are none. */

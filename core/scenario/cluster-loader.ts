@@ -90,6 +90,7 @@ export interface LoadContext {
   /** The product versions from `--software`, which override the cluster's `software:`. */
   readonly software: Versions;
   readonly uptime?: UptimeSetting | undefined;
+  readonly maxTime?: number | undefined;
   /** Parameter name -> its value on the command line. */
   readonly params: ReadonlyMap<string, string>;
   /** Absent in a browser, whose page has the files that the import wrote. */
@@ -145,7 +146,7 @@ export class ClusterLoader {
     const extended = layers.applyTo(merged.map);
     const plugins = await this.#loadPlugins(extended);
     if (!plugins) return undefined;
-    const { sources, software, use } = this.context;
+    const { sources, software, use, maxTime } = this.context;
     const { registry, directories, named } = plugins;
     const root = overrideProductVersions(extended, software, registry);
     const warnings = new Warnings(root, registry, this);
@@ -181,7 +182,11 @@ export class ClusterLoader {
       const found = warnings.found.filter(({ at }) => !imported?.isAtStandIn(at));
       const { without } = warnings;
       const cluster = {
-        model: imported?.unsettled ? { ...model, unsettled: imported.unsettled } : model,
+        model: {
+          ...model,
+          ...(imported?.unsettled && { unsettled: imported.unsettled }),
+          ...(maxTime !== undefined && { limits: { ...model.limits, time: maxTime } }),
+        },
         root,
         registry,
         stages,

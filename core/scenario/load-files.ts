@@ -2,7 +2,6 @@
 
 import { msg } from '../base/errors/message.ts';
 import { unique } from '../base/util/lists.ts';
-import type { Versions } from '../plugin/declarations/releases.ts';
 import type { PluginSource } from '../plugin/loading/plugin-source.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
 import { didYouMean } from '../plugin/values/names.ts';
@@ -14,6 +13,7 @@ import {
   type LoadContext,
   type LoadedCluster,
 } from './cluster-loader.ts';
+import type { LoadSettings } from './deciding-settings.ts';
 import type { Param } from './expand/params.ts';
 import type { FoundFile } from './files.ts';
 import { harmfulSteps } from './harmful-steps.ts';
@@ -30,7 +30,6 @@ import {
   loadScenarioFile,
 } from './scenario-loader.ts';
 import type { SourceImporter } from './source.ts';
-import type { UptimeSetting } from './uptime.ts';
 import { entryOf, expectMap } from './validate/shape.ts';
 import { checkStepsFile } from './validate-steps-file.ts';
 
@@ -41,13 +40,10 @@ export interface FoundFiles {
   readonly problems: readonly Problem[];
 }
 
-export interface LoadFilesOptions {
+export interface LoadFilesOptions extends Partial<LoadSettings> {
   readonly plugins: PluginSource;
   /** Parameters from `--param`. Each applies to the files that declare it. */
   readonly params?: Readonly<Record<string, string>>;
-  /** Releases from `--software`. Each applies to the clusters that run the product. */
-  readonly software?: Versions | undefined;
-  readonly uptime?: UptimeSetting | undefined;
   /** A cache of clusters that earlier calls have validated, and whose files have not changed since. */
   readonly known?: ClusterCache;
   readonly checkSteps?: boolean;
@@ -96,6 +92,7 @@ export async function loadFiles(
     known,
     software,
     uptime: options.uptime,
+    maxTime: options.maxTime,
     params: given,
     importSource,
   };

@@ -2,6 +2,7 @@
 
 import { maskOfFiles, SecretMask } from '../../../core/redaction/secret-mask.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
+import { loadSettingsOf } from '../../../core/scenario/deciding-settings.ts';
 import type { LoadedFiles, LoadOptions } from '../../../core/scenario/load-scenarios.ts';
 import type { ReporterGroup } from '../../output/reporters.ts';
 import { openReporters } from '../../output/reporters.ts';
@@ -9,7 +10,12 @@ import type { Selection } from '../../selection/selection.ts';
 import { SignalHandler } from '../../signal-handler.ts';
 import { repeatFailed } from './repeat-failed.ts';
 import type { TranscriptUpdates } from './rewrite.ts';
-import { type LoadedRuns, type RunArguments, selectAll } from './run-arguments.ts';
+import {
+  decidingSettings,
+  type LoadedRuns,
+  type RunArguments,
+  selectAll,
+} from './run-arguments.ts';
 
 export interface Invocation extends RunArguments {
   readonly startedAtMs: number;
@@ -78,6 +84,6 @@ export async function loadRuns(
   return given.flags.lastFailed ? repeatFailed(all, load) : all;
 }
 
-function loadOptionsOf({ flags, uptime }: RunArguments) {
-  return { params: flags.param, software: flags.software, uptime };
+function loadOptionsOf(given: RunArguments): LoadOptions {
+  return { params: given.flags.param, ...loadSettingsOf(decidingSettings(given)) };
 }

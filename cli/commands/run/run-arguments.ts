@@ -1,5 +1,6 @@
 /** What `quorate run` is asked to do, and the runs that its filters select. */
 
+import type { DecidingSettings } from '../../../core/scenario/deciding-settings.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import type { UptimeSetting } from '../../../core/scenario/uptime.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
@@ -23,6 +24,11 @@ export interface LoadedRuns {
   readonly given: RunArguments;
   readonly loaded: LoadedFiles;
   readonly selection: Selection;
+}
+
+export function decidingSettings({ flags, settings, uptime }: RunArguments): DecidingSettings {
+  const { software, maxTime } = flags;
+  return { software, uptime, maxTime, seeds: settings.seeds, strictLevel: settings.strictLevel };
 }
 
 export function selectAll(

@@ -3,7 +3,7 @@
 import type { RunInfo, RunSummary, ScenarioReport } from '../../../core/report/reporter.ts';
 import { OrderedScheduler } from '../../../core/runner/pool/ordered-scheduler.ts';
 import { type PlannedRun, scenarioRef } from '../../../core/runner/pool/planned-run.ts';
-import { SuiteJudge } from '../../../core/runner/verdict/verdict.ts';
+import { placeOfRun, SuiteJudge } from '../../../core/runner/verdict/verdict.ts';
 import { type ExecutedRun, executeRun, type RunSession, withCommands } from './execute-run.ts';
 import { jobsFor } from './settings.ts';
 
@@ -46,13 +46,9 @@ export async function executeRuns(
     const failed = await Promise.race([failures.of(at), task.report.then(() => undefined)]);
     if (failed) await reporter.emit('onScenarioRepeat', failed);
     const executed = await task.report;
-    const next = runs[at + 1]?.scenario;
-    const judged = judge.judge(updates?.take(executed.report) ?? executed.report, {
-      strictLevel: settings.strictLevel,
-      seeds: planned.sweep ?? settings.sweep,
-      isLastSeed: next !== planned.scenario,
-      isLastOfFile: next?.file !== planned.scenario.file,
-    });
+    const rules = { strictLevel: settings.strictLevel, seeds: planned.sweep ?? settings.sweep };
+    const unjudged = updates?.take(executed.report) ?? executed.report;
+    const judged = judge.judge(unjudged, placeOfRun(runs, at, rules));
     let report = judged.failure?.replay ? judged : withCommands(judged, planned, session);
     if (experiments?.isDue(planned, report)) {
       if (!failed) await reporter.emit('onScenarioRepeat', report);

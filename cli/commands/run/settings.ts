@@ -4,13 +4,10 @@ import type { Command } from 'commander';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import { defaultJobs } from '../../../core/runner/pool/default-jobs.ts';
 import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+import { settingFlags } from '../../../core/scenario/deciding-settings.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
-import {
-  type StrictLevel,
-  selectedLevel,
-  strictFlags,
-} from '../../../core/scenario/strict-levels.ts';
+import { type StrictLevel, selectedLevel } from '../../../core/scenario/strict-levels.ts';
 import { defaultExecutor } from '../../../core/workers/default-executor.ts';
 import { throwConflict } from '../../flags/conflict.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
@@ -75,15 +72,13 @@ export function resolveRunSettings(flags: RunFlags, command: Command): RunSettin
 }
 
 export function replayFlagsOf(flags: RunFlags, strictLevel: StrictLevel | undefined): string[] {
-  const { maxTime, slack } = flags;
+  const { maxTime, software, slack } = flags;
   const isReal = flags.executor === 'real';
   return [
-    ...(maxTime === undefined ? [] : ['--max-time', formatDuration(maxTime)]),
-    ...(strictLevel ? strictFlags(strictLevel) : []),
+    ...settingFlags({ maxTime, strictLevel, software }),
     ...(flags.allowCommands ? ['--allow-commands'] : []),
     ...(isReal ? ['--executor', 'real'] : []),
     ...(isReal && slack !== undefined ? ['--slack', formatDuration(slack)] : []),
-    ...Object.entries(flags.software ?? {}).flatMap((pair) => ['--software', pair.join('=')]),
   ];
 }
 

@@ -12,6 +12,7 @@
 
 import type { ScenarioReport } from '../../report/reporter.ts';
 import { blankFailure, blankResult } from '../../scenario/blank.ts';
+import type { DecidingSettings } from '../../scenario/deciding-settings.ts';
 import type { ExpectedFailure } from '../../scenario/fails.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import type { Failure, ScenarioResult } from '../../scenario/result.ts';
@@ -167,6 +168,18 @@ export interface RunPlace {
   readonly seeds: readonly number[];
   readonly isLastSeed: boolean;
   readonly isLastOfFile: boolean;
+}
+
+/** The place of a run among all that are judged together. */
+export function placeOfRun(
+  runs: readonly { readonly scenario: ScenarioModel }[],
+  at: number,
+  { strictLevel, seeds = [] }: Pick<DecidingSettings, 'strictLevel' | 'seeds'>,
+): RunPlace {
+  const { scenario } = runs[at]!;
+  const next = runs[at + 1]?.scenario;
+  const isLastOfFile = next?.file !== scenario.file;
+  return { strictLevel, seeds, isLastSeed: next !== scenario, isLastOfFile };
 }
 
 /** Gives each run its last verdict. */

@@ -1,0 +1,46 @@
+/**
+ * The settings outside a scenario's files that can change its verdict or its trace. Every entry point passes them on
+ * whole, and each field is required, so that a new one is a type error wherever they are put together.
+ */
+
+import type { Versions } from '../plugin/declarations/releases.ts';
+import { formatDuration } from '../plugin/values/duration.ts';
+import { type StrictLevel, strictFlags } from './strict-levels.ts';
+import type { UptimeSetting } from './uptime.ts';
+
+/** The loader applies these to the model. */
+export interface LoadSettings {
+  /** Each release applies to the clusters that run the product. */
+  readonly software: Versions | undefined;
+  readonly uptime: UptimeSetting | undefined;
+  /** In microseconds of virtual time. It overrides the cluster's `limits.time`. */
+  readonly maxTime: number | undefined;
+}
+
+export interface DecidingSettings extends LoadSettings {
+  /** Several seeds are a sweep, whose runs are judged together. If undefined, each scenario uses its own seed. */
+  readonly seeds: readonly number[] | undefined;
+  /** Undefined if the run is not strict. */
+  readonly strictLevel: StrictLevel | undefined;
+}
+
+export function loadSettingsOf({
+  software,
+  uptime,
+  maxTime,
+}: Partial<LoadSettings> = {}): LoadSettings {
+  return { software, uptime, maxTime };
+}
+
+/** The flags that repeat these settings. The seed and the uptime depend on the run. */
+export function settingFlags({
+  maxTime,
+  strictLevel,
+  software = {},
+}: Omit<DecidingSettings, 'seeds' | 'uptime'>): string[] {
+  return [
+    ...(maxTime === undefined ? [] : ['--max-time', formatDuration(maxTime)]),
+    ...(strictLevel ? strictFlags(strictLevel) : []),
+    ...Object.entries(software).flatMap((pair) => ['--software', pair.join('=')]),
+  ];
+}
