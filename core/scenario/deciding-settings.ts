@@ -4,7 +4,11 @@
  */
 
 import type { Versions } from '../plugin/declarations/releases.ts';
-import { formatDuration } from '../plugin/values/duration.ts';
+import {
+  type DurationRange,
+  formatDuration,
+  formatDurationRange,
+} from '../plugin/values/duration.ts';
 import { type StrictLevel, strictFlags } from './strict-levels.ts';
 import type { UptimeSetting } from './uptime.ts';
 
@@ -24,11 +28,19 @@ export interface DecidingSettings extends LoadSettings {
   readonly strictLevel: StrictLevel | undefined;
 }
 
-export function loadSettingsOf({
-  software,
-  uptime,
-  maxTime,
-}: Partial<LoadSettings> = {}): LoadSettings {
+export const NO_SETTINGS: DecidingSettings = {
+  software: undefined,
+  uptime: undefined,
+  maxTime: undefined,
+  seeds: undefined,
+  strictLevel: undefined,
+};
+
+export function isSweep({ seeds = [] }: Pick<DecidingSettings, 'seeds'>): boolean {
+  return seeds.length > 1;
+}
+
+export function loadSettingsOf({ software, uptime, maxTime }: LoadSettings): LoadSettings {
   return { software, uptime, maxTime };
 }
 
@@ -43,4 +55,9 @@ export function settingFlags({
     ...(strictLevel ? strictFlags(strictLevel) : []),
     ...Object.entries(software).flatMap((pair) => ['--software', pair.join('=')]),
   ];
+}
+
+/** @param range the one in effect, since the scenario's own may have replaced the configured one */
+export function uptimeFlags(range: DurationRange | undefined): string[] {
+  return range ? ['--uptime', formatDurationRange(range)] : [];
 }

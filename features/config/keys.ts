@@ -15,65 +15,99 @@ export interface ConfigKey {
   readonly shape: ConfigShape;
   /** Commander's name for the matching option. Undefined for `paths`, which is a positional argument. */
   readonly option: string | undefined;
+  /**
+   * Whether it can change the verdict or the trace of a simulated run, so that every entry point must apply it.
+   * Which scenarios run, on what, and how long the machine may take, is up to each entry point.
+   */
+  readonly decides: boolean;
   readonly about: string;
 }
 
 const KEYS = {
   paths: {
     shape: 'texts',
+    decides: false,
     option: undefined,
     about: "Default paths, relative to the configuration file's directory",
   },
   tags: {
     shape: 'texts',
+    decides: false,
     option: 'tag',
     about: 'Select scenarios by tag; `!tag` selects those without the tag',
   },
-  seed: { shape: 'number', about: "The seed; overrides each scenario's own seed" },
-  seeds: { shape: 'text', about: 'Run each scenario with each of these seeds, such as `1..20`' },
+  seed: { shape: 'number', decides: true, about: "The seed; overrides each scenario's own seed" },
+  seeds: {
+    shape: 'text',
+    decides: true,
+    about: 'Run each scenario with each of these seeds, such as `1..20`',
+  },
   uptime: {
     shape: 'text',
+    decides: true,
     about: 'The uptime, such as `1m..10m`, unless the scenario or its cluster sets one',
   },
-  executor: { shape: 'text', about: '`threads`, `inline` or `real`' },
-  slack: { shape: 'duration', about: 'How much longer a step may take in a real run' },
-  software: { shape: 'texts', about: 'The releases to use, such as `hadoop=3.4.2`' },
-  jobs: { shape: 'number', about: 'The number of scenarios to run in parallel' },
-  strict: { shape: 'flag', about: 'The same as `strictLevel: 1`, unless a level is set' },
+  executor: { shape: 'text', decides: false, about: '`threads`, `inline` or `real`' },
+  slack: {
+    shape: 'duration',
+    decides: false,
+    about: 'How much longer a step may take in a real run',
+  },
+  software: { shape: 'texts', decides: true, about: 'The releases to use, such as `hadoop=3.4.2`' },
+  jobs: { shape: 'number', decides: false, about: 'The number of scenarios to run in parallel' },
+  strict: {
+    shape: 'flag',
+    decides: true,
+    about: 'The same as `strictLevel: 1`, unless a level is set',
+  },
   strictLevel: {
     shape: 'number',
+    decides: true,
     about: `Fail a scenario if a check is vacuous, by the rules up to this level: ${STRICT_LEVEL_CHOICES}`,
   },
-  bail: { shape: 'flag', about: 'Stop after the first scenario that fails' },
-  timeout: { shape: 'duration', about: 'The wall-clock time limit per scenario' },
-  maxTime: { shape: 'duration', about: 'The virtual time limit per scenario' },
+  bail: { shape: 'flag', decides: false, about: 'Stop after the first scenario that fails' },
+  timeout: { shape: 'duration', decides: false, about: 'The wall-clock time limit per scenario' },
+  maxTime: { shape: 'duration', decides: true, about: 'The virtual time limit per scenario' },
   reporter: {
     shape: 'texts',
+    decides: false,
     about: 'Reporters, optionally with a file, such as `junit=report.xml`',
   },
   junitFormat: {
     shape: 'text',
+    decides: false,
     about:
       "The [JUnit format](docs/reference/reporters.md#junit): `full`, or `xunit` for Jenkins' xUnit plugin",
   },
-  passWithNoTests: { shape: 'flag', about: 'Exit with code 0 if no scenario matches' },
-  verbose: { shape: 'flag', about: 'Show every command and its full output' },
-  color: { shape: 'flag', about: 'Use colours' },
+  passWithNoTests: {
+    shape: 'flag',
+    decides: false,
+    about: 'Exit with code 0 if no scenario matches',
+  },
+  verbose: { shape: 'flag', decides: false, about: 'Show every command and its full output' },
+  color: { shape: 'flag', decides: false, about: 'Use colours' },
   limits: {
     shape: 'limits',
+    decides: false,
     about:
       'For `assess`: the [longest outage](docs/your-cluster.md#limits-and-accepted-risks) of each service',
   },
   acceptedRisks: {
     shape: 'risks',
+    decides: false,
     about: 'For `assess`: the failures whose outages you accept, each with a reason',
   },
   outOfScope: {
     shape: 'text',
+    decides: false,
     about:
       'For `assess --against`: whether a change [outside its scope](docs/your-cluster.md#the-scope) is `unknown` or a `note`',
   },
-} as const satisfies Readonly<Record<string, Partial<ConfigKey>>>;
+} as const satisfies Readonly<Record<string, Partial<ConfigKey> & Omit<ConfigKey, 'option'>>>;
+
+export type DecidingKey = {
+  [K in keyof typeof KEYS]: (typeof KEYS)[K]['decides'] extends true ? K : never;
+}[keyof typeof KEYS];
 
 /** All configuration keys. Each sets the command-line option of the same name, unless its entry names another. */
 export const CONFIG_KEYS = Object.fromEntries(

@@ -3,7 +3,10 @@
  * jiti). Returns the values as strings with their source locations.
  */
 
-import { basename, dirname, extname } from 'node:path';
+import { createHash } from 'node:crypto';
+import { realpathSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { basename, dirname, extname, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { cosmiconfig, type Loader, type PublicExplorer } from 'cosmiconfig';
 import { describeFileError } from '../../core/base/errors/file-reason.ts';
@@ -27,10 +30,14 @@ export interface LoadedConfig {
 }
 
 /** Loads the named file, or else the nearest one. @throws QuorateError with a code `config/…`; ConfigProblems */
-export async function loadConfig(named: string | undefined): Promise<LoadedConfig | undefined> {
-  const reader = new ConfigReader();
+export async function loadConfig(
+  named: string | undefined,
+  directory = process.cwd(),
+): Promise<LoadedConfig | undefined> {
+  const reader = new ConfigReader(directory);
   const explorer = createExplorer(reader.loaders());
-  const result = named === undefined ? await explorer.search() : await load(explorer, named);
+  const result =
+    named === undefined ? await explorer.search(directory) : await load(explorer, named, directory);
   if (!result || result.isEmpty) return undefined;
   const { config, filepath: file } = result;
   const root = config as SourceNode;
@@ -44,22 +51,24 @@ export async function loadConfig(named: string | undefined): Promise<LoadedConfi
 
 /**
  * `cosmiconfig()` executes `.config/config.js` of the current folder, which may belong to another tool, and has no
- * option against that. So it is called in a folder of our own.
+ * option against that. So it is told that we are in a folder of our own. `process.chdir` would throw in the worker
+ * thread of a test runner.
  */
 function createExplorer(loaders: Record<string, Loader>): PublicExplorer {
-  const directory = process.cwd();
-  process.chdir(dirname(fileURLToPath(import.meta.url)));
+  const { cwd } = process;
+  const own = dirname(fileURLToPath(import.meta.url));
+  process.cwd = () => own;
   try {
     const searchPlaces = [...CONFIG_FILE_NAMES];
     return cosmiconfig('quorate', { searchStrategy: 'project', searchPlaces, loaders });
   } finally {
-    process.chdir(directory);
+    process.cwd = cwd;
   }
 }
 
-async function load(explorer: PublicExplorer, named: string) {
+async function load(explorer: PublicExplorer, named: string, directory: string) {
   try {
-    return await explorer.load(named);
+    return await explorer.load(resolve(directory, named));
   } catch (error) {
     const { code, syscall } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'EISDIR')
@@ -71,7 +80,11 @@ async function load(explorer: PublicExplorer, named: string) {
 
 class ConfigReader {
   readonly texts = new Map<string, string>();
-  private readonly names = new Sources(DISK_FILES, process.cwd());
+  private readonly names: Sources;
+
+  constructor(directory: string) {
+    this.names = new Sources(DISK_FILES, directory);
+  }
 
   loaders(): Record<string, Loader> {
     const data: Loader = (file) => this.data(file, readText(file));
@@ -125,13 +138,19 @@ class ConfigReader {
   }
 }
 
+/** Gets past Node's two caches if the file has been edited, as under `quorate ui`. */
 async function importPlain(file: string): Promise<unknown> {
-  return (await import(/* @vite-ignore */ pathToFileURL(file).href)).default;
+  delete createRequire(import.meta.url).cache[realpathSync(file)];
+  const version = createHash('sha256').update(readText(file)).digest('hex').slice(0, 8);
+  return (await import(/* @vite-ignore */ `${pathToFileURL(file).href}?${version}`)).default;
 }
 
 async function importTyped(file: string): Promise<unknown> {
   const { createJiti } = await import('jiti');
   const own = fileURLToPath(compiledModule('cli/settings/define.js'));
-  const jiti = createJiti(import.meta.url, { alias: { 'quorate/config': own } });
+  const jiti = createJiti(import.meta.url, {
+    alias: { 'quorate/config': own },
+    moduleCache: false,
+  });
   return jiti.import(file, { default: true });
 }

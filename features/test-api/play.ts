@@ -5,32 +5,35 @@
  */
 
 import { setMaxListeners } from 'node:events';
-import { english } from '../../core/base/errors/message.ts';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { PluginDefinition, TraceEvent } from '../../core/plugin/declarations/define.ts';
 import { IMPORT_SOURCE, type PluginSource } from '../../core/plugin/loading/loader.ts';
-import { parseDurationRange } from '../../core/plugin/values/duration.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
+import type { ScenarioReport } from '../../core/report/reporter.ts';
 import { prepareWidths } from '../../core/report/text/width.ts';
 import { abortedResult } from '../../core/runner/aborted-run.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import { RunDeadline } from '../../core/runner/pool/deadline.ts';
+import { withSeeds } from '../../core/runner/pool/planned-run.ts';
 import { watchdogSeconds } from '../../core/runner/pool/thread-limits.ts';
 import { Watchdog } from '../../core/runner/pool/watchdog.ts';
 import type { RunReport } from '../../core/runner/run.ts';
 import { runScenario } from '../../core/runner/run.ts';
-import { SuiteJudge, skippedResult } from '../../core/runner/verdict/verdict.ts';
+import { placeOfRun, SuiteJudge, skippedResult } from '../../core/runner/verdict/verdict.ts';
+import {
+  type DecidingSettings,
+  isSweep,
+  loadSettingsOf,
+} from '../../core/scenario/deciding-settings.ts';
 import type { LoadedFiles } from '../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
-import type { ScenarioResult, StepResult } from '../../core/scenario/result.ts';
+import type { StepResult } from '../../core/scenario/result.ts';
 import {
   STRICT_LEVEL_CHOICES,
   STRICT_LEVELS,
   type StrictLevel,
-  selectedLevel,
 } from '../../core/scenario/strict-levels.ts';
-import type { UptimeSetting } from '../../core/scenario/uptime.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { keepingEnvironment } from '../../core/workers/process-globals.ts';
 import { loadProject } from '../import/load-project.ts';
@@ -45,6 +48,7 @@ import {
   warnOfMistakes,
 } from './problems.ts';
 import { PlayedRun } from './run.ts';
+import { resolveSettings } from './settings.ts';
 import { type RunVariant, runAndSettle } from './settled-run.ts';
 import { readSource, type ScenarioSource } from './source.ts';
 
@@ -62,10 +66,16 @@ export interface PlayOptions<P extends readonly PluginDefinition[] = readonly []
   readonly uptime?: string;
   /** The wall-clock time limit of each run. It cannot interrupt an infinite loop on the test's own thread. */
   readonly timeoutMs?: number;
-  /** Fails the run if one of its checks gets a note that it proved too little, as `--strict` does. No configuration file is read. */
+  /** Fails the run if one of its checks gets a note that it proved too little, as `--strict` does. */
   readonly strict?: boolean;
   /** Like `strict`, with the rules up to this level. `strict: true` alone is level 1. */
   readonly strictLevel?: StrictLevel;
+  /**
+   * The project's configuration file: its path, `true` for the nearest one from `folder`, or `false` for none. Other
+   * options override it. Default: `true` for a file that `quorate run` would run in the same way; `false` for a
+   * scenario that is written in the test, or that gets its `cluster` or `plugins` from it.
+   */
+  readonly config?: string | boolean;
   /** Lets [programs with a `command`](docs/services.md) run as real processes on this machine. */
   readonly allowCommands?: boolean;
 }
@@ -82,11 +92,12 @@ const OPTIONS: Readonly<Record<keyof PlayOptions, true>> = {
   timeoutMs: true,
   strict: true,
   strictLevel: true,
+  config: true,
   allowCommands: true,
 };
 
 /**
- * Runs one scenario once.
+ * Runs one scenario. If the project sets `seeds`, it returns the first run that fails, or else the first run.
  * @throws WrongScenario if the input is invalid, or has several scenarios and `name` selects none
  */
 export async function play<const P extends readonly PluginDefinition[] = readonly []>(
@@ -126,19 +137,22 @@ async function runAll<P extends readonly PluginDefinition[]>(
   options: PlayOptions<P>,
 ): Promise<PlayedRun<P>[]> {
   const suite = new SuiteJudge();
-  const strictLevel = selectedLevel(options);
-  const runs: PlayedRun<P>[] = [];
-  for (const [at, scenario] of scenarios.entries()) {
-    const isLastOfFile = scenarios[at + 1]?.file !== scenario.file;
-    const place = { strictLevel, seeds: [], isLastSeed: true, isLastOfFile };
-    const judge = (result: ScenarioResult) => suite.judge(result, place);
-    runs.push(await runOne(scenario, loaded, options, judge));
+  const planned = withSeeds(scenarios, loaded.settings.seeds);
+  const chosen = new Map<ScenarioModel, PlayedRun<P>>();
+  for (const [at, { scenario, seed }] of planned.entries()) {
+    const place = placeOfRun(planned, at, loaded.settings);
+    const run = await runOne(scenario, seed, loaded, options, (result) =>
+      suite.judge(result, place),
+    );
+    const earlier = chosen.get(scenario);
+    if (!earlier || (earlier.passed && !run.passed)) chosen.set(scenario, run);
   }
-  return runs;
+  return [...chosen.values()];
 }
 
 interface Loaded extends Pick<LoadedFiles, 'scenarios' | 'sources' | 'registries' | 'warnings'> {
   readonly plugins: PluginSource;
+  readonly settings: DecidingSettings;
 }
 
 async function load(
@@ -164,6 +178,8 @@ async function load(
   }
   const { name, text } = await readSource(source, options.cluster, folder);
   const plugins = pluginObjects.length > 0 ? pluginSourceFor(pluginObjects) : IMPORT_SOURCE;
+  const isAsOnCommandLine = text === undefined && pluginObjects.length === 0;
+  const settings = await resolveSettings(options, options.config ?? isAsOnCommandLine, folder);
   const texts = text === undefined ? undefined : new Map([[name, text]]);
   const { scenarios, problems, sources, registries, clusters, warnings } = await loadProject(
     [name],
@@ -172,7 +188,7 @@ async function load(
       plugins,
       texts,
       params: stringifyParams(options.params ?? {}),
-      uptime: readUptime(options.uptime),
+      ...loadSettingsOf(settings),
     },
   );
   if (problems.length > 0) throw await invalidScenarioError(problems, sources);
@@ -182,17 +198,10 @@ async function load(
   const selected = scenarios.filter(
     (scenario) => options.name === undefined || scenario.name === options.name,
   );
-  if (selected.length > 0) return { scenarios: selected, sources, registries, warnings, plugins };
+  if (selected.length > 0)
+    return { scenarios: selected, sources, registries, warnings, plugins, settings };
   const names = formatList(scenarios.map((scenario) => scenario.name));
   throw new WrongScenario(`there is no scenario \`${options.name}\`; the scenarios are ${names}`);
-}
-
-/** @throws RangeError if the text is neither a duration nor a range */
-function readUptime(text: string | undefined): UptimeSetting | undefined {
-  if (text === undefined) return undefined;
-  const parsed = parseDurationRange(String(text), 'same');
-  if ('value' in parsed) return { range: parsed.value, overrides: true };
-  throw new RangeError(`the uptime \`${text}\` ${english(parsed.wrong)}`);
 }
 
 /** @throws WrongScenario if a plugin is invalid */
@@ -210,14 +219,14 @@ let lastInlineRun: Promise<unknown> = Promise.resolve();
 
 async function runOne<P extends readonly PluginDefinition[]>(
   scenario: ScenarioModel,
-  { sources, registries, plugins, warnings }: Loaded,
+  seed: number,
+  { sources, registries, plugins, warnings, settings }: Loaded,
   options: PlayOptions<P>,
-  judge: (result: ScenarioResult) => ScenarioResult,
+  judge: (result: ScenarioReport) => ScenarioReport,
 ): Promise<PlayedRun<P>> {
   const { executor: chosen = 'inline' } = options;
-  const seed = options.seed ?? scenario.seed ?? 1;
   if (scenario.skip !== undefined) {
-    const result = skippedResult(scenario, { seed, executor: chosen });
+    const result = judge(skippedResult(scenario, { seed, executor: chosen }));
     return new PlayedRun<P>({ result, trace: [], kinds: [], readFile: () => undefined });
   }
   const [real] = commandPrograms(scenario.cluster);
@@ -228,7 +237,7 @@ async function runOne<P extends readonly PluginDefinition[]>(
     runAndSettle({
       scenario,
       seed,
-      strictLevel: selectedLevel(options),
+      settings,
       objects: options.plugins ?? [],
       plugins,
       // With `threads`, the user's code must stay out of the test's thread in replays too.
@@ -238,10 +247,12 @@ async function runOne<P extends readonly PluginDefinition[]>(
   const running = executor === 'inline' ? lastInlineRun.then(start) : start();
   if (executor === 'inline') lastInlineRun = running.catch(() => {});
   const { result: settled, trace, calls } = await running;
-  const result = judge(settled);
+  const { seedLimits } = scenario;
+  const result = judge({ ...settled, ...(isSweep(settings) && { seedLimits }) });
   await prepareWidths(JSON.stringify(result), ...sources.values());
   const events = registries.get(scenario.cluster)?.events.keys() ?? [];
-  const failure = result.failure && { ...result.failure, replay: `play(…, { seed: ${seed} })` };
+  const replay = result.failureOfSeeds ? 'play(…)' : `play(…, { seed: ${seed} })`;
+  const failure = result.failure && { ...result.failure, replay };
   return new PlayedRun<P>({
     result: { ...result, failure },
     trace: toTraceEvents(trace, scenario),

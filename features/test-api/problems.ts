@@ -43,13 +43,14 @@ export class WrongScenario extends Error {
 export async function invalidScenarioError(
   found: readonly Problem[],
   sources: ReadonlyMap<string, string>,
+  subject = 'the scenario',
 ): Promise<WrongScenario> {
   await prepareWidths(...sources.values());
   const mask = new SecretMask(sources);
   const problems = mask.inData(found);
   const format = plainFormat(mask.reader((file) => sources.get(file)));
   const lines = formatProblems(problems, format);
-  const message = `the scenario is not valid\n\n${lines.join('\n').trimEnd()}\n`;
+  const message = `${subject} is not valid\n\n${lines.join('\n').trimEnd()}\n`;
   return new WrongScenario(message, problems);
 }
 

@@ -13,22 +13,22 @@ import { SILENT } from '../../core/runner/plugin-console.ts';
 import { type Replayer, replayOptions } from '../../core/runner/replay/replay.ts';
 import type { RunReport } from '../../core/runner/run.ts';
 import { preparedForLevel, settleNotes } from '../../core/runner/verdict/verdict.ts';
+import { type DecidingSettings, isSweep } from '../../core/scenario/deciding-settings.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
 import { leaves } from '../../core/scenario/step-parts.ts';
-import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
 import { collectChecks, pluginPartOf } from '../../core/timeline/assertions/check-needs.ts';
 import { copiedPluginSource, isCopiedForReplays } from './object-plugins.ts';
 
 export type RunVariant = Pick<
   RunOptions,
-  'plugins' | 'collect' | 'replays' | 'clientFindings' | 'silentUntilUs'
+  'plugins' | 'ofSweep' | 'collect' | 'replays' | 'clientFindings' | 'silentUntilUs'
 >;
 
 export interface RunPlan {
   readonly scenario: ScenarioModel;
   readonly seed: number;
-  readonly strictLevel: StrictLevel | undefined;
+  readonly settings: DecidingSettings;
   readonly objects: readonly PluginDefinition[];
   /** Provides the objects themselves. */
   readonly plugins: PluginSource;
@@ -48,19 +48,22 @@ const NO_FINDINGS: ClientFindings = { changes: [], notes: [] };
 
 /** @throws QuorateError plugin/not-repeatable */
 export async function runAndSettle(plan: RunPlan): Promise<RunReport> {
-  const { scenario, seed, strictLevel } = plan;
+  const { scenario, seed, settings } = plan;
   const { report, findReplayable } = await runReported(plan);
   let plugins: PluginSource | undefined;
   const replay: Replayer = async (request) => {
     plugins ??= await findReplayable();
     return (await plan.run(scenario, { ...replayOptions(seed, request), plugins })).result;
   };
-  return { ...report, result: await settleNotes(report.result, scenario, { strictLevel, replay }) };
+  const circumstances = { strictLevel: settings.strictLevel, isSweep: isSweep(settings), replay };
+  return { ...report, result: await settleNotes(report.result, scenario, circumstances) };
 }
 
 function runReported(plan: RunPlan): Promise<ReportedRun> {
-  const { scenario, strictLevel, objects, plugins } = plan;
-  const run: Run = (variant) => plan.run(preparedForLevel(scenario, strictLevel), variant);
+  const { scenario, settings, objects, plugins } = plan;
+  const { strictLevel } = settings;
+  const run: Run = (variant) =>
+    plan.run(preparedForLevel(scenario, strictLevel), { ...variant, ofSweep: isSweep(settings) });
   const usesCopies =
     objects.some(isCopiedForReplays) && commandPrograms(scenario.cluster).length === 0;
   if (usesCopies && checksServing(scenario))

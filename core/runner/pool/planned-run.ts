@@ -5,6 +5,7 @@ import { suitsExperiment } from '../../scenario/experiment-result.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import type { Failure } from '../../scenario/result.ts';
 import type { ExternalPeers } from '../modes/served-controller.ts';
+import { HARM_PENDING } from '../verdict/pending-jobs.ts';
 
 /** The line at which `file.yaml:42` truncates a timeline, and the number of steps cut off. */
 export interface Truncation {
@@ -34,6 +35,16 @@ export interface ReplayInput {
   readonly traceHash: string | undefined;
 }
 
+/** Returns each scenario with each of its seeds, in the order in which they are judged. */
+export function withSeeds(
+  scenarios: readonly ScenarioModel[],
+  seeds: readonly number[] | undefined,
+): Pick<PlannedRun, 'scenario' | 'seed'>[] {
+  return scenarios.flatMap((scenario) =>
+    (seeds ?? [scenario.seed]).map((seed) => ({ scenario, seed })),
+  );
+}
+
 export function scenarioRef({ scenario, seed, index = 0 }: PlannedRun): ScenarioRef {
   return { name: scenario.name, file: scenario.file, seed, ...(index > 0 && { index }) };
 }
@@ -55,6 +66,11 @@ export function replayCommand(run: PlannedRun, failedAt: { file: string; line: n
   const inside = file === run.scenario.file && line >= first && line <= last;
   const words = inside ? replayArguments(run, line) : replayArguments(run);
   return ['npx', 'quorate', ...words].map(quoted).join(' ');
+}
+
+export function commandForFailure(run: PlannedRun, { by, at }: Failure): string {
+  // Only the end of the whole timeline shows that a job is still pending.
+  return replayCommand(run, by === HARM_PENDING ? run.scenario.at : at);
 }
 
 /** Returns the command that finds the cause of a failure, if `--why` can do so. */

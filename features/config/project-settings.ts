@@ -1,0 +1,28 @@
+/** Finds the project's settings for an entry point that has no flags for them. */
+
+import { type DecidingSettings, NO_SETTINGS } from '../../core/scenario/deciding-settings.ts';
+import { hasConfig } from './find.ts';
+
+export interface ProjectSettings {
+  readonly settings: DecidingSettings;
+  /** The absolute path of the configuration file, if there is one. */
+  readonly file: string | undefined;
+}
+
+/**
+ * @param choice as `--config`: a path, `true` for the nearest file, or `false` for none
+ * @throws QuorateError with a code `config/…`; ConfigProblems
+ */
+export async function loadProjectSettings(
+  choice: string | boolean,
+  directory: string,
+): Promise<ProjectSettings> {
+  const none = { settings: NO_SETTINGS, file: undefined };
+  if (choice === false || (choice === true && !hasConfig(directory))) return none;
+  const [{ loadConfig }, { readSettings }] = await Promise.all([
+    import('./load.ts'),
+    import('./settings.ts'),
+  ]);
+  const config = await loadConfig(choice === true ? undefined : choice, directory);
+  return config ? { settings: readSettings(config), file: config.file } : none;
+}
