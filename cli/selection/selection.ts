@@ -3,7 +3,6 @@
 import type { Facts, Text } from '../../core/base/errors/message.ts';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { ErrorCode } from '../../core/base/errors/table.ts';
-import { formatDurationRange } from '../../core/plugin/values/duration.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import { formatList, problem } from '../../core/plugin/values/problem.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
@@ -11,6 +10,7 @@ import { maskOfFiles, type SecretMask } from '../../core/redaction/secret-mask.t
 import type { ReportedError } from '../../core/report/reporter.ts';
 import { type PlannedRun, uniqueNameFilter } from '../../core/runner/pool/planned-run.ts';
 import { truncateAtLine } from '../../core/runner/up-to-line.ts';
+import { uptimeFlags } from '../../core/scenario/deciding-settings.ts';
 import type { LoadedFiles } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
@@ -95,9 +95,7 @@ function planRuns(
   { scenario, ...part }: Pick<PlannedRun, 'scenario' | 'cut' | 'nameFlag' | 'index'>,
   { seeds, uptime, flags: shared = [] }: SelectionCriteria,
 ): PlannedRun[] {
-  // The scenario's own range may have replaced the configured one, so a replay names the one in effect.
-  const range = uptime && scenario.uptime;
-  const flags = range ? [...shared, '--uptime', formatDurationRange(range)] : shared;
+  const flags = [...shared, ...uptimeFlags(uptime && scenario.uptime)];
   return (seeds ?? [scenario.seed]).map((seed) => ({ ...part, scenario, seed, flags }));
 }
 

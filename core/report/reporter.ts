@@ -7,6 +7,7 @@
 import type { Problem } from '../plugin/values/source.ts';
 import type { RedactedSources } from '../redaction/sources.ts';
 import type { RunChart } from '../scenario/chart.ts';
+import type { DecidingSettings } from '../scenario/deciding-settings.ts';
 import type { SeedLimit } from '../scenario/over-seeds.ts';
 import type { CaveatResult, ScenarioResult, StepResult } from '../scenario/result.ts';
 import type { StrictLevel } from '../scenario/strict-levels.ts';
@@ -51,6 +52,8 @@ export interface RunInfo {
   readonly software?: Readonly<Record<string, string>> | undefined;
   /** From `--uptime` or the configuration file. */
   readonly uptime?: UptimeSetting | undefined;
+  /** With `run`: all settings that can change a verdict or a trace. */
+  readonly settings?: DecidingSettings;
   /** With `run`: the plugins of all clusters. */
   readonly plugins?: readonly string[];
   /** The user's own plugins: file name -> absolute path. */

@@ -2,6 +2,7 @@
 
 import { formatDurationRange } from '../plugin/values/duration.ts';
 import type { Span } from '../plugin/values/source.ts';
+import type { RunChart } from './chart.ts';
 import type { ScenarioModel } from './model.ts';
 import type { Failure, ScenarioResult } from './result.ts';
 import type { StepBase } from './step-parts.ts';
@@ -43,6 +44,9 @@ export function blankResult(
     wallTimeMs: 0,
   };
 }
+
+/** The chart of a run that has no trace. */
+export const BLANK_CHART: RunChart = { endMs: 0, hosts: [], faults: [], screens: [] };
 
 /** Returns the fields common to all steps, for a step that is generated instead of read from a file. */
 export function blankStep(at: Span, title: string): StepBase {

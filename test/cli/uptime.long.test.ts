@@ -86,9 +86,9 @@ test('a sweep says once that it did not vary the uptime, if it could have', asyn
 
 test('the page of a report replays a run with the uptime of the flag', async () => {
   const { stdout } = await project({ 's.yaml': EARLY })('run s.yaml --uptime 20s --reporter html');
-  const { files, folder, params, software, uptime, runs } = embeddedIn(stdout);
+  const { files, runs, ...options } = embeddedIn(stdout);
   const engine = openEngine();
-  await engine.open(files, folder, params, undefined, software, uptime);
+  await engine.open(files, options);
   const { result } = await engine.run({ scenario: 0 });
   expect(result).toMatchObject({ uptimeMs: 20_000, traceHash: runs[0]!.result.traceHash });
 });

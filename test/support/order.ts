@@ -49,6 +49,7 @@ const IN_BROWSER = [
   'course/course.long',
   'page/layout.long',
   'page/report.long',
+  'ui/entry-points.long',
   'serve/hadoop-pages.long',
 ];
 

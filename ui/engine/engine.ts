@@ -3,6 +3,7 @@
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import type { Explainer } from '../../core/diagnosis/explainer.ts';
 import type { TraceReader } from '../../core/diagnosis/trace/trace-reader.ts';
+import { NO_SETTINGS } from '../../core/scenario/deciding-settings.ts';
 import type { EventRef } from '../../core/simulator/kernel/trace.ts';
 import { gradeSteps } from '../../features/interactive/exercise/grade.ts';
 import type { TypedStepData } from '../../features/interactive/shell/plain-step.ts';
@@ -11,7 +12,13 @@ import { createGradingRunner } from './grade.ts';
 import { LocalLab } from './lab/local-lab.ts';
 import { prepareLab } from './lab/setup.ts';
 import { DEFAULT_FOLDER } from './memory-files.ts';
-import { describeModel, type FileSet, type LoadedModel, loadFileSet } from './open-files.ts';
+import {
+  describeModel,
+  type FileSet,
+  isScenario,
+  type LoadedModel,
+  loadFileSet,
+} from './open-files.ts';
 import type {
   ChainLink,
   ChartEvent,
@@ -21,6 +28,7 @@ import type {
   LabEvent,
   LabRequest,
   LoadResult,
+  OpenOptions,
   Replay,
   ReplayRequest,
   RunCalls,
@@ -31,6 +39,7 @@ import type {
 } from './protocol.ts';
 import { type Enqueue, LocalReplay } from './replay.ts';
 import { type FinishedRun, runAndCollect } from './run.ts';
+import { plannedSeeds } from './suite.ts';
 
 /** The most events that the page inspects (0.5 GB of memory). A busy ZooKeeper emits far fewer in ten minutes. */
 const MAX_EVENTS = 1_000_000;
@@ -40,7 +49,7 @@ export function openEngine(): Engine {
 }
 
 class LocalEngine implements Engine {
-  private texts: FileSet = { texts: {}, folder: DEFAULT_FOLDER, params: {} };
+  private texts: FileSet = { texts: {}, folder: DEFAULT_FOLDER, params: {}, settings: NO_SETTINGS };
   /** The scenarios and clusters that were loaded, by `ScenarioInfo.index`. */
   private listed: LoadedModel[] = [];
   private gradingCount = 0;
@@ -59,11 +68,11 @@ class LocalEngine implements Engine {
   };
 
   open(
-    ...[texts, folder = DEFAULT_FOLDER, params = {}, names, software, uptime]: Parameters<
-      Engine['open']
-    >
+    texts: FileSet['texts'],
+    { folder = DEFAULT_FOLDER, params = {}, settings = NO_SETTINGS, reported }: OpenOptions = {},
+    names?: readonly string[],
   ): Promise<LoadResult> {
-    this.texts = { texts, folder, params, software, uptime };
+    this.texts = { texts, folder, params, settings, reported };
     this.listed = [];
     return this.read(names);
   }
@@ -75,7 +84,8 @@ class LocalEngine implements Engine {
     const files = { ...texts, loaded };
     const scenarios = [...loaded.scenarios, ...loaded.clusters].map((model) => {
       const chosen = { files, model };
-      return describeModel(chosen, listed.push(chosen) - 1);
+      const seeds = isScenario(model) ? plannedSeeds(files, model) : [1];
+      return describeModel(chosen, listed.push(chosen) - 1, seeds);
     });
     return { scenarios, problems, warnings };
   }
@@ -130,7 +140,7 @@ class LocalEngine implements Engine {
   /** Returns the explainer of a run. Releases the previous run's events, so only one trace is in memory. */
   private explainer(run: number): Explainer | undefined {
     const finished = this.runs.get(run);
-    if (!finished) return undefined;
+    if (!finished?.reader) return undefined;
     const { reader, result } = finished;
     if (result.traceEvents > MAX_EVENTS) {
       const events = result.traceEvents.toLocaleString('en');

@@ -1,23 +1,29 @@
 /** Loads the files of the page, and lists their scenarios and clusters. */
 
+import { memoize } from '../../core/base/util/maps.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
+import {
+  type DecidingSettings,
+  loadSettingsOf,
+  NO_SETTINGS,
+} from '../../core/scenario/deciding-settings.ts';
 import { lessonSections } from '../../core/scenario/lesson.ts';
 import { Sources } from '../../core/scenario/load/sources.ts';
 import { type LoadedFiles, loadFiles } from '../../core/scenario/load-files.ts';
 import type { ClusterModel, ScenarioModel } from '../../core/scenario/model.ts';
-import type { UptimeSetting } from '../../core/scenario/uptime.ts';
 import { allowsFaults } from '../../features/interactive/exercise/rules.ts';
 import { goalNames } from '../../features/interactive/exercise/tutor.ts';
 import { MemoryFiles } from './memory-files.ts';
 import { createPluginSource } from './plugins.ts';
-import type { ScenarioInfo, WebSite } from './protocol.ts';
+import type { ReportedSelection, ScenarioInfo, WebSite } from './protocol.ts';
 
 export interface FileSet {
   readonly texts: Readonly<Record<string, string>>;
   readonly folder: string;
   readonly params: Readonly<Record<string, string>>;
-  readonly software?: Readonly<Record<string, string>> | undefined;
-  readonly uptime?: UptimeSetting | undefined;
+  readonly settings: DecidingSettings;
+  /** Set in a report. */
+  readonly reported?: ReportedSelection | undefined;
 }
 
 export interface OpenFiles extends FileSet {
@@ -30,7 +36,7 @@ export function loadExtraFile(files: FileSet, name: string, text: string): Promi
 }
 
 export function loadFileSet(
-  { texts, folder, params, software, uptime }: FileSet,
+  { texts, folder, params, settings }: FileSet,
   names: readonly string[] = Object.keys(texts).filter((name) => /\.ya?ml$/i.test(name)),
 ): Promise<LoadedFiles> {
   const found = { paths: [], files: names.map((name) => ({ name, named: false })), problems: [] };
@@ -38,8 +44,7 @@ export function loadFileSet(
   return loadFiles(found, sources, {
     plugins: createPluginSource(folder),
     params,
-    software,
-    uptime,
+    ...loadSettingsOf(settings),
   });
 }
 
@@ -49,20 +54,34 @@ export interface LoadedModel {
   readonly model: ScenarioModel | ClusterModel;
 }
 
+/** An exercise must behave the same for students, who do not have the project. So `grade` ignores its settings too. */
+export const modelForLab = memoize(async (chosen: LoadedModel): Promise<LoadedModel> => {
+  const { files, model } = chosen;
+  if (!isScenario(model) || !model.exercise || files.reported) return chosen;
+  const plain = { ...files, settings: NO_SETTINGS };
+  const loaded = await loadFileSet(plain, [model.file]);
+  const same = loaded.scenarios.find(({ name }) => name === model.name);
+  return same ? { files: { ...plain, loaded }, model: same } : chosen;
+});
+
 export function isScenario(model: ScenarioModel | ClusterModel): model is ScenarioModel {
   return 'timeline' in model;
 }
 
-export function describeModel({ files, model }: LoadedModel, index: number): ScenarioInfo {
+export function describeModel(
+  { files, model }: LoadedModel,
+  index: number,
+  seeds: readonly number[],
+): ScenarioInfo {
   const { name, file } = model;
   const cluster = isScenario(model) ? model.cluster : model;
   const hosts = cluster.hosts.map((host) => host.name);
   const sites = webSitesOf(cluster, files.loaded.registries.get(cluster)!);
-  const common = { index, name, file, hosts, sites };
+  const common = { index, name, file, hosts, sites, seeds };
   if (!isScenario(model))
-    return { ...common, line: 1, seed: 1, cell: {}, isCluster: true, exercise: undefined };
-  const { at, seed, cell, exercise, eventually } = model;
-  const scenario = { ...common, line: at.line, seed, cell, isCluster: false };
+    return { ...common, line: 1, cell: {}, isCluster: true, exercise: undefined };
+  const { at, cell, exercise, eventually } = model;
+  const scenario = { ...common, line: at.line, cell, isCluster: false };
   const lessonStart = lessonSections(model.timeline)[0]?.path;
   if (!exercise) return { ...scenario, exercise: undefined, lessonStart };
   const { message, zh, ...en } = exercise;

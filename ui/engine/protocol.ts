@@ -5,6 +5,7 @@
 
 import type { Text, Translatable } from '../../core/base/errors/message.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
+import type { PageData, ScenarioLocation } from '../../core/report/web/embedded.ts';
 import type { CallLog } from '../../core/scenario/call-log.ts';
 import type {
   ChainLink,
@@ -15,7 +16,6 @@ import type {
 } from '../../core/scenario/chart.ts';
 import type { ExerciseTexts, Trouble } from '../../core/scenario/exercise.ts';
 import type { ScenarioResult, StepResult } from '../../core/scenario/result.ts';
-import type { UptimeSetting } from '../../core/scenario/uptime.ts';
 import type { EventRef } from '../../core/simulator/kernel/trace.ts';
 import type { Solutions } from '../../features/interactive/exercise/solutions.ts';
 import type { Language } from '../../features/interactive/exercise/texts.ts';
@@ -29,17 +29,13 @@ export type { LessonLine } from '../../features/interactive/lesson/lines.ts';
 
 export interface Engine {
   /**
-   * Replaces the open files, given as path -> text. `folder` is the base of relative paths. `params`,
-   * `software` and `uptime` are as on the command line. `names` are the files to load now; by default all, which
-   * can take seconds.
+   * Replaces the open files, given as path -> text. `names` are the files to load now; by default all, which can
+   * take seconds.
    */
   open(
     files: Readonly<Record<string, string>>,
-    folder?: string,
-    params?: Readonly<Record<string, string>>,
+    options?: OpenOptions,
     names?: readonly string[],
-    software?: Readonly<Record<string, string>>,
-    uptime?: UptimeSetting,
   ): Promise<LoadResult>;
   /** Loads more of the open files, by default all. */
   read(names?: readonly string[]): Promise<LoadResult>;
@@ -68,6 +64,20 @@ export interface Engine {
   grade(request: LabRequest): Promise<Verdict>;
 }
 
+export interface OpenOptions extends Pick<PageData, 'folder' | 'params' | 'settings'> {
+  readonly reported?: ReportedSelection | undefined;
+}
+
+/** The runs of a report. Which of them are judged together depends on what the command line has selected. */
+export interface ReportedSelection {
+  readonly isShard: boolean;
+  /** `line` is set for `file.yaml:42`. */
+  readonly runs: readonly (ScenarioLocation & {
+    readonly seed: number;
+    readonly line: number | undefined;
+  })[];
+}
+
 export interface LoadResult {
   readonly scenarios: readonly ScenarioInfo[];
   readonly problems: readonly Problem[];
@@ -80,7 +90,8 @@ export interface ScenarioInfo {
   readonly name: string;
   readonly file: string;
   readonly line: number;
-  readonly seed: number;
+  /** The seeds with which it runs, unless the user chooses another. At least one. */
+  readonly seeds: readonly number[];
   /** The matrix values of this scenario; empty if it has no matrix. */
   readonly cell: Readonly<Record<string, string>>;
   readonly hosts: readonly string[];
@@ -116,6 +127,8 @@ export interface ExerciseInfo extends Readonly<Record<Language, LessonTexts>> {
 export interface RunRequest {
   readonly scenario: number;
   readonly seed?: number;
+  /** Default: true. False spares the replays and the other runs that the verdict may need. */
+  readonly needsVerdict?: boolean | undefined;
   /** Extends each `within`, to find out when a failed check would have passed. */
   readonly longerMs?: number | undefined;
 }

@@ -3,27 +3,36 @@
 import { exitCodeForRun } from '../../core/report/exit-code.ts';
 import { prettyReporter } from '../../core/report/reporters/pretty.ts';
 import {
-  replayCommand,
+  commandForFailure,
   scenarioRef,
   uniqueNameFilter,
   whyOffer,
 } from '../../core/runner/pool/planned-run.ts';
+import {
+  type DecidingSettings,
+  settingFlags,
+  uptimeFlags,
+} from '../../core/scenario/deciding-settings.ts';
 import type { LoadedFiles } from '../../core/scenario/load-files.ts';
-import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
+import type { SuiteRun } from './suite.ts';
 
 /** Renders a run's text report. Also returns the result, with `failure.replay` set to the command that repeats it. */
 export async function renderRunReport(
   { scenarios, sources }: Pick<LoadedFiles, 'scenarios' | 'sources'>,
-  scenario: ScenarioModel,
+  { scenario, whole, cut }: SuiteRun,
+  settings: DecidingSettings,
   runResult: ScenarioResult,
 ): Promise<{ readonly result: ScenarioResult; readonly text: string }> {
-  const others = scenarios.filter((model) => model.file === scenario.file && model !== scenario);
+  const others = scenarios.filter((model) => model.file === scenario.file && model !== whole);
   const otherNames = others.map(({ name }) => name);
   const nameFlag = uniqueNameFilter(scenario.name, otherNames);
   const { seed, failure, wallTimeMs } = runResult;
-  const play = { scenario, seed, cut: undefined, nameFlag, flags: [] };
-  const replay = failure && replayCommand(play, failure.at);
+  const range = settings.uptime && scenario.uptime;
+  const flags = [...settingFlags(settings), ...uptimeFlags(range)];
+  const play = { scenario, seed, cut, nameFlag, flags };
+  // The failure of a sweep brings its own command.
+  const replay = failure && (failure.replay ?? commandForFailure(play, failure));
   const result = replay
     ? { ...runResult, failure: { ...failure, replay, ...whyOffer(play, failure) } }
     : runResult;

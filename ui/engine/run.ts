@@ -1,75 +1,152 @@
-/** Runs a scenario to its end, and collects its result, chart and text report. */
+/** Runs a scenario to its verdict, as `quorate run` does, and collects its chart and text report. */
 
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
+import { memoize } from '../../core/base/util/maps.ts';
 import type { TraceReader } from '../../core/diagnosis/trace/trace-reader.ts';
 import { maskOfFiles } from '../../core/redaction/secret-mask.ts';
-import type { Replay } from '../../core/runner/replay/replay.ts';
-import { settleNotes } from '../../core/runner/verdict/verdict.ts';
+import type { ScenarioReport } from '../../core/report/reporter.ts';
+import type { SimulationOptions } from '../../core/runner/options.ts';
+import { SILENT } from '../../core/runner/plugin-console.ts';
+import { type Replay, type Replayer, replayOptions } from '../../core/runner/replay/replay.ts';
+import {
+  conclude,
+  preparedForLevel,
+  settleNotes,
+  skippedResult,
+} from '../../core/runner/verdict/verdict.ts';
+import { BLANK_CHART } from '../../core/scenario/blank.ts';
 import type { CallLog } from '../../core/scenario/call-log.ts';
 import type { RunChart } from '../../core/scenario/chart.ts';
+import { type DecidingSettings, isSweep } from '../../core/scenario/deciding-settings.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import { maskCalls, NO_CALLS } from './calls.ts';
 import { isScenario, type LoadedModel } from './open-files.ts';
 import type { RunProgress, RunRequest } from './protocol.ts';
 import { renderRunReport } from './report-text.ts';
 import { runInline } from './run-inline.ts';
+import { plannedSeeds, Suite, type SuiteRun } from './suite.ts';
 
 export interface FinishedRun {
-  readonly reader: TraceReader;
+  /** Undefined if the scenario is skipped. */
+  readonly reader: TraceReader | undefined;
   readonly result: ScenarioResult;
   readonly chart: RunChart;
   readCalls(): CallLog;
   readonly text: string;
 }
 
+export interface RunWatcher {
+  readonly current: { readonly stopped: boolean };
+  readonly progress: (progress: RunProgress) => void;
+}
+
 /** The minimum wall-clock time between two progress updates. */
 const PROGRESS_EVERY_MS = 50;
 
+/** The settled runs of a scenario by their seed, so that the last run of a file need not repeat the others. */
+const settledRuns = memoize((_: ScenarioModel) => new Map<number, ScenarioReport>());
+
 export async function runAndCollect(
-  { files, model: scenario }: LoadedModel,
+  { files, model }: LoadedModel,
   request: RunRequest,
-  watch: {
-    readonly current: { readonly stopped: boolean };
-    readonly progress: (progress: RunProgress) => void;
-  },
+  watcher: RunWatcher,
 ): Promise<FinishedRun> {
-  if (!isScenario(scenario)) {
+  if (!isScenario(model)) {
     throw new TranslatableError(
       msg`[no-scenario-to-run] there is no scenario ${request.scenario} to run`,
     );
   }
-  const { seed = scenario.seed, longerMs = 0 } = request;
-  const all = scenario.setup.length + scenario.timeline.length;
-  let done = 0;
-  let reportedAt = performance.now();
+  const { seed = plannedSeeds(files, model)[0]!, longerMs = 0, needsVerdict = true } = request;
+  const suite = new Suite(files, model, seed);
+  const { run, settings } = suite;
+  const runner = new SuiteRunner(settings, watcher);
   const {
     result,
     reader,
     calls = NO_CALLS,
-  } = await runInline(scenario, {
-    seed,
+  } = await runner.execute(run, {
     replays: waitLonger(longerMs),
     collect: {
       timeouts: longerMs > 0,
       waits: true,
       calls: { withValues: true },
-      aborts: Object.keys(scenario.cell).length > 0,
-    },
-    interrupted: () => watch.current.stopped,
-    onStep: ({ path, setup }) => {
-      // Counts only top-level steps. Setup steps are nested one level deeper, with paths such as `0.1`.
-      if (path.split('.').length === (setup ? 2 : 1)) done++;
-    },
-    onProgress: (time, title) => {
-      const now = performance.now();
-      if (now - reportedAt < PROGRESS_EVERY_MS) return;
-      reportedAt = now;
-      watch.progress({ timeMs: time / 1_000, step: title, share: Math.min(1, done / (all + 1)) });
+      aborts: Object.keys(model.cell).length > 0,
     },
   });
-  const report = await renderRunReport(files.loaded, scenario, await settleNotes(result, scenario));
+  const judged = needsVerdict
+    ? await suite.judge(await runner.settle(run, result), (other) => runner.reportOf(other))
+    : result;
+  const report = await renderRunReport(files.loaded, run, settings, judged);
   const readCalls = () => maskCalls(calls, maskOfFiles(files.loaded));
-  return { ...report, reader, readCalls, chart: reader.chart() };
+  return { ...report, reader, readCalls, chart: reader?.chart() ?? BLANK_CHART };
+}
+
+class SuiteRunner {
+  constructor(
+    private readonly settings: DecidingSettings,
+    private readonly watcher: RunWatcher,
+  ) {}
+
+  async execute(
+    { scenario, seed }: SuiteRun,
+    options: Partial<SimulationOptions>,
+  ): Promise<{ result: ScenarioResult; reader?: TraceReader; calls?: CallLog }> {
+    if (scenario.skip !== undefined)
+      return { result: skippedResult(scenario, { seed, executor: 'inline' }) };
+    const prepared = preparedForLevel(scenario, this.settings.strictLevel);
+    const ofSweep = isSweep(this.settings);
+    return runInline(prepared, { ...this.hooksFor(scenario), ...options, seed, ofSweep });
+  }
+
+  async settle(run: SuiteRun, result: ScenarioResult): Promise<ScenarioReport> {
+    const { scenario, seed, cut } = run;
+    const { settings, watcher } = this;
+    if (result.skipped !== undefined) return result;
+    const replay: Replayer = async (request) => {
+      const options = { ...this.hooksFor(scenario), ...replayOptions(seed, request) };
+      return (await runInline(scenario, options)).result;
+    };
+    const settled = await settleNotes(result, scenario, {
+      strictLevel: settings.strictLevel,
+      isSweep: isSweep(settings),
+      isPartial: cut !== undefined,
+      replay,
+    });
+    // A replay that was stopped has confirmed nothing.
+    if (watcher.current.stopped) return conclude(settled, { interrupted: true });
+    const report = { ...settled, cut, seedLimits: scenario.seedLimits };
+    // Only the verdict needs it again, and the steps take most of the memory.
+    settledRuns(run.whole).set(seed, { ...report, steps: [] });
+    return report;
+  }
+
+  async reportOf(run: SuiteRun): Promise<ScenarioReport> {
+    const known = settledRuns(run.whole).get(run.seed);
+    return known ?? this.settle(run, (await this.execute(run, SILENT)).result);
+  }
+
+  private hooksFor(
+    scenario: ScenarioModel,
+  ): Pick<SimulationOptions, 'interrupted' | 'onStep' | 'onProgress'> {
+    const { current, progress } = this.watcher;
+    const all = scenario.setup.length + scenario.timeline.length;
+    let done = 0;
+    let reportedAt = performance.now();
+    return {
+      interrupted: () => current.stopped,
+      onStep: ({ path, setup }) => {
+        // Counts only top-level steps. Setup steps are nested one level deeper, with paths such as `0.1`.
+        if (path.split('.').length === (setup ? 2 : 1)) done++;
+      },
+      onProgress: (time, title) => {
+        const now = performance.now();
+        if (now - reportedAt < PROGRESS_EVERY_MS) return;
+        reportedAt = now;
+        progress({ timeMs: time / 1_000, step: title, share: Math.min(1, done / (all + 1)) });
+      },
+    };
+  }
 }
 
 /** The replay in which a step that missed its deadline waits longer, if the user has asked for that. */

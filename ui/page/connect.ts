@@ -2,7 +2,7 @@
 
 import { wrap } from 'comlink';
 import { PAGE_ELEMENT_IDS, type PageData } from '../../core/report/web/embedded.ts';
-import type { Engine, LoadResult } from '../engine/protocol.ts';
+import type { Engine, LoadResult, OpenOptions } from '../engine/protocol.ts';
 import { t } from './language/language.ts';
 
 export class EngineConnection {
@@ -11,24 +11,25 @@ export class EngineConnection {
   private readonly known = new Map<string | undefined, Promise<LoadResult>>();
 
   constructor(
-    private openArguments: Pick<PageData, 'files' | 'folder' | 'params' | 'software' | 'uptime'>,
+    private files: PageData['files'],
+    private options: OpenOptions,
     private readonly onCrash: (message: string) => void,
   ) {}
 
   get engine(): Engine {
     if (!this.started) {
       this.started = startEngine(this.onCrash);
-      this.replace(this.openArguments.files);
+      this.replace(this.files);
     }
     return this.started;
   }
 
-  replace(files: PageData['files']): void {
-    this.openArguments = { ...this.openArguments, files };
+  replace(files: PageData['files'], changes: OpenOptions = {}): void {
+    this.files = files;
+    this.options = { ...this.options, ...changes };
     this.known.clear();
     // Messages arrive in order, so later requests need not wait for the answer.
-    const { folder, params, software, uptime } = this.openArguments;
-    void this.started?.open(files, folder, params, [], software, uptime);
+    void this.started?.open(files, this.options, []);
   }
 
   read(file?: string): Promise<LoadResult> {

@@ -15,9 +15,9 @@ const workspace = new Workspace(embedded);
 // `quorate ui` sends the files again whenever they change on disk.
 if (embedded.live) {
   new EventSource(embedded.live.changes).onmessage = (event: MessageEvent<string>) => {
-    const { files, problems, course } = JSON.parse(event.data) as LiveUpdate;
+    const { files, settings, problems, course } = JSON.parse(event.data) as LiveUpdate;
     workspace.course.set(course);
-    workspace.replace(files, problems);
+    workspace.replace(files, problems, settings);
   };
 }
 render(<App workspace={workspace} />, document.getElementById(PAGE_ELEMENT_IDS.app)!);

@@ -4,7 +4,9 @@ import { proxy } from 'comlink';
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
 import type { Course, PageData, ScenarioLocation } from '../../core/report/web/embedded.ts';
+import { BLANK_CHART } from '../../core/scenario/blank.ts';
 import type { RunChart } from '../../core/scenario/chart.ts';
+import type { DecidingSettings } from '../../core/scenario/deciding-settings.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import type { EventRef } from '../../core/simulator/kernel/trace.ts';
 import type {
@@ -19,10 +21,12 @@ import type {
   ReplayRequest,
   RunCalls,
   RunProgress,
+  RunRequest,
   ScenarioInfo,
   Verdict,
 } from '../engine/protocol.ts';
 import { EngineConnection } from './connect.ts';
+import { isSameRun, selectionOf } from './reported-runs.ts';
 import { Store } from './store.ts';
 
 export interface Run extends ScenarioLocation {
@@ -43,6 +47,10 @@ export class FileProblems extends Error {
   }
 }
 
+export interface RunError extends ScenarioLocation {
+  readonly error: Error;
+}
+
 export class Workspace {
   readonly files: Store<Readonly<Record<string, string>>>;
   readonly course: Store<Course | undefined>;
@@ -51,6 +59,10 @@ export class Workspace {
   readonly progress = new Store<RunProgress | undefined>(undefined);
   /** One error message for each file that could not be read. */
   readonly readErrors = new Store<readonly string[]>([]);
+  /** Why runs of {@link runAll} have no new result. */
+  readonly runErrors = new Store<readonly RunError[]>([]);
+  readonly isRunningAll = new Store(false);
+  readonly settings: Store<DecidingSettings | undefined>;
   /** Set if an engine has crashed or failed to start. */
   readonly engineError = new Store<string | undefined>(undefined);
   private readonly main: EngineConnection;
@@ -63,8 +75,12 @@ export class Workspace {
     this.files = new Store(embedded.files);
     this.course = new Store(embedded.course);
     this.runs = new Store<readonly Run[]>(embedded.runs);
-    this.main = new EngineConnection(embedded, (message) => this.engineError.set(message));
-    this.background = new EngineConnection(embedded, (message) => this.engineError.set(message));
+    const { files, folder, params, settings } = embedded;
+    this.settings = new Store(settings);
+    const options = { folder, params, settings, reported: selectionOf(embedded) };
+    const onCrash = (message: string) => this.engineError.set(message);
+    this.main = new EngineConnection(files, options, onCrash);
+    this.background = new EngineConnection(files, options, onCrash);
   }
 
   get hasUserPlugins(): boolean {
@@ -72,9 +88,15 @@ export class Workspace {
   }
 
   /** Replaces the files, after a change on disk or from a link, and discards all runs. */
-  replace(files: Readonly<Record<string, string>>, problems: readonly string[] = []): void {
-    this.main.replace(files);
-    this.background.replace(files);
+  replace(
+    files: Readonly<Record<string, string>>,
+    problems: readonly string[] = [],
+    settings = this.settings.value,
+  ): void {
+    this.main.replace(files, { settings, reported: undefined });
+    this.background.replace(files, { settings, reported: undefined });
+    this.settings.set(settings);
+    this.runErrors.set([]);
     this.readErrors.set(problems);
     this.runs.set([]);
     this.files.set(files);
@@ -95,34 +117,48 @@ export class Workspace {
       : new TranslatableError(msg`[no-scenario-in] there is no scenario in ${file}`);
   }
 
-  runAt(place: ScenarioLocation, seed?: number): Run | undefined {
-    return this.runs.value.find(
-      (run) =>
-        run.file === place.file &&
-        run.index === place.index &&
-        (seed === undefined || run.seed === seed),
-    );
+  /** Without a seed, a run that has failed comes first. */
+  runAt({ file, index }: ScenarioLocation, seed?: number): Run | undefined {
+    const runs = this.runs.value.filter((run) => run.file === file && run.index === index);
+    if (seed !== undefined) return runs.find((run) => run.seed === seed);
+    return runs.find(({ result }) => !result.passed) ?? runs[0];
   }
 
-  /** Runs a scenario, and replaces any earlier run with the same seed. */
-  async run(place: ScenarioLocation, seed?: number): Promise<Run> {
-    const run = await this.runWithoutStoring(place, seed);
-    this.checkReducedReplay(run);
-    this.store(run);
-    return run;
+  /** Provides a run with its chart. Without a seed, the scenario first runs with all of its own. */
+  async open(place: ScenarioLocation, seed?: number): Promise<void> {
+    const { seeds } = await this.infoOf(place);
+    if (seed === undefined && seeds.length > 1 && !this.runAt(place)) await this.runAll([place]);
+    const known = this.runAt(place, seed);
+    if (!known || known.result.interrupted)
+      return this.storeRerun(await this.runWithoutStoring(place, { seed: known?.seed ?? seed }));
+    // A run that was skipped or aborted has no trace to compare a replay with.
+    if (known.result.traceHash === '') return this.store({ ...known, chart: BLANK_CHART });
+    await this.repeat(known);
   }
 
-  /** For a report with reduced files: throws if the rerun's outcome or duration differs from the reported run. */
-  private checkReducedReplay({ file, index, seed, result }: Run): void {
-    const { isReduced, runs } = this.embedded;
-    const reported = runs.find(
-      (run) => run.file === file && run.index === index && run.seed === seed,
+  /** Replaces any earlier run with the same seed. @throws TranslatableError if that would contradict the report */
+  private storeRerun(run: Run): void {
+    const { file, index, seed, result } = run;
+    const reported = this.embedded.runs.find(
+      (one) => one.file === file && one.index === index && one.seed === seed,
     )?.result;
-    if (!isReduced || !reported || this.files.value !== this.embedded.files) return;
-    if (reported.passed === result.passed && reported.virtualTimeMs === result.virtualTimeMs)
-      return;
-    throw new TranslatableError(
-      msg`[needs-removed-values] This run cannot be replayed here, because it needs values that were removed from the files.`,
+    if (reported && !reported.interrupted && this.files.value === this.embedded.files) {
+      if (result.interrupted) return;
+      if (reported.passed !== result.passed || !this.isSameRun(reported, result))
+        throw this.replayError();
+    }
+    this.store(run);
+  }
+
+  private isSameRun(known: ScenarioResult, again: ScenarioResult): boolean {
+    return isSameRun(known, again, this.embedded.isReduced === true);
+  }
+
+  private replayError(): TranslatableError {
+    return new TranslatableError(
+      this.embedded.isReduced
+        ? msg`[needs-removed-values] This run cannot be replayed here, because it needs values that were removed from the files.`
+        : msg`[other-trace] The replay differs from the run in the report.`,
     );
   }
 
@@ -131,38 +167,48 @@ export class Workspace {
     this.runs.update((runs) => (old ? runs.with(runs.indexOf(old), run) : [...runs, run]));
   }
 
-  /** Runs a scenario without storing the result. With `longerMs`, its failed step waits longer. */
   async runWithoutStoring(
     { file, index }: ScenarioLocation,
-    seed?: number,
-    longerMs?: number,
+    options: Omit<RunRequest, 'scenario'>,
   ): Promise<Run> {
     const info = await this.infoOf({ file, index });
-    const used = seed ?? info.seed;
-    const request = { scenario: info.index, seed: used, longerMs };
+    const request = { ...options, scenario: info.index };
     let isFinished = false;
     // Progress updates use a separate message port, and can arrive after the result.
     const onEvent = (progress: RunProgress) => isFinished || this.progress.set(progress);
     onEvent({ timeMs: 0, step: '', share: 0 });
     try {
       const { run, result, chart } = await this.main.engine.run(request, proxy(onEvent));
-      return { file, index, seed: used, result, chart, engineId: run };
+      return { file, index, seed: result.seed, result, chart, engineId: run };
     } finally {
       isFinished = true;
       this.progress.set(undefined);
     }
   }
 
-  /** Runs several scenarios in sequence. To save memory, their charts are recreated when opened. */
-  async runAll(places: readonly ScenarioLocation[], seeds: number): Promise<void> {
+  /**
+   * Runs several scenarios in sequence, each with its own seeds or with `count` seeds. To save memory, their charts
+   * are recreated when opened.
+   */
+  async runAll(places: readonly ScenarioLocation[], count?: number): Promise<void> {
     this.isStopped = false;
-    for (const place of places) {
-      const { seed } = await this.infoOf(place);
-      for (let next = seed; next < seed + seeds && !this.isStopped; next++) {
-        const { engineId, chart, ...run } = await this.runWithoutStoring(place, next);
-        this.store({ ...run, chart: undefined });
-        if (engineId !== undefined) await this.main.engine.forget(engineId);
-      }
+    this.runErrors.set([]);
+    this.isRunningAll.set(true);
+    for (const { file, index } of places) {
+      await this.runSeeds({ file, index }, count).catch((error: Error) =>
+        this.runErrors.update((errors) => [...errors, { file, index, error }]),
+      );
+    }
+    this.isRunningAll.set(false);
+  }
+
+  private async runSeeds(place: ScenarioLocation, count: number | undefined): Promise<void> {
+    const { seeds } = await this.infoOf(place);
+    for (let at = 0; at < (count ?? seeds.length) && !this.isStopped; at++) {
+      const seed = seeds[at] ?? seeds.at(-1)! + 1 + at - seeds.length;
+      const { engineId, chart, ...run } = await this.runWithoutStoring(place, { seed });
+      if (engineId !== undefined) await this.main.engine.forget(engineId);
+      this.storeRerun({ ...run, chart: undefined });
     }
   }
 
@@ -188,15 +234,14 @@ export class Workspace {
     return replay;
   }
 
+  /** Keeps the verdict, and adds what was dropped to save memory. */
   private async repeat(run: Run): Promise<number> {
-    const replay = await this.runWithoutStoring(run, run.seed);
-    this.checkReducedReplay(replay);
-    if (!this.embedded.isReduced && replay.result.traceHash !== run.result.traceHash) {
-      throw new TranslatableError(
-        msg`[other-trace] The replay differs from the run in the report.`,
-      );
-    }
-    this.store({ ...replay, result: run.result, chart: run.chart ?? replay.chart });
+    const replay = await this.runWithoutStoring(run, { seed: run.seed, needsVerdict: false });
+    if (replay.result.interrupted && !run.result.interrupted)
+      throw new TranslatableError(msg`[replay-closed] the replay is closed`);
+    if (!this.isSameRun(run.result, replay.result)) throw this.replayError();
+    const result = run.chart ? run.result : { ...run.result, steps: replay.result.steps };
+    this.store({ ...replay, result, chart: run.chart ?? replay.chart });
     return replay.engineId!;
   }
 

@@ -3,14 +3,13 @@
 import type { ScenarioReport } from '../../../core/report/reporter.ts';
 import type { TaskHooks } from '../../../core/runner/pool/ordered-scheduler.ts';
 import {
+  commandForFailure,
   type PlannedRun,
-  replayCommand,
   scenarioRef,
   whyOffer,
 } from '../../../core/runner/pool/planned-run.ts';
 import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import type { CustomRunner } from '../../../core/runner/pool/run-worker.ts';
-import { HARM_PENDING } from '../../../core/runner/verdict/pending-jobs.ts';
 import {
   preparedForLevel,
   settleNotes,
@@ -152,11 +151,7 @@ export function withCommands(
 ): ScenarioReport {
   const { failure } = report;
   if (!failure) return report;
-  // Only the end of the whole timeline shows that a job is still pending.
-  const replay = replayCommand(
-    planned,
-    failure.by === HARM_PENDING ? planned.scenario.at : failure.at,
-  );
+  const replay = commandForFailure(planned, failure);
   const offersWhy = !session.experiments && !runnerFor(planned, session) && !session.interactiveRun;
   return {
     ...report,

@@ -11,15 +11,14 @@ import { packageVersion } from '../../../core/scenario/version.ts';
 import { warningNotes } from '../../output/warning-notes.ts';
 import type { Selection } from '../../selection/selection.ts';
 import type { Invocation } from './invocation.ts';
+import { decidingSettings } from './run-arguments.ts';
 import { executorOf } from './settings.ts';
 import { fingerprintScenarios } from './shard.ts';
 
 const DEFAULT_SEED = 1;
 
-export function describeRuns(
-  { flags, settings, uptime, loaded, reporter }: Invocation,
-  { runs, notes, sweepId }: Selection,
-): RunInfo {
+export function describeRuns(invocation: Invocation, { runs, notes, sweepId }: Selection): RunInfo {
+  const { flags, settings, uptime, loaded, reporter } = invocation;
   const warnings = unnotedWarnings(loaded.warnings, runs);
   const warned = warningNotes(warnings, loaded.loaded, flags.verbose);
   return {
@@ -42,6 +41,7 @@ export function describeRuns(
     ),
     software: flags.software,
     uptime,
+    settings: decidingSettings(invocation),
     plugins: pluginNames(loaded.registries.values()),
     ownPlugins: collectUserPlugins(loaded.registries.keys(), process.cwd()),
   };

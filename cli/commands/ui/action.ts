@@ -4,11 +4,17 @@ import { join, resolve } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { hasOutputMark, readFileHead } from '../../../core/base/output/marks.ts';
 import { writeOutput } from '../../../core/base/output/outputs.ts';
+import { compact } from '../../../core/base/util/lists.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import { redactForPage } from '../../../core/redaction/sources.ts';
 import { formatNote } from '../../../core/report/text/style.ts';
 import { pluralize } from '../../../core/report/text/units.ts';
 import { buildWebPage } from '../../../core/report/web/page.ts';
+import { ConfigProblems } from '../../../features/config/problems.ts';
+import {
+  loadProjectSettings,
+  type ProjectSettings,
+} from '../../../features/config/project-settings.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { WatchedFiles } from '../run/watch/files.ts';
 import { removeSolutions } from './homework.ts';
@@ -19,6 +25,7 @@ import { buildPlaygroundPage } from './playground.ts';
 
 export interface UiFlags {
   readonly color?: boolean;
+  readonly config?: string | boolean;
   readonly port?: number;
   readonly open?: boolean;
   readonly export?: string;
@@ -32,11 +39,12 @@ export async function uiCommand(target: string, flags: UiFlags): Promise<number>
   }
   const page = new CommandOutput(flags.color);
   const directory = new PageDirectory(target);
-  const found = await directory.read();
+  const project = await loadProjectSettings(flags.config ?? true, process.cwd());
+  const found = await directory.read(project.settings);
   const cannotShow = Object.keys(found.files).length === 0 || flags.export !== undefined;
   if (found.loaded.problems.length > 0 && cannotShow) return page.rejectFiles(found.loaded);
   if (flags.export !== undefined) return exportSite(flags.export, directory, found, page, flags);
-  return serve(directory, found, page, flags);
+  return serve(directory, found, project, page, flags);
 }
 
 async function exportSite(
@@ -58,7 +66,7 @@ async function exportSite(
   if (homework)
     for (const [name, text] of removeSolutions({ ...original.loaded, sources: texts }))
       texts.set(name, text);
-  const found = homework ? await directory.read(texts) : original;
+  const found = homework ? await directory.read(original.settings, texts) : original;
   if (found.loaded.problems.length > 0) return page.rejectFiles(found.loaded);
   const files = Object.fromEntries([...texts].filter(([name]) => Object.hasOwn(found.files, name)));
   const options = { mode: 'site', isHomework: homework, isReduced: reduced.isChanged } as const;
@@ -93,10 +101,12 @@ function maskOfSite({ loaded: { sources, scenarios, clusters } }: PageFiles) {
 async function serve(
   directory: PageDirectory,
   first: PageFiles,
+  firstProject: ProjectSettings,
   page: CommandOutput,
-  { port = 0, open }: UiFlags,
+  { port = 0, open, config = true }: UiFlags,
 ): Promise<number> {
   let found = first;
+  let project = firstProject;
   const server = new PageServer((changes) =>
     buildWebPage({
       ...buildPlaygroundPage(found, { mode: 'ui', live: { changes } }),
@@ -106,16 +116,26 @@ async function serve(
   const link = await server.open(port);
   let reading = Promise.resolve();
   const read = async () => {
-    found = await directory.read();
+    const errors: string[] = [];
+    try {
+      project = await loadProjectSettings(config, process.cwd());
+    } catch (error) {
+      if (!(error instanceof ConfigProblems || error instanceof QuorateError)) throw error;
+      errors.push(`${error.message}; the earlier settings still apply`);
+    }
+    found = await directory.read(project.settings);
     follow();
-    server.broadcast({ files: found.files, problems: found.problems, course: found.course });
+    const { files, settings, course, problems } = found;
+    server.broadcast({ files, settings, course, problems: [...errors, ...problems] });
   };
   const monitored = new WatchedFiles([directory.target], () => {
     reading = reading.then(read);
   });
   const follow = () =>
     monitored.setFiles({
-      files: [...found.loaded.sources.keys()].map((file) => resolve(directory.directory, file)),
+      files: compact([...found.loaded.sources.keys(), project.file]).map((file) =>
+        resolve(directory.directory, file),
+      ),
       code: [],
       codeDirectories: [],
     });

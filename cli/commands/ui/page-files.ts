@@ -8,6 +8,11 @@ import { basename, dirname, relative, resolve, sep } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { displayPath } from '../../../core/base/util/paths.ts';
 import type { Course } from '../../../core/report/web/embedded.ts';
+import {
+  type DecidingSettings,
+  loadSettingsOf,
+  NO_SETTINGS,
+} from '../../../core/scenario/deciding-settings.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import { isClusterName } from '../../../core/scenario/named-clusters.ts';
 import { isImportedFile } from '../../../core/scenario/source.ts';
@@ -15,6 +20,7 @@ import { loadCourse } from '../../../features/interactive/course/load-course.ts'
 
 export interface PageFiles {
   readonly loaded: LoadedFiles;
+  readonly settings: DecidingSettings;
   readonly course: Course | undefined;
   /** The text of each file, keyed by file name. */
   readonly files: Readonly<Record<string, string>>;
@@ -43,8 +49,9 @@ export class PageDirectory {
   }
 
   /** `texts` overrides the contents of files, by name. */
-  async read(texts?: ReadonlyMap<string, string>): Promise<PageFiles> {
-    const found = await loadCourse([resolve(this.target)], { cwd: this.directory, texts });
+  async read(settings = NO_SETTINGS, texts?: ReadonlyMap<string, string>): Promise<PageFiles> {
+    const options = { ...loadSettingsOf(settings), cwd: this.directory, texts };
+    const found = await loadCourse([resolve(this.target)], options);
     const { loaded, course, courseFiles } = found;
     const files: Record<string, string> = {};
     const problems: string[] = [];
@@ -62,7 +69,7 @@ export class PageDirectory {
     const opened =
       this.isFile && courseFiles.length === 0 ? displayPath(folder, resolve(target)) : undefined;
     const targetName = basename(resolve(target));
-    return { loaded, course, files, problems, folder, opened, targetName };
+    return { loaded, settings, course, files, problems, folder, opened, targetName };
   }
 
   private isAllowed(name: string): boolean {

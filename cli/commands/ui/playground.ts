@@ -16,7 +16,7 @@ type PlaygroundOptions = Pick<PageData, 'mode' | 'live' | 'links' | 'isReduced'>
 };
 
 export function buildPlaygroundPage(
-  { loaded, course, files, opened, folder, targetName }: PageFiles,
+  { loaded, settings, course, files, opened, folder, targetName }: PageFiles,
   { title, isHomework, ...more }: PlaygroundOptions,
 ): WebPage {
   const { scenarios, clusters, registries } = loaded;
@@ -32,6 +32,7 @@ export function buildPlaygroundPage(
     embedded: {
       title: heading,
       files,
+      settings,
       course,
       runs: [],
       ...more,

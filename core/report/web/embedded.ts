@@ -5,9 +5,9 @@
 
 import type { Translatable } from '../../base/errors/message.ts';
 import type { RunChart } from '../../scenario/chart.ts';
+import type { DecidingSettings } from '../../scenario/deciding-settings.ts';
 import type { Trouble } from '../../scenario/exercise.ts';
-import type { ScenarioResult } from '../../scenario/result.ts';
-import type { UptimeSetting } from '../../scenario/uptime.ts';
+import type { ScenarioReport } from '../reporter.ts';
 
 /** The ids of the elements that the page uses. */
 export const PAGE_ELEMENT_IDS = {
@@ -34,10 +34,10 @@ export interface PageData extends Translatable {
   readonly folder?: string | undefined;
   /** The `--param` values that the runs used. */
   readonly params?: Readonly<Record<string, string>>;
-  /** The `--software` versions that the runs used. */
-  readonly software?: Readonly<Record<string, string>> | undefined;
-  /** From `--uptime` or the configuration file. */
-  readonly uptime?: UptimeSetting | undefined;
+  /** Those of the report's runs, or else those of the project. */
+  readonly settings?: DecidingSettings | undefined;
+  /** True if the runs are one shard, which leaves a part of the verdict to `merge-reports`. */
+  readonly isShard?: boolean | undefined;
   /** The scenario to open first. If undefined, the page opens the overview. */
   readonly open?: (ScenarioLocation & Pick<CourseLesson, 'lessonStart'>) | undefined;
   /** Completed runs, failures first. Empty for `ui` and `site`. */
@@ -67,7 +67,7 @@ export interface ScenarioLocation {
 export interface EmbeddedRun extends ScenarioLocation {
   readonly seed: number;
   /** If `chart` is undefined, `steps` is empty too. The page recomputes both by repeating the run. */
-  readonly result: ScenarioResult;
+  readonly result: ScenarioReport;
   readonly chart: RunChart | undefined;
 }
 
@@ -141,6 +141,7 @@ export interface LiveSource {
 export interface LiveUpdate {
   /** All files, as in `PageData`. */
   readonly files: Readonly<Record<string, string>>;
+  readonly settings: DecidingSettings;
   /** Why files could not be read: one sentence each. */
   readonly problems: readonly string[];
   readonly course?: Course | undefined;

@@ -12,7 +12,7 @@ test.each(['zk-ensemble', 'yarn-ha', 'hbase'])(
     const all = [...names, 'clusters/ha-hdfs/cluster.yaml'];
     const files = Object.fromEntries(all.map((name) => [name, readFileSync(name, 'utf8')]));
     const engine = openEngine();
-    const { scenarios } = await engine.open(files, undefined, undefined, names.slice(0, 1));
+    const { scenarios } = await engine.open(files, {}, names.slice(0, 1));
     const { index, lessonStart } = scenarios[0]!;
     const reader = await LabClient.at(engine, { scenario: index, at: { stepPath: lessonStart! } });
     for (const [at, { en, zh, lines }] of reader.sections.entries()) {

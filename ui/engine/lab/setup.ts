@@ -17,7 +17,13 @@ import { formatBaseScenario } from '../../../features/interactive/shell/base.ts'
 import { AFTER_LAST_STEP, FileSteps } from '../../../features/interactive/shell/file-steps.ts';
 import type { TypedStep } from '../../../features/interactive/shell/plain-step.ts';
 import { formatSession } from '../../../features/interactive/shell/session-text.ts';
-import { isScenario, type LoadedModel, loadExtraFile, type OpenFiles } from '../open-files.ts';
+import {
+  isScenario,
+  type LoadedModel,
+  loadExtraFile,
+  modelForLab,
+  type OpenFiles,
+} from '../open-files.ts';
 import type { LabRequest } from '../protocol.ts';
 
 export interface LabSetup {
@@ -36,11 +42,9 @@ export interface LabSetup {
   toScenarioText(name: string, steps: readonly TypedStep[]): string;
 }
 
-export async function prepareLab(
-  { files, model }: LoadedModel,
-  request: LabRequest,
-): Promise<LabSetup> {
-  const { seed } = request;
+export async function prepareLab(chosen: LoadedModel, request: LabRequest): Promise<LabSetup> {
+  const { files, model } = await modelForLab(chosen);
+  const { seed = files.settings.seeds?.[0] } = request;
   if (!isScenario(model)) return prepareClusterLab(files, model, seed);
   const { exercise } = model;
   const source = files.loaded.sources.get(model.file) ?? '';

@@ -6,6 +6,7 @@ import { language, t, translateField } from '../language/language.ts';
 import { LanguageSwitch } from '../language/language-switch.tsx';
 import { Brand } from '../parts/brand.tsx';
 import { useStore } from '../parts/hooks.ts';
+import { Paragraph } from '../parts/inline-markup.tsx';
 import { Progress } from '../parts/progress.tsx';
 import type { Workspace } from '../workspace.ts';
 import {
@@ -31,6 +32,8 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
   const [opened, setOpened] = useState<LoadResult>();
   const unread = useStore(workspace.readErrors);
   const progress = useStore(workspace.progress);
+  const isBusy = useStore(workspace.isRunningAll) || progress !== undefined;
+  const runErrors = useStore(workspace.runErrors);
   const [filter, setFilter] = useState('');
   useEffect(() => {
     // A report lists only its runs, and so does not need the engine.
@@ -80,14 +83,21 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
           value={filter}
           onInput={({ currentTarget }) => setFilter(currentTarget.value)}
         />
-        {!progress && <RunAllForm workspace={workspace} entries={runnable} />}
+        {!isBusy && <RunAllForm workspace={workspace} entries={runnable} />}
       </div>
-      {(progress || isLoading) && <Progress workspace={workspace} />}
+      {(isBusy || isLoading) && <Progress workspace={workspace} />}
       <Problems problems={opened?.problems ?? []} />
       {unread.map((sentence) => (
         <p key={sentence} class="problem">
           {sentence}
         </p>
+      ))}
+      {runErrors.map(({ file, index, error }) => (
+        <Paragraph
+          key={`${file} ${index}`}
+          class="problem"
+          text={`${file}: ${translateField(error, 'message')}`}
+        />
       ))}
       {groups.map(({ title, entries, isExpanded }) => (
         <details key={title} class="group" open={isExpanded || isShort}>
@@ -120,14 +130,14 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
 
 function RunAllForm({ workspace, entries }: { workspace: Workspace; entries: OverviewEntry[] }) {
   // Kept as a string, because the field can be empty while the user edits it.
-  const [typed, setTyped] = useState('1');
-  const seeds = Number(typed) || 1;
+  const [typed, setTyped] = useState<string>();
+  const usual = useStore(workspace.settings)?.seeds?.length ?? 1;
   if (entries.length === 0) return null;
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        workspace.runAll(entries, seeds);
+        workspace.runAll(entries, Number(typed) || undefined);
       }}
     >
       <button type="submit">
@@ -140,8 +150,8 @@ function RunAllForm({ workspace, entries }: { workspace: Workspace; entries: Ove
         <input
           type="number"
           min={1}
-          max={1_000}
-          value={typed}
+          max={Math.max(1_000, usual)}
+          value={typed ?? usual}
           onInput={({ currentTarget }) => setTyped(currentTarget.value)}
         />
       </label>

@@ -22,7 +22,11 @@ export function mayPassLater({ result }: Run): boolean {
 }
 
 export async function runExtended(workspace: Workspace, run: Run): Promise<ExtendedRun> {
-  const later = await workspace.runWithoutStoring(run, run.seed, EXTENSION_MS);
+  const later = await workspace.runWithoutStoring(run, {
+    seed: run.seed,
+    longerMs: EXTENSION_MS,
+    needsVerdict: false,
+  });
   const path = run.result.failure?.step;
   const step = later.result.steps.find((result) => result.path === path);
   return { run: later, passedAtMs: step?.passed ? step.endMs : undefined, longerMs: EXTENSION_MS };

@@ -29,7 +29,7 @@ export function RunScreen({ workspace, address }: RunScreenProps) {
     const play = async () => {
       const { isCluster, exercise } = await workspace.infoOf({ file, index });
       if (isCluster || exercise) location.replace(toFragment({ ...address, screen: 'lab' }));
-      else await workspace.run({ file, index }, seed);
+      else await workspace.open({ file, index }, seed);
     };
     if (!run?.chart) play().catch(setError);
     else if (lesson && !lesson.lessonStart) saveWork(lessonAddress(lesson), { isDone: true });

@@ -38,6 +38,7 @@ function project(): string {
 
 test('the link opens a page with the files of the cluster, and receives changes', async () => {
   const folder = project();
+  writeFileSync(join(folder, 'quorate.config.yaml'), 'strictLevel: 1\n');
   const { child, ended } = start(['ui', 'a.yaml'], {}, folder);
   let printed = '';
   while (!printed.includes('Ctrl-C')) printed += (await once(child.stdout!, 'data'))[0];
@@ -69,16 +70,23 @@ test('the link opens a page with the files of the cluster, and receives changes'
   expect(page).toContain('a &lt;/script&gt;&lt;!-- scenario');
 
   const changes = await fetch(new URL(live!.changes, link));
-  writeFileSync(join(folder, 'zoo.cfg'), 'dataDir=/data\nclientPort=2182\n');
-  let heard = '';
-  const decoder = new TextDecoder();
-  for await (const part of changes.body!) {
-    heard += decoder.decode(part, { stream: true });
-    if (/^data: .*\n\n/m.test(heard)) break;
-  }
-  const news = JSON.parse(/^data: (.*)$/m.exec(heard)![1]!) as LiveUpdate;
+  const stream = changes.body!.pipeThrough(new TextDecoderStream()).getReader();
+  const updateAfter = async (name: string, text: string): Promise<LiveUpdate> => {
+    writeFileSync(join(folder, name), text);
+    let heard = '';
+    while (!/^data: .*\n\n/m.test(heard)) heard += (await stream.read()).value;
+    return JSON.parse(/^data: (.*)$/m.exec(heard)![1]!);
+  };
+  const news = await updateAfter('zoo.cfg', 'dataDir=/data\nclientPort=2182\n');
   expect(news.files['zoo.cfg']).toContain('2182');
+  expect((await updateAfter('quorate.config.yaml', 'strictLevel: 3\n')).settings.strictLevel).toBe(
+    3,
+  );
+  const broken = await updateAfter('quorate.config.yaml', 'strictLevel: 9\n');
+  expect(broken.problems[0]).toContain('`strictLevel`');
+  expect(broken.settings.strictLevel).toBe(3);
 
+  await stream.cancel();
   child.kill('SIGINT');
   expect((await ended).code).toBe(0);
 });

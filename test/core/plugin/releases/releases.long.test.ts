@@ -49,9 +49,9 @@ describe('defaults', () => {
     const { stdout } = await here.run('run', 'a.yaml', '-v', '--reporter', 'pretty', ...flags);
     expect(stdout).toContain('│ values 120000\n');
     expect(stdout).toMatch(/replay .*--software hadoop=3\.4\.2/);
-    const { files, folder, params, software, runs } = embeddedIn(here.read('report.html'));
+    const { files, runs, ...options } = embeddedIn(here.read('report.html'));
     const engine = openEngine();
-    await engine.open(files, folder, params, ['a.yaml'], software);
+    await engine.open(files, options, ['a.yaml']);
     const { result } = await engine.run({ scenario: 0 });
     expect(result.traceHash).toBe(runs[0]?.result.traceHash);
   });

@@ -44,7 +44,7 @@ test('the HTML report lists failures first, with charts, escaped markup and the 
   ]);
   expect(runs[0]!.chart!.hosts.map(({ name }) => name)).toEqual(['m1']);
   const engine = openEngine();
-  const { scenarios } = await engine.open(files, undefined, params);
+  const { scenarios } = await engine.open(files, { params });
   const replayed = await engine.run({ scenario: scenarios[runs[0]!.index]!.index });
   expect(replayed.result.traceHash).toBe(runs[0]!.result.traceHash);
   expect(stdout).toContain('&lt;script&gt;two&lt;/script&gt;');

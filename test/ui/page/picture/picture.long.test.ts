@@ -8,9 +8,11 @@ import { hostsAt, messagesAt } from '../../../../ui/page/picture/scene.ts';
 test('the lock outlives its host, fencing calls are lost, and the NameNode has its pages', async () => {
   const engine = openEngine();
   const file = 'clusters/ha-hdfs/fencing-in-order.yaml';
-  const { scenarios } = await engine.open((await new PageDirectory(file).read()).files, '/', {}, [
-    file,
-  ]);
+  const { scenarios } = await engine.open(
+    (await new PageDirectory(file).read()).files,
+    { folder: '/' },
+    [file],
+  );
   const { chart } = await engine.run({ scenario: 0 });
   const [outage] = chart.faults;
   const holders = (timeMs: number) =>

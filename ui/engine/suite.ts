@@ -1,0 +1,88 @@
+/** Finds the runs that `quorate run` judges together, and gives one of them its verdict. */
+
+import type { ScenarioReport } from '../../core/report/reporter.ts';
+import { type PlannedRun, withSeeds } from '../../core/runner/pool/planned-run.ts';
+import { truncateAtLine } from '../../core/runner/up-to-line.ts';
+import { conclude, placeOfRun, SuiteJudge } from '../../core/runner/verdict/verdict.ts';
+import { type DecidingSettings, isSweep } from '../../core/scenario/deciding-settings.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { OpenFiles } from './open-files.ts';
+
+export interface SuiteRun extends Pick<PlannedRun, 'scenario' | 'seed' | 'cut'> {
+  /** The scenario before its timeline was cut. */
+  readonly whole: ScenarioModel;
+}
+
+/** The runs of one file, with the one that was asked for. */
+export class Suite {
+  readonly run: SuiteRun;
+  readonly settings: DecidingSettings;
+  private readonly runs: readonly SuiteRun[];
+  private readonly isShard: boolean;
+
+  /** A seed that is not among the scenario's own is judged as with `--seed`. */
+  constructor(files: OpenFiles, scenario: ScenarioModel, seed: number) {
+    const isPlanned = plannedSeeds(files, scenario).includes(seed);
+    const cells = cellsOf(files, scenario);
+    this.settings = isPlanned ? files.settings : { ...files.settings, seeds: [seed] };
+    this.isShard = isPlanned && files.reported?.isShard === true;
+    this.runs = cells.flatMap((whole) => {
+      const reported = reportedRuns(files, whole);
+      if (files.reported && reported.length === 0 && whole !== scenario) return [];
+      const line = reported[0]?.line;
+      const part =
+        line === undefined ? { scenario: whole, cut: undefined } : truncateAtLine(whole, line);
+      const seeds = isPlanned ? plannedSeeds(files, whole) : [seed];
+      return seeds.map((own) => ({ ...part, whole, seed: own }));
+    });
+    this.run = this.runs.find((run) => run.whole === scenario && run.seed === seed)!;
+  }
+
+  /** @param reportOf runs one of the earlier runs, and settles its notes */
+  async judge(
+    report: ScenarioReport,
+    reportOf: (run: SuiteRun) => Promise<ScenarioReport>,
+  ): Promise<ScenarioReport> {
+    const judge = new SuiteJudge(this.isShard);
+    for (const run of report.passed && !this.isShard ? this.earlierRuns() : []) {
+      const earlier = await reportOf(run);
+      if (earlier.interrupted) return conclude(report, { interrupted: true });
+      judge.judge(earlier, this.placeOf(run));
+    }
+    return judge.judge(report, this.placeOf(this.run));
+  }
+
+  /** Only the last run of a file or of a sweep can fail because of the others. */
+  private earlierRuns(): readonly SuiteRun[] {
+    const { runs, run, settings } = this;
+    const earlier = runs.slice(0, runs.indexOf(run));
+    if (settings.strictLevel && run === runs.at(-1)) return earlier;
+    const { sometimes, seedLimits } = run.scenario;
+    const endsSweep = isSweep(settings) && this.placeOf(run).isLastSeed;
+    if (!endsSweep || sometimes.length + seedLimits.length === 0) return [];
+    return earlier.filter(({ whole }) => whole === run.whole);
+  }
+
+  /** Without a strict level, notes fail nothing. So each run keeps its own, and needs no other run. */
+  private placeOf(run: SuiteRun) {
+    const place = placeOfRun(this.runs, this.runs.indexOf(run), this.settings);
+    return place.strictLevel ? place : { ...place, isLastOfFile: true };
+  }
+}
+
+/** The seeds with which the report has run a scenario, or else those with which `quorate run` would. */
+export function plannedSeeds(files: OpenFiles, scenario: ScenarioModel): number[] {
+  const reported = reportedRuns(files, scenario);
+  const runs = reported.length > 0 ? reported : withSeeds([scenario], files.settings.seeds);
+  return runs.map(({ seed }) => seed).sort((a, b) => a - b);
+}
+
+function reportedRuns(files: OpenFiles, scenario: ScenarioModel) {
+  const at = cellsOf(files, scenario).indexOf(scenario);
+  const { runs = [] } = files.reported ?? {};
+  return runs.filter(({ file, index }) => file === scenario.file && index === at);
+}
+
+function cellsOf({ loaded }: OpenFiles, { file }: ScenarioModel): ScenarioModel[] {
+  return loaded.scenarios.filter((cell) => cell.file === file);
+}
