@@ -15,7 +15,7 @@ export interface ProjectSettings {
  */
 export async function loadProjectSettings(
   choice: string | boolean,
-  directory: string,
+  directory = process.cwd(),
 ): Promise<ProjectSettings> {
   const none = { settings: NO_SETTINGS, file: undefined };
   if (choice === false || (choice === true && !hasConfig(directory))) return none;

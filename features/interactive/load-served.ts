@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
+import type { LoadSettings } from '../../core/scenario/deciding-settings.ts';
 import type { ClusterModel, ScenarioModel } from '../../core/scenario/model.ts';
 import { rejectCommands } from '../../core/scenario/real-members.ts';
 import { type LoadedFiles, loadProject } from '../import/load-project.ts';
@@ -15,7 +16,7 @@ export interface ServedFile {
   readonly text?: string | undefined;
 }
 
-export interface LoadServedOptions extends BaseOverrides {
+export interface LoadServedOptions extends BaseOverrides, Partial<Pick<LoadSettings, 'software'>> {
   readonly timeline: ServedFile | undefined;
   readonly params: Readonly<Record<string, string>>;
   readonly cwd: string;
@@ -35,7 +36,7 @@ export async function loadServedScenario(
   file: ServedFile,
   options: LoadServedOptions,
 ): Promise<ServedScenario | LoadedFiles> {
-  const { timeline, start, seed, params, cwd } = options;
+  const { timeline, start, seed, params, cwd, software } = options;
   if (timeline && start !== undefined) {
     throw new QuorateError('command-line/together', {
       first: '`--timeline`',
@@ -55,7 +56,7 @@ export async function loadServedScenario(
     return toServedScenario({ ...base.scenario, name, file: base.file }, base.files, seed);
   }
   const texts = new Map([file, timeline].flatMap(({ name, text }) => (text ? [[name, text]] : [])));
-  const files = await loadProject([timeline.name], { params, cwd, texts });
+  const files = await loadProject([timeline.name], { params, cwd, texts, software });
   if (files.problems.length > 0) return files;
   const [scenario, another] = files.scenarios;
   if (!scenario) throw new QuorateError('serve/no-timeline', { file: timeline.name });

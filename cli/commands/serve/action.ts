@@ -2,8 +2,9 @@
 
 import { checkOutput } from '../../../core/base/output/outputs.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { formatNote } from '../../../core/report/text/style.ts';
+import { formatNote, styleForStream } from '../../../core/report/text/style.ts';
 import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
+import { loadProjectSettings } from '../../../features/config/project-settings.ts';
 import {
   loadServedScenario,
   type ServedScenario,
@@ -36,6 +37,7 @@ import {
 } from './format.ts';
 
 interface ServeFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'>, UserStores {
+  readonly config?: string | boolean;
   readonly timeline?: string;
   readonly start?: string;
   readonly port?: PortOptions;
@@ -52,16 +54,24 @@ interface ServeFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'>, UserSto
   readonly executor: 'threads' | 'inline';
 }
 
+const NOT_STRICT =
+  "the project's strict level does not apply to a served timeline, so a vacuous check does not fail it";
+
 /** Returns the exit code. @throws QuorateError for invalid flags, files or ports */
 export async function serveCommand(file: string, flags: ServeFlags): Promise<number> {
   const thread = new ServingThread();
   try {
     const { timeline, start, seed, param: params = {}, record } = flags;
     const timelineFile = timeline === undefined ? undefined : { name: timeline };
-    const options = { timeline: timelineFile, start, seed, params, cwd: process.cwd() };
+    const { software, strictLevel } = (await loadProjectSettings(flags.config ?? true)).settings;
+    const options = { timeline: timelineFile, start, seed, params, software, cwd: process.cwd() };
     const loaded = await loadServedScenario({ name: file }, options);
     if ('problems' in loaded) return await new CommandOutput(flags.color).rejectFiles(loaded);
     if (record !== undefined) checkOutput(record);
+    if (timeline !== undefined && strictLevel !== undefined) {
+      const style = styleForStream(flags.color, process.stderr);
+      process.stderr.write(`${formatNote(NOT_STRICT, style)}\n`);
+    }
     const wanted = {
       ...flags,
       ...flags.port,

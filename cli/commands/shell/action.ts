@@ -13,6 +13,7 @@ import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../../core/scenario/result.ts';
 import { defaultExecutor } from '../../../core/workers/default-executor.ts';
+import { loadProjectSettings } from '../../../features/config/project-settings.ts';
 import { promptAfterFailure } from '../../../features/interactive/shell/after-failure.ts';
 import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
 import { loadBaseScenario } from '../../../features/interactive/shell/load-base.ts';
@@ -31,6 +32,7 @@ import { openShellIO } from '../../terminal/terminal-io.ts';
 import { troublesWithExercises } from '../troubles/log-lines.ts';
 
 export interface ShellFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'> {
+  readonly config?: string | boolean;
   readonly start?: string;
   readonly executor?: 'threads' | 'inline';
   /** The control URL of a running `quorate serve` to attach to. */
@@ -44,7 +46,10 @@ export async function shellCommand(path: string, flags: ShellFlags): Promise<num
   const interruption = new SignalHandler();
   try {
     const choices = { start: flags.start, seed: flags.seed };
-    const options = { ...choices, flag: '`quorate shell`', params: flags.param ?? {} };
+    // `run` must be able to repeat a saved session.
+    const { software, uptime } = (await loadProjectSettings(flags.config ?? true)).settings;
+    const params = flags.param ?? {};
+    const options = { ...choices, flag: '`quorate shell`', params, software, uptime };
     const { scenario, files, file, source } = await loadBaseScenario(path, options);
     if (!scenario) return await page.rejectFiles(files);
     const registry = files.registries.get(scenario.cluster)!;

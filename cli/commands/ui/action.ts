@@ -39,7 +39,7 @@ export async function uiCommand(target: string, flags: UiFlags): Promise<number>
   }
   const page = new CommandOutput(flags.color);
   const directory = new PageDirectory(target);
-  const project = await loadProjectSettings(flags.config ?? true, process.cwd());
+  const project = await loadProjectSettings(flags.config ?? true);
   const found = await directory.read(project.settings);
   const cannotShow = Object.keys(found.files).length === 0 || flags.export !== undefined;
   if (found.loaded.problems.length > 0 && cannotShow) return page.rejectFiles(found.loaded);
@@ -118,7 +118,7 @@ async function serve(
   const read = async () => {
     const errors: string[] = [];
     try {
-      project = await loadProjectSettings(config, process.cwd());
+      project = await loadProjectSettings(config);
     } catch (error) {
       if (!(error instanceof ConfigProblems || error instanceof QuorateError)) throw error;
       errors.push(`${error.message}; the earlier settings still apply`);

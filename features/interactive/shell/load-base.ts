@@ -3,6 +3,7 @@
 import { dirname, join } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
+import type { LoadSettings } from '../../../core/scenario/deciding-settings.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { type LoadedFiles, loadProject } from '../../import/load-project.ts';
 import { type BaseOverrides, formatBaseScenario } from './base.ts';
@@ -10,7 +11,9 @@ import { type BaseOverrides, formatBaseScenario } from './base.ts';
 /** The file name of the in-memory base scenario. It is given the user's file's folder, so relative paths work. */
 const UNSAVED = '(typed).yaml';
 
-export interface BaseOptions extends BaseOverrides {
+export interface BaseOptions
+  extends BaseOverrides,
+    Partial<Pick<LoadSettings, 'software' | 'uptime'>> {
   /** The name of the caller for error messages: `quorate shell`. */
   readonly flag: string;
   readonly params: Readonly<Record<string, string>>;
@@ -30,9 +33,9 @@ export interface BaseScenario {
 
 /** @throws QuorateError shell/one-scenario */
 export async function loadBaseScenario(file: string, options: BaseOptions): Promise<BaseScenario> {
-  const { params, cwd = process.cwd(), text, flag, start, seed } = options;
+  const { params, cwd = process.cwd(), text, flag, start, seed, software, uptime } = options;
   const texts = new Map(text === undefined ? [] : [[file, text]]);
-  const loaded = await loadProject([file], { params, cwd, texts });
+  const loaded = await loadProject([file], { params, cwd, texts, software, uptime });
   if (loaded.problems.length > 0) return { scenario: undefined, files: loaded, file, source: '' };
   const count = loaded.clusters.length + loaded.scenarios.length;
   if (count !== 1) throw new QuorateError('shell/one-scenario', { flag, count });
@@ -40,7 +43,7 @@ export async function loadBaseScenario(file: string, options: BaseOptions): Prom
   const source = loaded.sources.get(model.file)!;
   const name = toPosixPath(join(dirname(model.file), UNSAVED));
   texts.set(name, formatBaseScenario(model.file, source, { start, seed }));
-  const files = await loadProject([name], { params, cwd, texts });
+  const files = await loadProject([name], { params, cwd, texts, software, uptime });
   const [scenario] = files.problems.length > 0 ? [] : files.scenarios;
   return { scenario, files, file: model.file, source };
 }
