@@ -1,12 +1,12 @@
 /** The time-outs and counts of retries that ran out in a run, and the scenario with higher ones. */
 
 import { groupBy, maxBy } from '../../core/base/util/lists.ts';
-import type { ConfPlan, HostPlan } from '../../core/plugin/cluster-plan.ts';
+import type { HostPlan } from '../../core/plugin/cluster-plan.ts';
 import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import type { SpentLimit } from '../../core/runner/collectors/progress.ts';
+import { currentName, fileOfKey, filesWith, withKey } from '../../core/runner/replay/with-key.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
-import { removeXmlProperty, setKey } from '../../core/stdlib/formats/edit-keys.ts';
 
 export interface LimitCandidate {
   /** The name of the file that declares the key. */
@@ -37,7 +37,7 @@ export class Limits {
   ): LimitCandidate[] {
     return groupBy(spent, ({ key }) => key).flatMap((same) => {
       const limit = same[0]!.key;
-      const file = this.fileOf(limit);
+      const file = fileOfKey(this.registry, limit);
       if (file === undefined) return [];
       const values = same.map(({ lane, amount }) => {
         const host = hosts.find(({ index }) => index === lane);
@@ -53,30 +53,19 @@ export class Limits {
 
   /** The new values hold on all hosts from the start, and no `configure` takes them back. */
   raised(scenario: ScenarioModel, limits: readonly LimitCandidate[]): ScenarioModel {
-    let {
-      timeline,
-      cluster: { hosts },
-    } = scenario;
-    for (const limit of limits) {
-      hosts = hosts.map((host) => this.onHost(host, limit));
-      timeline = timeline.map((step) => this.inStep(step, limit));
-    }
-    return { ...scenario, timeline, cluster: { ...scenario.cluster, hosts } };
-  }
-
-  private fileOf(key: string): string | undefined {
-    const [name] =
-      [...this.registry.configurationFiles].find(
-        ([, { definition }]) =>
-          Object.hasOwn(definition.keys, key) && definition.format !== 'document',
-      ) ?? [];
-    return name;
+    return limits.reduce(
+      (changed, { file, limit, value }) =>
+        withKey(changed, this.registry, { file, key: limit, value }),
+      scenario,
+    );
   }
 
   private configured(key: string, steps: readonly Step[]): string | undefined {
     const values = steps.flatMap((step) =>
       step.verb === 'configure'
-        ? Object.entries(step.set).filter(([name]) => this.currentName(step.file, name) === key)
+        ? Object.entries(step.set).filter(
+            ([name]) => currentName(this.registry, step.file, name) === key,
+          )
         : [],
     );
     return values.at(-1)?.[1];
@@ -86,48 +75,6 @@ export class Limits {
     const written = filesWith(key, host).at(-1)?.keys[key];
     return written ?? keyCatalogue(this.registry).defaultOf({ file, key }, host);
   }
-
-  /** A daemon may load several files, so the key is also raised in the others that have it. */
-  private onHost(host: HostPlan, { file, limit, value }: LimitCandidate): HostPlan {
-    const { path } = this.definitionOf(file);
-    const own = host.conf[file] ?? { name: file, path, text: '', keys: {} };
-    const conf = { ...host.conf };
-    for (const plan of [own, ...filesWith(limit, host)]) {
-      const name = host.release?.formerNames?.[limit] ?? limit;
-      const includes = Object.entries(plan.includes ?? {}).map(([included, text]) => [
-        included,
-        removeXmlProperty(text, [limit, name]),
-      ]);
-      conf[plan.name] = {
-        ...plan,
-        text: setKey(plan.text, this.definitionOf(plan.name), name, value),
-        keys: { ...plan.keys, [limit]: value },
-        includes: Object.fromEntries(includes),
-      };
-    }
-    return { ...host, conf };
-  }
-
-  private inStep(step: Step, candidate: LimitCandidate): Step {
-    if ('steps' in step)
-      return { ...step, steps: step.steps.map((inner) => this.inStep(inner, candidate)) };
-    if (step.verb !== 'configure') return step;
-    const stays = (name: string) => this.currentName(step.file, name) !== candidate.limit;
-    const set = Object.fromEntries(Object.entries(step.set).filter(([name]) => stays(name)));
-    return { ...step, set, unset: step.unset.filter(stays) };
-  }
-
-  private currentName(file: string, key: string): string {
-    return this.definitionOf(file).renamed?.[key] ?? key;
-  }
-
-  private definitionOf(file: string) {
-    return this.registry.configurationFiles.get(file)!.definition;
-  }
-}
-
-function filesWith(key: string, { conf }: HostPlan): ConfPlan[] {
-  return Object.values(conf).filter(({ keys }) => Object.hasOwn(keys, key));
 }
 
 /** No retry at all counts as one, which can be multiplied. */
