@@ -7,6 +7,7 @@ import type { CaveatResult, Failure } from '../scenario/result.ts';
 import { describeCapped } from './failure/capped.ts';
 import type { ScenarioReport } from './reporter.ts';
 import { formatAssumptions, isStopOrder } from './summary/assumptions.ts';
+import { describeDecisiveSync } from './summary/decisive-syncs.ts';
 import { formatSubstitutions } from './summary/substituted-releases.ts';
 import { describeSeed } from './summary/uptime.ts';
 import { sanitizeLine } from './text/clean.ts';
@@ -115,6 +116,7 @@ export function runNotes(scenario: ScenarioReport, isWhole = true): Note[] {
   for (const line of formatAssumptions([scenario], isWhole)) addNote(line);
   for (const capped of scenario.capped ?? [])
     if (isWhole || !capped.isDefault) addNote(english(describeCapped(capped)));
+  for (const sync of scenario.decisiveSyncs ?? []) addNote(english(describeDecisiveSync(sync)));
   if (scenario.real) {
     const slack = `time limits are extended by ${humanDuration(scenario.real.slackMs)}`;
     addNote(

@@ -7,6 +7,7 @@ import type { Violation } from '../plugin/matchers/world.ts';
 import type { Span } from '../plugin/values/source.ts';
 import type { CappedTime } from '../simulator/host/records/capped.ts';
 import type { HitCall } from '../simulator/host/records/hit-call.ts';
+import type { SyncEffect } from '../simulator/host/records/optional-syncs.ts';
 import type { FailingCall, RoleAwait } from './call-log.ts';
 import type { ExperimentResult, LeftOut, RaisedLimit } from './experiment-result.ts';
 import type { EarlyCheck, FollowedCheck, WatchOutcome } from './watches.ts';
@@ -60,6 +61,8 @@ export interface ScenarioResult {
   readonly followedChecks?: readonly FollowedCheck[];
   /** Only between a run of a sweep and its verdict: the roles that restart in about the same time with every seed. */
   readonly unvariedRestarts?: readonly string[];
+  /** Only between a run and its verdict: the keys that mattered to a file when a host lost its power. */
+  readonly syncEffects?: readonly SyncOfHost[];
   /** Only in a replay that watches early checks. */
   readonly watch?: WatchOutcome;
   /** Points at which the real software may behave differently, earliest first. Absent if none. */
@@ -70,6 +73,8 @@ export interface ScenarioResult {
   readonly substitutedReleases?: readonly SubstitutedRelease[];
   /** Times that programs asked for and did not get. Absent if none. */
   readonly capped?: readonly CappedResult[];
+  /** The keys that have decided whether data survived a power failure, and with that the verdict. Absent if none. */
+  readonly decisiveSyncs?: readonly DecisiveSync[];
   /** For a failed run of `assess` or `explore`: the last warnings and errors of all logs. */
   readonly warnings?: readonly string[];
   /** For a cell of a matrix, and a run of `assess`, `rehearse` or `explore`: the daemons that ended by themselves with an error. */
@@ -140,6 +145,21 @@ export interface CappedResult extends CappedTime {
   readonly key?: string;
   /** They asked for a default that nobody has chosen. */
   readonly isDefault?: boolean;
+}
+
+export interface SyncOfHost {
+  readonly key: string;
+  readonly effect: SyncEffect;
+  readonly host: string;
+}
+
+export interface DecisiveSync {
+  /** A key that makes a program sync its files, such as `dfs.datanode.synconclose`. */
+  readonly key: string;
+  /** Its value. With the other one, the run has the other verdict. */
+  readonly isSynced: boolean;
+  /** The hosts that lose data without the sync. */
+  readonly hosts: readonly string[];
 }
 
 export interface AbortResult {

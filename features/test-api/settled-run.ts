@@ -12,6 +12,7 @@ import type { RunOptions } from '../../core/runner/options.ts';
 import { SILENT } from '../../core/runner/plugin-console.ts';
 import { type Replayer, replayOptions } from '../../core/runner/replay/replay.ts';
 import type { RunReport } from '../../core/runner/run.ts';
+import { isExplainedSeed } from '../../core/runner/verdict/decisive-syncs.ts';
 import { preparedForLevel, settleNotes } from '../../core/runner/verdict/verdict.ts';
 import { type DecidingSettings, isSweep } from '../../core/scenario/deciding-settings.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
@@ -55,7 +56,13 @@ export async function runAndSettle(plan: RunPlan): Promise<RunReport> {
     plugins ??= await findReplayable();
     return (await plan.run(scenario, { ...replayOptions(seed, request), plugins })).result;
   };
-  const circumstances = { strictLevel: settings.strictLevel, isSweep: isSweep(settings), replay };
+  const circumstances = {
+    strictLevel: settings.strictLevel,
+    isSweep: isSweep(settings),
+    // A note is not worth the risk that a plugin object cannot be replayed.
+    isExplained: plan.objects.length === 0 && isExplainedSeed(seed, settings.seeds),
+    replay,
+  };
   return { ...report, result: await settleNotes(report.result, scenario, circumstances) };
 }
 

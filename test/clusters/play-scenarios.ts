@@ -4,6 +4,7 @@
  */
 
 import { afterAll, expect, test } from 'vitest';
+import { makeRegistry } from '../../core/plugin/loading/registry.ts';
 import { adaptScenario } from '../../core/runner/replay/adapt-scenario.ts';
 import { withPendingJobsVerified } from '../../core/runner/verdict/pending-jobs.ts';
 import { applyStrict } from '../../core/runner/verdict/verdict.ts';
@@ -33,7 +34,7 @@ export function playScenarios(
       const before = scenarios[(at + 1) % scenarios.length]!;
       const result = await comparison.compare(scenario, seed, modes, before);
       const verified = await withPendingJobsVerified(result, scenario, (replay) =>
-        comparison.compare(adaptScenario(scenario, replay), seed, [], before),
+        comparison.compare(adaptScenario(scenario, replay, makeRegistry([])), seed, [], before),
       );
       // One cell, or another seed, cannot show that a check is empty.
       const isAlone = seed === scenario.seed && Object.keys(scenario.cell).length === 0;

@@ -8,6 +8,7 @@ import type { ScenarioReport } from '../../core/report/reporter.ts';
 import type { SimulationOptions } from '../../core/runner/options.ts';
 import { SILENT } from '../../core/runner/plugin-console.ts';
 import { type Replay, type Replayer, replayOptions } from '../../core/runner/replay/replay.ts';
+import { isExplainedSeed } from '../../core/runner/verdict/decisive-syncs.ts';
 import {
   conclude,
   preparedForLevel,
@@ -111,6 +112,7 @@ class SuiteRunner {
       strictLevel: settings.strictLevel,
       isSweep: isSweep(settings),
       isPartial: cut !== undefined,
+      isExplained: isExplainedSeed(seed, settings.seeds),
       replay,
     });
     // A replay that was stopped has confirmed nothing.

@@ -10,6 +10,7 @@ import {
 } from '../../../core/runner/pool/planned-run.ts';
 import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import type { CustomRunner } from '../../../core/runner/pool/run-worker.ts';
+import { isExplainedSeed } from '../../../core/runner/verdict/decisive-syncs.ts';
 import {
   preparedForLevel,
   settleNotes,
@@ -70,6 +71,7 @@ export async function executeRun(
     strictLevel: settings.strictLevel,
     isSweep,
     isPartial: cut !== undefined,
+    isExplained: isExplainedSeed(seed, sweep),
     replay: isReplayable ? (replay) => pool.replay({ ...request, scenario }, replay) : undefined,
   });
   progress?.end(planned);

@@ -3,6 +3,7 @@
  * interrupted, `-` skipped. Failures and notes follow at the end.
  */
 
+import { english } from '../../base/errors/message.ts';
 import { uniqueBy } from '../../base/util/lists.ts';
 import { prepareReportWidths } from '../failure/failure.ts';
 import {
@@ -16,6 +17,7 @@ import {
 } from '../outcome.ts';
 import type { Reporter, ReporterOptions, RunSummary, ScenarioReport } from '../reporter.ts';
 import { formatAssumptions, isStopOrder } from '../summary/assumptions.ts';
+import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
 import { formatNote } from '../text/style.ts';
 import { TextReporter } from './text-reporter.ts';
 
@@ -61,12 +63,20 @@ class DotReporter extends TextReporter {
       else this.print(['', ...this.failureStart(shown), ...this.failureEnd(shown)]);
     }
     this.printCaveats(summary.scenarios);
+    this.printDecisiveSyncs(summary.scenarios);
     const notes = summary.scenarios.flatMap(checkNotes);
     const distinct = uniqueBy(notes, ({ at }) => `${at.file}:${at.line}:${at.column}`);
     this.print(distinct.map((note) => formatNote(placedText(note), style)));
     const assumed = formatAssumptions(summary.scenarios, this.options.verbose);
     this.print(assumed.map((line) => formatNote(line, style)));
     this.printEnd(summary);
+  }
+
+  private printDecisiveSyncs(scenarios: readonly ScenarioReport[]): void {
+    for (const scenario of scenarios) {
+      const texts = (scenario.decisiveSyncs ?? []).map(describeDecisiveSync).map(english);
+      this.print(texts.map((text) => formatNote(`${testCaseName(scenario)}: ${text}`, this.style)));
+    }
   }
 
   /** Prints each caveat once, with the first scenario that has it. */

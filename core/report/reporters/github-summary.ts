@@ -1,9 +1,11 @@
 /** The job's summary page in GitHub Actions: a table of scenarios, followed by failures. */
 
+import { english } from '../../base/errors/message.ts';
 import { drawFailure } from '../failure/failure.ts';
 import { checkNotes, outcomeOf, placedText, summarizeFailure } from '../outcome.ts';
 import type { ReporterOptions, RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
 import { formatAssumptions } from '../summary/assumptions.ts';
+import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
 import { formatSubstitutions } from '../summary/substituted-releases.ts';
 import { formatOutcomeCounts } from '../summary/totals.ts';
 import { withoutControls } from '../text/clean.ts';
@@ -47,6 +49,7 @@ function table(scenarios: readonly ScenarioReport[]): string[] {
     (scenario) =>
       scenario.passed &&
       !scenario.caveats &&
+      !scenario.decisiveSyncs &&
       !scenario.assumptions &&
       !scenario.substitutedReleases &&
       checkNotes(scenario).length === 0,
@@ -59,6 +62,7 @@ function table(scenarios: readonly ScenarioReport[]): string[] {
       ...(failure ? [summarizeFailure(failure)] : []),
       ...formatSubstitutions([scenario]),
       ...caveats.map(({ text }) => text),
+      ...(scenario.decisiveSyncs ?? []).map(describeDecisiveSync).map(english),
       ...formatAssumptions([{ ...scenario, caveats: [] }]),
       ...checkNotes(scenario).map(placedText),
     ];

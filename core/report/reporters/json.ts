@@ -18,7 +18,7 @@ export const JSON_SCHEMA_VERSION = 2;
 export interface JsonScenario
   extends Omit<
     ScenarioReport,
-    'failure' | 'earlyChecks' | 'followedChecks' | 'unvariedRestarts' | 'watch'
+    'failure' | 'earlyChecks' | 'followedChecks' | 'unvariedRestarts' | 'syncEffects' | 'watch'
   > {
   readonly failure: (Failure & Pick<Failure['at'], 'file' | 'line' | 'column'>) | undefined;
 }

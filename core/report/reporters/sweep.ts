@@ -7,6 +7,7 @@ import { describeCapped } from '../failure/capped.ts';
 import { checkNotes, formatCaveat, outcomeBadge, placedText } from '../outcome.ts';
 import type { ScenarioReport } from '../reporter.ts';
 import { formatAssumptions, isStopOrder } from '../summary/assumptions.ts';
+import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
 import { formatSubstitutions } from '../summary/substituted-releases.ts';
 import { describeSeed } from '../summary/uptime.ts';
 import type { Style } from '../text/style.ts';
@@ -69,6 +70,7 @@ export class SweepSummary {
     return [
       ...this.caveats(style),
       ...this.cappedTimes(style),
+      ...this.decisiveSyncs(style),
       ...this.checkNotes(style),
       ...formatAssumptions(reports, isVerbose).map((line) => formatNote(line, style)),
       `${badge} ${style.bold(scenarioReport.name)}   ${result}${facts}`,
@@ -100,6 +102,16 @@ export class SweepSummary {
       ({ isDefault }) => !isDefault,
     );
     return chosen.map((time) => formatNote(english(describeCapped(time)), style));
+  }
+
+  /** Only the first seeds have been tried, so it names one of them as an example. */
+  private decisiveSyncs(style: Style): string[] {
+    const all = this.reports.flatMap(({ seed, decisiveSyncs = [] }) =>
+      decisiveSyncs.map((sync) => ({ seed, sync })),
+    );
+    return uniqueBy(all, ({ sync }) => sync.key).map(({ seed, sync }) =>
+      formatNote(`seed ${seed}: ${english(describeDecisiveSync(sync))}`, style),
+    );
   }
 
   /** Lists each caveat once, with the text of its first occurrence and all seeds that hit it. */

@@ -7,8 +7,18 @@ import { CERTAIN_BUG } from '../../simulator/host/records/caveat.ts';
 import { DIAGRAM_TAG } from '../../simulator/host/records/diagram.ts';
 import { HIT_CALL_TAG } from '../../simulator/host/records/hit-call.ts';
 import { MISTAKE_TAG } from '../../simulator/host/records/mistakes.ts';
+import { OPTIONAL_SYNC_TAG } from '../../simulator/host/records/optional-syncs.ts';
 import { RAN_OUT_TAG } from '../../simulator/host/records/timeout.ts';
 import type { Annotation } from '../../simulator/kernel/trace.ts';
+
+const OTHER_TAGS = [
+  CAPPED_TAG,
+  DIAGRAM_TAG,
+  HIT_CALL_TAG,
+  MISTAKE_TAG,
+  OPTIONAL_SYNC_TAG,
+  RAN_OUT_TAG,
+];
 
 export function collectCaveats(
   annotations: readonly Annotation[],
@@ -17,8 +27,7 @@ export function collectCaveats(
 ): Pick<ScenarioResult, 'caveats'> {
   const byName = new Map<string, CaveatResult>();
   for (const { time, lane, words } of annotations) {
-    if ([CAPPED_TAG, DIAGRAM_TAG, HIT_CALL_TAG, MISTAKE_TAG, RAN_OUT_TAG].includes(words[0]!))
-      continue;
+    if (OTHER_TAGS.includes(words[0]!)) continue;
     const [kind, name, text, program] = words as [CaveatResult['kind'], string, string, string];
     const message = messageFromNotes(words, text);
     const first =

@@ -58,11 +58,16 @@ export async function prepare(
   scenario: ScenarioModel,
   options: SimulationOptions,
 ): Promise<PreparedRun> {
-  const blueprint = createBlueprint(scenario, options);
-  const { mode, spec, names } = blueprint;
-  await filterConsole(spec.console);
+  const startedAtMs = performance.now();
+  await filterConsole(options);
   options.plugins.reset?.();
-  const registry = await loadClusterRegistry(spec, options.plugins);
+  const registry = await loadClusterRegistry(scenario, options.plugins);
+  const adapted = (options.replays ?? []).reduce(
+    (changed, replay) => adaptScenario(changed, replay, registry),
+    scenario,
+  );
+  const blueprint = createBlueprint(adapted, options, startedAtMs);
+  const { mode, spec, names } = blueprint;
   const executor = mode.withOwnLanes(await options.makeHosts(spec), spec);
 
   const runner = createRunner(blueprint, registry);
@@ -88,9 +93,11 @@ export async function prepare(
   return { ...blueprint, ...attached, hooks, clients, invariantNotes };
 }
 
-function createBlueprint(original: ScenarioModel, options: SimulationOptions): Blueprint {
-  const startedAtMs = performance.now();
-  const scenario = (options.replays ?? []).reduce(adaptScenario, original);
+function createBlueprint(
+  scenario: ScenarioModel,
+  options: SimulationOptions,
+  startedAtMs: number,
+): Blueprint {
   const mode = selectMode(options);
   if (!mode.runsCommands) rejectCommands(scenario.cluster, 'this kind of run');
   const collectors = createCollectors(options.collect);

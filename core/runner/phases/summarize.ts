@@ -10,6 +10,7 @@ import { collectCappedTimes } from '../annotations/capped-times.ts';
 import { collectCaveats } from '../annotations/caveats.ts';
 import { withHitCalls } from '../annotations/hit-calls.ts';
 import { collectMistakes } from '../annotations/mistakes.ts';
+import { collectSyncEffects } from '../annotations/optional-syncs.ts';
 import type { Execution } from './execute.ts';
 import type { PreparedRun } from './prepare.ts';
 
@@ -42,6 +43,7 @@ export function summarize(
     ...(runner.watch && { watch: runner.watch.outcome }),
     workloads: runner.workloads.results.map((result) => histories.addTo(result)),
     ...collectCappedTimes(annotations, registry, scenario),
+    ...collectSyncEffects(annotations, names),
     ...collectCaveats(annotations, names, runner.shutdowns.caveats),
     ...collectAssumptions(scenario),
     ...(options.executor !== 'real' &&

@@ -1,10 +1,16 @@
-/** Changes the limits and the steps of a scenario for a replay. */
+/** Changes the limits, the steps or a key of a scenario for a replay. */
 
+import type { Registry } from '../../plugin/loading/registry.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 import { LONGEST_JOB_SLEEP_US } from '../../timeline/assertions/job-harm.ts';
-import type { ExtendLimits, KeepWaiting, Replay } from './replay.ts';
+import type { ExtendLimits, KeepWaiting, Replay, SwitchSync } from './replay.ts';
+import { fileOfKey, withKey } from './with-key.ts';
 
-export function adaptScenario(scenario: ScenarioModel, replay: Replay): ScenarioModel {
+export function adaptScenario(
+  scenario: ScenarioModel,
+  replay: Replay,
+  registry: Registry,
+): ScenarioModel {
   switch (replay.next) {
     case 'watch':
       return withLongerRun(scenario, replay.forUs);
@@ -15,10 +21,27 @@ export function adaptScenario(scenario: ScenarioModel, replay: Replay): Scenario
     case 'await-jobs':
       // Leaves room for the shorter waits before and after the longest sleep.
       return { ...withLongerRun(scenario, 2 * LONGEST_JOB_SLEEP_US), awaitsJobs: true };
+    case 'switch-sync':
+      return switchSync(scenario, replay, registry);
     case 'run-clients':
     case 'pause':
       return scenario;
   }
+}
+
+function switchSync(
+  scenario: ScenarioModel,
+  { key, isSynced, losesNothing }: SwitchSync,
+  registry: Registry,
+): ScenarioModel {
+  const file = fileOfKey(registry, key);
+  // A user's plugin may name a key that it has not declared. The replay then shows no difference.
+  const changed = file
+    ? withKey(scenario, registry, { file, key, value: String(isSynced) })
+    : scenario;
+  if (!losesNothing) return changed;
+  const { cluster } = changed;
+  return { ...changed, cluster: { ...cluster, disk: { ...cluster.disk, writeBack: 0 } } };
 }
 
 function keepWaiting(scenario: ScenarioModel, { until, within }: KeepWaiting): ScenarioModel {

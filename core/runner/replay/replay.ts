@@ -10,7 +10,14 @@ import type { WatchSettings } from '../../timeline/assertions/watch/check-watch.
 import type { Instant } from '../../timeline/temporal/client-moments.ts';
 import { SILENT } from '../plugin-console.ts';
 
-export type Replay = KeepWatching | KeepWaiting | ExtendLimits | AwaitJobs | RunClients | Pause;
+export type Replay =
+  | KeepWatching
+  | KeepWaiting
+  | ExtendLimits
+  | AwaitJobs
+  | RunClients
+  | Pause
+  | SwitchSync;
 
 /** Suspends the steps after the last of these checks, and watches them. The result has their outcome in `watch`. */
 export interface KeepWatching extends WatchSettings {
@@ -50,6 +57,16 @@ export interface RunClients {
 export interface Pause {
   readonly until: { readonly timeUs: number };
   readonly next: 'pause';
+}
+
+/** Runs from the start with another value of a key that makes programs sync their files. */
+export interface SwitchSync {
+  readonly until: 'start';
+  readonly next: 'switch-sync';
+  readonly key: string;
+  readonly isSynced: boolean;
+  /** Lets all unsynced data survive a power failure. */
+  readonly losesNothing: boolean;
 }
 
 /** Replays one particular run. */

@@ -31,6 +31,7 @@ import {
   NO_STEPS,
 } from '../../timeline/assertions/expected-failure.ts';
 import type { Replayer } from '../replay/replay.ts';
+import { findDecisiveSyncs } from './decisive-syncs.ts';
 import {
   type ExecutionEvidence,
   failByHistory,
@@ -115,6 +116,8 @@ export interface RunCircumstances {
   readonly isSweep?: boolean;
   /** Whether the user has asked for only the first part of the timeline. */
   readonly isPartial?: boolean;
+  /** Whether to spend replays on a note that changes no verdict. */
+  readonly isExplained?: boolean;
   /** Undefined if the run cannot be replayed. Its notes then stand. */
   readonly replay?: Replayer | undefined;
 }
@@ -123,35 +126,41 @@ export interface RunCircumstances {
 export async function settleNotes(
   executed: ScenarioResult,
   scenario: ScenarioModel,
-  { strictLevel, isSweep = false, isPartial = false, replay }: RunCircumstances = {},
+  { strictLevel, isSweep = false, isPartial = false, isExplained, replay }: RunCircumstances = {},
 ): Promise<ScenarioResult> {
   const isStrict = strictLevel !== undefined;
   const applies = (rule: StrictRule) => isStrict && failingLevel({ rule }) <= strictLevel;
   let {
     earlyChecks: _early,
     followedChecks: _followed,
+    syncEffects: _effects,
     unvariedRestarts = [],
     ...result
   } = executed;
+  let { wallTimeMs } = result;
+  const timedReplay: Replayer | undefined =
+    replay && !result.realProcesses
+      ? async (request) => {
+          const replayed = await replay(request);
+          wallTimeMs += replayed.wallTimeMs;
+          return replayed;
+        }
+      : undefined;
   if (isStrict && result.passed) {
     const checks = observedChecks(executed, scenario);
     const rules = {
       watchesAll: applies(FALSE_LATER),
       mustLast: mustChecksLast(scenario, strictLevel),
     };
-    if (replay && !result.realProcesses) {
-      let { wallTimeMs } = result;
-      const timedReplay: Replayer = async (request) => {
-        const replayed = await replay(request);
-        wallTimeMs += replayed.wallTimeMs;
-        return replayed;
-      };
+    if (timedReplay) {
       result = await withChecksWatched(result, checks, scenario, timedReplay, rules);
       if (applies(HARM_PENDING))
         result = await withPendingJobsVerified(result, scenario, timedReplay);
-      result = { ...result, wallTimeMs };
     } else result = withoutReplays(result, checks, scenario, rules.mustLast);
   }
+  const decisiveSyncs =
+    isExplained && timedReplay ? await findDecisiveSyncs(executed, scenario, timedReplay) : [];
+  result = { ...result, wallTimeMs, ...(decisiveSyncs.length > 0 && { decisiveSyncs }) };
   // Below this level, the caveat says the same.
   if (applies(KNOWN_BUG)) result = withKnownBugsNoted(result, scenario);
   return withNotesOfInvocation(result, scenario, {

@@ -18,6 +18,7 @@ import type { Caveat } from './records/caveat.ts';
 import type { Gap } from './records/gaps.ts';
 import type { LogWarnings } from './records/log-warnings.ts';
 import type { Mistake } from './records/mistakes.ts';
+import type { OptionalSyncs } from './records/optional-syncs.ts';
 import type { ExitStatus, ProcessInfo, Program, Signal, Terminal, TraceData } from './system.ts';
 
 export interface MachineOptions {
@@ -127,6 +128,7 @@ export interface Host {
     recordGap(process: Process, gap: Gap): void;
   };
   readonly logWarnings: LogWarnings;
+  readonly optionalSyncs: OptionalSyncs;
   readonly audit: HostAudit;
   readonly callLog: CallRecorder;
   readonly powered: boolean;

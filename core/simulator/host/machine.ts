@@ -27,6 +27,7 @@ import { HostAudit } from './records/audit.ts';
 import { CallRecorder } from './records/call-recorder.ts';
 import { HostCalls } from './records/host-calls.ts';
 import { LogWarnings } from './records/log-warnings.ts';
+import { OptionalSyncs } from './records/optional-syncs.ts';
 import { ProgramError } from './system.ts';
 
 export class Machine implements Host {
@@ -38,6 +39,7 @@ export class Machine implements Host {
   readonly control: HostControl;
   readonly logWarnings = new LogWarnings((text) => this.audit.warns(text));
   readonly audit: HostAudit;
+  readonly optionalSyncs: OptionalSyncs;
   readonly callLog: CallRecorder;
   powered = false;
   /** Called when a process of a user's plugin is about to run. */
@@ -65,6 +67,7 @@ export class Machine implements Host {
       ...options.disk,
       wallMs: () => this.clock.wallMs(this.lane.now),
     });
+    this.optionalSyncs = new OptionalSyncs(this.lane, this.disk);
     this.net = new NetworkStack(this.lane, self, network, {
       wake: (owner, run) => this.wake(owner, run),
       checkBytes: () => this.checkBytes(),
@@ -198,7 +201,8 @@ export class Machine implements Host {
     if (!this.powered) return;
     this.powered = false;
     this.table.endAll();
-    const unsynced = this.disk.crash(tears).map((name) => `${UNSYNCED_PREFIX}${name}`);
+    const damaged = this.optionalSyncs.during(() => this.disk.crash(tears));
+    const unsynced = damaged.map((name) => `${UNSYNCED_PREFIX}${name}`);
     this.lane.emit(EVENT_KIND.poweredOff, {}, 0, unsynced);
     this.net.powerOff();
   }

@@ -15,6 +15,7 @@ import type { CappedTime } from './records/capped.ts';
 import type { Caveat } from './records/caveat.ts';
 import type { Shown } from './records/diagram.ts';
 import type { Mistake } from './records/mistakes.ts';
+import type { OptionalSync } from './records/optional-syncs.ts';
 import type { Release } from './release.ts';
 
 const STRERROR = {
@@ -593,6 +594,11 @@ export interface System {
    * does this for its sessions. This call changes neither the verdict nor the trace.
    */
   reportCapped(capped: CappedTime): void;
+  /**
+   * Declares that a key has just decided whether these files are synced. If a power failure follows, and the key
+   * decides the verdict, a note names it. This call changes neither the verdict nor the trace.
+   */
+  reportOptionalSync(sync: OptionalSync): void;
   /**
    * Tells `cluster: redundant` which ZooKeeper sessions a daemon relies on. The ZooKeeper client does this. This call
    * does not change the trace.

@@ -152,11 +152,19 @@ export class BlockReceiver implements ReplicaWriter {
   }
 
   private async finalize(): Promise<void> {
+    const { sys, dataset, settings } = this.datanode;
+    const { replica } = this;
     try {
-      await this.datanode.dataset.finalize(this.replica);
+      await dataset.finalize(replica);
     } catch (error) {
       throw this.diskError(error);
     }
+    const paths = [replica.blockPath, replica.metaPath];
+    sys.reportOptionalSync({
+      key: 'dfs.datanode.synconclose',
+      isSynced: settings.syncOnClose,
+      paths,
+    });
   }
 
   /** Converts a disk error to an `IOException`, and starts a check of the volumes. */

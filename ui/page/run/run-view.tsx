@@ -39,7 +39,7 @@ import { OutageList } from './outage-list.tsx';
 import { RunHeader } from './run-header.tsx';
 import { ShellLinks } from './shell-links.tsx';
 import { StepList } from './step-list.tsx';
-import { CappedTimes, Summary } from './summary.tsx';
+import { SettingNotes, Summary } from './summary.tsx';
 
 interface RunViewProps {
   readonly workspace: Workspace;
@@ -245,7 +245,7 @@ function RunPanels({ workspace, run }: RunViewProps) {
               <Summary result={run.result} />
             </>
           )}
-          {failure && <CappedTimes result={run.result} />}
+          {failure && <SettingNotes result={run.result} />}
         </aside>
         {failure ? (
           <Divider name="failure" edge="right" area="why" />

@@ -1,6 +1,7 @@
 /** The summary of a passed run: caveats, notes about checks, takeovers and measures. */
 
 import { describeCapped } from '../../../core/report/failure/capped.ts';
+import { describeDecisiveSync } from '../../../core/report/summary/decisive-syncs.ts';
 import { formatTimestamp, humanDuration } from '../../../core/report/text/units.ts';
 import type { CaveatResult, ScenarioResult } from '../../../core/scenario/result.ts';
 import { t, translate, translateField, translateTerm } from '../language/language.ts';
@@ -31,7 +32,7 @@ export function Summary({ result }: { result: ScenarioResult }) {
           })}
         </p>
       )}
-      <CappedTimes result={result} />
+      <SettingNotes result={result} />
       <Caveats caveats={result.caveats ?? []} />
       {result.vacuous.map(
         (note) =>
@@ -72,8 +73,11 @@ export function Summary({ result }: { result: ScenarioResult }) {
   );
 }
 
-export function CappedTimes({ result: { capped = [] } }: { result: ScenarioResult }) {
-  const texts = capped.map((time) => translate(describeCapped(time)));
+/** The notes about what a setting did to the run. */
+export function SettingNotes({ result }: { result: ScenarioResult }) {
+  const { capped = [], decisiveSyncs = [] } = result;
+  const notes = [...capped.map(describeCapped), ...decisiveSyncs.map(describeDecisiveSync)];
+  const texts = notes.map((note) => translate(note));
   return (
     <>
       {texts.map((text) => (

@@ -135,7 +135,8 @@ export class DiskDevice {
     return (file) => mounted.get(file) ?? this.root;
   }
 
-  private get dueUs(): number {
+  /** When data that are written now reach the disk without a sync. */
+  get dueUs(): number {
     return dueTimeUs(this.lane.now, this.options.writeBack);
   }
 

@@ -17,6 +17,7 @@ import { type CappedTime, toCappedAnnotation } from '../records/capped.ts';
 import type { Caveat } from '../records/caveat.ts';
 import { MAX_DIAGRAM_ANNOTATIONS, type Shown, toDiagramAnnotation } from '../records/diagram.ts';
 import type { Mistake } from '../records/mistakes.ts';
+import type { OptionalSync } from '../records/optional-syncs.ts';
 import { RAN_OUT_TAG } from '../records/timeout.ts';
 import { MODELLED_RELEASE, type Release } from '../release.ts';
 import {
@@ -250,6 +251,11 @@ export class ProcessSystem implements System {
     this.guard('reportCapped');
     const words = toCappedAnnotation(capped, this.process.program.name);
     this.machine.lane.annotateOnce(words.join(' '), words);
+  }
+
+  reportOptionalSync(sync: OptionalSync): void {
+    this.guard('reportOptionalSync');
+    this.machine.optionalSyncs.add(sync);
   }
 
   reportDeletion(store: string, path: string): void {

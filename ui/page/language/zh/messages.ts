@@ -683,6 +683,9 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'one-run': '{1}：{%2}',
   'some-failed': '{2} 次运行中有 {1} 次失败',
 
+  'sync-saved-data':
+    '这次运行能通过，只因为 `{1}` 是 true；若为 false，断电会使 {2} 上的数据丢失，运行就会失败',
+  'no-sync-lost-data': '因为 `{2}` 是 false，断电使 {1} 上的数据丢失；若为 true，这次运行就能通过',
   capped: '{1} 申请的{2}是 {3}{4}，实际得到 {5}，即 `{6}` 的限制',
 
   // Matrices

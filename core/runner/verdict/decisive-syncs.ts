@@ -1,0 +1,54 @@
+/** Finds out by experiment whether a key that syncs files has decided a run's verdict in a power failure. */
+
+import { unique } from '../../base/util/lists.ts';
+import { suitsExperiment } from '../../scenario/experiment-result.ts';
+import type { ScenarioModel } from '../../scenario/model.ts';
+import type { DecisiveSync, ScenarioResult } from '../../scenario/result.ts';
+import type { Replayer } from '../replay/replay.ts';
+
+/** The experiment can double the time of a run, so a sweep makes it only for this many seeds. */
+const EXPLAINED_SEEDS = 3;
+
+export function isExplainedSeed(seed: number, seeds: readonly number[] = []): boolean {
+  return seeds.indexOf(seed) < EXPLAINED_SEEDS;
+}
+
+export async function findDecisiveSyncs(
+  result: ScenarioResult,
+  { fails }: ScenarioModel,
+  replay: Replayer,
+): Promise<DecisiveSync[]> {
+  if (fails || result.interrupted || !(result.passed || hasFailedCheck(result))) return [];
+  const suspected = result.passed ? 'protected' : 'lost';
+  const { syncEffects = [] } = result;
+  const keys = unique(syncEffects.flatMap(({ key, effect }) => (effect === suspected ? key : [])));
+  const found: DecisiveSync[] = [];
+  for (const key of keys) {
+    const hosts = await hostsOfDecisiveLoss(key, result.passed, replay);
+    if (hosts.length > 0) found.push({ key, isSynced: result.passed, hosts });
+  }
+  return found;
+}
+
+/** Empty unless the run passes with the syncs, and fails without them because the power failure loses data. */
+async function hostsOfDecisiveLoss(
+  key: string,
+  passesIfSynced: boolean,
+  replay: Replayer,
+): Promise<string[]> {
+  const vary = (isSynced: boolean, losesNothing = false) =>
+    replay({ until: 'start', next: 'switch-sync', key, isSynced, losesNothing });
+  if (!passesIfSynced && !(await vary(true)).passed) return [];
+  const unsynced = await vary(false);
+  const hosts = (unsynced.syncEffects ?? []).flatMap((one) =>
+    one.key === key && one.effect === 'lost' ? one.host : [],
+  );
+  if (!hasFailedCheck(unsynced) || hosts.length === 0) return [];
+  // A sync also takes time, which alone can change a verdict. This run is the same as the last until the power fails.
+  return (await vary(false, true)).passed ? hosts.sort() : [];
+}
+
+/** A replay does not judge `sometimes`. */
+function hasFailedCheck({ failure }: ScenarioResult): boolean {
+  return failure?.exit === 1 && failure.kind !== 'sometimes' && suitsExperiment(failure);
+}
