@@ -7,7 +7,7 @@ hosts:
   m3: { roles: [QuorumPeerMain, JournalNode, DataNode, NodeManager, HRegionServer] }
   m4: { roles: [DataNode, NodeManager, HRegionServer] }
   c1: {} # a host without roles is a client
-# Tuned from here on, to recover sooner than by default. `quorate/full-stack-defaults` ends here.
+# Tuned from here on, to lose less data and recover sooner than by default. `quorate/full-stack-defaults` ends here.
 network: { unreachable: neighbour } # a host without power is reported after 3 s
 conf:
   core-site.xml:

@@ -41,7 +41,8 @@ class PrettyReporter extends TextReporter {
   override onRunStart(info: RunInfo): void {
     super.onRunStart(info);
     this.print((info.notes ?? []).map((note) => formatNote(note, this.style)));
-    this.print((info.tunedClusters ?? []).map((name) => formatTuning(name, this.style)));
+    for (const name of info.tunedClusters ?? [])
+      this.print(formatTuning(name, this.style, this.options.columns));
     // A session names its hosts itself. Without one, they are named once if all runs have the same.
     const [roles = [], ...others] = info.scenarios.map((ref) => info.hostsOf?.(ref));
     const isShared =

@@ -12,6 +12,10 @@ const USUAL_COLUMNS = 80;
 /** A longer list of hosts is cut short. */
 const MAX_NAMES = 6;
 
+/** What the built-in clusters change. A test compares it with their files. */
+const TUNING =
+  'syncs closed files to disk, uses shorter timeouts, avoids stale DataNodes, and detects powered-off hosts sooner';
+
 export function formatRoles(
   hosts: readonly HostRoles[],
   style: Style,
@@ -34,12 +38,11 @@ export function formatRoles(
 }
 
 /** Says that a pass on a named cluster is no pass on the defaults, and how to get those. */
-export function formatTuning(name: string, style: Style): string {
-  const defaults = `cluster: ${untunedName(name)}`;
-  return (
-    INDENT +
-    style.dim(`${name} uses shorter timeouts than Hadoop; for the defaults, use \`${defaults}\``)
-  );
+export function formatTuning(name: string, style: Style, columns = USUAL_COLUMNS): string[] {
+  const words = `${name} is tuned: it ${TUNING};`.split(' ');
+  const advice = `for the defaults, use \`cluster: ${untunedName(name)}\``;
+  const lines = packLines([...words, advice], ' ', columns - INDENT.length);
+  return lines.map((line) => INDENT + style.dim(line));
 }
 
 /** `m1, m2, m3`, `w1 to w40`, or `a, b, c and 9 more`. */
