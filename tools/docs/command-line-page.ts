@@ -110,6 +110,9 @@ function configuration(options: readonly Option[]): string {
     const flag = found?.long;
     return `| \`${key}\` | ${SHAPES[shape]} | ${flag ? `\`${flag}\`` : about} |`;
   });
+  const deciding = Object.entries(CONFIG_KEYS).flatMap(([key, { decides }]) =>
+    decides && key !== 'strict' ? key : [],
+  );
   return `## Configuration
 
 A project can store its default flags in a file:
@@ -137,6 +140,22 @@ export default defineConfig({
 | Key | Takes | Flag or meaning |
 |---|---|---|
 ${rows.join('\n')}
+
+### Where the settings apply
+
+These keys can change the verdict or the trace of a simulated run: ${codeList(deciding)}.
+
+| Entry point | Applies |
+|---|---|
+| \`run\`, also with \`--watch\` or \`--why\` | all of them |
+| \`ui\`, and a site that it exports | all of them, except in an exercise |
+| a rerun in an HTML report, and \`merge-reports\` | those with which the runs were made, including flags |
+| \`play\` and \`playAll\` | all of them, [for a scenario file](../testing.md#the-projects-settings) |
+| \`shell\` | \`seed\`, \`uptime\` and \`software\` |
+| \`serve\` | \`seed\` and \`software\`. A served timeline is never strict |
+| \`grade\` | none, so that an exercise is the same for students who do not have the project |
+
+\`executor\` and \`timeout\` do not apply to \`play\` or in the browser, which always simulate.
 `;
 }
 
