@@ -157,5 +157,8 @@ test.skipIf(NO_BROWSER)(
     await page.getByRole('button', { name: /^Run th/ }).click();
     await page.getByText('updated.yaml: The replay differs').waitFor();
     expect(await page.locator('.badge').allTextContents()).toEqual(['SKIP', 'PASS']);
+    await page.getByRole('link', { name: 'other' }).click();
+    await page.getByText('later').waitFor();
+    expect(await page.getByRole('tab').count()).toBe(0);
   },
 );

@@ -11,6 +11,7 @@ import { Progress } from '../parts/progress.tsx';
 import { Title } from '../parts/title.tsx';
 import type { Workspace } from '../workspace.ts';
 import { RunView } from './run-view.tsx';
+import { TracelessRun } from './traceless-run.tsx';
 
 interface RunScreenProps {
   readonly workspace: Workspace;
@@ -43,6 +44,7 @@ export function RunScreen({ workspace, address }: RunScreenProps) {
       </main>
     );
   }
+  if (run.chart.hosts.length === 0) return <TracelessRun workspace={workspace} run={run} />;
   return (
     <RunView key={run.result.traceHash} workspace={workspace} run={{ ...run, chart: run.chart }} />
   );
