@@ -88,7 +88,7 @@ class Interpreter implements Runner {
       if (i > 0 && (this.shell.status === 0) !== (when === '&&')) continue;
       const run = () => this.runPipeline(pipeline, this.input.applyTo(streams));
       const isChecked = i === steps.length - 1 && !pipeline.negated;
-      const status = await (isChecked ? run() : this.runCondition(run, isOrTrue(steps[i + 1])));
+      const status = await (isChecked ? run() : this.runCondition(run, isBestEffort(steps, i)));
       if (isChecked && status !== 0 && this.conditions === 0) await this.runTrap('ERR', streams);
       if (isChecked && status !== 0 && this.endsOnFailure) throw new ExitShell(status);
       for (const name of this.pending.splice(0)) await this.runTrap(name, streams);
@@ -313,9 +313,16 @@ class Interpreter implements Runner {
   }
 }
 
-function isOrTrue(next: { when: string; pipeline: Pipeline } | undefined): boolean {
-  const [command, piped] = next?.when === '||' ? next.pipeline.commands : [];
-  return !piped && (command?.text === 'true' || command?.text === ':');
+/** Whether only alternatives that end in `|| true` follow the step at `index`. */
+function isBestEffort(
+  steps: readonly { when: string; pipeline: Pipeline }[],
+  index: number,
+): boolean {
+  const next = steps[index + 1];
+  if (next?.when !== '||') return false;
+  const [command, piped] = next.pipeline.commands;
+  const isTrue = !piped && (command?.text === 'true' || command?.text === ':');
+  return isTrue || isBestEffort(steps, index + 1);
 }
 
 /** Converts `$(< file)` to `cat < file`, which has the same result. */
