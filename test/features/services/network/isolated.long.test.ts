@@ -59,7 +59,7 @@ const arrives = (from: string, to: string, port = 7) => [
 
 test("hosts have their own names and ports, the user's identity and files, and no uplink", () =>
   passes([
-    on('c1', 'Peer ask s1 7 a; Peer ask s2 7 b', 's1 a\ns2 b'),
+    on('c1', 'Peer ask s1 7 a; echo; Peer ask s2 7 b', 's1 a\ns2 b'),
     on('c1', 'Peer ask 127.0.0.1', 'ECONNREFUSED'),
     on('c1', "Real 'id -u; id -g'", `${process.getuid!()}\n${process.getgid!()}`),
     on('c1', `Real 'wc -c <"${resolve('NOTICE')}"'`, String(readFileSync('NOTICE').length)),
