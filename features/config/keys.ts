@@ -65,6 +65,12 @@ const KEYS = {
     decides: true,
     about: `Fail a scenario if a check is vacuous, by the rules up to this level: ${STRICT_LEVEL_CHOICES}`,
   },
+  applyToPlay: {
+    shape: 'flag',
+    decides: false,
+    about:
+      'Whether `play` [applies these settings](docs/testing.md#the-projects-settings) to scenario files',
+  },
   bail: { shape: 'flag', decides: false, about: 'Stop after the first scenario that fails' },
   timeout: { shape: 'duration', decides: false, about: 'The wall-clock time limit per scenario' },
   maxTime: { shape: 'duration', decides: true, about: 'The virtual time limit per scenario' },

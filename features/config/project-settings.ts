@@ -2,6 +2,7 @@
 
 import { type DecidingSettings, NO_SETTINGS } from '../../core/scenario/deciding-settings.ts';
 import { hasConfig } from './find.ts';
+import { CONFIG_KEYS, type DecidingKey } from './keys.ts';
 
 export interface ProjectSettings {
   readonly settings: DecidingSettings;
@@ -25,4 +26,29 @@ export async function loadProjectSettings(
   ]);
   const config = await loadConfig(choice === true ? undefined : choice, directory);
   return config ? { settings: readSettings(config), file: config.file } : none;
+}
+
+/**
+ * For `play`, which read no configuration up to 0.1.7. Tests of that time may rely on it, so a project has to ask with
+ * `applyToPlay`. `ignored` is its file if that has settings, and does not say whether to apply them.
+ * @throws ConfigProblems, only if the project has asked
+ */
+export async function loadSettingsForPlay(
+  directory: string,
+): Promise<{ readonly settings: DecidingSettings; readonly ignored?: string }> {
+  const settings = NO_SETTINGS;
+  if (!hasConfig(directory)) return { settings };
+  const [{ loadConfig }, { readSettings }] = await Promise.all([
+    import('./load.ts'),
+    import('./settings.ts'),
+  ]);
+  const config = await loadConfig(undefined, directory).catch(() => null);
+  if (config === null) return { settings, ignored: 'the configuration file, which cannot be read' };
+  if (!config) return { settings };
+  const { entries } = config.root;
+  const asked = entries.find(({ key }) => key === 'applyToPlay')?.value;
+  if (asked?.kind === 'scalar' && asked.text === 'false') return { settings };
+  if (asked) return { settings: readSettings(config) };
+  const decides = entries.some(({ key }) => CONFIG_KEYS[key as DecidingKey]?.decides);
+  return decides ? { settings, ignored: config.file } : { settings };
 }

@@ -72,8 +72,8 @@ export interface PlayOptions<P extends readonly PluginDefinition[] = readonly []
   readonly strictLevel?: StrictLevel;
   /**
    * The project's configuration file: its path, `true` for the nearest one from `folder`, or `false` for none. Other
-   * options override it. Default: `true` for a file that `quorate run` would run in the same way; `false` for a
-   * scenario that is written in the test, or that gets its `cluster` or `plugins` from it.
+   * options override it. Default: the project's `applyToPlay` for a file that `quorate run` would run in the same way;
+   * `false` for a scenario that is written in the test, or that gets its `cluster` or `plugins` from it.
    */
   readonly config?: string | boolean;
   /** Lets [programs with a `command`](docs/services.md) run as real processes on this machine. */
@@ -179,7 +179,8 @@ async function load(
   const { name, text } = await readSource(source, options.cluster, folder);
   const plugins = pluginObjects.length > 0 ? pluginSourceFor(pluginObjects) : IMPORT_SOURCE;
   const isAsOnCommandLine = text === undefined && pluginObjects.length === 0;
-  const settings = await resolveSettings(options, options.config ?? isAsOnCommandLine, folder);
+  const config = options.config ?? (isAsOnCommandLine ? undefined : false);
+  const settings = await resolveSettings(options, config, folder);
   const texts = text === undefined ? undefined : new Map([[name, text]]);
   const { scenarios, problems, sources, registries, clusters, warnings } = await loadProject(
     [name],

@@ -1,5 +1,6 @@
 /** The errors in a scenario and the mistakes of its plugins, in the forms that a test runner shows. */
 
+import { isMessage } from '../../core/base/errors/message.ts';
 import type { WarningCode } from '../../core/base/errors/warnings.ts';
 import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
@@ -56,7 +57,9 @@ export async function invalidScenarioError(
 
 /** Returns the notes about a plugin's code. Each is also a warning of the process, since a test that passes prints no report. */
 export function warnOfMistakes({ vacuous }: ScenarioResult): Problem[] {
-  return vacuous.flatMap(({ check, code, why, at, hint }) => {
+  return vacuous.flatMap(({ check, code, why, at, hint, messages }) => {
+    // A note about a step's option shares its code, but has its own wording.
+    if (isMessage(messages?.why) && messages.why.code !== code) return [];
     if (!code || !at || ![...MISTAKE_CODES, ...PRINTED_CODES].includes(code)) return [];
     warnOnce(`${check}: ${why}. ${hint}`, code);
     return MISTAKE_CODES.includes(code) ? { code, message: `${check}: ${why}`, at, hint } : [];
@@ -76,7 +79,8 @@ export function noteSharedMemory(
   return [OBJECT_NOTE];
 }
 
-function warnOnce(text: string, code: string): void {
-  if (!emitted.has(text)) process.emitWarning(text, { type: 'QuorateWarning', code });
+export function warnOnce(text: string, code?: string): void {
+  if (!emitted.has(text))
+    process.emitWarning(text, { type: 'QuorateWarning', ...(code && { code }) });
   emitted.add(text);
 }

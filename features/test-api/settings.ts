@@ -7,8 +7,8 @@ import type { DecidingSettings } from '../../core/scenario/deciding-settings.ts'
 import { type StrictLevel, selectedLevel } from '../../core/scenario/strict-levels.ts';
 import type { UptimeSetting } from '../../core/scenario/uptime.ts';
 import { ConfigProblems } from '../config/problems.ts';
-import { loadProjectSettings } from '../config/project-settings.ts';
-import { invalidScenarioError } from './problems.ts';
+import { loadProjectSettings, loadSettingsForPlay } from '../config/project-settings.ts';
+import { invalidScenarioError, warnOnce } from './problems.ts';
 
 interface DecidingOptions {
   readonly seed?: number;
@@ -17,15 +17,18 @@ interface DecidingOptions {
   readonly strictLevel?: StrictLevel;
 }
 
-/** @throws RangeError for an invalid option, WrongScenario for an invalid configuration file */
+/**
+ * @param config undefined if the project decides
+ * @throws RangeError for an invalid option, WrongScenario for an invalid configuration file
+ */
 export async function resolveSettings(
   { seed, uptime, strict, strictLevel }: DecidingOptions,
-  config: string | boolean,
+  config: string | boolean | undefined,
   directory: string,
 ): Promise<DecidingSettings> {
-  if (typeof config !== 'string' && typeof config !== 'boolean')
+  if (config !== undefined && typeof config !== 'string' && typeof config !== 'boolean')
     throw new RangeError(`\`${config}\` is not a valid config; use a path, \`true\` or \`false\``);
-  const { settings } = await loadProjectSettings(config, resolve(directory)).catch(
+  const settings = await projectSettings(config, resolve(directory)).catch(
     async (error: unknown) => {
       if (!(error instanceof ConfigProblems)) throw error;
       throw await invalidScenarioError(error.problems, error.sources, 'the configuration file');
@@ -39,6 +42,19 @@ export async function resolveSettings(
       strictLevel: selectedLevel({ strict, strictLevel }),
     }),
   };
+}
+
+async function projectSettings(
+  config: string | boolean | undefined,
+  directory: string,
+): Promise<DecidingSettings> {
+  if (config !== undefined) return (await loadProjectSettings(config, directory)).settings;
+  const { settings, ignored } = await loadSettingsForPlay(directory);
+  if (ignored !== undefined)
+    warnOnce(
+      `\`play\` ignores the settings in ${ignored}, so its verdict may differ from that of \`quorate run\`. Set \`applyToPlay\` there to \`true\` or \`false\`.`,
+    );
+  return settings;
 }
 
 /** @throws RangeError if the text is neither a duration nor a range */

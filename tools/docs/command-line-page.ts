@@ -150,7 +150,7 @@ These keys can change the verdict or the trace of a simulated run: ${codeList(de
 | \`run\`, also with \`--watch\` or \`--why\` | all of them |
 | \`ui\`, and a site that it exports | all of them, except in an exercise |
 | a rerun in an HTML report, and \`merge-reports\` | those with which the runs were made, including flags |
-| \`play\` and \`playAll\` | all of them, [for a scenario file](../testing.md#the-projects-settings) |
+| \`play\` and \`playAll\` | all of them, [with \`applyToPlay\`](../testing.md#the-projects-settings) |
 | \`shell\` | \`seed\`, \`uptime\` and \`software\` |
 | \`serve\` | \`seed\` and \`software\`. A served timeline is never strict |
 | \`grade\` | none, so that an exercise is the same for students who do not have the project |

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { definePlugin } from '../../../core/plugin/index.ts';
 import { type PlayOptions, play } from '../../../features/test-api/index.ts';
 import { tempProject } from '../../support/temp-project.ts';
@@ -12,7 +12,8 @@ import { tempProject } from '../../support/temp-project.ts';
 /** It checks nothing, which fails at every strict level. */
 const TIMELINE = 'timeline: [{ wait: 1s }]\n';
 const SCENARIO = `cluster: { hosts: [m1] }\n${TIMELINE}`;
-const CONFIG = 'strictLevel: 4\nuptime: 7s\nseed: 5\n';
+const SETTINGS = 'strictLevel: 4\nuptime: 7s\nseed: 5\n';
+const CONFIG = `${SETTINGS}applyToPlay: true\n`;
 
 const APPLIED = { passed: false, uptimeMs: 7_000, seed: 5 };
 const IGNORED = { passed: true, uptimeMs: undefined, seed: 1 };
@@ -50,8 +51,26 @@ test.each<[string, string, PlayOptions<readonly (typeof extra)[]>, object]>([
   expect({ passed, uptimeMs, seed }).toEqual(expected);
 });
 
+test.each([
+  ['does not ask for it', SETTINGS, 1],
+  ['has a misspelt key', `${SETTINGS}strictLevl: 4\n`, 1],
+  ['has a syntax error', 'seed: [', 1],
+  ['declines', `${SETTINGS}applyToPlay: false\n`, 0],
+  ['has no such settings', 'color: false\n', 0],
+])('a project that %s keeps the behaviour of 0.1.7', async (_, config, warnings) => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const { root } = tempProject({ 'quorate.config.yaml': config, 's.yaml': SCENARIO });
+  const { passed, uptimeMs, seed } = (await play('s.yaml', { folder: root })).result;
+  expect({ passed, uptimeMs, seed }).toEqual(IGNORED);
+  expect(warn).toHaveBeenCalledTimes(warnings);
+});
+
 test('a misspelt setting is rejected', async () => {
-  const { root } = tempProject({ 'quorate.config.yaml': 'strictLevl: 4\n', 's.yaml': SCENARIO });
+  const { root } = tempProject({
+    'quorate.config.yaml': `${CONFIG}strictLevl: 4\n`,
+    's.yaml': SCENARIO,
+  });
   await expect(play('s.yaml', { folder: root })).rejects.toThrow('`strictLevel`');
 });
 
@@ -62,7 +81,7 @@ test.each([
 ])('an edit of %s takes effect in the same process', async (name, start) => {
   const { root, write } = tempProject({ 's.yaml': SCENARIO });
   for (const seed of [3, 4]) {
-    write(name, `${start} { seed: ${seed} };`);
+    write(name, `${start} { applyToPlay: true, seed: ${seed} };`);
     expect((await play('s.yaml', { folder: root })).seed).toBe(seed);
   }
 });
