@@ -108,12 +108,12 @@ describe('-u with secrets', () => {
       root@m1:~# hostname
 `;
 
-  test('does not copy a secret from another file, says so, and fails', async () => {
+  test('writes a secret of the cluster file unmasked, and keeps it out of the report', async () => {
     writeFileSync(join(folder, 'cluster.yaml'), `{ hosts: [m1], plugins: [], ${CONF} }`);
     const lab = `cluster: ./cluster.yaml\n${TIMELINE}`;
     const { code, stdout, stderr, text } = await update(lab);
-    expect({ code, text }).toEqual({ code: 1, text: `${lab}      m1\n` });
-    expect(stdout).toContain('the output contains a secret');
+    expect(text).toContain(`db.password=${SECRET}`);
+    expect(code).toBe(0);
     expect(stdout + stderr).not.toContain(SECRET);
   });
 

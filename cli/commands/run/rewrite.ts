@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { describeFileError } from '../../../core/base/errors/file-reason.ts';
 import { replaceFile } from '../../../core/base/output/write-file.ts';
 import { groupBy } from '../../../core/base/util/lists.ts';
+import { isDistinctive } from '../../../core/redaction/find-secrets.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import type { ScenarioReport } from '../../../core/report/reporter.ts';
 import { conclude } from '../../../core/runner/verdict/verdict.ts';
@@ -32,8 +33,10 @@ export class TranscriptUpdates {
     // The reporters' mask knows neither what real processes inherit nor what they print.
     const inherited = realProcesses ? inheritedSecrets() : new SecretMask();
     const printed = new SecretMask(inherited, realProcesses && rewrites);
-    // A doubtful value, such as that of `routing.key`, must not prevent an update.
-    const secrets = [...this.mask.certain, ...inherited.secrets, ...printed.certain];
+    // What the project's own files contain may be written, and a doubtful value must not prevent an update.
+    const secrets = [...inherited.secrets, ...printed.certain].filter(
+      (secret) => isDistinctive(secret) && !this.mask.secrets.has(secret),
+    );
     const declined = rewrites.filter((rewrite) => this.addsSecret(rewrite, secrets));
     const accepted = rewrites.filter((rewrite) => !declined.includes(rewrite));
     this.accepted.push(...accepted);

@@ -139,6 +139,11 @@ test('`-u` writes an ordinary value whose variable ends in KEY', async () => {
   expect(updated).toMatchObject({ code: 0, line: 'orders-service 2.1' });
 });
 
+test('`-u` writes a plain word that an inherited password happens to be', async () => {
+  const updated = await updateTranscript({ DB_PASSWORD: 'postgres' }, 'todo');
+  expect(updated).toMatchObject({ code: 0, line: 'postgres 2.1' });
+});
+
 test('`-u` writes neither an inherited secret nor its mask, and fails', async () => {
   const { stdout, ...updated } = await updateTranscript({ DB_PASSWORD: 'MadeUp4711' }, 'todo');
   expect(updated).toEqual({ code: 1, line: 'todo' });
