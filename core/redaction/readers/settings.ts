@@ -35,8 +35,9 @@ const USUAL_GROUPS = 'daemon docker hadoop nobody nogroup root staff supergroup 
 /** A letter next to a digit, or a symbol, which words rarely have. */
 const RANDOM = /^(?=\S{6,}$)(?=.*[a-z]).*([a-z]\d|\d[a-z]|[!#%*+^~])/i;
 /** Words, quantities and short labels, as in `OrdersService`, `customer42`, `60000000ms` and `k8s`. */
-const ORDINARY_PART = /^(.{0,7}|[A-Z]?[a-z]+\d*|[A-Z]+\d*|[a-z]*([A-Z][a-z]{2,})+|\d+[a-z]*)$/;
-const MAX_WORD_LENGTH = 24;
+const ORDINARY_PART =
+  /^(.{0,4}|[A-Z]?[a-z]+\d*|[A-Z]+\d*|[a-z]*([A-Z][a-z]{2,})*([A-Z][a-z])?|\d+[a-z]*)$/;
+const MAX_WORD_LENGTH = 20;
 const AUTH_VARIABLE = /^[A-Z\d_]+_AUTH$/;
 const USER_VARIABLE = /^[A-Z\d_]+_USER$/;
 const AFTER_USER = /^[\w.@-]+:(.+)/dg;
@@ -58,7 +59,7 @@ export function looksRandom(value: string): boolean {
 /** Whether a value reads like a name that somebody chose, such as `orders.v2`, rather than a generated key. */
 export function isMadeOfWords(value: string): boolean {
   const isOrdinary = (part: string) => part.length <= MAX_WORD_LENGTH && ORDINARY_PART.test(part);
-  return /^[\w .:/@-]+$/.test(value) && value.split(/[\W_]/).every(isOrdinary);
+  return /^[\w .:/@*#-]+$/.test(value) && value.split(/[\W_]/).every(isOrdinary);
 }
 
 /** Only property names get the wide rule, since `key` or `auth` alone is a common option of a step. */

@@ -16,6 +16,9 @@ test.each([
   ['SONAR_PROJECT_KEY', 'OrdersService'],
   ['PARTITION_KEY', 'customer42'],
   ['ISSUE_KEY', 'PROJ-1234'],
+  ['SORT_KEY', 'createdAt'],
+  ['BINDING_KEY', 'orders.*'],
+  ['PARTITION_KEY', 'tenant#42'],
   ['OBJECT_KEY', 'reports/2024-05-01/daily.csv'],
 ])('%s=%s is not masked', (name, value) => {
   expect(printed(name, value)).toBe(`uses ${value} now`);
@@ -27,6 +30,7 @@ test.each([
   ['ENCRYPTION_KEY', 'made-up-words'],
   ['SERVICE_CREDENTIALS', 'made-up-words'],
   ['PAYMENT_KEY', 'MadeUp4712'],
+  ['APP_KEY', '3f9a1c7-b2e4d81-99ac0f3'],
   ['PAYMENT_KEY', 'made_up_4eC39HqLyjWD'],
   ['PAYMENT_KEY', 'made_up_xQeCHqLyjWDarjtTzdpdcK'],
   ['PAYMENT_KEY', '0b5e7c1a-3f2d-4c8e-9a6b-7d1f0e2c4b8a'],
