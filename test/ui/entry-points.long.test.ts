@@ -144,6 +144,16 @@ test.skipIf(NO_BROWSER)(
   },
 );
 
+test('a merged HTML report keeps the cells of a matrix apart', async () => {
+  const { run } = tempProject({
+    'm.yaml':
+      'cluster: { hosts: [m1] }\nmatrix: { n: [1, 2] }\ntimeline: [{ wait: "${{ matrix.n }}s" }]\n',
+  });
+  await run('run --reporter blob=r/1.json');
+  const { runs } = embeddedIn((await run('merge-reports r --reporter html')).stdout);
+  expect(runs?.map(({ index }) => index)).toEqual([0, 1]);
+});
+
 test.skipIf(NO_BROWSER)(
   `a rerun that cannot repeat a report leaves its verdict, and says so${NO_BROWSER}`,
   async () => {

@@ -2,7 +2,7 @@
 
 import { uniqueBy } from '../../../core/base/util/lists.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import type { ScenarioReport } from '../../../core/report/reporter.ts';
+import type { ScenarioRef, ScenarioReport } from '../../../core/report/reporter.ts';
 import { SuiteJudge } from '../../../core/runner/verdict/verdict.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import type { DocumentFlags } from '../../output/documents.ts';
@@ -32,7 +32,7 @@ export async function mergeCommand(paths: string[], flags: DocumentFlags): Promi
     seeds: sweeps.some(({ length }) => length > 1) ? seeds : undefined,
     fingerprints: fingerprints.length > 0 ? Object.fromEntries(fingerprints) : undefined,
     executor: reports[0]?.executor ?? 'inline',
-    scenarios: runs.map(({ name, file, seed }) => ({ name, file, seed })),
+    scenarios: scenarioRefs(sweeps),
   });
   const scenarios: ScenarioReport[] = [];
   const judge = new SuiteJudge();
@@ -60,6 +60,17 @@ export async function mergeCommand(paths: string[], flags: DocumentFlags): Promi
       ...unique(reports.flatMap((report) => report.errors)),
       ...missingShards(reports).map(toReportedError),
     ],
+  });
+}
+
+/** `index` tells the scenarios of one file apart. */
+function scenarioRefs(sweeps: readonly (readonly ScenarioReport[])[]): ScenarioRef[] {
+  const counts = new Map<string, number>();
+  return sweeps.flatMap((sweep) => {
+    const { file } = sweep[0]!;
+    const index = counts.get(file) ?? 0;
+    counts.set(file, index + 1);
+    return sweep.map(({ name, seed }) => ({ name, file, seed, ...(index > 0 && { index }) }));
   });
 }
 
