@@ -1,7 +1,7 @@
 /** Finds and checks `${{ name }}` and `${{ name.field }}`, which the runner fills in. */
 
 import { msg, type Text } from '../../base/errors/message.ts';
-import { didYouMean, unknownNameHint } from './names.ts';
+import { didYouMean, findHostByName, unknownNameHint } from './names.ts';
 import { formatList, report, substringSpan } from './problem.ts';
 import type { ScalarNode, Span } from './source.ts';
 import type { BoundKind, ReadContext } from './type.ts';
@@ -139,7 +139,7 @@ function checkPlaceholder(
 function checkResultHost(where: string, at: Span, context: ReadContext): boolean {
   const selectors = [...context.bound].filter((name) => context.boundKind?.(name) === 'selector');
   const known = [ALL_HOSTS, ...context.hosts, ...selectors];
-  if (known.includes(where)) return true;
+  if (known.includes(where) || findHostByName(where, context.hosts)) return true;
   const hint =
     context.loopValue?.(where) === undefined
       ? unknownNameHint(where, known, 'hosts')

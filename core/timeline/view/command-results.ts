@@ -3,6 +3,7 @@
 import { msg } from '../../base/errors/message.ts';
 import { trimmedLines } from '../../plugin/matchers/pattern.ts';
 import { UnavailableValueError } from '../../plugin/values/bound-options.ts';
+import { findHostByName } from '../../plugin/values/names.ts';
 import { ALL_HOSTS, splitResultField } from '../../plugin/values/placeholders.ts';
 
 export interface HostResult {
@@ -34,9 +35,8 @@ export class CommandResults {
     }
     const selected =
       where === ALL_HOSTS ? this.results : (hostsOf(where) ?? [where]).map((host) => this.on(host));
-    return valuesOf(selected)
-      .filter((value) => value !== '')
-      .join('\n');
+    // A host without output keeps its line, or it would seem to agree with the others.
+    return valuesOf(selected).join('\n');
   }
 
   /** The last host's output, for comparing two handles. */
@@ -45,9 +45,10 @@ export class CommandResults {
   }
 
   private on(host: string): HostResult {
-    const found = this.results.find((result) => result.host === host);
+    const names = this.results.map((result) => result.host);
+    const found = this.results.find((result) => result.host === findHostByName(host, names));
     if (found) return found;
-    const hosts = this.results.map((result) => result.host).join(', ');
+    const hosts = names.join(', ');
     throw new UnavailableValueError(
       msg`[no-result-on-host] the command has no result on ${host}, because it ran only on ${hosts}`,
     );

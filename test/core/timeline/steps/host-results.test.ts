@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { play } from '../../../../features/test-api/index.ts';
 import { failureOf, resultOf } from '../lamp.ts';
 
 const NAMES = '{ host: [m2, m1], run: "hostname; hostname | grep -q 2", exit: any, as: h }';
@@ -62,4 +63,24 @@ test('a host on which the command did not run fails the step', async () => {
 
 test('an unknown host is rejected', async () => {
   await expect(resultOf([NAMES, echoes('h.m3.stdout', '')])).rejects.toThrow('`m3`');
+});
+
+test('a host without output keeps its line in `all`', async () => {
+  const step = '{ host: [m2, m1], run: "hostname | grep 1", exit: any, as: h }';
+  const count = JSON.stringify({
+    host: 'm1',
+    run: "echo '${{ h.all.stdout }}' | wc -l",
+    expect: '2',
+  });
+  expect(await noteLevels(step, count)).toEqual([]);
+});
+
+test('a short name selects the result of its host', async () => {
+  const timeline = [
+    { host: 'all', run: 'hostname -s', as: 'h' },
+    { host: 'm2', run: 'echo ${{ h.m1.stdout }}', expect: 'm1' },
+  ];
+  (
+    await play({ cluster: { hosts: ['m1.example.com', 'm2.example.com'] }, timeline })
+  ).expectPassed();
 });
