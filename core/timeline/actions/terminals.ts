@@ -12,7 +12,7 @@ export class NamedTerminal {
     readonly name: string,
     readonly host: string,
     /** Where the step that has opened it is written. */
-    readonly openedBy: string,
+    readonly openedBy: string | undefined,
     private readonly commands: Commands,
   ) {}
 
@@ -39,12 +39,13 @@ export class Terminals {
   /**
    * Returns the named terminal, opening it on one of `hosts` if it does not exist yet. If the step that has opened it runs
    * again, as in a loop, it selects the host again, unless a program is waiting there for input.
-   * @param source where the step is written
+   * @param source where the step is written, or undefined if the terminal must stay
    * @throws StepFailure
    */
-  at(name: string, source: string, hosts: () => readonly string[]): NamedTerminal {
+  at(name: string, source: string | undefined, hosts: () => readonly string[]): NamedTerminal {
     const known = this.open.get(name);
-    if (known && (known.openedBy !== source || known.waiting !== undefined)) return known;
+    const isReopened = source !== undefined && known?.openedBy === source;
+    if (known && (!isReopened || known.waiting !== undefined)) return known;
     const [host, second] = hosts();
     if (host === undefined || second !== undefined) {
       const found = host === undefined ? msg`[no-host] no host` : hosts().join(', ');

@@ -180,7 +180,9 @@ function finish(
 function openTerminal({ context, step, scope }: RunningStep<'run' | 'type'>, name: string) {
   const hosts = () =>
     context.stepView(scope, context.randomLabels.of(step, scope.path)).hosts(step.host);
-  return context.terminals.at(name, sourceOf(step, scope.path), hosts);
+  // A terminal that was opened on the leader stays on that host.
+  const stays = step.host?.kind === 'role' && step.host.quantifier === 'one';
+  return context.terminals.at(name, stays ? undefined : sourceOf(step, scope.path), hosts);
 }
 
 function withCommands(error: unknown, commands: readonly CommandResult[]): unknown {

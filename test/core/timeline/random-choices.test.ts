@@ -57,3 +57,13 @@ test.each([1, 2, 3])('with seed %i, other steps do not change a first choice', a
   const hosts = await hostsOf({ timeline: [...loop(LET, ON_VICTIM), LET, ON_VICTIM] }, seed);
   expect([hosts[0], hosts.at(-1)]).toEqual([alone, alone]);
 });
+
+test('a terminal that was opened on the leader stays there', async () => {
+  const steps = [
+    { host: 'leader QuorumPeerMain', terminal: 'alice', run: 'hostname' },
+    { fault: 'kill', process: 'leader QuorumPeerMain', 'if possible': true },
+    { wait: '10s' },
+  ];
+  const [first, second] = await hostsOf({ timeline: [{ repeat: 2, steps }] });
+  expect(second).toBe(first);
+});
