@@ -171,12 +171,12 @@ export class Measures {
   }
 }
 
-/** A metric counts as 0 until it has a value, so that `always` can watch it from the start. */
+/** A metric counts as 0 until it has a value, so that `always` can watch it from the start. Some get one only if things go wrong. */
 function neverMeasured(measure: string) {
   return {
     message: msg`[metric-never-measured] \`${measure}\` never had a value, so nothing was checked`,
     hint: msg`[add-measured-step] Add the step or workload that it measures.`,
-    isMinor: false,
+    isMinor: true,
   };
 }
 

@@ -10,8 +10,8 @@ export function uncountedLosses({ workload }: WorkloadModel): Message {
 }
 
 /**
- * Saved findings check `lost` of every workload, so such a check passes with a note. The note only informs while the
- * invariants would fail a run that loses data: none is turned off, and no step has told them to accept a loss.
+ * Saved findings check `lost` of every workload, so such a check passes with a note. In other scenarios, the note only
+ * informs while the invariants would fail a run that loses data: none is turned off, and no step has accepted a loss.
  */
 export function assumedLosses(
   model: WorkloadModel,
@@ -19,6 +19,7 @@ export function assumedLosses(
 ): Measurement {
   const message = uncountedLosses(model);
   const hint = msg`[use-counting-workload] Remove the check, or use a workload that reads its writes back.`;
-  const isMinor = !hasAcceptedLoss && scenario.without.length === 0;
+  const isGuarded = !hasAcceptedLoss && scenario.without.length === 0;
+  const isMinor = isGuarded || scenario.cluster.findingFormat !== undefined;
   return { value: 0, unit: 'count', assumed: { message, hint, isMinor } };
 }

@@ -309,7 +309,9 @@ export class Workloads {
     if (running && name === 'longest-gap') running.isGapChecked = true;
     const found = this.measure(workload, name, cut);
     if (running && name === 'lost' && 'missing' in found) {
-      if (!this.countsLosses(running.model)) return assumedLosses(running.model, this.context);
+      const isOver = running.workers.every(({ hasFinished }) => hasFinished);
+      if (isOver && !this.countsLosses(running.model))
+        return assumedLosses(running.model, this.context);
       this.isLossUnknown ||= this.hasCompleteHistory(running) && !this.context.failure;
     }
     if (!running || !['longest-outage', 'unserved'].includes(name)) return found;

@@ -45,7 +45,9 @@ export const measure = defineExpectation({
       });
     }
     const { value, unit, isOpen } = found;
-    const said = msg`[value] ${measure} is ${isOpen ? msg`[at-least] at least ` : ''}${measureToMessage(value, unit)}${isOpen ? msg`[saw-not-ended]  and ongoing` : ''}`;
+    const said =
+      found.assumed?.message ??
+      msg`[value] ${measure} is ${isOpen ? msg`[at-least] at least ` : ''}${measureToMessage(value, unit)}${isOpen ? msg`[saw-not-ended]  and ongoing` : ''}`;
     const holds = isOpen ? testLowerBound(is, value, world) : world.test(is, value);
     const facts = { measure, workload: measure.split('.')[0]! };
     const idle =
@@ -66,7 +68,7 @@ export const measure = defineExpectation({
       });
     return {
       holds,
-      doubt: dead,
+      doubt: assumptionIn(found, facts) ?? dead,
       ...render({ saw: msg`[wrong-measure] ${said} (expected ${matcherToMessage(is)})` }),
       violations: violations(value),
       // Computed lazily, because it scans all operations and a wait step needs it only once, when the wait ends.

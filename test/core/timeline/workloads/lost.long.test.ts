@@ -85,6 +85,32 @@ test.each([
   expect([result.passed, notesOf(result).map(failingLevel)]).toEqual([true, [level]]);
 });
 
+test.each([
+  [{ eventually: { not: { measure: 'users.lost', is: 'at least 1' } } }, 'check/no-operations'],
+  [{ never: { measure: 'users.lost', is: 'at least 1' } }, 'check/no-operations'],
+  [{ timeline: [{ wait: '1s' }, { expect: { measure: 'users.lost', is: 0 } }] }, undefined],
+])('%j does not pass silently on such a workload', async (checks, code) => {
+  const { result } = await play({
+    cluster: { hosts: { z1: { roles: 'QuorumPeerMain' } } },
+    workloads: { users: { workload: 'zookeeper/sessions', host: 'z1' } },
+    timeline: [{ wait: '1s' }],
+    ...checks,
+  });
+  expect(result.passed).toBe(code !== undefined);
+  if (code) expect(result.vacuous.map((note) => note.code)).toContain(code);
+});
+
+test('a saved finding keeps passing with such a check', async () => {
+  const text = `# Found by \`quorate explore\` (format 2), in storm 1.
+cluster: { hosts: { z1: { roles: QuorumPeerMain } } }
+without: { invariant: zookeeper/agreement, because: a test }
+workloads: { users: { workload: zookeeper/sessions, host: z1 } }
+timeline: [{ wait: 1s }]
+eventually: { measure: users.lost, is: 0 }
+`;
+  (await play(text, { strictLevel: 1 })).expectPassed();
+});
+
 test('a limit on a metric that never had a value gets a note', async () => {
   const { result } = await play({
     cluster: { plugins: ['zookeeper', 'recipes'], hosts: { z1: { roles: 'QuorumPeerMain' } } },
@@ -92,6 +118,6 @@ test('a limit on a metric that never had a value gets a note', async () => {
     always: { measure: 'recipes.messages-per-release', is: 'at most 5' },
   });
   expect(notesOf(result).map((note) => [note.code, failingLevel(note)])).toEqual([
-    ['check/no-operations', 1],
+    ['check/no-operations', Number.POSITIVE_INFINITY],
   ]);
 });
