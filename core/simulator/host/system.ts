@@ -598,7 +598,7 @@ export interface System {
    * Declares that a key has just decided whether these files are synced. If a power failure follows, and the key
    * decides the verdict, a note names it. This call changes neither the verdict nor the trace.
    */
-  reportOptionalSync(sync: OptionalSync): void;
+  reportOptionalSync?(sync: OptionalSync): void;
   /**
    * Tells `cluster: redundant` which ZooKeeper sessions a daemon relies on. The ZooKeeper client does this. This call
    * does not change the trace.

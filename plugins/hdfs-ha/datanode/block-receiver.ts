@@ -160,7 +160,7 @@ export class BlockReceiver implements ReplicaWriter {
       throw this.diskError(error);
     }
     const paths = [replica.blockPath, replica.metaPath];
-    sys.reportOptionalSync({
+    sys.reportOptionalSync?.({
       key: 'dfs.datanode.synconclose',
       isSynced: settings.syncOnClose,
       paths,

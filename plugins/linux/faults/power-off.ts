@@ -28,10 +28,11 @@ export const powerOff = defineFault({
     if (hosts.some((name) => world.isPowered(name))) return undefined;
     return msg`[already-powered-off] ${hosts[0]} is already powered off`;
   },
-  ignoredOptions: ({ torn, synced }) =>
-    torn && synced
-      ? [{ option: 'torn', why: msg`[synced-leaves-nothing] \`synced\` leaves no unsynced data` }]
-      : [],
+  // This only informs, since a matrix may vary `synced`.
+  ignoredOptions({ torn, synced }) {
+    const why = msg`[synced-leaves-nothing] \`synced\` leaves no unsynced data`;
+    return torn && synced ? [{ option: 'torn', why, isMinor: true }] : [];
+  },
   begin(world, { host, torn, synced }) {
     for (const name of world.hosts(host)) {
       if (synced) world.writeBack(name);
