@@ -72,6 +72,8 @@ test('a client reads `stdin`, pipes and files, and leaves what it has not read',
   const timeline = [
     typed('Cat', 'a\nb', { stdin: 'a\nb\n' }),
     typed('Cat', ''),
+    typed('timeout 30 Cat', ''),
+    typed('echo limited | timeout 30 Cat', 'limited'),
     typed('echo piped | Cat /dev/stdin', 'piped'),
     typed('echo stored > /tmp/in; Cat < /tmp/in', 'stored'),
     typed('(echo early; sleep 0.1; echo late) | Cat', 'early\nlate'),

@@ -22,7 +22,9 @@ export class InputRelay {
 
   /** Returns the input that is there already, or undefined if there will never be any. The keyboard counts as none. */
   first(): InputChunk | undefined {
-    if (this.source.interactive) return undefined;
+    const { source } = this;
+    if (source.interactive || (source instanceof BytePipe && !source.hasHadWriter))
+      return undefined;
     const chunk = this.take();
     return chunk.isLast && chunk.bytes.length === 0 ? undefined : chunk;
   }

@@ -50,6 +50,11 @@ export class BytePipe implements Sink, Source, Pipe {
   private opened = false;
   private ready: (() => void) | undefined;
 
+  /** False for the pipe with which `timeout` stands in for a terminal that its command cannot read. */
+  get hasHadWriter(): boolean {
+    return this.opened;
+  }
+
   addWriter(): void {
     this.writers++;
     this.opened = true;
