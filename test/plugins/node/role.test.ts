@@ -18,14 +18,15 @@ test('`configure` changes the arguments and variables of later starts on its hos
   (await play(scenarioOf(program, timeline))).expectPassed();
 });
 
-test('a program can exit inside a request handler, while the HTTP parser runs', async () => {
+test('a program can be killed inside a request handler, while the HTTP parser runs', async () => {
   const folder = project({
-    'app.js': `require('node:http').createServer(() => process.exit(3)).listen(80, () => console.log('up'))`,
+    'app.js': `require('node:http').createServer(() => console.log('asked')).listen(80, () => console.log('up'))`,
   });
   const program = { script: join(folder, 'app.js'), states: { up: 'up' } };
   const timeline = [
-    { host: 'm2', run: 'curl -s -H "Accept: text/plain" -d text http://m1/', exit: 52 },
-    { expect: { event: 'process/exited', program: 'App', code: 3 } },
+    { fault: 'kill', process: 'App', before: { call: 'write' } },
+    { host: 'm2', run: 'curl -s http://m1/', exit: 'nonzero' },
+    { expect: { count: 'App', is: 0 } },
   ];
   (await play(scenarioOf(program, timeline, ['m1']))).expectPassed();
 });
