@@ -24,7 +24,7 @@ export function mayExpectExits(scenario: ScenarioModel): boolean {
 /**
  * An exit is expected if a check has passed because of it: the check is evaluated again as if the process were still
  * there, and no longer holds. So `is: gone` expects it, and `count: leader Etcd, is: 1` does not. Where any of several
- * exits would do, as for `event: node/crashed`, each is tried alone.
+ * exits would do, none is expected, since the check does not say which.
  * @param world the view in which `checks` have just passed
  */
 export function findExpected(
@@ -35,14 +35,8 @@ export function findExpected(
 ): ProcessView[] {
   const holdsWithout = (check: Check, undone: readonly ProcessView[]) =>
     holds(runner, check, withoutExits(world.copy(), undone));
-  return exited.filter((process) => {
-    const others = exited.filter((other) => other !== process);
-    return checksThatSeeExits(checks).some(
-      (check) =>
-        (holdsWithout(check, []) && !holdsWithout(check, [process])) ||
-        (holdsWithout(check, others) && !holdsWithout(check, exited)),
-    );
-  });
+  const holding = checksThatSeeExits(checks).filter((check) => holdsWithout(check, []));
+  return exited.filter((process) => holding.some((check) => !holdsWithout(check, [process])));
 }
 
 function checksThatSeeExits(checks: readonly Check[]): Check[] {

@@ -49,8 +49,9 @@ export class MemberExits {
     const last = view
       .running(program.name, view.hostOf(record.lane))
       .find(({ pid }) => pid === record.pid)!;
-    // Nobody knows which state it would be in, had it lived. As a leader, it would seem to spoil a count of leaders.
-    const process = program.states ? { ...last, state: undefined } : last;
+    // Nobody knows which of several states it would be in, had it lived. As a leader, it would spoil a count of leaders.
+    const process =
+      Object.keys(program.states ?? {}).length > 1 ? { ...last, state: undefined } : last;
     this.unexpected.set(processOf(record), {
       program,
       process,

@@ -149,6 +149,9 @@ function readProgram(
     report(context, 'cluster/script-or-command', { name }, keyAt);
   if (isReal) checkPoll(value, context);
   else rejectKeysOfCommands(value, context);
+  const readyLimit = entryOf(value, 'ready-within');
+  if (isReal && readyLimit && states.length === 0)
+    report(context, 'language/needs', { key: readyLimit.key, other: '`states`' }, readyLimit.keyAt);
   if (!values) return undefined;
   const {
     workload: clients,
