@@ -91,6 +91,7 @@ export {
   addScenarioVariable,
   inLaunchContext,
   launchContextOf,
+  reportGap,
   reportMissingRemotely,
   reportUnseen,
 } from './launches.ts';

@@ -2,6 +2,7 @@
 
 import type { LaunchContext } from '../simulator/host/process/launch-context.ts';
 import type { ProcessSystem } from '../simulator/host/process/process-system.ts';
+import type { Gap } from '../simulator/host/records/gaps.ts';
 import { SCRIPT_INCOMPLETE } from '../simulator/host/records/mistakes.ts';
 import type { System } from '../simulator/host/system.ts';
 
@@ -31,6 +32,12 @@ export function addScenarioVariable(sys: System, name: string): void {
   };
 }
 
+/** For a shell, about something that kept a command from doing its job. */
+export function reportGap(sys: System, gap: Gap): void {
+  const { machine, process } = sys as ProcessSystem;
+  machine.control.recordGap(process, gap);
+}
+
 /** For an ssh client, whose remote command has needed a program or feature that is missing. */
 export function reportMissingRemotely(sys: System, name: string): void {
   const { machine, process } = sys as ProcessSystem;
@@ -44,6 +51,14 @@ export function reportMissingRemotely(sys: System, name: string): void {
  */
 export function reportUnseen(sys: System, tool: string, wanted?: string): void {
   const { machine, process } = sys as ProcessSystem;
-  if (machine.table.hasRealProcess)
-    machine.control.recordGap(process, { kind: 'unseen', tool, ...(wanted && { wanted }) });
+  if (!machine.table.hasRealProcess) return;
+  const knownPorts = machine.net.listeners.portsEverOpen;
+  const gap = {
+    kind: 'unseen',
+    host: sys.host.name,
+    tool,
+    knownPorts,
+    ...(wanted && { wanted }),
+  } as const;
+  machine.control.recordGap(process, gap);
 }

@@ -5,6 +5,7 @@ import type { RunHooks } from '../../core/runner/modes/run-mode.ts';
 import { isPluginSpan } from '../../core/scenario/plugin-span.ts';
 import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import { CANNOT_RUN } from '../../core/simulator/host/records/gaps.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { isAction } from '../../core/timeline/assertions/step-order.ts';
 import { SHORT_WATCH_US } from '../../core/timeline/assertions/watch/watchable-checks.ts';
@@ -16,8 +17,6 @@ import { processOf } from './member-states.ts';
 
 /** A member without `states` never says that it is ready, so it has started once it has survived this long. */
 const PROBATION_US = 2_000_000;
-/** The shell's statuses for a command that it cannot find or execute. */
-const CANNOT_RUN = [126, 127];
 
 /** A step that expects a refusal would otherwise accept the failure of a client that is not installed. */
 export function noteUnusableClients({ timeline, scenario, view, notes }: TimelineRunner): void {

@@ -111,11 +111,17 @@ export class Commands {
     const { remoteGaps, latest } = this;
     if (gap.kind === 'remote') {
       const met = remoteGaps.get(gap.name);
-      const isTested = gap.isTested || met?.isTested === true;
-      if (met) this.addGap(lane, { ...met, terminal: gap.terminal, isTested });
-    } else if (gap.terminal !== '')
-      latest.get(`${this.view.hostOf(lane)}/${gap.terminal}`)?.gaps.add(gap);
-    else if ('name' in gap) remoteGaps.set(gap.name, gap);
+      if (!met) return;
+      const { terminal, command } = gap;
+      const isOptional = met.isOptional || (gap.isOptional && !met.isTested);
+      const isTested = !isOptional && (gap.isTested || met.isTested);
+      this.addGap(lane, { ...met, terminal, command, isTested, isOptional });
+    } else if (gap.terminal !== '') {
+      // A background job outlives its command. A nested shell runs what later steps have typed into it.
+      const own = this.typed.get(gap.command);
+      const current = latest.get(`${this.view.hostOf(lane)}/${gap.terminal}`);
+      (own?.exit === undefined ? current : own)?.gaps.add(gap);
+    } else if ('name' in gap) remoteGaps.set(gap.name, gap);
     else for (const { exit, gaps } of latest.values()) if (exit === undefined) gaps.add(gap);
   }
 

@@ -1,20 +1,19 @@
 /** Notes a step that passed although one of its commands was not found, or could not reach a real process. */
 
 import { msg, type Text } from '../../base/errors/message.ts';
-import { expectsWordsIn } from '../../scenario/expected-refusal.ts';
+import type { Matcher } from '../../plugin/matchers/matcher.ts';
+import { expectsRefusalIn, expectsWordsIn } from '../../scenario/expected-refusal.ts';
 import { isPluginSpan } from '../../scenario/plugin-span.ts';
 import type { ExpectedResult } from '../../scenario/step-parts.ts';
-import { NOT_MODELLED } from '../../simulator/host/records/caveat.ts';
-import type { ReportedGap } from '../../simulator/host/records/gaps.ts';
+import { CANNOT_RUN, type ReportedGap } from '../../simulator/host/records/gaps.ts';
 import { SCRIPT_INCOMPLETE } from '../../simulator/host/records/mistakes.ts';
 import { type TypedCommand, visibleOutput } from '../actions/commands.ts';
 import type { RunningStep } from '../steps/step-context.ts';
 
 type CommandStep = RunningStep<'run' | 'type' | 'transcript'>;
 
-const NOT_FOUND_STATUS = 127;
-/** A step that expects one of these is there to show the error. */
-const ERROR_WORDS = ['not found', 'No such file', NOT_MODELLED];
+/** What follows the name of a command that cannot run. On their own, these words may be about a key or a znode. */
+const ERROR_WORDS = ['not found', 'No such file', 'Permission denied', 'Is a directory'];
 
 /** Anything in a line that can use the step's directory without a real process. */
 const SHELL_SYNTAX = /[<>|;&$`*?\n]/;
@@ -23,8 +22,8 @@ const SHELL_SYNTAX = /[<>|;&$`*?\n]/;
  * Call it once the command has met the step's expectation.
  *
  * The pass can rest on a gap in two ways. The step may expect a failure or silence, as `psql`, `exit: nonzero` does. Or the
- * shell may have used the result in a condition, a pipe or a substitution, as in `psql || echo unavailable`. Then the note
- * fails a strict run. Otherwise it only informs: a script that goes on after a missing `logger` has not lost its point.
+ * shell may have used the result in a condition, a pipe, a substitution or `$?`, as in `psql || echo unavailable`. Then the
+ * note fails a strict run. Otherwise it only informs: a script that goes on after a missing `logger` has not lost its point.
  */
 export function noteGaps(
   running: CommandStep,
@@ -33,38 +32,66 @@ export function noteGaps(
 ): void {
   const { step, scope } = running;
   if (scope.byHand || scope.outside || isPluginSpan(step.at)) return;
-  const showsError =
-    expectsWordsIn(result, ERROR_WORDS) ||
-    (Array.isArray(result.exit) && result.exit.includes(NOT_FOUND_STATUS));
-  const note = (gap: ReportedGap, isExpected: boolean) => {
-    const isError = gap.kind === 'missing' || gap.kind === 'refused';
-    if (!isError || !showsError) noteGap(running, command, gap, isExpected);
+  const note = (gap: ReportedGap, isDecisive: boolean) => {
+    if (!isShown(gap, result)) noteGap(running, command, gap, isDecisive);
   };
-  const isExpected = restsOnFailure(command, result);
-  for (const gap of command.gaps.take((later) => note(later, false))) note(gap, isExpected);
+  const gaps = command.gaps.take((later) => note(later, later.isTested));
+  const isStatusUsed = usesStatus(running, command, result, gaps);
+  const isSilent = expectsSilence(command, result);
+  for (const gap of gaps) {
+    const restsOnAbsence = gap.kind === 'unseen' && [result.stdout, result.output].some(isNegative);
+    // A transcript has the output of every command, whether or not it matters.
+    const isDecisive = gap.isOptional
+      ? isSilent && step.verb !== 'transcript'
+      : gap.isTested || isStatusUsed || isSilent;
+    note(gap, isDecisive || restsOnAbsence);
+  }
 }
 
-function restsOnFailure(command: TypedCommand, result: ExpectedResult): boolean {
-  const acceptsFailure = result.exit !== undefined && result.exit !== 'any';
-  const readsOutput = (result.stdout ?? result.output) !== undefined;
-  const isSilent = visibleOutput(command, 'stdout').trim() === '';
-  return (acceptsFailure && command.exit !== 0) || (readsOutput && isSilent);
+/** Whether the step is there to show this very error. */
+function isShown(gap: ReportedGap, result: ExpectedResult): boolean {
+  if (gap.kind !== 'missing' && gap.kind !== 'refused') return false;
+  const { exit } = result;
+  if (Array.isArray(exit) && exit.some((status) => CANNOT_RUN.includes(status))) return true;
+  if (expectsRefusalIn(result) || expectsWordsIn(result, ['command not found'])) return true;
+  return expectsWordsIn(result, [gap.name]) && expectsWordsIn(result, ERROR_WORDS);
+}
+
+function usesStatus(
+  { step }: CommandStep,
+  { exit = 0 }: TypedCommand,
+  result: ExpectedResult,
+  gaps: readonly ReportedGap[],
+): boolean {
+  // `psql; echo $?` may be there to show the status.
+  const showsStatus = expectsWordsIn(result, CANNOT_RUN.map(String));
+  if (gaps.some(({ kind }) => kind === 'status') && !showsStatus) return true;
+  if (result.exit === 'any') return step.as !== undefined && CANNOT_RUN.includes(exit);
+  return result.exit !== undefined && exit !== 0;
+}
+
+function expectsSilence(command: TypedCommand, { stdout, output }: ExpectedResult): boolean {
+  const isEmpty = (stream?: 'stdout') => visibleOutput(command, stream).trim() === '';
+  return (stdout !== undefined && isEmpty('stdout')) || (output !== undefined && isEmpty());
+}
+
+function isNegative(matcher: Matcher | undefined): boolean {
+  return matcher?.kind === 'every' ? matcher.matchers.some(isNegative) : matcher?.kind === 'not';
 }
 
 function noteGap(
   { context: { notes, scenario }, step }: CommandStep,
   { host, text }: TypedCommand,
   gap: ReportedGap,
-  isExpected: boolean,
+  isDecisive: boolean,
 ): void {
-  const isDecisive = isExpected || gap.isTested;
   const add = (message: Text, hint: Text, fails: boolean) =>
     notes.add(SCRIPT_INCOMPLETE, {}, step, [], { isMinor: !fails, wording: { message, hint } });
   switch (gap.kind) {
     case 'missing':
       return add(
-        msg`[gap-missing] \`${gap.name}\` was not found, so it did not run`,
-        msg`[gap-missing-hint] Correct the name, or declare it under \`programs\`. To test that it is missing, expect \`not found\` in its output.`,
+        msg`[gap-missing] \`${gap.name}\` is missing or not executable, so it did not run`,
+        msg`[gap-missing-hint] Correct the name, or declare it under \`programs\`. If it is optional, add \`|| true\`. To test that it is missing, expect its exit status.`,
         isDecisive,
       );
     case 'refused':
@@ -82,12 +109,15 @@ function noteGap(
         true,
       );
     case 'unseen': {
-      const roles = scenario.cluster.hosts.flatMap((plan) => plan.roles);
-      if (roles.some((role) => text.includes(role))) return;
+      // The simulation knows the answer if the command asks about one of its roles or ports.
+      const known = scenario.cluster.hosts.flatMap((plan) => plan.roles);
+      const words = (gap.wanted ?? text).split(/[^\w-]+/);
+      if ([...known, ...gap.knownPorts].some((name) => words.includes(String(name)))) return;
       return add(
-        msg`[gap-unseen] \`${gap.tool}\` does not see the real processes on ${host}, nor their sockets`,
+        msg`[gap-unseen] \`${gap.tool}\` does not see the real processes on ${gap.host}, nor their sockets`,
         msg`[gap-unseen-hint] Use the name of the program, a \`process\` check, or a real client from \`programs\`.`,
-        gap.wanted === undefined ? isExpected : isDecisive,
+        // A search in vain proves nothing, and `pkill … || true` has killed nothing.
+        isDecisive || gap.isOptional || gap.wanted !== undefined,
       );
     }
     case 'clock': {

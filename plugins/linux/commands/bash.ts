@@ -1,6 +1,7 @@
 /** bash: runs a command string (-c), a script, stdin, an interactive session, or a subshell (shell/fork.ts). */
 
 import { ERRNO_TEXT, type System, type Terminal } from '../../../core/plugin/index.ts';
+import { reportGap } from '../../../core/plugin/internal.ts';
 import { type Command, rawCommand } from '../lib/command.ts';
 import { NotModelled, strerror } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
@@ -95,6 +96,7 @@ async function runFile(shell: Shell, file: string): Promise<number> {
   } catch (error) {
     const reason = strerror(error);
     if (reason === ERRNO_TEXT.EISDIR) return sys.fail(126, `${file}: ${file}: ${reason}`);
+    reportGap(sys, { kind: 'missing', name: file });
     return sys.fail(127, `${shell.name}: ${file}: ${reason}`);
   }
   // Scripts such as `bin/zkServer.sh` are stubs that name a simulated program. Runs that program instead.

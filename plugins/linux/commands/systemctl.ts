@@ -1,6 +1,7 @@
 /** systemctl and service: control `sshd`, the services of packages, and the daemons under `systemd`. */
 
 import type { SpawnOptions, System } from '../../../core/plugin/index.ts';
+import { reportUnseen } from '../../../core/plugin/internal.ts';
 import { type Command, rawCommand } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { commandName } from '../lib/process-table.ts';
@@ -81,6 +82,7 @@ async function control(sys: System, action: string, name: string, isQuiet = fals
   const isSshd = SSHD.test(name);
   const program = installed?.program ?? (isSshd ? 'sshd' : undefined);
   const running = program === undefined ? undefined : findProcessOfProgram(sys, program);
+  if (program === undefined) reportUnseen(sys, 'systemctl', unit);
   if (action === 'is-active') {
     if (!isQuiet) sys.print(running ? 'active' : 'inactive');
     return running ? 0 : 3;

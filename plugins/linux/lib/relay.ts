@@ -7,6 +7,7 @@ import {
   type System,
   SystemError,
 } from '../../../core/plugin/index.ts';
+import { reportGap } from '../../../core/plugin/internal.ts';
 import { lookUpCommand } from '../shell/lookup.ts';
 import { refuseAbsentProgram, reportMissingProgram } from './errors.ts';
 
@@ -28,6 +29,7 @@ export function launch(
     const reason = isMissing ? ERRNO_TEXT.ENOENT : ERRNO_TEXT.EACCES;
     const refused = isMissing ? refuseAbsentProgram(sys, word, rest) : undefined;
     if (isMissing && refused === undefined) reportMissingProgram(sys, word);
+    if (!isMissing) reportGap(sys, { kind: 'missing', name: word });
     sys.stderr.write(`${name}: ${refused ?? describe(word, reason)}\n`);
     return isMissing ? 127 : 126;
   }

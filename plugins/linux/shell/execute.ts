@@ -1,7 +1,7 @@
 /** Starts programs for the shell. Scripts run in a separate `bash`, as their `#!` line says. */
 
 import { type Child, SystemError } from '../../../core/plugin/index.ts';
-import { recordLack } from '../../../core/plugin/internal.ts';
+import { recordLack, reportGap } from '../../../core/plugin/internal.ts';
 import { NotModelled, refuseAbsentProgram, reportMissingProgram } from '../lib/errors.ts';
 import { baseName, resolvePath } from '../lib/paths.ts';
 import { lookUpCommand } from './lookup.ts';
@@ -28,6 +28,7 @@ export function launch(
     const refused = isMissing ? refuseAbsentProgram(sys, word, args) : undefined;
     if (isMissing && refused === undefined) reportMissingProgram(sys, word);
     if (isMissing) recordLack(sys.disk, 'program', word);
+    else reportGap(sys, { kind: 'missing', name: word });
     const reason = {
       nothing: word.includes('/') ? 'No such file or directory' : 'command not found',
       directory: 'Is a directory',

@@ -2,6 +2,7 @@
 
 import type { Child, ExitStatus, System } from '../../../core/plugin/index.ts';
 import { pastLimit } from '../../../core/plugin/index.ts';
+import { reportGap } from '../../../core/plugin/internal.ts';
 import { accountOf } from '../lib/accounts.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { PatternError } from '../lib/posix-regex.ts';
@@ -38,8 +39,7 @@ class Interpreter implements Runner {
   private isInterrupted = false;
   private stopWaiting: () => void = () => {};
   private conditions = 0;
-  /** Those of the conditions whose status is thrown away. */
-  private idleConditions = 0;
+  isBestEffort = false;
   private depth = 0;
   private readonly pending: TrapName[] = [];
   private isInTrap = false;
@@ -68,17 +68,18 @@ class Interpreter implements Runner {
   }
 
   get isTesting(): boolean {
-    return this.conditions > this.idleConditions;
+    return this.conditions > 0 && !this.isBestEffort;
   }
 
   async runCondition(run: () => Promise<number>, isIdle = false): Promise<number> {
+    const wasBestEffort = this.isBestEffort;
     this.conditions += 1;
-    this.idleConditions += Number(isIdle);
+    this.isBestEffort = isIdle;
     try {
       return await run();
     } finally {
       this.conditions -= 1;
-      this.idleConditions -= Number(isIdle);
+      this.isBestEffort = wasBestEffort;
     }
   }
 
@@ -275,7 +276,11 @@ class Interpreter implements Runner {
   }
 
   private special(name: string): string | undefined {
-    if (name === '?') return String(this.shell.status);
+    if (name === '?') {
+      const { status, sys } = this.shell;
+      if (status === 126 || status === 127) reportGap(sys, { kind: 'status' });
+      return String(status);
+    }
     if (name === '$') return String(this.shell.shellPid);
     if (name === '!') return this.shell.lastBackgroundPid?.toString();
     if (name === 'LINENO') return String(this.lineNumber);

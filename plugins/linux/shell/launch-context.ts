@@ -1,6 +1,6 @@
 /** What the shell tells the simulator about a command that it starts. */
 
-import { inLaunchContext, launchContextOf } from '../../../core/plugin/internal.ts';
+import { inLaunchContext, launchContextOf, reportGap } from '../../../core/plugin/internal.ts';
 import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 
@@ -16,10 +16,22 @@ export function launching<T>(
 ): T {
   const outer = launchContextOf(shell.sys);
   const isOutputUsed = stdout.to === 'pipe' || stdout.to === 'collect';
+  const { isTesting, isBestEffort } = shell.runner;
+  const isOptional = isBestEffort || (outer.isOptional && !isTesting);
   const context = {
     variables: new Set(variables.filter((name) => !DIRECTORY_VARIABLES.includes(name))),
     hasDirectory: outer.hasDirectory || shell.hasStepDirectory,
-    isTested: outer.isTested || shell.runner.isTesting || isOutputUsed,
+    isTested: !isOptional && (outer.isTested || isTesting || isOutputUsed),
+    isOptional,
   };
   return inLaunchContext(shell.sys, context, start);
+}
+
+/** For a builtin or a redirection, which the shell runs itself. */
+export function reportShellGap(
+  shell: Shell,
+  streams: Streams,
+  gap: Parameters<typeof reportGap>[1],
+): void {
+  launching(shell, [], streams, () => reportGap(shell.sys, gap));
 }

@@ -6,8 +6,9 @@ import { refuseKernelRequest, strerror } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
 import type { Redirect, Word } from './ast.ts';
 import type { Expander } from './expander.ts';
+import { reportShellGap } from './launch-context.ts';
 import type { Shell } from './shell.ts';
-import { type Sink, type Source, type Streams, TextInput } from './streams.ts';
+import { OWN_STREAMS, type Sink, type Source, type Streams, TextInput } from './streams.ts';
 
 /** A failed redirection, with bash's message but without its prefix. */
 export class RedirectFailure extends Error {}
@@ -78,8 +79,7 @@ function openSink(shell: Shell, target: string, append: boolean, open: Streams):
     else if (disk.exists(path) && disk.stat(path).kind === 'file') disk.truncate(path, 0);
     else disk.write(path, '');
   } catch (error) {
-    recordLack(shell.sys.disk, 'file', target);
-    throw new RedirectFailure(`${target}: ${strerror(error)}`);
+    throw failureToOpen(shell, target, error);
   }
   return { to: 'file', path };
 }
@@ -92,7 +92,14 @@ function openSource(shell: Shell, target: string, stdin: Source): Source {
     // Fails at once for a directory, whereas Linux would open it and fail on the first read.
     return { from: 'text', text: new TextInput(shell.sys.disk.read(path)) };
   } catch (error) {
-    recordLack(shell.sys.disk, 'file', target);
-    throw new RedirectFailure(`${target}: ${strerror(error)}`);
+    throw failureToOpen(shell, target, error);
   }
+}
+
+function failureToOpen(shell: Shell, target: string, error: unknown): RedirectFailure {
+  recordLack(shell.sys.disk, 'file', target);
+  // The real bash would connect.
+  const name = /^\/dev\/(tcp|udp)(?=\/)/.exec(target)?.[0];
+  if (name) reportShellGap(shell, OWN_STREAMS, { kind: 'refused', name });
+  return new RedirectFailure(`${target}: ${strerror(error)}`);
 }

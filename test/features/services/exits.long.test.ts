@@ -78,7 +78,7 @@ test('level 4 notices a member that dies at a restart after which nothing waits 
   expect(result.realProcesses?.members).toMatchObject([{ exit: { code: 1 } }]);
 });
 
-async function failureAt(strictLevel: 3 | 4, programs: object, timeline: readonly object[]) {
+async function failureAt(strictLevel: 2 | 3 | 4, programs: object, timeline: readonly object[]) {
   const without = [{ warning: 'check/machine-too-slow', because: 'no limit is close' }];
   const cluster = { plugins: [], programs, hosts: ONE, without };
   const { result } = await play({ cluster, timeline }, { allowCommands: true, strictLevel });
@@ -100,11 +100,10 @@ test.each([
   ['./no-such-client', 'check/script-incomplete'],
   ['/dev/null', 'check/script-incomplete'],
   ['false', undefined],
-])('the refusal of the client `%s` fails level 4 by %s', async (command, code) => {
+])('the refusal of the client `%s` fails level 2 by %s', async (command, code) => {
   const programs = { Member: IDLE, Client: { command } };
   const timeline = [{ host: 's1', run: 'Client 2> /dev/null || echo no', expect: 'no' }];
-  expect(await failureAt(3, programs, timeline)).toBeUndefined();
-  expect(await failureAt(4, programs, timeline)).toBe(code);
+  expect(await failureAt(2, programs, timeline)).toBe(code);
 });
 
 test('the note names every member of the program that has exited', async () => {
@@ -130,6 +129,36 @@ test.each([
   const run = await playMember({ command: 'exit 3' }, [{ expect: check, within: '1m' }]);
   run.expectPassed();
   expect(exitNotes(run.result)).toEqual([]);
+});
+
+test('a check that any one exit satisfies excuses none of several', async () => {
+  const timeline = [
+    { ...UNTIL_GONE, host: ['s1', 's2'] },
+    { expect: { count: 'Member', is: 'at most 1' } },
+  ];
+  const { result } = await playMember({ command: 'exit 3' }, timeline, TWO);
+  expect(exitNotes(result)).toEqual([expect.stringContaining('Member on s1, s2 exited')]);
+});
+
+test('a check that a member has left its only state expects the exit', async () => {
+  const member = {
+    ...IDLE,
+    command: 'echo is up; until [ -e ${{ data }}/go ]; do sleep 0.05; done',
+  };
+  const programs = { Member: member, Go: { command: 'touch ${{ data }}/go' } };
+  const timeline = [
+    { host: 's1', run: 'Go' },
+    { expect: { count: 'up Member', is: 0 }, within: '1m' },
+  ];
+  const cluster = { plugins: [], programs, hosts: ONE };
+  const run = await play({ cluster, timeline }, { allowCommands: true });
+  run.expectPassed();
+  expect(exitNotes(run.result)).toEqual([]);
+});
+
+test('`ready-within` is rejected for a member without states', async () => {
+  const member = { command: 'sleep 600', 'ready-within': '2m' };
+  await expect(playMember(member, [GONE])).rejects.toThrow('no effect without `states`');
 });
 
 test('a check that expects the exit of one member does not excuse another', async () => {

@@ -21,6 +21,11 @@ test.each([
   { host: 's1', run: 'pgrep sleep', exit: 1 },
   { host: 's1', run: 'pkill postgres', exit: 1 },
   { host: 's1', run: '! pidof sleep' },
+  { host: 's1', run: 'pkill postgres || true' },
+  { host: 's1', run: 'pgrep -f Member-worker', exit: 1 },
+  { host: 's1', run: 'systemctl is-active postgresql', exit: 3 },
+  { host: 's1', run: 'ss -ltn | grep -q 5432 || echo closed', expect: 'closed' },
+  { host: 's1', run: 'ps -e', expect: { not: { contains: 'sleep' } } },
   { host: 's1', run: 'lsof -i :5432', exit: 1 },
   { host: 's1', run: 'ss -ltn | grep 5432', exit: 1 },
   { host: 'c1', run: 'ssh s1 pgrep sleep', exit: 1 },
@@ -38,6 +43,7 @@ test.each([
   { host: 'c1', run: 'pgrep sleep', exit: 1 },
   { host: 's1', run: 'pgrep Member' },
   { host: 's1', run: 'ps -e' },
+  { host: 's1', run: 'ss -ltn | grep -w 22' },
 ])('%j does not', async (step) => {
   expect(await strictNotes(step)).toEqual([]);
 });

@@ -140,8 +140,11 @@ export class HostControl {
       role !== undefined && this.machine.options.services.includes(role.program.name);
     const terminal = isRemote ? '' : this.terminalOf(process);
     if (terminal === undefined || (role && role !== process && !isRemote)) return;
-    const { isTested } = process.launchContext;
-    this.machine.lane.sendToTimelineFirst([GAP_MESSAGE, { ...gap, terminal, isTested }]);
+    const { command, isTested, isOptional } = process.launchContext;
+    this.machine.lane.sendToTimelineFirst([
+      GAP_MESSAGE,
+      { ...gap, terminal, command, isTested, isOptional },
+    ]);
   }
 
   /** Every host starts with the commands of its shell's plugin. If one is not found, that is the scenario's doing. */

@@ -50,6 +50,10 @@ export class Listeners {
     return { port, close };
   }
 
+  get portsEverOpen(): number[] {
+    return [...this.histories.keys()];
+  }
+
   hasBeenOpen(port: number): boolean {
     return this.histories.has(port);
   }

@@ -10,6 +10,7 @@ import type { Socket } from '../network/socket.ts';
 import type { Process } from '../process/process.ts';
 import type { ProcessSystem } from '../process/process-system.ts';
 import type { StartChange } from '../process/start-changes.ts';
+import { CANNOT_RUN } from '../records/gaps.ts';
 import type { Program, Signal, System, TraceData } from '../system.ts';
 import {
   type ConnectionGateway,
@@ -250,6 +251,11 @@ class StandIn {
     if (event.kind === 'exited') {
       this.hasExited = true;
       this.input.giveBack(event.readBytes ?? 0);
+      if (!this.isDaemon() && CANNOT_RUN.includes(event.code))
+        sys.machine.control.recordGap(sys.process, {
+          kind: 'missing',
+          name: sys.process.program.name,
+        });
       if (this.isDaemon() && !this.wasAskedToEnd(event.signal))
         this.listener?.onUnexpectedExit(event.code);
       const signal = FATAL_SIGNALS.find((known) => known === event.signal);

@@ -1,16 +1,22 @@
 /** What a shell knows about a command beyond its arguments and environment. Children inherit it. It is not traced. */
 
 export interface LaunchContext {
+  /** The id of the typed command, or 0. */
+  readonly command: number;
   /** The variables that the scenario has set, as opposed to those with which the host starts every shell. */
   readonly variables: ReadonlySet<string>;
   /** Whether the step has a `dir`. */
   readonly hasDirectory: boolean;
   /** Whether a condition, a pipe or a substitution uses the result. */
   readonly isTested: boolean;
+  /** Whether `|| true` throws its status away. It then does not count as tested. */
+  readonly isOptional: boolean;
 }
 
 export const PLAIN_LAUNCH: LaunchContext = {
+  command: 0,
   variables: new Set(),
   hasDirectory: false,
   isTested: false,
+  isOptional: false,
 };

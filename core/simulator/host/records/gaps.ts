@@ -4,16 +4,24 @@
  */
 
 export type Gap =
-  /** The shell found no such program. */
+  /** A program or script does not exist, or cannot be executed. */
   | { readonly kind: 'missing'; readonly name: string }
   /** A program or feature is not modelled. */
   | { readonly kind: 'refused'; readonly name: string }
   /** An ssh client has learnt that its remote command met the `missing` or `refused` gap with this name. */
   | { readonly kind: 'remote'; readonly name: string }
+  /** The shell has expanded `$?` after a command that could not run. */
+  | { readonly kind: 'status' }
   /** A simulated connection was refused at a port on which a real process may listen. */
   | { readonly kind: 'port'; readonly host: string; readonly port: number }
-  /** A tool has listed the processes or sockets of a host with real ones, or has searched them for `wanted` in vain. */
-  | { readonly kind: 'unseen'; readonly tool: string; readonly wanted?: string }
+  /** A tool has listed the processes or sockets of a host with real ones, or has searched them for `wanted` in vain. Simulated processes have listened on `knownPorts`. */
+  | {
+      readonly kind: 'unseen';
+      readonly host: string;
+      readonly tool: string;
+      readonly wanted?: string;
+      readonly knownPorts: readonly number[];
+    }
   /** The simulated clock of a host with a real process was set. */
   | { readonly kind: 'clock' }
   /** A real process was started by a step with `dir`. */
@@ -22,9 +30,14 @@ export type Gap =
 export type ReportedGap = Gap & {
   /** Empty for a command that came through ssh. */
   readonly terminal: string;
-  /** See `LaunchContext.isTested`. */
+  /** As in `LaunchContext`. */
+  readonly command: number;
   readonly isTested: boolean;
+  readonly isOptional: boolean;
 };
 
 /** The tag of the message. */
 export const GAP_MESSAGE = 'gap';
+
+/** The shell's statuses for a command that it cannot execute or find. */
+export const CANNOT_RUN: readonly number[] = [126, 127];

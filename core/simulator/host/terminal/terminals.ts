@@ -111,6 +111,7 @@ export class HostTerminal implements ShellTerminal {
       typed: (line, prompt, text) => {
         process.enterSyscall('write');
         this.lastTyped = line.id;
+        process.launchContext = { ...process.launchContext, command: line.id };
         this.emitOutput('typed', text, { prompt });
         this.lastScreenLine = '';
       },

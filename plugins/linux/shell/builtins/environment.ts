@@ -7,6 +7,7 @@ import { parseShellInteger } from '../../lib/numbers.ts';
 import { resolvePath } from '../../lib/paths.ts';
 import { evaluateForCommand } from '../arithmetic.ts';
 import { ExitShell, ReturnFromSource } from '../jumps.ts';
+import { reportShellGap } from '../launch-context.ts';
 import { runSourced, runText } from '../run-text.ts';
 import type { Shell } from '../shell.ts';
 import { type Builtin, type BuiltinCall, doubleQuote, NAME, refuseOptions } from './builtin.ts';
@@ -101,6 +102,7 @@ export const source: Builtin = async (call) => {
     const reason = strerror(error);
     if (reason === 'Is a directory') return fail(1, `${file}: is a directory`);
     recordLack(shell.sys.disk, 'file', file);
+    reportShellGap(shell, call.streams, { kind: 'missing', name: file });
     shell.complain(call.streams, `${file}: ${reason}`, call.line);
     return 1;
   }

@@ -25,6 +25,14 @@ test.each([
   { run: 'timeout 5 psql', exit: 'nonzero' },
   { run: 'sudo psql', exit: 'nonzero' },
   { run: './psql', exit: 'nonzero' },
+  { run: 'sh ./write.sh', exit: 'nonzero' },
+  { run: '. ./write.sh || echo refused', expect: 'refused' },
+  { run: 'touch write.sh; ./write.sh', exit: 'nonzero' },
+  { run: 'psql; test $? -ne 0' },
+  { run: 'psql', exit: 'any', as: 'written' },
+  { run: 'psql || true', expect: '' },
+  { run: 'etcdctl get k', exit: 'nonzero', expect: { stderr: { contains: 'not found' } } },
+  { run: "bash -c 'echo > /dev/tcp/m2/22'", exit: 'nonzero' },
   { run: 'ssh m2 psql', exit: 'nonzero' },
   { run: "ssh m2 'psql || echo unavailable'", expect: { contains: 'unavailable' } },
   { run: 'ps --forest || echo refused', expect: 'refused' },
@@ -32,12 +40,17 @@ test.each([
   expect(await noteOf(step)).toBe('strict');
 });
 
-test.each([{ run: 'psql; echo next', expect: { contains: 'next' } }, { run: 'psql || true' }])(
-  '%j only informs, since nothing uses the result',
-  async (step) => {
-    expect(await noteOf(step)).toBe('informs');
-  },
-);
+test.each([
+  { run: 'psql; echo next', expect: { contains: 'next' } },
+  { run: 'psql || true' },
+  { run: 'psql; echo $?', expect: '127' },
+  { run: 'bold=$(tput bold || true); echo done', expect: 'done' },
+  { run: "bash -c 'tput bold || true; echo done' | cat", expect: 'done' },
+  { run: "bash -c 'tput bold || true; exit 3'", exit: 3 },
+  { run: "ssh m2 'tput bold || true' && echo reached", expect: 'reached' },
+])('%j only informs, since nothing uses the result', async (step) => {
+  expect(await noteOf(step)).toBe('informs');
+});
 
 test.each([
   { run: 'psql', exit: 127 },
@@ -46,4 +59,13 @@ test.each([
   { run: 'false', exit: 'nonzero' },
 ])('%j gets no note', async (step) => {
   expect(await noteOf(step)).toBe('none');
+});
+
+test('the gap of a background job belongs to the step that has started it', async () => {
+  const { vacuous } = await resultOf([
+    '{ host: m1, run: "(sleep 1; psql) &" }',
+    '{ host: m1, run: "sleep 2; false", exit: nonzero }',
+  ]);
+  const notes = vacuous.filter(({ code }) => code === 'check/script-incomplete');
+  expect(notes).toMatchObject([{ at: { line: 2 }, isMinor: true }]);
 });

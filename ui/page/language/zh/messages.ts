@@ -1272,9 +1272,9 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'nothing-taken': '{1} 没有接收数据',
 
   // Commands that could not do their job
-  'gap-missing': '没有找到 `{1}`，因此它没有运行',
+  'gap-missing': '`{1}` 不存在或不可执行，因此它没有运行',
   'gap-missing-hint':
-    '请改正名字，或在 `programs` 下声明它。若要测试它不存在，请期望其输出中含有 `not found`。',
+    '请改正名字，或在 `programs` 下声明它。如果它可有可无，请加上 `|| true`。若要测试它不存在，请期望它的退出状态。',
   'gap-refused': '{1} 未被模拟，因此其结果不能证明任何事情',
   'gap-port': '模拟的命令无法连接到 {1} 上的真实进程，因此总是被拒绝',
   'gap-port-hint': '请把该端口声明为程序的 `http`，或使用 `programs` 中的真实客户端。',
