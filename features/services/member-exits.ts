@@ -1,4 +1,4 @@
-/** The members that have exited although no step has stopped them, and no check has expected it. */
+/** The members that have exited although no step has stopped them, and whether a check has expected it. */
 
 import { unique } from '../../core/base/util/lists.ts';
 import type { ProcessView } from '../../core/plugin/declarations/define.ts';
@@ -19,7 +19,7 @@ interface Exit {
 export class MemberExits {
   /** By lane and pid. */
   private readonly unexpected = new Map<string, Exit>();
-  private readonly expected = new Set<string>();
+  private readonly expected = new Map<string, Exit>();
 
   constructor(private readonly runner: TimelineRunner) {
     runner.timeline.on('node/quit', (record) => this.onQuit(record));
@@ -33,11 +33,11 @@ export class MemberExits {
   onChecksPassed(checks: readonly Check[], world: StepView): void {
     const exited = [...this.unexpected.values()].map(({ process }) => process);
     const found = findExpected(this.runner, checks, world, exited);
-    for (const [id, { process, program }] of this.unexpected) {
-      if (!found.includes(process)) continue;
+    for (const [id, exit] of this.unexpected) {
+      if (!found.includes(exit.process)) continue;
       this.unexpected.delete(id);
-      this.expected.add(id);
-      this.updateNote(program);
+      this.expected.set(id, exit);
+      this.updateNote(exit.program);
     }
   }
 
@@ -60,16 +60,18 @@ export class MemberExits {
     this.updateNote(program);
   }
 
+  /** The note is about the unexpected exits. If there are none, it informs about the expected ones. */
   private updateNote({ name, command }: CommandProgram): void {
     const { notes } = this.runner;
-    const exits = [...this.unexpected.values()]
-      .filter(({ program }) => program.name === name)
+    const ofProgram = (all: ReadonlyMap<string, Exit>) =>
+      [...all.values()].filter(({ program }) => program.name === name);
+    const isMinor = ofProgram(this.unexpected).length === 0;
+    const exits = ofProgram(isMinor ? this.expected : this.unexpected)
       .map(({ process, status }) => ({ host: process.host, status }))
       .sort((a, b) => a.host.localeCompare(b.host, 'en', { numeric: true }));
     const list = (field: 'host' | 'status') => unique(exits.map((exit) => exit[field])).join(', ');
     notes.remove('check/member-exited', command.at);
-    if (exits.length === 0) return;
     const facts = { role: name, host: list('host'), status: list('status') };
-    notes.add('check/member-exited', facts, { title: 'command', at: command.at }, []);
+    notes.add('check/member-exited', facts, { title: 'command', at: command.at }, [], { isMinor });
   }
 }

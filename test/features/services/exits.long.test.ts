@@ -118,8 +118,11 @@ test('the note names every member of the program that has exited', async () => {
   expect(note?.why).toContain('Member on s1, s2 exited with status 7,');
 });
 
+/** Those that fail a strict run. */
 const exitNotes = ({ vacuous }: ScenarioResult) =>
-  vacuous.filter(({ code }) => code === 'check/member-exited').map(({ why }) => why);
+  vacuous
+    .filter(({ code, isMinor }) => code === 'check/member-exited' && !isMinor)
+    .map(({ why }) => why);
 
 test.each([
   { count: 'Member', is: 0 },
