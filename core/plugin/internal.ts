@@ -89,6 +89,7 @@ export { matchesNamePattern, UNUSED_VALUE } from './keys/configuration-keys.ts';
 export { fileThatSets, type LoadedFile } from './keys/loaded-files.ts';
 export {
   addScenarioVariable,
+  hasKeyboardInput,
   inLaunchContext,
   launchContextOf,
   reportGap,

@@ -2,6 +2,7 @@
 
 import type { LaunchContext } from '../simulator/host/process/launch-context.ts';
 import type { ProcessSystem } from '../simulator/host/process/process-system.ts';
+import { isKeyboard } from '../simulator/host/process/streams.ts';
 import type { Gap } from '../simulator/host/records/gaps.ts';
 import { SCRIPT_INCOMPLETE } from '../simulator/host/records/mistakes.ts';
 import type { System } from '../simulator/host/system.ts';
@@ -30,6 +31,11 @@ export function addScenarioVariable(sys: System, name: string): void {
     ...launchContext,
     variables: new Set(launchContext.variables).add(name),
   };
+}
+
+/** True even under `timeout`, where `stdin.interactive` is false because a read would never return. */
+export function hasKeyboardInput(sys: System): boolean {
+  return isKeyboard((sys as ProcessSystem).streams.stdin);
 }
 
 /** For a shell, about something that kept a command from doing its job. */

@@ -114,8 +114,7 @@ export class Commands {
       if (!met) return;
       const { terminal, command } = gap;
       const isOptional = met.isOptional || (gap.isOptional && !met.isTested);
-      const isTested = !isOptional && (gap.isTested || met.isTested);
-      this.addGap(lane, { ...met, terminal, command, isTested, isOptional });
+      this.addGap(lane, { ...met, terminal, command, isOptional });
     } else if (gap.terminal !== '') {
       // A background job outlives its command. A nested shell runs what later steps have typed into it.
       const own = this.typed.get(gap.command);

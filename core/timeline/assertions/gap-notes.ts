@@ -4,6 +4,7 @@ import { msg, type Text } from '../../base/errors/message.ts';
 import type { Matcher } from '../../plugin/matchers/matcher.ts';
 import { expectsRefusalIn, expectsWordsIn } from '../../scenario/expected-refusal.ts';
 import { isPluginSpan } from '../../scenario/plugin-span.ts';
+import { commandPrograms } from '../../scenario/real-members.ts';
 import type { ExpectedResult } from '../../scenario/step-parts.ts';
 import { CANNOT_RUN, type ReportedGap } from '../../simulator/host/records/gaps.ts';
 import { SCRIPT_INCOMPLETE } from '../../simulator/host/records/mistakes.ts';
@@ -21,7 +22,7 @@ const SHELL_SYNTAX = /[<>|;&$`*?\n]/;
 /**
  * Call it once the command has met the step's expectation.
  *
- * The pass can rest on a gap in two ways. The step may expect a failure or silence, as `psql`, `exit: nonzero` does. Or the
+ * The pass can rest on a gap in two ways. The step may expect a failure or the absence of output, as `psql`, `exit: nonzero` does. Or the
  * shell may have used the result in a condition, a pipe, a substitution or `$?`, as in `psql || echo unavailable`. Then the
  * note fails a strict run. Otherwise it only informs: a script that goes on after a missing `logger` has not lost its point.
  */
@@ -37,14 +38,14 @@ export function noteGaps(
   };
   const gaps = command.gaps.take((later) => note(later, later.isTested));
   const isStatusUsed = usesStatus(running, command, result, gaps);
-  const isSilent = expectsSilence(command, result);
+  const { stdout, stderr, output } = result;
+  const restsOnAbsence =
+    expectsSilence(command, result) || [stdout, stderr, output].some(isNegative);
   for (const gap of gaps) {
-    const restsOnAbsence = gap.kind === 'unseen' && [result.stdout, result.output].some(isNegative);
-    // A transcript has the output of every command, whether or not it matters.
     const isDecisive = gap.isOptional
-      ? isSilent && step.verb !== 'transcript'
-      : gap.isTested || isStatusUsed || isSilent;
-    note(gap, isDecisive || restsOnAbsence);
+      ? restsOnAbsence && isOnlyCommand(gap, command)
+      : restsOnAbsence || gap.isTested || isStatusUsed;
+    note(gap, isDecisive);
   }
 }
 
@@ -55,6 +56,11 @@ function isShown(gap: ReportedGap, result: ExpectedResult): boolean {
   if (Array.isArray(exit) && exit.some((status) => CANNOT_RUN.includes(status))) return true;
   if (expectsRefusalIn(result) || expectsWordsIn(result, ['command not found'])) return true;
   return expectsWordsIn(result, [gap.name]) && expectsWordsIn(result, ERROR_WORDS);
+}
+
+/** As in `psql || true`, whose output is all that the step can check. */
+function isOnlyCommand(gap: ReportedGap, { text }: TypedCommand): boolean {
+  return 'name' in gap && text.includes(gap.name) && !/[;\n]|&&/.test(text.trim());
 }
 
 function usesStatus(
@@ -109,8 +115,11 @@ function noteGap(
         true,
       );
     case 'unseen': {
-      // The simulation knows the answer if the command asks about one of its roles or ports.
-      const known = scenario.cluster.hosts.flatMap((plan) => plan.roles);
+      // The simulation knows the answer if the command asks about one of its roles, programs or ports.
+      const known = [
+        ...scenario.cluster.hosts.flatMap((plan) => plan.roles),
+        ...commandPrograms(scenario.cluster).map(({ name }) => name),
+      ];
       const words = (gap.wanted ?? text).split(/[^\w-]+/);
       if ([...known, ...gap.knownPorts].some((name) => words.includes(String(name)))) return;
       return add(

@@ -3,6 +3,7 @@
  * command, so a remote program cannot interact with a local one.
  */
 
+import { hasKeyboardInput } from '../../../core/plugin/internal.ts';
 import { command } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { parseDestination, SshChannel, SshFailure } from '../ssh/client.ts';
@@ -20,7 +21,7 @@ export const ssh = command({
     const [target, ...words] = options.operands;
     if (target === undefined) return sys.fail(255, `usage: ${ssh.usage}`);
     const { user, host } = parseDestination(sys, target);
-    const isInteractive = sys.stdin.interactive && !options.has('n');
+    const isInteractive = hasKeyboardInput(sys) && !options.has('n');
     if (words.length === 0 && isInteractive) throw new NotModelled('interactive session');
     try {
       const to = { user: options.value('l') ?? user, host, ...settings };

@@ -17,11 +17,12 @@ export function launching<T>(
   const outer = launchContextOf(shell.sys);
   const isOutputUsed = stdout.to === 'pipe' || stdout.to === 'collect';
   const { isTesting, isBestEffort } = shell.runner;
-  const isOptional = isBestEffort || (outer.isOptional && !isTesting);
+  // In `psql | grep -c x || true`, it is the status of grep that is thrown away.
+  const isOptional = stdout.to !== 'pipe' && (isBestEffort || (outer.isOptional && !isTesting));
   const context = {
     variables: new Set(variables.filter((name) => !DIRECTORY_VARIABLES.includes(name))),
     hasDirectory: outer.hasDirectory || shell.hasStepDirectory,
-    isTested: !isOptional && (outer.isTested || isTesting || isOutputUsed),
+    isTested: !isOptional && (isTesting || isOutputUsed),
     isOptional,
   };
   return inLaunchContext(shell.sys, context, start);

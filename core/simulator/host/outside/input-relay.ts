@@ -1,7 +1,7 @@
 /** Passes the standard input of a stand-in on to its real process. */
 
 import type { ProcessSystem } from '../process/process-system.ts';
-import { BytePipe, joinBytes, type Source } from '../process/streams.ts';
+import { BytePipe, isKeyboard, joinBytes, type Source } from '../process/streams.ts';
 
 export interface InputChunk {
   readonly bytes: Uint8Array;
@@ -22,9 +22,7 @@ export class InputRelay {
 
   /** Returns the input that is there already, or undefined if there will never be any. The keyboard counts as none. */
   first(): InputChunk | undefined {
-    const { source } = this;
-    if (source.interactive || (source instanceof BytePipe && !source.hasHadWriter))
-      return undefined;
+    if (isKeyboard(this.source)) return undefined;
     const chunk = this.take();
     return chunk.isLast && chunk.bytes.length === 0 ? undefined : chunk;
   }

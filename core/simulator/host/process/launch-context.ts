@@ -7,7 +7,7 @@ export interface LaunchContext {
   readonly variables: ReadonlySet<string>;
   /** Whether the step has a `dir`. */
   readonly hasDirectory: boolean;
-  /** Whether a condition, a pipe or a substitution uses the result. */
+  /** Whether a condition, a pipe or a substitution uses the result. A shell decides this anew for each of its commands. */
   readonly isTested: boolean;
   /** Whether `|| true` throws its status away. It then does not count as tested. */
   readonly isOptional: boolean;

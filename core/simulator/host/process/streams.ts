@@ -28,6 +28,11 @@ export interface Source {
   readonly endless?: boolean;
 }
 
+/** Whether a source is the terminal, or the pipe with which `timeout` stands in for it. */
+export function isKeyboard(source: Source): boolean {
+  return source.interactive || (source instanceof BytePipe && !source.hasHadWriter);
+}
+
 export function textSource(text: string | Uint8Array): Source {
   let left: Uint8Array | undefined = toBytes(text);
   return {
@@ -50,7 +55,6 @@ export class BytePipe implements Sink, Source, Pipe {
   private opened = false;
   private ready: (() => void) | undefined;
 
-  /** False for the pipe with which `timeout` stands in for a terminal that its command cannot read. */
   get hasHadWriter(): boolean {
     return this.opened;
   }

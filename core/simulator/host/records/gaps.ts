@@ -10,7 +10,7 @@ export type Gap =
   | { readonly kind: 'refused'; readonly name: string }
   /** An ssh client has learnt that its remote command met the `missing` or `refused` gap with this name. */
   | { readonly kind: 'remote'; readonly name: string }
-  /** The shell has expanded `$?` after a command that could not run. */
+  /** The status of a command that could not run has been used: by `$?`, or as that of a tested script. */
   | { readonly kind: 'status' }
   /** A simulated connection was refused at a port on which a real process may listen. */
   | { readonly kind: 'port'; readonly host: string; readonly port: number }

@@ -31,6 +31,11 @@ test.each([
   { run: 'psql; test $? -ne 0' },
   { run: 'psql', exit: 'any', as: 'written' },
   { run: 'psql || true', expect: '' },
+  { run: 'psql | grep -c secret || true', expect: '0' },
+  { run: 'ssh m2 psql | grep -c secret || true', expect: '0' },
+  { run: 'sudo psql || echo unavailable', expect: 'unavailable' },
+  { run: "bash -c 'cd; psql' || echo unavailable", expect: 'unavailable' },
+  { run: 'psql; echo done', expect: { not: { contains: 'secret' } } },
   { run: 'etcdctl get k', exit: 'nonzero', expect: { stderr: { contains: 'not found' } } },
   { run: "bash -c 'echo > /dev/tcp/m2/22'", exit: 'nonzero' },
   { run: 'ssh m2 psql', exit: 'nonzero' },
@@ -43,6 +48,9 @@ test.each([
 test.each([
   { run: 'psql; echo next', expect: { contains: 'next' } },
   { run: 'psql || true' },
+  { run: 'tput bold || true; hostname | grep ERROR || true', expect: '' },
+  { run: "bash -c '. /etc/default/app; hostname' && echo up", expect: 'm1\nup' },
+  { run: "bash -c 'tput bold; hostname' | cat", expect: 'm1' },
   { run: 'psql; echo $?', expect: '127' },
   { run: 'bold=$(tput bold || true); echo done', expect: 'done' },
   { run: "bash -c 'tput bold || true; echo done' | cat", expect: 'done' },
@@ -56,6 +64,7 @@ test.each([
   { run: 'psql', exit: 127 },
   { run: 'psql', exit: 'nonzero', expect: { stderr: { contains: 'command not found' } } },
   { run: 'which psql', exit: 1 },
+  { run: 'timeout 3 ssh m2 hostname', expect: 'm2' },
   { run: 'false', exit: 'nonzero' },
 ])('%j gets no note', async (step) => {
   expect(await noteOf(step)).toBe('none');
