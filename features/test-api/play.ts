@@ -68,7 +68,7 @@ export interface PlayOptions<P extends readonly PluginDefinition[] = readonly []
   readonly timeoutMs?: number;
   /** Fails the run if one of its checks gets a note that it proved too little, as `--strict` does. */
   readonly strict?: boolean;
-  /** Like `strict`, with the rules up to this level. `strict: true` alone is level 1. */
+  /** Like `strict`, with the rules up to this level. `strict: true` alone is the project's level, or else level 1. */
   readonly strictLevel?: StrictLevel;
   /**
    * The project's configuration file: its path, `true` for the nearest one from `folder`, or `false` for none. Other

@@ -38,9 +38,7 @@ export async function resolveSettings(
     ...settings,
     ...(seed !== undefined && { seeds: [seed] }),
     ...(uptime !== undefined && { uptime: readUptime(uptime) }),
-    ...((strict ?? strictLevel) !== undefined && {
-      strictLevel: selectedLevel({ strict, strictLevel }),
-    }),
+    strictLevel: selectedLevel({ strict, strictLevel: strictLevel ?? settings.strictLevel }),
   };
 }
 
