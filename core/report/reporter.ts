@@ -42,8 +42,10 @@ export interface RunInfo {
   readonly findsCauses?: boolean;
   /** Notes about the selection, as sentences. */
   readonly notes?: readonly string[];
-  /** With `run`: whether `notes` or the project's ignored keys already say what a caveat of this scenario says. */
-  readonly isNoted?: (caveat: CaveatResult, scenario?: ScenarioRef) => boolean;
+  /** With `run`: whether `notes` or the project's ignored keys already say what a caveat says. */
+  readonly isNoted?: (caveat: CaveatResult) => boolean;
+  /** Like `isNoted`, but counts only what they say about this scenario. */
+  readonly isNotedFor?: (caveat: CaveatResult, scenario: ScenarioRef) => boolean;
   /** With `validate`: whether a warning is about a property in the project's `ignored-keys.txt`. */
   readonly isAccepted?: (warning: Problem) => boolean;
   /** With `run`: the text of every file that was read, by its name, with secrets masked. */

@@ -34,7 +34,8 @@ export function describeRuns(invocation: Invocation, { runs, notes, sweepId }: S
     hostsOf: hostFinder(runs),
     tunedClusters: [...new Set(runs.flatMap(({ scenario }) => scenario.cluster.tunedBy ?? []))],
     notes: [...notes, ...warned.notes],
-    isNoted: warned.isNoted,
+    isNoted: (caveat) => warned.isNoted(caveat),
+    isNotedFor: warned.isNoted,
     findsCauses: Boolean(flags.why || flags.whyRuns),
     sources: new Map(
       [...loaded.sources].map(([file, text]) => [file, reporter.mask.inFile(text, file)]),

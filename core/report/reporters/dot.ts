@@ -83,7 +83,7 @@ class DotReporter extends TextReporter {
   private printCaveats(scenarios: readonly ScenarioReport[]): void {
     const all = scenarios.flatMap((scenario) =>
       (scenario.caveats ?? [])
-        .filter((caveat) => !this.info?.isNoted?.(caveat, scenario) && !isStopOrder(caveat))
+        .filter((caveat) => !this.info?.isNotedFor?.(caveat, scenario) && !isStopOrder(caveat))
         .map((caveat) => ({ scenario, caveat })),
     );
     for (const { scenario, caveat } of uniqueBy(all, (entry) => entry.caveat.name))

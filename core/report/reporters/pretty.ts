@@ -98,7 +98,7 @@ class PrettyReporter extends TextReporter {
 
   private notes(scenario: ScenarioReport): string[] {
     const { style, options, info } = this;
-    const notes = options.verbose ? runNotes(scenario) : shortNotes(scenario, info?.isNoted);
+    const notes = options.verbose ? runNotes(scenario) : shortNotes(scenario, info?.isNotedFor);
     return notes.map(({ text, at }) => {
       const place = at ? `   ${style.dim(`${at.file}:${at.line}`)}` : '';
       return formatNote(text + place, style);

@@ -10,7 +10,7 @@ import { formatHosts } from './roles.ts';
 
 export function shortNotes(
   scenario: ScenarioReport,
-  isNoted: RunInfo['isNoted'] = () => false,
+  isNoted: RunInfo['isNotedFor'] = () => false,
 ): Note[] {
   const { vacuous, caveats = [] } = scenario;
   const placed = vacuous.filter(({ at }) => at !== undefined);

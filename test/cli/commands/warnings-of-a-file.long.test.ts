@@ -109,3 +109,16 @@ test('`run` prints the same notes for a scenario alone and beside others', async
   for (const order of [files, files.toReversed()])
     expect((await notesOf(order)).sort()).toEqual(alone.toSorted());
 });
+
+test('a reporter can pass `isNoted` to `filter`, which also passes an index', async () => {
+  const { run } = tempProject({
+    's.yaml': `cluster: ./cluster.yaml\n${WAIT}`,
+    'cluster.yaml': ENSEMBLE,
+    'ignored-keys.txt': `${IGNORED_KEY}\n`,
+    'noted.mjs': `const caveat = { name: '${IGNORED_KEY}' };
+export default () => ({
+  onRunStart: ({ isNoted }) => void process.stdout.write([caveat, caveat].filter(isNoted).length + ' noted'),
+});`,
+  });
+  expect((await run('run s.yaml --reporter ./noted.mjs')).stdout).toContain('2 noted');
+});
