@@ -16,8 +16,6 @@ export function isDistinctive(secret: string): boolean {
 export interface FoundSecrets {
   /** Maps each way in which the input writes a secret to that secret. */
   readonly spellings: ReadonlyMap<string, string>;
-  /** The secrets that their name or option identifies beyond doubt, and that do not occur by chance. */
-  readonly certain: ReadonlySet<string>;
   /** The words in the names of hosts, roles, files and properties. Reports show them even if a password repeats one. */
   readonly names: ReadonlySet<string>;
 }
@@ -26,14 +24,12 @@ export interface FoundSecrets {
 export function findSecrets(input: unknown, read: FormatReaders): FoundSecrets {
   const reader = new DataReader(read);
   const spellings = new Map<string, string>();
-  const certain = new Set<string>();
-  for (const { value, sign } of byLine(reader.find(input)).filter(isSecret)) {
-    if (isDeclared(sign) && isDistinctive(value.text)) certain.add(value.text);
+  for (const { value } of byLine(reader.find(input)).filter(isSecret)) {
     spellings.set(value.text, value.text);
     for (const spelling of value.spellings().flatMap(withLines))
       if (!spellings.has(spelling)) spellings.set(spelling, value.text);
   }
-  return { spellings, certain, names: reader.names };
+  return { spellings, names: reader.names };
 }
 
 function isSecret({ value, sign }: Sighting): boolean {

@@ -60,8 +60,6 @@ export class SecretMask {
   readonly secrets: ReadonlySet<string>;
   /** Maps each way in which the input writes a secret to that secret. */
   readonly spellings: ReadonlyMap<string, string>;
-  /** Those of `secrets` that were found beyond doubt in this mask's own inputs. */
-  readonly certain: ReadonlySet<string>;
   /** Maps each spelling that is masked in any context to its secret, longest first. JSON, YAML and shells escape some. */
   private readonly distinctive: ReadonlyMap<string, string>;
   /** Words that are masked only where they stand as a value. */
@@ -77,8 +75,7 @@ export class SecretMask {
     const programs = inputs.map((one) => (one instanceof SecretMask ? one.read.programs : one));
     this.read = readersFor(new ProgramCommands(programs));
     const unread = inputs.filter((input) => !isKnown(input));
-    const { spellings, certain, names } = findSecrets(unread, this.read);
-    this.certain = certain;
+    const { spellings, names } = findSecrets(unread, this.read);
     this.spellings = new Map([
       ...spellings,
       ...inputs.filter(isKnown).flatMap((known) => [...known.spellings]),

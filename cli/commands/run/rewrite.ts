@@ -33,8 +33,8 @@ export class TranscriptUpdates {
     // The reporters' mask knows neither what real processes inherit nor what they print.
     const inherited = realProcesses ? inheritedSecrets() : new SecretMask();
     const printed = new SecretMask(inherited, realProcesses && rewrites);
-    // What the project's own files contain may be written, and a doubtful value must not prevent an update.
-    const secrets = [...inherited.secrets, ...printed.certain].filter(
+    // Output that only looks like a secret, as `fencing_token=…` does, must not prevent an update.
+    const secrets = [...inherited.secrets].filter(
       (secret) => isDistinctive(secret) && !this.mask.secrets.has(secret),
     );
     const declined = rewrites.filter((rewrite) => this.addsSecret(rewrite, secrets));

@@ -121,7 +121,7 @@ test("no report has a password that a step gives to a program's command", async 
 });
 
 async function updateTranscript(env: Record<string, string>, old: string) {
-  const text = `cluster: { programs: { Show: { command: echo $SHOWN_KEY $DB_PASSWORD 2.1 } }, hosts: [c1], plugins: [] }
+  const text = `cluster: { programs: { Show: { command: echo $SHOWN_KEY $DB_PASSWORD $HEAD$TAIL 2.1 } }, hosts: [c1], plugins: [] }
 timeline:
   - transcript: |
       root@c1:~# Show
@@ -154,4 +154,12 @@ test('`-u` updates a line that already has an inherited secret, which the report
   const { stdout, ...updated } = await updateTranscript(INHERITED, 'MadeUp4711 2.0');
   expect(updated).toEqual({ code: 0, line: 'MadeUp4711 2.1' });
   expect(stdout).not.toMatch(ANY_SECRET);
+});
+
+test('`-u` writes output that only looks like a secret', async () => {
+  const updated = await updateTranscript(
+    { HEAD: 'fencing_to', TAIL: 'ken=epoch-00000042' },
+    'todo',
+  );
+  expect(updated).toMatchObject({ code: 0, line: 'fencing_token=epoch-00000042 2.1' });
 });
