@@ -71,6 +71,7 @@ test('a client reads `stdin`, pipes and files, and leaves what it has not read',
   };
   const timeline = [
     typed('Cat', 'a\nb', { stdin: 'a\nb\n' }),
+    typed("bash -c 'Say a; cat'", 'a\nb', { stdin: 'b' }),
     typed('Cat', ''),
     typed('timeout 30 Cat', ''),
     typed('echo limited | timeout 30 Cat', 'limited'),

@@ -1,7 +1,7 @@
 /** Passes the standard input of a stand-in on to its real process. */
 
 import type { ProcessSystem } from '../process/process-system.ts';
-import { BytePipe, isKeyboard, joinBytes, type Source } from '../process/streams.ts';
+import { isKeyboard, joinBytes, type Source } from '../process/streams.ts';
 
 export interface InputChunk {
   readonly bytes: Uint8Array;
@@ -9,7 +9,7 @@ export interface InputChunk {
 }
 
 /**
- * Nobody can tell whether a real process will read, so all input is sent as soon as it is there. A pipe may have other
+ * Nobody can tell whether a real process will read, so all input is sent as soon as it is there. The input may have other
  * readers, as in `list | while read key; do Client get $key; done`, so it gets back what the process has left unread.
  */
 export class InputRelay {
@@ -39,7 +39,7 @@ export class InputRelay {
   }
 
   giveBack(readBytes: number): void {
-    if (this.source instanceof BytePipe) this.source.unread(joinBytes(this.sent).slice(readBytes));
+    this.source.unread?.(joinBytes(this.sent).slice(readBytes));
   }
 
   private take(): InputChunk {

@@ -23,6 +23,8 @@ export interface Source {
   readonly interactive: boolean;
   /** Returns the available data, which must not be modified, or `undefined` at the end. */
   take(): Uint8Array | undefined;
+  /** Puts back the end of what a reader has taken, if it has not used that. */
+  unread?(bytes: Uint8Array): void;
   /** Calls `ready` once, when more data arrives or the stream ends. */
   onReady(ready: () => void, reader: Process): void;
   readonly endless?: boolean;
@@ -41,6 +43,9 @@ export function textSource(text: string | Uint8Array): Source {
       const taken = left;
       left = undefined;
       return taken;
+    },
+    unread(bytes) {
+      if (bytes.length > 0) left = bytes;
     },
     onReady: (ready) => ready(),
   };
@@ -69,7 +74,6 @@ export class BytePipe implements Sink, Source, Pipe {
     this.signal();
   }
 
-  /** Puts back bytes that a reader has taken but not used. */
   unread(bytes: Uint8Array): void {
     if (bytes.length === 0) return;
     this.parts.unshift(bytes);
