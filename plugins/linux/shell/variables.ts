@@ -114,6 +114,18 @@ export class Variables {
         this.bindings.set(name, { value, isExported, isPreset: true });
   }
 
+  /** Returns a function that marks the host's own variables as such again, if their values are still the same. */
+  rememberPresets(): () => void {
+    const presets = this.bindings.entries().filter(([, { isPreset }]) => isPreset);
+    return () => {
+      for (const [name, { value }] of presets) {
+        const current = this.bindings.get(name);
+        if (current && !current.isPreset && current.value === value)
+          this.bindings.set(name, { ...current, isPreset: true });
+      }
+    };
+  }
+
   /** The exported variables to which the scenario has assigned a value. */
   scenarioNames(): string[] {
     return this.bindings

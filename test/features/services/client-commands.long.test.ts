@@ -124,3 +124,13 @@ test('a hung client does not hold up the other steps of `eventually`', async () 
   const run = await playClients(HANGS, [{ wait: '1ms' }], { eventually });
   expect(run.report()).toContain('last saw next');
 });
+
+test('reading the profile again passes on only what has changed in it', async () => {
+  const programs = { Env: { command: 'printenv', env: { JAVA_HOME: '/declared' } } };
+  const cluster = { programs, plugins: ['hdfs-ha'], hosts: { c1: { roles: 'NameNode' } } };
+  const timeline = [
+    typed("echo 'export X=added' >> /etc/profile; source /etc/profile", ''),
+    typed('Env JAVA_HOME X', '/declared\nadded'),
+  ];
+  (await play({ cluster, start: 'configured', timeline }, { allowCommands: true })).expectPassed();
+});

@@ -108,10 +108,13 @@ export const source: Builtin = async (call) => {
   }
   if (text.startsWith('#!quorate ')) throw new NotModelled(`${file} as a text: it is a program`);
   const outer = shell.positional;
+  // After `source /etc/profile`, the simulated JAVA_HOME must still not reach a real client.
+  const restorePresets = path.startsWith('/etc/profile') && shell.variables.rememberPresets();
   if (parameters.length > 0) shell.positional = parameters;
   try {
     return await runSourced(shell, found ?? file, text, call.streams);
   } finally {
+    if (restorePresets) restorePresets();
     if (parameters.length > 0) shell.positional = outer;
   }
 };
