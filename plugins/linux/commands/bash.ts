@@ -175,9 +175,10 @@ function isUnfinished(text: string): boolean {
 }
 
 async function runForked(sys: System, state: ForkedState): Promise<number> {
-  const { variables, functions, options, history, body, ...plainFields } = state;
+  const { variables, functions, options, history, secondsOriginMs, body, ...plainFields } = state;
   const shell: Shell = Object.assign(newShell(sys), plainFields);
-  shell.variables = Variables.restore(variables);
+  shell.useVariables(Variables.restore(variables));
+  shell.common.dynamicVariables.originMs = secondsOriginMs;
   shell.variables.observer = takeInheritedObserver(sys);
   shell.functions = new Bindings(new Map(functions));
   shell.options = new Set(options);

@@ -28,6 +28,8 @@ export interface ForkedState extends Pick<Shell, PlainField | 'tellsLines' | 'ex
   readonly options: readonly ShellOption[];
   /** Empty unless the subshell runs `history | …`, to avoid copying a long history on every fork. */
   readonly history: readonly string[];
+  /** A subshell goes on counting `SECONDS`. */
+  readonly secondsOriginMs: number;
   readonly body: Script | Command;
 }
 
@@ -49,6 +51,7 @@ export function fork(
     options: [...shell.options],
     sources: shell.sources,
     history: 'text' in body && /^history\b/.test(body.text) ? shell.history : [],
+    secondsOriginMs: shell.common.dynamicVariables.originMs,
     body,
   };
   const env = shell.variables.environment();

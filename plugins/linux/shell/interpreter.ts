@@ -284,11 +284,6 @@ class Interpreter implements Runner {
     if (name === '$') return String(this.shell.shellPid);
     if (name === '!') return this.shell.lastBackgroundPid?.toString();
     if (name === 'LINENO') return String(this.lineNumber);
-    if (name === 'RANDOM') return String(this.shell.sys.random('RANDOM').int(0, 32_767));
-    if (name === 'SECONDS')
-      return String(
-        Math.floor((this.shell.sys.clock.monotonic() - this.shell.common.startedMs) / 1_000),
-      );
     if (name === 'BASH_SOURCE') return this.shell.sources.at(-1) ?? this.shell.name;
     if (name === 'BASH_VERSION') return '5.2.15(1)-release'; // of Debian 12
     return name === '0' ? this.shell.name : undefined;

@@ -26,10 +26,10 @@ export class SharedShell {
   /** Makes the shell of another process part of this one. */
   admit(shell: Shell): void {
     const { original } = this;
-    shell.variables = new Variables(original.variables.bindings.share());
+    shell.common = original.common;
+    shell.useVariables(new Variables(original.variables.bindings.share()));
     shell.functions = original.functions.share();
     shell.aliases = original.aliases.share();
-    shell.common = original.common;
     shell.shellPid = original.shellPid;
   }
 

@@ -3,6 +3,7 @@
 import type { Child, System } from '../../../core/plugin/index.ts';
 import type { Command, List, Script } from './ast.ts';
 import { Bindings } from './bindings.ts';
+import { DynamicVariables } from './dynamic-variables.ts';
 import type { Expander } from './expander.ts';
 import { Jobs } from './jobs.ts';
 import { type Streams, writeTo } from './streams.ts';
@@ -53,8 +54,7 @@ interface CommonState {
   readonly jobs: Jobs;
   /** The lines that were typed, for `history`. */
   readonly history: string[];
-  /** For `$SECONDS`. */
-  readonly startedMs: number;
+  readonly dynamicVariables: DynamicVariables;
   /** For the file of the next `<(…)`. */
   nextDescriptor: number;
   /** For each variable whose new value is being computed: the pid of the shell that does so. */
@@ -110,10 +110,16 @@ export class Shell {
     this.common = {
       jobs: new Jobs(sys),
       history: [],
-      startedMs: sys.clock.monotonic(),
+      dynamicVariables: new DynamicVariables(sys),
       nextDescriptor: 63,
       updaters: new Map(),
     };
+    this.useVariables(this.variables);
+  }
+
+  useVariables(variables: Variables): void {
+    this.variables = variables;
+    variables.dynamic = this.common.dynamicVariables;
   }
 
   get jobs(): Jobs {

@@ -42,7 +42,7 @@ export async function sourceFile(
   const refused = findUnmodelledConstruct(text);
   if (refused) return refuse(sys, `${path}: line ${refused.line}`, refused.construct);
   const shell = newShell(sys);
-  shell.variables = variables;
+  shell.useVariables(variables);
   shell.name = sys.argv[0] ?? 'bash';
   shell.sources.push(path);
   const isExamined = isExaminer(sys);

@@ -1,6 +1,7 @@
 /** The variables of a shell, whether they are exported, and arrays. */
 
 import { Bindings } from './bindings.ts';
+import type { DynamicVariables } from './dynamic-variables.ts';
 
 /** The elements of an array, keyed by index. */
 type Elements = ReadonlyMap<number, string>;
@@ -25,6 +26,8 @@ export interface VariableObserver {
 
 export class Variables {
   observer: VariableObserver | undefined;
+  /** Set while the variables belong to a shell. */
+  dynamic: DynamicVariables | undefined;
   /** For a copy, whose reads count as those of the original. */
   private original: Variables | undefined;
   /** `set -a`: every assignment exports. */
@@ -34,7 +37,7 @@ export class Variables {
 
   /** For an array, returns its first element. */
   get(name: string): string | undefined {
-    const value = this.read(name);
+    const value = (this.original ?? this).dynamic?.get(name) ?? this.read(name);
     return typeof value === 'object' ? value.get(0) : value;
   }
 
@@ -63,6 +66,7 @@ export class Variables {
   }
 
   set(name: string, value: string): void {
+    this.dynamic?.onAssign(name, value);
     const before = this.bindings.get(name);
     if (typeof before?.value === 'object') return this.setElement(name, 0, value);
     // The environment lists names in the order in which they got a value.
