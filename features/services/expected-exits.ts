@@ -15,28 +15,42 @@ import type { StepView } from '../../core/timeline/view/step-view.ts';
 const SEES_EXITS = ['process', 'role', 'count', 'event'];
 const EXIT_KINDS = ['node/quit', 'node/crashed', EVENT_KIND.exited];
 
-/** Whether any step could turn out to expect an exit. */
+export interface ExitedMember {
+  readonly process: ProcessView;
+  /** The states in which it could be by now, had it not exited. Empty if a later step might have ended it anyway. */
+  possibleStates: readonly ProcessView['state'][];
+}
+
+/** Whether any check could turn out to expect an exit. */
 export function mayExpectExits(scenario: ScenarioModel): boolean {
   const steps = allSteps([...scenario.timeline, ...finalSteps(scenario)]);
-  return checksThatSeeExits(steps.flatMap(checksOf)).length > 0;
+  const monitored = [scenario, ...steps.filter((step) => step.verb === 'steps')].flatMap(
+    ({ sometimes = [], whenever = [] }) => [
+      ...sometimes,
+      ...whenever.flatMap(({ answer }) => answer),
+    ],
+  );
+  return checksThatSeeExits([...steps.flatMap(checksOf), ...monitored]).length > 0;
 }
 
 /**
  * An exit is expected if a check has passed because of it: the check is evaluated again as if the process were still
- * there, and no longer holds. So `is: gone` expects it, and `count: leader Etcd, is: 1` does not. Where any of several
- * exits would do, none is expected, since the check does not say which.
+ * there, and holds in none of the states that the process could have. So `is: gone` expects the exit, whereas
+ * `count: leader Etcd, is: 1` does not, since it would hold with one more follower. Where any of several exits would do,
+ * none is expected, since the check does not say which.
  * @param world the view in which `checks` have just passed
  */
 export function findExpected(
   runner: TimelineRunner,
   checks: readonly Check[],
   world: StepView,
-  exited: readonly ProcessView[],
-): ProcessView[] {
-  const holdsWithout = (check: Check, undone: readonly ProcessView[]) =>
-    holds(runner, check, withoutExits(world.copy(), undone));
-  const holding = checksThatSeeExits(checks).filter((check) => holdsWithout(check, []));
-  return exited.filter((process) => holding.some((check) => !holdsWithout(check, [process])));
+  exited: readonly ExitedMember[],
+): ExitedMember[] {
+  if (exited.length === 0) return [];
+  const holding = checksThatSeeExits(checks).filter((check) => holds(runner, check, world.copy()));
+  const needsExit = (check: Check, member: ExitedMember) =>
+    !viewsWithoutExit(world, member).some((view) => holds(runner, check, view));
+  return exited.filter((member) => holding.some((check) => needsExit(check, member)));
 }
 
 function checksThatSeeExits(checks: readonly Check[]): Check[] {
@@ -63,10 +77,19 @@ function holds(runner: TimelineRunner, check: Check, world: StepView): boolean {
 }
 
 /** A process that has been started again is not brought back, or it would be counted twice. */
-function withoutExits(world: StepView, undone: readonly ProcessView[]): StepView {
-  const revived = undone.filter(({ host, program, pid }) =>
-    world.processesOn(host, program).every((living) => living.pid < pid),
-  );
+function viewsWithoutExit(world: StepView, { process, possibleStates }: ExitedMember): StepView[] {
+  const isReplaced = world
+    .processesOn(process.host, process.program)
+    .some(({ pid }) => pid >= process.pid);
+  if (isReplaced || possibleStates.length === 0) return [withoutExit(world.copy(), process, [])];
+  return possibleStates.map((state) => withoutExit(world.copy(), process, [{ ...process, state }]));
+}
+
+function withoutExit(
+  world: StepView,
+  undone: ProcessView,
+  revived: readonly ProcessView[],
+): StepView {
   const overrides: Partial<StepView> = {
     processes: (program) => [
       ...world.processes(program),
@@ -79,8 +102,7 @@ function withoutExits(world: StepView, undone: readonly ProcessView[]): StepView
         .eventsOfRun(kind)
         .filter(
           ({ host, pid }) =>
-            !EXIT_KINDS.includes(kind) ||
-            !undone.some((one) => one.host === host && one.pid === pid),
+            !EXIT_KINDS.includes(kind) || host !== undone.host || pid !== undone.pid,
         ),
   };
   return Object.assign(Object.create(world), overrides);

@@ -1,18 +1,17 @@
 /** The members that have exited although no step has stopped them, and whether a check has expected it. */
 
 import { unique } from '../../core/base/util/lists.ts';
-import type { ProcessView } from '../../core/plugin/declarations/define.ts';
 import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
 import type { Check } from '../../core/scenario/step-parts.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 import type { StepView } from '../../core/timeline/view/step-view.ts';
-import { findExpected } from './expected-exits.ts';
-import { processOf } from './member-states.ts';
+import { type ExitedMember, findExpected } from './expected-exits.ts';
+import { type MemberStates, processOf } from './member-states.ts';
 
-interface Exit {
+interface Exit extends ExitedMember {
   readonly program: CommandProgram;
-  readonly process: ProcessView;
   readonly status: string;
 }
 
@@ -21,8 +20,22 @@ export class MemberExits {
   private readonly unexpected = new Map<string, Exit>();
   private readonly expected = new Map<string, Exit>();
 
-  constructor(private readonly runner: TimelineRunner) {
-    runner.timeline.on('node/quit', (record) => this.onQuit(record));
+  constructor(
+    private readonly runner: TimelineRunner,
+    members: MemberStates,
+  ) {
+    const { timeline, view } = runner;
+    timeline.on('node/quit', (record) => this.onQuit(record));
+    timeline.on(EVENT_KIND.exited, (record) => {
+      const hasQuit = this.unexpected.has(processOf(record)) || this.isExpected(record);
+      if (hasQuit || !members.has(record)) return;
+      this.markEndedAnyway(
+        ({ program, host }) => program === record.data.program && host !== view.hostOf(record.lane),
+      );
+    });
+    timeline.on(EVENT_KIND.poweredOff, ({ lane }) =>
+      this.markEndedAnyway(({ host }) => host === view.hostOf(lane)),
+    );
   }
 
   /** `record` is an event of the process. */
@@ -31,14 +44,19 @@ export class MemberExits {
   }
 
   onChecksPassed(checks: readonly Check[], world: StepView): void {
-    const exited = [...this.unexpected.values()].map(({ process }) => process);
-    const found = findExpected(this.runner, checks, world, exited);
+    const found = findExpected(this.runner, checks, world, [...this.unexpected.values()]);
     for (const [id, exit] of this.unexpected) {
-      if (!found.includes(exit.process)) continue;
+      if (!found.includes(exit)) continue;
       this.unexpected.delete(id);
       this.expected.set(id, exit);
       this.updateNote(exit.program);
     }
+  }
+
+  /** After `fault: stop, process: each Etcd`, a check that all are gone says nothing about one that had crashed before. */
+  private markEndedAnyway(isAffected: (process: Exit['process']) => boolean): void {
+    for (const exit of this.unexpected.values())
+      if (isAffected(exit.process)) exit.possibleStates = [];
   }
 
   private onQuit(record: TraceRecord): void {
@@ -46,15 +64,13 @@ export class MemberExits {
     const program = commandPrograms(scenario.cluster).find(
       ({ name }) => name === record.data.role,
     )!;
-    const last = view
+    const process = view
       .running(program.name, view.hostOf(record.lane))
       .find(({ pid }) => pid === record.pid)!;
-    // Nobody knows which of several states it would be in, had it lived. As a leader, it would spoil a count of leaders.
-    const process =
-      Object.keys(program.states ?? {}).length > 1 ? { ...last, state: undefined } : last;
     this.unexpected.set(processOf(record), {
       program,
       process,
+      possibleStates: unique([process.state, ...Object.keys(program.states ?? {})]),
       status: String(record.data.status),
     });
     this.updateNote(program);

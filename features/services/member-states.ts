@@ -25,6 +25,11 @@ export class MemberStates {
     );
   }
 
+  /** Whether the event is that of a member, as opposed to a client. */
+  has(record: TraceRecord): boolean {
+    return this.members.has(processOf(record));
+  }
+
   attach(runner: TimelineRunner): void {
     const on = (kind: string, update: Update) =>
       runner.timeline.on(kind, (record) => {

@@ -29,7 +29,7 @@ export function servicesMode(processes: RealProcesses, members: MemberStates): R
       processes.servers = clientPorts(runner);
       gateway.serving = servingDeclaration(runner.registry);
       members.attach(runner);
-      const exits = new MemberExits(runner);
+      const exits = new MemberExits(runner, members);
       noteUnusableClients(runner);
       const starts = failOnExitAtStart(runner, exits);
       let setupEndUs = 0;

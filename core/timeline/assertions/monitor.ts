@@ -180,8 +180,9 @@ export class Monitor {
     if (isNew && entry.absent !== undefined) entry.absent = verdict.absent;
     if (word === 'sometimes') {
       if (isNew) entry.saw = messageAt(verdict, 'saw');
-      if (verdict.holds === true) recording.stop();
-      return;
+      if (verdict.holds !== true) return;
+      this.context.hooks.onChecksPassed?.([entry.check], recording.run.world);
+      return recording.stop();
     }
     // Only this value can break the signal, and judging all of it after each event would be slow.
     if (verdict.holds === (word === 'never'))

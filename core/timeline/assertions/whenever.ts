@@ -8,6 +8,7 @@ import { formatSeconds } from '../../simulator/kernel/time.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
 import { windowFrom } from '../temporal/within.ts';
+import type { TimelineHooks } from '../timeline-mode.ts';
 import type { BoundNames } from '../view/names.ts';
 import type { StepView } from '../view/step-view.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
@@ -15,7 +16,10 @@ import type { EmptyChecks } from './empty-checks.ts';
 import { describeMiss } from './missed-window.ts';
 import { SignalRecording } from './signal-recording.ts';
 
-export type MonitorContext = RunContext & { readonly emptyChecks: EmptyChecks };
+export type MonitorContext = RunContext & {
+  readonly emptyChecks: EmptyChecks;
+  readonly hooks: TimelineHooks;
+};
 
 const FOLLOWING = { isMonitored: true, follows: true };
 
@@ -106,7 +110,8 @@ export class WheneverMonitor {
     const decision = await recording.decide(window);
     this.openWindows--;
     if (decision.kind === 'held') {
-      const { notes, emptyChecks } = context;
+      const { notes, emptyChecks, hooks } = context;
+      hooks.onChecksPassed?.(rule.answer, world);
       const doubt = recording.doubtIn(decision.at, decision.at);
       const isEmpty =
         decision.at === time && emptyChecks.wasTrueThroughout(this, run, timeline.now);

@@ -175,3 +175,40 @@ test('a check that expects the exit of one member does not excuse another', asyn
   const { result } = await playMember(member, timeline, TWO);
   expect(exitNotes(result)).toEqual([expect.stringContaining('Member on s2 exited')]);
 });
+
+test.each([
+  [[{ expect: { role: 'Member', host: 'each running Member', is: 'up' } }]],
+  [[{ fault: 'stop', process: 'each Member' }, GONE]],
+  [[{ fault: 'power-off', host: 's1' }, { expect: { count: 'Member', is: 1 } }]],
+])('%j would pass without a crash too, so it excuses none', async (steps) => {
+  const member = {
+    command: `[ -z "$CRASH" ] || exit 7; ${IDLE.command}`,
+    states: { ...IDLE.states, draining: 'is draining' },
+  };
+  const timeline = [
+    { configure: 'Member', host: 's1', env: { CRASH: 'yes' } },
+    { fault: 'restart', process: 'Member', host: 's1' },
+    UNTIL_GONE,
+    ...steps,
+  ];
+  const run = await playMember(member, timeline, TWO);
+  run.expectPassed();
+  expect(exitNotes(run.result)).toEqual([expect.stringContaining('Member on s1 exited')]);
+});
+
+test.each([
+  { sometimes: GONE.expect },
+  {
+    whenever: {
+      when: { file: '/tmp/go', host: 's1', exists: true },
+      // biome-ignore lint/suspicious/noThenProperty: a keyword of scenarios
+      then: GONE.expect,
+      within: '1m',
+    },
+  },
+])('%j expects an exit too', async (monitor) => {
+  const timeline = [{ host: 's1', run: 'touch /tmp/go' }, UNTIL_GONE, { wait: '1s' }];
+  const run = await playMember({ command: 'exit 3' }, timeline, ONE, monitor);
+  run.expectPassed();
+  expect(exitNotes(run.result)).toEqual([]);
+});
