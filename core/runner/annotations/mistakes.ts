@@ -25,9 +25,11 @@ export function collectMistakes(
 ): VacuousCheck[] {
   const tagged = annotations.filter(({ words }) => words[0] === MISTAKE_TAG);
   // sshd only runs the commands of others, who see their exit status.
+  const runsScripts = (program: string) =>
+    isDaemonRole(registry, program) || registry.workloads.has(program);
   const mistakes = tagged
     .map(({ words }) => fromMistakeAnnotation(words))
-    .filter(({ code, program }) => code !== SCRIPT_INCOMPLETE || isDaemonRole(registry, program));
+    .filter(({ code, program }) => code !== SCRIPT_INCOMPLETE || runsScripts(program));
   return toNotes(mistakes, scenario, stepAt);
 }
 

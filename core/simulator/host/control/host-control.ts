@@ -139,12 +139,30 @@ export class HostControl {
     const isRemote =
       role !== undefined && this.machine.options.services.includes(role.program.name);
     const terminal = isRemote ? '' : this.terminalOf(process);
-    if (terminal === undefined || (role && role !== process && !isRemote)) return;
+    if (role && role !== process && !isRemote) return;
+    if (terminal === undefined) return this.recordGapOfWorkload(process, gap);
     const { command, isTested, isOptional } = process.launchContext;
     this.machine.lane.sendToTimelineFirst([
       GAP_MESSAGE,
       { ...gap, terminal, command, isTested, isOptional },
     ]);
+  }
+
+  /** An operation that could not run gets an unknown outcome, and an unknown `delete` can explain any lost write. */
+  private recordGapOfWorkload(process: Process, gap: Gap): void {
+    const root = this.rootOf(process);
+    if (root === process || !('name' in gap) || process.launchContext.isOptional) return;
+    const facts = { name: gap.name };
+    annotateMistake(this.machine.lane, {
+      code: SCRIPT_INCOMPLETE,
+      facts,
+      program: root.program.name,
+    });
+  }
+
+  private rootOf(process: Process): Process {
+    const parent = this.machine.table.living.get(process.ppid);
+    return parent ? this.rootOf(parent) : process;
   }
 
   /** Every host starts with the commands of its shell's plugin. If one is not found, that is the scenario's doing. */

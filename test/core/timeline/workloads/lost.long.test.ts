@@ -14,6 +14,11 @@ require('http').createServer(({ method }, response) => {
   else if (method === 'PUT') sum++;
   response.end(String(sum));
 }).listen(80);`,
+  'store.js': `const values = {};
+require('http').createServer((request, response) => {
+  request.on('data', (value) => (values[request.url] = value));
+  request.on('end', () => response.end(values[request.url]));
+}).listen(80);`,
   'model.js': `module.exports = {
   init: () => 0,
   step(sum, { op }, output) {
@@ -120,4 +125,25 @@ test('a limit on a metric that never had a value gets a note', async () => {
   expect(notesOf(result).map((note) => [note.code, failingLevel(note)])).toEqual([
     ['check/no-operations', Number.POSITIVE_INFINITY],
   ]);
+});
+
+test.each([
+  ['kvctl del', [2]],
+  ['sh ./delete.sh', [2]],
+  ['logger deleting || true; false', []],
+])('the operation `%s`, which can hide a loss, fails at the levels %j', async (run, levels) => {
+  const operations = {
+    get: { http: 'GET /${{ key }}' },
+    put: { http: 'PUT /${{ key }}', body: '${{ value }}' },
+    delete: { run: `${run} \${{ key }}` },
+  };
+  const workload = { model: 'key-value', operations };
+  const program = { script: join(project(FILES), 'store.js'), http: 80, workload };
+  const played = await play({
+    ...scenarioOf(program, [{ wait: '8s' }], ['m1']),
+    workloads: { users: { workload: 'node/clients', host: 'm2' } },
+  });
+  played.expectPassed();
+  const notes = played.result.vacuous.filter(({ code }) => code === 'check/script-incomplete');
+  expect(notes.map(failingLevel)).toEqual(levels);
 });
