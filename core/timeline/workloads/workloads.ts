@@ -198,6 +198,8 @@ export class Workloads {
       if (isMessage(lost)) continue;
       for (const [at, { exit }] of running.workers.entries()) {
         const data = { workload, lost: at === 0 ? lost : 0 };
+        // The trace is for tests and reports. Checks need the event on the workload's host.
+        this.context.timeline.lane.emit(WORKLOAD_KIND.verified, data);
         this.context.timeline.observe({ ...exit!, kind: WORKLOAD_KIND.verified, data });
       }
     }

@@ -39,22 +39,29 @@ async function playCounter(model: string, steps: readonly object[], env = {}, mo
   const operations = { read: { http: 'GET /' }, add: { http: 'PUT /', failed: 503 } };
   const workload = { model: model.endsWith('.js') ? join(directory, model) : model, operations };
   const program = { script: join(directory, 'counter.js'), http: 80, env, workload };
-  const { result } = await play({
+  const run = await play({
     ...scenarioOf(program, [{ wait: '8s' }, ...steps], ['m1']),
     workloads: { users: { workload: 'node/clients', host: ['m1', 'm2'] } },
     eventually: { measure: 'users.lost', is: 0 },
     ...more,
   });
+  const { result } = run;
+  const verified = run.events('workload/verified').map(({ data }) => data.lost);
   const lost = result.workloads[0]!.measures.lost?.value;
-  return { ...result, lost, hasCheckPassed: result.steps.at(-1)!.passed };
+  return { ...result, lost, verified, hasCheckPassed: result.steps.at(-1)!.passed };
 }
 
 test.each(['counter', 'model.js'])('with %s, a correct service has lost nothing', async (model) => {
   const eventually = [
     { measure: 'users.lost', is: 0 },
     { event: 'workload/verified', host: 'm2', lost: 0 },
+    { event: 'workload/verified', times: 2 },
   ];
-  expect(await playCounter(model, [], {}, { eventually })).toMatchObject({ passed: true, lost: 0 });
+  expect(await playCounter(model, [], {}, { eventually })).toMatchObject({
+    passed: true,
+    lost: 0,
+    verified: [0, 0],
+  });
 });
 
 test('the additions that a restart has forgotten are counted', async () => {
