@@ -44,6 +44,12 @@ export function reportGap(sys: System, gap: Gap): void {
   machine.control.recordGap(process, gap);
 }
 
+/** For a program that starts in a directory of its own, whatever the step's `dir`. */
+export function reportIgnoredDirectory(sys: System): void {
+  const { launchContext, program } = (sys as ProcessSystem).process;
+  if (launchContext.hasDirectory) reportGap(sys, { kind: 'directory', program: program.name });
+}
+
 /** For an ssh client, whose remote command has needed a program or feature that is missing. */
 export function reportMissingRemotely(sys: System, name: string): void {
   const { machine, process } = sys as ProcessSystem;

@@ -16,7 +16,7 @@ type CommandStep = RunningStep<'run' | 'type' | 'transcript'>;
 /** What follows the name of a command that cannot run. On their own, these words may be about a key or a znode. */
 const ERROR_WORDS = ['not found', 'No such file', 'Permission denied', 'Is a directory'];
 
-/** Anything in a line that can use the step's directory without a real process. */
+/** Anything in a line that can use the step's directory itself. */
 const SHELL_SYNTAX = /[<>|;&$`*?\n]/;
 
 /**
@@ -135,9 +135,10 @@ function noteGap(
       return notes.add('check/real-disk', { host, outcome, fix }, step, []);
     }
     case 'directory': {
-      const message = msg`[gap-directory] \`dir\` is on the simulated host, so the real process ${gap.program} does not run in it`;
-      const hint = msg`[gap-directory-hint] Change the directory in the program's \`command\`.`;
-      const severity = { isMinor: SHELL_SYNTAX.test(text), wording: { message, hint } };
+      const message = msg`[gap-directory] ${gap.program} always starts in its own directory, so \`dir\` does not apply to it`;
+      const hint = msg`[gap-directory-hint] Change the directory in the program's \`command\` or \`script\`.`;
+      const isOnlyUse = text.split(/\s+/).includes(gap.program) && !SHELL_SYNTAX.test(text);
+      const severity = { isMinor: !isOnlyUse, wording: { message, hint } };
       return notes.add('check/misplaced-option', {}, step, [], severity);
     }
   }

@@ -1,7 +1,7 @@
 /** Starts a script as a Node process: a new context, its modules, and its event loop. */
 
 import { createContext, runInContext } from 'node:vm';
-import { GuestSystem, launchContextOf } from '../../../core/plugin/guest.ts';
+import { GuestSystem, reportIgnoredDirectory } from '../../../core/plugin/guest.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { MODULES } from '../modules/index.ts';
 import { AWAIT_MAIN, type NodeProcess } from '../modules/process.ts';
@@ -35,7 +35,8 @@ export function startNode(sys: System, launch: Launch): void {
   };
   const loader = new Loader(runtime, context);
   guest.placeDirectory(project.home);
-  if (!launchContextOf(sys).hasDirectory) sys.cwd = project.home;
+  if (sys.cwd !== project.home) reportIgnoredDirectory(sys);
+  sys.cwd = project.home;
   prepareRealm(runtime);
   addGlobals(context, runtime);
   loop.run(() => runtime.builtin<NodeProcess>('process')[AWAIT_MAIN](loader.runMain()));

@@ -41,3 +41,23 @@ test.each([
   const { result } = await play(scenarioOf(program, [{ wait: '1ms' }], ['m1']));
   expect(result.passed).toBe(passes);
 });
+
+test.each(['App > out; cat /tmp/out', 'sh run.sh'])(
+  '`%s` can use `dir`, while the program finds its own files',
+  async (run) => {
+    const folder = project({
+      'app.js': "console.log(require('fs').readFileSync('own.txt', 'utf8'))",
+      'own.txt': 'found',
+    });
+    const cluster = {
+      plugins: ['node'],
+      programs: { App: { script: join(folder, 'app.js') } },
+      hosts: ['m1'],
+    };
+    const timeline = [
+      { host: 'm1', run: 'echo App > /tmp/run.sh' },
+      { host: 'm1', run, dir: '/tmp', expect: 'found' },
+    ];
+    (await play({ cluster, timeline }, { strict: true })).expectPassed();
+  },
+);

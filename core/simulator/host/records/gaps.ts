@@ -24,7 +24,7 @@ export type Gap =
     }
   /** The simulated clock of a host with a real process was set. */
   | { readonly kind: 'clock' }
-  /** A real process was started by a step with `dir`. */
+  /** A real process or a Node program was started by a step with `dir`. */
   | { readonly kind: 'directory'; readonly program: string };
 
 export type ReportedGap = Gap & {

@@ -86,13 +86,9 @@ const RUN: Cases = {
   stdin: { step: client('cat', { stdin: 'a\nb\n', expect: 'a\nb' }), otherwise: '' },
   env: { step: client('env X', { env: { X: 'set' }, expect: 'set' }) },
   dir: {
-    step: client('pwd', { dir: '/tmp', expect: '/tmp' }),
-    for: {
-      'real process': {
-        step: client('pwd', { dir: '/tmp' }),
-        isNotedAs: 'check/misplaced-option',
-      },
-    },
+    step: client('pwd', { dir: '/tmp' }),
+    isNotedAs: 'check/misplaced-option',
+    for: { 'simulated role': { step: client('pwd', { dir: '/tmp', expect: '/tmp' }) } },
   },
   user: { step: client('say a', { user: 'hdfs' }), rejectedFor: ALL },
 };

@@ -1281,8 +1281,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'gap-unseen': '`{1}` 看不到 {2} 上的真实进程及其套接字',
   'gap-unseen-hint': '请使用程序的名字、`process` 检查，或 `programs` 中的真实客户端。',
   'set-clock-elsewhere': '请在不运行真实进程的主机上设置时钟。',
-  'gap-directory': '`dir` 位于模拟的主机上，因此真实进程 {1} 不会在其中运行',
-  'gap-directory-hint': '请在程序的 `command` 中切换目录。',
+  'gap-directory': '{1} 总是在自己的目录中启动，因此 `dir` 对它不起作用',
+  'gap-directory-hint': '请在程序的 `command` 或 `script` 中切换目录。',
 
   // Options of faults that have no effect
   'fault-option-ignored': '`{1}` 不起作用，因为{2}',
