@@ -23,7 +23,7 @@ const SHELL_SYNTAX = /[<>|;&$`*?\n]/;
  * Call it once the command has met the step's expectation.
  *
  * The pass can rest on a gap in two ways. The step may expect a failure or the absence of output, as `psql`, `exit: nonzero` does. Or the
- * shell may have used the result in a condition, a pipe, a substitution or `$?`, as in `psql || echo unavailable`. Then the
+ * shell may have used the result in a condition, a pipe, a file or `$?`, as in `psql || echo unavailable`. Then the
  * note fails a strict run. Otherwise it only informs: a script that goes on after a missing `logger` has not lost its point.
  */
 export function noteGaps(
@@ -38,13 +38,17 @@ export function noteGaps(
   };
   const gaps = command.gaps.take((later) => note(later, later.isTested));
   const isStatusUsed = usesStatus(running, command, result, gaps);
-  const { stdout, stderr, output } = result;
+  const { exit = 'any', stdout, stderr, output } = result;
+  const expectsFailure = exit !== 'any' && (command.exit ?? 0) !== 0;
   const restsOnAbsence =
     expectsSilence(command, result) || [stdout, stderr, output].some(isNegative);
   for (const gap of gaps) {
     const isDecisive = gap.isOptional
       ? restsOnAbsence && isOnlyCommand(gap, command)
-      : restsOnAbsence || gap.isTested || isStatusUsed;
+      : restsOnAbsence ||
+        gap.isTested ||
+        isStatusUsed ||
+        (expectsFailure && mayExplainFailure(gap, command));
     note(gap, isDecisive);
   }
 }
@@ -72,8 +76,16 @@ function usesStatus(
   // `psql; echo $?` may be there to show the status.
   const showsStatus = expectsWordsIn(result, CANNOT_RUN.map(String));
   if (gaps.some(({ kind }) => kind === 'status') && !showsStatus) return true;
-  if (result.exit === 'any') return step.as !== undefined && CANNOT_RUN.includes(exit);
-  return result.exit !== undefined && exit !== 0;
+  if (!CANNOT_RUN.includes(exit)) return false;
+  // `exit: any` makes a command optional, unless the scenario looks at its result. `type` accepts any status by default.
+  const { stdout, stderr, output } = result;
+  if (result.exit === 'any') return (step.as ?? stdout ?? stderr ?? output) !== undefined;
+  return step.verb !== 'transcript';
+}
+
+/** A health check that calls a missing `mail` and then runs `exit 2` has a status of its own. */
+function mayExplainFailure(gap: ReportedGap, { text }: TypedCommand): boolean {
+  return gap.kind !== 'missing' || gap.isCaptured || text.includes(gap.name);
 }
 
 function expectsSilence(command: TypedCommand, { stdout, output }: ExpectedResult): boolean {

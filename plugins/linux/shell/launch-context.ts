@@ -15,14 +15,20 @@ export function launching<T>(
   start: () => T,
 ): T {
   const outer = launchContextOf(shell.sys);
-  const isOutputUsed = stdout.to === 'pipe' || stdout.to === 'collect';
-  const { isTesting, isBestEffort } = shell.runner;
+  const isRead = stdout.to === 'pipe' || stdout.to === 'collect';
+  const isCaptured = isRead || stdout.to === 'file' || (stdout.to === 'stdout' && outer.isCaptured);
+  // A script's output comes from all its commands, so capturing it says little about any one of them.
+  const isInScript = shell.tellsLines && !shell.interactive;
+  const isOutputUsed = isInScript ? isRead : isCaptured;
+  const { isTesting, isBestEffort, endsOnFailure } = shell.runner;
+  const isStatusUsed = isTesting || endsOnFailure || shell.traps.has('ERR');
   // In `psql | grep -c x || true`, it is the status of grep that is thrown away.
   const isOptional = stdout.to !== 'pipe' && (isBestEffort || (outer.isOptional && !isTesting));
   const context = {
     variables: new Set(variables.filter((name) => !DIRECTORY_VARIABLES.includes(name))),
     hasDirectory: outer.hasDirectory || shell.hasStepDirectory,
-    isTested: !isOptional && (isTesting || isOutputUsed),
+    isTested: !isOptional && (isStatusUsed || isOutputUsed),
+    isCaptured,
     isOptional,
   };
   return inLaunchContext(shell.sys, context, start);

@@ -33,6 +33,7 @@ export type ReportedGap = Gap & {
   /** As in `LaunchContext`. */
   readonly command: number;
   readonly isTested: boolean;
+  readonly isCaptured: boolean;
   readonly isOptional: boolean;
 };
 

@@ -5,8 +5,11 @@ import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
 import { resultOf } from '../lamp.ts';
 
 /** `strict`: the step's note fails a strict run. */
-async function noteOf(step: object): Promise<'strict' | 'informs' | 'none'> {
-  const { failure, vacuous } = await resultOf([JSON.stringify({ host: 'm1', ...step })]);
+async function noteOf(step: object, script = ''): Promise<'strict' | 'informs' | 'none'> {
+  const steps = [{ write: '/tmp/script', content: script }, step];
+  const { failure, vacuous } = await resultOf(
+    steps.map((one) => JSON.stringify({ host: 'm1', ...one })),
+  );
   expect(failure).toBeUndefined();
   const levels = vacuous.filter(({ code }) => code === 'check/script-incomplete').map(failingLevel);
   if (levels.length === 0) return 'none';
@@ -18,6 +21,10 @@ test.each([
   { run: 'psql 2>/dev/null', exit: 'any', expect: '' },
   { run: 'psql 2>/dev/null || echo unavailable', expect: 'unavailable' },
   { run: '! psql' },
+  { run: 'psql > out; wc -l < out', expect: '0' },
+  { run: 'for k in a b; do psql; echo; done | grep -c red || true', expect: '0' },
+  { run: 'kubectl get pod', exit: 'any', expect: { output: { contains: 'not found' } } },
+  { type: 'INSERT INTO t', terminal: 'alice' },
   { run: 'if psql; then echo up; fi' },
   { run: 'psql | wc -l', expect: { stdout: '0' } },
   { run: 'test -z "$(psql)"' },
@@ -48,6 +55,7 @@ test.each([
 test.each([
   { run: 'psql; echo next', expect: { contains: 'next' } },
   { run: 'psql || true' },
+  { run: 'psql', exit: 'any' },
   { run: 'tput bold || true; hostname | grep ERROR || true', expect: '' },
   { run: "bash -c '. /etc/default/app; hostname' && echo up", expect: 'm1\nup' },
   { run: "bash -c 'tput bold; hostname' | cat", expect: 'm1' },
@@ -77,4 +85,18 @@ test('the gap of a background job belongs to the step that has started it', asyn
   ]);
   const notes = vacuous.filter(({ code }) => code === 'check/script-incomplete');
   expect(notes).toMatchObject([{ at: { line: 2 }, isMinor: true }]);
+});
+
+test.each([
+  ['mail root; exit 2', '', 'informs'],
+  ['. /etc/default/app; false', '', 'informs'],
+  ['psql', '', 'strict'],
+  ['psql || exit 1', '', 'strict'],
+  ['psql > out; grep -q row out', '', 'strict'],
+  ['psql; echo done', '| grep -q row', 'strict'],
+  ["ssh m2 'psql; echo done' | grep -q row", '', 'strict'],
+  ["trap 'exit 1' ERR; psql", '', 'strict'],
+  ['set -e; . /etc/default/app; true', '', 'strict'],
+])('the expected failure of the script `%s` %s gets a note: %s', async (script, rest, note) => {
+  expect(await noteOf({ run: `bash /tmp/script ${rest}`, exit: 'nonzero' }, script)).toBe(note);
 });
