@@ -16,6 +16,9 @@ type CommandStep = RunningStep<'run' | 'type' | 'transcript'>;
 /** What follows the name of a command that cannot run. On their own, these words may be about a key or a znode. */
 const ERROR_WORDS = ['not found', 'No such file', 'Permission denied', 'Is a directory'];
 
+/** A real process is listed under its program's name, but its sockets are not. */
+const SOCKET_TOOLS = ['ss', 'netstat', 'lsof', 'fuser'];
+
 /** Anything in a line that can use the step's directory itself. */
 const SHELL_SYNTAX = /[<>|;&$`*?\n]/;
 
@@ -105,6 +108,7 @@ function noteGap(
 ): void {
   const add = (message: Text, hint: Text, fails: boolean) =>
     notes.add(SCRIPT_INCOMPLETE, {}, step, [], { isMinor: !fails, wording: { message, hint } });
+  const realPrograms = commandPrograms(scenario.cluster).map(({ name }) => name);
   switch (gap.kind) {
     case 'missing':
       return add(
@@ -120,6 +124,15 @@ function noteGap(
         msg`[use-command-modelled] Use a command that is modelled, or expect \`not modelled\` in its output.`,
         true,
       );
+    case 'redirect': {
+      const client = realPrograms.find((name) => gap.argv.includes(name));
+      if (client === undefined) return;
+      return add(
+        msg`[gap-redirect] ${client} did not run, because a redirection failed on the simulated disk`,
+        msg`[gap-redirect-hint] Pass a real file as an argument, or create a simulated one with \`write\`.`,
+        !gap.isOptional,
+      );
+    }
     case 'port':
       return add(
         msg`[gap-port] a simulated command cannot reach a real process at ${`${gap.host}:${gap.port}`}, so it is always refused`,
@@ -128,15 +141,16 @@ function noteGap(
       );
     case 'unseen': {
       // The simulation knows the answer if the command asks about one of its roles, programs or ports.
-      const known = [
-        ...scenario.cluster.hosts.flatMap((plan) => plan.roles),
-        ...commandPrograms(scenario.cluster).map(({ name }) => name),
-      ];
-      const words = (gap.wanted ?? text).split(/[^\w-]+/);
+      const roles = scenario.cluster.hosts.flatMap((plan) => plan.roles);
+      const known = SOCKET_TOOLS.includes(gap.tool)
+        ? roles.filter((role) => !realPrograms.includes(role))
+        : [...roles, ...realPrograms];
+      // `grep [N]ameNode` is the usual way to leave out grep itself.
+      const words = (gap.wanted ?? text).replace(/\[(\w)\]/g, '$1').split(/[^\w-]+/);
       if ([...known, ...gap.knownPorts].some((name) => words.includes(String(name)))) return;
       return add(
         msg`[gap-unseen] \`${gap.tool}\` does not see the real processes on ${gap.host}, nor their sockets`,
-        msg`[gap-unseen-hint] Use the name of the program, a \`process\` check, or a real client from \`programs\`.`,
+        msg`[gap-unseen-hint] Use a \`process\` check, or a real client from \`programs\`.`,
         // A search in vain proves nothing, and `pkill … || true` has killed nothing.
         isDecisive || gap.isOptional || gap.wanted !== undefined,
       );

@@ -15,7 +15,7 @@ import { DECLARATIONS } from './command-parser.ts';
 import { launch } from './execute.ts';
 import { type Expander, ExpansionFailure } from './expander.ts';
 import { fork, forkFailure } from './fork.ts';
-import { launching } from './launch-context.ts';
+import { launching, reportShellGap } from './launch-context.ts';
 import { openRedirects, RedirectFailure } from './redirects.ts';
 import type { Shell } from './shell.ts';
 import { NeedsFork, OWN_STREAMS, type Streams, writeTo } from './streams.ts';
@@ -117,7 +117,14 @@ async function prepare(
 ): Promise<Prepared> {
   const expander = shell.runner.expander(variables, streams.stdin);
   const argv = await expandWords(shell, expander, command.words);
-  const open = await openRedirects(shell, command.redirects, streams, expander);
+  let open: Streams;
+  try {
+    open = await openRedirects(shell, command.redirects, streams, expander);
+  } catch (error) {
+    if (error instanceof RedirectFailure)
+      reportShellGap(shell, streams, { kind: 'redirect', argv });
+    throw error;
+  }
   const assignments: [string, string][] = [];
   for (const assignment of command.assignments) {
     const { name, value, appends } = assignment;

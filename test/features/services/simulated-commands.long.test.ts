@@ -26,6 +26,8 @@ test.each([
   { host: 's1', run: 'systemctl is-active postgresql', exit: 3 },
   { host: 's1', run: 'ss -ltn | grep -q 5432 || echo closed', expect: 'closed' },
   { host: 's1', run: 'ps -e', expect: { not: { contains: 'sleep' } } },
+  { host: 's1', run: 'ss -ltnp | grep Member', exit: 1 },
+  { host: 'c1', run: 'Member < package.json', exit: 1 },
   { host: 's1', run: 'lsof -i :5432', exit: 1 },
   { host: 's1', run: 'ss -ltn | grep 5432', exit: 1 },
   { host: 'c1', run: 'ssh s1 pgrep sleep', exit: 1 },
@@ -43,6 +45,8 @@ test.each([
   { host: 'c1', run: 'pgrep sleep', exit: 1 },
   { host: 's1', run: 'pgrep Member' },
   { host: 's1', run: 'ps -e' },
+  { host: 's1', run: 'ps aux | grep "[M]ember"' },
+  { host: 'c1', run: 'cat < package.json', exit: 1 },
   { host: 's1', run: 'ss -ltn | grep -w 22' },
 ])('%j does not', async (step) => {
   expect(await strictNotes(step)).toEqual([]);

@@ -22,6 +22,8 @@ export type Gap =
       readonly wanted?: string;
       readonly knownPorts: readonly number[];
     }
+  /** A command did not start, because one of its redirections failed. */
+  | { readonly kind: 'redirect'; readonly argv: readonly string[] }
   /** The simulated clock of a host with a real process was set. */
   | { readonly kind: 'clock' }
   /** A real process or a Node program was started by a step with `dir`. */

@@ -1276,10 +1276,12 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'gap-missing-hint':
     '请改正名字，或在 `programs` 下声明它。如果它可有可无，请加上 `|| true`。若要测试它不存在，请期望它的退出状态。',
   'gap-refused': '{1} 未被模拟，因此其结果不能证明任何事情',
+  'gap-redirect': '{1} 没有运行，因为模拟磁盘上的重定向失败了',
+  'gap-redirect-hint': '请把真实文件作为参数传入，或用 `write` 创建模拟的文件。',
   'gap-port': '模拟的命令无法连接到 {1} 上的真实进程，因此总是被拒绝',
   'gap-port-hint': '请把该端口声明为程序的 `http`，或使用 `programs` 中的真实客户端。',
   'gap-unseen': '`{1}` 看不到 {2} 上的真实进程及其套接字',
-  'gap-unseen-hint': '请使用程序的名字、`process` 检查，或 `programs` 中的真实客户端。',
+  'gap-unseen-hint': '请使用 `process` 检查，或 `programs` 中的真实客户端。',
   'set-clock-elsewhere': '请在不运行真实进程的主机上设置时钟。',
   'gap-directory': '{1} 总是在自己的目录中启动，因此 `dir` 对它不起作用',
   'gap-directory-hint': '请在程序的 `command` 或 `script` 中切换目录。',
