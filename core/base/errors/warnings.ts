@@ -138,7 +138,7 @@ export const WARNINGS = {
   },
   'check/member-exited': {
     message: '{role} on {host} exited with status {status}, although no step had stopped it',
-    hint: "Read its output with `--keep-logs`. If it is meant to exit, turn this note off in the cluster's `without`.",
+    hint: 'Read its output with `--keep-logs`. An exit that a check expects, as with `is: gone`, does not fail a strict run.',
   },
   'check/real-disk': {
     message: 'the real process on {host} {outcome}',

@@ -113,7 +113,7 @@ function noteGap(
     case 'missing':
       return add(
         msg`[gap-missing] \`${gap.name}\` is missing or not executable, so it did not run`,
-        msg`[gap-missing-hint] Correct the name, or declare it under \`programs\`. If it is optional, add \`|| true\`. To test that it is missing, expect its exit status.`,
+        msg`[gap-missing-hint] Check its name, and for a real tool, its \`command\` under \`programs\`. An optional command needs \`|| true\` directly after it, and no check of its output. To test that it is missing, expect status 127.`,
         isDecisive,
       );
     case 'refused':

@@ -615,7 +615,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   ],
   'check/member-exited': [
     '{host} 上的 {role} 以状态 {status} 退出，但没有任何步骤停止过它',
-    '请用 `--keep-logs` 查看它的输出。如果它本来就该退出，请在集群的 `without` 中关闭这条提示。',
+    '请用 `--keep-logs` 查看它的输出。检查所期望的退出（如 `is: gone`）不会使严格运行失败。',
   ],
   'check/real-disk': ['{host} 上的真实进程{outcome}', '{fix}'],
   'check/machine-too-slow': [

@@ -1274,7 +1274,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   // Commands that could not do their job
   'gap-missing': '`{1}` 不存在或不可执行，因此它没有运行',
   'gap-missing-hint':
-    '请改正名字，或在 `programs` 下声明它。如果它可有可无，请加上 `|| true`。若要测试它不存在，请期望它的退出状态。',
+    '请检查它的名字；如果是真实的工具，请检查 `programs` 下它的 `command`。可有可无的命令须紧跟 `|| true`，且不能检查其输出。若要测试它不存在，请期望状态 127。',
   'gap-refused': '{1} 未被模拟，因此其结果不能证明任何事情',
   'gap-redirect': '{1} 没有运行，因为模拟磁盘上的重定向失败了',
   'gap-redirect-hint': '请把真实文件作为参数传入，或用 `write` 创建模拟的文件。',
