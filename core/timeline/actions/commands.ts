@@ -114,8 +114,7 @@ export class Commands {
       if (!met) return;
       const { terminal, command } = gap;
       const isOptional = met.isOptional || (gap.isOptional && !met.isTested);
-      const isCaptured = met.isCaptured || gap.isCaptured;
-      this.addGap(lane, { ...met, terminal, command, isCaptured, isOptional });
+      this.addGap(lane, { ...met, terminal, command, isOptional });
     } else if (gap.terminal !== '') {
       // A background job outlives its command. A nested shell runs what later steps have typed into it.
       const own = this.typed.get(gap.command);

@@ -28,6 +28,8 @@ const SHELL_SYNTAX = /[<>|;&$`*?\n]/;
  * The pass can rest on a gap in two ways. The step may expect a failure or the absence of output, as `psql`, `exit: nonzero` does. Or the
  * shell may have used the result in a condition, a pipe, a file or `$?`, as in `psql || echo unavailable`. Then the
  * note fails a strict run. Otherwise it only informs: a script that goes on after a missing `logger` has not lost its point.
+ *
+ * An expected failure counts even if its status is another command's: `pg_dump -f dump; test -s dump` fails because of the gap.
  */
 export function noteGaps(
   running: CommandStep,
@@ -41,17 +43,13 @@ export function noteGaps(
   };
   const gaps = command.gaps.take((later) => note(later, later.isTested));
   const isStatusUsed = usesStatus(running, command, result, gaps);
-  const { exit = 'any', stdout, stderr, output } = result;
-  const expectsFailure = exit !== 'any' && (command.exit ?? 0) !== 0;
+  const { stdout, stderr, output } = result;
   const restsOnAbsence =
     expectsSilence(command, result) || [stdout, stderr, output].some(isNegative);
   for (const gap of gaps) {
     const isDecisive = gap.isOptional
       ? restsOnAbsence && isOnlyCommand(gap, command)
-      : restsOnAbsence ||
-        gap.isTested ||
-        isStatusUsed ||
-        (expectsFailure && mayExplainFailure(gap, command));
+      : restsOnAbsence || gap.isTested || isStatusUsed;
     note(gap, isDecisive);
   }
 }
@@ -72,23 +70,20 @@ function isOnlyCommand(gap: ReportedGap, { text }: TypedCommand): boolean {
 
 function usesStatus(
   { step }: CommandStep,
-  { exit = 0 }: TypedCommand,
+  command: TypedCommand,
   result: ExpectedResult,
   gaps: readonly ReportedGap[],
 ): boolean {
+  const { exit = 0 } = command;
   // `psql; echo $?` may be there to show the status.
   const showsStatus = expectsWordsIn(result, CANNOT_RUN.map(String));
   if (gaps.some(({ kind }) => kind === 'status') && !showsStatus) return true;
-  if (!CANNOT_RUN.includes(exit)) return false;
-  // `exit: any` makes a command optional, unless the scenario looks at its result. `type` accepts any status by default.
+  if (result.exit !== undefined && result.exit !== 'any') return exit !== 0;
+  if (!CANNOT_RUN.includes(exit) || step.verb === 'transcript') return false;
+  // `exit: any` makes a command optional, unless the scenario looks at its result. `type` has not asked for that.
   const { stdout, stderr, output } = result;
-  if (result.exit === 'any') return (step.as ?? stdout ?? stderr ?? output) !== undefined;
-  return step.verb !== 'transcript';
-}
-
-/** A health check that calls a missing `mail` and then runs `exit 2` has a status of its own. */
-function mayExplainFailure(gap: ReportedGap, { text }: TypedCommand): boolean {
-  return gap.kind !== 'missing' || gap.isCaptured || text.includes(gap.name);
+  const isChecked = result.exit === undefined || (stdout ?? stderr ?? output) !== undefined;
+  return step.as !== undefined || (isChecked && gaps.some((gap) => isOnlyCommand(gap, command)));
 }
 
 function expectsSilence(command: TypedCommand, { stdout, output }: ExpectedResult): boolean {

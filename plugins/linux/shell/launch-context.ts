@@ -15,20 +15,17 @@ export function launching<T>(
   start: () => T,
 ): T {
   const outer = launchContextOf(shell.sys);
-  const isRead = stdout.to === 'pipe' || stdout.to === 'collect';
-  const isCaptured = isRead || stdout.to === 'file' || (stdout.to === 'stdout' && outer.isCaptured);
-  // A script's output comes from all its commands, so capturing it says little about any one of them.
+  // A script may redirect all its commands to a log. A step does so to check the file.
   const isInScript = shell.tellsLines && !shell.interactive;
-  const isOutputUsed = isInScript ? isRead : isCaptured;
-  const { isTesting, isBestEffort, endsOnFailure } = shell.runner;
-  const isStatusUsed = isTesting || endsOnFailure || shell.traps.has('ERR');
+  const isOutputUsed =
+    stdout.to === 'pipe' || stdout.to === 'collect' || (stdout.to === 'file' && !isInScript);
+  const { isTesting, isBestEffort } = shell.runner;
   // In `psql | grep -c x || true`, it is the status of grep that is thrown away.
   const isOptional = stdout.to !== 'pipe' && (isBestEffort || (outer.isOptional && !isTesting));
   const context = {
     variables: new Set(variables.filter((name) => !DIRECTORY_VARIABLES.includes(name))),
     hasDirectory: outer.hasDirectory || shell.hasStepDirectory,
-    isTested: !isOptional && (isStatusUsed || isOutputUsed),
-    isCaptured,
+    isTested: !isOptional && (isTesting || isOutputUsed),
     isOptional,
   };
   return inLaunchContext(shell.sys, context, start);

@@ -141,10 +141,10 @@ export class HostControl {
     const terminal = isRemote ? '' : this.terminalOf(process);
     if (role && role !== process && !isRemote) return;
     if (terminal === undefined) return this.recordGapOfWorkload(process, gap);
-    const { command, isTested, isCaptured, isOptional } = process.launchContext;
+    const { command, isTested, isOptional } = process.launchContext;
     this.machine.lane.sendToTimelineFirst([
       GAP_MESSAGE,
-      { ...gap, terminal, command, isTested, isCaptured, isOptional },
+      { ...gap, terminal, command, isTested, isOptional },
     ]);
   }
 

@@ -7,10 +7,8 @@ export interface LaunchContext {
   readonly variables: ReadonlySet<string>;
   /** Whether the step has a `dir`. */
   readonly hasDirectory: boolean;
-  /** Whether the shell uses its status or output. A shell decides this anew for each of its commands. */
+  /** Whether a condition, a pipe, a substitution or the step's file gets the result. A shell decides this anew for each of its commands. */
   readonly isTested: boolean;
-  /** Whether its output goes to a pipe, a substitution or a file, even through an enclosing script. */
-  readonly isCaptured: boolean;
   /** Whether `|| true` throws its status away. It then does not count as tested. */
   readonly isOptional: boolean;
 }
@@ -20,6 +18,5 @@ export const PLAIN_LAUNCH: LaunchContext = {
   variables: new Set(),
   hasDirectory: false,
   isTested: false,
-  isCaptured: false,
   isOptional: false,
 };

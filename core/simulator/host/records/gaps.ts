@@ -35,7 +35,6 @@ export type ReportedGap = Gap & {
   /** As in `LaunchContext`. */
   readonly command: number;
   readonly isTested: boolean;
-  readonly isCaptured: boolean;
   readonly isOptional: boolean;
 };
 

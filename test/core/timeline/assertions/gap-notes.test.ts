@@ -22,7 +22,6 @@ test.each([
   { run: 'psql 2>/dev/null || echo unavailable', expect: 'unavailable' },
   { run: '! psql' },
   { run: 'psql > out; wc -l < out', expect: '0' },
-  { run: 'for k in a b; do psql; echo; done | grep -c red || true', expect: '0' },
   { run: 'kubectl get pod', exit: 'any', expect: { output: { contains: 'not found' } } },
   { type: 'INSERT INTO t', terminal: 'alice' },
   { run: 'if psql; then echo up; fi' },
@@ -56,6 +55,8 @@ test.each([
   { run: 'psql; echo next', expect: { contains: 'next' } },
   { run: 'psql || true' },
   { run: 'psql', exit: 'any' },
+  { run: 'hostname; tput sgr0', exit: 'any', expect: 'm1' },
+  { run: 'f() { tput bold; hostname; }; f | grep m1' },
   { run: 'tput bold || true; hostname | grep ERROR || true', expect: '' },
   { run: "bash -c '. /etc/default/app; hostname' && echo up", expect: 'm1\nup' },
   { run: "bash -c 'tput bold; hostname' | cat", expect: 'm1' },
@@ -88,8 +89,9 @@ test('the gap of a background job belongs to the step that has started it', asyn
 });
 
 test.each([
-  ['mail root; exit 2', '', 'informs'],
-  ['. /etc/default/app; false', '', 'informs'],
+  ['mail root || true; exit 2', '', 'informs'],
+  ['pg_dump -f dump; test -s dump', '', 'strict'],
+  ['psql 2> errors; if [ -s errors ]; then exit 1; fi', '', 'strict'],
   ['psql', '', 'strict'],
   ['psql || exit 1', '', 'strict'],
   ['psql > out; grep -q row out', '', 'strict'],
