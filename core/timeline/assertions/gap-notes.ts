@@ -56,6 +56,7 @@ export function noteGaps(
 
 /** Whether the step is there to show this very error. */
 function isShown(gap: ReportedGap, result: ExpectedResult): boolean {
+  if (gap.kind === 'redirect') return expectsWordsIn(result, ['No such file']);
   if (gap.kind !== 'missing' && gap.kind !== 'refused') return false;
   const { exit } = result;
   if (Array.isArray(exit) && exit.some((status) => CANNOT_RUN.includes(status))) return true;

@@ -46,6 +46,11 @@ test.each([
   { host: 's1', run: 'pgrep Member' },
   { host: 's1', run: 'ps -e' },
   { host: 's1', run: 'ps aux | grep "[M]ember"' },
+  {
+    host: 'c1',
+    run: 'Member > /no/out',
+    expect: { exit: 1, stderr: { contains: 'No such file' } },
+  },
   { host: 'c1', run: 'cat < package.json', exit: 1 },
   { host: 's1', run: 'ss -ltn | grep -w 22' },
 ])('%j does not', async (step) => {
