@@ -159,7 +159,8 @@ function noteGap(
     case 'directory': {
       const message = msg`[gap-directory] ${gap.program} always starts in its own directory, so \`dir\` does not apply to it`;
       const hint = msg`[gap-directory-hint] Change the directory in the program's \`command\` or \`script\`.`;
-      const isOnlyUse = text.split(/\s+/).includes(gap.program) && !SHELL_SYNTAX.test(text);
+      const isOnlyUse =
+        text.split(/\s+/).includes(gap.program) && !SHELL_SYNTAX.test(text.replaceAll('2>&1', ''));
       const severity = { isMinor: !isOnlyUse, wording: { message, hint } };
       return notes.add('check/misplaced-option', {}, step, [], severity);
     }

@@ -86,7 +86,7 @@ const RUN: Cases = {
   stdin: { step: client('cat', { stdin: 'a\nb\n', expect: 'a\nb' }), otherwise: '' },
   env: { step: client('env X', { env: { X: 'set' }, expect: 'set' }) },
   dir: {
-    step: client('pwd', { dir: '/tmp' }),
+    step: client('pwd 2>&1', { dir: '/tmp' }),
     isNotedAs: 'check/misplaced-option',
     for: { 'simulated role': { step: client('pwd', { dir: '/tmp', expect: '/tmp' }) } },
   },
