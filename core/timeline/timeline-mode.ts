@@ -30,7 +30,7 @@ export interface TimelineHooks {
   /** `path` is the step's position in the file. */
   beforeStep?(step: Step, scope: StepScope, nextPath: NextPath, path: string): Promise<void>;
   onStepBegin?(step: Step, scope: StepScope): void;
-  /** Called when the checks of `expect`, `wait`, `sometimes` or a `whenever`'s `then` have passed in this view. */
+  /** Called when the checks of `expect`, `wait` or a `whenever`'s `then` have passed in this view. */
   onChecksPassed?(checks: readonly Check[], world: StepView): void;
   onStepFailure?(step: Step, scope: StepScope, error: Error): Promise<void>;
   afterLastStep?(scope: StepScope, nextPath: NextPath): Promise<void>;

@@ -25,10 +25,7 @@ export interface ExitedMember {
 export function mayExpectExits(scenario: ScenarioModel): boolean {
   const steps = allSteps([...scenario.timeline, ...finalSteps(scenario)]);
   const monitored = [scenario, ...steps.filter((step) => step.verb === 'steps')].flatMap(
-    ({ sometimes = [], whenever = [] }) => [
-      ...sometimes,
-      ...whenever.flatMap(({ answer }) => answer),
-    ],
+    ({ whenever = [] }) => whenever.flatMap(({ answer }) => answer),
   );
   return checksThatSeeExits([...steps.flatMap(checksOf), ...monitored]).length > 0;
 }

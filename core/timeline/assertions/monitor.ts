@@ -180,9 +180,8 @@ export class Monitor {
     if (isNew && entry.absent !== undefined) entry.absent = verdict.absent;
     if (word === 'sometimes') {
       if (isNew) entry.saw = messageAt(verdict, 'saw');
-      if (verdict.holds !== true) return;
-      this.context.hooks.onChecksPassed?.([entry.check], recording.run.world);
-      return recording.stop();
+      if (verdict.holds === true) recording.stop();
+      return;
     }
     // Only this value can break the signal, and judging all of it after each event would be slow.
     if (verdict.holds === (word === 'never'))

@@ -196,19 +196,13 @@ test.each([
   expect(exitNotes(run.result)).toEqual([expect.stringContaining('Member on s1 exited')]);
 });
 
-test.each([
-  { sometimes: GONE.expect },
-  {
-    whenever: {
-      when: { file: '/tmp/go', host: 's1', exists: true },
-      // biome-ignore lint/suspicious/noThenProperty: a keyword of scenarios
-      then: GONE.expect,
-      within: '1m',
-    },
-  },
-])('%j expects an exit too', async (monitor) => {
+test('`whenever` expects an exit, but `sometimes`, which a later moment could satisfy, does not', async () => {
   const timeline = [{ host: 's1', run: 'touch /tmp/go' }, UNTIL_GONE, { wait: '1s' }];
-  const run = await playMember({ command: 'exit 3' }, timeline, ONE, monitor);
+  const playWith = (monitor: object) => playMember({ command: 'exit 3' }, timeline, ONE, monitor);
+  const when = { file: '/tmp/go', host: 's1', exists: true };
+  // biome-ignore lint/suspicious/noThenProperty: a keyword of scenarios
+  const run = await playWith({ whenever: { when, then: GONE.expect, within: '1m' } });
   run.expectPassed();
   expect(exitNotes(run.result)).toEqual([]);
+  expect(exitNotes((await playWith({ sometimes: GONE.expect })).result)).toHaveLength(1);
 });
