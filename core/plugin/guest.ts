@@ -30,7 +30,7 @@ export { withoutTraps } from '../workers/traps.ts';
 export * from './declarations/programs.ts';
 export { loadModel } from './history/load-model.ts';
 export { HttpError, request } from './http.ts';
-export { launchContextOf, reportIgnoredDirectory } from './launches.ts';
+export { inLaunchContext, launchContextOf, reportIgnoredDirectory } from './launches.ts';
 export { testMatcher } from './matchers/match.ts';
 export { expandPlaceholders } from './values/placeholders.ts';
 

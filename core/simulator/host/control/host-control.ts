@@ -25,6 +25,8 @@ import { contentOf } from './file-answers.ts';
 import { Probes } from './probes.ts';
 
 export class HostControl {
+  /** By the process of a workload. */
+  private readonly lastMissingNames = new WeakMap<Process, string>();
   readonly armed = new ArmedFaults(
     (trap, process, place) => this.fireTrap(trap, process, place),
     (filter, data) => this.machine.options.passesEventFilter?.(filter, data) ?? false,
@@ -148,11 +150,17 @@ export class HostControl {
     ]);
   }
 
-  /** An operation that could not run gets an unknown outcome, and an unknown `delete` can explain any lost write. */
+  /**
+   * An operation that could not run gets an unknown outcome, and an unknown `delete` can explain any lost write. As in a
+   * step, a missing command counts once its result is used: by the shell, or as the status of the whole operation.
+   */
   private recordGapOfWorkload(process: Process, gap: Gap): void {
     const root = this.rootOf(process);
-    if (root === process || !('name' in gap) || process.launchContext.isOptional) return;
-    const facts = { name: gap.name };
+    if ('name' in gap) this.lastMissingNames.set(root, gap.name);
+    const name = this.lastMissingNames.get(root);
+    const isUsed = gap.kind === 'status' || ('name' in gap && process.launchContext.isTested);
+    if (name === undefined || !isUsed) return;
+    const facts = { name };
     annotateMistake(this.machine.lane, {
       code: SCRIPT_INCOMPLETE,
       facts,

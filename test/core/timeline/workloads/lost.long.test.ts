@@ -137,7 +137,8 @@ test('a limit on a metric that never had a value gets a note', async () => {
 test.each([
   ['kvctl del', [2]],
   ['sh ./delete.sh', [2]],
-  ['logger deleting || true; false', []],
+  ['kvctl del | grep', [2]],
+  ['logger deleting; false', []],
 ])('the operation `%s`, which can hide a loss, fails at the levels %j', async (run, levels) => {
   const operations = {
     get: { http: 'GET /${{ key }}' },
