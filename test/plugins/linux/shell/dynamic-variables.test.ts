@@ -25,3 +25,6 @@ test.each([
   ['SECONDS=0; sleep 2; (echo $SECONDS; SECONDS=7); echo $SECONDS', '2\n2'],
   ['SECONDS=0; sleep 2; [[ SECONDS -ge 2 ]] && echo late', 'late'],
 ])('`%s` counts the time', expectOutput);
+
+test('an assignment to `RANDOM` repeats its sequence', () =>
+  expectOutput('RANDOM=42; a=$RANDOM; RANDOM=42; echo $((a == RANDOM)) $((a == RANDOM))', '1 0'));
