@@ -1,6 +1,7 @@
 /** What the shell tells the simulator about a command that it starts. */
 
 import { inLaunchContext, launchContextOf, reportGap } from '../../../core/plugin/internal.ts';
+import type { Redirect } from './ast.ts';
 import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 
@@ -13,12 +14,14 @@ export function launching<T>(
   variables: readonly string[],
   { stdout }: Streams,
   start: () => T,
+  redirects: readonly Redirect[] = [],
 ): T {
   const outer = launchContextOf(shell.sys);
-  // A script may redirect all its commands to a log. A step does so to check the file.
+  // After a step's `psql > rows`, the file stands for that command's output. A log has other writers too.
   const isInScript = shell.tellsLines && !shell.interactive;
+  const fillsFile = !isInScript && redirects.some((one) => one.kind === 'write' && one.fd === 1);
   const isOutputUsed =
-    stdout.to === 'pipe' || stdout.to === 'collect' || (stdout.to === 'file' && !isInScript);
+    stdout.to === 'pipe' || stdout.to === 'collect' || (stdout.to === 'file' && fillsFile);
   const { isTesting, isBestEffort } = shell.runner;
   // In `psql | grep -c x || true`, it is the status of grep that is thrown away.
   const isOptional = stdout.to !== 'pipe' && (isBestEffort || (outer.isOptional && !isTesting));

@@ -191,8 +191,12 @@ function launchPrepared(
   for (const [name, value] of assignments) environment.set(name, value);
   const search = new Map(assignments).get('PATH') ?? variables.get('PATH');
   const written = [...variables.scenarioNames(), ...assignments.map(([name]) => name)];
-  return launching(shell, written, streams, () =>
-    launch(shell, argv, environment, search, streams, command.line),
+  return launching(
+    shell,
+    written,
+    streams,
+    () => launch(shell, argv, environment, search, streams, command.line),
+    command.redirects,
   );
 }
 

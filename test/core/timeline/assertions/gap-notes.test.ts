@@ -55,6 +55,8 @@ test.each([
   { run: 'psql; echo next', expect: { contains: 'next' } },
   { run: 'psql || true' },
   { run: 'psql', exit: 'any' },
+  { run: 'tput bold >> log; hostname' },
+  { run: '{ tput bold; hostname; } > log' },
   { run: 'hostname; tput sgr0', exit: 'any', expect: 'm1' },
   { run: 'f() { tput bold; hostname; }; f | grep m1' },
   { run: 'tput bold || true; hostname | grep ERROR || true', expect: '' },
