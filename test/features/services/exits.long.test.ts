@@ -110,8 +110,10 @@ test('the note names every member of the program that has exited', async () => {
   const member = { ...IDLE, command: `[ -z "$CRASH" ] || exit 7; ${IDLE.command}` };
   const timeline = [
     { configure: 'Member', host: ['s1', 's2'], env: { CRASH: 'yes' } },
-    { fault: 'restart', process: 'each Member' },
-    { ...UNTIL_GONE, host: ['s1', 's2'] },
+    ...['s2', 's1'].flatMap((host) => [
+      { fault: 'restart', process: 'Member', host },
+      { ...UNTIL_GONE, host },
+    ]),
   ];
   const { result } = await playMember(member, timeline, TWO);
   const note = result.vacuous.find(({ code }) => code === 'check/member-exited');

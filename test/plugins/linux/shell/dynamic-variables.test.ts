@@ -21,6 +21,7 @@ test.each([
 
 test.each([
   ['start=$SECONDS; sleep 2; echo $((SECONDS - start))', '2'],
+  ['SECONDS=0; sleep 2; other=9; echo $SECONDS', '2'],
   ['sleep 1; SECONDS=10; sleep 2; echo $SECONDS $((SECONDS))', '12 12'],
   ['SECONDS=0; sleep 2; (echo $SECONDS; SECONDS=7); echo $SECONDS', '2\n2'],
   ['SECONDS=0; sleep 2; [[ SECONDS -ge 2 ]] && echo late', 'late'],
