@@ -12,6 +12,7 @@ import type { ClusterPlan, HostPlan, WrittenKeys } from '../cluster-plan.ts';
 import type { Selector } from '../matchers/selector.ts';
 import type {
   BoundValues,
+  CheckSubject,
   CheckWorld,
   FaultWorld,
   Probe,
@@ -257,6 +258,11 @@ export interface ExpectationDefinition<O extends Options = Options> {
    * use.
    */
   selectors?(options: BoundValues<O>): readonly (Selector | undefined)[];
+  /**
+   * Returns what the check is about, once it has passed. Default: the value of its first option and of `host`, which
+   * only another check of the same kind can share.
+   */
+  subjects?(options: BoundValues<O>, world: CheckWorld): readonly CheckSubject[];
   /** Returns the queries to send to hosts. Each query is repeated whenever its answer may have changed. */
   probes?(options: BoundValues<O>, world: CheckWorld): readonly Probe[];
   /**

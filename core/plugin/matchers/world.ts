@@ -168,6 +168,17 @@ export interface RunningSystem {
   readonly redundancy?: RedundancyDefinition | undefined;
 }
 
+/** What a check is about. A strict run uses it to tell whether a later check expects the change of an earlier one. */
+export interface CheckSubject {
+  /** The kind of thing. The built-in checks of processes use `process`, with the program as the name. */
+  readonly kind: string;
+  readonly name: string;
+  /** Where it is, if it is on particular hosts. */
+  readonly hosts?: readonly string[];
+  /** Set if the check reads something other than its state, such as the number of leaders. */
+  readonly aspect?: string;
+}
+
 /** The result of a check. A check that cannot always observe its subject returns a `Verdict<Truth>`. */
 export interface Verdict<H extends Truth = boolean> extends Translatable {
   /** `'unknown'` if the result cannot be determined now, for example because the host is powered off. */

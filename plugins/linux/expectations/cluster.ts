@@ -26,7 +26,7 @@ import { checkRedundant } from '../redundant.ts';
 import { checkServing } from '../serving.ts';
 import { answersByDaemon, askSystems } from '../system-views.ts';
 import { withLeaderDoubt } from './several-leaders.ts';
-import { lastChangeOfCandidate, processesOf } from './subject.ts';
+import { lastChangeOfCandidate, processesOf, roleSubject } from './subject.ts';
 import { plannedRoles } from './transient.ts';
 import { unobservedProcesses } from './unobserved.ts';
 
@@ -56,6 +56,8 @@ export const cluster = defineExpectation({
   noCommand:
     'No single command covers all systems. An operator would run the commands for the `process` and `role` checks on each daemon.',
   kinds: () => [],
+  subjects: ({ cluster }, world) =>
+    [...plannedRoles(world.cluster)].map((role) => roleSubject(role, cluster, world)),
   probes({ cluster }, world) {
     if (cluster === 'serving') return askSystems(world, 'writes');
     return cluster === 'redundant' ? askSystems(world, 'redundancy') : [];

@@ -17,6 +17,7 @@ import {
   listedRoles,
   processesOf,
   type RoleSelector,
+  roleSubject,
   terminalConflict,
 } from './subject.ts';
 import { isTransientCount } from './transient.ts';
@@ -44,6 +45,15 @@ export const count = defineExpectation({
   },
   kinds: () => [],
   selectors: ({ host, except }) => [host, except],
+  subjects({ count, host, except }, world) {
+    const filters = [host, except].map((selector) => selector && world.hosts(selector));
+    const aspect = JSON.stringify(['count', describeSelector(count), ...filters]);
+    return (
+      listedRoles(count)?.map(({ role }) => roleSubject(role, aspect, world)) ?? [
+        { kind: 'count', name: aspect },
+      ]
+    );
+  },
   check({ count, is, host, except }, world) {
     const { role, state: wanted } = count.kind === 'role' ? count : {};
     const isIncluded = (name: string) =>

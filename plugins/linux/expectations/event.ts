@@ -43,6 +43,19 @@ export const event = defineExpectation({
   noCommand: "No command shows events. They exist only in the simulator's trace.",
   kinds: ({ event }) => [event],
   selectors: ({ host }) => [host && filterOf(host)],
+  subjects(options, world) {
+    const { event: kind } = options;
+    const { fields = {} } = options as EventFilter;
+    const hosts = options.host && world.hosts(filterOf(options.host));
+    const events = { kind: 'event', name: JSON.stringify([kind, fields]), ...(hosts && { hosts }) };
+    const last = world
+      .events(kind)
+      .findLast((one) => (!hosts || setOf(hosts).has(one.host)) && hasFields(one, fields, world));
+    if (!last) return [events];
+    // A process is already gone at its own exit, whose data name it.
+    const name = last.process || String(last.data.program);
+    return [events, { kind: 'process', name, hosts: [last.host], aspect: events.name }];
+  },
   check(options, world) {
     const { event: kind, times } = options;
     const { fields = {} } = options as EventFilter;

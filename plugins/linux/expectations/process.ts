@@ -1,5 +1,6 @@
 /** `{ process: NameNode, host: m2, is: running }` and `{ role: QuorumPeerMain, host: m2, is: leader }`. */
 
+import type { CheckSubject } from '../../../core/plugin/index.ts';
 import {
   type CheckWorld,
   defineExpectation,
@@ -50,6 +51,7 @@ export const process = defineExpectation({
   },
   conflict: (options) => subjectConflict(options.process) ?? hostConflict(options, false),
   kinds: () => [],
+  subjects: (options, world) => subjectsOf(options.process, options, world),
   check: (options, world) =>
     overRoles(options.process, world, (one) => checkProcess(one, options, world)),
 });
@@ -78,9 +80,19 @@ export const role = defineExpectation({
     subjectConflict(options.role) ??
     hostConflict(options, !listedRoles(options.role)?.every(narrowsHosts)),
   kinds: () => [],
+  subjects: (options, world) => subjectsOf(options.role, options, world),
   check: (options, world) =>
     overRoles(options.role, world, (one) => checkRole(one, options, world)),
 });
+
+function subjectsOf(selector: Selector, options: HostOptions, world: CheckWorld): CheckSubject[] {
+  const programs = selector.kind === 'list' ? selector.items : [selector];
+  return programs.map((one) => ({
+    kind: 'process',
+    name: roleOf(one),
+    hosts: checkedHosts(options, world, one),
+  }));
+}
 
 function checkProcess(
   process: Selector,

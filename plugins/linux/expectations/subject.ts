@@ -1,5 +1,6 @@
 /** Helpers for the checks of processes and roles. */
 
+import type { CheckSubject } from '../../../core/plugin/index.ts';
 import {
   type CheckWorld,
   describeSelector,
@@ -104,4 +105,12 @@ export function textMatcher(options: {
 
 export function noPower(host: string): Text {
   return msg`[no-power-unknown] ${host} is powered off, so the result is unknown`;
+}
+
+/** All processes of a role, of which a check reads this aspect. A task can be on any host. */
+export function roleSubject(role: string, aspect: string, world: CheckWorld): CheckSubject {
+  const hosts = world.cluster.hosts
+    .filter(({ roles }) => roles.includes(role))
+    .map(({ name }) => name);
+  return { kind: 'process', name: role, aspect, ...(hosts.length > 0 && { hosts }) };
 }
