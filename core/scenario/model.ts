@@ -12,6 +12,7 @@ import type { SeedLimit } from './over-seeds.ts';
 import type { ClusterWarning } from './result.ts';
 import type { Binding, Check, CheckWarning, StepBase } from './step-parts.ts';
 import type { VERBS, Verb } from './verbs/index.ts';
+import type { WatchRules } from './watch-levels.ts';
 
 export type { ClusterModel } from './cluster-model.ts';
 
@@ -80,10 +81,8 @@ export interface ScenarioModel extends MonitoredChecks {
   readonly awaitsJobs?: boolean;
   /** Set in a strict run, whose clients confirm `cluster: serving` at every moment, whatever that costs. */
   readonly triesAllMoments?: boolean;
-  /** Set in a strict run, whose result then lists its early checks: those with the note `check/too-soon`, or all. */
-  readonly earlyChecks?: 'noted' | 'all';
-  /** Set at strict level 4, where the run watches each check for a while after it has passed. */
-  readonly checksMustLast?: boolean;
+  /** Set in a strict run, which then records what these rules need. */
+  readonly watchRules?: WatchRules;
 }
 
 /** An item of `eventually`. */

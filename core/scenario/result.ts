@@ -9,8 +9,9 @@ import type { CappedTime } from '../simulator/host/records/capped.ts';
 import type { HitCall } from '../simulator/host/records/hit-call.ts';
 import type { SyncEffect } from '../simulator/host/records/optional-syncs.ts';
 import type { FailingCall, RoleAwait } from './call-log.ts';
+import type { EarlyCheck, FollowedCheck, WatchOutcome } from './deprecated-watches.ts';
 import type { ExperimentResult, LeftOut, RaisedLimit } from './experiment-result.ts';
-import type { EarlyCheck, FollowedCheck, WatchOutcome } from './watches.ts';
+import type { CheckWatch } from './watches.ts';
 
 export interface ScenarioResult {
   readonly name: string;
@@ -55,15 +56,17 @@ export interface ScenarioResult {
   readonly vacuous: readonly VacuousCheck[];
   /** In a matrix or a sweep: the notes that this run refutes for all runs of its file, as `CODE FILE:LINE:COLUMN`. */
   readonly exercised?: readonly string[];
-  /** Only between a strict run and its verdict: the checks that a replay must watch. */
+  /** Only with `--verbose`, in a strict run whose steps have passed: the watch that each check got. */
+  readonly watches?: readonly CheckWatch[];
+  /** @deprecated Never set. */
   readonly earlyChecks?: readonly EarlyCheck[];
-  /** Only between a strict run and its verdict: what became of the checks after they had passed. */
+  /** @deprecated Never set. */
   readonly followedChecks?: readonly FollowedCheck[];
   /** Only between a run of a sweep and its verdict: the roles that restart in about the same time with every seed. */
   readonly unvariedRestarts?: readonly string[];
   /** Only between a run and its verdict: the keys that mattered to a file when a host lost its power. */
   readonly syncEffects?: readonly SyncOfHost[];
-  /** Only in a replay that watches early checks. */
+  /** @deprecated Never set. */
   readonly watch?: WatchOutcome;
   /** Points at which the real software may behave differently, earliest first. Absent if none. */
   readonly caveats?: readonly CaveatResult[];
@@ -193,7 +196,7 @@ export interface CaveatResult extends Translatable {
   readonly hosts: readonly string[];
 }
 
-export type { EarlyCheck, WatchedCheck, WatchOutcome } from './watches.ts';
+export type { EarlyCheck, WatchedCheck, WatchOutcome } from './deprecated-watches.ts';
 
 /** An update for `-u`: replaces the expected output lines of a transcript with the actual output. */
 export interface Rewrite {

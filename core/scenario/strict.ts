@@ -16,13 +16,6 @@ const ALL_RUNS_CODES: readonly string[] = [
   'check/same-restart-times',
 ] satisfies WarningCode[];
 
-/** The notes about a check that may have come before a fault took effect. An excuse for one also covers the last. */
-export const EARLY_CHECK_CODES = [
-  'check/held-before-fault',
-  'check/too-soon',
-  'check/false-later',
-] as const satisfies WarningCode[];
-
 /** An excuse for one of these says that the check need not last. */
 export const LASTING_CHECK_CODES = [
   'check/too-soon',

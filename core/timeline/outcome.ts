@@ -11,10 +11,12 @@ import type {
   LookSummary,
   ShownOperation,
 } from '../scenario/result.ts';
+import type { Check } from '../scenario/step-parts.ts';
 import type { EventRef } from '../simulator/kernel/trace.ts';
-import type { PassedChecks } from './assertions/watch/watchable-checks.ts';
 import type { BoundNames } from './view/names.ts';
 import { SelectionError } from './view/selection.ts';
+import type { StepView } from './view/step-view.ts';
+import type { CheckSample } from './watch/record.ts';
 
 /** A failure before its causes are determined from the trace. */
 export interface FailureDraft {
@@ -102,6 +104,24 @@ export interface StepOutcome {
   readonly heldAfterUs?: number | undefined;
   /** Why a step with `if possible` was skipped. */
   readonly skipped?: Text;
-  /** The checks of an `expect`, or the monitors of a group. */
+  /** The checks of an `expect` or a `wait`, or the monitors of a group. */
   readonly passed?: PassedChecks;
+}
+
+/** What a step or a monitor hands over to the watch. */
+export interface PassedChecks {
+  /** Returns a new view in which the check has the hosts and the time window with which it passed. */
+  viewOf(check: Check): StepView;
+  /** Whether the check has passed on a state that ends by itself. */
+  isTransient?(check: Check): boolean;
+  lapseOf?(check: Check): Lapse | undefined;
+  /** The step got the note `check/too-soon`. */
+  readonly isTooSoon?: boolean;
+}
+
+/** A check held in time, as `since` allows, but no longer does when its step ends. */
+export interface Lapse {
+  readonly heldUs: number;
+  readonly wasTransient: boolean;
+  readonly end: CheckSample;
 }

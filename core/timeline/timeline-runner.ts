@@ -42,8 +42,6 @@ import { CheckNotes } from './assertions/notes.ts';
 import { RefusedHarm } from './assertions/refused-harm.ts';
 import { noteSkippedMembers } from './assertions/skipped-members.ts';
 import { StepSignals } from './assertions/step-signals.ts';
-import type { CheckWatch } from './assertions/watch/check-watch.ts';
-import { RunWatch } from './assertions/watch/run-watch.ts';
 import {
   type FailureDraft,
   type FailureReason,
@@ -68,6 +66,8 @@ import { BoundNames } from './view/names.ts';
 import type { ObservedCluster } from './view/observed-cluster.ts';
 import { ProbeMonitor } from './view/probe-monitor.ts';
 import { StepView, type ViewSources } from './view/step-view.ts';
+import type { ReplayWatch } from './watch/recorder/replay-watch.ts';
+import { RunWatch } from './watch/recorder/run-watch.ts';
 import { WorkloadHistories } from './workloads/histories.ts';
 import { Measures } from './workloads/measures.ts';
 import { Workloads } from './workloads/workloads.ts';
@@ -95,11 +95,12 @@ export class TimelineRunner implements StepContext {
   readonly signals = new StepSignals(this);
   readonly notes: CheckNotes;
   readonly clientEvidence: ClientEvidence;
+  readonly jobs: BackgroundJobs;
   readonly actions: ActionLog;
   readonly emptyChecks: EmptyChecks;
   readonly runWatch: RunWatch | undefined;
-  /** Set in a replay that suspends its steps to watch early checks. */
-  watch: CheckWatch | undefined;
+  /** Set in a replay that makes an experiment for the watch. */
+  replayWatch: ReplayWatch | undefined;
   readonly names = new BoundNames();
   readonly randomLabels = new RandomLabels();
   readonly histories = new WorkloadHistories(this);
@@ -147,12 +148,12 @@ export class TimelineRunner implements StepContext {
     this.clientEvidence = new ClientEvidence(timeline, view.tracker.part('clients'));
     this.notes = new CheckNotes(scenario);
     this.refusedHarm = new RefusedHarm(timeline, this.notes);
-    const jobs = new BackgroundJobs(
+    this.jobs = new BackgroundJobs(
       timeline,
       () => this.currentAt,
       (commandLine) => this.clientEvidence.commandStarted(commandLine),
     );
-    this.jobHarm = new JobHarm(this, jobs);
+    this.jobHarm = new JobHarm(this, this.jobs);
     this.actions = new ActionLog(this);
     this.emptyChecks = new EmptyChecks(this, this.actions);
     const ofRoles = [...registry.roles.values()].flatMap(
@@ -188,7 +189,10 @@ export class TimelineRunner implements StepContext {
     this.shutdowns = new Shutdowns(this);
     this.workloads = new Workloads(this, this.histories);
     this.measures = new Measures(this, this.workloads);
-    this.runWatch = scenario.earlyChecks && mode.findsEmptyChecks ? new RunWatch(this) : undefined;
+    this.runWatch =
+      scenario.watchRules && mode.findsEmptyChecks
+        ? new RunWatch(this, scenario.watchRules)
+        : undefined;
     // Record these event kinds from the start, since a later check may refer to earlier events.
     const kinds = eventKindsReadByChecks(registry, collectChecks(scenario));
     for (const kind of [...kinds, ...recordedKinds]) view.keep(timeline, kind);
@@ -219,7 +223,7 @@ export class TimelineRunner implements StepContext {
     } catch (error) {
       this.failed(error, at, undefined);
     }
-    if (this.watch?.suspension) await this.watch.suspension;
+    if (this.replayWatch?.suspension) await this.replayWatch.suspension;
     timeline.end({ mayResume: !this.failure && this.runWatch?.needsOvertime === true });
   }
 
@@ -242,8 +246,8 @@ export class TimelineRunner implements StepContext {
   private async finish(monitor: Monitor): Promise<void> {
     const { endsWithTimeline } = this.mode;
     this.runWatch?.timelineEnded(monitor);
-    this.watch?.timelineEnded(monitor);
-    if (this.watch?.suspension) await this.watch.suspension;
+    this.replayWatch?.timelineEnded(monitor);
+    if (this.replayWatch?.suspension) await this.replayWatch.suspension;
     if (endsWithTimeline) await monitor.close();
     failOnUntriggeredFault(this);
     if (this.failure) return;
@@ -285,7 +289,7 @@ export class TimelineRunner implements StepContext {
     const asking = (scope.setup || scope.byHand || scope.outside) && this.followHolders(step);
     if (asking) await asking;
     if (step.notBefore !== undefined) await this.waitUntil(step, step.notBefore);
-    if (this.watch?.suspension) await this.watch.suspension;
+    if (this.replayWatch?.suspension) await this.replayWatch.suspension;
     this.current = translatableTitle(step);
     if (!scope.setup) this.currentAt = step.at;
     const started = timeline.now;
@@ -295,14 +299,16 @@ export class TimelineRunner implements StepContext {
     this.running.set(scope.path, { step, scope, started });
     this.actions.begins(step);
     if (this.mode.findsEmptyChecks) this.emptyChecks.begins(step, scope);
-    this.runWatch?.begins(step, scope.names);
+    this.runWatch?.begins(step, scope);
+    this.replayWatch?.begins(step, scope);
     if (DISRUPTIVE_VERBS.includes(step.verb) && scope.path !== GOALS_PATH)
       this.supervisor.keepRunning(false);
     const isTyping = TYPING_VERBS.includes(step.verb);
     const endTyping = isTyping && !scope.setup ? this.refusedHarm.begins(step) : undefined;
     let outcome: StepOutcome = {};
     try {
-      outcome = (await dispatchStep({ context: this, step, scope })) ?? {};
+      const dispatch = () => dispatchStep({ context: this, step, scope });
+      outcome = (await (this.replayWatch?.run(step, scope, dispatch) ?? dispatch())) ?? {};
       // Otherwise the next check would pass on the daemons that `reboot` is about to stop.
       const goingDown = isTyping && this.shutdowns.untilCommandsDone();
       if (goingDown) await goingDown;
@@ -321,8 +327,8 @@ export class TimelineRunner implements StepContext {
     }
     this.actions.ends(step, started);
     this.emptyChecks.ends(step);
-    this.runWatch?.ends(step, scope.names, started, outcome.passed);
-    this.watch?.stepPassed(step, outcome.passed);
+    this.runWatch?.ends(step, scope, started, outcome);
+    this.replayWatch?.ends(step, scope, started, outcome);
     this.jobHarm.stepPassed(step, scope);
     this.signals.openAhead(scope);
     this.stepTracker.ends(scope.path);
@@ -386,7 +392,7 @@ export class TimelineRunner implements StepContext {
 
   fail(reason: FailureReason): void {
     if (this.timeline.endedAt !== undefined || this.timeline.isSuspended) return;
-    if (this.watch?.suspension) return this.watch.otherFailed();
+    if (this.replayWatch?.toleratesFailure()) return;
     if (this.runWatch?.isInOvertime) return this.runWatch.failedInOvertime(reason);
     if (this.failure) return this.timeline.end();
     const { kind, message, step, group } = reason;

@@ -8,9 +8,9 @@ import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import { CANNOT_RUN } from '../../core/simulator/host/records/gaps.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { isAction } from '../../core/timeline/assertions/step-order.ts';
-import { SHORT_WATCH_US } from '../../core/timeline/assertions/watch/watchable-checks.ts';
 import type { FailureReason } from '../../core/timeline/outcome.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import { SHORT_WATCH_US } from '../../core/timeline/watch/durations.ts';
 import { mayExpectExits } from './expected-exits.ts';
 import type { MemberExits } from './member-exits.ts';
 import { processOf } from './member-states.ts';
@@ -44,7 +44,10 @@ export function watchRestartedMembers(
   { scenario, runWatch }: TimelineRunner,
   lastStartUs: number,
 ): void {
-  if (scenario.checksMustLast && !scenario.silencedNotes?.includes('check/member-exited'))
+  if (
+    scenario.watchRules?.hasShortWatch &&
+    !scenario.silencedNotes?.includes('check/member-exited')
+  )
     runWatch?.continueUntil(lastStartUs + SHORT_WATCH_US);
 }
 

@@ -6,7 +6,7 @@ import { type Check, leaves } from '../../core/scenario/step-parts.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import { checksOf } from '../../core/timeline/assertions/check-needs.ts';
 import { CheckRun } from '../../core/timeline/assertions/check-run.ts';
-import { finalSteps } from '../../core/timeline/assertions/watch/watchable-checks.ts';
+import { stepsAfterSetup } from '../../core/timeline/assertions/step-order.ts';
 import { isStepError } from '../../core/timeline/outcome.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 import type { StepView } from '../../core/timeline/view/step-view.ts';
@@ -23,7 +23,7 @@ export interface ExitedMember {
 
 /** Whether any check could turn out to expect an exit. */
 export function mayExpectExits(scenario: ScenarioModel): boolean {
-  const steps = allSteps([...scenario.timeline, ...finalSteps(scenario)]);
+  const steps = allSteps(stepsAfterSetup(scenario));
   const monitored = [scenario, ...steps.filter((step) => step.verb === 'steps')].flatMap(
     ({ whenever = [] }) => whenever.flatMap(({ answer }) => answer),
   );

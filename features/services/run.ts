@@ -56,7 +56,7 @@ export async function runWithCommands(
     );
     const { lagMs } = processes;
     const vacuous = [...result.vacuous, ...notesOnLag(scenario, processes)];
-    const mayFail = !result.passed || vacuous.length > 0 || result.followedChecks !== undefined;
+    const mayFail = !result.passed || vacuous.length > 0 || scenario.watchRules !== undefined;
     const realProcesses = { lagMs, ...(mayFail && { members: members.results }) };
     return { ...collected, result: { ...result, vacuous, realProcesses } };
   } finally {

@@ -63,6 +63,13 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
       'test/core/scenario/strict-levels.test.ts',
     ],
   },
+  watch: {
+    sources: ['core/timeline/watch/judge/*.ts'],
+    tests: [
+      'test/core/timeline/watch/*.test.ts',
+      'test/core/runner/verdict/{lasting-checks,too-soon}.long.test.ts',
+    ],
+  },
   keys: {
     sources: [
       'core/plugin/keys/{amounts,change-rules,key-catalogue}.ts',

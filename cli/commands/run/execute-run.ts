@@ -72,6 +72,7 @@ export async function executeRun(
     isSweep,
     isPartial: cut !== undefined,
     isExplained: isExplainedSeed(seed, sweep),
+    listsWatches: settings.verbose,
     replay: isReplayable ? (replay) => pool.replay({ ...request, scenario }, replay) : undefined,
   });
   progress?.end(planned);

@@ -99,7 +99,7 @@ export const WARNINGS = {
   'check/held-before-fault': {
     message:
       'the check was already true before the fault or command and never became false, so `within` proves nothing',
-    hint: 'Check something that the fault makes false, such as `{ count: leader Role, except: old, is: 1 }`. If it must stay true, write `for` instead of `within`, or use `always`.',
+    hint: "Check something that the fault makes false, such as `{ count: leader Role, except: old, is: 1 }`. If it must stay true, replace `within` with a `for` that is longer than the cluster's timeouts.",
   },
   'check/too-soon': {
     message:
@@ -109,11 +109,11 @@ export const WARNINGS = {
   'check/false-later': {
     message:
       'the check ran too soon after the fault. In a replay that waited at this point, it became false after {time}: {saw}',
-    hint: 'First wait for something that the fault changes. If the check only needs to stay true for a while, specify how long with `for`.',
+    hint: 'To see why, {edit}. If the change is intended, assert the new state in a later `expect` step; checking the output of a command is not enough.',
   },
   'check/did-not-last': {
     message: 'the check passed, but was no longer true {time} later: {saw}',
-    hint: 'Add `for: 30s` to the `expect` step to wait until it lasts, or to see why it does not. If a shorter time is enough, specify that with `for`.',
+    hint: 'To see why, {edit}. If the change is intended, assert the new state in a later `expect` step; checking the output of a command is not enough.',
   },
   'check/not-verified': {
     message: 'it could not be confirmed: {why}',

@@ -21,6 +21,7 @@ import { formatNextSteps, formatTakeovers } from '../summary/next-steps.ts';
 import { formatRoles, formatTuning } from '../summary/roles.ts';
 import { formatSeedTable } from '../summary/seed-table.ts';
 import { shortNotes } from '../summary/short-notes.ts';
+import { describeWatches } from '../summary/watches.ts';
 import { formatNote } from '../text/style.ts';
 import { transcript } from '../transcript.ts';
 import { formatSeedFailure, SweepSummary } from './sweep.ts';
@@ -98,7 +99,9 @@ class PrettyReporter extends TextReporter {
 
   private notes(scenario: ScenarioReport): string[] {
     const { style, options, info } = this;
-    const notes = options.verbose ? runNotes(scenario) : shortNotes(scenario, info?.isNotedFor);
+    const notes = options.verbose
+      ? [...describeWatches(scenario.watches ?? []), ...runNotes(scenario)]
+      : shortNotes(scenario, info?.isNotedFor);
     return notes.map(({ text, at }) => {
       const place = at ? `   ${style.dim(`${at.file}:${at.line}`)}` : '';
       return formatNote(text + place, style);

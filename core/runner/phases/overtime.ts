@@ -4,25 +4,26 @@
  */
 
 import type { ScenarioResult } from '../../scenario/result.ts';
+import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
 import { conclude } from '../verdict/verdict.ts';
 import type { PreparedRun } from './prepare.ts';
 
 export async function playOvertime(
   { runner, coordinator, options, startedAtMs }: PreparedRun,
   result: ScenarioResult,
-): Promise<ScenarioResult> {
+): Promise<ScenarioResult & WatchEvidence> {
   const { runWatch, notes, timeline } = runner;
   if (!runWatch) return result;
   const hasFailed = !result.passed || result.expectedFailure !== undefined;
   if (!timeline.mayResume || hasFailed || options.replays?.length)
-    return { ...result, followedChecks: runWatch.followed };
+    return { ...result, watchRecord: runWatch.record };
 
   const earlierNotes = notes.all;
   runWatch.beginOvertime();
   const interrupted = (await coordinator.resume()) === 'interrupted';
   const watched = {
     ...result,
-    followedChecks: runWatch.followed,
+    watchRecord: runWatch.record,
     vacuous: [...result.vacuous, ...notes.all.filter((note) => !earlierNotes.includes(note))],
     wallTimeMs: performance.now() - startedAtMs,
   };

@@ -6,6 +6,7 @@ import { statementOf } from '../../plugin/declarations/statement.ts';
 import { blankResult } from '../../scenario/blank.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import type { Failure, ScenarioResult } from '../../scenario/result.ts';
+import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
 import { collectCappedTimes } from '../annotations/capped-times.ts';
 import { collectCaveats } from '../annotations/caveats.ts';
 import { withHitCalls } from '../annotations/hit-calls.ts';
@@ -21,7 +22,7 @@ export function summarize(
   { scenario, options, runner, names, invariantNotes, startedAtMs }: PreparedRun,
   { outcome, evidence, histories, annotations }: Execution,
   failure: Failure | undefined,
-): ScenarioResult {
+): ScenarioResult & WatchEvidence {
   const { registry, measures } = runner;
   const { exercised } = runner.notes;
   const checkedMeasures = measures.checked;
@@ -38,9 +39,8 @@ export function summarize(
       ),
     ],
     ...(hasOtherRuns && exercised.length > 0 && { exercised }),
-    ...(runner.runWatch && { earlyChecks: runner.runWatch.earlyChecks.found }),
     ...(unvariedRestarts.length > 0 && { unvariedRestarts }),
-    ...(runner.watch && { watch: runner.watch.outcome }),
+    ...(runner.replayWatch && { experiment: runner.replayWatch.result }),
     workloads: runner.workloads.results.map((result) => histories.addTo(result)),
     ...collectCappedTimes(annotations, registry, scenario),
     ...collectSyncEffects(annotations, names),

@@ -3,6 +3,7 @@
 import type { Registry } from '../../plugin/loading/registry.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 import { LONGEST_JOB_SLEEP_US } from '../../timeline/assertions/job-harm.ts';
+import { LONG_WATCH_US } from '../../timeline/watch/durations.ts';
 import type { ExtendLimits, KeepWaiting, Replay, SwitchSync } from './replay.ts';
 import { fileOfKey, withKey } from './with-key.ts';
 
@@ -13,7 +14,11 @@ export function adaptScenario(
 ): ScenarioModel {
   switch (replay.next) {
     case 'watch':
-      return withLongerRun(scenario, replay.forUs);
+      // Leaves room for steps that take longer once an action is omitted.
+      return withLongerRun(
+        scenario,
+        Math.max(...replay.until.checks.map(({ forUs }) => forUs)) + LONG_WATCH_US,
+      );
     case 'wait':
       return keepWaiting(scenario, replay);
     case 'extend-limits':

@@ -5,9 +5,9 @@
 
 import type { ScenarioResult, StepResult } from '../../scenario/result.ts';
 import type { TimeLimit } from '../../scenario/step-parts.ts';
-import type { WatchRequest } from '../../scenario/watches.ts';
-import type { WatchSettings } from '../../timeline/assertions/watch/check-watch.ts';
 import type { Instant } from '../../timeline/temporal/client-moments.ts';
+import type { Experiment, WatchEvidence } from '../../timeline/watch/experiment.ts';
+import type { WatchRecord } from '../../timeline/watch/record.ts';
 import { SILENT } from '../plugin-console.ts';
 
 export type Replay =
@@ -19,9 +19,9 @@ export type Replay =
   | Pause
   | SwitchSync;
 
-/** Suspends the steps after the last of these checks, and watches them. The result has their outcome in `watch`. */
-export interface KeepWatching extends WatchSettings {
-  readonly until: readonly WatchRequest[];
+/** Makes an experiment for the judge of the watch. The result has its record in `experiment`. */
+export interface KeepWatching extends Pick<WatchRecord, 'stepDurationsUs'> {
+  readonly until: Experiment;
   readonly next: 'watch';
 }
 
@@ -70,7 +70,7 @@ export interface SwitchSync {
 }
 
 /** Replays one particular run. */
-export type Replayer = (replay: Replay) => Promise<ScenarioResult>;
+export type Replayer = (replay: Replay) => Promise<ScenarioResult & WatchEvidence>;
 
 /** Returns the options of a replay. It sees only a part of the timeline, so an unmet `sometimes` must not fail it. */
 export function replayOptions(seed: number, replay: Replay) {

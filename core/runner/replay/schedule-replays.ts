@@ -1,7 +1,7 @@
 /** Applies the replays that pause or suspend a run. */
 
-import { CheckWatch } from '../../timeline/assertions/watch/check-watch.ts';
 import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
+import { ReplayWatch } from '../../timeline/watch/recorder/replay-watch.ts';
 import { ClientProbe } from '../clients/client-probe.ts';
 import type { Replay } from './replay.ts';
 
@@ -17,7 +17,8 @@ export function scheduleReplays(
   let clients: ClientProbe | undefined;
   for (const replay of replays) {
     const { until, next } = replay;
-    if (replay.next === 'watch') runner.watch = new CheckWatch(runner, replay.until, replay);
+    if (replay.next === 'watch')
+      runner.replayWatch = new ReplayWatch(runner, replay.until, replay.stepDurationsUs);
     if (next === 'pause') lane.at(until.timeUs, () => runner.hooks.pause?.());
     if (replay.next === 'run-clients') {
       clients = new ClientProbe(runner, replay.firstServer);

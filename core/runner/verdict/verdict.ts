@@ -24,12 +24,14 @@ import {
   type StrictRule,
   strictFlags,
 } from '../../scenario/strict-levels.ts';
+import { watchRulesOf } from '../../scenario/watch-levels.ts';
 import {
   applyExpectedFailure,
   type FailedSteps,
   type LocatedFailure,
   NO_STEPS,
 } from '../../timeline/assertions/expected-failure.ts';
+import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
 import type { Replayer } from '../replay/replay.ts';
 import { findDecisiveSyncs } from './decisive-syncs.ts';
 import {
@@ -44,9 +46,7 @@ import { KNOWN_BUG, withKnownBugsNoted } from './known-bugs.ts';
 import { NotesOfFile } from './notes-of-file.ts';
 import { HARM_PENDING, withPendingJobsVerified } from './pending-jobs.ts';
 import { SweepChecker } from './sweep-checker.ts';
-import { withoutReplays } from './unreplayed.ts';
-import { observedChecks } from './watch-plan.ts';
-import { DID_NOT_LAST, FALSE_LATER, withChecksWatched } from './watched-checks.ts';
+import { watchChecks } from './watched-checks.ts';
 
 /** A run passes if it was not interrupted and nothing has failed. */
 export function conclude<R extends ScenarioResult>(
@@ -94,19 +94,8 @@ export function preparedForLevel(
   if (level === undefined) return scenario;
   const code = 'check/serving-unconfirmed';
   const triesAllMoments = level >= STRICT_RULES[code] && !scenario.silencedNotes?.includes(code);
-  const earlyChecks = level >= STRICT_RULES[FALSE_LATER] ? 'all' : 'noted';
-  const checksMustLast = mustChecksLast(scenario, level);
-  return {
-    ...scenario,
-    earlyChecks,
-    ...(triesAllMoments && { triesAllMoments }),
-    ...(checksMustLast && { checksMustLast }),
-  };
-}
-
-/** A scenario with `fails` expects that something does not last. */
-function mustChecksLast({ fails }: ScenarioModel, level: StrictLevel): boolean {
-  return level >= STRICT_RULES[DID_NOT_LAST] && fails === undefined;
+  const watchRules = watchRulesOf(level, scenario.fails !== undefined);
+  return { ...scenario, watchRules, ...(triesAllMoments && { triesAllMoments }) };
 }
 
 export interface RunCircumstances {
@@ -118,25 +107,28 @@ export interface RunCircumstances {
   readonly isPartial?: boolean;
   /** Whether to spend replays on a note that changes no verdict. */
   readonly isExplained?: boolean;
+  /** Whether the result lists the watch that each check got. */
+  readonly listsWatches?: boolean;
   /** Undefined if the run cannot be replayed. Its notes then stand. */
   readonly replay?: Replayer | undefined;
 }
 
 /** Changes only the notes, and adds the time of the replays. Whether the notes fail the run is up to `SuiteJudge`. */
 export async function settleNotes(
-  executed: ScenarioResult,
+  executed: ScenarioResult & WatchEvidence,
   scenario: ScenarioModel,
-  { strictLevel, isSweep = false, isPartial = false, isExplained, replay }: RunCircumstances = {},
+  {
+    strictLevel,
+    isSweep = false,
+    isPartial = false,
+    isExplained,
+    listsWatches,
+    replay,
+  }: RunCircumstances = {},
 ): Promise<ScenarioResult> {
   const isStrict = strictLevel !== undefined;
   const applies = (rule: StrictRule) => isStrict && failingLevel({ rule }) <= strictLevel;
-  let {
-    earlyChecks: _early,
-    followedChecks: _followed,
-    syncEffects: _effects,
-    unvariedRestarts = [],
-    ...result
-  } = executed;
+  let { watchRecord: _record, syncEffects: _effects, unvariedRestarts = [], ...result } = executed;
   let { wallTimeMs } = result;
   const timedReplay: Replayer | undefined =
     replay && !result.realProcesses
@@ -147,16 +139,10 @@ export async function settleNotes(
         }
       : undefined;
   if (isStrict && result.passed) {
-    const checks = observedChecks(executed, scenario);
-    const rules = {
-      watchesAll: applies(FALSE_LATER),
-      mustLast: mustChecksLast(scenario, strictLevel),
-    };
-    if (timedReplay) {
-      result = await withChecksWatched(result, checks, scenario, timedReplay, rules);
-      if (applies(HARM_PENDING))
-        result = await withPendingJobsVerified(result, scenario, timedReplay);
-    } else result = withoutReplays(result, checks, scenario, rules.mustLast);
+    const { notes, watches } = await watchChecks(executed, scenario, strictLevel, timedReplay);
+    result = { ...result, vacuous: notes, ...(listsWatches && { watches }) };
+    if (timedReplay && applies(HARM_PENDING))
+      result = await withPendingJobsVerified(result, scenario, timedReplay);
   }
   const decisiveSyncs =
     isExplained && timedReplay ? await findDecisiveSyncs(executed, scenario, timedReplay) : [];

@@ -342,7 +342,8 @@ export class CheckRun {
     if (matters && !onQuietAnswer) this.context.notes.add(code, facts, leaf, [leaf]);
   }
 
-  private verdictOf(check: Check): Verdict<Truth> {
+  /** The verdict of one of the checks in the last evaluation. */
+  verdictOf(check: Check): Verdict<Truth> {
     if (check.kind === 'check') return this.prepared.get(check)!.verdict!;
     const verdicts = check.checks.map((inner) => this.verdictOf(inner));
     if (check.kind === 'all') return combineVerdicts(verdicts);

@@ -1,7 +1,7 @@
 /** The steps of a timeline in the order in which they run, regardless of groups, shared files and loops. */
 
 import { unique } from '../../base/util/lists.ts';
-import { allSteps, type Step } from '../../scenario/model.ts';
+import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 
 const ACTIONS: readonly Step['verb'][] = [
   'fault',
@@ -16,6 +16,16 @@ const ACTIONS: readonly Step['verb'][] = [
 
 export function isAction({ verb }: Step): boolean {
   return ACTIONS.includes(verb);
+}
+
+/** Like `isAction`, except that a command line which only sleeps is a wait. */
+export function changesCluster(step: Step): boolean {
+  return isAction(step) && !(step.verb === 'run' && /^\s*sleep +[\d.]+[smhd]?\s*$/.test(step.text));
+}
+
+/** The top-level steps of `timeline`, and then those of `eventually`. */
+export function stepsAfterSetup({ timeline, eventually }: ScenarioModel): Step[] {
+  return [...timeline, ...eventually.flatMap(({ steps }) => steps)];
 }
 
 export class StepOrder {
@@ -62,7 +72,7 @@ export class StepOrder {
   untilNextFault(step: Step): Step[] {
     const rest = this.steps.slice(this.places.get(step));
     const end = rest.findIndex(
-      ({ verb }, at) => verb === 'fault' && at > 0 && !isAction(rest[at - 1]!),
+      ({ verb }, at) => verb === 'fault' && at > 0 && !changesCluster(rest[at - 1]!),
     );
     return end === -1 ? rest : rest.slice(0, end);
   }

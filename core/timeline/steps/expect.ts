@@ -2,14 +2,14 @@
 
 import { messageAt, msg, type Text } from '../../base/errors/message.ts';
 import { isPluginSpan } from '../../scenario/plugin-span.ts';
+import type { Check } from '../../scenario/step-parts.ts';
 import { failingLevel } from '../../scenario/strict-levels.ts';
 import { formatSeconds } from '../../simulator/kernel/time.ts';
 import { evidenceEvents } from '../assertions/check-run.ts';
 import { describeMiss, type Miss } from '../assertions/missed-window.ts';
 import type { SignalRecording } from '../assertions/signal-recording.ts';
 import type { StepSignal } from '../assertions/step-signals.ts';
-import type { PassedChecks } from '../assertions/watch/watchable-checks.ts';
-import { StepFailure, type StepOutcome } from '../outcome.ts';
+import { type Lapse, type PassedChecks, StepFailure, type StepOutcome } from '../outcome.ts';
 import { type Window, type WindowDecision, within } from '../temporal/within.ts';
 import type { RunningStep } from './step-context.ts';
 import { heldAt, sinceTime } from './within.ts';
@@ -30,7 +30,10 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
       await context.timeline.until(holds, window.deadline);
     if (!scope.setup) addNotes(running, recording, decision, window);
     if (!isPluginSpan(step.at)) context.hooks.onChecksPassed?.(step.checks, recording.run.world);
-    const passed = handOver(recording, decision);
+    const isTooSoon =
+      context.emptyChecks.immediateChecks.includes(step) &&
+      wasAlwaysTrue(running, recording, decision, window);
+    const passed = { ...handOver(recording, decision), isTooSoon };
     scope.names.bindCaptures(recording.run.captured);
     return { ...heldAt(running, decision.at), passed };
   } finally {
@@ -41,21 +44,38 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
 function handOver(recording: SignalRecording, held: Held): PassedChecks {
   const { run } = recording;
   const world = run.world.copy();
+  const lapses = new Map(run.checks.map((check) => [check, lapseOf(check, recording, held)]));
   return {
     viewOf: () => world.copy(),
     isTransient: (check) => run.isTransient([check]),
-    lapse: recording.truth === true ? undefined : lapseOf(recording, held),
+    lapseOf: (check) => lapses.get(check),
   };
 }
 
-function lapseOf({ run, samples }: SignalRecording, { at }: Held): PassedChecks['lapse'] {
-  const last = samples.findLastIndex(({ truth }) => truth === true);
-  const [held, ended] = samples.slice(last);
-  const check = run.failing;
-  if (!held || !ended || !check) return undefined;
-  const isProgress = held.isTransient && !run.showsSetback;
-  const fall = { afterUs: ended.time - at, saw: messageAt(run.evaluate(), 'saw'), isProgress };
-  return { heldUs: at, check, fall };
+function lapseOf(check: Check, { run, samples }: SignalRecording, { at }: Held): Lapse | undefined {
+  const [held, ended] = samples.slice(samples.findLastIndex(({ truth }) => truth === true));
+  if (!held || !ended) return undefined;
+  const verdict = run.verdictOf(check);
+  if (verdict.holds === true) return undefined;
+  const end = {
+    time: ended.time,
+    truth: verdict.holds,
+    saw: messageAt(verdict, 'saw'),
+    isSetback: run.showsSetback,
+  };
+  return { heldUs: at, wasTransient: held.isTransient, end };
+}
+
+/** Whether the checks were true from before the last action on. */
+function wasAlwaysTrue(
+  { context, step }: RunningStep<'expect'>,
+  { run }: SignalRecording,
+  { at }: Held,
+  { start, lasts }: Window,
+): boolean {
+  return (
+    at === start && context.emptyChecks.wasTrueThroughout(step, run, at + lasts, step.within?.since)
+  );
 }
 
 function addNotes(
@@ -79,22 +99,22 @@ function addNotes(
 }
 
 function noteIfEmpty(
-  { context, step, scope }: RunningStep<'expect'>,
+  running: RunningStep<'expect'>,
   recording: SignalRecording,
-  { at }: Held,
-  { start, lasts }: Window,
+  held: Held,
+  window: Window,
 ): void {
+  const { context, step, scope } = running;
   const { notes, emptyChecks } = context;
   const { checks, within } = step;
-  const isEmpty =
-    at === start && emptyChecks.wasTrueThroughout(step, recording.run, at + lasts, within?.since);
-  const heldOnlyAtFirst = at === start && lasts === 0 && recording.truth !== true;
+  const isEmpty = wasAlwaysTrue(running, recording, held, window);
+  const heldOnlyAtFirst =
+    held.at === window.start && window.lasts === 0 && recording.truth !== true;
   if (heldOnlyAtFirst && !isEmpty) notes.add('check/held-only-at-first', {}, step, checks);
   else if (within) {
     const severity = emptyChecks.severityOfHeld(step, scope);
     notes.addIfEmpty(isEmpty, 'check/held-before-fault', {}, step, checks, severity);
   } else if (emptyChecks.immediateChecks.includes(step)) {
-    if (isEmpty) context.runWatch?.earlyChecks.addNoted(step);
     // They count as one check: if one of them has seen the fault, none came too soon.
     for (const noted of isEmpty ? [step] : emptyChecks.immediateChecks)
       notes.addIfEmpty(

@@ -118,9 +118,9 @@ async function shutDown(
   { rebooted }: FaultInjector,
   { heal }: StepHandle,
 ): Promise<void> {
-  const { timeline, shutdowns } = context;
+  const { shutdowns } = context;
   await Promise.all(rebooted.map((host) => shutdowns.shutDown(host)));
-  if (heal && step.lasts === undefined) timeline.lane.at(timeline.now + REBOOT_US, heal);
+  if (heal && step.lasts === undefined) healAfter(context, REBOOT_US, heal);
 }
 
 async function startAgain(
@@ -157,7 +157,13 @@ function trackFault(
     return;
   }
   faultState.active.set(id, { title: faultTitle(step), beganAt: timeline.now, describe });
-  if (step.lasts !== undefined) timeline.lane.at(timeline.now + step.lasts, handle.heal);
+  if (step.lasts !== undefined) healAfter(context, step.lasts, handle.heal);
+}
+
+function healAfter({ timeline, faultState }: StepContext, delayUs: number, heal: () => void): void {
+  timeline.lane.at(timeline.now + delayUs, () => {
+    if (!faultState.isFrozen) heal();
+  });
 }
 
 function recordFault({ context, step, scope }: RunningStep<'fault'>, injector: FaultInjector) {

@@ -12,7 +12,6 @@ import type { FaultEffectChecker } from '../assertions/effects.ts';
 import type { EmptyChecks } from '../assertions/empty-checks.ts';
 import type { Monitor } from '../assertions/monitor.ts';
 import type { StepSignals } from '../assertions/step-signals.ts';
-import type { RunWatch } from '../assertions/watch/run-watch.ts';
 import type { StepOutcome, StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { StepTracker } from '../step-tracker.ts';
@@ -46,7 +45,6 @@ export interface StepContext extends RunContext {
   readonly actions: ActionLog;
   readonly emptyChecks: EmptyChecks;
   /** Set in a strict run. */
-  readonly runWatch: RunWatch | undefined;
   readonly effects: FaultEffectChecker;
   /** All monitors so far, including closed ones. */
   readonly monitors: Monitor[];

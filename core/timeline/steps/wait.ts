@@ -24,8 +24,9 @@ export async function runWait(running: RunningStep<'wait'>): Promise<StepOutcome
     const { window, decision } = await decided;
     if (decision.kind === 'held') {
       context.hooks.onChecksPassed?.([until.event], recording.run.world);
+      const world = recording.run.world.copy();
       scope.names.bindCaptures(recording.run.captured);
-      return heldAt(running, decision.at);
+      return { ...heldAt(running, decision.at), passed: { viewOf: () => world.copy() } };
     }
     return missed(
       msg`[did-not-happen] ${until.event.title} did not happen`,

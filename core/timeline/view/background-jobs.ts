@@ -28,6 +28,8 @@ interface Tracked extends JobProcess {
 export class BackgroundJobs {
   /** The job that has most recently started or ended a process. */
   lastActive: JobProcess | undefined;
+  /** Called when a `sleep` ends for which a typed command line itself has waited. */
+  onSlept: () => void = () => {};
   private readonly sessionsByTerminal = new Map<string, Session>();
   /** This and the following collections are keyed by lane and pid. */
   private readonly sessions = new Map<string, Session>();
@@ -113,6 +115,7 @@ export class BackgroundJobs {
   private exited(key: string): void {
     const process = this.processes.get(key);
     if (process && !isInForeground(process)) this.lastActive = process;
+    else if (process?.program === 'sleep' && this.sessions.has(process.parentKey)) this.onSlept();
     process?.session.delete(process);
     this.sessions.get(key)?.clear();
     for (const known of [this.sessions, this.processes, this.sshServers, this.parentsOfDaemons])

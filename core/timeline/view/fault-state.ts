@@ -26,6 +26,8 @@ export interface ActiveFault {
 
 export class FaultState {
   readonly active = new Map<string, ActiveFault>();
+  /** Set in a replay that lets no fault end by itself. */
+  isFrozen = false;
   private readonly records = new Map<string, FaultRecord>();
   private rulesInForce: readonly LinkRule[] = [];
   /** The link rules that each fault added, by fault id. Like `touchedBy` (affected hosts), includes healed faults. */
@@ -103,6 +105,13 @@ export class FaultState {
     return this.disks.targets
       .filter((target) => target === host || target.startsWith(`${host}/`))
       .flatMap((target) => this.disks.inForce(target));
+  }
+
+  /** Whether a fault has left a disk with some free space, so that its effect depends on how much is written. */
+  get hasFillingDisk(): boolean {
+    return this.disks.targets
+      .flatMap((target) => this.disks.inForce(target))
+      .some((fault) => fault.kind === 'full' && fault.freeBytes > 0);
   }
 
   clockOf(host: string): { offsetMs: number; ratePpm: number } {

@@ -5,6 +5,7 @@ import type { InteractiveClient } from '../../../../core/runner/modes/interactiv
 import { type Replay, replayOptions } from '../../../../core/runner/replay/replay.ts';
 import type { RunReport } from '../../../../core/runner/run.ts';
 import type { ScenarioModel } from '../../../../core/scenario/model.ts';
+import type { WatchEvidence } from '../../../../core/timeline/watch/experiment.ts';
 import { load, run } from '../run-text.ts';
 
 const SECOND_US = 1_000_000;
@@ -35,16 +36,18 @@ test.each([
   const scenario = await scenarioWith(`  - wait: 1s
   - expect: { file: /f, host: m1, exists: false }
   - { host: m2, run: uname }`);
-  const until = [{ id: 0, stretch: 1, isAtEnd: false }];
+  const check = { id: 0, forUs: seconds * SECOND_US, isFromTimelineEnd: false, asksClients: true };
   const replay = {
-    until,
+    until: { checks: [check], actionCount: 1 },
     next: 'watch',
-    forUs: seconds * SECOND_US,
-    slowsWorkloads: false,
+    stepDurationsUs: {},
   } as const;
   const { original, replayed } = await replayOf(scenario, replay, 1_000);
-  expect(replayed.watch?.isComplete).toBe(true);
-  expect(replayed.watch?.checks.map(({ fall }) => fall !== undefined)).toEqual([falls]);
+  const { isComplete, record } = (replayed as WatchEvidence).experiment!;
+  expect(isComplete).toBe(true);
+  expect(record!.checks.map(({ after }) => after!.samples.some(({ truth }) => !truth))).toEqual([
+    falls,
+  ]);
   expect(replayed.steps).toHaveLength(original.steps.length - 1);
 });
 

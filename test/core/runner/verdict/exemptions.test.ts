@@ -3,11 +3,7 @@
 import { expect, test } from 'vitest';
 import type { ScenarioReport } from '../../../../core/report/reporter.ts';
 import { SweepChecker } from '../../../../core/runner/verdict/sweep-checker.ts';
-import { withoutReplays } from '../../../../core/runner/verdict/unreplayed.ts';
-import { TOO_SOON } from '../../../../core/runner/verdict/vacuous-notes.ts';
 import { preparedForLevel } from '../../../../core/runner/verdict/verdict.ts';
-import { NOT_VERIFIED } from '../../../../core/runner/verdict/watched-checks.ts';
-import type { ScenarioResult } from '../../../../core/scenario/result.ts';
 import { stub } from '../../../support/stub.ts';
 
 test.each([
@@ -20,19 +16,7 @@ test.each([
   expect(new SweepChecker(seeds).check(report, true)?.failure.kind).toBe(kind);
 });
 
-test('a run that cannot be replayed gets a note, unless the scenario silences it', () => {
-  const at = { file: 'a.yaml', line: 1 };
-  const result = stub<ScenarioResult>({
-    realProcesses: {},
-    vacuous: [{ code: TOO_SOON, check: 'lamp', at }],
-  });
-  const codesWith = (silencedNotes: (typeof NOT_VERIFIED)[]) =>
-    withoutReplays(result, [], stub({ silencedNotes }), false).vacuous.map(({ code }) => code);
-  expect(codesWith([])).toEqual([TOO_SOON, NOT_VERIFIED]);
-  expect(codesWith([NOT_VERIFIED])).toEqual([TOO_SOON]);
-});
-
-test('only a strict run collects early checks for a replay', () => {
-  expect(preparedForLevel(stub({}), 1).earlyChecks).toBe('noted');
-  expect(preparedForLevel(stub({}), undefined).earlyChecks).toBeUndefined();
+test('only a strict run keeps a record for the watch', () => {
+  expect(preparedForLevel(stub({}), 1).watchRules?.longWatch).toBe('too-soon');
+  expect(preparedForLevel(stub({}), undefined).watchRules).toBeUndefined();
 });

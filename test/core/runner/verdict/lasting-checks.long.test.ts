@@ -64,6 +64,13 @@ describe('a server that exits right after its restart', () => {
     expect(await verdict({ timeline: [STOP, START, ...steps], ...rest })).toBe('passed');
   });
 
+  test('fails although a later check finds the error in its log', async () => {
+    const logged = soon({ log: ZK, host: 'f', contains: 'myid file is missing' });
+    expect(await verdict({ timeline: [STOP, WIPE, START, soon(running), logged] })).toBe(
+      DID_NOT_LAST,
+    );
+  });
+
   test('passes in a scenario that expects to fail', async () => {
     const stays = { expect: running, for: '1m', as: 'stays' };
     const timeline = [STOP, WIPE, START, soon(running), stays];
@@ -214,11 +221,50 @@ test('a killed client gets the long watch, since its session outlives it', async
   expect(await verdict({ timeline })).toBe(FALSE_LATER);
 });
 
+test('a znode that is unknown during an election still gets the long watch', async () => {
+  const [open, create] = LOCK;
+  const timeline = [
+    { let: { old: `leader ${ZK}` } },
+    { ...open, host: 'old' },
+    create,
+    { fault: 'power-off', host: 'old' },
+    soon({ count: `leader ${ZK}`, is: 1 }),
+    soon(locked.expect),
+  ];
+  expect([await verdict({ timeline }, 3), await verdict({ timeline })]).toEqual([
+    'passed',
+    FALSE_LATER,
+  ]);
+});
+
+test('the end of a fault excuses only a check that the fault has made true', async () => {
+  const create = { host: `leader ${ZK}`, run: 'zkCli.sh create /new' };
+  const isMissing = { expect: { znode: '/new', exists: false, 'seen-from': 'f' } };
+  const pause = { fault: 'pause', process: ZK, host: 'f', for: '1m' };
+  const follows = { expect: { role: ZK, host: 'f', is: 'follower' } };
+  expect(await verdict({ timeline: [{ ...CUT, for: '5s' }, create, isMissing] })).toBe('passed');
+  expect(await verdict({ timeline: [pause, create, follows] })).toBe(FALSE_LATER);
+});
+
+test('workloads keep their pace while they are filling a disk', async () => {
+  const scenario = {
+    cluster: { extends: ENSEMBLE.cluster, conf: { 'zoo.cfg': { preAllocSize: 1 } } },
+    workloads: { users: { workload: 'zookeeper/counters', host: 'c1' } },
+    timeline: [
+      { fault: 'disk', host: 'f', is: 'full', free: '120KB' },
+      { wait: '1s' },
+      { expect: running },
+    ],
+  };
+  expect(await verdict(scenario)).toBe(FALSE_LATER);
+});
+
 describe.each([3, 4] as const)('level %i', (level) => {
   const cut = { fault: 'partition', between: ['c1', 'rest'], as: 'cut' };
   const other = { fault: 'delay', between: ['m2', 'm3'], by: '1ms', as: 'other' };
   const [wait, heal] = [{ wait: '3s' }, { heal: 'cut' }];
   const unlock = { ...zkCli('delete /lock'), host: 'm1' };
+  const expire = { fault: 'expire-session' };
   const unlocked = soon({ znode: '/lock', exists: false });
 
   test.each([
@@ -228,7 +274,8 @@ describe.each([3, 4] as const)('level %i', (level) => {
     ['an outage that it ends too late', [cut, wait, locked, { wait: '1m' }, heal], FALSE_LATER],
     ['a change that it expects next', [cut, wait, locked, unlocked], 'passed'],
     ['a change that it expects after a command', [cut, wait, locked, SLEEP, unlocked], 'passed'],
-    ['a change after another fault', [cut, wait, locked, other, unlocked], FALSE_LATER],
+    ['a change after an unrelated fault', [cut, wait, locked, other, unlocked], 'passed'],
+    ['a change by another fault', [cut, wait, locked, expire, unlocked], FALSE_LATER],
     ['a change by a command', [cut, wait, locked, unlock, unlocked], FALSE_LATER],
   ])('judges %s', async (_, steps, expected) => {
     expect(await verdict({ timeline: [...LOCK, ...steps] }, level)).toBe(expected);

@@ -509,7 +509,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   ],
   'check/held-before-fault': [
     '它在故障或命令之前就已成立，此后也一直成立，所以 `within` 什么也不能证明',
-    '请检查会被故障打破的条件，例如 `{ count: leader Role, except: old, is: 1 }`。如果它必须一直成立，请用 `for` 代替 `within`，或用 `always`。',
+    '请检查会被故障打破的条件，例如 `{ count: leader Role, except: old, is: 1 }`。如果它必须一直成立，请用 `for` 代替 `within`，时间要长于集群的超时时间。',
   ],
   'check/too-soon': [
     '它在故障之前就已成立，而检查时还没有谁能察觉故障',
@@ -517,11 +517,11 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   ],
   'check/false-later': [
     '故障之后检查得太早。在此处等待的重放中，它在 {time} 后变为不成立：{saw}',
-    '请先等待故障引起的某种变化。如果它只需成立一段时间，请用 `for` 写明时长。',
+    '要查看原因，请{edit}。如果这一变化符合预期，请在之后的 `expect` 步骤中断言新的状态；只检查命令的输出是不够的。',
   ],
   'check/did-not-last': [
     '检查已通过，但 {time} 后不再成立：{saw}',
-    '请给 `expect` 步骤加上 `for: 30s`，以等待它持续成立，或查看它为何不能持续。如果较短的时间就够了，请用 `for` 写明。',
+    '要查看原因，请{edit}。如果这一变化符合预期，请在之后的 `expect` 步骤中断言新的状态；只检查命令的输出是不够的。',
   ],
   'check/not-verified': [
     '无法证实它：{why}',

@@ -1,14 +1,16 @@
-/** The parts of a run that a watch reads. */
+/** The parts of a run that the recorder reads. */
 
+import type { ActionLog } from '../../assertions/action-log.ts';
 import type { RunContext } from '../../run-context.ts';
+import type { BackgroundJobs } from '../../view/background-jobs.ts';
 import type { FaultState } from '../../view/fault-state.ts';
 import type { ViewSources } from '../../view/step-view.ts';
-import type { ActionLog } from '../action-log.ts';
 
 export interface WatchContext extends RunContext {
-  readonly actions: ActionLog;
+  readonly actions: Pick<ActionLog, 'order'>;
+  readonly jobs: BackgroundJobs;
   readonly faultState: FaultState;
   /** The faults that are still waiting for their trigger, by id. */
-  readonly armed: ReadonlyMap<string, unknown>;
+  readonly armed: ReadonlyMap<string, { disarm(): void }>;
   readonly viewSources: ViewSources;
 }

@@ -1,0 +1,46 @@
+/** The replays that the judge can ask for, and their results. Both are plain data, which can cross threads. */
+
+import type { Text } from '../../base/errors/message.ts';
+import type { StepId, WatchRecord } from './record.ts';
+
+export interface WatchedInReplay {
+  readonly id: number;
+  /** How long to record it after it has passed. The recording also ends when the check is false. */
+  readonly forUs: number;
+  /** It is recorded from the end of `timeline`, where the workloads still run, and not from its own step. */
+  readonly isFromTimelineEnd: boolean;
+  /** Whether clients confirm `cluster: serving`, which costs further replays. */
+  readonly asksClients: boolean;
+}
+
+/**
+ * Repeats the run until the checks have passed and `actionCount` actions have begun, and then begins no further step.
+ * Whatever has begun goes on: workloads, commands, restart policies, and faults until their `for` is over.
+ */
+export interface Experiment {
+  readonly checks: readonly WatchedInReplay[];
+  readonly actionCount: number;
+  readonly slowsWorkloads?: boolean;
+  /** From this time on, no fault ends by itself, and no trigger fires. */
+  readonly freezesFaultsUs?: number;
+  /** Also records the past of all checks, from the fault before the first of them. */
+  readonly recordsPast?: boolean;
+  /** These actions do nothing. The other steps may then fail, which does not end the replay. */
+  readonly omitted?: readonly StepId[];
+}
+
+export interface ExperimentResult {
+  /** Lacks the checks that did not pass. */
+  readonly record: WatchRecord | undefined;
+  /** Whether each check was recorded for its whole time, or until it was false. */
+  readonly isComplete: boolean;
+  /** Whether an invariant or a monitor failed meanwhile. */
+  readonly hasOtherFailure: boolean;
+  readonly error: Text | undefined;
+}
+
+/** What a run and a replay add to their result. No report contains it. */
+export interface WatchEvidence {
+  readonly watchRecord?: WatchRecord;
+  readonly experiment?: ExperimentResult;
+}

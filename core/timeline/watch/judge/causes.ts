@@ -1,0 +1,103 @@
+/** Finds out whether the timeline has caused the fall of a check. */
+
+import { INSTANT_US, REPLAY_JITTER_US } from '../durations.ts';
+import type { Action, RecordedCheck, WatchRecord } from '../record.ts';
+import type { Inquiry, Watched } from './inquiry.ts';
+import { type Variation, watchInReplay } from './replays.ts';
+import { crashesBefore, type Fall } from './signals.ts';
+import { isAboutAny } from './subjects.ts';
+
+/** The actions that began after the check's step, up to this time. */
+export function laterActions(
+  check: RecordedCheck,
+  { actions }: WatchRecord,
+  untilUs: number,
+): Action[] {
+  return actions.slice(check.actionCount).filter(({ beganUs }) => beganUs <= untilUs);
+}
+
+/**
+ * Whether the fall is a later step's own act: the check read the very fault that the step was injecting or healing, or
+ * the step was stopping a daemon that the check is about. Replays would say the same, but a rolling restart of n
+ * daemons would need n of them, each from the start.
+ */
+export function isActOfLaterStep(check: RecordedCheck, record: WatchRecord, fall: Fall): boolean {
+  if (crashesBefore(fall, record).length > 0) return false;
+  return laterActions(check, record, fall.time).some(({ beganUs, hosts, stopped }) => {
+    const own = stopped.filter(
+      ({ host, timeUs }) => hosts.includes(host) && fall.time <= timeUs + INSTANT_US,
+    );
+    return fall.time === beganUs || isAboutAny(check.subjects, own);
+  });
+}
+
+export interface Interference {
+  /** When the timeline first did something after the check. */
+  readonly firstUs: number;
+  /** Takes all of it out of a replay. */
+  readonly variation: Variation;
+}
+
+/**
+ * Returns what the timeline did between the check and its fall: later steps, a parallel step that was still running,
+ * and faults that ended or fired. The last two were under way when the check passed, so a crash that they lead to is
+ * part of what the check has missed. A server that aborts when its pause ends has not survived the pause.
+ */
+export function interferenceWith(
+  check: RecordedCheck,
+  record: WatchRecord,
+  fall: Fall,
+): Interference | undefined {
+  const { passedUs, actionCount } = check;
+  const hasCrashed = crashesBefore(fall, record).length > 0;
+  const parallel = record.actions
+    .slice(0, hasCrashed ? 0 : actionCount)
+    .filter(({ beganUs, endedUs }) => endedUs > passedUs && beganUs <= fall.time);
+  const faultChangesUs = hasCrashed
+    ? []
+    : record.faultChangesUs.filter((timeUs) => timeUs > passedUs && timeUs <= fall.time);
+  const actions = [...parallel, ...laterActions(check, record, fall.time)];
+  const timesUs = [...actions.map(({ beganUs }) => beganUs), ...faultChangesUs];
+  if (timesUs.length === 0) return undefined;
+  const variation = {
+    ...(parallel.length > 0 && { omitted: parallel.map(({ step }) => step) }),
+    ...(faultChangesUs.length > 0 && { freezesFaultsUs: passedUs }),
+  };
+  return { firstUs: Math.min(...timesUs), variation };
+}
+
+/**
+ * How long after the check a replay must show a fall for it to be the same one. The replay equals the run until it
+ * departs from it, so it cannot have drifted by more than the time since then.
+ */
+export function sameFallWithinUs(fall: Fall, departedUs: number): number {
+  return fall.afterUs + Math.min(REPLAY_JITTER_US, fall.time - departedUs);
+}
+
+/**
+ * Whether the timeline let time pass between the harm that leads to this fall and the check. A fault after the last
+ * wait does not matter if the check falls just the same without it.
+ */
+export function* hasWaitedForCause(watched: Watched, fall: Fall): Inquiry<boolean> {
+  const { check, record, canReplay } = watched;
+  const fresh = harmSinceLastWait(check, record);
+  if (fresh.length === 0) return hasWaited(check, record);
+  if (!canReplay || record.actions[0]!.beganUs >= check.cluster.lastWaitUs) return false;
+  const forUs = fall.afterUs + REPLAY_JITTER_US;
+  const replayed = yield* watchInReplay(watched, forUs, { omitted: fresh.map(({ step }) => step) });
+  return replayed.fall !== undefined;
+}
+
+/** Whether the timeline let time pass between the last harm and the check. */
+export function hasWaited(check: RecordedCheck, record: WatchRecord): boolean {
+  return check.cluster.lastWaitUs >= 0 && harmSinceLastWait(check, record).length === 0;
+}
+
+function harmSinceLastWait(
+  { actionCount, cluster }: RecordedCheck,
+  { actions }: WatchRecord,
+): Action[] {
+  return actions
+    .slice(0, actionCount)
+    .filter(({ harmUs }) => harmUs !== undefined && harmUs >= cluster.lastWaitUs);
+}

@@ -1,0 +1,84 @@
+/**
+ * A rule that may need replays is a generator: it yields an experiment, and continues with the result. That keeps it
+ * pure and lets it read from top to bottom. The judge runs it again from the start whenever there are new results.
+ */
+
+import type { Text } from '../../../base/errors/message.ts';
+import { groupBy } from '../../../base/util/lists.ts';
+import type { WatchRules } from '../../../scenario/watch-levels.ts';
+import type { Experiment, ExperimentResult } from '../experiment.ts';
+import type { RecordedCheck, WatchRecord } from '../record.ts';
+import type { Watch } from './select-watch.ts';
+import type { Fall } from './signals.ts';
+
+export type Inquiry<T> = Generator<Experiment, T, ExperimentResult>;
+
+/** A check, with all that the rules need to judge it. */
+export interface Watched {
+  readonly check: RecordedCheck;
+  readonly watch: Watch;
+  readonly record: WatchRecord;
+  readonly rules: WatchRules;
+  readonly canReplay: boolean;
+  /** Its step has a note that a clean watch dismisses. */
+  readonly isNoted: boolean;
+}
+
+export type Outcome =
+  /** Clean means that the check was never unknown, and that nothing else failed meanwhile. */
+  | { readonly kind: 'lasted' | 'repaired'; readonly isClean: boolean }
+  | { readonly kind: 'transient' | 'changed' | 'expected' }
+  /** `watch` is the one in which it failed. The long watch begins with the short one, if the level has that. */
+  | { readonly kind: 'failed'; readonly watch: Watch['kind']; readonly fall: Fall }
+  | { readonly kind: 'unverified'; readonly error?: Text | undefined };
+
+export interface MadeExperiment {
+  readonly experiment: Experiment;
+  readonly result: ExperimentResult;
+}
+
+type ResultOf = (experiment: Experiment) => ExperimentResult | undefined;
+
+/** Runs a rule until it has its answer, or needs an experiment that has not been made. */
+export function evaluate<T>(
+  inquiry: Inquiry<T>,
+  resultOf: ResultOf,
+): IteratorResult<Experiment, T> {
+  let step = inquiry.next();
+  while (!step.done) {
+    const result = resultOf(step.value);
+    if (!result) break;
+    step = inquiry.next(result);
+  }
+  return step;
+}
+
+/** Experiments that differ only in the check that they watch share one replay. */
+export function combineExperiments(experiments: readonly Experiment[]): Experiment[] {
+  const setupOf = (one: Experiment) =>
+    JSON.stringify(isCombinable(one) ? { ...one, checks: [] } : one);
+  return groupBy(experiments, setupOf).map((group) => ({
+    ...group[0]!,
+    checks: group.flatMap(({ checks }) => checks),
+  }));
+}
+
+export function indexResults(made: readonly MadeExperiment[]): ResultOf {
+  const results = new Map(
+    made.flatMap(({ experiment, result }) =>
+      partsOf(experiment).map((part) => [JSON.stringify(part), result] as const),
+    ),
+  );
+  return (experiment) => results.get(JSON.stringify(experiment));
+}
+
+/** Reverses `combineExperiments`. */
+function partsOf(experiment: Experiment): Experiment[] {
+  if (!isCombinable(experiment)) return [experiment];
+  return experiment.checks.map((check) => ({ ...experiment, checks: [check] }));
+}
+
+/** The recorded past begins with the first check, so it would depend on the others. */
+function isCombinable({ recordsPast }: Experiment): boolean {
+  return !recordsPast;
+}

@@ -1,0 +1,72 @@
+/**
+ * Decides whether the checks of a strict run have lasted. The rules are in docs/reference/watch.md.
+ *
+ * `judgeWatches` is a pure function: it runs nothing, reads no clock and keeps no state. It gets the record of a run
+ * and the replays made so far, and returns either the notes or the replays that it still needs:
+ *
+ *     judgeWatches(run, [])                      -> { experiments: [e] }
+ *     judgeWatches(run, [{ experiment: e, … }])  -> { notes, watches }
+ *
+ * The caller must make each experiment with the run's seed, and call again with all results so far. If the run cannot
+ * be replayed, it says so in `replays`, and the first call decides. In return:
+ *
+ * - No experiment is asked for twice, so the loop ends.
+ * - A check fails only if a signal shows that it stopped being true, or if its watch could not be completed.
+ * - A step is the cause of a change only if the change is the step's own act, or is missing in a replay without it.
+ * - What is not in a record is unknown. It never excuses a check.
+ *
+ * Deciding during the run would be simpler, but could only go by what happens at about the same time. A lock that
+ * expires just after an unrelated fault has ended looks exactly like one that the end of that fault has removed.
+ */
+
+import type { VacuousCheck } from '../../../scenario/result.ts';
+import type { StrictLevel } from '../../../scenario/strict-levels.ts';
+import { watchRulesOf } from '../../../scenario/watch-levels.ts';
+import type { CheckWatch } from '../../../scenario/watches.ts';
+import type { Experiment } from '../experiment.ts';
+import type { WatchRecord } from '../record.ts';
+import { combineExperiments, evaluate, indexResults, type MadeExperiment } from './inquiry.ts';
+import { judgeLongWatch } from './long-watch.ts';
+import { hasOpenNote, type JudgedCheck, type NoteSettings, settledNotes } from './notes.ts';
+import { selectWatch } from './select-watch.ts';
+import { judgeShortWatch } from './short-watch.ts';
+
+export interface RecordedRun extends NoteSettings {
+  readonly record: WatchRecord;
+  readonly level: StrictLevel;
+}
+
+export type Judgement =
+  | { readonly experiments: readonly Experiment[] }
+  /** `notes` are all notes of the run, including the new ones. */
+  | { readonly notes: readonly VacuousCheck[]; readonly watches: readonly CheckWatch[] };
+
+export function judgeWatches(run: RecordedRun, made: readonly MadeExperiment[]): Judgement {
+  const { record, level, expectsFailure } = run;
+  const rules = watchRulesOf(level, expectsFailure);
+  const canReplay = run.replays === 'possible';
+  const resultOf = indexResults(made);
+  const needed: Experiment[] = [];
+  const judged: JudgedCheck[] = [];
+  const watches: CheckWatch[] = [];
+  for (const check of record.checks) {
+    if (check.owner === 'wait') continue;
+    const named = { check: check.title, at: check.at };
+    const isNoted = hasOpenNote(check, run.notes);
+    // Another round of a loop may have taken the note back.
+    const watch = selectWatch({ ...check, isTooSoon: check.isTooSoon && isNoted }, record, rules);
+    if (watch.kind === 'none') {
+      watches.push({ ...named, watch: 'none', outcome: watch.reason });
+      continue;
+    }
+    const watched = { check, record, rules, watch, canReplay, isNoted: isNoted && !expectsFailure };
+    const judge = watch.kind === 'long' ? judgeLongWatch : judgeShortWatch;
+    const step = evaluate(judge(watched), resultOf);
+    if (step.done) {
+      judged.push({ check, watch, outcome: step.value });
+      watches.push({ ...named, watch: watch.kind, outcome: step.value.kind });
+    } else needed.push(step.value);
+  }
+  if (needed.length > 0) return { experiments: combineExperiments(needed) };
+  return { notes: settledNotes(judged, rules, run), watches };
+}

@@ -1,0 +1,101 @@
+/** The long watch: a check that has not reacted to the last harm must stay true if the timeline stops right after it. */
+
+import { INSTANT_US, SHORT_WATCH_US } from '../durations.ts';
+import { NEVER } from '../record.ts';
+import { interferenceWith, laterActions, sameFallWithinUs } from './causes.ts';
+import { isExpected, isExpectedBySubject } from './expected-change.ts';
+import type { Inquiry, Outcome, Watched } from './inquiry.ts';
+import { repairInReplay, repairInRun } from './repairs.ts';
+import {
+  isNormalEnd,
+  outcomeWithoutFall,
+  type Replayed,
+  watchInReplay,
+  watchUnderLoad,
+} from './replays.ts';
+import { fellAfterWorkloads, judgeShortWatch } from './short-watch.ts';
+import { type Fall, firstFalse, firstFalseOrLost } from './signals.ts';
+
+export function* judgeLongWatch(watched: Watched): Inquiry<Outcome> {
+  const inRun = yield* judgeByRun(watched);
+  if (inRun) return inRun;
+  if (!watched.canReplay) return yield* judgeWithoutReplay(watched);
+
+  const replayed = yield* watchUnderLoad(watched);
+  const { fall } = replayed;
+  if (!fall) return outcomeWithoutFall(replayed);
+  if (isNormalEnd(watched, fall)) return { kind: 'transient' };
+  const failed = { kind: 'failed', watch: 'long', fall } as const;
+  // These levels only dismiss notes, which nothing below would do.
+  if (watched.rules.longWatch === 'too-soon') return failed;
+  const ownFall = fallInRun(watched, fall);
+  if (ownFall && (yield* isExpected(watched, ownFall))) return { kind: 'expected' };
+  if (yield* endedWithItsFault(watched, replayed)) return { kind: 'changed' };
+  return (yield* repairInReplay(watched, fall)) ?? failed;
+}
+
+/** Returns the outcome if the run itself shows it, which saves the long replay. */
+function* judgeByRun(watched: Watched): Inquiry<Outcome | undefined> {
+  const { check, record, rules } = watched;
+  const ownFall = fallInRun(watched);
+  if (ownFall && isExpectedBySubject(watched, ownFall)) return { kind: 'expected' };
+  const fall = rules.hasShortWatch ? firstFalseOrLost(check, SHORT_WATCH_US) : undefined;
+  if (
+    !fall ||
+    fall.isProgress ||
+    interferenceWith(check, record, fall) ||
+    fellAfterWorkloads(check, record, fall)
+  )
+    return repairInRun(watched);
+  return (yield* isExpected(watched, fall))
+    ? { kind: 'expected' }
+    : { kind: 'failed', watch: 'short', fall };
+}
+
+/** The short watch stands in for the long one, but only if the check stays true in it. */
+function* judgeWithoutReplay(watched: Watched): Inquiry<Outcome> {
+  const ownFall = fallInRun(watched);
+  if (ownFall && (yield* isExpected(watched, ownFall))) return { kind: 'expected' };
+  if (!watched.rules.hasShortWatch) return { kind: 'unverified' };
+  const outcome = yield* judgeShortWatch({
+    ...watched,
+    watch: { ...watched.watch, forUs: SHORT_WATCH_US },
+  });
+  const isDecided = outcome.kind === 'failed' || (outcome.kind === 'lasted' && outcome.isClean);
+  return isDecided ? outcome : { kind: 'unverified' };
+}
+
+/**
+ * Returns the check's fall in the run, provided that it is the one which the check has missed. If a later step deletes
+ * the lock, and the next one expects that, neither says anything about the expiry that was on its way. So after new
+ * harm, or during a command, a fall counts only if the replay without those steps has it too.
+ */
+function fallInRun({ check, record }: Watched, inReplay?: Fall): Fall | undefined {
+  const fall = firstFalse(check, NEVER);
+  if (!fall) return undefined;
+  const suspect = laterActions(check, record, fall.time).find(
+    ({ harmUs, endedUs }) => harmUs !== undefined || endedUs >= fall.time,
+  );
+  if (!suspect) return fall;
+  return inReplay && inReplay.afterUs <= sameFallWithinUs(fall, suspect.beganUs) ? fall : undefined;
+}
+
+/**
+ * Whether the check describes what a fault did, and fell because the fault's `for` expired. "The follower that is cut
+ * off lacks the write" is false without the partition, and stays true if that never ends. "The paused leader still
+ * leads" also stays true if the pause never ends, but it holds without the pause too: that check came too soon.
+ */
+function* endedWithItsFault(watched: Watched, { check, record, fall }: Replayed): Inquiry<boolean> {
+  const interference = check && record && fall && interferenceWith(check, record, fall);
+  if (!interference || interference.variation.freezesFaultsUs === undefined) return false;
+  const { freezesFaultsUs } = interference.variation;
+  const frozen = yield* watchInReplay(watched, sameFallWithinUs(fall, interference.firstUs), {
+    freezesFaultsUs,
+  });
+  if (frozen.fall || !frozen.isComplete) return false;
+  const omitted = check.cluster.outages.flatMap(({ step, endedUs }) =>
+    step !== undefined && endedUs <= fall.time ? step : [],
+  );
+  const unharmed = yield* watchInReplay(watched, INSTANT_US, { omitted });
+  return unharmed.isComplete && (!unharmed.check || unharmed.fall !== undefined);
+}

@@ -1,0 +1,25 @@
+/** Tells the recorder how much of a check's signal the rules will read. */
+
+import { SHORT_WATCH_US } from '../durations.ts';
+import { isActOfLaterStep } from './causes.ts';
+import type { Watched } from './inquiry.ts';
+import { repairDueUs } from './repairs.ts';
+import { firstFalse, wasRecordedFor } from './signals.ts';
+
+type InProgress = Pick<Watched, 'check' | 'watch' | 'record' | 'rules'>;
+
+/** After a fall, a later check may still expect the change, until this one has lasted for a short watch again. */
+export function isSignalNeeded({ check, watch, record }: InProgress): boolean {
+  const fall = firstFalse(check, watch.forUs);
+  if (!check.after || !fall) return !wasRecordedFor(check, watch.forUs);
+  if (!watch.early && isActOfLaterStep(check, record, fall)) return false;
+  const last = check.after.samples.at(-1)!;
+  return last.truth !== true || check.after.until < last.time + SHORT_WATCH_US;
+}
+
+/** The time until which the run must go on after its last step. The long watch itself is left to a replay. */
+export function runNeededUntilUs({ check, watch, record, rules }: InProgress): number {
+  if (firstFalse(check, watch.forUs)) return 0;
+  const shortEndUs = rules.hasShortWatch ? check.passedUs + SHORT_WATCH_US : 0;
+  return Math.max(shortEndUs, watch.kind === 'long' ? repairDueUs(check, record) : 0);
+}

@@ -1,0 +1,150 @@
+/** Gives a note to each check that did not last, and dismisses the notes of vacuous checks that did. */
+
+import { msg, type Text } from '../../../base/errors/message.ts';
+import { uniqueBy } from '../../../base/util/lists.ts';
+import { warning } from '../../../plugin/values/problem.ts';
+import type { VacuousCheck } from '../../../scenario/result.ts';
+import { noteKey, toNote } from '../../../scenario/strict.ts';
+import type { StrictRule } from '../../../scenario/strict-levels.ts';
+import type { WatchRules } from '../../../scenario/watch-levels.ts';
+import { formatSeconds, SECOND } from '../../../simulator/kernel/time.ts';
+import { SHORT_WATCH_US } from '../durations.ts';
+import type { RecordedCheck } from '../record.ts';
+import type { Outcome } from './inquiry.ts';
+import type { Watch } from './select-watch.ts';
+import type { Fall } from './signals.ts';
+
+const TOO_SOON = 'check/too-soon';
+const HELD_BEFORE_FAULT = 'check/held-before-fault';
+const NOT_VERIFIED = 'check/not-verified';
+/** Other replays than the watch's would settle these. */
+const NOTES_FOR_REPLAYS: readonly unknown[] = ['check/job-running', 'check/serving-unconfirmed'];
+
+export interface NoteSettings {
+  /** The notes that the run has given. */
+  readonly notes: readonly VacuousCheck[];
+  /** The codes that the cluster's `without` turns off. */
+  readonly silencedNotes: readonly string[];
+  /** The scenario has `fails`. */
+  readonly expectsFailure: boolean;
+  /** `unavailable` is for real hosts and interactive runs, whose notes simply stand. */
+  readonly replays: 'possible' | 'real-processes' | 'unavailable';
+}
+
+export interface JudgedCheck {
+  readonly check: RecordedCheck;
+  readonly watch: Watch;
+  readonly outcome: Outcome;
+}
+
+/** Whether the check's step has a note that a watch can dismiss. */
+export function hasOpenNote(check: RecordedCheck, notes: readonly VacuousCheck[]): boolean {
+  return notes.some((note) => isOpen(note) && isAbout(note, check));
+}
+
+export function settledNotes(
+  judged: readonly JudgedCheck[],
+  rules: WatchRules,
+  settings: NoteSettings,
+): VacuousCheck[] {
+  const { replays, silencedNotes } = settings;
+  const wasWatched = replays === 'possible' || (rules.hasShortWatch && judged.length > 0);
+  const kept = settings.notes.map((note) =>
+    wasWatched && isDismissed(note, judged, settings) ? { ...note, isMinor: true } : note,
+  );
+  const added = [
+    ...(rules.longWatch === 'too-soon' ? [] : judged.flatMap((one) => notesOf(one, settings))),
+    ...(replays === 'real-processes' ? noteOnRealProcesses(judged, kept) : []),
+  ];
+  return [
+    ...kept,
+    ...uniqueBy(added, noteKey).filter(({ code }) => !silencedNotes.includes(code!)),
+  ];
+}
+
+/** A check that a fault never made false is a fair claim of survival, once a watch has seen it stay true. */
+function isDismissed(
+  note: VacuousCheck,
+  judged: readonly JudgedCheck[],
+  { expectsFailure }: NoteSettings,
+): boolean {
+  if (!isOpen(note)) return false;
+  const own = judged.filter(({ check }) => isAbout(note, check));
+  // What a scenario with `fails` does after its expected failure is no part of its claim.
+  if (note.code === TOO_SOON) return expectsFailure || own.every(hasSurvived);
+  return (
+    own.length > 0 &&
+    own.every((one) => one.watch.early && one.check.claimsSurvival && hasSurvived(one))
+  );
+}
+
+function hasSurvived({ check, outcome }: JudgedCheck): boolean {
+  if (outcome.kind === 'transient') return !check.isCombined;
+  return 'isClean' in outcome && outcome.isClean;
+}
+
+function notesOf(
+  { check, watch, outcome }: JudgedCheck,
+  { replays }: NoteSettings,
+): VacuousCheck[] {
+  const { title, at } = check;
+  const isOfLevel4 = watch.kind === 'short' || watch.early === 'while-harm-pending';
+  const withRule = (note: VacuousCheck, rule: StrictRule) =>
+    isOfLevel4 ? { ...note, rule } : note;
+  if (outcome.kind === 'unverified' && replays === 'possible') {
+    const why = outcome.error ?? msg`[replay-ended-early] the replay ended early`;
+    return [
+      withRule(toNote(title, warning(NOT_VERIFIED, { why }, at)), 'check/not-verified:any-watch'),
+    ];
+  }
+  if (outcome.kind !== 'failed') return [];
+  const { fall } = outcome;
+  const facts = {
+    time: formatSeconds(fall.afterUs),
+    saw: fall.saw,
+    edit: editThatShows(fall, check),
+  };
+  if (outcome.watch === 'short') return [toNote(title, warning('check/did-not-last', facts, at))];
+  return [
+    withRule(toNote(title, warning('check/false-later', facts, at)), 'check/false-later:any-harm'),
+  ];
+}
+
+/**
+ * The edit after which a plain run fails at this fall, with a full report. It adds a step and changes none: `for` on
+ * a step with `within` would wait for the next period in which the check is true, and could pass.
+ */
+function editThatShows({ afterUs }: Fall, { owner, isFinal }: RecordedCheck): Text {
+  const periods = Math.floor(afterUs / SHORT_WATCH_US) + 1;
+  const duration = `${(periods * SHORT_WATCH_US) / SECOND}s`;
+  if (owner === 'group') return msg`[end-group-with-wait] end the group with \`wait: ${duration}\``;
+  if (owner === 'scenario')
+    return msg`[end-timeline-with-wait] end the timeline with \`wait: ${duration}\``;
+  return isFinal
+    ? msg`[repeat-check-last] repeat the check as the last step of the timeline, with \`for: ${duration}\` and no \`within\``
+    : msg`[repeat-check-next] repeat the check in the next step, with \`for: ${duration}\` and no \`within\``;
+}
+
+function noteOnRealProcesses(
+  judged: readonly JudgedCheck[],
+  notes: readonly VacuousCheck[],
+): VacuousCheck[] {
+  const open = notes.find(
+    ({ code, isMinor }) => NOTES_FOR_REPLAYS.includes(code) || (code === TOO_SOON && !isMinor),
+  );
+  const unverified = judged.find(
+    ({ watch, outcome }) => watch.early && outcome.kind === 'unverified',
+  );
+  const noted = open?.at ? { title: open.check, at: open.at } : unverified?.check;
+  if (!noted) return [];
+  const why = msg`[real-processes-not-replayable] a run with real processes cannot be replayed; add \`for\` to show that the check stays true`;
+  return [toNote(noted.title, warning(NOT_VERIFIED, { why }, noted.at))];
+}
+
+function isOpen({ code, isMinor }: VacuousCheck): boolean {
+  return !isMinor && (code === TOO_SOON || code === HELD_BEFORE_FAULT);
+}
+
+function isAbout(note: VacuousCheck, { stepAt }: RecordedCheck): boolean {
+  return noteKey(note) === noteKey({ ...note, at: stepAt });
+}

@@ -1,0 +1,70 @@
+/**
+ * "Stop a DataNode, wait five minutes, it is still live, start it" is a true claim, although the check would become
+ * false if the timeline stopped there. The wait states how long the outage is, and a later step ends it in time.
+ * Without the wait, the same steps show nothing, because the outage is over before the cluster could notice it.
+ */
+
+import { unique } from '../../../base/util/lists.ts';
+import { SHORT_WATCH_US } from '../durations.ts';
+import { NEVER, type Outage, type RecordedCheck, type WatchRecord } from '../record.ts';
+import { hasWaited, hasWaitedForCause, laterActions } from './causes.ts';
+import type { Inquiry, Outcome, Watched } from './inquiry.ts';
+import { isClean, watchUnderLoad } from './replays.ts';
+import { type Fall, firstFalse, pastSince, truthAt, wasUnknownBy } from './signals.ts';
+
+/** The run shows a repair if all outages have ended, and the check has then lasted for a short watch. */
+export function repairInRun({ check, record, canReplay }: Watched): Outcome | undefined {
+  const endedUs = outagesEndedUs(check, record);
+  if (endedUs === undefined || endedUs === NEVER) return undefined;
+  // Only a replay could tell the effects of the next harm from those of this outage.
+  const nextHarm = canReplay
+    ? undefined
+    : record.actions.find(({ beganUs, harmUs }) => harmUs !== undefined && beganUs >= endedUs);
+  const untilUs = Math.min(endedUs + SHORT_WATCH_US, (nextHarm?.beganUs ?? NEVER) - 1);
+  // A daemon that exits right after its restart has not ended the outage.
+  const hasCrashed = record.crashes.some(
+    ({ timeUs }) => timeUs > check.passedUs && timeUs <= untilUs,
+  );
+  if (hasCrashed || firstFalse(check, untilUs - check.passedUs) || truthAt(check, untilUs) !== true)
+    return undefined;
+  return { kind: 'repaired', isClean: !wasUnknownBy(check, untilUs) };
+}
+
+/** Tries the steps that end an outage before `fall`: if the timeline stops after one of them, the check must last. */
+export function* repairInReplay(watched: Watched, fall: Fall): Inquiry<Outcome | undefined> {
+  const { check, record } = watched;
+  const deadlineUs = Math.min(fall.time, firstFalse(check, NEVER)?.time ?? NEVER);
+  const counts = check.cluster.outages
+    .filter(({ endedUs }) => endedUs < deadlineUs)
+    .map(({ endedUs }) => laterActions(check, record, endedUs).length)
+    .filter((count) => count > 0);
+  if (counts.length === 0 || !(yield* hasWaitedForCause(watched, fall))) return undefined;
+  for (const count of unique(counts).sort((a, b) => b - a)) {
+    const replayed = yield* watchUnderLoad(watched, { actionCount: check.actionCount + count });
+    if (replayed.isComplete && !replayed.fall)
+      return { kind: 'repaired', isClean: isClean(replayed) };
+  }
+  return undefined;
+}
+
+/** The time until which the run must go on to show a repair. 0 if it can show none. */
+export function repairDueUs(check: RecordedCheck, record: WatchRecord): number {
+  const endedUs = outagesEndedUs(check, record);
+  if (endedUs === undefined) return 0;
+  // The last action may have started a daemon that has yet to appear.
+  return (endedUs === NEVER ? record.actions.at(-1)!.endedUs : endedUs) + SHORT_WATCH_US;
+}
+
+/** Undefined unless the timeline has waited in an outage before the check, and has acted after it. */
+function outagesEndedUs(check: RecordedCheck, record: WatchRecord): number | undefined {
+  const next = record.actions[check.actionCount];
+  const outages = check.cluster.outages.filter((outage) => mayStillShow(outage, check));
+  if (!next || outages.every(({ kind }) => kind === 'damage') || !hasWaited(check, record))
+    return undefined;
+  return Math.max(next.beganUs, ...outages.map(({ endedUs }) => endedUs));
+}
+
+/** Damage no longer counts once the check has been false after it. */
+function mayStillShow({ damagedUs }: Outage, check: RecordedCheck): boolean {
+  return damagedUs === undefined || !pastSince(check, damagedUs).includes(false);
+}

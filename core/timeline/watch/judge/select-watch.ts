@@ -1,0 +1,100 @@
+/** Selects the watch of a check. It reads only what was known when the check passed, so the recorder can ask too. */
+
+import { LASTING_CHECK_CODES } from '../../../scenario/strict.ts';
+import type { WatchRules } from '../../../scenario/watch-levels.ts';
+import type { UnwatchedReason } from '../../../scenario/watches.ts';
+import { INSTANT_US, LONG_WATCH_US, SHORT_WATCH_US } from '../durations.ts';
+import type { RecordedCheck, WatchRecord } from '../record.ts';
+import { pastSince } from './signals.ts';
+import { overlap } from './subjects.ts';
+
+export interface Watch {
+  readonly kind: 'short' | 'long';
+  readonly forUs: number;
+  /**
+   * Set if the check has not reacted to the last harm, and so may have come before that took effect. The value is the
+   * first row of the table of levels that says so.
+   */
+  readonly early: WatchRules['longWatch'] | undefined;
+}
+
+interface NoWatch {
+  readonly kind: 'none';
+  readonly reason: UnwatchedReason;
+}
+
+export function selectWatch(
+  check: RecordedCheck,
+  record: WatchRecord,
+  rules: WatchRules,
+): Watch | NoWatch {
+  const none = (reason: UnwatchedReason): NoWatch => ({ kind: 'none', reason });
+  if (check.actionCount === 0) return none('before-first-action');
+  if (!check.isTooSoon && LASTING_CHECK_CODES.some((code) => check.excused.includes(code)))
+    return none('excused');
+  // The workloads have stopped before `eventually`, so its `for` has not been tested with them.
+  if (check.forUs !== undefined && check.isFinal && record.hasWorkloads && rules.hasShortWatch)
+    return { kind: 'short', forUs: check.forUs, early: undefined };
+  if (hasOwnDuration(check, record)) return none('own-duration');
+
+  const early = earlinessOf(check, record, rules);
+  if (early && (rules.longWatch !== 'while-harm-pending' || isHarmPending(check)))
+    return { kind: 'long', forUs: LONG_WATCH_US, early };
+  return rules.hasShortWatch ? { kind: 'short', forUs: SHORT_WATCH_US, early } : none('level');
+}
+
+/** A group that goes on after its last action has said how long its `always` and `never` must hold. */
+function hasOwnDuration(check: RecordedCheck, { actions }: WatchRecord): boolean {
+  if (check.owner !== 'group') return check.forUs !== undefined;
+  const { endedUs } = actions[check.actionCount - 1]!;
+  return check.cluster.lastWaitUs > endedUs || check.passedUs > endedUs + INSTANT_US;
+}
+
+function earlinessOf(
+  check: RecordedCheck,
+  record: WatchRecord,
+  { longWatch }: WatchRules,
+): Watch['early'] {
+  if (check.isTooSoon) return 'too-soon';
+  if (longWatch === 'too-soon' || check.excused.includes('check/held-before-fault'))
+    return undefined;
+  const isRecent = (timeUs: number) => check.passedUs - timeUs < LONG_WATCH_US;
+  // A fault can make a check true at the instant at which it begins.
+  const valuesSince = (timeUs: number) => pastSince(check, timeUs - 1);
+  const { lastDamageUs } = check.cluster;
+  const harm = lastHarm(check, record);
+  const sinceHarm = harm && isRecent(harm.endedUs) ? valuesSince(harm.beganUs) : undefined;
+  if (check.owner !== 'group' && sinceHarm?.every((truth) => truth === true)) return 'after-fault';
+  if (longWatch === 'after-fault') return undefined;
+
+  const sinceDamage = isRecent(lastDamageUs) ? valuesSince(lastDamageUs) : undefined;
+  // A znode is unknown during an election, which is no reaction of its own. A metric is unknown until it has a value.
+  const hasNotReacted = [sinceHarm, sinceDamage].some((values) =>
+    values?.every((truth) => (check.readsMeasure ? truth === true : truth !== false)),
+  );
+  return hasNotReacted ? 'while-harm-pending' : undefined;
+}
+
+/**
+ * Harmful steps in a row count as one: after "kill A, kill B", the check that A is gone has reacted, although it did
+ * so before the last step. The row ends where time passes, or where the timeline has already checked this subject.
+ */
+function lastHarm(check: RecordedCheck, { actions, checks }: WatchRecord) {
+  let first = actions.findLastIndex(
+    ({ harmUs }, at) => at < check.actionCount && harmUs !== undefined,
+  );
+  if (first === -1) return undefined;
+  const endedUs = Math.max(actions[first]!.endedUs, check.cluster.lastTriggerUs);
+  const continuesRow = (at: number) =>
+    actions[at - 1]?.harmUs !== undefined &&
+    actions[at]!.beganUs <= actions[at - 1]!.endedUs + INSTANT_US &&
+    !checks.some((other) => other.actionCount === at && overlap(other.subjects, check.subjects));
+  while (continuesRow(first)) first--;
+  return { beganUs: actions[first]!.beganUs, endedUs };
+}
+
+function isHarmPending({ cluster, passedUs }: RecordedCheck): boolean {
+  const { outages, isUnsettled, lastDamageUs } = cluster;
+  const hasOutage = outages.some(({ kind }) => kind !== 'damage');
+  return hasOutage || isUnsettled || passedUs - lastDamageUs < LONG_WATCH_US;
+}

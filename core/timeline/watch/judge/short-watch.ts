@@ -1,0 +1,103 @@
+/** The short watch: a check must stay true in the timeline as it is written, unless that changes it or expects it to change. */
+
+import type { RecordedCheck, WatchRecord } from '../record.ts';
+import { interferenceWith, isActOfLaterStep, sameFallWithinUs } from './causes.ts';
+import { isExpected, isExpectedBySubject } from './expected-change.ts';
+import type { Inquiry, Outcome, Watched } from './inquiry.ts';
+import { isNormalEnd, outcomeWithoutFall, watchInReplay, watchUnderLoad } from './replays.ts';
+import {
+  type Fall,
+  firstFalseOrLost,
+  turnedTrueUs,
+  wasRecordedFor,
+  wasUnknownBy,
+} from './signals.ts';
+
+export function* judgeShortWatch(watched: Watched): Inquiry<Outcome> {
+  const { check, record, watch } = watched;
+  // A step with `for` has watched itself, except for the workloads.
+  const fall = check.forUs === undefined ? firstFalseOrLost(check, watch.forUs) : undefined;
+  if (!fall) return yield* judgeWithoutFall(watched);
+  if (isNormalEnd(watched, fall)) return { kind: 'transient' };
+  if (isExpectedBySubject(watched, fall)) return { kind: 'expected' };
+  const outcome =
+    watched.canReplay && fellAfterWorkloads(check, record, fall)
+      ? yield* judgeInReplay(watched)
+      : yield* judgeFall(watched, { check, record }, fall);
+  const isOpen = outcome.kind === 'failed' || outcome.kind === 'unverified';
+  return isOpen && (yield* isExpected(watched, fall)) ? { kind: 'expected' } : outcome;
+}
+
+/** The end of the workloads may be all that has made such a check false. */
+export function fellAfterWorkloads(check: RecordedCheck, record: WatchRecord, fall: Fall): boolean {
+  const { timeUs } = record.timelineEnd;
+  return record.hasWorkloads && check.passedUs <= timeUs && timeUs < fall.time;
+}
+
+function* judgeWithoutFall(watched: Watched): Inquiry<Outcome> {
+  const { check, watch, canReplay } = watched;
+  const isCutShort = check.forUs === undefined && !wasRecordedFor(check, watch.forUs);
+  if (canReplay && (isCutShort || lackedLoad(watched))) return yield* judgeInReplay(watched);
+  if (isCutShort || (check.readsMeasure && lackedLoad(watched))) return { kind: 'unverified' };
+  return { kind: 'lasted', isClean: !wasUnknownBy(check, check.passedUs + watch.forUs) };
+}
+
+/** Whether the check was true when the workloads stopped, but had not been so for a whole watch since the last action. */
+function lackedLoad({ check, record, watch }: Watched): boolean {
+  const { timeUs, actionCount } = record.timelineEnd;
+  if (!record.hasWorkloads || (check.passedUs > timeUs && !check.isFinal)) return false;
+  const trueSinceUs = turnedTrueUs(check) ?? 0;
+  if (trueSinceUs > timeUs || check.passedUs + watch.forUs <= timeUs) return false;
+  const lastChangeUs = Math.max(
+    trueSinceUs,
+    record.actions[actionCount - 1]?.endedUs ?? 0,
+    record.faultChangesUs.findLast((changeUs) => changeUs <= timeUs) ?? 0,
+  );
+  return check.forUs !== undefined || timeUs - lastChangeUs < watch.forUs;
+}
+
+/** Repeats the whole timeline, and keeps the workloads running after it. */
+function* judgeInReplay(watched: Watched): Inquiry<Outcome> {
+  const actionCount = Math.max(
+    watched.record.timelineEnd.actionCount,
+    watched.check.isFinal ? 0 : watched.check.actionCount,
+  );
+  const replayed = yield* watchUnderLoad(watched, { actionCount });
+  const { check, record, fall } = replayed;
+  if (!check || !record || !fall) return outcomeWithoutFall(replayed);
+  if (isNormalEnd(watched, fall)) return { kind: 'transient' };
+  return yield* judgeFall(watched, { check, record }, fall);
+}
+
+/** Fails the check unless the timeline has caused its fall. The second argument is the run or replay that shows it. */
+function* judgeFall(
+  watched: Watched,
+  { check, record }: Pick<Watched, 'check' | 'record'>,
+  fall: Fall,
+): Inquiry<Outcome> {
+  const { watch, canReplay } = watched;
+  // `since` asks about a past moment, after which a restart policy was free to act.
+  if (check.hasLapsed && check.cluster.lastDaemonStartUs > check.passedUs)
+    return { kind: 'changed' };
+  const interference = interferenceWith(check, record, fall);
+  if (!interference) return { kind: 'failed', watch: 'short', fall };
+  // The next step may have hidden what an early check has missed, so that gets its whole watch in any case.
+  if (!watch.early && isActOfLaterStep(check, record, fall)) return { kind: 'changed' };
+  if (!canReplay) return { kind: 'unverified' };
+
+  const sameFallUs = watch.early
+    ? watch.forUs
+    : Math.min(watch.forUs, sameFallWithinUs(fall, interference.firstUs));
+  const isLost = fall.truth === 'unknown';
+  const alone = yield* watchInReplay(
+    watched,
+    isLost ? watch.forUs : sameFallUs,
+    interference.variation,
+  );
+  const again = isLost && alone.check ? firstFalseOrLost(alone.check, sameFallUs) : alone.fall;
+  if (again)
+    return isNormalEnd(watched, again)
+      ? { kind: 'transient' }
+      : { kind: 'failed', watch: 'short', fall: again };
+  return watch.early || !alone.isComplete ? outcomeWithoutFall(alone) : { kind: 'changed' };
+}

@@ -1,0 +1,36 @@
+/** Compares what checks have declared as their subjects. */
+
+import type { CheckSubject } from '../../../plugin/matchers/world.ts';
+import type { DaemonExit } from '../record.ts';
+
+type Subjects = readonly CheckSubject[];
+
+/** Whether both ask the same question about the same thing, so that one can contradict the other. */
+export function haveSameSubject(first: Subjects, second: Subjects): boolean {
+  const keyOf = ({ kind, name, aspect, hosts }: CheckSubject) =>
+    JSON.stringify([kind, name, aspect, hosts?.toSorted()]);
+  const keys = new Set(first.map(keyOf));
+  return second.some((subject) => keys.has(keyOf(subject)));
+}
+
+/** Whether both look at a common thing, as `cluster: whole` and a check of one daemon do. */
+export function overlap(first: Subjects, second: Subjects): boolean {
+  return first.some((one) =>
+    second.some(
+      ({ kind, name, hosts }) =>
+        kind === one.kind && name === one.name && (!hosts || !one.hosts || isOnAny([one], hosts)),
+    ),
+  );
+}
+
+export function isOnAny(subjects: Subjects, hosts: readonly string[]): boolean {
+  const wanted = new Set(hosts);
+  return subjects.some((subject) => subject.hosts?.some((host) => wanted.has(host)));
+}
+
+export function isAboutAny(subjects: Subjects, daemons: readonly DaemonExit[]): boolean {
+  return overlap(
+    subjects,
+    daemons.map(({ role, host }) => ({ kind: 'process', name: role, hosts: [host] })),
+  );
+}

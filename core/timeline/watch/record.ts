@@ -1,0 +1,123 @@
+/** What a strict run or a replay has observed. It is plain data, and contains no decision. */
+
+import type { Text } from '../../base/errors/message.ts';
+import type { CheckSubject } from '../../plugin/matchers/world.ts';
+import type { Span } from '../../plugin/values/source.ts';
+import type { Sample } from '../temporal/signal.ts';
+
+/** The position of a step among all steps of the scenario. Each round of a loop has its own. */
+export type StepId = number;
+
+/** The end of something that had not ended when the record did. */
+export const NEVER = Number.POSITIVE_INFINITY;
+
+export interface WatchRecord {
+  /** The checks that have passed, in that order. */
+  readonly checks: readonly RecordedCheck[];
+  /** In the order in which they began. */
+  readonly actions: readonly Action[];
+  /** When a fault ended, or its trigger fired. */
+  readonly faultChangesUs: readonly number[];
+  /** The exits of daemons that no signal has caused. */
+  readonly crashes: readonly DaemonExit[];
+  readonly stepDurationsUs: Readonly<Record<StepId, number>>;
+  /** When the last step of `timeline` ended. `eventually` comes after that. */
+  readonly timelineEnd: { readonly timeUs: number; readonly actionCount: number };
+  /** They run until `timelineEnd`. */
+  readonly hasWorkloads: boolean;
+}
+
+/** A step that does something to the cluster: a fault, a heal, a command or an edit. */
+export interface Action {
+  readonly step: StepId;
+  readonly beganUs: number;
+  readonly endedUs: number;
+  /** When it last did harm: a fault began, or a daemon ended or paused while it ran. Undefined if it did none. */
+  readonly harmUs: number | undefined;
+  readonly hosts: readonly string[];
+  /** The daemons that a signal ended or paused while it ran. */
+  readonly stopped: readonly DaemonExit[];
+}
+
+export interface DaemonExit {
+  readonly timeUs: number;
+  readonly role: string;
+  readonly host: string;
+}
+
+/** Something that was wrong with the cluster when a check passed. */
+export interface Outage {
+  /** `damage` is what no daemon shows at once: a command has changed a daemon's data, or a step has signalled a client. */
+  readonly kind: 'fault' | 'daemon' | 'damage';
+  /** For a fault: its step. */
+  readonly step?: StepId | undefined;
+  /** For damage: when it was last done. */
+  readonly damagedUs?: number;
+  readonly endedUs: number;
+}
+
+export interface CheckSample extends Sample {
+  readonly saw: Text;
+  /** The check, or the event that changed it, shows a failure, as opposed to the normal end of a transient state. */
+  readonly isSetback: boolean;
+}
+
+export interface CheckSignal {
+  /** The changes of the check, which was true before the first. */
+  readonly samples: readonly CheckSample[];
+  readonly until: number;
+}
+
+/** What the scenario and the check's plugin say about a check. */
+export interface DeclaredCheck {
+  /** Its position among the scenario's watchable checks. */
+  readonly id: number;
+  readonly title: string;
+  readonly at: Span;
+  /** Where its step is. The scenario's `always` and `never` have none. */
+  readonly stepAt: Span | undefined;
+  /** `group` and `scenario` stand for their `always` and `never`. */
+  readonly owner: 'expect' | 'wait' | 'group' | 'scenario';
+  /** The `for` of its step. */
+  readonly forUs: number | undefined;
+  /** The codes of the notes that `without` turns off. */
+  readonly excused: readonly string[];
+  /** It is `not`, `any` or `all`. */
+  readonly isCombined: boolean;
+  readonly readsMeasure: boolean;
+  /** It reads the present state of the cluster, so by staying true it shows that this has survived a fault. */
+  readonly claimsSurvival: boolean;
+}
+
+export interface RecordedCheck extends DeclaredCheck {
+  readonly subjects: readonly CheckSubject[];
+  /** With `since`, this can be before its step began. */
+  readonly passedUs: number;
+  /** The number of actions that had begun when its step ended. */
+  readonly actionCount: number;
+  /** It came after the last step of `timeline`, and its names were bound by then. */
+  readonly isFinal: boolean;
+  /** It passed on a state that ends by itself, such as an election. */
+  readonly isTransient: boolean;
+  /** Its step got the note `check/too-soon`. */
+  readonly isTooSoon: boolean;
+  /** It had held in time, as `since` allows, but no longer did when its step ended. */
+  readonly hasLapsed: boolean;
+  /** The signal until it passed. Nothing is known of the time before the first sample. */
+  readonly past: readonly Sample[];
+  /** The signal since it passed. Undefined if it was not recorded. */
+  readonly after: CheckSignal | undefined;
+  readonly cluster: ClusterAtCheck;
+}
+
+/** The state of the cluster when a check passed. A time is minus infinity if there was no such event. */
+export interface ClusterAtCheck {
+  readonly outages: readonly Outage[];
+  /** A daemon is not ready yet, or a fault is waiting for its trigger. */
+  readonly isUnsettled: boolean;
+  readonly lastDamageUs: number;
+  readonly lastTriggerUs: number;
+  readonly lastDaemonStartUs: number;
+  /** When a `wait`, `at`, `for` or `sleep` last ended. */
+  readonly lastWaitUs: number;
+}

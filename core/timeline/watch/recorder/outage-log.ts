@@ -1,0 +1,165 @@
+/** Records what is wrong with the cluster when a check passes, and when each of those things ends. */
+
+import { unique } from '../../../base/util/lists.ts';
+import { getOrCreate } from '../../../base/util/maps.ts';
+import type { HostPlan, ProcessView } from '../../../plugin/declarations/define.ts';
+import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
+import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
+import { isSignalEvent } from '../../assertions/action-log.ts';
+import { type ClusterAtCheck, type DaemonExit, NEVER, type Outage } from '../record.ts';
+import type { StepLog } from './step-log.ts';
+import type { WatchContext } from './watch-context.ts';
+
+type OpenOutage = { -readonly [K in keyof Outage]: Outage[K] };
+
+interface Daemon {
+  readonly host: HostPlan;
+  readonly role: string;
+}
+
+export class OutageLog {
+  readonly crashes: DaemonExit[] = [];
+  readonly faultChangesUs: number[] = [];
+  /** By fault id. */
+  private readonly faults = new Map<string, OpenOutage>();
+  /** By what will end each: `daemon LANE ROLE`, `data LANE` or `client LANE PID`. */
+  private readonly open = new Map<string, OpenOutage>();
+  /** The workloads and the Java programs that are no roles. */
+  private readonly clientPrograms: Set<unknown>;
+  private readonly last = {
+    lastDamageUs: Number.NEGATIVE_INFINITY,
+    lastTriggerUs: Number.NEGATIVE_INFINITY,
+    lastDaemonStartUs: Number.NEGATIVE_INFINITY,
+  };
+
+  constructor(
+    private readonly context: WatchContext,
+    private readonly steps: StepLog,
+  ) {
+    const { timeline, registry } = context;
+    this.clientPrograms = new Set(registry.workloads.keys());
+    timeline.onDaemonDataChanged = (lane) => {
+      if (steps.actions.length > 0) this.addDamage(`data ${lane}`, timeline.now);
+    };
+    timeline.on(EVENT_KIND.started, (event) => this.onStart(event));
+    timeline.on(EVENT_KIND.continued, (event) => this.onReturn(event));
+    timeline.on(EVENT_KIND.stopped, (event) => this.onEnd(event));
+    timeline.on(EVENT_KIND.exited, (event) => this.onEnd(event));
+    timeline.on(EVENT_KIND.fired, () => {
+      this.last.lastTriggerUs = timeline.now;
+      this.faultChangesUs.push(timeline.now);
+    });
+    // A fault begins and ends without an event of a host.
+    timeline.subscribe((event) => event ?? this.updateFaults());
+  }
+
+  /** The outages in the result are completed when they end. */
+  snapshot(): ClusterAtCheck {
+    const { scenario, armed } = this.context;
+    const daemons = scenario.cluster.hosts.flatMap((host) =>
+      unique(this.rolesOn(host)).map((role) => ({ host, role })),
+    );
+    const down = daemons
+      .filter((daemon) => this.isDown(daemon))
+      .map((daemon) =>
+        getOrCreate(this.open, keyOf(daemon), () => ({ kind: 'daemon' as const, endedUs: NEVER })),
+      );
+    const damage = [...this.open.values()].filter(({ kind }) => kind === 'damage');
+    return {
+      ...this.last,
+      outages: [...this.faults.values(), ...down, ...damage],
+      isUnsettled: armed.size > 0 || daemons.some((daemon) => this.isStarting(daemon)),
+      lastWaitUs: this.steps.lastWaitUs,
+    };
+  }
+
+  private updateFaults(): void {
+    const { faultState, timeline } = this.context;
+    for (const id of faultState.active.keys())
+      getOrCreate(this.faults, id, () => {
+        const step = this.steps.idsByPath.get(faultState.injected.get(id)?.path ?? '');
+        return { kind: 'fault' as const, step, endedUs: NEVER };
+      });
+    for (const [id, outage] of this.faults) {
+      if (faultState.active.has(id)) continue;
+      outage.endedUs = timeline.now;
+      this.faultChangesUs.push(timeline.now);
+      this.faults.delete(id);
+    }
+  }
+
+  private onStart(event: TraceRecord): void {
+    const { program, jvm } = event.data;
+    if (jvm && !this.context.registry.roles.has(String(program))) this.clientPrograms.add(program);
+    if (!this.daemonOf(event)) return;
+    this.last.lastDaemonStartUs = this.context.timeline.now;
+    // A daemon that starts reads its data, so any damage to that shows now.
+    this.end(`data ${event.lane}`);
+    this.onReturn(event);
+  }
+
+  private onReturn(event: TraceRecord): void {
+    const daemon = this.daemonOf(event);
+    if (!daemon) this.end(`client ${event.lane} ${event.pid}`);
+    else if (!this.isDown(daemon)) this.end(keyOf(daemon));
+  }
+
+  private onEnd(event: TraceRecord): void {
+    const { scenario, timeline } = this.context;
+    const daemon = this.daemonOf(event);
+    if (daemon && !isSignalEvent(event))
+      this.crashes.push({ timeUs: timeline.now, role: daemon.role, host: daemon.host.name });
+    if (daemon || !isSignalEvent(event) || !this.steps.isActing) return;
+
+    const { kind, lane, pid, data } = event;
+    // A shutdown kills its last processes after its daemons, and a check that saw those exit is not early.
+    const { beganUs } = this.steps.actions.at(-1)!;
+    const hasDaemons = this.rolesOn(scenario.cluster.hosts[lane - 1]).length > 0;
+    // The session or lease of a killed client outlives it, whatever starts again.
+    if (kind === EVENT_KIND.stopped || this.clientPrograms.has(data.program))
+      this.addDamage(`client ${lane} ${pid}`, beganUs);
+    else if (data.signal !== 'POWER' || !hasDaemons) this.addDamage(`data ${lane}`, beganUs);
+  }
+
+  private addDamage(key: string, timeUs: number): void {
+    this.last.lastDamageUs = Math.max(this.last.lastDamageUs, timeUs);
+    getOrCreate(this.open, key, () => ({ kind: 'damage' as const, endedUs: NEVER })).damagedUs =
+      timeUs;
+  }
+
+  private end(key: string): void {
+    const outage = this.open.get(key);
+    if (outage) outage.endedUs = this.context.timeline.now;
+    this.open.delete(key);
+  }
+
+  private rolesOn(host: HostPlan | undefined): readonly string[] {
+    return host ? this.context.viewSources.members.daemonsOn(host) : [];
+  }
+
+  private daemonOf(event: TraceRecord): Daemon | undefined {
+    const { scenario, view } = this.context;
+    const role = String(event.data.program ?? view.event(event).process);
+    const host = scenario.cluster.hosts[event.lane - 1];
+    return host && this.rolesOn(host).includes(role) ? { host, role } : undefined;
+  }
+
+  private isDown({ host, role }: Daemon): boolean {
+    const running = this.context.view.running(role, host.name).filter(({ stopped }) => !stopped);
+    return running.length < this.rolesOn(host).filter((one) => one === role).length;
+  }
+
+  private isStarting({ host, role }: Daemon): boolean {
+    const { view, viewSources } = this.context;
+    const { states = [], standing = {} } = viewSources.roles.get(role) ?? {};
+    const isUnready = ({ state, published }: ProcessView) =>
+      state === undefined
+        ? states.length > 0
+        : standing[state] === 'seeks' && state !== published.idleState;
+    return view.running(role, host.name).some(isUnready);
+  }
+}
+
+function keyOf({ host, role }: Daemon): string {
+  return `daemon ${host.index} ${role}`;
+}

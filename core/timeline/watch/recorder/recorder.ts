@@ -1,0 +1,165 @@
+/** Builds the record of a run or a replay. Its caller says which checks to record, and for how long. */
+
+import { getOrCreate } from '../../../base/util/maps.ts';
+import type { CheckSubject } from '../../../plugin/matchers/world.ts';
+import { allSteps, type Step } from '../../../scenario/model.ts';
+import { namesIn } from '../../assertions/quiet-recording.ts';
+import { isStepError, type PassedChecks } from '../../outcome.ts';
+import type { Sample } from '../../temporal/signal.ts';
+import type { BoundNames } from '../../view/names.ts';
+import { NEVER, type RecordedCheck, type WatchRecord } from '../record.ts';
+import { CheckHistory } from './check-history.ts';
+import { CheckRecording, type RecordingListener } from './check-recording.ts';
+import { OutageLog } from './outage-log.ts';
+import { StepLog } from './step-log.ts';
+import type { WatchContext } from './watch-context.ts';
+import {
+  declarationOf,
+  subjectsOf,
+  type WatchableCheck,
+  watchableChecks,
+} from './watchable-checks.ts';
+
+export class Recorder {
+  readonly steps: StepLog;
+  readonly history: CheckHistory;
+  readonly watchable: readonly WatchableCheck[];
+  private readonly outages: OutageLog;
+  private readonly checksByStep = new Map<Step | undefined, WatchableCheck[]>();
+  private readonly checks: RecordedCheck[] = [];
+  private readonly recordings = new Map<number, CheckRecording>();
+  /** The steps whose checks `checksComingUp` has returned. */
+  private readonly announced = new Set<Step>();
+  private timelineEnd: WatchRecord['timelineEnd'] | undefined;
+
+  constructor(private readonly context: WatchContext) {
+    this.steps = new StepLog(context);
+    this.history = new CheckHistory(context);
+    this.outages = new OutageLog(context, this.steps);
+    this.watchable = watchableChecks(context.scenario);
+    for (const one of this.watchable) getOrCreate(this.checksByStep, one.step, () => []).push(one);
+  }
+
+  get record(): WatchRecord {
+    return {
+      ...this.recordWithoutSignals,
+      checks: this.checks.map((check) => this.withSignal(check)),
+    };
+  }
+
+  /** Its checks lack `after`, which makes it cheap enough for every step. */
+  get recordWithoutSignals(): WatchRecord {
+    const { steps, outages, checks } = this;
+    return {
+      checks,
+      actions: steps.actions,
+      faultChangesUs: outages.faultChangesUs,
+      crashes: outages.crashes,
+      stepDurationsUs: steps.durationsUs,
+      timelineEnd: this.timelineEnd ?? { timeUs: NEVER, actionCount: steps.actions.length },
+      hasWorkloads: this.context.scenario.workloads.length > 0,
+    };
+  }
+
+  withSignal(check: RecordedCheck): RecordedCheck {
+    const recording = this.recordings.get(check.id);
+    if (!recording) return check;
+    return {
+      ...check,
+      after: recording.signal,
+      isTransient: check.isTransient || recording.beganTransient,
+    };
+  }
+
+  /** Without a step, returns the checks of the scenario's `always` and `never`. */
+  checksOf(step: Step | undefined): readonly WatchableCheck[] {
+    return this.checksByStep.get(step) ?? [];
+  }
+
+  /** Returns the checks from a step that begins now to the next fault, unless an earlier call has returned them. */
+  checksComingUp(step: Step): WatchableCheck[] {
+    const { order } = this.context.actions;
+    // Such a group is about to change the order of the steps.
+    if (step.verb === 'steps' && (step.over ?? step.choose) !== undefined) this.announced.clear();
+    if (!order.has(step) || this.announced.has(step)) return [];
+    const steps = order.untilNextFault(step);
+    for (const next of steps) this.announced.add(next);
+    return steps.flatMap((next) => this.checksOf(next));
+  }
+
+  /** Stops recording the past for a step that has ended, and for those of its rounds that did not run. */
+  forget(step: Step): void {
+    for (const ended of allSteps([step]))
+      for (const one of this.checksOf(ended)) this.history.remove(one);
+  }
+
+  timelineEnded(): void {
+    this.timelineEnd = {
+      timeUs: this.context.timeline.now,
+      actionCount: this.steps.actions.length,
+    };
+  }
+
+  /** Adds a check that has just passed. */
+  add(watchable: WatchableCheck, names: BoundNames, passed: PassedChecks): RecordedCheck {
+    const { context } = this;
+    const { check } = watchable;
+    const lapse = passed.lapseOf?.(check);
+    const recorded: RecordedCheck = {
+      ...declarationOf(watchable, context),
+      subjects: this.subjectsOf(watchable, passed),
+      passedUs: lapse?.heldUs ?? context.timeline.now,
+      actionCount: this.steps.actions.length,
+      isFinal:
+        this.timelineEnd !== undefined && namesIn(context, [check], context.names) !== undefined,
+      isTransient: lapse?.wasTransient ?? passed.isTransient?.(check) ?? false,
+      isTooSoon: passed.isTooSoon ?? false,
+      hasLapsed: lapse !== undefined,
+      past: this.pastOf(watchable, names),
+      after: undefined,
+      cluster: this.outages.snapshot(),
+    };
+    this.checks.push(recorded);
+    return recorded;
+  }
+
+  /** Prepares the recording of a check that has been added. Call its `start` next. @throws SelectionError */
+  follow(
+    { id, check }: WatchableCheck,
+    passed: PassedChecks,
+    listener: RecordingListener,
+    { asksClients = false } = {},
+  ): CheckRecording {
+    const world = passed.viewOf(check);
+    world.isQuiet = !asksClients;
+    const lapse = passed.lapseOf?.(check);
+    const recording = new CheckRecording(
+      this.context,
+      check,
+      world,
+      lapse ? [lapse.end] : [],
+      listener,
+    );
+    this.recordings.set(id, recording);
+    return recording;
+  }
+
+  private pastOf(watchable: WatchableCheck, names: BoundNames): Sample[] {
+    // The event for which a `wait` has waited had not occurred until now.
+    return watchable.step?.verb === 'wait'
+      ? [{ time: 0, truth: false }]
+      : this.history.pastOf(watchable, names);
+  }
+
+  private subjectsOf({ check }: WatchableCheck, passed: PassedChecks): CheckSubject[] {
+    const world = passed.viewOf(check);
+    world.isQuiet = true;
+    try {
+      return subjectsOf(check, world, this.context.registry);
+    } catch (error) {
+      // A selector of `always` may find nothing at the moment.
+      if (isStepError(error)) return [];
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,149 @@
+/** Records a strict run, and lets it go on after its last step until each check has been recorded for long enough. */
+
+import { messageAt, msg, type Text } from '../../../base/errors/message.ts';
+import type { Step } from '../../../scenario/model.ts';
+import type { WatchRules } from '../../../scenario/watch-levels.ts';
+import type { Noted } from '../../assertions/notes.ts';
+import type { FailureReason, PassedChecks, StepOutcome, StepScope } from '../../outcome.ts';
+import type { BoundNames } from '../../view/names.ts';
+import { isSignalNeeded, runNeededUntilUs } from '../judge/needs.ts';
+import { selectWatch, type Watch } from '../judge/select-watch.ts';
+import type { RecordedCheck, WatchRecord } from '../record.ts';
+import type { CheckRecording } from './check-recording.ts';
+import { Recorder } from './recorder.ts';
+import type { WatchContext } from './watch-context.ts';
+
+const POLL_US = 1_000_000;
+
+interface Followed {
+  readonly check: RecordedCheck;
+  readonly watch: Watch;
+  readonly recording: CheckRecording;
+}
+
+export class RunWatch {
+  /** Whether the run is going on after its last step. */
+  isInOvertime = false;
+  private readonly recorder: Recorder;
+  private readonly followed = new Set<Followed>();
+  private earliestEndUs = 0;
+
+  constructor(
+    private readonly context: WatchContext,
+    private readonly rules: WatchRules,
+  ) {
+    this.recorder = new Recorder(context);
+  }
+
+  get record(): WatchRecord {
+    return this.recorder.record;
+  }
+
+  get needsOvertime(): boolean {
+    const { now } = this.context.timeline;
+    return (
+      this.earliestEndUs > now ||
+      [...this.followed].some((one) => runNeededUntilUs(this.stateOf(one)) > now)
+    );
+  }
+
+  /** Asks for overtime until then, whether or not a check needs it. */
+  continueUntil(timeUs: number): void {
+    this.earliestEndUs = Math.max(this.earliestEndUs, timeUs);
+  }
+
+  /** Below strict level 3, checks are watched only in a replay. */
+  private get recordsSignals(): boolean {
+    return this.rules.longWatch !== 'too-soon';
+  }
+
+  begins(step: Step, { names, path }: StepScope): void {
+    const { recorder } = this;
+    recorder.steps.begins(step, path);
+    if (!this.recordsSignals) return;
+    recorder.history.add(recorder.checksComingUp(step));
+    if (this.context.actions.order.has(step)) recorder.history.update(names);
+  }
+
+  ends(step: Step, { names }: StepScope, beganUs: number, outcome: StepOutcome): void {
+    this.recorder.steps.ends(step, beganUs, outcome);
+    for (const one of this.followed) this.closeIfDone(one);
+    if (outcome.passed) this.addChecksOf(step, names, outcome.passed);
+    this.recorder.forget(step);
+  }
+
+  /** `always` and `never` end here, so they too may miss what a late action causes. */
+  timelineEnded(monitored: PassedChecks): void {
+    this.recorder.timelineEnded();
+    this.addChecksOf(undefined, this.context.names, monitored);
+  }
+
+  /** Resumes the timeline, which ends again once no check needs more time. */
+  beginOvertime(): void {
+    const { timeline } = this.context;
+    const poll = () => {
+      if (this.needsOvertime) timeline.lane.at(timeline.now + POLL_US, poll);
+      else timeline.end();
+    };
+    this.isInOvertime = true;
+    timeline.resume();
+    timeline.lane.at(timeline.now + POLL_US, poll);
+  }
+
+  /** The run's own verdict has been made, so a failure in overtime becomes a note. */
+  failedInOvertime(reason: FailureReason): void {
+    if (reason.kind === 'kernel/too-long') return;
+    const why = msg`[failed-after-last-step] the run failed after its last step: ${reason.message}`;
+    this.noteFailure(why, { title: 'timeline', at: reason.at });
+    this.context.timeline.end();
+  }
+
+  private noteFailure(why: Text, noted: Noted): void {
+    if (this.rules.hasShortWatch)
+      this.context.notes.add('check/not-verified', { why }, noted, [], {
+        rule: 'check/not-verified:any-watch',
+      });
+  }
+
+  private addChecksOf(step: Step | undefined, names: BoundNames, passed: PassedChecks): void {
+    const { recorder, rules } = this;
+    const { timeline } = this.context;
+    for (const watchable of recorder.checksOf(step)) {
+      const check = recorder.add(watchable, names, passed);
+      if (!this.recordsSignals || check.owner === 'wait' || check.forUs !== undefined) continue;
+      const watch = selectWatch(check, recorder.recordWithoutSignals, rules);
+      if (watch.kind === 'none') continue;
+      const onError = (error: unknown) =>
+        this.noteFailure(messageAt(error as Error, 'message'), check);
+      try {
+        const followed = {
+          check,
+          watch,
+          recording: recorder.follow(watchable, passed, { onError }),
+        };
+        this.followed.add(followed);
+        followed.recording.start();
+        timeline.lane.at(timeline.now + watch.forUs, () => this.closeIfDone(followed));
+      } catch (error) {
+        onError(error);
+      }
+    }
+  }
+
+  private closeIfDone(followed: Followed): void {
+    followed.recording.sample();
+    if (isSignalNeeded(this.stateOf(followed))) return;
+    followed.recording.close();
+    this.followed.delete(followed);
+  }
+
+  private stateOf({ check, watch }: Followed) {
+    const { recorder, rules } = this;
+    return {
+      check: recorder.withSignal(check),
+      watch,
+      rules,
+      record: recorder.recordWithoutSignals,
+    };
+  }
+}

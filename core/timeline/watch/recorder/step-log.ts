@@ -1,0 +1,81 @@
+/** Records the actions and the waits of a timeline. */
+
+import { isDaemonRole } from '../../../plugin/loading/registry.ts';
+import { allSteps, type Step } from '../../../scenario/model.ts';
+import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
+import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
+import { isSignalEvent } from '../../assertions/action-log.ts';
+import { changesCluster, stepsAfterSetup } from '../../assertions/step-order.ts';
+import type { StepOutcome } from '../../outcome.ts';
+import { type Action, type DaemonExit, NEVER, type StepId } from '../record.ts';
+import type { WatchContext } from './watch-context.ts';
+
+type OpenAction = { -readonly [K in keyof Action]: Action[K] } & { stopped: DaemonExit[] };
+
+export class StepLog {
+  readonly actions: Action[] = [];
+  readonly durationsUs: Record<StepId, number> = {};
+  /** Lacks the steps of the setup, and those that a user types. */
+  readonly ids: ReadonlyMap<Step, StepId>;
+  readonly idsByPath = new Map<string, StepId>();
+  lastWaitUs = Number.NEGATIVE_INFINITY;
+  private readonly running = new Map<Step, OpenAction>();
+
+  constructor(private readonly context: WatchContext) {
+    const { scenario, timeline, jobs } = context;
+    this.ids = new Map(allSteps(stepsAfterSetup(scenario)).map((step, id) => [step, id]));
+    timeline.on(EVENT_KIND.exited, (event) => this.onExitOrPause(event));
+    timeline.on(EVENT_KIND.stopped, (event) => this.onExitOrPause(event));
+    jobs.onSlept = () => this.waited();
+  }
+
+  get isActing(): boolean {
+    return this.running.size > 0;
+  }
+
+  begins(step: Step, path: string): void {
+    const id = this.ids.get(step);
+    if (id === undefined) return;
+    this.idsByPath.set(path, id);
+    if (step.notBefore !== undefined) this.waited();
+    if (!changesCluster(step)) return;
+    const { now } = this.context.timeline;
+    const harmUs = step.verb === 'fault' ? now : undefined;
+    const action = { step: id, beganUs: now, endedUs: NEVER, harmUs, hosts: [], stopped: [] };
+    this.actions.push(action);
+    this.running.set(step, action);
+  }
+
+  ends(step: Step, beganUs: number, { hit, commands = [] }: StepOutcome): void {
+    const id = this.ids.get(step);
+    if (id === undefined) return;
+    const { now } = this.context.timeline;
+    this.durationsUs[id] = now - beganUs;
+    if (statesDuration(step)) this.waited();
+    const action = this.running.get(step);
+    if (!action) return;
+    this.running.delete(step);
+    action.endedUs = now;
+    action.hosts = hit ?? commands.map(({ host }) => host);
+  }
+
+  private onExitOrPause(event: TraceRecord): void {
+    const { timeline, registry, view } = this.context;
+    const role = String(event.data.program ?? view.event(event).process);
+    if (!isDaemonRole(registry, role)) return;
+    for (const action of this.running.values()) {
+      action.harmUs = timeline.now;
+      if (isSignalEvent(event))
+        action.stopped.push({ timeUs: timeline.now, role, host: view.hostOf(event.lane) });
+    }
+  }
+
+  private waited(): void {
+    this.lastWaitUs = this.context.timeline.now;
+  }
+}
+
+function statesDuration(step: Step): boolean {
+  if (step.verb === 'expect') return step.throughout !== undefined;
+  return step.verb === 'wait' && 'duration' in step.until;
+}

@@ -1,0 +1,94 @@
+/** Numbers the checks of a scenario, so that a run can name them to its replays, and reads what is declared about each. */
+
+import type { Options } from '../../../plugin/declarations/define.ts';
+import { type Registry, unqualifiedName } from '../../../plugin/loading/registry.ts';
+import { bindMatchers } from '../../../plugin/matchers/verdict.ts';
+import type { CheckSubject } from '../../../plugin/matchers/world.ts';
+import { expandOptionPlaceholders } from '../../../plugin/values/bound-options.ts';
+import type { Values } from '../../../plugin/values/types.ts';
+import { allSteps, type ScenarioModel, type Step } from '../../../scenario/model.ts';
+import type { MonitoredChecks } from '../../../scenario/monitors.ts';
+import { type Check, type Leaf, leaves } from '../../../scenario/step-parts.ts';
+import { checksOf, eventKindsReadByChecks } from '../../assertions/check-needs.ts';
+import { stepsAfterSetup } from '../../assertions/step-order.ts';
+import type { RunContext } from '../../run-context.ts';
+import type { StepView } from '../../view/step-view.ts';
+import type { DeclaredCheck } from '../record.ts';
+
+/** An old log line or an operation from before the fault satisfies these for ever. */
+const CHECKS_OF_THE_PAST = ['log', 'file', 'measure'];
+
+export interface WatchableCheck {
+  /** Its position in the list of all. */
+  readonly id: number;
+  /** What must stay true. For `never`, this is the negation of what the user wrote. */
+  readonly check: Check;
+  /** A group for its `always` and `never`, and undefined for those of the scenario. */
+  readonly step: Step<'expect' | 'wait' | 'steps'> | undefined;
+}
+
+export function watchableChecks(scenario: ScenarioModel): WatchableCheck[] {
+  const ofSteps = allSteps(stepsAfterSetup(scenario)).flatMap(checksOfStep);
+  const monitored = mustHold(scenario).map((check) => ({ check, step: undefined }));
+  return [...ofSteps, ...monitored].map((watchable, id) => ({ ...watchable, id }));
+}
+
+function checksOfStep(step: Step): Omit<WatchableCheck, 'id'>[] {
+  if (step.verb === 'steps') return mustHold(step).map((check) => ({ check, step }));
+  if (step.verb === 'wait' || (step.verb === 'expect' && !step.screen))
+    return checksOf(step).map((check) => ({ check, step }));
+  return [];
+}
+
+function mustHold({ always = [], never = [] }: MonitoredChecks): Check[] {
+  return [...always, ...never.map(negation)];
+}
+
+function negation(check: Check): Check {
+  return { kind: 'not', checks: [check], title: `never: ${check.title}`, at: check.at };
+}
+
+export function declarationOf(
+  { id, check, step }: WatchableCheck,
+  { scenario, registry }: RunContext,
+): DeclaredCheck {
+  const ofStep = leaves(step?.verb === 'expect' ? step.checks : [check]);
+  return {
+    id,
+    title: check.title,
+    at: check.at,
+    stepAt: step?.at,
+    owner: step?.verb === 'steps' ? 'group' : (step?.verb ?? 'scenario'),
+    forUs: step?.verb === 'expect' ? step.throughout : undefined,
+    excused: [...ofStep.flatMap(({ excused = [] }) => excused), ...(scenario.silencedNotes ?? [])],
+    isCombined: check.kind !== 'check',
+    readsMeasure: leaves([check]).some(({ expectation }) => expectation === 'measure'),
+    claimsSurvival: leaves([check]).every((leaf) => readsPresentState(leaf, registry)),
+  };
+}
+
+/** With `except`, the author expects a takeover, which has not happened if the check was true all along. */
+function readsPresentState(leaf: Leaf, registry: Registry): boolean {
+  const { expectation, options } = leaf;
+  if (CHECKS_OF_THE_PAST.includes(expectation) || options.except !== undefined) return false;
+  return expectation === 'cluster' || eventKindsReadByChecks(registry, [leaf]).size === 0;
+}
+
+/** `world` is a quiet copy of the view in which the check has passed. @throws SelectionError */
+export function subjectsOf(check: Check, world: StepView, registry: Registry): CheckSubject[] {
+  return leaves([check]).flatMap(({ expectation, options: written }) => {
+    const { definition, plugin } = registry.expectations.get(expectation)!;
+    const options = expandOptionPlaceholders(written as Values<Options>, world.names.text);
+    if (definition.subjects)
+      return definition.subjects(
+        bindMatchers(definition.options, options, world),
+        world.forPlugin(plugin),
+      );
+    const name = JSON.stringify([
+      options[unqualifiedName(expectation)],
+      options.host,
+      options.except,
+    ]);
+    return { kind: expectation, name };
+  });
+}
