@@ -1,0 +1,134 @@
+/** The contract and the laws of the judge, on generated records. */
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { ExperimentResult } from '../../../../core/timeline/watch/experiment.ts';
+import type { MadeExperiment } from '../../../../core/timeline/watch/judge/inquiry.ts';
+import { judgeWatches, type RecordedRun } from '../../../../core/timeline/watch/judge/judge.ts';
+import { NEVER } from '../../../../core/timeline/watch/record.ts';
+import { AT, type ModelStep, recordOf, replayOf } from './model.ts';
+
+const RUNS = { numRuns: 300 };
+const LOCKED: ModelStep = { kind: 'expect-locked' };
+const wait = (forS: number): ModelStep[] => (forS > 0 ? [{ kind: 'wait', forS }] : []);
+
+const claims = fc
+  .record({
+    level: fc.constantFrom(3 as const, 4 as const),
+    timeoutS: fc.constantFrom(15, 50, 630, 2_000),
+    beforeS: fc.constantFrom(0, 1, 4),
+    afterS: fc.constantFrom(0, 2, 40, 700),
+    ending: fc.constantFrom('nothing', 'heal', 'expiry', 'unlock'),
+  })
+  .map((claim) => {
+    const endings: Record<string, ModelStep[]> = {
+      nothing: [],
+      heal: [{ kind: 'heal' }],
+      expiry: [{ kind: 'expect-unlocked' }],
+      unlock: [{ kind: 'unlock' }, { kind: 'expect-unlocked' }],
+    };
+    const { timeoutS, beforeS, afterS, ending } = claim;
+    const steps: ModelStep[] = [
+      { kind: 'cut', timeoutS },
+      ...wait(beforeS),
+      LOCKED,
+      ...wait(afterS),
+      ...endings[ending]!,
+    ];
+    return { ...claim, steps };
+  });
+
+/** Plays the part of the runner, and holds the judge to its contract. */
+function notesOf(
+  steps: readonly ModelStep[],
+  settings: Partial<RecordedRun>,
+  fixedResult?: ExperimentResult,
+) {
+  const run: RecordedRun = {
+    record: recordOf(steps),
+    level: 4,
+    notes: [],
+    silencedNotes: [],
+    expectsFailure: false,
+    replays: 'possible',
+    ...settings,
+  };
+  const before = JSON.stringify(run);
+  const made: MadeExperiment[] = [];
+  for (;;) {
+    const judgement = judgeWatches(run, made);
+    expect(JSON.stringify(judgeWatches(run, made.toReversed()))).toBe(JSON.stringify(judgement));
+    expect(JSON.stringify(run)).toBe(before);
+    if ('notes' in judgement) return judgement.notes.map(({ code }) => code);
+    expect(run.replays).toBe('possible');
+    for (const experiment of judgement.experiments) {
+      expect(made.map((one) => one.experiment)).not.toContainEqual(experiment);
+      made.push({ experiment, result: fixedResult ?? replayOf(steps, experiment) });
+    }
+  }
+}
+
+const passes = (steps: readonly ModelStep[], level: 3 | 4) =>
+  notesOf(steps, { level }).length === 0;
+
+test('a lock that will expire passes only if the timeline expects that, or waits and then prevents it', () => {
+  const law = fc.property(claims, ({ steps, level, timeoutS, beforeS, afterS, ending }) => {
+    const actsInTime = beforeS + afterS < timeoutS;
+    const isExpected = ending === 'expiry' || (ending === 'unlock' && !actsInTime);
+    const isRepaired = ending === 'heal' && beforeS > 0 && actsInTime;
+    expect(passes(steps, level)).toBe(timeoutS > 16 * 60 || isExpected || isRepaired);
+  });
+  fc.assert(law, RUNS);
+});
+
+test('unrelated checks and faults change no verdict', () => {
+  const unrelated = fc.constantFrom<ModelStep>(
+    { kind: 'expect-other' },
+    ...[0.5, 8, 100, NEVER].map((forS) => ({ kind: 'other-fault' as const, forS })),
+  );
+  const additions = fc.array(fc.tuple(unrelated, fc.nat(1_000)), { minLength: 1, maxLength: 3 });
+  const law = fc.property(claims, additions, ({ steps, level }, added) => {
+    const edited = [...steps];
+    for (const [step, place] of added) edited.splice(place % (edited.length + 1), 0, step);
+    expect(passes(edited, level)).toBe(passes(steps, level));
+  });
+  fc.assert(law, RUNS);
+});
+
+test('splitting a wait changes no verdict, even around an unrelated check', () => {
+  const law = fc.property(claims, fc.constantFrom(2, 5), ({ steps, level }, parts) => {
+    const split = steps.flatMap((step) =>
+      step.kind === 'wait'
+        ? Array.from({ length: parts }, (): ModelStep[] => [
+            ...wait(step.forS / parts),
+            { kind: 'expect-other' },
+          ]).flat()
+        : step,
+    );
+    expect(passes(split, level)).toBe(passes(steps, level));
+  });
+  fc.assert(law, { ...RUNS, numRuns: 100 });
+});
+
+test('a replay that shows nothing never lets a false claim pass', () => {
+  const broken = {
+    record: undefined,
+    isComplete: false,
+    hasOtherFailure: false,
+    error: 'it crashed',
+  };
+  const law = fc.property(claims, ({ steps, level }) => {
+    fc.pre(!passes(steps, level));
+    expect(notesOf(steps, { level }, broken)).not.toEqual([]);
+    expect(notesOf(steps, { level: 3, replays: 'real-processes' })).toEqual(['check/not-verified']);
+  });
+  fc.assert(law, RUNS);
+});
+
+test('a note that needs a replay of real processes is not verified, unless the scenario silences that', () => {
+  const notes = [{ code: 'check/too-soon', check: 'lamp', why: '', at: AT }];
+  const codesWith = (silencedNotes: string[]) =>
+    notesOf([], { notes, silencedNotes, replays: 'real-processes' });
+  expect(codesWith([])).toEqual(['check/too-soon', 'check/not-verified']);
+  expect(codesWith(['check/not-verified'])).toEqual(['check/too-soon']);
+});
