@@ -34,8 +34,24 @@ export interface Scope {
 
 type Author = 'user' | 'library' | 'quorate';
 
-/** Listing the scripts of a process is slow, and a script's URL never changes. */
-const urlsByScript = new Map<string, string>();
+let urlsByScript: ReadonlyMap<string, string> | undefined;
+
+/**
+ * Only the debugger knows a script's URL. It must stay enabled, because V8 deletes the block counters of the whole
+ * process when it is disabled, and a coverage tool then reports branches that never ran as covered. This session never
+ * pauses, and keeps no script alive.
+ */
+function trackScripts(): ReadonlyMap<string, string> {
+  const urls = new Map<string, string>();
+  const session = new Session();
+  session.connect();
+  session.on('Debugger.scriptParsed', ({ params }) => {
+    if (params.url) urls.set(params.scriptId, params.url);
+  });
+  session.post('Debugger.enable', { maxScriptsCacheSize: 0 });
+  session.post('Debugger.setSkipAllPauses', { skip: true });
+  return urls;
+}
 
 export class Inspector {
   private readonly session = new Session();
@@ -92,14 +108,7 @@ export class Inspector {
   }
 
   private urlOf(script: string): string {
-    if (!urlsByScript.has(script)) {
-      this.session.on('Debugger.scriptParsed', ({ params }) =>
-        urlsByScript.set(params.scriptId, params.url),
-      );
-      // Enabling the debugger announces every script.
-      this.post('Debugger.enable');
-      this.post('Debugger.disable');
-    }
+    urlsByScript ??= trackScripts();
     return urlsByScript.get(script) ?? '';
   }
 
