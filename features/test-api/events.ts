@@ -1,11 +1,8 @@
 /** Derives the types of a run's events from the plugins passed to `play`. */
 
-import type {
-  EventDefinition,
-  PluginDefinition,
-  TraceEvent,
-} from '../../core/plugin/declarations/define.ts';
+import type { EventDefinition, TraceEvent } from '../../core/plugin/declarations/define.ts';
 import type { Type, Values } from '../../core/plugin/values/types.ts';
+import type { GivenPlugin } from './object-plugins.ts';
 
 /** An event with typed data. */
 export type PlayedEvent<D = TraceEvent['data']> = Omit<TraceEvent, 'data'> & {
@@ -34,6 +31,8 @@ type PluginEvents<P> = P extends {
     }
   : unknown;
 
+type Created<P> = P extends () => infer Plugin ? Plugin : P;
+
 type DeclaredEvents<E> = Extract<E, EventDefinitions>;
 
 /** Prefixes an event key with its plugin's name, unless the key already contains a `/`. */
@@ -48,6 +47,6 @@ type UnionToIntersection<U> = (U extends unknown ? (value: U) => void : never) e
   : never;
 
 /** The events of several plugins, by short and full name. */
-export type EventsOf<P extends readonly PluginDefinition[]> = UnionToIntersection<
-  P extends readonly [] ? unknown : PluginEvents<P[number]>
+export type EventsOf<P extends readonly GivenPlugin[]> = UnionToIntersection<
+  P extends readonly [] ? unknown : PluginEvents<Created<P[number]>>
 >;

@@ -2,7 +2,7 @@
  * `quorate/test`: runs a scenario in virtual time inside a test of vitest, node:test or any other
  * runner, and returns its result and events.
  * ```ts
- * const run = await play('./failover.yaml', { plugins: [mine] });
+ * const run = await play('./failover.yaml', { plugins: [() => makeScheduler()] });
  * run.expectPassed();
  * expect(run.events('job-run')).toHaveLength(3);
  * ```
@@ -18,6 +18,7 @@ export type * from '../../core/scenario/result.ts';
 export { WrongStep } from '../serve/control/step-request.ts';
 export type { CallQuery } from './calls.ts';
 export type { DataOf, EventsOf, PlayedEvent } from './events.ts';
+export type { GivenPlugin, PluginFactory } from './object-plugins.ts';
 export { type PlayOptions, play, playAll } from './play.ts';
 export { WrongScenario } from './problems.ts';
 export { type DrawOptions, PlayedRun, UnexpectedResult } from './run.ts';

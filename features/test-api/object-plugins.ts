@@ -1,8 +1,9 @@
 /**
- * Plugins that a test passes as objects. Each replaces the cluster's plugin of the same name, whether the cluster
- * lists it as `NAME`, `quorate-plugin-NAME` or a file. An object that matches no plugin is added.
+ * Plugins that a test passes to `play`. Each replaces the cluster's plugin of the same name, whether the cluster
+ * lists it as `NAME`, `quorate-plugin-NAME` or a file. One that matches no plugin is added.
  */
 
+import { types } from 'node:util';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import {
@@ -11,37 +12,87 @@ import {
   type PluginSource,
   validatePlugin,
 } from '../../core/plugin/loading/loader.ts';
-import { takeSnapshot } from './copies/snapshot.ts';
+import { WrongScenario } from './problems.ts';
+
+/** Creates a new plugin, with new state, for each simulation. */
+export type PluginFactory = () => PluginDefinition;
+
+/** A factory, or a bare object, which is deprecated. */
+export type GivenPlugin = PluginFactory | PluginDefinition;
 
 const PREFIX = 'given:';
 
-/**
- * Returns a plugin source that prefers these objects to installed plugins.
- * @throws QuorateError if a plugin object is invalid
- */
-export function objectPluginSource(plugins: readonly unknown[]): PluginSource {
-  const byName = new Map<string, PluginDefinition>();
-  for (const [at, value] of plugins.entries()) {
-    const plugin = validatePlugin(value, `plugins[${at}]`);
-    if (byName.has(plugin.name)) throw new QuorateError('plugin/same-name', { name: plugin.name });
-    byName.set(plugin.name, plugin);
+export class GivenPlugins {
+  /** One instance of each plugin, for loading the scenario. */
+  readonly definitions: readonly PluginDefinition[];
+  /** The plugins that have no factory. */
+  readonly objects: readonly PluginDefinition[];
+  private readonly created = new WeakSet<object>();
+
+  /** @throws WrongScenario if a plugin or a factory is invalid */
+  constructor(private readonly given: readonly GivenPlugin[]) {
+    this.definitions = given.map((one, at) =>
+      typeof one === 'function' ? this.create(one, at) : validated(one, `plugins[${at}]`),
+    );
+    this.objects = given.filter((one) => typeof one !== 'function');
+    const names = this.definitions.map(({ name }) => name);
+    const name = names.find((one, at) => names.indexOf(one) < at);
+    if (name) throw wrongScenario(new QuorateError('plugin/same-name', { name }));
   }
-  return sourceOf(byName);
+
+  /**
+   * Returns a source that prefers these plugins to installed ones. Before each simulation, it calls the factories, and
+   * replaces bare objects with the `substitutes` of the same name.
+   */
+  source(substitutes: () => readonly PluginDefinition[] = () => []): PluginSource {
+    if (this.given.length === 0) return IMPORT_SOURCE;
+    const byName = new Map(this.definitions.map((plugin) => [plugin.name, plugin]));
+    const reset = () => {
+      const fresh = this.given.map((one, at) =>
+        typeof one === 'function' ? this.create(one, at, this.definitions[at]!.name) : one,
+      );
+      for (const plugin of [...fresh, ...substitutes()]) byName.set(plugin.name, plugin);
+    };
+    return { ...sourceOf(byName), reset };
+  }
+
+  private create(factory: PluginFactory, at: number, name?: string): PluginDefinition {
+    const wrong = (why: string) => new WrongScenario(`the factory \`plugins[${at}]\` ${why}`);
+    let value: unknown;
+    try {
+      value = factory();
+    } catch (cause) {
+      throw Object.assign(wrong(`threw ${String(cause)}`), { cause });
+    }
+    if (types.isPromise(value)) {
+      // A rejection would end the process, and hide the error below.
+      value.catch(() => {});
+      throw wrong('cannot be async; await what it needs before you call `play`');
+    }
+    if (typeof value !== 'object' || value === null)
+      throw wrong('returned no plugin; return the result of `definePlugin({ … })`');
+    const plugin = validated(value, `plugins[${at}]()`);
+    if (this.created.has(plugin))
+      throw wrong(
+        'returned the same object twice; create the plugin and its state inside the factory',
+      );
+    if (name !== undefined && plugin.name !== name)
+      throw wrong(`returned \`${name}\` and then \`${plugin.name}\`; use the same name each time`);
+    this.created.add(plugin);
+    return plugin;
+  }
 }
 
-/** Returns a source that gives each simulation new copies of the objects, as they are now. */
-export function copiedPluginSource(plugins: readonly PluginDefinition[]): PluginSource {
-  const byName = new Map(plugins.map((plugin) => [plugin.name, plugin]));
-  const createCopies = takeSnapshot(plugins.filter(isCopiedForReplays));
-  const reset = () => {
-    for (const copy of createCopies()) byName.set(copy.name, copy);
-  };
-  return { ...sourceOf(byName), reset };
+function validated(value: unknown, label: string): PluginDefinition {
+  try {
+    return validatePlugin(value, label);
+  } catch (error) {
+    throw error instanceof QuorateError ? wrongScenario(error) : error;
+  }
 }
 
-/** A plugin's own client runs only in replays, so a test could never observe it in a copy. */
-export function isCopiedForReplays({ writes }: PluginDefinition): boolean {
-  return !writes?.attempt;
+function wrongScenario({ message, hint }: QuorateError): WrongScenario {
+  return new WrongScenario(`${message}. ${hint}`);
 }
 
 function sourceOf(byName: ReadonlyMap<string, PluginDefinition>): PluginSource {

@@ -6,8 +6,8 @@
 
 import { setMaxListeners } from 'node:events';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
-import type { PluginDefinition, TraceEvent } from '../../core/plugin/declarations/define.ts';
-import { IMPORT_SOURCE, type PluginSource } from '../../core/plugin/loading/loader.ts';
+import type { TraceEvent } from '../../core/plugin/declarations/define.ts';
+import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import type { ScenarioReport } from '../../core/report/reporter.ts';
 import { prepareWidths } from '../../core/report/text/width.ts';
@@ -39,7 +39,7 @@ import { keepingEnvironment } from '../../core/workers/process-globals.ts';
 import { loadProject } from '../import/load-project.ts';
 import { inheritedSecrets } from '../services/output-secrets.ts';
 import { runWithCommands } from '../services/run.ts';
-import { objectPluginSource } from './object-plugins.ts';
+import { type GivenPlugin, GivenPlugins } from './object-plugins.ts';
 import { checkOptions, type SharedOptions, stringifyParams } from './options.ts';
 import {
   invalidScenarioError,
@@ -47,14 +47,17 @@ import {
   WrongScenario,
   warnOfMistakes,
 } from './problems.ts';
+import type { RunVariant } from './repeats.ts';
 import { PlayedRun } from './run.ts';
 import { resolveSettings } from './settings.ts';
-import { type RunVariant, runAndSettle } from './settled-run.ts';
+import { runAndSettle } from './settled-run.ts';
 import { readSource, type ScenarioSource } from './source.ts';
 
-export interface PlayOptions<P extends readonly PluginDefinition[] = readonly []>
-  extends SharedOptions {
-  /** Additional plugins. They replace the cluster's plugins of the same name. */
+export interface PlayOptions<P extends readonly GivenPlugin[] = readonly []> extends SharedOptions {
+  /**
+   * Factories of additional plugins, such as `[() => makeStub()]`. They replace the cluster's plugins of the same name.
+   * Each simulation gets a new instance, and the last one sees exactly the reported run. Bare objects are deprecated.
+   */
   readonly plugins?: P;
   /** The cluster, if the scenario names none: a path, or the content of a cluster file. */
   readonly cluster?: string | Readonly<Record<string, unknown>>;
@@ -100,7 +103,7 @@ const OPTIONS: Readonly<Record<keyof PlayOptions, true>> = {
  * Runs one scenario. If the project sets `seeds`, it returns the first run that fails, or else the first run.
  * @throws WrongScenario if the input is invalid, or has several scenarios and `name` selects none
  */
-export async function play<const P extends readonly PluginDefinition[] = readonly []>(
+export async function play<const P extends readonly GivenPlugin[] = readonly []>(
   source: ScenarioSource,
   options: PlayOptions<P> = {},
 ): Promise<PlayedRun<P>> {
@@ -121,7 +124,7 @@ export async function play<const P extends readonly PluginDefinition[] = readonl
  * Runs all scenarios of a source in order, for example the cells of a `matrix`.
  * @throws WrongScenario if the input is invalid
  */
-export async function playAll<const P extends readonly PluginDefinition[] = readonly []>(
+export async function playAll<const P extends readonly GivenPlugin[] = readonly []>(
   source: ScenarioSource,
   options: PlayOptions<P> = {},
 ): Promise<PlayedRun<P>[]> {
@@ -131,7 +134,7 @@ export async function playAll<const P extends readonly PluginDefinition[] = read
   });
 }
 
-async function runAll<P extends readonly PluginDefinition[]>(
+async function runAll<P extends readonly GivenPlugin[]>(
   scenarios: readonly ScenarioModel[],
   loaded: Loaded,
   options: PlayOptions<P>,
@@ -151,16 +154,16 @@ async function runAll<P extends readonly PluginDefinition[]>(
 }
 
 interface Loaded extends Pick<LoadedFiles, 'scenarios' | 'sources' | 'registries' | 'warnings'> {
-  readonly plugins: PluginSource;
+  readonly plugins: GivenPlugins;
   readonly settings: DecidingSettings;
 }
 
 async function load(
   source: ScenarioSource,
-  options: PlayOptions<readonly PluginDefinition[]>,
+  options: PlayOptions<readonly GivenPlugin[]>,
 ): Promise<Loaded> {
   checkOptions(options, OPTIONS);
-  const { plugins: pluginObjects = [], executor, folder = process.cwd(), timeoutMs = 1 } = options;
+  const { plugins: given = [], executor, folder = process.cwd(), timeoutMs = 1 } = options;
   if (typeof timeoutMs !== 'number' || !(timeoutMs > 0)) {
     throw new RangeError(`\`${timeoutMs}\` is not a valid timeoutMs; use a number above 0`);
   }
@@ -170,15 +173,15 @@ async function load(
       `\`${strictLevel}\` is not a valid strictLevel; use the number ${STRICT_LEVEL_CHOICES}`,
     );
   }
-  if (executor === 'threads' && pluginObjects.length > 0) {
+  if (executor === 'threads' && given.length > 0) {
     const why = 'plugin objects cannot be sent to other threads';
     throw new WrongScenario(
       `${why}; add the plugins to the cluster file, or use the executor \`inline\``,
     );
   }
   const { name, text } = await readSource(source, options.cluster, folder);
-  const plugins = pluginObjects.length > 0 ? pluginSourceFor(pluginObjects) : IMPORT_SOURCE;
-  const isAsOnCommandLine = text === undefined && pluginObjects.length === 0;
+  const plugins = new GivenPlugins(given);
+  const isAsOnCommandLine = text === undefined && given.length === 0;
   const config = options.config ?? (isAsOnCommandLine ? undefined : false);
   const settings = await resolveSettings(options, config, folder);
   const texts = text === undefined ? undefined : new Map([[name, text]]);
@@ -186,7 +189,7 @@ async function load(
     [name],
     {
       cwd: folder,
-      plugins,
+      plugins: plugins.source(),
       texts,
       params: stringifyParams(options.params ?? {}),
       ...loadSettingsOf(settings),
@@ -205,20 +208,10 @@ async function load(
   throw new WrongScenario(`there is no scenario \`${options.name}\`; the scenarios are ${names}`);
 }
 
-/** @throws WrongScenario if a plugin is invalid */
-function pluginSourceFor(pluginObjects: readonly PluginDefinition[]): PluginSource {
-  try {
-    return objectPluginSource(pluginObjects);
-  } catch (error) {
-    if (!(error instanceof QuorateError)) throw error;
-    throw new WrongScenario(`${error.message}. ${error.hint}`);
-  }
-}
-
 /** Resolves when the most recently queued inline run has finished. Used to serialize inline runs. */
 let lastInlineRun: Promise<unknown> = Promise.resolve();
 
-async function runOne<P extends readonly PluginDefinition[]>(
+async function runOne<P extends readonly GivenPlugin[]>(
   scenario: ScenarioModel,
   seed: number,
   { sources, registries, plugins, warnings, settings }: Loaded,
@@ -234,13 +227,17 @@ async function runOne<P extends readonly PluginDefinition[]>(
   if (real && options.allowCommands !== true)
     throw new QuorateError('services/not-allowed', { name: real.name });
   const executor = real ? 'inline' : chosen;
+  const registry = registries.get(scenario.cluster);
+  const hasUserClient = (registry?.plugins ?? []).some(
+    ({ name, writes }) => writes?.attempt && !areBuiltIn([name]),
+  );
   const start = () =>
     runAndSettle({
       scenario,
       seed,
       settings,
-      objects: options.plugins ?? [],
       plugins,
+      hasUserClient,
       // With `threads`, the user's code must stay out of the test's thread in replays too.
       run: (model, variant) =>
         runWithTimeout(model, { ...variant, seed, executor }, options.timeoutMs),
@@ -251,7 +248,7 @@ async function runOne<P extends readonly PluginDefinition[]>(
   const { seedLimits } = scenario;
   const result = judge({ ...settled, ...(isSweep(settings) && { seedLimits }) });
   await prepareWidths(JSON.stringify(result), ...sources.values());
-  const events = registries.get(scenario.cluster)?.events.keys() ?? [];
+  const events = registry?.events.keys() ?? [];
   const replay = result.failureOfSeeds ? 'play(…)' : `play(…, { seed: ${seed} })`;
   const failure = result.failure && { ...result.failure, replay };
   return new PlayedRun<P>({
@@ -260,7 +257,7 @@ async function runOne<P extends readonly PluginDefinition[]>(
     calls,
     kinds: [...events],
     warnings: [...warnings, ...warnOfMistakes(result)],
-    notes: noteSharedMemory(options.plugins ?? [], scenario),
+    notes: noteSharedMemory(plugins.definitions, scenario),
     inputs: [sources, scenario, ...(result.realProcesses ? [inheritedSecrets(), result] : [])],
     readFile: (file) => sources.get(file),
   });

@@ -1,6 +1,6 @@
 /** A finished run of a scenario: its result, its events, and its report. */
 
-import type { PluginDefinition, TraceEvent } from '../../core/plugin/declarations/define.ts';
+import type { TraceEvent } from '../../core/plugin/declarations/define.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
@@ -15,6 +15,7 @@ import { NOT_MODELLED_FAILURE } from '../../core/scenario/fails.ts';
 import type { Failure, ScenarioResult, StepResult } from '../../core/scenario/result.ts';
 import { type CallQuery, queryCalls } from './calls.ts';
 import type { EventsOf, PlayedEvent } from './events.ts';
+import type { GivenPlugin } from './object-plugins.ts';
 
 /** Options for the report. Default: no colours and unlimited width. */
 export interface DrawOptions {
@@ -47,7 +48,7 @@ export class UnexpectedResult extends Error {
   }
 }
 
-export class PlayedRun<P extends readonly PluginDefinition[] = readonly []> {
+export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
   /** The data that reporters get, but with secrets unmasked, so that tests can assert on any output. */
   readonly result: ScenarioResult;
   /** All events of the run in merged order. */

@@ -55,7 +55,7 @@ export const PLUGIN_ERRORS = {
   },
   'plugin/not-repeatable': {
     message: 'the verdict needs a replay, but the run cannot be repeated: {why}',
-    hint: 'Keep the state of a stub in local variables, use no real clock or randomness, or load the plugin from a file.',
+    hint: 'Pass a factory that creates the plugin and all its state, as in `plugins: [() => makeStub()]`, and use no real clock or randomness.',
   },
   'plugin/same-name': {
     message: 'two plugins have the name `{name}`',

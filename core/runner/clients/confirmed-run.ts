@@ -29,7 +29,7 @@ const NOTE = 'check/serving-unconfirmed';
 const MAX_FIRST_SERVERS = 4;
 
 interface ConfirmedResult extends SimulationResult {
-  /** Undefined if no client was asked. */
+  /** Undefined if no check needed a client. */
   readonly clientFindings?: ClientFindings;
 }
 
@@ -90,12 +90,17 @@ async function simulateWith(
   { changes, notes }: ClientFindings,
   scenario: ScenarioModel,
   options: SimulationOptions,
-): Promise<SimulationResult> {
+): Promise<ConfirmedResult> {
+  let evidence!: ClientEvidence;
   const run = await simulate(scenario, {
     ...options,
-    onRunnerCreated: (runner) => runner.clientEvidence.schedule(changes),
+    onRunnerCreated(runner) {
+      evidence = runner.clientEvidence;
+      evidence.schedule(changes);
+    },
   });
-  return { ...run, result: { ...run.result, vacuous: [...run.result.vacuous, ...notes] } };
+  const result = { ...run.result, vacuous: [...run.result.vacuous, ...notes] };
+  return { ...run, result, ...(evidence.isNeeded && { clientFindings: { changes, notes } }) };
 }
 
 /** A run with real hosts, external clients or a user at the keyboard cannot be replayed. */

@@ -2,6 +2,7 @@
 
 import { type Runtime, Session } from 'node:inspector';
 import { pathToFileURL } from 'node:url';
+import { types } from 'node:util';
 import { runInThisContext } from 'node:vm';
 import { getOrCreate } from '../../../core/base/util/maps.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
@@ -71,9 +72,16 @@ export class Inspector {
   /** Undefined for a function without source code. */
   authorOf(target: object): Author | undefined {
     return getOrCreate(this.authors, target, () => {
-      const location = slotIn(this.inspect(target), 'FunctionLocation')?.value;
-      return location && authorOfScript(this.urlOf(location.scriptId));
+      const url = this.urlOf(target);
+      return url === undefined ? undefined : authorOfScript(url);
     });
+  }
+
+  /** The URL of a function's script. Undefined for a function without source code. */
+  urlOf(target: object): string | undefined {
+    const location = slotIn(this.inspect(target), 'FunctionLocation')?.value;
+    urlsByScript ??= trackScripts();
+    return location && (urlsByScript.get(location.scriptId) ?? '');
   }
 
   /** Returns a function's position in its script, and the scopes around it: innermost first, without the global one. */
@@ -101,15 +109,23 @@ export class Inspector {
     return names.map((name) => this.toLocal(slotIn(properties, name))) as Partial<T>;
   }
 
+  /** An object and its prototypes. Each proxy is replaced by its target, so that reading them triggers no trap. */
+  chainOf(value: object | null | undefined): object[] {
+    if (!value) return [];
+    if (types.isProxy(value)) return this.chainOf(this.slotsOf<[object]>(value, ['Target'])[0]);
+    return [value, ...this.chainOf(Object.getPrototypeOf(value))];
+  }
+
+  /** Reads a property without calling a getter or a trap. */
+  peek(value: object, key: PropertyKey): unknown {
+    const owner = this.chainOf(value).find((link) => Object.hasOwn(link, key));
+    return owner && Object.getOwnPropertyDescriptor(owner, key)?.value;
+  }
+
   private inspect(target: object): Properties {
     this.slot.value = target;
     const { result } = this.post('Runtime.evaluate', { expression: `${SLOT}.value` });
     return this.propertiesOf(result as Runtime.RemoteObject);
-  }
-
-  private urlOf(script: string): string {
-    urlsByScript ??= trackScripts();
-    return urlsByScript.get(script) ?? '';
   }
 
   private toLocal(remote: Runtime.RemoteObject | undefined): unknown {

@@ -30,7 +30,10 @@ export function isSelfContainedMock(target: object): boolean {
 /** A stand-in for a mock of node:test, Jest or Vitest 3, which gives the same answers and records nothing. */
 export function mockRecipe(target: object, inspector: Inspector): Recipe | undefined {
   if (types.isProxy(target)) return nodeMockRecipe(target, inspector);
-  const { getMockImplementation } = target as Mock;
+  const getMockImplementation = inspector.peek(
+    target,
+    'getMockImplementation',
+  ) as Mock['getMockImplementation'];
   if (!getMockImplementation || isSelfContainedMock(target)) return undefined;
   const { mocker, implementation, onceImplementations } = mockVariables(
     getMockImplementation,
@@ -47,7 +50,12 @@ function mockVariables(method: object, inspector: Inspector): MockVariables {
   return Object.assign({}, ...scopes.map(({ variables }) => variables).reverse());
 }
 
-function nodeMockRecipe({ mock }: Mock, inspector: Inspector): Recipe | undefined {
+function nodeMockRecipe(proxy: Mock, inspector: Inspector): Recipe | undefined {
+  const [handler] = inspector.slotsOf<[object]>(proxy, ['Handler']);
+  const trap = handler && inspector.peek(handler, 'get');
+  // Reading `mock` calls the trap, which must therefore be Node's own.
+  if (!trap || !inspector.urlOf(trap)?.startsWith('node:')) return undefined;
+  const { mock } = proxy;
   const fields = mock && inspector.privateFieldsOf(mock);
   if (!fields?.has('#implementation')) return undefined;
   return standIn(

@@ -2,42 +2,52 @@
 
 import { types } from 'node:util';
 import type { Inspector } from './inspector.ts';
-import { propertiesOf, publicName, type Recipe, withProperties } from './recipe.ts';
+import { isClass, propertiesOf, type Recipe, unchanged, withProperties } from './recipe.ts';
 
-/** Undefined for an object that must be shared, such as a promise, a `WeakMap` or one of the simulator's. */
+const VALUE_TYPES: readonly unknown[] = ['TextDecoder', 'TextEncoder', 'URL'];
+
+/** Undefined for an object that cannot be copied, such as a promise, a generator or a `WeakMap`. */
 export function objectRecipe(value: object, inspector: Inspector): Recipe | undefined {
   if (types.isProxy(value)) return wrapperRecipe(value, inspector);
   if (types.isTypedArray(value)) return typedArrayRecipe(value);
-  const contents = contentsRecipe(value);
+  const tag = inspector.peek(value, Symbol.toStringTag);
+  if (VALUE_TYPES.includes(tag)) return unchanged(value);
+  const contents = contentsRecipe(value, tag);
   if (!contents) return undefined;
   const prototype: object | null = Object.getPrototypeOf(value);
-  const type = prototype && Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value;
+  const type = constructorOf(prototype);
   const author = type && inspector.authorOf(type);
-  if (author === 'quorate') return undefined;
+  if (author === 'quorate') return unchanged(value);
   const privateFields = author ? inspector.privateFieldsOf(value) : new Map<string, unknown>();
   // A library's class is not copied, and its methods reject an object without their private fields.
   if (author === 'library' && privateFields.size > 0) return undefined;
 
-  const properties = propertiesOf(value);
-  for (const [name, field] of privateFields)
-    properties[publicName(name)] = { value: field, writable: true };
+  const keepsPrototype = type && author !== 'user';
   const instance: Recipe = {
-    parts: [...contents.parts, type, ...(type && author !== 'user' ? [] : [prototype])],
+    parts: [...contents.parts, ...(keepsPrototype ? [] : [isClass(type) ? type : prototype])],
     create: contents.create,
     fill(copy, copyOf) {
       contents.fill?.(copy, copyOf);
-      Object.setPrototypeOf(copy, isClass(type) ? copyOf(type).prototype : copyOf(prototype));
+      if (keepsPrototype) Object.setPrototypeOf(copy, prototype);
+      else Object.setPrototypeOf(copy, isClass(type) ? copyOf(type).prototype : copyOf(prototype));
     },
   };
-  return withProperties(instance, properties);
+  return withProperties(instance, propertiesOf(value, privateFields));
 }
 
-function isClass(type: object | undefined): boolean {
-  return Boolean(type) && Object.getOwnPropertyDescriptor(type, 'prototype')?.writable === false;
+function constructorOf(prototype: object | null): object | undefined {
+  if (!prototype || types.isProxy(prototype)) return undefined;
+  return Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value;
 }
 
 /** What an object holds beside its properties. */
-function contentsRecipe(value: object): Recipe | undefined {
+function contentsRecipe(value: object, tag: unknown): Recipe | undefined {
+  if (types.isNativeError(value)) return { parts: [], create: () => new Error() };
+  if (types.isRegExp(value)) return { parts: [], create: () => new RegExp(value) };
+  if (types.isDate(value)) {
+    const time = value.getTime();
+    return { parts: [time], create: () => new Date(time) };
+  }
   if (Array.isArray(value)) return { parts: [], create: () => [] };
   if (types.isMap(value)) {
     const entries = [...value];
@@ -59,7 +69,7 @@ function contentsRecipe(value: object): Recipe | undefined {
       },
     };
   }
-  const isOrdinary = Object.prototype.toString.call(value) === '[object Object]';
+  const isOrdinary = tag === undefined && !types.isBoxedPrimitive(value);
   const isGlobal = [globalThis, process.env, Object.prototype].includes(value);
   return isOrdinary && !isGlobal ? { parts: [], create: () => ({}) } : undefined;
 }
@@ -68,7 +78,7 @@ function typedArrayRecipe(value: object): Recipe {
   // All typed arrays inherit this method. A Buffer's own `slice` would share its memory.
   const { slice } = Uint8Array.prototype;
   const saved = slice.call(value);
-  return { parts: [], create: () => slice.call(saved) };
+  return { parts: [Buffer.from(saved.buffer).toString('latin1')], create: () => slice.call(saved) };
 }
 
 /** Undefined unless the value is a proxy or a bound function. */

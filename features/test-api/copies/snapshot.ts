@@ -1,21 +1,41 @@
 /**
  * Copies plugin objects with everything that they can reach, including the variables that their functions have captured.
- * What cannot be copied is shared. A copy may behave differently, so callers must compare traces.
+ * It exists only for released tests that pass a bare object, which is deprecated.
+ *
+ * A copy reports each `Flaw` before it takes effect. Equal traces cannot replace that: a role may first look up its
+ * copied key in a shared `WeakSet` five minutes after the reported run has ended, and then miss it.
  */
 
+import { types } from 'node:util';
 import { FunctionRecipes } from './functions.ts';
 import { Inspector } from './inspector.ts';
 import { mockRecipe } from './mocks.ts';
 import { objectRecipe, wrapperRecipe } from './objects.ts';
-import type { CopyOf, Recipe } from './recipe.ts';
+import { type CopyOf, isObject, type Recipe } from './recipe.ts';
 
 /** Bounds the time that a large fixture costs. The objects nearest to the root come first. */
 const MAX_OBJECTS = 20_000;
 
-/** Returns a function that creates a new copy of `root` as it is now. */
-export function takeSnapshot<T extends object>(root: T): () => T {
+interface Snapshot<T> {
+  /** Creates a copy of the root as it was. */
+  copy(onFlaw: CopyOf['onFlaw']): T;
+  /** Whether any part of the root that can be copied is different now. */
+  hasChanged(): boolean;
+}
+
+export function takeSnapshot<T extends object>(root: T): Snapshot<T> {
   const recipes = readRecipes(root);
-  return () => createCopier(recipes)(root);
+  return {
+    copy: (onFlaw) => createCopier(recipes, onFlaw)(root),
+    hasChanged() {
+      const [before, now] = [partsOf(recipes), partsOf(readRecipes(root))];
+      return now.length !== before.length || now.some((part, at) => !Object.is(part, before[at]));
+    },
+  };
+}
+
+function partsOf(recipes: ReadonlyMap<unknown, Recipe>): unknown[] {
+  return [...recipes.values()].flatMap(({ parts }) => parts);
 }
 
 function readRecipes(root: object): Map<unknown, Recipe> {
@@ -26,7 +46,9 @@ function readRecipes(root: object): Map<unknown, Recipe> {
   const holders = new Map<object, object>([[root, root]]);
   try {
     for (const [value, holder] of holders) {
-      if (Array.isArray(value) && value.length > MAX_OBJECTS) continue;
+      // A module already has its recipe.
+      if (recipes.has(value)) continue;
+      if (!types.isProxy(value) && Array.isArray(value) && value.length > MAX_OBJECTS) continue;
       const recipe =
         typeof value === 'function'
           ? (mockRecipe(value, inspector) ??
@@ -44,13 +66,14 @@ function readRecipes(root: object): Map<unknown, Recipe> {
   return recipes;
 }
 
-function createCopier(recipes: ReadonlyMap<unknown, Recipe>): CopyOf {
+function createCopier(recipes: ReadonlyMap<unknown, Recipe>, onFlaw: CopyOf['onFlaw']): CopyOf {
   const copies = new Map<unknown, object>();
   // A queue in place of recursion, which a long linked list would overflow.
   const unfilled: (() => void)[] = [];
   let depth = 0;
-  return function copyOf<T>(value: T): T {
+  function copyOf<T>(value: T): T {
     const recipe = recipes.get(value);
+    if (!recipe && isObject(value)) onFlaw('shared');
     if (!recipe) return value;
     if (copies.has(value)) return copies.get(value) as T;
     depth++;
@@ -60,9 +83,7 @@ function createCopier(recipes: ReadonlyMap<unknown, Recipe>): CopyOf {
     while (depth === 1 && unfilled.length > 0) unfilled.pop()!();
     depth--;
     return copy as T;
-  };
-}
-
-function isObject(value: unknown): value is object {
-  return Object(value) === value;
+  }
+  copyOf.onFlaw = onFlaw;
+  return copyOf;
 }

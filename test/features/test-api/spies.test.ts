@@ -211,12 +211,25 @@ test('runs that start together may share a spy', async () => {
 test('an object whose copy behaves differently is replayed itself', async () => {
   const key = {};
   const names = new WeakMap([[key, 'known']]);
-  const plugins = [pager(() => names.get(key))];
+  const plugins = [slowPager(() => names.get(key))];
   const page = { ...PAGE, expect: 'known' };
   (await play({ cluster, timeline: [page, SERVING] }, { plugins })).expectPassed();
   const run = await play({ cluster, timeline: [page, UNRESOLVABLE, SERVING] }, { plugins });
   expect(run.expectFailed().actual).toContain(CLIENT_FAILED);
 });
+
+/** The command also sleeps, so that no recording can stand in for it. */
+function slowPager(onPage: () => unknown) {
+  const main = async (sys: System) => {
+    await sys.sleep(1);
+    sys.print(`${onPage()}`);
+  };
+  return definePlugin({
+    name: 'pager',
+    summary: 'Pages',
+    commands: { page: { summary: 'Pages', usage: 'page', main } },
+  });
+}
 
 test.each([
   ['`cluster: serving`', [SERVING]],
@@ -224,7 +237,150 @@ test.each([
 ])('%s gets no verdict from replays that differ from the run', async (_, steps) => {
   vi.stubGlobal('answers', ['only the first time']);
   onTestFinished(() => void vi.unstubAllGlobals());
-  const plugins = [pager(() => Reflect.get(globalThis, 'answers').pop())];
+  const plugins = [slowPager(() => Reflect.get(globalThis, 'answers').pop())];
   const playing = play({ cluster, timeline: [PAGE, ...steps] }, { plugins, strictLevel: 3 });
   await expect(playing).rejects.toMatchObject({ code: 'plugin/not-repeatable' });
+});
+
+class Pages {
+  calls = 0;
+
+  spy(): Spy {
+    return [() => this.calls++, () => this.calls];
+  }
+}
+
+function eventTarget(): Spy {
+  const [call, count] = counter();
+  const target = new EventTarget();
+  target.addEventListener('page', call);
+  return [() => target.dispatchEvent(new Event('page')), count];
+}
+
+function globalList(): Spy {
+  const pages: number[] = [];
+  vi.stubGlobal('pages', pages);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  return [() => Reflect.get(globalThis, 'pages').push(1), () => pages.length];
+}
+
+test.each<[string, () => Spy]>([
+  ['an iterator', (all = [0, 1, 2].values()) => [() => all.next().value, () => all.next().value!]],
+  ['an event target', eventTarget],
+  ['a global', globalList],
+  ['the `this` of a method', () => new Pages().spy()],
+])('a recording stands in for a command that counts in %s', async (_, createSpy) => {
+  const [call, count] = createSpy();
+  const options = { plugins: [pager(call)], strictLevel: 3 } as const;
+  (await play({ cluster, timeline: [PAGE, DELAY, LED, SERVING] }, options)).expectPassed();
+  const run = await play({ cluster, timeline: [PAGE, UNRESOLVABLE, SERVING] }, options);
+  expect(run.expectFailed().actual).toContain(CLIENT_FAILED);
+  expect(count()).toBe(2);
+});
+
+test('a call that the recording lacks is not guessed', async () => {
+  const answers = ['calm', 'kill'];
+  const job = { host: 'm1', run: 'sleep 5 && page | grep kill && pkill -9 java &' };
+  const timeline = [{ ...PAGE, host: 'm1' }, job, LED];
+  const run = await play(
+    { cluster, timeline },
+    { plugins: [pager(() => answers.shift())], strictLevel: 2 },
+  );
+  expect([run.failure?.by, answers]).toEqual(['check/harm-pending', ['kill']]);
+});
+
+test('words in a string do not change what a spy sees', async () => {
+  let calls = 0;
+  const plugins = [slowPager(() => `Check this. Then import(${++calls}).`)];
+  (
+    await play({ cluster, timeline: [PAGE, DELAY, LED, SERVING] }, { plugins, strictLevel: 3 })
+  ).expectPassed();
+  expect(calls).toBe(1);
+});
+
+test('reading an object triggers no trap of a proxy', async () => {
+  const trap = vi.fn();
+  const traps = { get: trap, getOwnPropertyDescriptor: trap, getPrototypeOf: trap, ownKeys: trap };
+  const settings = new Proxy({}, traps);
+  const others = [new Proxy([], traps), new Proxy(() => {}, traps), Object.create(settings)];
+  const plugins = [slowPager(() => [typeof settings, others.length])];
+  (await play({ cluster, timeline: [PAGE, SERVING] }, { plugins })).expectPassed();
+  expect(trap).not.toHaveBeenCalled();
+});
+
+test('an object with its own client is not judged by replays that start from other state', async () => {
+  let starts = 0;
+  const main = (sys: System) => {
+    starts++;
+    sys.state('up');
+    return sys.forever();
+  };
+  const store = definePlugin({
+    name: 'store',
+    summary: 'Rejects writes until it restarts',
+    roles: { Store: { summary: 'Stores', states: ['up'], main } },
+    writes: {
+      check: () => ({ holds: true, saw: 'it runs' }),
+      attempt: async () => ({ holds: starts > 1, saw: 'read-only' }),
+    },
+  });
+  const hosts = { ...cluster.hosts, s1: { roles: ['Store'] } };
+  const run = await play({ cluster: { hosts }, timeline: [SERVING] }, { plugins: [store] });
+  expect(run.expectFailed().actual).toContain('read-only');
+});
+
+test('an object that the run has changed is not trusted in place of a flawed copy', async () => {
+  const playWith = (crashes: number) => {
+    const seen = new WeakSet();
+    const main = async (sys: System) => {
+      seen.add(sys);
+      const isDoomed = crashes-- > 0;
+      sys.state('up');
+      await sys.sleep(300_000);
+      return isDoomed ? 1 : sys.forever();
+    };
+    const roles = { Store: { summary: 'Stores', states: ['up'], main } };
+    const plugins = [definePlugin({ name: 'store', summary: 'Stores', roles })];
+    const hosts = { s1: { roles: ['Store'] }, c1: {} };
+    const timeline = [
+      { fault: 'partition', between: ['s1', 'c1'] },
+      { expect: { role: 'Store', host: 's1', is: 'up' } },
+    ];
+    return play({ cluster: { hosts }, timeline }, { plugins, strictLevel: 3 });
+  };
+  (await playWith(0)).expectPassed();
+  await expect(playWith(1)).rejects.toMatchObject({ code: 'plugin/not-repeatable' });
+});
+
+test("another plugin's client does not try a flawed copy", async () => {
+  const user = {};
+  const banned = new WeakSet([user]);
+  const main = (sys: System) => {
+    sys.net.listen(80, (connection) => connection.write(Uint8Array.of(Number(banned.has(user)))));
+    return sys.forever();
+  };
+  const gate = definePlugin({
+    name: 'gate',
+    summary: 'Admits',
+    roles: { Gate: { summary: 'Admits', states: [], main } },
+  });
+  const client = definePlugin({
+    name: 'visitor',
+    summary: 'Visits',
+    roles: { Visitor: { summary: 'Idles', states: [], main: (sys) => sys.forever() } },
+    writes: {
+      check: () => ({ holds: true, saw: 'it runs' }),
+      attempt: (sys) =>
+        sys.promise((resolve) => {
+          sys.net.connect('s1', 80).onData = ([isBanned]) =>
+            resolve({ holds: !isBanned, saw: 'banned' });
+        }),
+    },
+  });
+  const scenario = {
+    cluster: { hosts: { s1: { roles: ['Gate', 'Visitor'] } } },
+    timeline: [{ wait: '2s' }, SERVING],
+  };
+  const run = await play(scenario, { plugins: [gate, client] });
+  expect(run.expectFailed().actual).toContain('banned');
 });

@@ -9,7 +9,7 @@ import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts'
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { Failure, ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
-import { objectPluginSource } from '../../../features/test-api/object-plugins.ts';
+import { GivenPlugins } from '../../../features/test-api/object-plugins.ts';
 import {
   applyClusterLayers,
   requireFirstScenario,
@@ -44,13 +44,13 @@ function service(name: string, role: string, more: object = {}) {
 
 /** `deskStart` is the step that starts the desks. */
 function pluginsWith(deskStart: object) {
-  return objectPluginSource([
+  return new GivenPlugins([
     service('store', 'Store', { running: () => [{ host: 'a', run: 'echo store' }] }),
     service('desk', 'Desk', {
       service: { name: 'Desks', workers: ['Desk', 'Clerk'] },
       running: () => [deskStart],
     }),
-  ]);
+  ]).source();
 }
 
 const PLUGINS = pluginsWith({ host: 'a', run: 'echo desk' });
