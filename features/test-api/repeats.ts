@@ -1,10 +1,4 @@
-/**
- * Makes sure that replays are about the reported run, whatever state the test's plugins keep.
- *
- * A replay counts only if its plugins have first reproduced the trace of that run. If they may keep state, the replay
- * must also give the same trace twice, and they must reproduce the run again afterwards. For example, a stub that
- * crashes only once, and remembers that outside its factory, would otherwise look healthy in all later replays.
- */
+/** Makes sure that replays are about the reported run, whatever state the test's plugins keep. */
 
 import { msg } from '../../core/base/errors/message.ts';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
@@ -12,6 +6,7 @@ import type { PluginSource } from '../../core/plugin/loading/loader.ts';
 import type { ClientFindings } from '../../core/runner/clients/confirmation.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import { SILENT } from '../../core/runner/plugin-console.ts';
+import type { Replayer } from '../../core/runner/replay/replay.ts';
 import type { RunReport } from '../../core/runner/run.ts';
 
 export type RunVariant = Pick<
@@ -19,16 +14,20 @@ export type RunVariant = Pick<
   'plugins' | 'ofSweep' | 'collect' | 'replays' | 'clientFindings' | 'silentUntilUs'
 >;
 
-export type Run = (variant: RunVariant) => Promise<RunReport>;
-export type Simulate = (plugins: PluginSource) => Promise<RunReport>;
+type ReplayRequest = Parameters<Replayer>[0];
 
-/** Provides the plugins of replays. */
-export interface StandIn {
-  /** Whether the test's own code runs, which could carry state from one simulation to the next. */
-  readonly mayKeepState: boolean;
-  /** Returns undefined if the stand-in gave up, because it could not tell what the original would do. */
-  attempt(simulate: Simulate): Promise<RunReport | undefined>;
+/** What can be done with one scenario and seed. */
+export interface Simulations {
+  run(variant: RunVariant): Promise<RunReport>;
+  replay(request: ReplayRequest, plugins: PluginSource): Promise<RunReport>;
+  /** Applies the strict rules, which may ask for replays. */
+  settle(
+    report: RunReport,
+    replay: (request: ReplayRequest) => Promise<RunReport>,
+  ): Promise<RunReport>;
 }
+
+export const COLLECTED = { trace: true, calls: { isUnmasked: true } } as const;
 
 /** With these, a run asks no client, and is a single simulation. */
 export const NO_FINDINGS: ClientFindings = { changes: [], notes: [] };
@@ -40,53 +39,40 @@ export class TimedOut extends Error {
   }
 }
 
-export class Repeats {
-  private readonly isFaithful = new Map<StandIn, boolean>();
-
-  constructor(
-    private readonly run: Run,
-    private report: RunReport,
-  ) {}
-
-  /** Runs the scenario with clients. Later replays are about the run that it returns. */
-  async askClients(standIns: readonly StandIn[], simulate: Simulate): Promise<RunReport> {
-    this.report = await this.withFirstFaithful(standIns, async (standIn) => {
-      const asked = await standIn.attempt(simulate);
-      if (!asked || !standIn.mayKeepState) return asked;
-      return (await this.reproduces(standIn, asked)) ? asked : undefined;
-    });
-    return this.report;
-  }
-
-  replay(standIns: readonly StandIn[], simulate: Simulate): Promise<RunReport> {
-    return this.withFirstFaithful(standIns, async (standIn) => {
-      const replayed = await standIn.attempt(simulate);
-      if (!replayed || !standIn.mayKeepState) return replayed;
-      const isStable = areSame(replayed, await standIn.attempt(simulate));
-      return isStable && (await this.reproduces(standIn)) ? replayed : undefined;
-    });
-  }
-
-  async reproduces(standIn: StandIn, report = this.report): Promise<boolean> {
-    const { clientFindings = NO_FINDINGS } = report;
-    return areSame(
-      report,
-      await standIn.attempt((plugins) => this.run({ plugins, clientFindings, ...SILENT })),
-    );
-  }
-
-  private async withFirstFaithful(
-    standIns: readonly StandIn[],
-    use: (standIn: StandIn) => Promise<RunReport | undefined>,
-  ): Promise<RunReport> {
-    for (const standIn of standIns) {
-      const isFaithful = this.isFaithful.get(standIn) ?? (await this.reproduces(standIn));
-      const report = isFaithful ? await use(standIn) : undefined;
-      this.isFaithful.set(standIn, report !== undefined);
-      if (report) return report;
-    }
+/**
+ * Settles the run, with three further simulations if it needs any replay. The plugins must reproduce the run before the
+ * replays, and both the first replay and the run after them. A stub that crashes only once, and remembers that outside
+ * its factory, would otherwise look healthy. The run comes last, so a factory's last instance sees exactly that.
+ *
+ * @throws QuorateError plugin/not-repeatable
+ */
+export async function settleVerified(
+  simulations: Simulations,
+  report: RunReport,
+  plugins: PluginSource,
+): Promise<RunReport> {
+  let first: { request: ReplayRequest; replayed: RunReport } | undefined;
+  const settled = await simulations.settle(report, async (request) => {
+    if (!first) await reproduce(simulations, report, plugins);
+    const replayed = finished(await simulations.replay(request, plugins));
+    first ??= { request, replayed };
+    return replayed;
+  });
+  if (!first) return settled;
+  if (!areSame(first.replayed, await simulations.replay(first.request, plugins)))
     throw notRepeatable();
-  }
+  await reproduce(simulations, report, plugins);
+  return settled;
+}
+
+/** @throws QuorateError plugin/not-repeatable */
+export async function reproduce(
+  { run }: Simulations,
+  report: RunReport,
+  plugins: PluginSource,
+): Promise<void> {
+  const { clientFindings = NO_FINDINGS } = report;
+  if (!areSame(report, await run({ plugins, clientFindings, ...SILENT }))) throw notRepeatable();
 }
 
 /** A plugin's check leaves no trace, so the outcomes are compared too. @throws TimedOut */

@@ -122,3 +122,11 @@ test('there is no verdict if state outside the factory changes only what follows
   const playing = play({ cluster: { hosts }, timeline }, { plugins: [makeStore], strictLevel: 3 });
   await expect(playing).rejects.toMatchObject(NOT_REPEATABLE);
 });
+
+test('replays are verified once per run', async () => {
+  const pager = vi.fn(() => makePager());
+  const timeline = [...WATCHED, { host: 'c1', run: 'sleep 60 && page &' }, ...WATCHED, SERVING];
+  (await play({ cluster, timeline }, { plugins: [pager], strictLevel: 4 })).expectPassed();
+  // Verifying each replay takes 29.
+  expect(pager.mock.calls.length).toBeLessThanOrEqual(20);
+});

@@ -208,7 +208,7 @@ test('runs that start together may share a spy', async () => {
   expect(count()).toBe(2);
 });
 
-test('an object whose copy behaves differently is replayed itself', async () => {
+test('a copy finds its key in a `WeakMap`', async () => {
   const key = {};
   const names = new WeakMap([[key, 'known']]);
   const plugins = [slowPager(() => names.get(key))];
@@ -235,9 +235,9 @@ test.each([
   ['`cluster: serving`', [SERVING]],
   ['a strict rule', [DELAY, LED]],
 ])('%s gets no verdict from replays that differ from the run', async (_, steps) => {
-  vi.stubGlobal('answers', ['only the first time']);
-  onTestFinished(() => void vi.unstubAllGlobals());
-  const plugins = [slowPager(() => Reflect.get(globalThis, 'answers').pop())];
+  vi.stubEnv('PAGES', '');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const plugins = [slowPager(() => (process.env.PAGES += 'x'))];
   const playing = play({ cluster, timeline: [PAGE, ...steps] }, { plugins, strictLevel: 3 });
   await expect(playing).rejects.toMatchObject({ code: 'plugin/not-repeatable' });
 });
@@ -310,6 +310,7 @@ test('reading an object triggers no trap of a proxy', async () => {
 
 test('an object with its own client is not judged by replays that start from other state', async () => {
   let starts = 0;
+  const attempt = vi.fn(async () => ({ holds: starts > 1, saw: 'read-only' }));
   const main = (sys: System) => {
     starts++;
     sys.state('up');
@@ -321,15 +322,16 @@ test('an object with its own client is not judged by replays that start from oth
     roles: { Store: { summary: 'Stores', states: ['up'], main } },
     writes: {
       check: () => ({ holds: true, saw: 'it runs' }),
-      attempt: async () => ({ holds: starts > 1, saw: 'read-only' }),
+      attempt,
     },
   });
   const hosts = { ...cluster.hosts, s1: { roles: ['Store'] } };
   const run = await play({ cluster: { hosts }, timeline: [SERVING] }, { plugins: [store] });
   expect(run.expectFailed().actual).toContain('read-only');
+  expect(attempt).toHaveBeenCalled();
 });
 
-test('an object that the run has changed is not trusted in place of a flawed copy', async () => {
+test('a role that exits only after its first start fails', async () => {
   const playWith = (crashes: number) => {
     const seen = new WeakSet();
     const main = async (sys: System) => {
@@ -349,10 +351,10 @@ test('an object that the run has changed is not trusted in place of a flawed cop
     return play({ cluster: { hosts }, timeline }, { plugins, strictLevel: 3 });
   };
   (await playWith(0)).expectPassed();
-  await expect(playWith(1)).rejects.toMatchObject({ code: 'plugin/not-repeatable' });
+  (await playWith(1)).expectFailed();
 });
 
-test("another plugin's client does not try a flawed copy", async () => {
+test("another plugin's client is refused by a copy as by the original", async () => {
   const user = {};
   const banned = new WeakSet([user]);
   const main = (sys: System) => {
@@ -383,4 +385,14 @@ test("another plugin's client does not try a flawed copy", async () => {
   };
   const run = await play(scenario, { plugins: [gate, client] });
   expect(run.expectFailed().actual).toContain('banned');
+});
+
+test('a spy with an iterator misses the steps after clients fail, and gets its iterator back', async () => {
+  const all = [0, 1, 2].values();
+  const [call, count] = counter();
+  const plugins = [slowPager(() => [call(), typeof all.next()])];
+  (
+    await play({ cluster, timeline: [PAGE, UNRESOLVABLE, SERVING, PAGE] }, { plugins })
+  ).expectFailed();
+  expect([count(), Reflect.ownKeys(all)]).toEqual([1, []]);
 });

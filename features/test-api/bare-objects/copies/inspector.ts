@@ -4,8 +4,8 @@ import { type Runtime, Session } from 'node:inspector';
 import { pathToFileURL } from 'node:url';
 import { types } from 'node:util';
 import { runInThisContext } from 'node:vm';
-import { getOrCreate } from '../../../core/base/util/maps.ts';
-import { compiledModule } from '../../../core/workers/compiled.ts';
+import { getOrCreate } from '../../../../core/base/util/maps.ts';
+import { compiledModule } from '../../../../core/workers/compiled.ts';
 
 /** The inspector reaches values only through expressions, so they are passed in this global. */
 const SLOT = '__quorateInspected';
@@ -54,6 +54,15 @@ function trackScripts(): ReadonlyMap<string, string> {
   return urls;
 }
 
+export function withInspector<T>(use: (inspector: Inspector) => T): T {
+  const inspector = new Inspector();
+  try {
+    return use(inspector);
+  } finally {
+    inspector.close();
+  }
+}
+
 export class Inspector {
   private readonly session = new Session();
   private readonly slot: { value?: unknown } = {};
@@ -92,7 +101,7 @@ export class Inspector {
     const scopes = (list ? this.propertiesOf(list).result : []).flatMap(({ value }) => {
       if (!value?.objectId || value.description === 'Global') return [];
       const variables = initializedVariables((this.toLocal(value) as { object: Variables }).object);
-      const name = [location.scriptId, value.description, ...Object.keys(variables)].join(' ');
+      const name = [location?.scriptId, value.description, ...Object.keys(variables)].join(' ');
       return { name, variables };
     });
     return { position: JSON.stringify(location), scopes };

@@ -2,21 +2,35 @@
 
 import { types } from 'node:util';
 
-/**
- * Why a copy may behave differently from its original:
- * - `shared`: it is about to use a value that cannot be copied, such as a generator, and might modify it;
- * - `guessed`: it assigns to a variable that another function may or may not share.
- */
-export type Flaw = 'shared' | 'guessed';
+/** What copies did, which decides afterwards whether they behaved like their original. */
+export class Usage {
+  /** The values that they used without copying them. */
+  readonly shared = new Set<unknown>();
+  /** The keys of variables. */
+  readonly read = new Set<string>();
+  readonly assigned = new Set<string>();
+  /** Whether they assigned to a variable of a twin: a scope that equals another, and may be the same one. */
+  hasGuessed = false;
+  /** Those variables, in the latest copy. */
+  twins: { readonly key: string; read(): unknown }[] = [];
+  /** Whether they needed something that the snapshot could not provide. */
+  hasStrayed = false;
+
+  constructor(readonly joinsTwins = false) {}
+}
 
 export interface CopyOf {
   <T>(value: T): T;
-  onFlaw(flaw: Flaw): void;
+  readonly usage: Usage;
 }
 
 export interface Recipe {
   /** The values that the object refers to. */
   readonly parts: readonly unknown[];
+  /** The values that must not be copied, because code that is not copied uses them. Nor must anything that they reach. */
+  readonly pinned?: readonly unknown[];
+  /** The variables that a function names, by their keys. */
+  readonly variables?: ReadonlyMap<string, unknown>;
   create(copyOf: CopyOf): object;
   /** Separate from `create`, because objects can refer to each other. */
   fill?(copy: object, copyOf: CopyOf): void;
@@ -27,13 +41,18 @@ export function unchanged(value: object): Recipe {
   return { parts: [], create: () => value };
 }
 
+/** For a value that cannot be copied. Copies can use it for as long as its parts stay the same. */
+export function shared(value: object, parts: readonly unknown[]): Recipe {
+  return { parts, pinned: [value], create: () => value };
+}
+
 /** The recipe of an object that `create` returns without its properties. Getters are copied, and never called. */
 export function withProperties(base: Recipe, properties: PropertyDescriptorMap): Recipe {
   const keys = Reflect.ownKeys(properties);
   const values = keys.flatMap((key) => Object.values(properties[key]!));
   return {
+    ...base,
     parts: [...base.parts, ...values],
-    create: base.create,
     fill(copy, copyOf) {
       base.fill?.(copy, copyOf);
       for (const key of keys) {

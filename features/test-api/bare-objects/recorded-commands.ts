@@ -7,8 +7,11 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { CommandDefinition, PluginDefinition } from '../../core/plugin/declarations/define.ts';
-import type { System } from '../../core/simulator/host/system.ts';
+import type {
+  CommandDefinition,
+  PluginDefinition,
+} from '../../../core/plugin/declarations/define.ts';
+import type { System } from '../../../core/simulator/host/system.ts';
 
 type Main = CommandDefinition['main'];
 
@@ -38,7 +41,8 @@ const OUTPUTS: readonly PropertyKey[] = [
 
 export class RecordedCommands {
   private readonly calls: Call[] = [];
-  private isComplete: boolean;
+  /** False once it is known that no recording can stand in for the objects. */
+  isComplete: boolean;
 
   constructor(private readonly objects: readonly PluginDefinition[]) {
     this.isComplete = objects.flatMap(Object.keys).every((part) => RECORDABLE_PARTS.includes(part));

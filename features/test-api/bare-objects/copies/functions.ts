@@ -1,8 +1,9 @@
 /** Copies a user's function or class by compiling its source again, inside copies of the scopes around it. */
 
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { compileFunction } from 'node:vm';
-import { getOrCreate } from '../../../core/base/util/maps.ts';
+import { getOrCreate } from '../../../../core/base/util/maps.ts';
 import type { Inspector, Scope, Variables } from './inspector.ts';
 import { isSelfContainedMock } from './mocks.ts';
 import {
@@ -12,6 +13,7 @@ import {
   propertiesOf,
   publicName,
   type Recipe,
+  shared,
   unchanged,
   withProperties,
 } from './recipe.ts';
@@ -20,6 +22,9 @@ const IDENTIFIERS = /[\p{ID_Continue}$]+/gu;
 const PRIVATE_NAMES = /#[\p{ID_Continue}$]+/gu;
 const ARROW_HEAD = /^(async\s*)?(\(|[\w$]+\s*=>)/;
 const EXTENDS = /^(class\b[^{]*?\bextends )[^{]+/;
+const NODE_GLOBALS =
+  /^((set|clear)(Timeout|Interval|Immediate)|queueMicrotask|fetch|performance|crypto|process|console)$/;
+const IMPORT = '__quorateImport';
 const BASE_CLASS = '__quorateBase';
 /** A fault with `in` sees only frames that have a path, and coverage tools skip this directory. */
 const FILE_OF_COPIES = resolve('/node_modules/copied-plugin.js');
@@ -35,68 +40,60 @@ interface KnownScope {
 
 export class FunctionRecipes {
   private readonly scopesByName = new Map<string, KnownScope[]>();
+  private readonly globals = assignedGlobals();
 
   /** The recipes of scopes and modules are added to `recipes`. */
-  constructor(
-    private readonly inspector: Inspector,
-    private readonly recipes: Map<unknown, Recipe>,
-  ) {}
+  constructor(private readonly recipes: Map<unknown, Recipe>) {}
 
-  /** Undefined for a function that cannot be copied. `holder` is the object that refers to it. */
-  recipeOf(target: object, holder: object): Recipe | undefined {
-    if (this.inspector.authorOf(target) !== 'user' && !isSelfContainedMock(target))
+  /** `holder` is the object that refers to the function. */
+  recipeOf(target: object, holder: object, inspector: Inspector): Recipe {
+    if (inspector.authorOf(target) !== 'user' && !isSelfContainedMock(target))
       return unchanged(target);
     const source = sourceOf(target);
+    // `Function.prototype` has a script without a URL, like evaluated code.
+    if (source.endsWith('{ [native code] }')) return unchanged(target);
+    const { position, scopes: seen } = inspector.closureOf(target);
+    const variables = this.capturedBy(source, seen, inspector);
+    const urlOf = () => inspector.urlOf(target)!;
+    const portable = withImportHelper(withPublicNames(withLocation(source, urlOf)), urlOf);
+    const factory = compile(portable.replace(EXTENDS, `$1${BASE_CLASS}`), seen.length + 2);
     // The inspector does not show an arrow function's `this`. For a class field, it is the holder.
     const capturesThis = ARROW_HEAD.test(source) && hasCode(source, /\bthis\b/g);
-    if (capturesThis && !this.isFieldOf(holder, source)) return undefined;
-    // A copy belongs to no file, so it could not resolve the path.
-    if (hasCode(source, /\bimport\(/g)) return undefined;
+    const lacksThis = capturesThis && !isFieldOf(holder, source, inspector);
+    // A copy belongs to no file, so it could not resolve the remaining imports.
+    if (!factory || lacksThis || hasCode(portable, /\bimport\(/g))
+      return { ...shared(target, [...variables.values()]), variables };
 
-    const { position, scopes: seen } = this.inspector.closureOf(target);
-    const factory = compile(
-      withPublicNames(source).replace(EXTENDS, `$1${BASE_CLASS}`),
-      seen.length + 2,
-    );
-    if (!factory) return undefined;
     const scopes = seen.map((scope, depth) =>
       this.identify(scope, depth === 0 ? position : undefined),
     );
     // A subclass does not capture its base class, so a further scope provides it. The last has the test's globals.
     const base = isClass(target) ? Object.getPrototypeOf(target) : undefined;
-    const outer = variablesRecipe({ [BASE_CLASS]: base, globalThis, global: globalThis });
     const create = (copyOf: CopyOf) => {
       try {
         const self = capturesThis ? copyOf(holder) : undefined;
-        return factory.call(self, ...scopes.map(copyOf), outer.create(copyOf), globalThis);
+        return factory.call(
+          self,
+          ...scopes.map(copyOf),
+          { [BASE_CLASS]: copyOf(base), [IMPORT]: (url: string) => import(url) },
+          copyOf(globalThis),
+        );
       } catch {
         // A class or a computed name can use variables that no closure has kept.
-        copyOf.onFlaw('shared');
+        copyOf.usage.shared.add(target);
         return target;
       }
     };
-    const recipe = { parts: [base, ...this.capturedBy(source, scopes)], create };
-    const properties = propertiesOf(target, this.inspector.privateFieldsOf(target));
+    const recipe = { parts: [base, ...variables.values()], variables, create };
+    const properties = propertiesOf(target, inspector.privateFieldsOf(target));
     if (!isClass(target)) return withProperties(recipe, properties);
     const { prototype: _fixed, ...statics } = properties;
     return withProperties(withPatches(recipe, target.prototype, source), statics);
   }
 
-  private isFieldOf(holder: object, source: string): boolean {
-    const classes = this.inspector
-      .chainOf(holder)
-      .map((link) => this.inspector.peek(link, 'constructor'));
-    return classes.some((type) => typeof type === 'function' && sourceOf(type).includes(source));
-  }
-
-  /** Vitest turns each import into a property of such an object. */
-  private isModule(value: unknown): value is Variables {
-    return isObject(value) && this.inspector.peek(value, Symbol.toStringTag) === 'Module';
-  }
-
   /**
    * The inspector gives scopes no identity, so equal ones count as the same. The exception is a function that occurs
-   * twice, which suggests two calls of the function around it. That is a guess, which matters once a variable changes.
+   * twice, which suggests two calls of the function around it. Those scopes are twins, which a copy can join.
    */
   private identify({ name, variables }: Scope, position: string | undefined): Variables {
     const known = getOrCreate(this.scopesByName, name, (): KnownScope[] => []);
@@ -106,25 +103,93 @@ export class FunctionRecipes {
       scope = { variables, positions: new Set() };
       known.push(scope);
       for (const one of [...equal, scope])
-        this.recipes.set(one.variables, variablesRecipe(one.variables, equal.length > 0));
+        this.recipes.set(
+          one.variables,
+          variablesRecipe({ name, variables: one.variables }, equal[0]?.variables),
+        );
     }
     if (position) scope.positions.add(position);
     return scope.variables;
   }
 
   /** A scope also holds what its other functions use, so only the names in this function's source count. */
-  private capturedBy(source: string, scopes: readonly Variables[]): unknown[] {
+  private capturedBy(
+    source: string,
+    scopes: readonly Scope[],
+    inspector: Inspector,
+  ): Map<string, unknown> {
     const names = [...new Set(source.match(IDENTIFIERS))];
-    const named = (variables: Variables) =>
-      names.filter((name) => Object.hasOwn(variables, name)).map((name) => variables[name]);
-    const captured = scopes.flatMap(named);
-    const modules = captured.filter((value) => this.isModule(value));
-    for (const module of modules) this.recipes.set(module, variablesRecipe(module));
-    return [...captured, ...modules.flatMap(named)];
+    const named = (scope: Scope) =>
+      names
+        .filter((name) => Object.hasOwn(scope.variables, name))
+        .map((name) => [keyOf(scope, name), scope.variables[name]] as const);
+    const captured = [...scopes, this.globals].flatMap(named);
+    // Vitest turns each import into a property of such an object.
+    const modules = captured
+      .filter(
+        ([, value]) => isObject(value) && inspector.peek(value, Symbol.toStringTag) === 'Module',
+      )
+      .map(([name, value]) => ({ name, variables: value as Variables }));
+    for (const module of modules) this.recipes.set(module.variables, variablesRecipe(module));
+    return new Map([...captured, ...modules.flatMap(named)]);
   }
 }
 
-/** Undefined if the source is valid only in its place, as with `import.meta`. */
+function keyOf(scope: Scope, name: string): string {
+  return `${name} in ${scope.name}`;
+}
+
+function isFieldOf(holder: object, source: string, inspector: Inspector): boolean {
+  const classes = inspector.chainOf(holder).map((link) => inspector.peek(link, 'constructor'));
+  return classes.some((type) => typeof type === 'function' && sourceOf(type).includes(source));
+}
+
+/** The globals that a test may have assigned. The simulator replaces Node's own functions while a program runs. */
+function assignedGlobals(): Scope {
+  const entries = Object.entries(Object.getOwnPropertyDescriptors(globalThis))
+    .filter(
+      ([name, { enumerable, writable }]) => enumerable && writable && !NODE_GLOBALS.test(name),
+    )
+    .map(([name, { value }]) => [name, value]);
+  return { name: 'global', variables: { ...Object.fromEntries(entries), globalThis } };
+}
+
+/** A copy has the assigned globals to itself, and reads the others from the real global object. */
+export function globalsRecipe(): Recipe {
+  const keys = Reflect.ownKeys(globalThis);
+  return {
+    ...variablesRecipe(assignedGlobals()),
+    fill(copy) {
+      for (const key of keys.filter((one) => !(one in copy))) {
+        Object.defineProperty(copy, key, {
+          get: () => Reflect.get(globalThis, key),
+          set: (value) => Reflect.set(globalThis, key, value),
+        });
+      }
+    },
+  };
+}
+
+/** Writes out what `import.meta` says about the function's file. */
+function withLocation(source: string, urlOf: () => string): string {
+  const plain = source.replaceAll('import.meta', 'import_meta');
+  return source.replace(/\bimport\.meta\.(url|filename|dirname)\b/g, (text, key, index) => {
+    const url = urlOf();
+    if (!url.startsWith('file:') || !isCodeAt(plain, index)) return text;
+    const path = fileURLToPath(url);
+    return JSON.stringify(Reflect.get({ url, filename: path, dirname: dirname(path) }, key));
+  });
+}
+
+/** Resolves the imports of Node's modules and of relative paths. */
+function withImportHelper(source: string, urlOf: () => string): string {
+  return source.replace(/\bimport\(['"]((?:node:|\.)[^'"]+)['"]\)/g, (text, path, index) => {
+    const url = URL.parse(path) ?? URL.parse(path, urlOf());
+    return url && isCodeAt(source, index) ? `${IMPORT}(${JSON.stringify(url)})` : text;
+  });
+}
+
+/** Undefined if the source is valid only in its place, as with `import.meta.resolve`. */
 function compile(source: string, scopeCount: number): Factory | undefined {
   const scopes = Array.from({ length: scopeCount }, (_, depth) => `$scope${depth}`);
   const entering = scopes
@@ -180,16 +245,27 @@ function withPatches(recipe: Recipe, prototype: object, source: string): Recipe 
 }
 
 /** Each variable is copied when it is read, since a class needs some of them while it is being created. */
-function variablesRecipe(variables: Variables, isGuessed = false): Recipe {
+function variablesRecipe(scope: Scope, firstTwin?: Variables): Recipe {
+  const { variables } = scope;
   const create = (copyOf: CopyOf) => {
+    const { usage } = copyOf;
+    if (usage.joinsTwins && firstTwin && firstTwin !== variables) return copyOf(firstTwin);
     const copy: Variables = Object.create(null);
     for (const name of Object.keys(variables)) {
+      const key = keyOf(scope, name);
       Object.defineProperty(copy, name, {
         configurable: true,
         enumerable: true,
-        get: () => copyOf(variables[name]),
+        get() {
+          usage.read.add(key);
+          return copyOf(variables[name]);
+        },
         set(value) {
-          if (isGuessed) copyOf.onFlaw('guessed');
+          usage.assigned.add(key);
+          if (firstTwin) {
+            usage.hasGuessed = true;
+            usage.twins.push({ key, read: () => copy[name] });
+          }
           Object.defineProperty(copy, name, { value, writable: true });
         },
       });

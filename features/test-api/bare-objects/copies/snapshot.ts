@@ -1,0 +1,148 @@
+/**
+ * Copies plugin objects with everything that they can reach, including the variables that their functions have captured.
+ * It exists only for released tests that pass a bare object, which is deprecated.
+ *
+ * What cannot be copied is shared, with all that it reaches, which is exact unless some of that changes. Equal traces do
+ * not show this: a role may take its fate from a shared queue at its start, and exit long after the run has ended.
+ */
+
+import { types } from 'node:util';
+import { FunctionRecipes, globalsRecipe } from './functions.ts';
+import { type Inspector, withInspector } from './inspector.ts';
+import { IteratorLog, isIterator } from './iterators.ts';
+import { mockRecipe } from './mocks.ts';
+import { objectRecipe, wrapperRecipe } from './objects.ts';
+import { isObject, type Recipe, shared, Usage, unchanged } from './recipe.ts';
+
+/** Bounds the time that a large fixture costs. The objects nearest to the root come first. */
+const MAX_OBJECTS = 20_000;
+
+export class Snapshot<T extends object> {
+  private readonly recipes = new Map<unknown, Recipe>([[globalThis, globalsRecipe()]]);
+  private readonly functions = new FunctionRecipes(this.recipes);
+  /** Each object that was read, with the one through which it was first reached. */
+  private readonly holders = new Map<unknown, object>();
+  private readonly logs = new Map<unknown, IteratorLog>();
+  private readonly shared = new Set<unknown>();
+
+  constructor(private readonly root: T) {
+    this.add(root);
+  }
+
+  release(): void {
+    for (const log of this.logs.values()) log.release();
+  }
+
+  /** Creates a copy of the root as it was. */
+  copy(usage = new Usage(), onSharedFunction?: () => void): T {
+    const copies = new Map<unknown, object>();
+    // A queue in place of recursion, which a long linked list would overflow.
+    const unfilled: (() => void)[] = [];
+    let depth = 0;
+    const copyOf = <V>(value: V): V => {
+      const recipe = this.recipes.get(value);
+      if (!recipe) return value;
+      if (this.shared.has(value)) {
+        if (recipe.variables) onSharedFunction?.();
+        usage.shared.add(value);
+        return value;
+      }
+      if (copies.has(value)) return copies.get(value) as V;
+      depth++;
+      const copy = recipe.create(copyOf);
+      copies.set(value, copy);
+      if (copy !== value) unfilled.push(() => recipe.fill?.(copy, copyOf));
+      while (depth === 1 && unfilled.length > 0) unfilled.pop()!();
+      depth--;
+      return copy as V;
+    };
+    copyOf.usage = usage;
+    usage.twins = [];
+    return copyOf(this.root);
+  }
+
+  /** Whether nothing that copies had in common with the original, or with a shared function, has changed. */
+  isExact({ hasStrayed, shared, read, assigned }: Usage): boolean {
+    if (hasStrayed || this.hasChanged(shared)) return false;
+    return withInspector((inspector) =>
+      [...this.shared].every((value) =>
+        [...(this.recipes.get(value)?.variables ?? [])].every(([key, before]) => {
+          if (assigned.has(key)) return false;
+          return (
+            !read.has(key) ||
+            Object.is(before, this.read(value as object, inspector).variables?.get(key))
+          );
+        }),
+      ),
+    );
+  }
+
+  /** Whether the latest copy has left its twins with values that the original has too. */
+  endsAlike({ twins }: Usage): boolean {
+    const functions = [...this.recipes].filter(([, { variables }]) =>
+      twins.some(({ key }) => variables?.has(key)),
+    );
+    const now = withInspector((inspector) =>
+      functions.map(([value]) => this.read(value as object, inspector).variables),
+    );
+    return twins.every(
+      ({ key, read }) =>
+        isObject(read()) || now.some((variables) => Object.is(variables?.get(key), read())),
+    );
+  }
+
+  /** Whether anything that the values reached is different now. */
+  hasChanged(values: Iterable<unknown> = [this.root]): boolean {
+    return withInspector((inspector) =>
+      this.reachOf(values).some((value) => {
+        if (this.logs.has(value)) return this.logs.get(value)!.calls.length > 0;
+        const before = this.recipes.get(value)!.parts;
+        const now = this.read(value, inspector).parts;
+        return now.length !== before.length || now.some((part, at) => !Object.is(part, before[at]));
+      }),
+    );
+  }
+
+  private reachOf(values: Iterable<unknown>): object[] {
+    const reached = new Set(values);
+    for (const value of reached)
+      for (const part of this.recipes.get(value)?.parts ?? []) reached.add(part);
+    return [...reached].filter((value): value is object => this.holders.has(value));
+  }
+
+  private add(root: object): void {
+    // The loop also visits the entries that it adds.
+    const found = new Map<object, object>([[root, root]]);
+    const pinned: unknown[] = [];
+    withInspector((inspector) => {
+      for (const [value, holder] of found) {
+        if (this.recipes.has(value)) continue;
+        this.holders.set(value, holder);
+        if (isIterator(value, inspector))
+          this.logs.set(value, new IteratorLog(value, (item) => this.add(item)));
+        const recipe =
+          this.logs.get(value)?.recipe(inspector) ?? this.read(value, inspector, this.functions);
+        this.recipes.set(value, recipe);
+        pinned.push(...(recipe.pinned ?? []));
+        for (const part of recipe.parts.filter(isObject))
+          if (found.size < MAX_OBJECTS && !found.has(part)) found.set(part, value);
+      }
+    });
+    for (const value of this.reachOf(pinned)) this.shared.add(value);
+  }
+
+  private read(
+    value: object,
+    inspector: Inspector,
+    functions = new FunctionRecipes(new Map()),
+  ): Recipe {
+    if (!types.isProxy(value) && Array.isArray(value) && value.length > MAX_OBJECTS)
+      return shared(value, [value.length]);
+    if (typeof value !== 'function') return objectRecipe(value, inspector) ?? unchanged(value);
+    return (
+      mockRecipe(value, inspector) ??
+      wrapperRecipe(value, inspector) ??
+      functions.recipeOf(value, this.holders.get(value)!, inspector)
+    );
+  }
+}

@@ -1,0 +1,180 @@
+/**
+ * Runs plugins that have no factory, which is deprecated. Such an object cannot be created again, and its spies should
+ * not see replays. So replays use the first stand-in that works:
+ *
+ * 1. a recording of its commands, which runs none of its code;
+ * 2. a copy of the object as it was before the run;
+ * 3. the object itself, if the run has not changed it.
+ */
+
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import type { PluginDefinition } from '../../../core/plugin/declarations/define.ts';
+import type { PluginSource } from '../../../core/plugin/loading/loader.ts';
+import { SILENT } from '../../../core/runner/plugin-console.ts';
+import type { RunReport } from '../../../core/runner/run.ts';
+import type { GivenPlugins } from '../object-plugins.ts';
+import {
+  areSame,
+  COLLECTED,
+  finished,
+  NO_FINDINGS,
+  notRepeatable,
+  reproduce,
+  type Simulations,
+  settleVerified,
+} from '../repeats.ts';
+import { Usage } from './copies/recipe.ts';
+import { Snapshot } from './copies/snapshot.ts';
+import { RecordedCommands } from './recorded-commands.ts';
+
+type Task = (plugins: PluginSource) => Promise<RunReport>;
+type Objects = readonly PluginDefinition[];
+
+/** @throws QuorateError plugin/not-repeatable */
+export async function runBareObjects(
+  simulations: Simulations,
+  given: GivenPlugins,
+  { hasClients, hasUserClient }: { hasClients: boolean; hasUserClient: boolean },
+): Promise<RunReport> {
+  const run = new BareRun(simulations, given);
+  try {
+    // A built-in client talks to built-in servers, so a stand-in only has to reach the check, which the trace confirms.
+    const report = await (hasClients ? run.withClients(hasUserClient) : run.withOriginals());
+    const settled = await run.withStandIn((plugins) =>
+      settleVerified(simulations, report, plugins),
+    );
+    await run.callOwnClients(report);
+    return settled;
+  } finally {
+    run.snapshot.release();
+  }
+}
+
+class BareRun {
+  readonly snapshot: Snapshot<Objects>;
+  private readonly commands: RecordedCommands;
+
+  constructor(
+    private readonly simulations: Simulations,
+    private readonly given: GivenPlugins,
+  ) {
+    this.commands = new RecordedCommands(given.objects);
+    this.snapshot = new Snapshot(given.objects);
+  }
+
+  async withOriginals(clientFindings = NO_FINDINGS): Promise<RunReport> {
+    const plugins = this.given.source(() => this.commands.record());
+    return finished(await this.simulations.run({ plugins, clientFindings, collect: COLLECTED }));
+  }
+
+  /** If clients fail a check, the steps after it must not call a spy. So a copy finds that out before the originals run. */
+  async withClients(mustBeExact: boolean): Promise<RunReport> {
+    const usage = new Usage();
+    // A shared function may well be the spy, and a recording does without it.
+    const copy = (giveUp: () => never) =>
+      this.snapshot.copy(usage, this.commands.isComplete ? giveUp : undefined);
+    const rehearsal = await this.attempt(this.askClients, copy);
+    const first = await this.withOriginals(rehearsal?.clientFindings);
+    if (areSame(first, rehearsal)) {
+      if (!mustBeExact || (!usage.hasGuessed && this.snapshot.isExact(usage))) return first;
+    } else if (rehearsal) {
+      // It may have used up state that the originals should have seen, such as the lines of a file.
+      await reproduce(
+        this.simulations,
+        rehearsal,
+        this.given.source(() => this.snapshot.copy()),
+      );
+    }
+    if (!first.clientFindings) return first;
+    const asked = await this.withStandIn(async (plugins) => {
+      await reproduce(this.simulations, first, plugins);
+      const report = await this.askClients(plugins);
+      await reproduce(this.simulations, report, plugins);
+      return report;
+    }, mustBeExact);
+    // Only the originals' call log is sure to have their console output.
+    return areSame(first, asked) ? { ...first, result: asked.result } : asked;
+  }
+
+  async withStandIn(task: Task, mustBeExact = true): Promise<RunReport> {
+    const report =
+      (await this.attempt(task, (giveUp) => this.commands.playBack(giveUp))) ??
+      (await this.withCopies(task, mustBeExact));
+    if (report) return report;
+    if (mustBeExact && this.snapshot.hasChanged()) throw notRepeatable();
+    return task(this.given.source());
+  }
+
+  /** A plugin's own client runs only in replays, and tests expect a spy in it to see them. This decides nothing. */
+  async callOwnClients(report: RunReport): Promise<void> {
+    const { objects, definitions } = this.given;
+    if (!report.clientFindings || !objects.some(({ writes }) => writes?.attempt)) return;
+    await this.attempt(this.askClients, () =>
+      this.snapshot.copy().filter(({ writes }) => !writes?.attempt),
+    );
+    if (objects.length === definitions.length) return;
+    // The last instance of a factory must see the reported run.
+    await this.withStandIn(
+      (plugins) => reproduce(this.simulations, report, plugins).then(() => report),
+      false,
+    );
+  }
+
+  /**
+   * Two equal scopes may be one. If a copy assigns to either, both readings are tried. Should their verdicts differ, the
+   * right one leaves those variables as the run did. Every task ends by reproducing the run, so they can be compared.
+   */
+  private async withCopies(task: Task, mustBeExact: boolean): Promise<RunReport | undefined> {
+    const tryReading = async (joinsTwins: boolean) => {
+      const usage = new Usage(joinsTwins);
+      const report = await this.attempt(task, () => this.snapshot.copy(usage));
+      return { usage, report, isSound: !report || !mustBeExact || this.snapshot.isExact(usage) };
+    };
+    const apart = await tryReading(false);
+    if (!apart.isSound) return undefined;
+    if (!apart.usage.hasGuessed) return apart.report;
+    const joined = await tryReading(true);
+    if (!joined.isSound) return undefined;
+    if (!apart.report) return joined.report;
+    if (joined.report) {
+      if (verdictOf(apart.report) === verdictOf(joined.report)) return apart.report;
+      const isJoined = this.snapshot.endsAlike(joined.usage);
+      if (isJoined === this.snapshot.endsAlike(apart.usage)) return undefined;
+      if (isJoined) return joined.report;
+    }
+    // The wrong reading must not be the last that a factory's instance sees.
+    return (await tryReading(false)).report;
+  }
+
+  private readonly askClients: Task = async (plugins) =>
+    finished(await this.simulations.run({ plugins, collect: COLLECTED, ...SILENT }));
+
+  /** Undefined if the substitutes give up, or do not repeat the run. */
+  private async attempt(
+    task: Task,
+    substitutes: (giveUp: () => never) => Objects,
+  ): Promise<RunReport | undefined> {
+    // The plugin or the simulator may catch the error, so only this flag counts.
+    let hasGivenUp = false;
+    const giveUp = (): never => {
+      hasGivenUp = true;
+      throw notRepeatable();
+    };
+    try {
+      const report = await task(this.given.source(() => substitutes(giveUp)));
+      return hasGivenUp ? undefined : report;
+    } catch (error) {
+      if (hasGivenUp || (error instanceof QuorateError && error.code === 'plugin/not-repeatable'))
+        return undefined;
+      throw error;
+    }
+  }
+}
+
+/** A strict level fails a run later, by its notes. */
+function verdictOf({ result }: RunReport): string {
+  return JSON.stringify([
+    result.passed,
+    result.vacuous.map(({ check, code, rule, isMinor }) => [check, code, rule, isMinor]),
+  ]);
+}
