@@ -13,7 +13,7 @@ import type { ScenarioResult } from '../../core/scenario/result.ts';
 
 const SHARED_MEMORY = 'check/shared-memory';
 const OBJECT_NOTE =
-  'all hosts and processes share the variables of a plugin that is passed as an object. To isolate them, list its file in the cluster instead.';
+  'all hosts and processes share the variables of a plugin that is passed to `play`. To isolate them, list its file in the cluster instead.';
 
 const MISTAKE_CODES: readonly string[] = [
   SHARED_MEMORY,

@@ -5,6 +5,9 @@
  * 1. a recording of its commands, which runs none of its code;
  * 2. a copy of the object as it was before the run;
  * 3. the object itself, if the run has not changed it.
+ *
+ * Released tests also change state that no copy can have to itself, such as a library's cache. They must keep working,
+ * so the last resort is any stand-in that repeats the run, with a warning that this proves nothing about later events.
  */
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
@@ -29,6 +32,9 @@ import { RecordedCommands } from './recorded-commands.ts';
 
 type Task = (plugins: PluginSource) => Promise<RunReport>;
 type Objects = readonly PluginDefinition[];
+
+const INEXACT =
+  'a plugin object has changed state that Quorate cannot copy, so a replay may have missed a failure. Pass a factory, as in `plugins: [() => makeStub()]`.';
 
 /** @throws QuorateError plugin/not-repeatable */
 export async function runBareObjects(
@@ -101,8 +107,10 @@ class BareRun {
       (await this.attempt(task, (giveUp) => this.commands.playBack(giveUp))) ??
       (await this.withCopies(task, mustBeExact));
     if (report) return report;
-    if (mustBeExact && this.snapshot.hasChanged()) throw notRepeatable();
-    return task(this.given.source());
+    if (!mustBeExact || !this.snapshot.hasChanged()) return task(this.given.source());
+    const inexact = (await this.withCopies(task, false)) ?? (await task(this.given.source()));
+    process.emitWarning(INEXACT, { type: 'DeprecationWarning', code: 'plugin/not-repeatable' });
+    return inexact;
   }
 
   /** A plugin's own client runs only in replays, and tests expect a spy in it to see them. This decides nothing. */

@@ -1,4 +1,4 @@
-/** Whatever a bare object's role uses, its spy sees one run, and a late exit is never missed. */
+/** Whatever a bare object's role uses, its spy sees one run, and a late exit is found. Otherwise, `play` warns. */
 
 import { compileFunction } from 'node:vm';
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
@@ -51,6 +51,8 @@ const REPEATABLE = {
   'a settled promise': 'const ready = Promise.resolve(); return () => ready instanceof Promise;',
   'a promise that it resolves':
     'const gate = {}; gate.promise = new Promise((open) => { gate.open = open; }); return () => !gate.open();',
+  'a listener from a constructor':
+    'class Bus { n = 0; constructor() { this.listeners = [() => this.n++]; } } const bus = new Bus(); return () => !bus.listeners[0]();',
   'a WeakMap': 'const key = {}; const map = new WeakMap([[key, 1]]); return () => map.delete(key);',
   'a WeakRef': 'const key = {}; const ref = new WeakRef(key); return () => ref.deref() === key;',
   'an EventTarget':
@@ -89,6 +91,12 @@ test.each([
     'the run does not show whether two scopes are one',
     'const make = (n = 0) => (by) => (n += by); const [a, b] = [make(), make()]; return () => [a(1), b(0), a(-1)][1] === 0;',
   ],
-])('there is no verdict if %s', async (_, body) => {
-  await expect(playStore(body, true)).rejects.toMatchObject({ code: 'plugin/not-repeatable' });
+])('a healthy role still passes, and a broken one gets a warning, if %s', async (_, body) => {
+  expect((await playStore(body, false)).passed).toBe(true);
+  vi.mocked(process.emitWarning).mockClear();
+  await playStore(body, true);
+  expect(process.emitWarning).toHaveBeenCalledWith(
+    expect.stringContaining('may have missed a failure'),
+    expect.anything(),
+  );
 });

@@ -45,8 +45,8 @@ export class FunctionRecipes {
   /** The recipes of scopes and modules are added to `recipes`. */
   constructor(private readonly recipes: Map<unknown, Recipe>) {}
 
-  /** `holder` is the object that refers to the function. */
-  recipeOf(target: object, holder: object, inspector: Inspector): Recipe {
+  /** `holders` are the objects through which the function was reached, nearest first. */
+  recipeOf(target: object, holders: Iterable<object>, inspector: Inspector): Recipe {
     if (inspector.authorOf(target) !== 'user' && !isSelfContainedMock(target))
       return unchanged(target);
     const source = sourceOf(target);
@@ -57,9 +57,12 @@ export class FunctionRecipes {
     const urlOf = () => inspector.urlOf(target)!;
     const portable = withImportHelper(withPublicNames(withLocation(source, urlOf)), urlOf);
     const factory = compile(portable.replace(EXTENDS, `$1${BASE_CLASS}`), seen.length + 2);
-    // The inspector does not show an arrow function's `this`. For a class field, it is the holder.
+    // The inspector does not show an arrow function's `this`. For a class's own, it is the instance that holds it.
     const capturesThis = ARROW_HEAD.test(source) && hasCode(source, /\bthis\b/g);
-    const lacksThis = capturesThis && !isFieldOf(holder, source, inspector);
+    const holder = capturesThis
+      ? [...holders].find((one) => isFieldOf(one, source, inspector))
+      : undefined;
+    const lacksThis = capturesThis && !holder;
     // A copy belongs to no file, so it could not resolve the remaining imports.
     if (!factory || lacksThis || hasCode(portable, /\bimport\(/g))
       return { ...shared(target, [...variables.values()]), variables };
@@ -71,9 +74,8 @@ export class FunctionRecipes {
     const base = isClass(target) ? Object.getPrototypeOf(target) : undefined;
     const create = (copyOf: CopyOf) => {
       try {
-        const self = capturesThis ? copyOf(holder) : undefined;
         return factory.call(
-          self,
+          copyOf(holder),
           ...scopes.map(copyOf),
           { [BASE_CLASS]: copyOf(base), [IMPORT]: (url: string) => import(url) },
           copyOf(globalThis),

@@ -103,6 +103,12 @@ export class Snapshot<T extends object> {
     );
   }
 
+  private *holdersOf(value: object): Generator<object> {
+    // A root is its own holder.
+    for (let held = value; this.holders.get(held) !== held; held = this.holders.get(held)!)
+      yield this.holders.get(held)!;
+  }
+
   private reachOf(values: Iterable<unknown>): object[] {
     const reached = new Set(values);
     for (const value of reached)
@@ -142,7 +148,7 @@ export class Snapshot<T extends object> {
     return (
       mockRecipe(value, inspector) ??
       wrapperRecipe(value, inspector) ??
-      functions.recipeOf(value, this.holders.get(value)!, inspector)
+      functions.recipeOf(value, this.holdersOf(value), inspector)
     );
   }
 }
