@@ -307,8 +307,8 @@ export class TimelineRunner implements StepContext {
     const endTyping = isTyping && !scope.setup ? this.refusedHarm.begins(step) : undefined;
     let outcome: StepOutcome = {};
     try {
-      const dispatch = () => dispatchStep({ context: this, step, scope });
-      outcome = (await (this.replayWatch?.run(step, scope, dispatch) ?? dispatch())) ?? {};
+      const dispatch = (step: Step) => dispatchStep({ context: this, step, scope });
+      outcome = (await (this.replayWatch?.run(step, scope, dispatch) ?? dispatch(step))) ?? {};
       // Otherwise the next check would pass on the daemons that `reboot` is about to stop.
       const goingDown = isTyping && this.shutdowns.untilCommandsDone();
       if (goingDown) await goingDown;

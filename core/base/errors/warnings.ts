@@ -109,11 +109,11 @@ export const WARNINGS = {
   'check/false-later': {
     message:
       'the check ran too soon after the fault. In a replay that waited at this point, it became false after {time}: {saw}',
-    hint: 'To see why, {edit}. If the change is intended, assert the new state in a later `expect` step; checking the output of a command is not enough.',
+    hint: 'To see why, {edit}. If the check of a step is meant to change, assert the new state in a later `expect` step rather than with a command.',
   },
   'check/did-not-last': {
     message: 'the check passed, but was no longer true {time} later: {saw}',
-    hint: 'To see why, {edit}. If the change is intended, assert the new state in a later `expect` step; checking the output of a command is not enough.',
+    hint: 'To see why, {edit}. If the check of a step is meant to change, assert the new state in a later `expect` step rather than with a command.',
   },
   'check/not-verified': {
     message: 'it could not be confirmed: {why}',
@@ -245,7 +245,7 @@ export const WARNINGS = {
   },
   'check/shutdown-never-began': {
     message: 'the run ends before {host} goes down',
-    hint: 'Use `now` as its time, or wait until the host has gone down.',
+    hint: 'Use `now` as its time, or let the checks wait until the host has gone down.',
   },
   'check/cached-address': {
     message:

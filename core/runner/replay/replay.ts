@@ -20,7 +20,7 @@ export type Replay =
   | SwitchSync;
 
 /** Makes an experiment for the judge of the watch. The result has its record in `experiment`. */
-export interface KeepWatching extends Pick<WatchRecord, 'stepDurationsUs'> {
+export interface KeepWatching extends Pick<WatchRecord, 'steps'> {
   readonly until: Experiment;
   readonly next: 'watch';
 }

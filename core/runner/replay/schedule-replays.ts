@@ -18,7 +18,7 @@ export function scheduleReplays(
   for (const replay of replays) {
     const { until, next } = replay;
     if (replay.next === 'watch')
-      runner.replayWatch = new ReplayWatch(runner, replay.until, replay.stepDurationsUs);
+      runner.replayWatch = new ReplayWatch(runner, replay.until, replay.steps);
     if (next === 'pause') lane.at(until.timeUs, () => runner.hooks.pause?.());
     if (replay.next === 'run-clients') {
       clients = new ClientProbe(runner, replay.firstServer);

@@ -32,8 +32,8 @@ export async function watchChecks(
     const judgement = judgeWatches(run, made);
     if ('notes' in judgement) return judgement;
     for (const experiment of judgement.experiments) {
-      const { stepDurationsUs } = record;
-      const replayed = await replay!({ until: experiment, next: 'watch', stepDurationsUs });
+      const { steps } = record;
+      const replayed = await replay!({ until: experiment, next: 'watch', steps });
       made.push({
         experiment,
         result: replayed.experiment ?? { ...UNFINISHED, error: replayed.failure?.message },

@@ -9,3 +9,5 @@ export const LONG_WATCH_US = 16 * 60 * SECOND;
 export const INSTANT_US = 10_000;
 /** A replay that leaves out a step has other message delays, so a timer may fire one tick later. */
 export const REPLAY_JITTER_US = 2 * SECOND;
+/** A daemon that gets a signal stops serving up to this long before it exits. A slower one only costs a replay. */
+export const SHUTDOWN_US = 1 * SECOND;

@@ -20,11 +20,19 @@ export interface WatchRecord {
   readonly faultChangesUs: readonly number[];
   /** The exits of daemons that no signal has caused. */
   readonly crashes: readonly DaemonExit[];
-  readonly stepDurationsUs: Readonly<Record<StepId, number>>;
+  readonly daemonStartsUs: readonly number[];
+  readonly steps: Readonly<Record<StepId, RecordedStep>>;
   /** When the last step of `timeline` ended. `eventually` comes after that. */
   readonly timelineEnd: { readonly timeUs: number; readonly actionCount: number };
   /** They run until `timelineEnd`. */
   readonly hasWorkloads: boolean;
+}
+
+export interface RecordedStep {
+  readonly beganUs: number;
+  readonly endedUs: number;
+  /** It has `within`, but waits for something other than a check, such as the output of a command. */
+  readonly awaitsOutput: boolean;
 }
 
 /** A step that does something to the cluster: a fault, a heal, a command or an edit. */
@@ -32,6 +40,7 @@ export interface Action {
   readonly step: StepId;
   readonly beganUs: number;
   readonly endedUs: number;
+  readonly isFault: boolean;
   /** When it last did harm: a fault began, or a daemon ended or paused while it ran. Undefined if it did none. */
   readonly harmUs: number | undefined;
   readonly hosts: readonly string[];
@@ -60,6 +69,8 @@ export interface CheckSample extends Sample {
   readonly saw: Text;
   /** The check, or the event that changed it, shows a failure, as opposed to the normal end of a transient state. */
   readonly isSetback: boolean;
+  /** The number of actions that had begun, since one may begin at the same instant. Absent if the check's step saw it. */
+  readonly actionCount?: number;
 }
 
 export interface CheckSignal {
@@ -117,7 +128,6 @@ export interface ClusterAtCheck {
   readonly isUnsettled: boolean;
   readonly lastDamageUs: number;
   readonly lastTriggerUs: number;
-  readonly lastDaemonStartUs: number;
   /** When a `wait`, `at`, `for` or `sleep` last ended. */
   readonly lastWaitUs: number;
 }

@@ -1,34 +1,47 @@
 /** Finds out whether the timeline has caused the fall of a check. */
 
-import { INSTANT_US, REPLAY_JITTER_US } from '../durations.ts';
+import { unique } from '../../../base/util/lists.ts';
+import { INSTANT_US, REPLAY_JITTER_US, SHUTDOWN_US } from '../durations.ts';
 import type { Action, RecordedCheck, WatchRecord } from '../record.ts';
 import type { Inquiry, Watched } from './inquiry.ts';
 import { type Variation, watchInReplay } from './replays.ts';
-import { crashesBefore, type Fall } from './signals.ts';
+import { crashesBefore, type Fall, isHarmBefore } from './signals.ts';
 import { isAboutAny } from './subjects.ts';
 
-/** The actions that began after the check's step, up to this time. */
-export function laterActions(
+/** The actions that began between the check's step and its fall. */
+export function actionsBefore(
+  fall: Fall,
   check: RecordedCheck,
   { actions }: WatchRecord,
-  untilUs: number,
 ): Action[] {
-  return actions.slice(check.actionCount).filter(({ beganUs }) => beganUs <= untilUs);
+  return actions.slice(check.actionCount, fall.actionCount ?? 0);
 }
 
 /**
  * Whether the fall is a later step's own act: the check read the very fault that the step was injecting or healing, or
- * the step was stopping a daemon that the check is about. Replays would say the same, but a rolling restart of n
- * daemons would need n of them, each from the start.
+ * saw a daemon shut down that the step was stopping. This needs no replay. Otherwise, a rolling restart of n daemons
+ * would need n of them, each from the start.
  */
 export function isActOfLaterStep(check: RecordedCheck, record: WatchRecord, fall: Fall): boolean {
-  if (crashesBefore(fall, record).length > 0) return false;
-  return laterActions(check, record, fall.time).some(({ beganUs, hosts, stopped }) => {
+  if (showsCrash(check, record, fall)) return false;
+  return actionsBefore(fall, check, record).some(({ beganUs, hosts, stopped }) => {
     const own = stopped.filter(
-      ({ host, timeUs }) => hosts.includes(host) && fall.time <= timeUs + INSTANT_US,
+      ({ host, timeUs }) =>
+        hosts.includes(host) &&
+        timeUs - SHUTDOWN_US <= fall.time &&
+        fall.time <= timeUs + INSTANT_US,
     );
     return fall.time === beganUs || isAboutAny(check.subjects, own);
   });
+}
+
+/** Whether a daemon that the check is about has crashed, or any daemon at the moment of the fall. */
+export function showsCrash(check: RecordedCheck, record: WatchRecord, fall: Fall): boolean {
+  const crashes = crashesBefore(fall, record);
+  return (
+    isAboutAny(check.subjects, crashes) ||
+    crashes.some(({ timeUs }) => fall.time <= timeUs + INSTANT_US)
+  );
 }
 
 export interface Interference {
@@ -49,14 +62,16 @@ export function interferenceWith(
   fall: Fall,
 ): Interference | undefined {
   const { passedUs, actionCount } = check;
-  const hasCrashed = crashesBefore(fall, record).length > 0;
+  const hasCrashed = showsCrash(check, record, fall);
+  // A command that has made the check true, and has then ended, is no interference.
   const parallel = record.actions
     .slice(0, hasCrashed ? 0 : actionCount)
-    .filter(({ beganUs, endedUs }) => endedUs > passedUs && beganUs <= fall.time);
+    .filter(({ beganUs, endedUs }) => endedUs > passedUs && beganUs <= fall.time)
+    .filter(({ beganUs, endedUs }) => beganUs >= passedUs || fall.time <= endedUs + INSTANT_US);
   const faultChangesUs = hasCrashed
     ? []
     : record.faultChangesUs.filter((timeUs) => timeUs > passedUs && timeUs <= fall.time);
-  const actions = [...parallel, ...laterActions(check, record, fall.time)];
+  const actions = [...parallel, ...actionsBefore(fall, check, record)];
   const timesUs = [...actions.map(({ beganUs }) => beganUs), ...faultChangesUs];
   if (timesUs.length === 0) return undefined;
   const variation = {
@@ -80,9 +95,16 @@ export function sameFallWithinUs(fall: Fall, departedUs: number): number {
  */
 export function* hasWaitedForCause(watched: Watched, fall: Fall): Inquiry<boolean> {
   const { check, record, canReplay } = watched;
-  const fresh = harmSinceLastWait(check, record);
+  const { lastDamageUs, lastWaitUs } = check.cluster;
+  const damaging = record.actions
+    .slice(0, check.actionCount)
+    .findLast(({ beganUs }) => beganUs <= lastDamageUs);
+  const fresh = unique([
+    ...harmSinceLastWait(check, record),
+    ...(damaging && lastDamageUs >= lastWaitUs ? [damaging] : []),
+  ]);
   if (fresh.length === 0) return hasWaited(check, record);
-  if (!canReplay || record.actions[0]!.beganUs >= check.cluster.lastWaitUs) return false;
+  if (!canReplay || record.actions[0]!.beganUs >= lastWaitUs) return false;
   const forUs = fall.afterUs + REPLAY_JITTER_US;
   const replayed = yield* watchInReplay(watched, forUs, { omitted: fresh.map(({ step }) => step) });
   return replayed.fall !== undefined;
@@ -93,11 +115,8 @@ export function hasWaited(check: RecordedCheck, record: WatchRecord): boolean {
   return check.cluster.lastWaitUs >= 0 && harmSinceLastWait(check, record).length === 0;
 }
 
-function harmSinceLastWait(
-  { actionCount, cluster }: RecordedCheck,
-  { actions }: WatchRecord,
-): Action[] {
+function harmSinceLastWait(check: RecordedCheck, { actions }: WatchRecord): Action[] {
   return actions
-    .slice(0, actionCount)
-    .filter(({ harmUs }) => harmUs !== undefined && harmUs >= cluster.lastWaitUs);
+    .slice(0, check.actionCount)
+    .filter((action) => isHarmBefore(check, action) && action.harmUs! >= check.cluster.lastWaitUs);
 }

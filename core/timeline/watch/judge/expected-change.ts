@@ -1,17 +1,24 @@
 /**
  * Decides whether a later check expects the fall of an earlier one. It must pass while the earlier one is not true,
- * and do one of two things:
+ * and do one of three things:
  *
  * - Contradict it: `is: running`, and later `is: gone` for the same process.
- * - Succeed it, as the stages of a failover do: "the lock is gone", and later "another NameNode is active".
+ * - See the same change: "the lock exists", and later "a session has expired".
+ * - Follow it, as the stages of a failover do: "the lock is gone", and later "another NameNode is active".
  *
- * The order of events cannot tell the next stage from something that merely came next. So the two checks must also be
- * related: by their subjects, or by one step without which neither change happens.
+ * The order of events cannot tell the next stage from something that merely came next. So two stages must also be
+ * related: by their subjects, or by a step without which neither happens.
  */
 
 import { INSTANT_US, REPLAY_JITTER_US } from '../durations.ts';
-import type { Experiment } from '../experiment.ts';
-import { NEVER, type RecordedCheck } from '../record.ts';
+import type { Experiment, ExperimentResult } from '../experiment.ts';
+import {
+  type Action,
+  NEVER,
+  type RecordedCheck,
+  type StepId,
+  type WatchRecord,
+} from '../record.ts';
 import { hasWaited, hasWaitedForCause } from './causes.ts';
 import type { Inquiry, Watched } from './inquiry.ts';
 import { checkIn } from './replays.ts';
@@ -26,13 +33,14 @@ import {
 import { haveSameSubject, isAboutAny, isOnAny, overlap } from './subjects.ts';
 
 /** The part of `isExpected` that needs no replay. */
-export function isExpectedBySubject(watched: Watched, fall: Fall): boolean {
+export function isExpectedInRun(watched: Watched, fall: Fall): boolean {
   const { check, record, watch } = watched;
+  if (watch.kind === 'short' && endsWhileOutputIsAwaited(watched, fall)) return true;
   const mayBeStage = watch.kind === 'short' || hasWaited(check, record);
   return laterChecks(watched, fall).some(
     (later) =>
       contradicts(later, check) ||
-      (mayBeStage && succeeds(later, watched, fall) && overlap(later.subjects, check.subjects)),
+      (mayBeStage && succeeds(later, watched, fall) && isPlainlyRelated(later, check, fall)),
   );
 }
 
@@ -44,17 +52,18 @@ export function* isExpected(watched: Watched, fall: Fall): Inquiry<boolean> {
   if (successors.length === 0) return false;
   // A check that comes straight after the fault, and has not reacted to it, describes no stage of the failover.
   if (watch.kind === 'long' && !(yield* hasWaitedForCause(watched, fall))) return false;
-  if (!canReplay || successors.some(({ subjects }) => overlap(subjects, check.subjects)))
-    return true;
-  return yield* haveCommonCause(successors, watched, fall);
+  if (!canReplay || successors.some((later) => isPlainlyRelated(later, check, fall))) return true;
+  return yield* haveCommonCause(successors, watched);
 }
 
-/** The checks that passed while this one was not true. Those after new harm to its hosts are about that harm. */
+/** The checks that passed while this one was not true. Those after new harm to its subject are about that harm. */
 function laterChecks({ check, record }: Watched, fall: Fall): RecordedCheck[] {
   if (fall.truth !== false) return [];
   const nextHarm = record.actions.find(
-    ({ beganUs, harmUs, hosts }) =>
-      harmUs !== undefined && beganUs >= fall.time && isOnAny(check.subjects, hosts),
+    (action) =>
+      action.harmUs !== undefined &&
+      action.beganUs >= fall.time &&
+      mayAffect(action, check, record),
   );
   return record.checks.filter(({ owner, passedUs }) => {
     const isStep = owner === 'expect' || owner === 'wait';
@@ -66,6 +75,17 @@ function laterChecks({ check, record }: Watched, fall: Fall): RecordedCheck[] {
   });
 }
 
+/** A subject without hosts, such as a znode, may depend on any daemon, and on the hosts of the steps that led to it. */
+function mayAffect(
+  { hosts, stopped }: Action,
+  check: RecordedCheck,
+  { actions }: WatchRecord,
+): boolean {
+  if (check.subjects.some((subject) => subject.hosts)) return isOnAny(check.subjects, hosts);
+  const involved = actions.slice(0, check.actionCount).flatMap((earlier) => earlier.hosts);
+  return stopped.length > 0 || hosts.some((host) => involved.includes(host));
+}
+
 function contradicts(later: RecordedCheck, check: RecordedCheck): boolean {
   const [truthAtPass = true] = pastSince(later, check.passedUs);
   return truthAtPass !== true && haveSameSubject(later.subjects, check.subjects);
@@ -73,15 +93,32 @@ function contradicts(later: RecordedCheck, check: RecordedCheck): boolean {
 
 /**
  * Whether `later` turned true as the check fell. If the check had asserted a new state, as opposed to a recovery,
- * `later` may also turn true after that. A crash is no stage: only a check of that process can expect it.
+ * `later` may also turn true, or complete its `for`, after that. A crash is no stage: only a check that covers that
+ * process can expect it.
  */
 function succeeds(later: RecordedCheck, { check, record }: Watched, fall: Fall): boolean {
-  const turnedUs = turnedTrueUs(later);
-  if (turnedUs === undefined || turnedUs < fall.time - INSTANT_US) return false;
-  const isAtFall = turnedUs <= fall.time + INSTANT_US;
   const crashed = crashesBefore(fall, record);
-  if (crashed.length > 0) return isAtFall && isAboutAny(later.subjects, crashed);
-  return isAtFall || assertsNewState(check);
+  if (turnsTrueAt(fall, later)) return crashed.length === 0 || isAboutAny(later.subjects, crashed);
+  const turnedUs = turnedTrueUs(later);
+  const comesAfter = turnedUs !== undefined && turnedUs + (later.forUs ?? 0) > fall.time;
+  return comesAfter && crashed.length === 0 && assertsNewState(check);
+}
+
+function isPlainlyRelated(later: RecordedCheck, check: RecordedCheck, fall: Fall): boolean {
+  return turnsTrueAt(fall, later) || overlap(later.subjects, check.subjects);
+}
+
+function turnsTrueAt(fall: Fall, later: RecordedCheck): boolean {
+  return Math.abs((turnedTrueUs(later) ?? NEVER) - fall.time) <= INSTANT_US;
+}
+
+/** A command with `within` may be waiting for the next stage. It has neither a subject nor a signal that could refute this. */
+function endsWhileOutputIsAwaited({ check, record }: Watched, fall: Fall): boolean {
+  if (!assertsNewState(check) || crashesBefore(fall, record).length > 0) return false;
+  return Object.values(record.steps).some(
+    ({ awaitsOutput, beganUs, endedUs }) =>
+      awaitsOutput && beganUs <= fall.time && truthAt(check, endedUs) === false,
+  );
 }
 
 function assertsNewState(check: RecordedCheck): boolean {
@@ -101,23 +138,42 @@ function* withPastOfFall(
   return candidates.map((later) => checkIn(result, later.id) ?? later);
 }
 
-/** Finds the latest step without which the check does not fall, and tests whether a successor depends on it too. */
+/**
+ * Finds the latest step without which the check's stage does not come and go, and tests whether a successor depends on
+ * it too. Either of two faults may suffice for a failover, so each step is omitted together with the harm after it.
+ */
 function* haveCommonCause(
   successors: readonly RecordedCheck[],
   { check, record }: Watched,
-  fall: Fall,
 ): Inquiry<boolean> {
-  for (const { step } of record.actions.filter(({ beganUs }) => beganUs < fall.time).reverse()) {
-    const result = yield { ...recordTogether(check, successors), omitted: [step] };
+  const earlier = record.actions
+    .slice(0, check.actionCount)
+    .filter(({ beganUs }) => beganUs <= turnedTrueUs(check)!);
+  const laterHarm: StepId[] = [];
+  for (const { step, harmUs } of earlier.reverse()) {
+    const result = yield { ...recordTogether(check, successors), omitted: [step, ...laterHarm] };
     if (!result.isComplete) return false;
     const replayed = checkIn(result, check.id);
-    if (replayed && firstFalse(replayed, NEVER)) continue;
-    return successors.some(({ id }) => {
-      const later = checkIn(result, id);
-      return !later || (later.past.length > 0 && turnedTrueUs(later) === undefined);
-    });
+    if (!replayed || !firstFalse(replayed, NEVER))
+      return successors.some((later) => !turnsTrueOnTime(later, record, result));
+    if (harmUs !== undefined) laterHarm.push(step);
   }
   return false;
+}
+
+/** Whether the check turns true in a replay when it did in the run, give or take the delay of the steps before it. */
+function turnsTrueOnTime(
+  check: RecordedCheck,
+  record: WatchRecord,
+  result: ExperimentResult,
+): boolean {
+  const replayed = checkIn(result, check.id);
+  const shiftUs = ((replayed && turnedTrueUs(replayed)) ?? NEVER) - turnedTrueUs(check)!;
+  const [inRun, inReplay] = [record, result.record].map(
+    (one) => one?.actions[check.actionCount - 1]?.endedUs ?? NEVER,
+  );
+  const delayUs = inReplay! > inRun! ? inReplay! - inRun! : 0;
+  return shiftUs !== NEVER && shiftUs >= -REPLAY_JITTER_US && shiftUs <= delayUs + REPLAY_JITTER_US;
 }
 
 function recordTogether(check: RecordedCheck, later: readonly RecordedCheck[]): Experiment {

@@ -78,7 +78,7 @@ function partsOf(experiment: Experiment): Experiment[] {
   return experiment.checks.map((check) => ({ ...experiment, checks: [check] }));
 }
 
-/** The recorded past begins with the first check, so it would depend on the others. */
-function isCombinable({ recordsPast }: Experiment): boolean {
-  return !recordsPast;
+/** In these replays, the recorded past and the steps that pass depend on which checks are watched. */
+function isCombinable({ recordsPast, omitted }: Experiment): boolean {
+  return !recordsPast && !omitted;
 }

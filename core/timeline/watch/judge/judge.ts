@@ -12,8 +12,9 @@
  *
  * - No experiment is asked for twice, so the loop ends.
  * - A check fails only if a signal shows that it stopped being true, or if its watch could not be completed.
- * - A step is the cause of a change only if the change is the step's own act, or is missing in a replay without it.
- * - What is not in a record is unknown. It never excuses a check.
+ * - Whether a step caused a change is decided by a replay without it, unless the change is the step's own act. The
+ *   page's "Limits" lists the cases in which the order of events must suffice.
+ * - A past that was not recorded is unknown, and so is the result of a replay that did not finish. Neither excuses a check.
  *
  * Deciding during the run would be simpler, but could only go by what happens at about the same time. A lock that
  * expires just after an unrelated fault has ended looks exactly like one that the end of that fault has removed.

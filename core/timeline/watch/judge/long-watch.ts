@@ -2,8 +2,8 @@
 
 import { INSTANT_US, SHORT_WATCH_US } from '../durations.ts';
 import { NEVER } from '../record.ts';
-import { interferenceWith, laterActions, sameFallWithinUs } from './causes.ts';
-import { isExpected, isExpectedBySubject } from './expected-change.ts';
+import { actionsBefore, interferenceWith, sameFallWithinUs } from './causes.ts';
+import { isExpected, isExpectedInRun } from './expected-change.ts';
 import type { Inquiry, Outcome, Watched } from './inquiry.ts';
 import { repairInReplay, repairInRun } from './repairs.ts';
 import {
@@ -38,7 +38,7 @@ export function* judgeLongWatch(watched: Watched): Inquiry<Outcome> {
 function* judgeByRun(watched: Watched): Inquiry<Outcome | undefined> {
   const { check, record, rules } = watched;
   const ownFall = fallInRun(watched);
-  if (ownFall && isExpectedBySubject(watched, ownFall)) return { kind: 'expected' };
+  if (ownFall && isExpectedInRun(watched, ownFall)) return { kind: 'expected' };
   const fall = rules.hasShortWatch ? firstFalseOrLost(check, SHORT_WATCH_US) : undefined;
   if (
     !fall ||
@@ -46,7 +46,10 @@ function* judgeByRun(watched: Watched): Inquiry<Outcome | undefined> {
     interferenceWith(check, record, fall) ||
     fellAfterWorkloads(check, record, fall)
   )
-    return repairInRun(watched);
+    // Even after a repair, a fall may be a late effect of the outage.
+    return watched.canReplay && firstFalse(check, watched.watch.forUs)
+      ? undefined
+      : repairInRun(watched);
   return (yield* isExpected(watched, fall))
     ? { kind: 'expected' }
     : { kind: 'failed', watch: 'short', fall };
@@ -73,7 +76,7 @@ function* judgeWithoutReplay(watched: Watched): Inquiry<Outcome> {
 function fallInRun({ check, record }: Watched, inReplay?: Fall): Fall | undefined {
   const fall = firstFalse(check, NEVER);
   if (!fall) return undefined;
-  const suspect = laterActions(check, record, fall.time).find(
+  const suspect = actionsBefore(fall, check, record).find(
     ({ harmUs, endedUs }) => harmUs !== undefined || endedUs >= fall.time,
   );
   if (!suspect) return fall;

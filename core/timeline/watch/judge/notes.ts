@@ -1,6 +1,6 @@
 /** Gives a note to each check that did not last, and dismisses the notes of vacuous checks that did. */
 
-import { msg, type Text } from '../../../base/errors/message.ts';
+import { messageAt, msg, render, type Text } from '../../../base/errors/message.ts';
 import { uniqueBy } from '../../../base/util/lists.ts';
 import { warning } from '../../../plugin/values/problem.ts';
 import type { VacuousCheck } from '../../../scenario/result.ts';
@@ -50,7 +50,9 @@ export function settledNotes(
   const { replays, silencedNotes } = settings;
   const wasWatched = replays === 'possible' || (rules.hasShortWatch && judged.length > 0);
   const kept = settings.notes.map((note) =>
-    wasWatched && isDismissed(note, judged, settings) ? { ...note, isMinor: true } : note,
+    wasWatched && isDismissed(note, judged, settings)
+      ? { ...note, isMinor: true }
+      : withMeasuredAdvice(note, judged),
   );
   const added = [
     ...(rules.longWatch === 'too-soon' ? [] : judged.flatMap((one) => notesOf(one, settings))),
@@ -76,6 +78,18 @@ function isDismissed(
     own.length > 0 &&
     own.every((one) => one.watch.early && one.check.claimsSurvival && hasSurvived(one))
   );
+}
+
+/** The note's own advice leaves a duration to the user, and one that is too short would pass. */
+function withMeasuredAdvice(note: VacuousCheck, judged: readonly JudgedCheck[]): VacuousCheck {
+  if (!isOpen(note)) return note;
+  for (const { check, outcome } of judged) {
+    if (outcome.kind !== 'failed' || !isAbout(note, check)) continue;
+    const { fall } = outcome;
+    const hint = msg`[stops-being-true] It is no longer true ${formatSeconds(fall.afterUs)} later. To see why, ${editThatShows(fall, check)}.`;
+    return render({ ...note, why: messageAt(note, 'why'), hint });
+  }
+  return note;
 }
 
 function hasSurvived({ check, outcome }: JudgedCheck): boolean {

@@ -7,9 +7,9 @@
 import { unique } from '../../../base/util/lists.ts';
 import { SHORT_WATCH_US } from '../durations.ts';
 import { NEVER, type Outage, type RecordedCheck, type WatchRecord } from '../record.ts';
-import { hasWaited, hasWaitedForCause, laterActions } from './causes.ts';
+import { hasWaited, hasWaitedForCause } from './causes.ts';
 import type { Inquiry, Outcome, Watched } from './inquiry.ts';
-import { isClean, watchUnderLoad } from './replays.ts';
+import { isClean, watchInReplay, watchUnderLoad } from './replays.ts';
 import { type Fall, firstFalse, pastSince, truthAt, wasUnknownBy } from './signals.ts';
 
 /** The run shows a repair if all outages have ended, and the check has then lasted for a short watch. */
@@ -36,15 +36,28 @@ export function* repairInReplay(watched: Watched, fall: Fall): Inquiry<Outcome |
   const deadlineUs = Math.min(fall.time, firstFalse(check, NEVER)?.time ?? NEVER);
   const counts = check.cluster.outages
     .filter(({ endedUs }) => endedUs < deadlineUs)
-    .map(({ endedUs }) => laterActions(check, record, endedUs).length)
-    .filter((count) => count > 0);
+    .map(({ endedUs }) => record.actions.filter(({ beganUs }) => beganUs <= endedUs).length)
+    .filter((count) => count > check.actionCount);
+  const inRun = repairInRun(watched);
+  if (inRun && !(yield* lastsWithoutHarm(watched))) return inRun;
   if (counts.length === 0 || !(yield* hasWaitedForCause(watched, fall))) return undefined;
   for (const count of unique(counts).sort((a, b) => b - a)) {
-    const replayed = yield* watchUnderLoad(watched, { actionCount: check.actionCount + count });
+    const replayed = yield* watchUnderLoad(watched, { actionCount: count });
     if (replayed.isComplete && !replayed.fall)
       return { kind: 'repaired', isClean: isClean(replayed) };
   }
   return undefined;
+}
+
+/** A lease that runs out minutes after the repair does so without the outage too. */
+function* lastsWithoutHarm(watched: Watched): Inquiry<boolean> {
+  const { check, record } = watched;
+  const omitted = record.actions
+    .slice(0, check.actionCount)
+    .flatMap(({ step, harmUs }) => (harmUs === undefined ? [] : step));
+  const forUs = (firstFalse(check, NEVER)?.afterUs ?? 0) + SHORT_WATCH_US;
+  const replayed = yield* watchInReplay(watched, forUs, { omitted });
+  return !replayed.isComplete || (replayed.check !== undefined && !replayed.fall);
 }
 
 /** The time until which the run must go on to show a repair. 0 if it can show none. */

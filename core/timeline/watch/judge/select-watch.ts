@@ -5,7 +5,7 @@ import type { WatchRules } from '../../../scenario/watch-levels.ts';
 import type { UnwatchedReason } from '../../../scenario/watches.ts';
 import { INSTANT_US, LONG_WATCH_US, SHORT_WATCH_US } from '../durations.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
-import { pastSince } from './signals.ts';
+import { isHarmBefore, pastSince } from './signals.ts';
 import { overlap } from './subjects.ts';
 
 export interface Watch {
@@ -46,8 +46,11 @@ export function selectWatch(
 /** A group that goes on after its last action has said how long its `always` and `never` must hold. */
 function hasOwnDuration(check: RecordedCheck, { actions }: WatchRecord): boolean {
   if (check.owner !== 'group') return check.forUs !== undefined;
-  const { endedUs } = actions[check.actionCount - 1]!;
-  return check.cluster.lastWaitUs > endedUs || check.passedUs > endedUs + INSTANT_US;
+  const { beganUs, endedUs, harmUs = beganUs } = actions[check.actionCount - 1]!;
+  const { lastWaitUs } = check.cluster;
+  // The last action may itself end with a `sleep`.
+  const endsWithWait = lastWaitUs > harmUs && lastWaitUs + INSTANT_US >= endedUs;
+  return endsWithWait || check.passedUs > endedUs + INSTANT_US;
 }
 
 function earlinessOf(
@@ -80,9 +83,9 @@ function earlinessOf(
  * so before the last step. The row ends where time passes, or where the timeline has already checked this subject.
  */
 function lastHarm(check: RecordedCheck, { actions, checks }: WatchRecord) {
-  let first = actions.findLastIndex(
-    ({ harmUs }, at) => at < check.actionCount && harmUs !== undefined,
-  );
+  let first = actions
+    .slice(0, check.actionCount)
+    .findLastIndex((action) => isHarmBefore(check, action));
   if (first === -1) return undefined;
   const endedUs = Math.max(actions[first]!.endedUs, check.cluster.lastTriggerUs);
   const continuesRow = (at: number) =>

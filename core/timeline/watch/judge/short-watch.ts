@@ -1,8 +1,8 @@
 /** The short watch: a check must stay true in the timeline as it is written, unless that changes it or expects it to change. */
 
 import type { RecordedCheck, WatchRecord } from '../record.ts';
-import { interferenceWith, isActOfLaterStep, sameFallWithinUs } from './causes.ts';
-import { isExpected, isExpectedBySubject } from './expected-change.ts';
+import { interferenceWith, isActOfLaterStep, sameFallWithinUs, showsCrash } from './causes.ts';
+import { isExpected, isExpectedInRun } from './expected-change.ts';
 import type { Inquiry, Outcome, Watched } from './inquiry.ts';
 import { isNormalEnd, outcomeWithoutFall, watchInReplay, watchUnderLoad } from './replays.ts';
 import {
@@ -19,7 +19,7 @@ export function* judgeShortWatch(watched: Watched): Inquiry<Outcome> {
   const fall = check.forUs === undefined ? firstFalseOrLost(check, watch.forUs) : undefined;
   if (!fall) return yield* judgeWithoutFall(watched);
   if (isNormalEnd(watched, fall)) return { kind: 'transient' };
-  if (isExpectedBySubject(watched, fall)) return { kind: 'expected' };
+  if (isExpectedInRun(watched, fall)) return { kind: 'expected' };
   const outcome =
     watched.canReplay && fellAfterWorkloads(check, record, fall)
       ? yield* judgeInReplay(watched)
@@ -77,7 +77,10 @@ function* judgeFall(
 ): Inquiry<Outcome> {
   const { watch, canReplay } = watched;
   // `since` asks about a past moment, after which a restart policy was free to act.
-  if (check.hasLapsed && check.cluster.lastDaemonStartUs > check.passedUs)
+  const followsRestart = record.daemonStartsUs.some(
+    (timeUs) => timeUs > check.passedUs && timeUs <= fall.time,
+  );
+  if (check.hasLapsed && followsRestart && !showsCrash(check, record, fall))
     return { kind: 'changed' };
   const interference = interferenceWith(check, record, fall);
   if (!interference) return { kind: 'failed', watch: 'short', fall };

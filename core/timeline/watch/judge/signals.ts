@@ -1,8 +1,8 @@
-/** Reads the recorded signal of a check. */
+/** Reads the recorded signal of a check, and what happened around it. */
 
 import type { Truth } from '../../../base/util/truth.ts';
 import { stretches } from '../../temporal/signal.ts';
-import type { CheckSample, DaemonExit, RecordedCheck, WatchRecord } from '../record.ts';
+import type { Action, CheckSample, DaemonExit, RecordedCheck, WatchRecord } from '../record.ts';
 
 /** The moment at which a check stopped being true. */
 export interface Fall extends CheckSample {
@@ -66,4 +66,12 @@ export function turnedTrueUs({ past, passedUs }: RecordedCheck): number | undefi
 /** The crashes after the check passed, up to its fall. */
 export function crashesBefore(fall: Fall, { crashes }: WatchRecord): DaemonExit[] {
   return crashes.filter(({ timeUs }) => timeUs > fall.time - fall.afterUs && timeUs <= fall.time);
+}
+
+/** Of the actions that began before the check. A command in a parallel branch counts only once it has ended. */
+export function isHarmBefore(
+  { passedUs }: RecordedCheck,
+  { isFault, harmUs, endedUs }: Action,
+): boolean {
+  return isFault || (harmUs !== undefined && endedUs <= passedUs);
 }

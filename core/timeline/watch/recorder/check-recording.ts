@@ -11,6 +11,7 @@ import { SignalRecording } from '../../assertions/signal-recording.ts';
 import type { RunContext } from '../../run-context.ts';
 import type { StepView } from '../../view/step-view.ts';
 import type { CheckSample, CheckSignal } from '../record.ts';
+import type { StepLog } from './step-log.ts';
 
 /** A measure is computed from all operations so far, which would be too slow after every event. */
 const MEASURE_PERIOD_US = 1_000_000;
@@ -32,6 +33,7 @@ export class CheckRecording {
    */
   constructor(
     private readonly context: RunContext,
+    private readonly steps: StepLog,
     check: Check,
     world: StepView,
     earlier: readonly CheckSample[],
@@ -86,6 +88,7 @@ export class CheckRecording {
       this.samples.push({
         time: timeline.now,
         truth,
+        actionCount: this.steps.actions.length,
         saw: truth === true ? '' : messageAt(verdict, 'saw'),
         isSetback:
           this.recording.run.showsSetback || (event !== undefined && this.showsFailure(event)),

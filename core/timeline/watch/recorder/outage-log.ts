@@ -20,6 +20,7 @@ interface Daemon {
 export class OutageLog {
   readonly crashes: DaemonExit[] = [];
   readonly faultChangesUs: number[] = [];
+  readonly daemonStartsUs: number[] = [];
   /** By fault id. */
   private readonly faults = new Map<string, OpenOutage>();
   /** By what will end each: `daemon LANE ROLE`, `data LANE` or `client LANE PID`. */
@@ -29,7 +30,6 @@ export class OutageLog {
   private readonly last = {
     lastDamageUs: Number.NEGATIVE_INFINITY,
     lastTriggerUs: Number.NEGATIVE_INFINITY,
-    lastDaemonStartUs: Number.NEGATIVE_INFINITY,
   };
 
   constructor(
@@ -92,7 +92,7 @@ export class OutageLog {
     const { program, jvm } = event.data;
     if (jvm && !this.context.registry.roles.has(String(program))) this.clientPrograms.add(program);
     if (!this.daemonOf(event)) return;
-    this.last.lastDaemonStartUs = this.context.timeline.now;
+    this.daemonStartsUs.push(this.context.timeline.now);
     // A daemon that starts reads its data, so any damage to that shows now.
     this.end(`data ${event.lane}`);
     this.onReturn(event);

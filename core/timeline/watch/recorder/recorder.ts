@@ -55,7 +55,8 @@ export class Recorder {
       actions: steps.actions,
       faultChangesUs: outages.faultChangesUs,
       crashes: outages.crashes,
-      stepDurationsUs: steps.durationsUs,
+      daemonStartsUs: outages.daemonStartsUs,
+      steps: steps.ended,
       timelineEnd: this.timelineEnd ?? { timeUs: NEVER, actionCount: steps.actions.length },
       hasWorkloads: this.context.scenario.workloads.length > 0,
     };
@@ -135,6 +136,7 @@ export class Recorder {
     const lapse = passed.lapseOf?.(check);
     const recording = new CheckRecording(
       this.context,
+      this.steps,
       check,
       world,
       lapse ? [lapse.end] : [],

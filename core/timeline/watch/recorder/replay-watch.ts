@@ -9,7 +9,7 @@ import type { StepView } from '../../view/step-view.ts';
 import type { Workloads } from '../../workloads/workloads.ts';
 import { REPLAY_JITTER_US } from '../durations.ts';
 import type { Experiment, ExperimentResult, WatchedInReplay } from '../experiment.ts';
-import type { WatchRecord } from '../record.ts';
+import type { StepId, WatchRecord } from '../record.ts';
 import type { CheckRecording } from './check-recording.ts';
 import { Recorder } from './recorder.ts';
 import { slowDownWorkloads } from './slow-workloads.ts';
@@ -21,6 +21,8 @@ interface ReplayContext extends WatchContext {
   nextFaultId(name: string): string;
 }
 
+type Dispatch = (step: Step) => Promise<StepOutcome | void>;
+
 export class ReplayWatch {
   /** Set once the last step of the experiment has begun. It never resolves, and no further step begins. */
   suspension: Promise<never> | undefined;
@@ -31,11 +33,10 @@ export class ReplayWatch {
   private isComplete = false;
   private error: Text | undefined;
 
-  /** @param stepDurationsUs how long each step took in the run */
   constructor(
     private readonly context: ReplayContext,
     private readonly experiment: Experiment,
-    private readonly stepDurationsUs: WatchRecord['stepDurationsUs'],
+    private readonly stepsOfRun: WatchRecord['steps'],
   ) {
     const { timeline, faultState, armed } = context;
     const { checks, freezesFaultsUs } = experiment;
@@ -71,26 +72,10 @@ export class ReplayWatch {
     this.suspendIfReady();
   }
 
-  /**
-   * Runs a step. Once an action is omitted, later steps may fail, or wait for what no longer happens. Each then gets
-   * about the time that it took in the run, so that whatever does not depend on that action still comes on time.
-   */
-  run(
-    step: Step,
-    scope: StepScope,
-    dispatch: () => Promise<StepOutcome | void>,
-  ): Promise<StepOutcome | void> {
-    const { timeline } = this.context;
-    const { omitted } = this.experiment;
+  run(step: Step, scope: StepScope, dispatch: Dispatch): ReturnType<Dispatch> {
     const id = this.recorder.steps.ids.get(step);
-    if (!omitted || id === undefined || 'steps' in step) return dispatch();
-    const endUs = timeline.now + (this.stepDurationsUs[id] ?? 0);
-    if (omitted.includes(id)) {
-      if (step.verb === 'fault') this.skipFault(step, scope.names);
-      return timeline.sleepUntil(endUs);
-    }
-    const attempt = (async () => dispatch())().catch(() => timeline.sleepUntil(endUs));
-    return Promise.race([attempt, timeline.sleepUntil(endUs + REPLAY_JITTER_US)]);
+    const isVaried = this.experiment.omitted && id !== undefined && !('steps' in step);
+    return isVaried ? this.runOnSchedule(step, id, scope, dispatch) : dispatch(step);
   }
 
   ends(step: Step, { names }: StepScope, beganUs: number, outcome: StepOutcome): void {
@@ -112,6 +97,41 @@ export class ReplayWatch {
       );
     }
     this.suspendIfReady();
+  }
+
+  /**
+   * Once an action is omitted, later steps may pass at once, fail, or wait for what no longer happens. So each begins no
+   * earlier than in the run, and takes little longer. Whatever does not depend on that action then still comes on time.
+   */
+  private async runOnSchedule(
+    step: Step,
+    id: StepId,
+    { names }: StepScope,
+    dispatch: Dispatch,
+  ): Promise<StepOutcome | void> {
+    const { timeline } = this.context;
+    const { beganUs = 0, endedUs = 0 } = this.stepsOfRun[id] ?? {};
+    if (timeline.now < beganUs) await timeline.sleepUntil(beganUs);
+    if (this.experiment.omitted!.includes(id)) {
+      if (step.verb === 'fault') this.skipFault(step, names);
+      return timeline.sleepUntil(endedUs);
+    }
+    const timeout = timeline.sleepUntil(timeline.now + endedUs - beganUs + REPLAY_JITTER_US);
+    try {
+      return await Promise.race([dispatch(this.withoutOtherChecks(step)), timeout]);
+    } catch {
+      // It may even use a name that the omitted step would have bound.
+    }
+  }
+
+  /** A check that is missing from the record must have failed itself, and not merely share a step with one that did. */
+  private withoutOtherChecks(step: Step): Step {
+    const checks = this.recorder
+      .checksOf(step)
+      .flatMap((one) => (this.unopened.has(one) ? one.check : []));
+    const hasOthers =
+      step.verb === 'expect' && checks.length > 0 && checks.length < step.checks.length;
+    return hasOthers ? { ...step, checks } : step;
   }
 
   /** The ids of the later faults seed their random choices, so this one must still use up its own. */

@@ -7,14 +7,14 @@ import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
 import { isSignalEvent } from '../../assertions/action-log.ts';
 import { changesCluster, stepsAfterSetup } from '../../assertions/step-order.ts';
 import type { StepOutcome } from '../../outcome.ts';
-import { type Action, type DaemonExit, NEVER, type StepId } from '../record.ts';
+import { type Action, type DaemonExit, NEVER, type RecordedStep, type StepId } from '../record.ts';
 import type { WatchContext } from './watch-context.ts';
 
 type OpenAction = { -readonly [K in keyof Action]: Action[K] } & { stopped: DaemonExit[] };
 
 export class StepLog {
   readonly actions: Action[] = [];
-  readonly durationsUs: Record<StepId, number> = {};
+  readonly ended: Record<StepId, RecordedStep> = {};
   /** Lacks the steps of the setup, and those that a user types. */
   readonly ids: ReadonlyMap<Step, StepId>;
   readonly idsByPath = new Map<string, StepId>();
@@ -40,17 +40,27 @@ export class StepLog {
     if (step.notBefore !== undefined) this.waited();
     if (!changesCluster(step)) return;
     const { now } = this.context.timeline;
-    const harmUs = step.verb === 'fault' ? now : undefined;
-    const action = { step: id, beganUs: now, endedUs: NEVER, harmUs, hosts: [], stopped: [] };
+    const isFault = step.verb === 'fault';
+    const harmUs = isFault ? now : undefined;
+    const action = {
+      step: id,
+      beganUs: now,
+      endedUs: NEVER,
+      isFault,
+      harmUs,
+      hosts: [],
+      stopped: [],
+    };
     this.actions.push(action);
     this.running.set(step, action);
   }
 
-  ends(step: Step, beganUs: number, { hit, commands = [] }: StepOutcome): void {
+  ends(step: Step, beganUs: number, { hit, passed, commands = [] }: StepOutcome): void {
     const id = this.ids.get(step);
     if (id === undefined) return;
     const { now } = this.context.timeline;
-    this.durationsUs[id] = now - beganUs;
+    const awaitsOutput = 'within' in step && step.within !== undefined && !passed;
+    this.ended[id] = { beganUs, endedUs: now, awaitsOutput };
     if (statesDuration(step)) this.waited();
     const action = this.running.get(step);
     if (!action) return;

@@ -89,6 +89,6 @@ export function subjectsOf(check: Check, world: StepView, registry: Registry): C
       options.host,
       options.except,
     ]);
-    return { kind: expectation, name };
+    return { kind: plugin, name };
   });
 }

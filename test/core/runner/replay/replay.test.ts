@@ -40,7 +40,7 @@ test.each([
   const replay = {
     until: { checks: [check], actionCount: 1 },
     next: 'watch',
-    stepDurationsUs: {},
+    steps: {},
   } as const;
   const { original, replayed } = await replayOf(scenario, replay, 1_000);
   const { isComplete, record } = (replayed as WatchEvidence).experiment!;

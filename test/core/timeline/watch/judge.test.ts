@@ -132,3 +132,13 @@ test('a note that needs a replay of real processes is not verified, unless the s
   expect(codesWith([])).toEqual(['check/too-soon', 'check/not-verified']);
   expect(codesWith(['check/not-verified'])).toEqual(['check/too-soon']);
 });
+
+test('a step that begins at the instant of an expected fall has not caused it', () => {
+  const steps: ModelStep[] = [
+    { kind: 'cut', timeoutS: 15 },
+    LOCKED,
+    { kind: 'expect-unlocked' },
+    { kind: 'heal' },
+  ];
+  expect(notesOf(steps, { level: 3, replays: 'real-processes' })).toEqual([]);
+});

@@ -46,6 +46,7 @@ class World {
         step: id,
         beganUs: now,
         endedUs: now + STEP_US,
+        isFault: harmUs !== undefined,
         harmUs,
         hosts: [],
         stopped: [],
@@ -103,7 +104,6 @@ class World {
         isUnsettled: false,
         lastDamageUs: LONG_AGO,
         lastTriggerUs: LONG_AGO,
-        lastDaemonStartUs: LONG_AGO,
         lastWaitUs: this.lastWaitUs,
       },
     });
@@ -112,9 +112,10 @@ class World {
   record(untilOf: (check: RecordedCheck) => number): WatchRecord {
     const checks = this.checks.map((check) => {
       const until = untilOf(check);
+      const actionCount = this.actions.filter(({ beganUs }) => beganUs < this.goneUs).length;
       const falls = check.title === 'expect-locked' && this.goneUs <= until;
       const samples = falls
-        ? [{ time: this.goneUs, truth: false, saw: 'no lock', isSetback: false }]
+        ? [{ time: this.goneUs, truth: false, saw: 'no lock', isSetback: false, actionCount }]
         : [];
       return { ...check, after: { samples, until } };
     });
@@ -123,7 +124,8 @@ class World {
       actions: this.actions,
       faultChangesUs: this.faults.map(({ endedUs }) => endedUs).sort((a, b) => a - b),
       crashes: [],
-      stepDurationsUs: {},
+      daemonStartsUs: [],
+      steps: {},
       timelineEnd: { timeUs: this.now, actionCount: this.actions.length },
       hasWorkloads: false,
     };

@@ -517,11 +517,11 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   ],
   'check/false-later': [
     '故障之后检查得太早。在此处等待的重放中，它在 {time} 后变为不成立：{saw}',
-    '要查看原因，请{edit}。如果这一变化符合预期，请在之后的 `expect` 步骤中断言新的状态；只检查命令的输出是不够的。',
+    '要查看原因，请{edit}。如果某一步的检查本来就应当变化，请在之后的 `expect` 步骤中断言新的状态，而不要用命令。',
   ],
   'check/did-not-last': [
     '检查已通过，但 {time} 后不再成立：{saw}',
-    '要查看原因，请{edit}。如果这一变化符合预期，请在之后的 `expect` 步骤中断言新的状态；只检查命令的输出是不够的。',
+    '要查看原因，请{edit}。如果某一步的检查本来就应当变化，请在之后的 `expect` 步骤中断言新的状态，而不要用命令。',
   ],
   'check/not-verified': [
     '无法证实它：{why}',
@@ -702,7 +702,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   ],
   'check/shutdown-never-began': [
     '运行在 {host} 关机之前就结束了',
-    '请把时间写成 `now`，或等到该主机关机之后。',
+    '请把时间写成 `now`，或等到该主机关机之后再检查。',
   ],
   'check/cached-address': [
     '它仅靠 JVM 的 DNS 缓存才解析出 {name}，因此结果可能取决于集群已运行的时长',
