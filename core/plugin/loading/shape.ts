@@ -134,6 +134,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       selectors: 'function',
       probes: 'function',
       furtherProbes: 'function',
+      subjects: 'function',
       tracked: 'bool',
       check: 'function!',
     },
