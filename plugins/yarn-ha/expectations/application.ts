@@ -92,12 +92,30 @@ export const application = defineExpectation({
     const facts = { application: String(newest), status: final };
     const doubt =
       meant === holds ? undefined : ({ meant, code: 'check/job-failed', facts } as const);
-    // A job moves on to its next state, and a newer one may take over its name.
-    const course = { isTransient: holds, isSetback: final === 'FAILED' || final === 'KILLED' };
+    // A job moves on to its next state, and a newer one may take over its name. A further attempt is no such progress.
+    const isRetried =
+      attempts !== undefined &&
+      ((!hasAttempts && count > 1) || awaitsNextAttempt(last, known, manager));
+    const isSetback = final === 'FAILED' || final === 'KILLED' || isRetried;
+    const course = { isTransient: holds, isSetback };
     const evidence = [!hasAttempts && attempt ? attempt.event : last];
     return render({ holds, saw, doubt, ...course, evidence });
   },
 });
+
+/** An application whose attempt has failed goes back from RUNNING to ACCEPTED before the next one begins. */
+function awaitsNextAttempt(
+  last: TraceEvent,
+  changes: readonly TraceEvent[],
+  manager: ProcessView,
+): boolean {
+  const previous = changes.filter(({ data }) => data.application === last.data.application).at(-2);
+  return (
+    last.data.state === 'ACCEPTED' &&
+    previous?.data.state === 'RUNNING' &&
+    isFrom(manager, previous)
+  );
+}
 
 /** Of two active ResourceManagers, the one that took over later has the nodes. Without recovery, epochs are all 0. */
 function servingManager(world: CheckWorld): ProcessView | undefined {

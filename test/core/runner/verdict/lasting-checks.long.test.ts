@@ -366,6 +366,16 @@ describe('YARN', () => {
     },
   );
 
+  test.each([{}, { is: 'RUNNING' }])(
+    'a second attempt is no normal end of the first (%j)',
+    async (state) => {
+      const firstAttempt = { expect: { application: 'Sleep job', attempts: 1, ...state } };
+      const kill = { fault: 'kill', process: 'MRAppMaster' };
+      const timeline = [submit(15_000), isRunning, kill, firstAttempt, { wait: '1m' }];
+      expect(await verdict({ cluster: YARN.cluster, timeline })).toBe(DID_NOT_LAST);
+    },
+  );
+
   test.each([
     ['-status', 'passed'],
     ['-kill', DID_NOT_LAST],
