@@ -109,11 +109,11 @@ export const WARNINGS = {
   'check/false-later': {
     message:
       'the check ran too soon after the fault. In a replay that waited at this point, it became false after {time}: {saw}',
-    hint: 'To see why, {edit}. If the check of a step is meant to change, assert the new state in a later `expect` step rather than with a command.',
+    hint: 'To see why, {edit}.',
   },
   'check/did-not-last': {
     message: 'the check passed, but was no longer true {time} later: {saw}',
-    hint: 'To see why, {edit}. If the check of a step is meant to change, assert the new state in a later `expect` step rather than with a command.',
+    hint: 'To see why, {edit}.',
   },
   'check/not-verified': {
     message: 'it could not be confirmed: {why}',

@@ -5,7 +5,7 @@ import { INSTANT_US, REPLAY_JITTER_US, SHUTDOWN_US } from '../durations.ts';
 import type { Action, RecordedCheck, WatchRecord } from '../record.ts';
 import type { Inquiry, Watched } from './inquiry.ts';
 import { type Variation, watchInReplay } from './replays.ts';
-import { crashesBefore, type Fall, isHarmBefore } from './signals.ts';
+import { crashesBefore, type Fall, isHarmBefore, pastSince, turnedTrueUs } from './signals.ts';
 import { isAboutAny } from './subjects.ts';
 
 /** The actions that began between the check's step and its fall. */
@@ -95,7 +95,8 @@ export function sameFallWithinUs(fall: Fall, departedUs: number): number {
  */
 export function* hasWaitedForCause(watched: Watched, fall: Fall): Inquiry<boolean> {
   const { check, record, canReplay } = watched;
-  const { lastDamageUs, lastWaitUs } = check.cluster;
+  const { lastDamageUs } = check.cluster;
+  const lastWaitUs = waitedUntilUs(check);
   const damaging = record.actions
     .slice(0, check.actionCount)
     .findLast(({ beganUs }) => beganUs <= lastDamageUs);
@@ -112,11 +113,20 @@ export function* hasWaitedForCause(watched: Watched, fall: Fall): Inquiry<boolea
 
 /** Whether the timeline let time pass between the last harm and the check. */
 export function hasWaited(check: RecordedCheck, record: WatchRecord): boolean {
-  return check.cluster.lastWaitUs >= 0 && harmSinceLastWait(check, record).length === 0;
+  return waitedUntilUs(check) >= 0 && harmSinceLastWait(check, record).length === 0;
 }
 
 function harmSinceLastWait(check: RecordedCheck, { actions }: WatchRecord): Action[] {
   return actions
     .slice(0, check.actionCount)
-    .filter((action) => isHarmBefore(check, action) && action.harmUs! >= check.cluster.lastWaitUs);
+    .filter((action) => isHarmBefore(check, action) && action.harmUs! >= waitedUntilUs(check));
+}
+
+/** A check that was unknown, as during an election, has had to wait until that was over. */
+function waitedUntilUs(check: RecordedCheck): number {
+  const wasUnknown = pastSince(check, 0).at(-2) === 'unknown';
+  return Math.max(
+    check.cluster.lastWaitUs,
+    wasUnknown ? turnedTrueUs(check)! : Number.NEGATIVE_INFINITY,
+  );
 }

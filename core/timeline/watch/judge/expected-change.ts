@@ -32,8 +32,10 @@ import {
 } from './signals.ts';
 import { haveSameSubject, isAboutAny, isOnAny, overlap } from './subjects.ts';
 
+type Recorded = Pick<Watched, 'check' | 'record' | 'watch'>;
+
 /** The part of `isExpected` that needs no replay. */
-export function isExpectedInRun(watched: Watched, fall: Fall): boolean {
+export function isExpectedInRun(watched: Recorded, fall: Fall): boolean {
   const { check, record, watch } = watched;
   if (watch.kind === 'short' && endsWhileOutputIsAwaited(watched, fall)) return true;
   const mayBeStage = watch.kind === 'short' || hasWaited(check, record);
@@ -57,7 +59,7 @@ export function* isExpected(watched: Watched, fall: Fall): Inquiry<boolean> {
 }
 
 /** The checks that passed while this one was not true. Those after new harm to its subject are about that harm. */
-function laterChecks({ check, record }: Watched, fall: Fall): RecordedCheck[] {
+function laterChecks({ check, record }: Recorded, fall: Fall): RecordedCheck[] {
   if (fall.truth !== false) return [];
   const nextHarm = record.actions.find(
     (action) =>
@@ -81,7 +83,12 @@ function mayAffect(
   check: RecordedCheck,
   { actions }: WatchRecord,
 ): boolean {
-  if (check.subjects.some((subject) => subject.hosts)) return isOnAny(check.subjects, hosts);
+  if (check.subjects.some((subject) => subject.hosts)) {
+    const isOfSameRole = stopped.some(({ role }) =>
+      check.subjects.some(({ name }) => name === role),
+    );
+    return isOfSameRole || isOnAny(check.subjects, hosts);
+  }
   const involved = actions.slice(0, check.actionCount).flatMap((earlier) => earlier.hosts);
   return stopped.length > 0 || hosts.some((host) => involved.includes(host));
 }
@@ -96,7 +103,7 @@ function contradicts(later: RecordedCheck, check: RecordedCheck): boolean {
  * `later` may also turn true, or complete its `for`, after that. A crash is no stage: only a check that covers that
  * process can expect it.
  */
-function succeeds(later: RecordedCheck, { check, record }: Watched, fall: Fall): boolean {
+function succeeds(later: RecordedCheck, { check, record }: Recorded, fall: Fall): boolean {
   const crashed = crashesBefore(fall, record);
   if (turnsTrueAt(fall, later)) return crashed.length === 0 || isAboutAny(later.subjects, crashed);
   const turnedUs = turnedTrueUs(later);
@@ -113,7 +120,7 @@ function turnsTrueAt(fall: Fall, later: RecordedCheck): boolean {
 }
 
 /** A command with `within` may be waiting for the next stage. It has neither a subject nor a signal that could refute this. */
-function endsWhileOutputIsAwaited({ check, record }: Watched, fall: Fall): boolean {
+function endsWhileOutputIsAwaited({ check, record }: Recorded, fall: Fall): boolean {
   if (!assertsNewState(check) || crashesBefore(fall, record).length > 0) return false;
   return Object.values(record.steps).some(
     ({ awaitsOutput, beganUs, endedUs }) =>
@@ -144,7 +151,7 @@ function* withPastOfFall(
  */
 function* haveCommonCause(
   successors: readonly RecordedCheck[],
-  { check, record }: Watched,
+  { check, record }: Recorded,
 ): Inquiry<boolean> {
   const earlier = record.actions
     .slice(0, check.actionCount)

@@ -25,7 +25,6 @@ import type { StrictLevel } from '../../../scenario/strict-levels.ts';
 import { watchRulesOf } from '../../../scenario/watch-levels.ts';
 import type { CheckWatch } from '../../../scenario/watches.ts';
 import type { Experiment } from '../experiment.ts';
-import type { WatchRecord } from '../record.ts';
 import { combineExperiments, evaluate, indexResults, type MadeExperiment } from './inquiry.ts';
 import { judgeLongWatch } from './long-watch.ts';
 import { hasOpenNote, type JudgedCheck, type NoteSettings, settledNotes } from './notes.ts';
@@ -33,7 +32,6 @@ import { selectWatch } from './select-watch.ts';
 import { judgeShortWatch } from './short-watch.ts';
 
 export interface RecordedRun extends NoteSettings {
-  readonly record: WatchRecord;
   readonly level: StrictLevel;
 }
 

@@ -46,10 +46,7 @@ function* judgeByRun(watched: Watched): Inquiry<Outcome | undefined> {
     interferenceWith(check, record, fall) ||
     fellAfterWorkloads(check, record, fall)
   )
-    // Even after a repair, a fall may be a late effect of the outage.
-    return watched.canReplay && firstFalse(check, watched.watch.forUs)
-      ? undefined
-      : repairInRun(watched);
+    return repairInRun(watched);
   return (yield* isExpected(watched, fall))
     ? { kind: 'expected' }
     : { kind: 'failed', watch: 'short', fall };

@@ -2,6 +2,7 @@
 
 import { SHORT_WATCH_US } from '../durations.ts';
 import { isActOfLaterStep } from './causes.ts';
+import { isExpectedInRun } from './expected-change.ts';
 import type { Watched } from './inquiry.ts';
 import { repairDueUs } from './repairs.ts';
 import { firstFalse, wasRecordedFor } from './signals.ts';
@@ -9,10 +10,12 @@ import { firstFalse, wasRecordedFor } from './signals.ts';
 type InProgress = Pick<Watched, 'check' | 'watch' | 'record' | 'rules'>;
 
 /** After a fall, a later check may still expect the change, until this one has lasted for a short watch again. */
-export function isSignalNeeded({ check, watch, record }: InProgress): boolean {
+export function isSignalNeeded(progress: InProgress): boolean {
+  const { check, watch, record } = progress;
   const fall = firstFalse(check, watch.forUs);
   if (!check.after || !fall) return !wasRecordedFor(check, watch.forUs);
   if (!watch.early && isActOfLaterStep(check, record, fall)) return false;
+  if (watch.kind === 'short' && isExpectedInRun(progress, fall)) return false;
   const last = check.after.samples.at(-1)!;
   return last.truth !== true || check.after.until < last.time + SHORT_WATCH_US;
 }

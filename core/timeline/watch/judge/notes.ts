@@ -9,10 +9,10 @@ import type { StrictRule } from '../../../scenario/strict-levels.ts';
 import type { WatchRules } from '../../../scenario/watch-levels.ts';
 import { formatSeconds, SECOND } from '../../../simulator/kernel/time.ts';
 import { SHORT_WATCH_US } from '../durations.ts';
-import type { RecordedCheck } from '../record.ts';
+import type { RecordedCheck, WatchRecord } from '../record.ts';
 import type { Outcome } from './inquiry.ts';
 import type { Watch } from './select-watch.ts';
-import type { Fall } from './signals.ts';
+import { type Fall, truthAt } from './signals.ts';
 
 const TOO_SOON = 'check/too-soon';
 const HELD_BEFORE_FAULT = 'check/held-before-fault';
@@ -21,6 +21,7 @@ const NOT_VERIFIED = 'check/not-verified';
 const NOTES_FOR_REPLAYS: readonly unknown[] = ['check/job-running', 'check/serving-unconfirmed'];
 
 export interface NoteSettings {
+  readonly record: WatchRecord;
   /** The notes that the run has given. */
   readonly notes: readonly VacuousCheck[];
   /** The codes that the cluster's `without` turns off. */
@@ -86,7 +87,7 @@ function withMeasuredAdvice(note: VacuousCheck, judged: readonly JudgedCheck[]):
   for (const { check, outcome } of judged) {
     if (outcome.kind !== 'failed' || !isAbout(note, check)) continue;
     const { fall } = outcome;
-    const hint = msg`[stops-being-true] It is no longer true ${formatSeconds(fall.afterUs)} later. To see why, ${editThatShows(fall, check)}.`;
+    const hint = msg`[stops-being-true] It stops being true ${formatSeconds(fall.afterUs)} after this step. To see why, ${editThatShows(fall, check)}.`;
     return render({ ...note, why: messageAt(note, 'why'), hint });
   }
   return note;
@@ -99,7 +100,7 @@ function hasSurvived({ check, outcome }: JudgedCheck): boolean {
 
 function notesOf(
   { check, watch, outcome }: JudgedCheck,
-  { replays }: NoteSettings,
+  { replays, record }: NoteSettings,
 ): VacuousCheck[] {
   const { title, at } = check;
   const isOfLevel4 = watch.kind === 'short' || watch.early === 'while-harm-pending';
@@ -116,7 +117,7 @@ function notesOf(
   const facts = {
     time: formatSeconds(fall.afterUs),
     saw: fall.saw,
-    edit: editThatShows(fall, check),
+    edit: withAdviceOnCommands(editThatShows(fall, check), check, record),
   };
   if (outcome.watch === 'short') return [toNote(title, warning('check/did-not-last', facts, at))];
   return [
@@ -137,6 +138,16 @@ function editThatShows({ afterUs }: Fall, { owner, isFinal }: RecordedCheck): Te
   return isFinal
     ? msg`[repeat-check-last] repeat the check as the last step of the timeline, with \`for: ${duration}\` and no \`within\``
     : msg`[repeat-check-next] repeat the check in the next step, with \`for: ${duration}\` and no \`within\``;
+}
+
+/** A command that passed while the check was false may assert the new state, which the judge cannot see. */
+function withAdviceOnCommands(edit: Text, check: RecordedCheck, { actions }: WatchRecord): Text {
+  const hasCommand = actions.some(
+    ({ isFault, hosts, endedUs }) =>
+      !isFault && hosts.length > 0 && truthAt(check, endedUs) === false,
+  );
+  if (!hasCommand) return edit;
+  return msg`[command-expects-nothing] ${edit}. If a later command already asserts the new state, assert that in an \`expect\` step too`;
 }
 
 function noteOnRealProcesses(

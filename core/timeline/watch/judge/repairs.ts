@@ -7,19 +7,21 @@
 import { unique } from '../../../base/util/lists.ts';
 import { SHORT_WATCH_US } from '../durations.ts';
 import { NEVER, type Outage, type RecordedCheck, type WatchRecord } from '../record.ts';
-import { hasWaited, hasWaitedForCause } from './causes.ts';
+import { hasWaited, hasWaitedForCause, isActOfLaterStep } from './causes.ts';
 import type { Inquiry, Outcome, Watched } from './inquiry.ts';
-import { isClean, watchInReplay, watchUnderLoad } from './replays.ts';
+import { isClean, watchUnderLoad } from './replays.ts';
 import { type Fall, firstFalse, pastSince, truthAt, wasUnknownBy } from './signals.ts';
 
-/** The run shows a repair if all outages have ended, and the check has then lasted for a short watch. */
-export function repairInRun({ check, record, canReplay }: Watched): Outcome | undefined {
+/** The run shows a repair if all outages have ended, and the check has then lasted for a short watch or until new harm. */
+export function repairInRun({ check, record, watch, canReplay }: Watched): Outcome | undefined {
   const endedUs = outagesEndedUs(check, record);
   if (endedUs === undefined || endedUs === NEVER) return undefined;
-  // Only a replay could tell the effects of the next harm from those of this outage.
-  const nextHarm = canReplay
-    ? undefined
-    : record.actions.find(({ beganUs, harmUs }) => harmUs !== undefined && beganUs >= endedUs);
+  const fall = firstFalse(check, watch.forUs);
+  // Even after the repair, a fall may be a late effect of the outage.
+  if (fall && canReplay && !isActOfLaterStep(check, record, fall)) return undefined;
+  const nextHarm =
+    fall &&
+    record.actions.find(({ beganUs, harmUs }) => harmUs !== undefined && beganUs >= endedUs);
   const untilUs = Math.min(endedUs + SHORT_WATCH_US, (nextHarm?.beganUs ?? NEVER) - 1);
   // A daemon that exits right after its restart has not ended the outage.
   const hasCrashed = record.crashes.some(
@@ -38,8 +40,6 @@ export function* repairInReplay(watched: Watched, fall: Fall): Inquiry<Outcome |
     .filter(({ endedUs }) => endedUs < deadlineUs)
     .map(({ endedUs }) => record.actions.filter(({ beganUs }) => beganUs <= endedUs).length)
     .filter((count) => count > check.actionCount);
-  const inRun = repairInRun(watched);
-  if (inRun && !(yield* lastsWithoutHarm(watched))) return inRun;
   if (counts.length === 0 || !(yield* hasWaitedForCause(watched, fall))) return undefined;
   for (const count of unique(counts).sort((a, b) => b - a)) {
     const replayed = yield* watchUnderLoad(watched, { actionCount: count });
@@ -47,17 +47,6 @@ export function* repairInReplay(watched: Watched, fall: Fall): Inquiry<Outcome |
       return { kind: 'repaired', isClean: isClean(replayed) };
   }
   return undefined;
-}
-
-/** A lease that runs out minutes after the repair does so without the outage too. */
-function* lastsWithoutHarm(watched: Watched): Inquiry<boolean> {
-  const { check, record } = watched;
-  const omitted = record.actions
-    .slice(0, check.actionCount)
-    .flatMap(({ step, harmUs }) => (harmUs === undefined ? [] : step));
-  const forUs = (firstFalse(check, NEVER)?.afterUs ?? 0) + SHORT_WATCH_US;
-  const replayed = yield* watchInReplay(watched, forUs, { omitted });
-  return !replayed.isComplete || (replayed.check !== undefined && !replayed.fall);
 }
 
 /** The time until which the run must go on to show a repair. 0 if it can show none. */

@@ -91,11 +91,13 @@ function* judgeFall(
   const sameFallUs = watch.early
     ? watch.forUs
     : Math.min(watch.forUs, sameFallWithinUs(fall, interference.firstUs));
+  // An early check may have missed the very step that is running beside it.
+  const { omitted: _, ...withParallelSteps } = interference.variation;
   const isLost = fall.truth === 'unknown';
   const alone = yield* watchInReplay(
     watched,
     isLost ? watch.forUs : sameFallUs,
-    interference.variation,
+    watch.early ? withParallelSteps : interference.variation,
   );
   const again = isLost && alone.check ? firstFalseOrLost(alone.check, sameFallUs) : alone.fall;
   if (again)

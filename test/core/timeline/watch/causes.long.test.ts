@@ -48,8 +48,15 @@ const stateCheck = (name: string, isRunning: boolean) => ({
 const ownChecks = () =>
   definePlugin({
     name: 'own',
-    summary: 'Has two checks',
-    expectations: { up: stateCheck('up', true), down: stateCheck('down', false) },
+    summary: 'Has checks',
+    expectations: {
+      up: stateCheck('up', true),
+      down: stateCheck('down', false),
+      dead: {
+        ...stateCheck('dead', false),
+        subjects: ({ dead }) => [{ kind: 'process', name: ZK, hosts: [String(dead)] }],
+      },
+    },
   });
 
 interface Twins {
@@ -92,6 +99,21 @@ const TWINS: Record<string, Twins> = {
       { wait: '1m' },
       { expect: { not: lock } },
     ],
+  },
+  'harm to another daemon of the role is new harm too': {
+    passes: [CUT, { expect: follows }, { wait: '30s' }, { expect: { not: follows } }],
+    fails: [
+      CUT,
+      { expect: follows },
+      { wait: '30s' },
+      { ...KILL, host: 'boss' },
+      { wait: '1s' },
+      { expect: { not: follows } },
+    ],
+  },
+  "a plugin's check can declare a process as its subject": {
+    passes: [...CRASH_SOON, soon(running), soon({ 'own/dead': '${{ f.host }}' })],
+    fails: [...CRASH_SOON, soon(running), soon({ 'own/down': '${{ f.host }}' })],
   },
   'the wait must follow the damage': {
     passes: [...HOLD, signalClient('STOP'), { wait: '1s' }, { expect: lock }, signalClient('CONT')],
@@ -226,7 +248,7 @@ test('a repair does not excuse a late effect of the outage that the run shows', 
   expect(failure?.by).toBe('check/false-later');
 });
 
-test('a repair stands if the check would later become false without the outage too', async () => {
+test('a repair does not excuse a check that the run later shows to be false', async () => {
   const killLater = inBackground('f', 'sleep 100; pkill -9 java');
   const timeline = [
     killLater,
@@ -236,7 +258,31 @@ test('a repair stands if the check would later become false without the outage t
     { heal: 'all' },
     { wait: '2m' },
   ];
-  expect((await failureOf(timeline))?.message).toBeUndefined();
+  expect((await failureOf(timeline))?.by).toBe('check/false-later');
+});
+
+test('a fault in a parallel branch does not excuse a check that has missed it', async () => {
+  const failure = await failureOf([{ parallel: [KILL, { expect: running }] }, { wait: '1s' }]);
+  expect(failure?.by).toBe('check/did-not-last');
+});
+
+test('a check that had to wait for a failover has waited in the outage', async () => {
+  const timeline = [
+    { let: { old: 'active NameNode' } },
+    { fault: 'kill', process: 'DataNode', host: 'm4' },
+    { fault: 'kill', process: 'NameNode', host: 'old' },
+    soon({ datanode: 'm4', is: 'live' }),
+    { heal: 'everything' },
+  ];
+  const { failure } = await play({ cluster: 'quorate/hdfs-ha', timeline }, { strictLevel: 4 });
+  expect(failure?.message).toBeUndefined();
+});
+
+test('the note mentions commands only if one may have asserted the new state', async () => {
+  const adviceFor = async (...last: object[]) =>
+    (await failureOf([KILL, gone, { wait: '20s' }, ...last], true))?.cure;
+  expect(await adviceFor(onF('zkServer.sh status'))).toContain('If a later command');
+  expect(await adviceFor()).not.toContain('command');
 });
 
 test('a check that came too soon is advised the duration that was measured', async () => {

@@ -517,12 +517,9 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   ],
   'check/false-later': [
     '故障之后检查得太早。在此处等待的重放中，它在 {time} 后变为不成立：{saw}',
-    '要查看原因，请{edit}。如果某一步的检查本来就应当变化，请在之后的 `expect` 步骤中断言新的状态，而不要用命令。',
+    '要查看原因，请{edit}。',
   ],
-  'check/did-not-last': [
-    '检查已通过，但 {time} 后不再成立：{saw}',
-    '要查看原因，请{edit}。如果某一步的检查本来就应当变化，请在之后的 `expect` 步骤中断言新的状态，而不要用命令。',
-  ],
+  'check/did-not-last': ['检查已通过，但 {time} 后不再成立：{saw}', '要查看原因，请{edit}。'],
   'check/not-verified': [
     '无法证实它：{why}',
     '请解决上述原因，或在集群中用 `without` 接受这条提示。',

@@ -751,6 +751,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'repeat-check-last': '在时间线的最后一步重复这项检查，加上 `for: {1}`，不加 `within`',
   'repeat-check-next': '在下一步重复这项检查，加上 `for: {1}`，不加 `within`',
   'stops-being-true': '它在 {1} 后不再成立。要查看原因，请{2}。',
+  'command-expects-nothing':
+    '{1}。如果之后的命令已经断言了新的状态，请再用一个 `expect` 步骤断言它',
   'replay-ended-early': '重放提前结束',
   'link-has-fault': '从 {1} 到 {2} 的链路有故障',
   'name-has-fault': '主机名 {1} 无法解析',
