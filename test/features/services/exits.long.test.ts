@@ -10,6 +10,9 @@ const GONE = { expect: { count: 'Member', is: 0 }, within: '1m' };
 /** Waits without a check that would expect the exit. */
 const UNTIL_GONE = { host: 's1', run: 'while pgrep Member; do sleep 0.05; done' };
 
+/** A child that is forked just as SIGTERM is sent would survive it, and delay a restart by 90 s. */
+const IDLE_WITHOUT_FORK = 'echo is up; exec sleep 600';
+
 /** Restarts a member whose second start runs `script`, and waits until that has ended. */
 function playRestart(script: string, more = {}) {
   const member = { ...IDLE, command: `eval "$SCRIPT"; ${IDLE.command}` };
@@ -69,7 +72,7 @@ test.each([
 test('level 4 notices a member that dies at a restart after which nothing waits for it', async () => {
   const Member = {
     ...IDLE,
-    command: `mkdir \${{ dir }}/lock || { sleep 0.2; exit 1; }; ${IDLE.command}`,
+    command: `mkdir \${{ dir }}/lock || { sleep 0.2; exit 1; }; ${IDLE_WITHOUT_FORK}`,
   };
   const cluster = { plugins: [], programs: { Member }, hosts: ONE };
   const scenario = { cluster, timeline: [{ fault: 'restart', process: 'Member' }], ...NO_CRASH };
@@ -86,7 +89,7 @@ async function failureAt(strictLevel: 2 | 3 | 4, programs: object, timeline: rea
 }
 
 test('level 4 watches a restarted member even if only commands follow', async () => {
-  const command = `mkdir \${{ dir }}/lock || { sleep 2; exit 1; }; ${IDLE.command}`;
+  const command = `mkdir \${{ dir }}/lock || { sleep 2; exit 1; }; ${IDLE_WITHOUT_FORK}`;
   const programs = { Member: { ...IDLE, command } };
   const timeline = [
     { fault: 'restart', process: 'Member' },

@@ -18,7 +18,8 @@ async function verdict(command: string, timeline: readonly object[], strictLevel
 }
 
 test('a member that breaks after the last step fails only level 4', async () => {
-  const command = 'echo is up; mkdir ${{ dir }}/ran || { sleep 2; echo is broken; }; sleep 600';
+  const command =
+    'echo is up; mkdir ${{ dir }}/ran || { sleep 2; echo is broken; }; exec sleep 600';
   const timeline = [{ fault: 'restart', process: 'Member', host: 's1' }, up('s1')];
   expect(await verdict(command, timeline, 3)).toBe('passed');
   expect(await verdict(command, timeline, 4)).toBe('check/did-not-last');
