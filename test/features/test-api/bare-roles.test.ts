@@ -100,3 +100,8 @@ test.each([
     expect.anything(),
   );
 });
+
+test('copying leaves no global behind', async () => {
+  await playStore('return () => true;', false);
+  expect(Object.hasOwn(globalThis, '__quorateInspected')).toBe(false);
+});

@@ -142,3 +142,18 @@ test('a step that begins at the instant of an expected fall has not caused it', 
   ];
   expect(notesOf(steps, { level: 3, replays: 'real-processes' })).toEqual([]);
 });
+
+test.each([
+  [2_000, []],
+  [15, ['check/not-verified']],
+])(
+  'for real processes, the short watch stands in for the long one (timeout: %i s)',
+  (timeoutS, notes) => {
+    const steps: ModelStep[] = [
+      { kind: 'cut', timeoutS },
+      LOCKED,
+      { kind: 'other-fault', forS: 1 },
+    ];
+    expect(notesOf(steps, { replays: 'real-processes' })).toEqual(notes);
+  },
+);
