@@ -9,7 +9,7 @@ import {
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import { pointName } from './chain/link.ts';
 import type { Counts, Coverage, PointCounts } from './exploration.ts';
-import { type Storm, type StormAction, stormFaults } from './storm/storm.ts';
+import { drawnFaults, type Storm, type StormAction, stormFaults } from './storm/storm.ts';
 import type { ScenarioUnderTest } from './subject.ts';
 
 type Tree = { readonly [key: string]: number | Tree };
@@ -47,7 +47,7 @@ export function stormCoverage(
   result: ScenarioResult,
   coverage: RunCoverage,
 ): Coverage {
-  const { actions, combination } = storm;
+  const { actions, combination, opening } = storm;
   const ones = (names: readonly string[]): Counts =>
     Object.fromEntries(names.map((name) => [name, 1]));
   const byRole = (rows: readonly (readonly string[])[]) => {
@@ -67,12 +67,15 @@ export function stormCoverage(
     actions.every((one) => one.link !== link || done.includes(one)),
   );
   const isTried = hit.at(-1) === links.at(-1) && done.includes(stormFaults(storm).at(-1)!);
+  const hasStruck =
+    hit.length === links.length && drawnFaults(storm).some((fault) => done.includes(fault));
   return {
     states: byRole(coverage.states),
     transitions: byRole(coverage.transitions),
     kinds: ones(done.flatMap(({ kind }) => kind ?? [])),
     pairs: ones(coverage.pairs),
     points: pointCoverage(coverage, hit),
+    opening: ones(opening && hasStruck ? [opening] : []),
     combinations: ones(combination && isTried ? [combination] : []),
   };
 }

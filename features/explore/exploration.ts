@@ -113,6 +113,8 @@ export interface Coverage {
   readonly points?: Readonly<Record<string, Readonly<Record<string, PointCounts>>>>;
   /** Counts by known combination of fault and point, such as `kill at fsync of leader Broker`. 0 means untried. */
   readonly combinations?: Counts;
+  /** Counts by storm of the opening, such as `pause of follower Broker`. 0 means that it did not run, or injected no fault. */
+  readonly opening?: Counts;
 }
 
 export interface PointCounts {

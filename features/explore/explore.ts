@@ -10,6 +10,8 @@ import { didYouMean } from '../../core/plugin/values/names.ts';
 import type { Shard } from '../../core/report/reporter.ts';
 import { OrderedScheduler } from '../../core/runner/pool/ordered-scheduler.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
+import { RandomStream } from '../../core/simulator/kernel/random.ts';
+import { OPENING_NAMES } from '../trials/identifiers.ts';
 import { noteFields, type Remark, remark, remarkOfCaveat } from '../trials/remark.ts';
 import type { TrialRunner } from '../trials/runner.ts';
 import { decideVerdict } from '../trials/verdict.ts';
@@ -18,6 +20,7 @@ import type { Coverage, Exploration, StormFinding } from './exploration.ts';
 import { diagnose, fixAsConfLayer, type StormDiagnosis } from './finding/causes.ts';
 import { FindingCollector, type FindingsListener } from './finding/findings.ts';
 import { prepareScenarioUnderTest } from './open-subject.ts';
+import type { OpeningStorm } from './storm/opening.ts';
 import type { Storm } from './storm/storm.ts';
 import { StormGenerator } from './storm/storm-generator.ts';
 import { StormQueue } from './storm/storm-queue.ts';
@@ -32,6 +35,7 @@ export interface ExploreOptions {
   readonly shard: Shard | undefined;
   readonly jobs: number;
   readonly isGuided: boolean;
+  readonly hasOpening: boolean;
   readonly vary: boolean;
   /** Returns true if the exploration should stop at this finding. */
   readonly isEnough: (finding: StormFinding) => boolean;
@@ -78,6 +82,7 @@ class Explorer {
   private readonly notes: Remark[];
   /** The names of the caveats that have already been added to `notes`. */
   private readonly caveats = new Set<string>();
+  private opening: readonly OpeningStorm[] = [];
   private coverage: Coverage;
   private longestFaultMs = 0;
   private storms = 0;
@@ -97,6 +102,7 @@ class Explorer {
 
   async run(path: string): Promise<ExploreResult> {
     // Run each scenario without faults first, since storms are pointless if it fails even then.
+    const calmTrials: Trial[] = [];
     for (const guide of this.guides) {
       const outcome = await this.runAndDiagnose(guide.calm(), false);
       await this.judge(0, outcome);
@@ -104,7 +110,9 @@ class Explorer {
       const { passed, interrupted } = outcome.trial.result;
       if (passed && !interrupted && !guide.canInject)
         throw new QuorateError('explore/nothing-to-strike', { path });
+      calmTrials.push(outcome.trial);
     }
+    if (this.failed === 0 && this.options.hasOpening) this.opening = this.listOpening(calmTrials);
     if (this.failed === 0) await this.runStorms();
     else
       this.notes.push(
@@ -117,7 +125,11 @@ class Explorer {
     const { storms, failed } = this;
     const known = zeros(this.guides.flatMap(({ chains }) => chains.known));
     const combinations = { ...known, ...this.coverage.combinations };
-    const coverage = { ...this.coverage, combinations };
+    const opening = {
+      ...zeros(this.opening.map((storm) => storm.opening)),
+      ...this.coverage.opening,
+    };
+    const coverage = { ...this.coverage, combinations, opening };
     const notes = noteFields([...this.notes, ...this.misspeltCauses()]);
     const { runs, shard } = this.options;
     // With more shards than storms, some shards are empty. Do not report those as untested.
@@ -142,6 +154,21 @@ class Explorer {
     };
   }
 
+  /** The scenarios of a matrix take turns, so that a short search reaches them all. */
+  private listOpening(calmTrials: readonly Trial[]): OpeningStorm[] {
+    const random = new RandomStream(this.options.seed, 'opening');
+    const all = calmTrials.flatMap(({ storm, coverage }, index) =>
+      this.guides[index]!.opening({ storm, points: coverage?.points ?? [] }, random).map(
+        (one, turn) => {
+          const isMatrix = calmTrials.length > 1;
+          const opening = isMatrix ? OPENING_NAMES.inMatrix(one.opening, index) : one.opening;
+          return { turn, storm: { ...one, opening } };
+        },
+      ),
+    );
+    return all.sort((a, b) => a.turn - b.turn).map(({ storm }) => storm);
+  }
+
   /** The cells of a matrix can select different releases. */
   private substitutedReleases(): Pick<Exploration, 'substitutedReleases'> {
     const all = this.trials.subjects.flatMap(
@@ -160,7 +187,8 @@ class Explorer {
   private async runStorms(): Promise<void> {
     const { jobs, isOver, verifiesDeterminism } = this.options;
     const hasOwnService = this.trials.subjects.some(({ own }) => own);
-    const queue = new StormQueue(this.guides, { ...this.options, hasOwnService });
+    const { guides, opening } = this;
+    const queue = new StormQueue(guides, { ...this.options, hasOwnService, opening });
     let running = 0;
     let unjudgedFailures = 0;
     const hasThread = () => unjudgedFailures === 0 || running < jobs - 1;

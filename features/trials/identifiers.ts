@@ -92,3 +92,12 @@ export const COMBINATION_NAMES = {
   afterFault: (site: string, fault: string) => `${site} after ${fault}`,
   faultAt: (fault: string, site: string) => `${fault} at ${site}`,
 };
+
+/** The keys of `coverage.opening`, by which the reports of shards are merged. */
+export const OPENING_NAMES = {
+  singleFault: (fault: string, state: string | undefined, role: string) =>
+    `${fault} of ${state === undefined ? role : `${state} ${role}`}`,
+  round: (pattern: string, role: string) => `round ${pattern} of ${role}`,
+  outage: (fault: string, event: string, role: string) => `long ${fault} at ${event} of ${role}`,
+  inMatrix: (storm: string, index: number) => `${storm} in scenario ${index + 1}`,
+};

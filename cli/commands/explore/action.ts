@@ -37,6 +37,7 @@ interface ExploreFlags
   /** Microseconds. */
   readonly for?: number;
   readonly out?: string;
+  readonly opening?: boolean;
   readonly vary?: boolean;
   readonly unguided?: boolean;
   readonly verifyDeterminism?: boolean;
@@ -81,6 +82,8 @@ export async function exploreCommand(
     shard,
     jobs,
     isGuided: !flags.unguided,
+    // A released job with a few runs on the built-in systems must still get storms with several faults.
+    hasOpening: flags.opening ?? (flags.runs === undefined || hasOwnRoles(loaded)),
     vary: flags.vary ?? false,
     isEnough: ({ accepted }: StormFinding) => flags.bail === true && accepted === undefined,
     verifiesDeterminism: flags.verifyDeterminism ?? false,
@@ -88,7 +91,8 @@ export async function exploreCommand(
       interruption.signal !== undefined ||
       performance.now() - begun > (flags.for ?? Infinity) / 1_000,
   };
-  const settings = [seed, runs, options.isGuided, options.vary, flags.param, flags.software];
+  const { isGuided, hasOpening, vary } = options;
+  const settings = [seed, runs, isGuided, hasOpening, vary, flags.param, flags.software];
   const id = new InputFingerprints().ofShards(loaded, settings);
   const progress = new Progress(shard || runs === Infinity ? undefined : runs);
   const runner = new TrialRunner(pool, folder);
@@ -128,9 +132,13 @@ export async function exploreCommand(
   }
 }
 
-function defaultRuns({ registries }: LoadedFiles): number {
+function defaultRuns(loaded: LoadedFiles): number {
+  return DEFAULT_RUNS[hasOwnRoles(loaded) ? 'own' : 'builtIn'];
+}
+
+function hasOwnRoles({ registries }: LoadedFiles): boolean {
   const roles = [...registries.values()].flatMap((registry) => [...registry.roles.values()]);
-  return DEFAULT_RUNS[roles.some(({ plugin }) => isUsersPlugin(plugin)) ? 'own' : 'builtIn'];
+  return roles.some(({ plugin }) => isUsersPlugin(plugin));
 }
 
 /** Returns the scenarios to explore. A cluster file is treated as a scenario without steps. */

@@ -36,6 +36,11 @@ export const addExplore: AddCommand = (program, lazy) =>
     .option('--for <duration>', 'stop starting new storms after this long', readDuration)
     .option('--out <directory>', 'where to save findings (default: findings)')
     .option('--bail', 'stop at the first finding')
+    .option(
+      '--opening',
+      'try single faults first (the default, except with --runs if all roles are built in)',
+    )
+    .option('--no-opening', 'begin with random storms')
     .option('--vary', 'also vary the configuration properties that plugins suggest')
     .option('--unguided', 'generate each storm at random, instead of building on earlier ones')
     .option(

@@ -43,7 +43,8 @@ export class Progress {
         : `${isSkipped(at) ? '-' : ' '} ${formatAction(action)}${action === lasting ? ', lasting' : ''}`,
     );
     const times = `${humanDuration(result.virtualTimeMs)} in ${humanDuration(result.wallTimeMs)}`;
-    const head = ` ${symptom ? '✗' : '✓'} storm ${number}, ${times}${symptom ? `: ${symptom.title}` : ''}`;
+    const name = storm.opening ? ` (${storm.opening})` : '';
+    const head = ` ${symptom ? '✗' : '✓'} storm ${number}${name}, ${times}${symptom ? `: ${symptom.title}` : ''}`;
     this.wipe();
     process.stderr.write(`${[head, ...steps].map(sanitizeLine).join('\n   ')}\n`);
   }

@@ -20,6 +20,8 @@ export interface RunCoverage {
   readonly transitions: readonly (readonly [role: string, from: string, to: string])[];
   /** The states reached during the whole run, including setup. */
   readonly states: readonly (readonly [role: string, state: string])[];
+  /** The state of each daemon at the end of the run. */
+  readonly finalStates: RunCoverage['states'];
   /** The roles that had several leaders at the end of the run, such as one leader per shard. */
   readonly sharedRoles: readonly string[];
   /** Each fault with the daemon state it hit: `kill: active NameNode`, `kill: beside a looking QuorumPeerMain`. */
@@ -90,6 +92,7 @@ export class CoverageReader {
       sharedRoles: [...new Set(led.filter((role, at) => led.indexOf(role) < at))],
       transitions: [...this.transitions.values()],
       states: [...this.states.values()],
+      finalStates: [...this.daemons.values()].map(({ role, state }) => [role, state]),
       pairs: [...this.pairs],
       struck: this.injected,
       longestFaultMs: longestFaultMs(trace, this.sources.cluster),

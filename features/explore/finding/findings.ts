@@ -1,10 +1,11 @@
 /** Groups failed storms by cause. The first storm of each group is shrunk and saved. */
 
 import { join, posix } from 'node:path';
+import { compact } from '../../../core/base/util/lists.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import { failureReasons } from '../../../core/report/failure/failure.ts';
-import { violationsOfKind } from '../../trials/facts.ts';
+import { type Phase, violationsOfKind } from '../../trials/facts.ts';
 import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
 import { type Harm, isSevere, largestHarms } from '../../trials/harm.ts';
 import { isSameSymptom, slugify } from '../../trials/symptom.ts';
@@ -13,9 +14,11 @@ import type { StormFinding } from '../exploration.ts';
 import {
   describeFaultVariant,
   describeLink,
+  drawnFaults,
   formatAction,
   parseMicrosOrZero,
   type Storm,
+  type StormAction,
   stormFaults,
 } from '../storm/storm.ts';
 import type { StormRunner, Trial } from '../trial.ts';
@@ -139,7 +142,7 @@ export class FindingCollector {
       accepted,
       set: cause?.set?.map(({ file, key, value }) => ({ file, key, value })),
       saferFix: cause?.saferFix,
-      faults: faultSteps(storm),
+      faults: faultSteps(storm, trial.phase),
       reasons: failureReasons(result.failure!),
       history: result.failure!.history,
       ...(accepted === undefined && {
@@ -181,15 +184,28 @@ export class FindingCollector {
 }
 
 /** Lists one step for each fault. A comment gives its point or its length, if other steps decide that. */
-export function faultSteps(storm: Storm): string[] {
+export function faultSteps(storm: Storm, failedPhase?: Phase): string[] {
   return stormFaults(storm).map((fault) => {
-    const next = storm.actions[storm.actions.indexOf(fault) + 1];
-    const lastsUs = storm.outageMs && !fault.isOwn ? parseMicrosOrZero(next?.step.wait) : 0;
-    if (lastsUs > 0) return `${formatAction(fault)} # for ${formatDuration(lastsUs)}`;
     const { link } = fault;
     const isPlaced = link && storm.actions.find((action) => action.link === link) !== fault;
-    return formatAction(fault) + (isPlaced ? ` # at ${describeLink(link)}` : '');
+    const lastsUs = failedPhase === 'during-fault' ? 0 : lengthUs(fault, storm);
+    const details = compact([
+      isPlaced && `at ${describeLink(link)}`,
+      lastsUs > 0 && `for ${formatDuration(lastsUs)}`,
+    ]);
+    return formatAction(fault) + (details.length > 0 ? ` # ${details.join(', ')}` : '');
   });
+}
+
+/** Returns 0 unless this is the storm's only fault, and one fixed wait decides its length. */
+function lengthUs(fault: StormAction, storm: Storm): number {
+  const { actions } = storm;
+  if (!fault.isUntimed || fault.step.for || drawnFaults(storm).length > 1) return 0;
+  const later = actions.slice(actions.indexOf(fault) + 1);
+  const [wait, ...more] = later.filter(({ link, phase }) => !link && !phase);
+  return more.length === 0 && (storm.outageMs || storm.opening)
+    ? parseMicrosOrZero(wait?.step.wait)
+    : 0;
 }
 
 /** A known cause explains all harm of its storm. Otherwise a finding stands only for the harm that failed the run. */

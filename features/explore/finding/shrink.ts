@@ -14,6 +14,7 @@ import {
   withoutActions,
 } from '../storm/storm.ts';
 import type { StormRunner, Trial } from '../trial.ts';
+import { withOneLongerFault } from './longer-fault.ts';
 import { pinRandomSelectors } from './pin-selectors.ts';
 
 /** After this many runs, shrinking only removes faults. */
@@ -101,6 +102,7 @@ class Shrinker {
     if (this.storm.trigger) await this.tryChange({ trigger: undefined });
     if (this.storm.paced) await this.shrinkShort();
     else await this.shrinkLong();
+    await this.tryOneLongerFault();
     this.isMinimal = !this.isInterrupted;
     // Steps keep `if possible`: once the bug is fixed, what they wait for may no longer come.
     const { actions } = this.storm;
@@ -140,6 +142,14 @@ class Shrinker {
       for (const at of this.storm.actions.keys()) await this.simplify(at);
       await this.dropClients();
     }
+  }
+
+  private async tryOneLongerFault(): Promise<void> {
+    const { best } = this;
+    for (const storm of withOneLongerFault(best, this.trials.subjects[this.storm.subject]!))
+      if (this.best === best) await this.tryChange(storm);
+    // The new storm is longer, and that alone may make it fail.
+    if (this.best !== best) await this.dropEach(isFault);
   }
 
   private async dropKeys(): Promise<void> {

@@ -45,7 +45,11 @@ export function explorationDocument(
   const { overview, missed, reached } = coverageBlocks(exploration.coverage);
   const progress = section(
     'Progress',
-    list([...progressOf(exploration), ...describeLongestFault(exploration)]),
+    list([
+      ...describeOpening(exploration),
+      ...progressOf(exploration),
+      ...describeLongestFault(exploration),
+    ]),
   );
   const table = section('Findings', findings.length > 0 ? [tableOf(findings)] : []);
   const explanations = section('Details', open.map(findingPanel));
@@ -71,7 +75,7 @@ export function explorationDocument(
     name: cluster ? `Cluster ${cluster}` : basename(path),
     status: passed ? 'pass' : open.length > 0 || harmed.length > 0 ? 'fail' : 'unknown',
     verdict: verdictWithSubstitutions(verdictOf(exploration), exploration.substitutedReleases),
-    scope: `A storm is a run with several overlapping faults. ${pluralize(failed, 'run')} failed. Seed ${exploration.seed}, took ${humanDuration(exploration.wallTimeMs)}.`,
+    scope: `A storm is a run with one or more faults. ${pluralize(failed, 'run')} failed. Seed ${exploration.seed}, took ${humanDuration(exploration.wallTimeMs)}.`,
     scores:
       storms > 0 && !untested
         ? [{ label: 'storms survived', value: Math.max(0, storms - failed), total: storms }]
@@ -168,6 +172,13 @@ function verdictOf(exploration: Exploration): string {
   return clauses.filter(Boolean).join('; ');
 }
 
+function describeOpening({ coverage: { opening = {} } }: Exploration): string[] {
+  const counts = Object.values(opening);
+  if (counts.length === 0) return [];
+  const done = counts.filter((count) => count > 0).length;
+  return [`Completed ${done} of the ${pluralize(counts.length, 'storm')} of the fixed opening.`];
+}
+
 /** Says how far the sweep got. The estimate assumes the rate so far, and cannot include points that are yet to be seen. */
 function progressOf({ coverage, wallTimeMs }: Exploration): string[] {
   const counts = Object.values(coverage.combinations ?? {});
@@ -254,7 +265,7 @@ function stepsText({ faults, isMinimal = true }: StormFinding): string {
 }
 
 function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'reached', Block[]> {
-  const { states, transitions, kinds, pairs, points = {} } = coverage;
+  const { states, transitions, kinds, pairs, points = {}, opening = {} } = coverage;
   const hits = (role: string): Counts =>
     Object.fromEntries(Object.entries(points[role] ?? {}).map(([name, { hit }]) => [name, hit]));
   const names = (counts: Counts, isReached: boolean) =>
@@ -292,6 +303,7 @@ function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'rea
       ...missed,
       ...ofPoints((counts) => names(counts, false).sort().join(', ')),
       ['faults', names(kinds, false).join(', ')],
+      ['opening', names(opening, false).join(', ')],
     ]),
     reached: pairsBlock([...reached, ...ofPoints(counted), ['faults', counted(kinds)]]),
   };

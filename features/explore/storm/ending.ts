@@ -6,7 +6,7 @@ import { CHECK_NAMES } from '../../trials/identifiers.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { obeysRules } from './budget.ts';
 import { hitsLeader } from './fault-generator.ts';
-import { drawFailovers, untilFailover } from './pace.ts';
+import { drawFailovers, paceOf, untilFailover } from './pace.ts';
 import { formatStormDuration, type Storm, type StormAction } from './storm.ts';
 import { mayHit } from './storm-random.ts';
 
@@ -21,22 +21,17 @@ export function withEnding(
   survivable: readonly StormAction[],
   random: RandomStream,
 ): Storm {
-  const { own, isWhole } = subject;
+  const { own } = subject;
   if (!own) return { ...storm, paced: {} };
   const { pace, roles } = own;
   const losses = survivable.filter(({ victims }) => roles.some((one) => mayHit(victims![0]!, one)));
   const loss = onlyLoss(storm.actions, losses);
-  const actions = [...storm.actions];
-  if (loss && (isWhole || pace.answerMs !== undefined)) {
-    // A pause keeps its length, so that what the daemon knows can go stale.
-    const { step } = loss.kind === 'pause' ? actions.at(-1)! : untilFailover(pace);
-    const since = unusedName(`wait-${actions.length}`, subject.takenNames);
-    const check = { step: { name: CHECK_NAMES['during-fault'], since }, loss };
-    actions.splice(-1, 1, { step: { ...step, as: since } }, { ...check, phase: 'during-fault' });
-  }
+  // A pause keeps its length, so that what the daemon knows can go stale.
+  const wait = loss?.kind === 'pause' ? storm.actions.at(-1)! : untilFailover(pace);
+  const actions = withCheckDuring(loss, wait, storm, subject);
   // Only clients show that the service has really returned, so without them the usual waits apply.
   if (pace.answerMs === undefined) return { ...storm, actions, paced: {} };
-  const leastMs = Math.ceil((MIN_ANSWERS * pace.answerMs) / 100) * 100;
+  const leastMs = timeForAnswersMs(pace.answerMs);
   const time = (min: number, max: number) =>
     formatStormDuration(Math.max(leastMs, drawFailovers(pace, min, max, random)));
   if (storm.combination) return { ...storm, actions, paced: { repair: time(0.3, 0.3) } };
@@ -45,6 +40,39 @@ export function withEnding(
     if (obeysRules(longer, subject)) return longer;
   }
   return { ...storm, actions, paced: { repair: time(0.3, 1) } };
+}
+
+/** Ends a storm whose last steps are a single fault and its wait. `loss` is set if the service should survive that fault. */
+export function withEndingAfter(
+  loss: StormAction | undefined,
+  storm: Storm,
+  subject: ScenarioUnderTest,
+): Storm {
+  const actions = withCheckDuring(loss, storm.actions.at(-1)!, storm, subject);
+  const { answerMs, failoverMs } = paceOf(subject);
+  if (answerMs === undefined) return { ...storm, actions, paced: {} };
+  const repairMs = Math.max(timeForAnswersMs(answerMs), Math.ceil(failoverMs / 200) * 100);
+  return { ...storm, actions, paced: { repair: formatStormDuration(repairMs) } };
+}
+
+/** Replaces the last step by `wait` and a check of the service, if there is a loss and something to check. */
+function withCheckDuring(
+  loss: StormAction | undefined,
+  wait: StormAction,
+  { actions }: Storm,
+  subject: ScenarioUnderTest,
+): readonly StormAction[] {
+  if (!loss || (!subject.isWhole && paceOf(subject).answerMs === undefined)) return actions;
+  const since = unusedName(`wait-${actions.length}`, subject.takenNames);
+  return [
+    ...actions.slice(0, -1),
+    { step: { ...wait.step, as: since } },
+    { step: { name: CHECK_NAMES['during-fault'], since }, loss, phase: 'during-fault' },
+  ];
+}
+
+function timeForAnswersMs(answerMs: number): number {
+  return Math.ceil((MIN_ANSWERS * answerMs) / 100) * 100;
 }
 
 /** Returns the survivable fault during which the storm last checks the service. */

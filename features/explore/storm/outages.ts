@@ -50,7 +50,7 @@ export function withOutage(
   return { ...base, actions, outageMs };
 }
 
-function outageLengthMs(subject: ScenarioUnderTest): number {
+export function outageLengthMs(subject: ScenarioUnderTest): number {
   const { nemesis, own, cluster } = subject;
   if (nemesis.outage !== undefined) return Math.ceil(nemesis.outage / 1_000);
   const neededMs = configuredTimeouts(subject)

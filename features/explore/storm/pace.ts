@@ -11,6 +11,8 @@ import type { TargetRole } from './storm-random.ts';
 export interface Pace {
   /** The time in which the service gets over the loss of one daemon. */
   readonly failoverMs: number;
+  /** True if `failoverMs` is the time until a new leader was seen. */
+  readonly sawElection?: boolean;
   /** The longest time between two answers to clients without a fault. Undefined if there are no clients. */
   readonly answerMs: number | undefined;
 }
@@ -23,6 +25,9 @@ const MAX_ELECTION_MS = 60_000;
 /** Without a leader there is no event to wait for, so the whole time is simulated. */
 const MAX_OUTAGE_MS = 15_000;
 
+/** Clients need some seconds to give up on a silent member. Without an election, the service's timeouts are unknown. */
+const MIN_SINGLE_FAULT_MS = { withElection: 5_000, without: 30_000 };
+
 /** The built-in roles are not measured. Most of their time-outs are shorter than this. */
 const BUILT_IN_PACE: Pace = { failoverMs: 20_000, answerMs: undefined };
 
@@ -34,6 +39,12 @@ export function paceOf({ own }: { readonly own?: { readonly pace: Pace } | undef
 export function drawFailovers(pace: Pace, min: number, max: number, random: RandomStream): number {
   const ms = (pace.failoverMs * random.int(min * 1_000, max * 1_000)) / 1_000;
   return Math.max(1, Math.round(Number(ms.toPrecision(2))));
+}
+
+/** The time for a failover that takes twice as long as the measured one, and for some answers after it. */
+export function beyondFailoverMs({ failoverMs, answerMs = 0, sawElection }: Pace): number {
+  const ms = Math.ceil((2 * failoverMs + 5 * answerMs) / 1_000) * 1_000;
+  return Math.max(ms, MIN_SINGLE_FAULT_MS[sawElection ? 'withElection' : 'without']);
 }
 
 export function untilFailover({ failoverMs }: Pace): StormAction {
@@ -80,6 +91,7 @@ export function readPace(
   const endedMs = outageMs !== undefined && outageMs < MAX_OUTAGE_MS ? outageMs : undefined;
   return {
     failoverMs: Math.max(MIN_FAILOVER_MS, elected?.delayMs ?? endedMs ?? USUAL_FAILOVER_MS),
+    sawElection: elected !== undefined,
     answerMs: longestMs(calm, 'longest-gap'),
   };
 }

@@ -122,6 +122,34 @@ function patternsOf({ hosts, leads, use }: OwnRole): Pattern[] {
   return patterns;
 }
 
+/** The patterns of the opening, in its order and with their names in reports. */
+const OPENING_PATTERNS: Readonly<Record<string, Pattern>> = {
+  'deposed-leader': deposedLeader,
+  blackout,
+  'lagging-follower': laggingFollower,
+  'short-reigns': shortReigns,
+  'slow-election': slowElection,
+  'storage-blackout': storageBlackout,
+};
+
+/** Draws one round of each pattern for each of the user's roles that it suits. */
+export function roundsOfEachPattern(
+  subject: ScenarioUnderTest,
+  random: RandomStream,
+): { pattern: string; role: string; actions: StormAction[] }[] {
+  const { own } = subject;
+  if (!own) return [];
+  return Object.entries(OPENING_PATTERNS).flatMap(([name, pattern]) =>
+    own.roles
+      .filter((target) => patternsOf(target).includes(pattern))
+      .map((target) => {
+        const round = new Round(subject, own.pace, target, random);
+        pattern(round);
+        return { pattern: name, role: target.role, actions: round.actions };
+      }),
+  );
+}
+
 /** Deals the patterns of all roles at random, each before any comes again. */
 export class Rounds {
   private left: { readonly role: OwnRole; readonly pattern: Pattern }[] = [];

@@ -13,6 +13,7 @@ import type { OwnService, ScenarioUnderTest } from '../subject.ts';
 import { obeysRules } from './budget.ts';
 import { checkedLoss, withEnding } from './ending.ts';
 import { hitsLeader, withTrigger } from './fault-generator.ts';
+import { listOpening, type OpeningContext, type OpeningStorm } from './opening.ts';
 import { withOutage } from './outages.ts';
 import { untilAnswers, untilFailover } from './pace.ts';
 import { Rounds } from './rounds.ts';
@@ -90,6 +91,16 @@ export class StormGenerator {
     if (!own) return base;
     const monitor = createWaitAction(Math.round(Math.max(CALM_MS, own.pace.failoverMs)));
     return { ...base, actions: [...warmedUp(base, own).actions, monitor], paced: { repair: '1s' } };
+  }
+
+  /** Lists the storms that come first. */
+  opening(calm: OpeningContext['calm'], random: RandomStream): OpeningStorm[] {
+    const { subject } = this;
+    const baseStorm = () => {
+      const base = this.baseStorm(random);
+      return subject.own ? warmedUp(base, subject.own) : base;
+    };
+    return listOpening({ subject, random, calm, baseStorm });
   }
 
   /** False if the rules allow only faults at calls, and no run has shown a call. */

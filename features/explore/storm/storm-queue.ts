@@ -22,6 +22,8 @@ interface QueueOptions {
   readonly shard: Shard | undefined;
   readonly isGuided: boolean;
   readonly hasOwnService: boolean;
+  /** The first storms across all shards. */
+  readonly opening: readonly Storm[];
 }
 
 interface NumberedStorm {
@@ -41,6 +43,11 @@ export class StormQueue {
     private readonly guides: readonly StormGenerator[],
     private readonly options: QueueOptions,
   ) {
+    for (const [at, storm] of options.opening.slice(0, options.runs).entries()) {
+      const number = at + 1;
+      if (number === this.numberOf(this.nextIndex))
+        this.waiting.set(this.nextIndex++, { number, storm });
+    }
     this.drawAhead();
   }
 
@@ -50,7 +57,8 @@ export class StormQueue {
 
   /** Call it once the guides have learnt from the storm. */
   markJudged(index: number): void {
-    if (this.waiting.get(index)!.storm.outageMs === undefined) this.regular.judged++;
+    const { outageMs, opening } = this.waiting.get(index)!.storm;
+    if (outageMs === undefined && opening === undefined) this.regular.judged++;
     this.waiting.delete(index);
     this.drawAhead();
   }
@@ -63,6 +71,8 @@ export class StormQueue {
 
   private drawAhead(): void {
     const { regular, outages } = this;
+    // The regular storms build on what the opening has reached.
+    if (regular.drawn === 0 && this.waiting.size >= this.stormsInFlight) return;
     while (regular.drawn < regular.judged + this.stormsInFlight) {
       const number = this.numberOf(this.nextIndex);
       if (number > this.options.runs) return;

@@ -20,6 +20,8 @@ export interface TargetRole {
   readonly hosts: readonly string[];
   /** The states that a fault may select this role by. Empty if a selector could hit a host that is off limits. */
   readonly states: readonly string[];
+  /** Those of `states` in which the run without a fault ended. */
+  readonly settledStates: readonly string[];
   readonly leads: string | undefined;
   /** If false, several hosts can be leaders at once, so a selector for the leader needs the keyword `any`. */
   readonly hasOneLeader: boolean;

@@ -30,6 +30,8 @@ export interface Storm {
   readonly paced?: Readonly<Partial<Record<'fault' | 'repair', string>>>;
   /** Set for a long outage: its length before any shrinking. */
   readonly outageMs?: number;
+  /** For a storm of the opening: its name in the report. */
+  readonly opening?: string;
   /** For a chain of the sweep: the fault and point that it tries. */
   readonly combination?: string;
   /** Set by the shrinker if the failure shows without the waits before the checks of a recovery. */

@@ -20,7 +20,7 @@ export function findFaultTargets(
   clients: readonly string[],
   coverage: RunCoverage | undefined,
 ): FaultTargets {
-  const { states: reached = [], sharedRoles = [] } = coverage ?? {};
+  const { states: reached = [], finalStates = [], sharedRoles = [] } = coverage ?? {};
   const isTarget = (host: string, role: string) =>
     targets?.some(
       (target) =>
@@ -36,7 +36,11 @@ export function findFaultTargets(
     const states = allowed.length === all.length ? usual : [];
     const leads = leadingStates(definition).find((state) => usual.includes(state));
     const hasOneLeader = !sharedRoles.includes(role);
-    return allowed.length > 0 ? [{ role, hosts: allowed, states, leads, hasOneLeader }] : [];
+    const settledStates = states.filter((state) =>
+      finalStates.some(([name, last]) => name === role && last === state),
+    );
+    if (allowed.length === 0) return [];
+    return { role, hosts: allowed, states, settledStates, leads, hasOneLeader };
   });
   const ports = hosts.flatMap((host) =>
     host.roles.flatMap((role) => {

@@ -28,7 +28,15 @@ async function search(
   onFailure = () => {},
 ) {
   const options = {
-    ...{ runs: 12, seed: 1, shard: undefined, jobs: 1, isGuided: true, vary: false },
+    ...{
+      runs: 12,
+      seed: 1,
+      shard: undefined,
+      jobs: 1,
+      isGuided: true,
+      hasOpening: false,
+      vary: false,
+    },
     ...{ verifiesDeterminism: false, isEnough: () => true, isOver: () => false },
     ...more,
   };

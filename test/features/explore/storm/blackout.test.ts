@@ -6,7 +6,14 @@ import { drawBlackout } from '../../../../features/explore/storm/blackout.ts';
 
 test('a blackout hits all hosts that may fail, or a majority of one role, right after an answer', () => {
   const replicas = ['m1', 'm2', 'm3'];
-  const role = { role: 'Store', hosts: replicas, states: [], leads: undefined, hasOneLeader: true };
+  const role = {
+    role: 'Store',
+    hosts: replicas,
+    states: [],
+    settledStates: [],
+    leads: undefined,
+    hasOneLeader: true,
+  };
   const hosts = [...replicas, 'm4'];
   const targets = { everyHost: [...hosts, 'client'], ports: [], hosts, roles: [role] };
   const victims = new Set<string>();
