@@ -28,7 +28,7 @@ export const NEMESIS_OPTIONS = {
     max: 50,
   }),
   within: t.duration({
-    about: 'the time within which service must recover',
+    about: 'the time within which service must recover; real processes have a shorter default',
     default: `${WITHIN_MINUTES}m`,
     positive: true,
   }),
@@ -48,6 +48,8 @@ export interface Nemesis extends Partial<Values<typeof NEMESIS_OPTIONS>> {
   readonly faults: number;
   /** Microseconds. */
   readonly within: number;
+  /** True if the user has set `within`. */
+  readonly hasWithin?: boolean;
   /** Known causes of failure. A finding with one of these causes does not make `quorate explore` fail. */
   readonly accept: readonly { readonly cause: string; readonly because: string }[];
 }

@@ -16,7 +16,7 @@ import type { Plain, StormAction } from './storm/storm.ts';
 
 /** Matches the space-joined YAML key paths in a scenario whose single-line values are file paths. */
 const PATH =
-  /^cluster( extends| source)?$|^cluster( hosts \S+)? conf( \S+)?$|^cluster programs \S+ script$| use$/;
+  /^cluster( extends| source)?$|^cluster( hosts \S+)? conf( \S+)?$|^cluster programs \S+ (script|cwd)$| use$/;
 
 /** Returns `path` as it should be written in a file in `folder`. */
 export function portablePath(directory: string, path: string): string {

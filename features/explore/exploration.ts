@@ -27,6 +27,8 @@ export interface Exploration {
   readonly untested?: string | undefined;
   readonly storms: number;
   readonly failed: number;
+  /** The runs with real processes that proved nothing, each with a note. With any, the exploration does not pass. */
+  readonly inconclusive?: number;
   readonly wallTimeMs: number;
   /** In the order in which they were found. */
   readonly findings: readonly StormFinding[];
@@ -55,13 +57,17 @@ export interface StormFinding {
   readonly cause: string;
   /** A one-line description of the failure. */
   readonly title: string;
-  /** The number of storms that failed this way. `first` is the first such storm, or 0 for the fault-free run. */
+  /** The number of storms that failed this way. `first` is the first such storm, or 0 for a run before the storms. */
   readonly storms: number;
   readonly first: number;
   /** The steps needed to reproduce the failure. */
   readonly faults: readonly string[];
   /** False if shrinking was cut short, so that some of `faults` may not be needed. */
   readonly isMinimal?: boolean | undefined;
+  /** With real processes: how often `scenario` failed again. */
+  readonly reproduction?: Reproduction | undefined;
+  /** With real processes: the directory with the members' output and the histories of a run that failed. */
+  readonly logs?: string | undefined;
   /** If the service did not return during a fault: the roles that the fault hit, and why each could lose a daemon. */
   readonly spares?: readonly RoleWithSpare[] | undefined;
   /** The lines of the failure report that explain it. */
@@ -89,6 +95,12 @@ export interface StormFinding {
     /** True if `text` has placeholders for the passwords in the saved file. */
     readonly isMasked?: boolean;
   };
+}
+
+export interface Reproduction {
+  readonly reruns: number;
+  /** How many of them failed in the same way. */
+  readonly failed: number;
 }
 
 export interface RoleWithSpare {

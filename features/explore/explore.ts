@@ -20,8 +20,9 @@ import type { Coverage, Exploration, StormFinding } from './exploration.ts';
 import { diagnose, fixAsConfLayer, type StormDiagnosis } from './finding/causes.ts';
 import { FindingCollector, type FindingsListener } from './finding/findings.ts';
 import { prepareScenarioUnderTest } from './open-subject.ts';
+import { noteOnDoubt } from './real/doubt.ts';
+import { removeLogs, saveLogs } from './real/runner.ts';
 import type { OpeningStorm } from './storm/opening.ts';
-import type { Storm } from './storm/storm.ts';
 import { StormGenerator } from './storm/storm-generator.ts';
 import { StormQueue } from './storm/storm-queue.ts';
 import type { ScenarioUnderTest } from './subject.ts';
@@ -52,7 +53,7 @@ export interface ExploreListener extends FindingsListener {
 
 export type ExploreResult = StormTotals &
   Pick<Exploration, 'passed' | 'findings' | 'notes' | 'codedNotes' | 'untested' | 'otherHarms'> &
-  Pick<Exploration, 'longestFaultMs' | 'longestTimeout' | 'substitutedReleases'>;
+  Pick<Exploration, 'longestFaultMs' | 'longestTimeout' | 'substitutedReleases' | 'inconclusive'>;
 
 const VERIFIED_EVERY = 20;
 
@@ -87,6 +88,7 @@ class Explorer {
   private longestFaultMs = 0;
   private storms = 0;
   private failed = 0;
+  private inconclusive = 0;
 
   constructor(
     private readonly trials: StormRunner,
@@ -95,34 +97,55 @@ class Explorer {
   ) {
     const { subjects } = trials;
     this.guides = subjects.map((subject) => new StormGenerator(subject));
-    this.findings = new FindingCollector(trials, listener);
+    this.findings = new FindingCollector(trials, listener, options.isOver);
     this.notes = subjects.flatMap(({ notes }) => notes);
     this.coverage = subjects.map(emptyCoverage).reduce(addCoverage);
   }
 
   async run(path: string): Promise<ExploreResult> {
-    // Run each scenario without faults first, since storms are pointless if it fails even then.
+    const calmTrials = await this.runWithoutFaults(path);
+    if (this.failed > 0) {
+      const text = 'No storms were run, because the scenario fails even without one.';
+      this.notes.push(remark('explore/fails-without-storm', {}, text));
+    } else if (this.inconclusive === 0) {
+      if (this.options.hasOpening) this.opening = this.listOpening(calmTrials);
+      await this.judgeRealFailovers();
+      await this.runStorms();
+    }
+    return this.summarize();
+  }
+
+  /** Storms are pointless if a scenario fails even without one. Real processes have had their run already. */
+  private async runWithoutFaults(path: string): Promise<Trial[]> {
+    const { trials } = this;
     const calmTrials: Trial[] = [];
-    for (const guide of this.guides) {
-      const outcome = await this.runAndDiagnose(guide.calm(), false);
-      await this.judge(0, outcome);
+    for (const [index, guide] of this.guides.entries()) {
+      const { isReal, firstRuns } = trials.subjects[index]!;
+      const { storm, output } = firstRuns[0]!;
+      const trial = isReal ? trials.trialOf(storm, output) : await trials.run(guide.calm());
+      await this.judge(0, await this.diagnose(trial));
       // Only the run shows whether there is a call for a fault to hit.
-      const { passed, interrupted } = outcome.trial.result;
+      const { passed, interrupted } = trial.result;
       if (passed && !interrupted && !guide.canInject)
         throw new QuorateError('explore/nothing-to-strike', { path });
-      calmTrials.push(outcome.trial);
+      calmTrials.push(trial);
     }
-    if (this.failed === 0 && this.options.hasOpening) this.opening = this.listOpening(calmTrials);
-    if (this.failed === 0) await this.runStorms();
-    else
-      this.notes.push(
-        remark(
-          'explore/fails-without-storm',
-          {},
-          'No storms were run, because the scenario fails even without one.',
-        ),
-      );
-    const { storms, failed } = this;
+    return calmTrials;
+  }
+
+  /** The run that has measured a failover may have shown a failure that no storm repeats. */
+  private async judgeRealFailovers(): Promise<void> {
+    const { trials } = this;
+    const runs = trials.subjects.flatMap(({ isReal, firstRuns }) =>
+      isReal ? firstRuns.slice(1) : [],
+    );
+    for (const { storm, output } of runs)
+      if (!output.result.passed)
+        await this.judge(0, await this.diagnose(trials.trialOf(storm, output)));
+  }
+
+  private summarize(): ExploreResult {
+    const { storms, failed, inconclusive } = this;
     const known = zeros(this.guides.flatMap(({ chains }) => chains.known));
     const combinations = { ...known, ...this.coverage.combinations };
     const opening = {
@@ -137,7 +160,7 @@ class Explorer {
     const untested = isEmptyShard ? undefined : untestedReason(storms, coverage);
     const findings = this.findings.all;
     const { status, otherHarms } = decideVerdict(this.trials.runner.record, [
-      { holds: untested === undefined || 'unknown' },
+      { holds: (untested === undefined && inconclusive === 0) || 'unknown' },
       ...this.findings.claims,
     ]);
     // Beside an open finding the list would depend on the storms that were still running, and add little.
@@ -147,6 +170,7 @@ class Explorer {
     return {
       passed: status === 'pass',
       ...totals,
+      ...(inconclusive > 0 && { inconclusive }),
       longestFaultMs: this.longestFaultMs,
       longestTimeout: longestTimeout(this.trials.subjects.flatMap(configuredTimeouts)),
       ...this.substitutedReleases(),
@@ -201,7 +225,7 @@ class Explorer {
         const { storm, number } = queue.at(index)!;
         const verifies = verifiesDeterminism && number % VERIFIED_EVERY === 1;
         running++;
-        const outcome = await this.runAndDiagnose(storm, verifies);
+        const outcome = await this.diagnose(await this.trials.run(storm, verifies));
         running--;
         if (outcome.trial.symptom) unjudgedFailures++;
         return outcome;
@@ -217,14 +241,26 @@ class Explorer {
     }
   }
 
-  private async runAndDiagnose(storm: Storm, verifies: boolean): Promise<Outcome> {
-    const trial = await this.trials.run(storm, verifies);
+  private async diagnose(trial: Trial): Promise<Outcome> {
     return { trial, diagnoses: await diagnose(trial, this.trials) };
   }
 
-  private async judge(number: number, { trial, diagnoses }: Outcome): Promise<void> {
-    const { storm, result, coverage } = trial;
+  private async judge(number: number, outcome: Outcome): Promise<void> {
+    const { trial } = outcome;
+    const { result, doubt } = trial;
     if (result.interrupted) return;
+    if (doubt) {
+      this.inconclusive++;
+      const logs = saveLogs(trial, this.trials.runner.directory, `storm-${number}`);
+      this.notes.push(noteOnDoubt(doubt, { number, result, logs }));
+    } else await this.record(number, outcome);
+    removeLogs(trial.logs);
+    const { storms, failed, coverage } = this;
+    this.listener.onStorm({ storms, failed, coverage }, number, trial);
+  }
+
+  private async record(number: number, { trial, diagnoses }: Outcome): Promise<void> {
+    const { storm, result, coverage } = trial;
     const guide = this.guides[storm.subject]!;
     if (number > 0) this.storms++;
     if (!result.passed) this.failed++;
@@ -253,8 +289,6 @@ class Explorer {
       if (group?.cause?.set && group.finding.isCured) guide.addFix(fixAsConfLayer(group.cause));
       if (diagnosis.trial.symptom!.detail === 'during-fault') guide.avoidLossOf(storm);
     }
-    const { storms, failed } = this;
-    this.listener.onStorm({ storms, failed, coverage: this.coverage }, number, trial);
   }
 
   /** Returns a note for each entry of `accept` that looks like a misspelt cause. */

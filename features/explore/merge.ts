@@ -22,6 +22,7 @@ export function combineShardExplorations(shards: readonly Exploration[]): Explor
     ...group.reduce((most, harm) => (harm.amount > most.amount ? harm : most)),
     runs: group.reduce((all, { runs }) => all + runs, 0),
   }));
+  const inconclusive = sum((shard) => shard.inconclusive ?? 0);
   return {
     ...shards[0]!,
     shard: undefined,
@@ -30,6 +31,7 @@ export function combineShardExplorations(shards: readonly Exploration[]): Explor
     interrupted: shards.some(({ interrupted }) => interrupted),
     storms: sum(({ storms }) => storms),
     failed: sum(({ failed }) => failed),
+    ...(inconclusive > 0 && { inconclusive }),
     wallTimeMs: Math.max(...shards.map(({ wallTimeMs }) => wallTimeMs)),
     longestFaultMs: maxBy(shards, ({ longestFaultMs = 0 }) => longestFaultMs)!.longestFaultMs,
     findings: [...byCause.values()],

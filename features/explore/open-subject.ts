@@ -7,6 +7,7 @@ import { formatDuration } from '../../core/plugin/values/duration.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import { FAILING_MONITOR_KEYWORDS } from '../../core/scenario/monitors.ts';
 import { DEFAULT_NEMESIS } from '../../core/scenario/nemesis.ts';
+import { commandPrograms } from '../../core/scenario/real-members.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
 import { STAGES_BEFORE_RUNNING } from '../../core/scenario/uptime.ts';
@@ -23,15 +24,18 @@ import { listServices, measuresThatMustBeZero, type TestedService } from '../tri
 import { toPlainData } from '../trials/yaml-text.ts';
 import { copyScenarioSection, timelineToActions } from './copy-scenario.ts';
 import { withOwnService } from './own-service.ts';
+import { forRealProcesses } from './real/faults.ts';
+import { requireUsableMachine, withRealRules, workingDirectories } from './real/subject.ts';
 import { FaultGenerator, isAllowed } from './storm/fault-generator.ts';
 import { isUsersPlugin } from './storm/role-use.ts';
 import { stormToScenario } from './storm/scenario.ts';
 import type { Plain, Storm, StormAction } from './storm/storm.ts';
-import { UNTIL_WRITTEN_ACTION } from './storm/storm.ts';
+import { createWaitAction, UNTIL_WRITTEN_ACTION } from './storm/storm.ts';
 import { findFaultTargets, survivableFaults } from './storm/targets.ts';
 import type { ScenarioUnderTest } from './subject.ts';
 
 const COPIED_KEYS = ['start', 'uptime', 'let', ...FAILING_MONITOR_KEYWORDS, 'without'];
+const OBSERVED_MS = 10_000;
 const MAX_SEED = 999_999;
 /** The per-host event limit that detects livelocks: about 10 times the most that a bundled cluster's storm needs. */
 const MAX_EVENTS = 2_000_000;
@@ -57,20 +61,25 @@ async function observeSubject(
 ): Promise<ScenarioUnderTest> {
   const runWithoutStorm = async (addsWorkloads: boolean) => {
     const subject = await buildSubject(loaded, index, runner, { vary, addsWorkloads });
-    const storm = { ...subject.baseStorm(new RandomStream(0, 'calm')), seed: subject.seed };
+    const base = subject.baseStorm(new RandomStream(0, 'calm'));
+    const actions = [...base.actions, createWaitAction(OBSERVED_MS)];
+    const storm = { ...base, actions, seed: subject.seed };
     const { timeline, ...script } = stormToScenario(storm, subject);
-    const steps = [...timeline.slice(0, storm.actions.length), { wait: '10s' }];
+    const steps = timeline.slice(0, actions.length);
     const trial = { ...script, timeline: steps, sometimes: { cluster: 'whole' } };
-    const { result, coverage } = await runner.run(
+    const output = await runner.run(
       requireFirstScenario(await runner.load(subject.written, trial)),
       { collect: { coverage: { footprints: true } } },
     );
+    const { result, coverage } = output;
+    if (subject.isReal) requireUsableMachine(result);
     const built = await buildSubject(loaded, index, runner, { vary, addsWorkloads, coverage });
-    return { subject: built, result, coverage };
+    return { subject: { ...built, firstRuns: [{ storm, output }] }, result, coverage };
   };
   const hasOwn = loaded.model.workloads.length > 0;
   const first = await runWithoutStorm(!hasOwn);
-  if (first.result.passed || hasOwn || loaded.model.timeline.length === 0)
+  // With real processes, a second run could pass by chance, and would not show that the clients are the cause.
+  if (first.result.passed || hasOwn || first.subject.isReal || loaded.model.timeline.length === 0)
     return withOwnService(withPassingChecks(first), first, runner);
   const second = await runWithoutStorm(false);
   const note = remark(
@@ -152,6 +161,7 @@ async function buildSubject(
 ): Promise<ScenarioUnderTest> {
   const { directory } = runner;
   const { registry } = own;
+  const isReal = commandPrograms(own.model).length > 0;
   const nemesis = model.nemesis ?? DEFAULT_NEMESIS;
   const plain = (key: string) => {
     const node = entryOf(root, key)?.value;
@@ -171,7 +181,9 @@ async function buildSubject(
   const written = applyClusterLayers(plain('cluster'), [
     ...(isNew ? [{ hosts: { [client]: {} } }] : []),
     ...(software ? [{ software }] : []),
-    { disk: { 'write-back': writeBackOfStorms(own) } },
+    ...(isReal
+      ? workingDirectories(model, directory)
+      : [{ disk: { 'write-back': writeBackOfStorms(own) } }]),
   ]);
   const { cluster } = requireFirstScenario(await runner.load(written, { timeline: [] }));
   const workloads = { ...(plain('workloads') as Record<string, Plain>) };
@@ -192,15 +204,22 @@ async function buildSubject(
     const script = { workloads, let: plain('let'), timeline: actions.map(({ step }) => step) };
     return (await runner.load(written, script)).problems.length === 0;
   };
-  const whole = new FaultGenerator(registry, targets, commands, nemesis);
+  const adapt = (fault: StormAction) => (isReal ? forRealProcesses(fault, cluster) : fault);
+  const whole = new FaultGenerator(registry, targets, commands, nemesis, adapt);
   const invalid: string[] = [];
   for (const kind of whole.kinds) {
     if (!(await isValid([whole.fault(kind, new RandomStream(0, kind))!]))) invalid.push(kind);
   }
-  const generator = new FaultGenerator(registry, targets, commands, {
-    kinds: whole.kinds,
-    except: invalid,
-  });
+  const generator = new FaultGenerator(
+    registry,
+    targets,
+    commands,
+    {
+      kinds: whole.kinds,
+      except: invalid,
+    },
+    adapt,
+  );
   const ofCalls = [...registry.faults].flatMap(([kind, { definition }]) =>
     definition.isAtCall && isAllowed(kind, nemesis) ? kind : [],
   );
@@ -217,10 +236,12 @@ async function buildSubject(
     ({ workload }) => registry.workloads.get(workload as string)?.definition.model !== undefined,
   );
   const hasDefaultLimit = cluster.limits.events === Number(LIMITS_OPTIONS.events.default);
-  return {
+  const subject: ScenarioUnderTest = {
     cluster,
     registry,
     nemesis,
+    isReal,
+    firstRuns: [],
     written,
     workloads,
     takenNames: [...namesInUse, ...namesBoundIn(prepared)],
@@ -236,9 +257,9 @@ async function buildSubject(
     harms: [],
     isWhole: false,
     maxEvents: hasDefaultLimit ? MAX_EVENTS : cluster.limits.events,
-    lasting: survivableFaults(cluster, registry, targets).filter(({ kind }) =>
-      generator.kinds.includes(kind!),
-    ),
+    lasting: survivableFaults(cluster, registry, targets)
+      .filter(({ kind }) => generator.kinds.includes(kind!))
+      .flatMap((loss) => adapt(loss) ?? []),
     variations: [
       ...plugins.flatMap(
         ({ keys }) => ((vary || nemesis.vary) && keys?.(cluster).map((key) => [key])) || [],
@@ -267,11 +288,12 @@ async function buildSubject(
       actions: [
         ...prepared.map((step) => ({ step, isOwn: true })),
         ...ownActions(unrolls ? random : undefined),
-        ...(hasHistory ? [UNTIL_WRITTEN_ACTION] : []),
+        ...(hasHistory && !isReal ? [UNTIL_WRITTEN_ACTION] : []),
         ...works.map((step) => ({ step, isOwn: true, phase: 'before-faults' as const })),
       ],
     }),
   };
+  return isReal ? withRealRules(subject, model) : subject;
 }
 
 /** A missing fsync in the user's own code should show whenever the power fails, and not only just after the write. */

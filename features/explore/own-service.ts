@@ -1,10 +1,11 @@
 /** Observes a user's own roles without a fault and in one failover, and aims the storms at what they use. */
 
-import { unique } from '../../core/base/util/lists.ts';
+import { compact, unique } from '../../core/base/util/lists.ts';
 import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
 import { remark } from '../trials/remark.ts';
 import { requireFirstScenario, type TrialOutput, type TrialRunner } from '../trials/runner.ts';
+import { withRealPace } from './real/subject.ts';
 import { obeysRules } from './storm/budget.ts';
 import { failoverActions, type PacedRun, readPace } from './storm/pace.ts';
 import {
@@ -17,7 +18,7 @@ import {
 import { stormToScenario } from './storm/scenario.ts';
 import { withoutLongWait } from './storm/storm.ts';
 import type { FaultTargets, TargetRole } from './storm/storm-random.ts';
-import type { OwnRole, ScenarioUnderTest } from './subject.ts';
+import type { FirstRun, OwnRole, ScenarioUnderTest } from './subject.ts';
 import { buildStormCluster } from './trial.ts';
 
 /** Returns the subject unchanged if faults can hit no role of the user. `calm` is the run without a fault. */
@@ -33,22 +34,25 @@ export async function withOwnService(
   const main = ofUser.find(({ leads }) => leads) ?? ofUser[0];
   if (!main || !calm.result.passed || !calm.coverage) return subject;
   const failover = await runFailover(subject, main, runner);
-  const runs = { calm: calm.coverage, failover: failover?.coverage };
+  const runs = { calm: calm.coverage, failover: failover?.output.coverage };
   const roles = ofUser.map((target) => {
     const use = readRoleUse(target.role, runs, registry);
-    // A user who asks for faults of disks may know of a write that these runs did not reach.
-    const usesDisk = use.usesDisk || (subject.nemesis.kinds?.includes('disk') ?? false);
+    // A user who asks for faults of disks may know of a write that these runs did not reach. Real writes are not seen.
+    const usesDisk =
+      use.usesDisk || subject.isReal || (subject.nemesis.kinds?.includes('disk') ?? false);
     return { ...target, use: { ...use, usesDisk } };
   });
-  const own = { roles, pace: readPace(main, calm.result, failover) };
-  return { ...withoutUnused(subject, roles, runs), own };
+  const pace = readPace(main, calm.result, failover && { ...failover.output, step: failover.step });
+  const firstRuns = compact([...subject.firstRuns, failover]);
+  const observed = { ...withoutUnused(subject, roles, runs), own: { roles, pace }, firstRuns };
+  return subject.isReal ? withRealPace(observed, pace) : observed;
 }
 
 async function runFailover(
   subject: ScenarioUnderTest,
   role: TargetRole,
   runner: TrialRunner,
-): Promise<PacedRun | undefined> {
+): Promise<(FirstRun & Pick<PacedRun, 'step'>) | undefined> {
   const losses = subject.lasting.filter((loss) => obeysRules({ actions: [loss] }, subject));
   const actions = failoverActions(role, losses);
   if (actions.length === 0) return undefined;
@@ -59,7 +63,7 @@ async function runFailover(
   const output = await runner.run(requireFirstScenario(loaded), {
     collect: { coverage: { footprints: true } },
   });
-  return { ...output, step: `${base.actions.length + 1}` };
+  return { storm, output, step: `${base.actions.length + 1}` };
 }
 
 /** Takes the systems that nothing uses out of the targets, unless the user has chosen the targets or the kinds of faults. */
@@ -69,7 +73,9 @@ function withoutUnused(
   runs: ObservedRuns,
 ): ScenarioUnderTest {
   const { registry, nemesis } = subject;
-  const unused = nemesis.targets || nemesis.kinds ? [] : unusedSystems(subject, own, runs);
+  // The connections of real processes are not seen.
+  const unused =
+    nemesis.targets || nemesis.kinds || subject.isReal ? [] : unusedSystems(subject, own, runs);
   const roles = subject.targets.roles
     .filter(({ role }) => !unused.includes(systemOf(role, registry)!))
     .map((target) => own.find(({ role }) => role === target.role) ?? target);

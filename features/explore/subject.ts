@@ -6,6 +6,7 @@ import type { Nemesis } from '../../core/scenario/nemesis.ts';
 import type { RandomStream } from '../../core/simulator/kernel/random.ts';
 import type { ResolvedFailureMode } from '../trials/failure-modes.ts';
 import type { Remark } from '../trials/remark.ts';
+import type { StormOutput } from './real/runner.ts';
 import type { FaultGenerator } from './storm/fault-generator.ts';
 import type { Pace } from './storm/pace.ts';
 import type { RoleUse } from './storm/role-use.ts';
@@ -22,10 +23,19 @@ export interface OwnService {
   readonly pace: Pace;
 }
 
+export interface FirstRun {
+  readonly storm: Storm;
+  readonly output: StormOutput;
+}
+
 export interface ScenarioUnderTest {
   readonly cluster: ClusterModel;
   readonly registry: Registry;
   readonly nemesis: Nemesis;
+  /** True if some programs are real processes, so that no run can be repeated exactly. */
+  readonly isReal: boolean;
+  /** The runs that have prepared the search, the one without a fault first. */
+  readonly firstRuns: readonly FirstRun[];
   /** The seed of the user's scenario. */
   readonly seed: number;
   /** Whether storms choose their own uptime: the cluster starts running, and the user has set none. */

@@ -15,16 +15,17 @@ import {
 } from '../trials/runner.ts';
 import { classifyFailure, type FailureSignature } from '../trials/symptom.ts';
 import { pointsRequestOf } from './chain/windows.ts';
+import type { RealEvidence, StormOutput } from './real/runner.ts';
 import { phaseOfStep, stormToScenario } from './storm/scenario.ts';
 import type { Storm } from './storm/storm.ts';
 import type { ScenarioUnderTest } from './subject.ts';
 
-export interface Trial {
+export interface Trial extends RealEvidence {
   readonly storm: Storm;
   readonly result: ScenarioResult;
   /** The coverage of the run. Undefined if its thread had to be terminated. */
   readonly coverage: RunCoverage | undefined;
-  /** How the storm failed. Undefined if it passed or was interrupted. */
+  /** How the storm failed. Undefined if it passed, was interrupted or is in doubt. */
   readonly symptom: FailureSignature | undefined;
   /** Set if a step failed that checks the service. */
   readonly phase: Phase | undefined;
@@ -72,6 +73,8 @@ export class StormRunner {
     const scenario = requireFirstScenario(await this.load(storm));
     const trial = await this.runScenario(storm, scenario);
     const { result } = trial;
+    // A real storm has seen a write and a read before its first fault, and a second run could pass by chance.
+    if (this.subjects[storm.subject]!.isReal) return trial;
     // A short storm can end before slow clients have written and read. That is no failure of the service.
     if (storm.paced && storm.paced.repair !== LONG_TAIL && hasEmptyHistory(result))
       return this.run({ ...storm, paced: { ...storm.paced, repair: LONG_TAIL } }, verifies);
@@ -116,6 +119,7 @@ export class StormRunner {
   private runOnce(storm: Storm, scenario: ScenarioModel): Promise<TrialOutput> {
     const { outputs } = this;
     const subject = this.subjects[storm.subject]!;
+    if (subject.isReal) return this.runner.run(scenario);
     const key = JSON.stringify(this.sourceOf(storm));
     const output =
       outputs.get(key) ??
@@ -131,8 +135,9 @@ export class StormRunner {
     return this.trialOf(storm, await this.runOnce(storm, scenario));
   }
 
-  private trialOf(storm: Storm, { result, coverage, harms }: TrialOutput): Trial {
+  trialOf(storm: Storm, { result, coverage, harms, doubt, logs }: StormOutput): Trial {
     const phase = phaseOfStep(storm, this.subjects[storm.subject]!, result.failure?.step);
-    return { storm, result, coverage, harms, phase, symptom: classifyFailure(result, phase) };
+    const symptom = doubt ? undefined : classifyFailure(result, phase);
+    return { storm, result, coverage, harms, phase, symptom, doubt, logs };
   }
 }

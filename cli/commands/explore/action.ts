@@ -4,24 +4,28 @@ import { statSync } from 'node:fs';
 import type { Command } from 'commander';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { displayPath } from '../../../core/base/util/paths.ts';
+import { problem } from '../../../core/plugin/values/problem.ts';
+import type { Problem } from '../../../core/plugin/values/source.ts';
 import { maskOfFiles } from '../../../core/redaction/secret-mask.ts';
 import { redactSources } from '../../../core/redaction/sources.ts';
 import { SIGNAL_EXIT } from '../../../core/report/exit-code.ts';
 import { defaultJobs, inlineSize } from '../../../core/runner/pool/default-jobs.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
-import { rejectCommands } from '../../../core/scenario/real-members.ts';
+import { type CommandProgram, commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
 import { portablePath } from '../../../features/explore/copy-scenario.ts';
 import type { StormFinding } from '../../../features/explore/exploration.ts';
 import type { ExploreResult } from '../../../features/explore/explore.ts';
 import { explore } from '../../../features/explore/explore.ts';
+import { RealTrialRunner } from '../../../features/explore/real/runner.ts';
 import { explorationDocument } from '../../../features/explore/report/document.ts';
 import { isUsersPlugin } from '../../../features/explore/storm/role-use.ts';
 import { MAX_STORMS_IN_FLIGHT } from '../../../features/explore/storm/storm-queue.ts';
 import { type LoadedFiles, loadProject } from '../../../features/import/load-project.ts';
 import type { Harm } from '../../../features/trials/harm.ts';
 import { requireNoProblems, TrialRunner } from '../../../features/trials/runner.ts';
+import { mayRunCommands } from '../../flags/allow-commands.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { ignoreConfiguredReporters } from '../../flags/selection-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
@@ -32,7 +36,7 @@ import { Progress } from './progress.ts';
 
 interface ExploreFlags
   extends DocumentFlags,
-    Pick<RunFlags, 'software' | 'param' | 'seed' | 'shard' | 'jobs' | 'bail'> {
+    Pick<RunFlags, 'software' | 'param' | 'seed' | 'shard' | 'jobs' | 'bail' | 'allowCommands'> {
   readonly runs?: number;
   /** Microseconds. */
   readonly for?: number;
@@ -43,8 +47,8 @@ interface ExploreFlags
   readonly verifyDeterminism?: boolean;
 }
 
-/** The storms of a user's own roles are several times shorter. */
-const DEFAULT_RUNS = { builtIn: 100, own: 500 };
+/** The storms of a user's own roles are several times shorter, and real processes take wall-clock time. */
+const DEFAULT_RUNS = { builtIn: 100, own: 500, real: 20 };
 
 export async function exploreCommand(
   path: string,
@@ -57,8 +61,10 @@ export async function exploreCommand(
   const load = (texts?: ReadonlyMap<string, string>) =>
     loadProject([path], { params: flags.param, software: flags.software, texts });
   const loaded = await load();
-  if (loaded.problems.length > 0) return new CommandOutput(flags.color).rejectFiles(loaded);
-  for (const cluster of loaded.registries.keys()) rejectCommands(cluster, '`quorate explore`');
+  const problems = loaded.problems.length > 0 ? loaded.problems : refusedCommands(loaded, flags);
+  if (problems.length > 0)
+    return new CommandOutput(flags.color).rejectFiles({ ...loaded, problems });
+  const isReal = commandsOf(loaded).length > 0;
   const folder = displayPath(process.cwd(), flags.out ?? 'findings');
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new QuorateError('command-line/unwritable', {
@@ -72,7 +78,8 @@ export async function exploreCommand(
     runs = flags.for === undefined ? defaultRuns(loaded) : Infinity,
   } = flags;
   const sizes = [...loaded.registries.keys()].map(inlineSize);
-  const maxJobs = MAX_STORMS_IN_FLIGHT;
+  // Real clusters would compete for the processors.
+  const maxJobs = isReal ? 1 : MAX_STORMS_IN_FLIGHT;
   const jobs = Math.min(maxJobs, flags.jobs ?? defaultJobs({ sizes, maxJobs }));
   const pool = new RunPool(jobs, 'inline');
   const interruption = new SignalHandler(() => pool.stopAll());
@@ -95,7 +102,7 @@ export async function exploreCommand(
   const settings = [seed, runs, isGuided, hasOpening, vary, flags.param, flags.software];
   const id = new InputFingerprints().ofShards(loaded, settings);
   const progress = new Progress(shard || runs === Infinity ? undefined : runs);
-  const runner = new TrialRunner(pool, folder);
+  const runner = isReal ? new RealTrialRunner(pool, folder) : new TrialRunner(pool, folder);
   try {
     // Run the storms on the reduced form of an inline cluster, since that form is what a saved finding contains.
     const inline = redactSources(loaded, { only: loaded.scenarios.map(({ file }) => file) });
@@ -105,7 +112,8 @@ export async function exploreCommand(
         if (flags.verbose) progress.list(number, trial);
         progress.onStorm(sums);
       },
-      onFailure: (number, title) => progress.onFailure(number, title),
+      onFailure: (number, title, draft) =>
+        progress.onFailure(number, title, isReal ? draft : undefined),
       onFile: saveFinding,
     }).finally(() => progress.end());
     const { signal } = interruption;
@@ -129,10 +137,25 @@ export async function exploreCommand(
   } finally {
     pool.stopAll();
     await pool.close();
+    if (runner instanceof RealTrialRunner) runner.close();
   }
 }
 
+function commandsOf({ registries }: LoadedFiles): CommandProgram[] {
+  return [...registries.keys()].flatMap(commandPrograms);
+}
+
+function refusedCommands(loaded: LoadedFiles, flags: ExploreFlags): Problem[] {
+  const [program] = commandsOf(loaded);
+  if (!program) return [];
+  const { name, command } = program;
+  if (flags.verifyDeterminism)
+    return [problem('services/unsupported', { name, what: '`--verify-determinism`' }, command.at)];
+  return mayRunCommands(flags) ? [] : [problem('services/not-allowed', { name }, command.at)];
+}
+
 function defaultRuns(loaded: LoadedFiles): number {
+  if (commandsOf(loaded).length > 0) return DEFAULT_RUNS.real;
   return DEFAULT_RUNS[hasOwnRoles(loaded) ? 'own' : 'builtIn'];
 }
 

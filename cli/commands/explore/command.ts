@@ -1,6 +1,7 @@
 /** `quorate explore`: searches for failures that take several faults. */
 
 import { readDuration, readSeed } from '../../../features/config/values.ts';
+import { allowCommandsOption } from '../../flags/allow-commands.ts';
 import {
   documentReporterOption,
   jobsOption,
@@ -14,11 +15,12 @@ const EXAMPLES = `
 Examples:
   $ quorate explore cluster.yaml
   $ quorate explore cluster.yaml --for 5m --reporter html=explored.html
+  $ quorate explore etcd.yaml --allow-commands --for 10m
   $ quorate explore storms.yaml --runs 8000 --shard 1/8 --reporter json=1.json
 
 Exit status:
   0  no findings, or only accepted ones
-  1  at least one finding
+  1  at least one finding, or an inconclusive search
   2  invalid input
   3  an internal or plugin error
 `;
@@ -30,11 +32,12 @@ export const addExplore: AddCommand = (program, lazy) =>
     .argument('<file>', 'a cluster file, or a scenario with an optional `nemesis` section')
     .option(
       '--runs <n>',
-      'how many storms to run (default: 100; 500 for your own roles; no limit with --for)',
+      'how many storms to run (default: 100; 500 for your own roles; 20 for real processes; no limit with --for)',
       readRuns,
     )
     .option('--for <duration>', 'stop starting new storms after this long', readDuration)
     .option('--out <directory>', 'where to save findings (default: findings)')
+    .addOption(allowCommandsOption())
     .option('--bail', 'stop at the first finding')
     .option(
       '--opening',

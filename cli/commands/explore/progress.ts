@@ -13,7 +13,7 @@ const REDRAWN_EVERY_MS = 1_000;
 export class Progress {
   private readonly begun = performance.now();
   private readonly timer: NodeJS.Timeout;
-  private state = 'running the cluster without faults';
+  private state = 'observing the cluster before the first storm';
   private shrinking = '';
 
   /** `runs` is the total number of storms, if known. */
@@ -33,7 +33,7 @@ export class Progress {
   }
 
   /** Prints a storm and its steps. Skipped steps are marked with `-`. */
-  list(number: number, { storm, result, symptom }: Trial): void {
+  list(number: number, { storm, result, symptom, doubt }: Trial): void {
     const { actions, lasting } = storm;
     const isSkipped = (at: number) =>
       result.steps.some((step) => step.path === `${at + 1}` && step.skipped);
@@ -44,15 +44,18 @@ export class Progress {
     );
     const times = `${humanDuration(result.virtualTimeMs)} in ${humanDuration(result.wallTimeMs)}`;
     const name = storm.opening ? ` (${storm.opening})` : '';
-    const head = ` ${symptom ? '✗' : '✓'} storm ${number}${name}, ${times}${symptom ? `: ${symptom.title}` : ''}`;
+    const mark = doubt ? '?' : symptom ? '✗' : '✓';
+    const head = ` ${mark} storm ${number}${name}, ${times}${symptom ? `: ${symptom.title}` : ''}`;
     this.wipe();
     process.stderr.write(`${[head, ...steps].map(sanitizeLine).join('\n   ')}\n`);
   }
 
-  onFailure(number: number, title: string): void {
-    this.shrinking = `; storm ${number} failed and is being shrunk`;
+  /** `draft` is the saved scenario of a storm with real processes, whose reruns take minutes. */
+  onFailure(number: number, title: string, draft?: string): void {
+    this.shrinking = `; storm ${number} failed and is being ${draft ? 'rerun' : 'shrunk'}`;
     this.wipe();
-    process.stderr.write(` storm ${number} failed; shrinking it: ${sanitizeLine(title)}\n`);
+    const next = draft ? `rerunning ${draft}` : 'shrinking it';
+    process.stderr.write(` storm ${number} failed; ${sanitizeLine(`${next}: ${title}`)}\n`);
   }
 
   end(): void {

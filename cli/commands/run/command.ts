@@ -8,6 +8,7 @@ import {
   readSeeds,
   readStrictLevel,
 } from '../../../features/config/values.ts';
+import { allowCommandsOption } from '../../flags/allow-commands.ts';
 import { OTHER_NAMES } from '../../flags/other-names.ts';
 import {
   junitFormatOption,
@@ -135,10 +136,7 @@ export const addRun: AddCommand = (program, lazy) =>
       'like --why, with at most this many runs for each failure (default: 200)',
       readRunBudget,
     )
-    .option(
-      '--allow-commands',
-      'let programs with a `command` run as real processes on this machine; or set QUORATE_ALLOW_COMMANDS=1',
-    )
+    .addOption(allowCommandsOption())
     .option('--bail', 'stop after the first scenario that fails')
     .addOption(
       optionWithEnv('--timeout <duration>', 'the wall-clock time limit per scenario', readDuration),

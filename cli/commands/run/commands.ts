@@ -4,9 +4,8 @@ import { uniqueBy } from '../../../core/base/util/lists.ts';
 import { problem } from '../../../core/plugin/values/problem.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
 import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
-import type { CustomRunner } from '../../../core/runner/pool/run-worker.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
-import { compiledModule } from '../../../core/workers/compiled.ts';
+import { mayRunCommands } from '../../flags/allow-commands.ts';
 import { throwConflict } from '../../flags/conflict.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import type { Selection } from '../../selection/selection.ts';
@@ -14,10 +13,6 @@ import { toFlagName } from './settings.ts';
 
 /** These flags repeat or suspend a run. */
 const UNSUPPORTED = ['why', 'whyRuns', 'verifyDeterminism', 'break', 'pause'] as const;
-
-export function commandsRunner(keepLogs: string | undefined): CustomRunner {
-  return { moduleUrl: compiledModule('features/services/run.js'), settings: { keepLogs } };
-}
 
 /** Replaces the runs that may not start their commands by problems. */
 export function checkCommands(selection: Selection, flags: RunFlags): Selection {
@@ -48,7 +43,5 @@ function refusalOf({ scenario }: PlannedRun, flags: RunFlags): Problem | undefin
   const flag = UNSUPPORTED.find((key) => flags[key]);
   const other = flags.executor === 'real' ? '--executor real' : flag && toFlagName(flag);
   if (other) return problem('services/unsupported', { name, what: `\`${other}\`` }, command.at);
-  // The configuration file has no such setting, since it is YAML that can come with the scenarios.
-  const isAllowed = flags.allowCommands || process.env.QUORATE_ALLOW_COMMANDS === '1';
-  return isAllowed ? undefined : problem('services/not-allowed', { name }, command.at);
+  return mayRunCommands(flags) ? undefined : problem('services/not-allowed', { name }, command.at);
 }

@@ -19,9 +19,9 @@ import {
 import type { RunChart } from '../../../core/scenario/chart.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import { commandsRunner } from '../../../features/services/commands-runner.ts';
 import type { ReporterGroup } from '../../output/reporters.ts';
 import type { SignalHandler } from '../../signal-handler.ts';
-import { commandsRunner } from './commands.ts';
 import type { InteractiveRun } from './interactive-run.ts';
 import { withLaterOutcome } from './later.ts';
 import type { ProgressLine } from './progress.ts';

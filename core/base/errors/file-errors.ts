@@ -167,6 +167,10 @@ export const FILE_ERRORS = {
       '`http` is forwarded to the port in the placeholder `port`, but the program never receives it',
     hint: 'Pass that placeholder in `command`, `args`, `env` or `files`, and listen there. `http` itself is the port on the simulated host, such as 8080.',
   },
+  'cluster/no-such-cwd': {
+    message: '`{path}` is not a directory',
+    hint: '`cwd` is relative to this file, and cannot contain placeholders.',
+  },
   'cluster/file-outside-dir': {
     message: '`{path}` is outside the scratch directory',
     hint: 'Use a relative path without `..`.',

@@ -3,6 +3,7 @@
 import type { ClusterPlan } from '../../plugin/cluster-plan.ts';
 import { faultLasts } from '../../plugin/declarations/define.ts';
 import { isDaemonRole, type Registry } from '../../plugin/loading/registry.ts';
+import { NODE_ONLY_PLUGIN } from '../../plugin/loading/reserved.ts';
 import type { Step } from '../../scenario/model.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
@@ -123,7 +124,9 @@ export class CoverageReader {
     const { registry, cluster } = this.sources;
     const role = String(data.program);
     if (!isDaemonRole(registry, role)) return;
-    const host = cluster.hosts[lane - 1]!.name;
+    const { name: host, roles } = cluster.hosts[lane - 1]!;
+    // A user's program that is not among its host's roles is a client or an adapter.
+    if (registry.roles.get(role)!.plugin === NODE_ONLY_PLUGIN && !roles.includes(role)) return;
     this.daemons.set(`${lane}/${pid}`, { host, role, state: STARTING_STATE });
   }
 

@@ -29,7 +29,8 @@ export function readNemesis(root: MapNode, scope: Scope): Nemesis | undefined {
   const accept = readExemptions(map, 'cause', 'hdfs-ha/stale-read', scope, 'accept').map(
     ({ name, because }) => ({ cause: name.text, because }),
   );
-  return values && { ...values, accept };
+  const hasWithin = entries.some(({ key }) => key === 'within');
+  return values && { ...values, accept, ...(hasWithin && { hasWithin }) };
 }
 
 function checkKind(node: SourceNode, scope: Scope): void {

@@ -64,7 +64,10 @@ export function readCommand(
   const files = readFiles(entryOf(program, 'files')?.value, context);
   const node = entryOf(program, 'command')!.value;
   if (node.kind !== 'scalar') return undefined;
-  const cwd = resolve(context.sources.directoryOf(node.at.file));
+  const [given] = scalarsIn(entryOf(program, 'cwd')?.value);
+  const cwd = resolve(context.sources.directoryOf((given ?? node).at.file), given?.text ?? '');
+  if (given && context.sources.files.kindOf(cwd) !== 'directory')
+    report(context, 'cluster/no-such-cwd', { path: given.text }, given.at);
   return { line: node.text, cwd, files, at: node.at };
 }
 

@@ -22,7 +22,7 @@ import { checkName, entryOf, mapAt, reportNameTaken } from './shape.ts';
 const OTHER_LANGUAGES =
   /\.(py|rb|go|rs|java|jar|class|kt|scala|clj|c|cc|cpp|cs|php|pl|lua|erl|exs?|sh|bash|ps1|exe)$/i;
 const HEAD_BYTES = 200;
-const KEYS_OF_COMMANDS = ['write-files', 'stop', 'poll'];
+const KEYS_OF_COMMANDS = ['cwd', 'write-files', 'stop', 'poll'];
 
 const START = {
   args: t.list(t.text(), { about: 'the arguments of the script or command', optional: true }),
@@ -38,6 +38,10 @@ export const PROGRAM_OPTIONS = {
   }),
   command: t.text({
     about: 'instead of `script`: a command line that starts a real process on this machine',
+    optional: true,
+  }),
+  cwd: t.text({
+    about: 'with `command`: its working directory, relative to this file',
     optional: true,
   }),
   files: t.map(t.text(), {
@@ -156,6 +160,7 @@ function readProgram(
   const {
     workload: clients,
     command: _line,
+    cwd: _cwd,
     files: _files,
     'write-files': writeFiles,
     'ready-within': readyWithinUs,

@@ -12,13 +12,14 @@ import { stormToScenario } from '../storm/scenario.ts';
 import { describeLink, type Plain } from '../storm/storm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { buildStormCluster, type Trial } from '../trial.ts';
+import { describeReproduction } from './reproduction.ts';
 import { describeSpares } from './spares.ts';
 
 const WIDTH = 100;
 
 export type FindingHeader = Pick<
   StormFinding,
-  'title' | 'first' | 'isMinimal' | 'spares' | 'why' | 'cure'
+  'title' | 'first' | 'isMinimal' | 'reproduction' | 'spares' | 'why' | 'cure'
 > & {
   /** The configuration changes that fix the failure, in the format of a cluster's `conf:` section. */
   readonly keys: Plain | undefined;
@@ -52,6 +53,7 @@ export function formatFindingFile(
   });
   const text = [
     `${FINDING_HEADING}, ${header.first > 0 ? `in storm ${header.first}` : 'without a storm'}.`,
+    ...(header.reproduction ? comment(describeReproduction(header.reproduction)) : []),
     ...(header.spares ? comment(describeSpares(header.spares)) : []),
     ...(header.why ? comment(header.why) : []),
     ...(header.cure ? comment(`Fix: ${header.cure}`) : []),

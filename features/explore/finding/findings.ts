@@ -11,6 +11,8 @@ import { type Harm, isSevere, largestHarms } from '../../trials/harm.ts';
 import { isSameSymptom, slugify } from '../../trials/symptom.ts';
 import type { ReportClaim } from '../../trials/verdict.ts';
 import type { StormFinding } from '../exploration.ts';
+import { reproduce } from '../real/reproduce.ts';
+import { removeLogs, saveLogs } from '../real/runner.ts';
 import {
   describeFaultVariant,
   describeLink,
@@ -34,11 +36,13 @@ export interface FindingGroup extends StormDiagnosis {
 }
 
 export interface FindingsListener {
-  /** Called when a storm fails in a new way. */
-  onFailure(number: number, title: string): void;
+  /** Called when a storm fails in a new way. `draft` is its file until it has been shrunk. */
+  onFailure(number: number, title: string, draft: string): void;
   /** Saves a scenario file. If `text` is undefined, removes the draft that was saved during shrinking. */
   onFile(path: string, text: string | undefined): void;
 }
+
+type Reduction = Pick<StormFinding, 'isMinimal' | 'reproduction'>;
 
 /** Caps the findings that fail in the same way. More rarely have a new cause, and each is expensive to shrink. */
 const MAX_PER_SYMPTOM = 3;
@@ -49,6 +53,8 @@ export class FindingCollector {
   constructor(
     private readonly trials: StormRunner,
     private readonly listener: FindingsListener,
+    /** Whether the time of the search is up, which ends the reruns of real processes. */
+    private readonly isOver: () => boolean = () => false,
   ) {}
 
   get all(): StormFinding[] {
@@ -67,29 +73,65 @@ export class FindingCollector {
   async add(diagnosis: StormDiagnosis, number: number): Promise<FindingGroup | undefined> {
     const known = this.groupOf(diagnosis);
     if (known) return void countStorm(known, diagnosis);
-    const { cause } = diagnosis;
+    const others: Trial[] = [];
+    const group = await this.addNew(diagnosis, number, (trial) => others.push(trial));
+    for (const trial of others) {
+      const other = { trial, cause: undefined };
+      if (!this.groupOf(other)) await this.add(other, number);
+    }
+    return group;
+  }
+
+  private async addNew(
+    diagnosis: StormDiagnosis,
+    number: number,
+    onOtherFailure: (trial: Trial) => void,
+  ): Promise<FindingGroup | undefined> {
+    const { trials, listener, isOver } = this;
+    const { cause, trial: failed } = diagnosis;
     const { accepted, title } = this.findingOf(diagnosis, number);
+    const { isReal } = trials.subjects[failed.storm.subject]!;
     // If neither the cause nor the error identifies the finding, name it after the faults that remain after shrinking.
-    const isNamed = cause !== undefined || diagnosis.trial.symptom!.isExact;
-    if (accepted === undefined) this.listener.onFailure(number, title);
+    const isNamed = cause !== undefined || failed.symptom!.isExact;
     const draft = this.fileOf(`storm-${number}`);
-    const keep = (trial: Trial) => {
-      const { scenario } = this.findingOf({ trial, cause }, number);
-      if (scenario) this.listener.onFile(draft, scenario.text);
+    let draftLogs: string | undefined;
+    const onSmaller = (trial: Trial) => {
+      const older = draftLogs;
+      draftLogs = this.save({ trial, cause }, number, {}, draft).logs;
+      removeLogs(older);
     };
-    keep(diagnosis.trial);
-    const { trial, isMinimal } =
-      accepted !== undefined && isNamed
-        ? { trial: diagnosis.trial, isMinimal: false }
-        : await shrink(diagnosis.trial, this.trials, keep);
-    const finding = withHarmsOf(this.findingOf({ trial, cause }, number, isMinimal), diagnosis);
-    const same = this.groups.find((group) => group.finding.cause === finding.cause);
-    if (!same && finding.scenario)
-      this.listener.onFile(finding.scenario.file, finding.scenario.text);
-    this.listener.onFile(draft, undefined);
-    if (same) return void countStorm(same, diagnosis);
-    this.groups.push({ trial, cause, finding: await this.withReplay(finding, trial, cause) });
+    onSmaller(failed);
+    if (accepted === undefined) listener.onFailure(number, title, draft);
+    const reduce = (): Promise<Reduction & { readonly trial: Trial }> =>
+      isReal
+        ? reproduce(failed, trials, { isOver, onSmaller, onOtherFailure })
+        : shrink(failed, trials, onSmaller);
+    const { trial, ...reduction } =
+      accepted !== undefined && (isNamed || isReal) ? { trial: failed } : await reduce();
+    const { cause: name } = this.findingOf({ trial, cause }, number);
+    const same = this.groups.find((group) => group.finding.cause === name);
+    const saved = same ? undefined : this.save({ trial, cause }, number, reduction);
+    listener.onFile(draft, undefined);
+    removeLogs(draftLogs);
+    if (!saved) return void countStorm(same!, diagnosis);
+    const finding = await this.withReplay(withHarmsOf(saved, diagnosis), trial, cause);
+    this.groups.push({ trial, cause, finding });
     return this.groups.at(-1);
+  }
+
+  /** Writes a finding's scenario, and the logs of a real run, unless it is accepted. `draft` replaces its own path. */
+  private save(
+    diagnosis: StormDiagnosis,
+    number: number,
+    reduction: Reduction,
+    draft?: string,
+  ): StormFinding {
+    const finding = this.findingOf(diagnosis, number, reduction);
+    if (!finding.scenario) return finding;
+    const file = draft ?? finding.scenario.file;
+    this.listener.onFile(file, finding.scenario.text);
+    const logs = saveLogs(diagnosis.trial, this.trials.runner.directory, posix.parse(file).name);
+    return { ...finding, ...(logs && { logs }) };
   }
 
   private fileOf(name: string): string {
@@ -113,7 +155,7 @@ export class FindingCollector {
   private findingOf(
     { trial, cause }: StormDiagnosis,
     first: number,
-    isMinimal = false,
+    { isMinimal = false, reproduction }: Reduction = {},
   ): StormFinding {
     const { storm, result } = trial;
     const { name: symptom, formerNames = [], title, isExact, detail } = trial.symptom!;
@@ -133,7 +175,7 @@ export class FindingCollector {
     const accepted = subject.nemesis.accept.find((entry) => names.includes(entry.cause))?.because;
     const cure = cause ? [cause.fix, cause.cost ?? []].flat().join(' ') : result.failure!.cure;
     const spares = rolesWithSpares(trial, subject);
-    const header = { title, first, isMinimal, spares, why: cause?.why, cure };
+    const header = { title, first, isMinimal, reproduction, spares, why: cause?.why, cure };
     const keys = cause?.set && fixAsConfLayer(cause);
     return {
       cause: name,
@@ -163,11 +205,12 @@ export class FindingCollector {
     const { scenario } = finding;
     if (!scenario) return finding;
     const { runner } = this.trials;
+    const { isReal } = this.trials.subjects[storm.subject]!;
     const name = posix.basename(scenario.file);
     const [model] = (await runner.read([[name, scenario.text]])).scenarios;
     const fixed = cause?.set && applyFixToStorm(storm, cause);
     const [again, after] = await Promise.all([
-      model && !isDetailed ? runner.run(model) : undefined,
+      model && !isDetailed && !isReal ? runner.run(model) : undefined,
       fixed && this.trials.attempt(fixed),
     ]);
     const [ran] =

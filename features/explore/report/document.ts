@@ -31,6 +31,7 @@ import {
   type Exploration,
   type StormFinding,
 } from '../exploration.ts';
+import { describeReproduction } from '../finding/reproduction.ts';
 import { describeSpares } from '../finding/spares.ts';
 
 const MAX_RISKS = 3;
@@ -67,7 +68,7 @@ export function explorationDocument(
     ...otherHarmsSection(exploration.otherHarms),
     ...section('Accepted damage', list(acceptedHarms)),
   ];
-  const stopped = interrupted ? 'stopped' : untested;
+  const stopped = interrupted ? 'stopped' : (untested ?? describeInconclusive(exploration));
   const failure = stopped ? { message: stopped, blocks: [] } : undefined;
   return {
     command: 'explore',
@@ -133,13 +134,24 @@ function checkOf(finding: StormFinding): DocumentCheck {
     : { name, skipped: accepted };
 }
 
+/** A browser cannot replay real processes. */
+function replayedFile({
+  scenario,
+  reproduction,
+}: Pick<StormFinding, 'scenario' | 'reproduction'>): string | undefined {
+  return reproduction ? undefined : scenario?.file;
+}
+
 /** Loads the files to replay the findings. Undefined if the cluster's files are missing, as in `merge-reports`. */
 async function replaysOf(
   findings: readonly StormFinding[],
   mask: SecretMask,
 ): Promise<ReplayFiles | undefined> {
   const texts = new Map(
-    findings.flatMap(({ scenario }) => (scenario ? [[scenario.file, scenario.text]] : [])),
+    findings.flatMap((finding) => {
+      const file = replayedFile(finding);
+      return file ? [[file, finding.scenario!.text]] : [];
+    }),
   );
   const loaded = texts.size > 0 && (await loadProject([...texts.keys()], { texts }));
   if (!loaded || loaded.scenarios.length === 0) return undefined;
@@ -165,11 +177,18 @@ function verdictOf(exploration: Exploration): string {
   const clauses = [
     harm && describeOtherHarm(harm),
     interrupted && `stopped after ${humanDuration(wallTimeMs)}`,
-    untested?.replace(/\.$/, ''),
+    describeInconclusive(exploration),
+    open.length === 0 && untested?.replace(/\.$/, ''),
     fixed > 0 ? `${found}, ${open.length > 1 ? `${fixed} ` : ''}with a tested fix` : found,
     accepted > 0 && `${pluralize(accepted, 'cause')} accepted`,
   ];
   return clauses.filter(Boolean).join('; ');
+}
+
+function describeInconclusive({ inconclusive, codedNotes = [] }: Exploration): string | undefined {
+  if (!inconclusive) return undefined;
+  const isSlow = codedNotes.some(({ code }) => code === 'explore/machine-too-slow');
+  return `${pluralize(inconclusive, 'inconclusive run')}${isSlow ? ', and the machine was too slow' : ''}`;
 }
 
 function describeOpening({ coverage: { opening = {} } }: Exploration): string[] {
@@ -237,6 +256,7 @@ function fixField(isCured: boolean | undefined): Field {
 
 function findingPanel(finding: StormFinding): Panel {
   const { cause, title, faults, reasons, why, cure, saferFix, isCured, scenario } = finding;
+  const flags = finding.reproduction ? ' --allow-commands' : '';
   const tried = isCured
     ? ' The scenario passes with this fix.'
     : ' With this fix, the scenario fails in a different way.';
@@ -251,12 +271,19 @@ function findingPanel(finding: StormFinding): Panel {
       cure && { text: `Fix: ${cure}${isCured === undefined ? '' : tried}` },
       finding.set?.length && { edits: finding.set },
       saferFix && { text: `This change weakens safety. Safe alternative: ${saferFix}` },
-      ...pairsBlock([['Replay', scenario && `\`quorate run ${scenario.file}\``]]),
+      ...pairsBlock([
+        ['Replay', scenario && `\`quorate run ${scenario.file}${flags}\``],
+        ['Logs', finding.logs && `\`${finding.logs}\``],
+      ]),
     ]),
   };
 }
 
-function stepsText({ faults, isMinimal = true }: StormFinding): string {
+function stepsText({ faults, isMinimal = true, reproduction }: StormFinding): string {
+  if (reproduction) {
+    const count = faults.length === 0 ? 'no fault.' : `${pluralize(faults.length, 'fault')}:`;
+    return `${describeReproduction(reproduction)} The scenario has ${count}`;
+  }
   if (faults.length === 0) return 'It occurs without any fault.';
   if (!isMinimal) return 'Shrinking stopped early, so some of these steps may be unnecessary:';
   return faults.length === 1

@@ -60,6 +60,8 @@ export class FaultGenerator {
     private readonly targets: FaultTargets,
     private readonly commands: readonly (OperatorCommand & { readonly plugin: string })[],
     rules: KindRules,
+    /** Changes each fault to suit the cluster. Returns undefined for one that cannot. */
+    private readonly adapt: (fault: StormAction) => StormAction | undefined = (fault) => fault,
   ) {
     const all = new Set([...registry.faults.keys(), ...commands.map(({ kind }) => kind)]);
     this.kinds = [...all].filter(
@@ -74,7 +76,7 @@ export class FaultGenerator {
     const except = [...registry.faults].flatMap(([kind, { plugin }]) =>
       isKept(plugin) ? [] : kind,
     );
-    return new FaultGenerator(registry, targets, commands, { kinds, except });
+    return new FaultGenerator(registry, targets, commands, { kinds, except }, this.adapt);
   }
 
   /** The kinds that come from users' plugins. */
@@ -118,7 +120,7 @@ export class FaultGenerator {
       if (!options) return undefined;
       const lasts = faultLasts(definition) && { for: drawDuration(random) };
       const step = { fault: kind, ...options, ...lasts, [IF_POSSIBLE]: true };
-      return { kind, step, victims: faultRandom.victims };
+      return this.adapt({ kind, step, victims: faultRandom.victims });
     } catch (error) {
       if (error instanceof NoTargetError) return undefined;
       throw error;
@@ -202,9 +204,9 @@ export class FaultGenerator {
   /** Draws `count` blackouts in a row, or none if the rules of the storms leave no host whose power may fail. */
   blackouts(count: number, hasClients: boolean, random: RandomStream): StormAction[] {
     if (!this.kinds.includes(BLACKOUT_FAULT) || this.targets.hosts.length === 0) return [];
-    return Array.from({ length: count }, () =>
-      drawBlackout(this.targets, hasClients, random),
-    ).flat();
+    return Array.from({ length: count }, () => drawBlackout(this.targets, hasClients, random))
+      .flat()
+      .flatMap((action) => this.adapt(action) ?? []);
   }
 
   withNewDuration(action: StormAction, random: RandomStream): StormAction {

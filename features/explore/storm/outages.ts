@@ -5,12 +5,14 @@ import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { configuredTimeouts } from '../timeouts.ts';
 import { obeysRules } from './budget.ts';
+import { beyondFailoverMs, paceOf } from './pace.ts';
 import { createWaitAction, type Storm, type StormAction, untimed } from './storm.ts';
 import { mayHit, type TargetRole } from './storm-random.ts';
 
 const MINUTE_MS = 60_000;
 /** Timeouts and retry limits can also be constants in the code. */
 const MIN_OUTAGE_MS = 3 * MINUTE_MS;
+const MIN_REAL_OUTAGE_MS = 30_000;
 /** Longer durations are mostly retention periods, and cost too much. The built-in systems are slower to simulate. */
 const MAX_TIMEOUT_MS = { own: 60 * MINUTE_MS, builtIn: 15 * MINUTE_MS };
 /** A periodic check can notice an expiry as much as one timeout late. */
@@ -53,6 +55,7 @@ export function withOutage(
 export function outageLengthMs(subject: ScenarioUnderTest): number {
   const { nemesis, own, cluster } = subject;
   if (nemesis.outage !== undefined) return Math.ceil(nemesis.outage / 1_000);
+  if (subject.isReal) return Math.max(MIN_REAL_OUTAGE_MS, 2 * beyondFailoverMs(paceOf(subject)));
   const neededMs = configuredTimeouts(subject)
     .filter(({ ms }) => ms <= MAX_TIMEOUT_MS[own ? 'own' : 'builtIn'])
     .map(({ ms }) => ms + Math.min(ms, MAX_CHECK_INTERVAL_MS) + DETECTION_MS);

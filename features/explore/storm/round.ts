@@ -124,9 +124,9 @@ export class Round {
     this.partition(target, this.hostsWith({ daemons: false }));
   }
 
-  /** Makes each `fsync` take a part of a failover. A role without a disk writes through its links. */
+  /** Makes each `fsync` take a part of a failover. A role without a simulated disk gets slow links instead. */
   slowDisk(target: PreferredTarget): void {
-    if (!this.use.usesDisk) return this.slowLinks(target);
+    if (!this.use.usesDisk || this.subject.isReal) return this.slowLinks(target);
     const micros = this.drawMs(0.03, this.random.pick([0.2, 0.6])) * 1_000;
     const factor = Math.max(2, Math.round(micros / Math.max(1, this.subject.cluster.disk.fsync)));
     this.inject('disk', target, (random) => ({ host: random.host(), is: 'slow', factor }));

@@ -6,6 +6,7 @@ import { namesBoundIn, unusedName } from '../../trials/handles.ts';
 import { CHECK_NAMES } from '../../trials/identifiers.ts';
 import { allServedChecks, clientsRecoverSteps } from '../../trials/services.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
+import { paceOf, untilFailover } from './pace.ts';
 import { type Plain, RESTART_DAEMONS_ACTION, type Storm, type StormAction } from './storm.ts';
 
 /** Lets daemons finish shutting down, because a restart skips those that are still running. */
@@ -52,8 +53,9 @@ function timelineOf(storm: Storm, subject: ScenarioUnderTest) {
   const clients = Object.keys(subject.workloads).flatMap((handle) =>
     storm.idle?.includes(handle) ? [] : { handle },
   );
+  const realWait = subject.isReal ? untilFailover(paceOf(subject)).step.wait : undefined;
   const served = (since?: string) => allServedChecks(clients, since);
-  const ofDaemons = (cluster: string) => (subject.isWhole ? [{ cluster }] : []);
+  const ofDaemons = (cluster: string) => (subject.isWhole ? daemonChecks(cluster, subject) : []);
   const steps: Plain[] = actions.map(({ step, phase, loss }) => {
     if (loss)
       return { ...step, expect: [...served(String(step.since)), ...ofDaemons('led')], within };
@@ -84,7 +86,10 @@ function timelineOf(storm: Storm, subject: ScenarioUnderTest) {
     if (skipsWaits) return;
     const recovery = { after, within, as, also, ...(!isTwice && { since: begun }) };
     for (const part of clientsRecoverSteps(clients, { ...recovery, name: CHECK_NAMES[phase] }))
-      add(phase, part.wait ? { ...part, wait: storm.paced?.[after] ?? part.wait } : part);
+      add(
+        phase,
+        part.wait ? { ...part, wait: storm.paced?.[after] ?? realWait ?? part.wait } : part,
+      );
   };
   const heal = () => expectRecovery({ heal: 'everything' }, 'after-healing');
   const audit = (all: readonly Plain[]) => steps.push(...all.map((step) => ({ ...step, within })));
@@ -117,4 +122,13 @@ function timelineOf(storm: Storm, subject: ScenarioUnderTest) {
   }
   if (!skipsAudits) audit(subject.audits);
   return { steps, phases };
+}
+
+/** `cluster: whole` does not wait for a program's deposed leader to step down, and real storms end too soon to rely on it. */
+function daemonChecks(cluster: string, { isReal, targets }: ScenarioUnderTest): Plain[] {
+  const roles = isReal && cluster === 'whole' ? targets.roles : [];
+  const counts = roles
+    .filter(({ leads, hasOneLeader }) => leads && hasOneLeader)
+    .map(({ role, leads }) => ({ count: `${leads} ${role}`, is: 'at most 1' }));
+  return [{ cluster }, ...counts];
 }

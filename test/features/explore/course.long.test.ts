@@ -38,7 +38,15 @@ async function loadServer(leadsForMs: number, rest: string): Promise<LoadedScena
 
 async function exploreServer(leadsForMs: number, rest: string) {
   const options = {
-    ...{ runs: 2, seed: 1, shard: undefined, jobs: 1, isGuided: false, vary: false },
+    ...{
+      runs: 2,
+      seed: 1,
+      shard: undefined,
+      jobs: 1,
+      isGuided: false,
+      hasOpening: false,
+      vary: false,
+    },
     ...{ verifiesDeterminism: false, isEnough: () => true, isOver: () => false },
   };
   const listener = { onStorm() {}, onFailure() {}, onFile() {} };

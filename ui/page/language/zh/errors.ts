@@ -188,6 +188,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '`http` 会转发到占位符 `port` 表示的端口，但程序没有得到这个端口',
     '请在 `command`、`args`、`env` 或 `files` 中传入该占位符，并监听该端口。`http` 本身是模拟主机上的端口，例如 8080。',
   ],
+  'cluster/no-such-cwd': ['`{path}` 不是目录', '`cwd` 相对于此文件，且不能包含占位符。'],
   'cluster/file-outside-dir': ['`{path}` 在临时目录之外', '请使用不含 `..` 的相对路径。'],
   'cluster/real-host-fault': [
     '故障 `{fault}` 无法影响 {host} 上的真实进程，它使用的是你的机器的磁盘和时钟',

@@ -1,0 +1,71 @@
+/** Decides whether a run with real processes is evidence about the service. */
+
+import { humanDuration } from '../../../core/report/text/units.ts';
+import { LOST_WRITES } from '../../../core/scenario/fails.ts';
+import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import { type Remark, remark } from '../../trials/remark.ts';
+
+/** Why a run counts neither as a pass nor as a finding. */
+export type Doubt =
+  | { readonly kind: 'slow-machine'; readonly load: number; readonly lagMs: number }
+  | { readonly kind: 'no-verdict'; readonly why: string; readonly hint?: string | undefined };
+
+const MAX_LOAD = 0.9;
+/** Each start of a host or member causes a little lag, on any machine. */
+const MAX_LAG_MS = 2_000;
+/** A run that fails this quickly has waited for nothing, and starting it keeps any machine busy. */
+const MIN_MEASURED_MS = 5_000;
+/** With these notes, a run has passed without checking all that it should. */
+const UNCHECKED = ['check/unread-server', 'check/script-incomplete'];
+
+/** `load` is the share of the processors' time that was not idle during the run. */
+export function doubtAbout(result: ScenarioResult, load: number): Doubt | undefined {
+  const { failure, interrupted, vacuous, realProcesses, virtualTimeMs } = result;
+  if (interrupted) return undefined;
+  if (!failure) {
+    const note = vacuous.find(({ code = '', isMinor }) => UNCHECKED.includes(code) && !isMinor);
+    return note && { kind: 'no-verdict', why: note.why, hint: note.hint };
+  }
+  if (failure.kind === 'machine/program-threw') return undefined;
+  if (failure.exit !== 1) return { kind: 'no-verdict', why: failure.message, hint: failure.cure };
+  const lagMs = realProcesses?.lagMs ?? 0;
+  const isSlow = lagMs > MAX_LAG_MS || (load > MAX_LOAD && virtualTimeMs >= MIN_MEASURED_MS);
+  return isSlow && !isWrongAtAnySpeed(result) ? { kind: 'slow-machine', load, lagMs } : undefined;
+}
+
+/**
+ * A slow machine can make a correct service miss a limit, lose its session and exit, or lag behind on one replica. It
+ * cannot make a history wrong: a late answer only widens the time in which its operation may have taken effect. So a
+ * stale read counts on any machine, and so does a write that every server lacks, but not one that a replica still has.
+ */
+function isWrongAtAnySpeed({ failure, workloads }: ScenarioResult): boolean {
+  if (failure!.by !== LOST_WRITES) return failure!.by === 'linearizability';
+  return workloads.some(({ history }) => {
+    const { lost = [], finalReads = [] } = history?.collection ?? {};
+    const read = finalReads.filter(({ answeredKeys }) => answeredKeys > 0);
+    return lost.some(({ missingOn }) => read.every(({ server }) => missingOn.includes(server)));
+  });
+}
+
+interface DoubtedStorm {
+  readonly number: number;
+  readonly result: ScenarioResult;
+  readonly logs: string | undefined;
+}
+
+export function noteOnDoubt(doubt: Doubt, { number, result, logs }: DoubtedStorm): Remark {
+  const run = number === 0 ? 'A run before the storms' : `Storm ${number}`;
+  const where = logs === undefined ? '' : ` Its logs are in \`${logs}\`.`;
+  if (doubt.kind === 'no-verdict') {
+    const text = `${run} is inconclusive: ${doubt.why}.${doubt.hint ? ` ${doubt.hint}` : ''}`;
+    return remark('explore/no-verdict', { storm: number }, text + where);
+  }
+  const { load, lagMs } = doubt;
+  const sign =
+    lagMs > MAX_LAG_MS
+      ? `Quorate fell ${humanDuration(lagMs)} behind the members`
+      : `its processors were ${Math.round(load * 100)}% busy`;
+  const { actual, message } = result.failure!;
+  const text = `${run} is inconclusive, because the machine was too slow: ${sign}. That may be why it failed (${(actual ?? message).split('\n')[0]}). Search again on an idle machine, or with fewer clients.`;
+  return remark('explore/machine-too-slow', { storm: number }, text + where);
+}

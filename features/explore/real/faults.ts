@@ -1,0 +1,36 @@
+/** Limits the faults of storms to those that real processes feel. */
+
+import type { ClusterModel } from '../../../core/scenario/cluster-model.ts';
+import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import type { StormAction, Victim } from '../storm/storm.ts';
+
+/** Real processes use the machine's own disks and clock. */
+const UNFELT = ['disk', 'clock'];
+const OF_LINKS = ['partition', 'delay', 'loss'];
+
+/** Returns the fault in a form that reaches real processes, or undefined if it has none. */
+export function forRealProcesses(
+  fault: StormAction,
+  cluster: ClusterModel,
+): StormAction | undefined {
+  const { kind = '', step, victims = [] } = fault;
+  if (UNFELT.includes(kind)) return undefined;
+  if (kind === 'power-off') return { ...fault, step: { ...step, synced: true } };
+  if (!OF_LINKS.includes(kind) || cluster.network.isolated) return fault;
+  // On the machine's own network, only the links to simulated daemons can fail.
+  const servers = simulatedServers(cluster);
+  if (servers.length === 0 || !victims[0]) return undefined;
+  const { from: _from, to: _to, ports: _ports, ...options } = step;
+  return { ...fault, step: { ...options, between: [selectorOf(victims[0]), servers] } };
+}
+
+function simulatedServers(cluster: ClusterModel): string[] {
+  const real = commandPrograms(cluster).map(({ name }) => name);
+  return cluster.hosts
+    .filter(({ roles }) => roles.length > 0 && !roles.some((role) => real.includes(role)))
+    .map(({ name }) => name);
+}
+
+function selectorOf({ hosts, hitsOne, selectedBy }: Victim): string | readonly string[] {
+  return selectedBy ? `${hitsOne ? 'any' : 'each'} ${selectedBy.state} ${selectedBy.role}` : hosts;
+}

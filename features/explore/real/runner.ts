@@ -1,0 +1,66 @@
+/** Runs storms with real processes. Such a run cannot be repeated, so its logs are kept until it has been judged. */
+
+import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { withWriteErrors } from '../../../core/base/output/write-file.ts';
+import { toPosixPath } from '../../../core/base/util/paths.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import { createLogDirectory } from '../../real/machine/kept-logs.ts';
+import { commandsRunner } from '../../services/commands-runner.ts';
+import { type TrialOutput, TrialRunner } from '../../trials/runner.ts';
+import { type Doubt, doubtAbout } from './doubt.ts';
+import { startLoadMeter } from './machine-load.ts';
+
+export interface RealEvidence {
+  readonly doubt?: Doubt | undefined;
+  /** The temporary directory with the members' output and the histories. Unset if the run has passed beyond doubt. */
+  readonly logs?: string | undefined;
+}
+
+export type StormOutput = TrialOutput & RealEvidence;
+
+/** The caller must have the user's permission, start one run at a time, and call `close`. */
+export class RealTrialRunner extends TrialRunner {
+  private readonly scratch = mkdtempSync(join(tmpdir(), 'quorate-explore-'));
+  protected readonly startLoadMeter = startLoadMeter;
+
+  override async run(
+    scenario: ScenarioModel,
+    options: Parameters<TrialRunner['run']>[1] = {},
+  ): Promise<StormOutput> {
+    if (commandPrograms(scenario.cluster).length === 0) return super.run(scenario, options);
+    const parent = mkdtempSync(join(this.scratch, 'run-'));
+    const readLoad = this.startLoadMeter();
+    const output = await super.run(scenario, { ...options, runner: commandsRunner(parent) });
+    const doubt = doubtAbout(output.result, readLoad());
+    // Its harm would fail the search.
+    if (doubt) this.record.pop();
+    const [name] = readdirSync(parent);
+    const hasLogs = name !== undefined && readdirSync(join(parent, name)).length > 0;
+    if (hasLogs && (doubt || !output.result.passed))
+      return { ...output, doubt, logs: join(parent, name) };
+    removeLogs(parent);
+    return { ...output, doubt };
+  }
+
+  close(): void {
+    removeLogs(this.scratch);
+  }
+}
+
+/**
+ * Copies a run's logs to `logs/NAME` beside the findings, or to `NAME-2` and so on, and returns that path.
+ * @throws QuorateError command-line/unwritable
+ */
+export function saveLogs({ logs }: RealEvidence, folder: string, name: string): string | undefined {
+  if (logs === undefined) return undefined;
+  const path = createLogDirectory(join(folder, 'logs'), `${name}.yaml`);
+  withWriteErrors(path, () => cpSync(logs, path, { recursive: true }));
+  return toPosixPath(path);
+}
+
+export function removeLogs(directory: string | undefined): void {
+  if (directory !== undefined) rmSync(directory, { recursive: true, force: true });
+}

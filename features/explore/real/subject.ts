@@ -1,0 +1,68 @@
+/** Adapts the rules and checks of storms to real processes, which run in wall-clock time. */
+
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { Nemesis } from '../../../core/scenario/nemesis.ts';
+import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import { remark } from '../../trials/remark.ts';
+import { portablePath } from '../copy-scenario.ts';
+import type { Pace } from '../storm/pace.ts';
+import type { Plain } from '../storm/storm.ts';
+import type { ScenarioUnderTest } from '../subject.ts';
+
+const RECOVERY = { minSeconds: 60, failovers: 5 };
+
+export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel): ScenarioUnderTest {
+  const { head, nemesis, generator, notes, cluster } = subject;
+  // Healing restarts a member that has crashed, which would hide the crash.
+  const never = model.silencedNotes?.includes('check/member-exited')
+    ? head.never
+    : [head.never ?? [], { event: 'node/crashed' }].flat();
+  const network = cluster.network.isolated
+    ? ''
+    : ' Network faults between them need `network: { isolated: true }`.';
+  const text = `Storms with real processes have no disk or clock faults, and a power failure loses no unsynced data.${network}`;
+  return {
+    ...subject,
+    head: { ...head, never },
+    nemesis: withRecoveryLimit(nemesis, 0),
+    variesUptime: false,
+    // Placing a fault at a call and testing a fix both need a run that repeats exactly.
+    kinds: generator.kinds,
+    causes: [],
+    notes: [...notes, remark('explore/real-faults', {}, text)],
+  };
+}
+
+export function withRealPace(subject: ScenarioUnderTest, pace: Pace): ScenarioUnderTest {
+  const nemesis = withRecoveryLimit(subject.nemesis, pace.failoverMs);
+  const { roles } = subject.own!;
+  if (roles.some(({ leads }) => leads) || roles.every(({ hosts }) => hosts.length === 1))
+    return { ...subject, nemesis };
+  const text =
+    'No member was seen to lead, so the storms chose their victims at random. If the service has a leader, declare its state under `standing`.';
+  return { ...subject, nemesis, notes: [...subject.notes, remark('explore/no-leader', {}, text)] };
+}
+
+function withRecoveryLimit(nemesis: Nemesis, failoverMs: number): Nemesis {
+  const pacedSeconds = Math.ceil((RECOVERY.failovers * failoverMs) / 1_000);
+  const within = Math.max(RECOVERY.minSeconds, pacedSeconds) * 1e6;
+  return nemesis.hasWithin ? nemesis : { ...nemesis, within };
+}
+
+/** A command runs beside the file that defines it. So those in the scenario itself need a `cwd` in its copies. */
+export function workingDirectories({ cluster, at }: ScenarioModel, folder: string): Plain[] {
+  return commandPrograms(cluster)
+    .filter(({ command }) => command.at.file === at.file)
+    .map(({ name, command }) => ({
+      programs: { [name]: { cwd: portablePath(folder, command.cwd) } },
+    }));
+}
+
+/** @throws QuorateError explore/cannot-run, if the machine lacks something, such as `nft` */
+export function requireUsableMachine({ failure }: ScenarioResult): void {
+  if (failure?.exit !== 2) return;
+  const { message, cure = '', detail } = failure;
+  throw new QuorateError('explore/cannot-run', { why: message, fix: cure }, detail);
+}
