@@ -10,6 +10,7 @@ import type { TimelineRunner } from '../timeline/timeline-runner.ts';
 import { failedWorkloads } from './failed-programs.ts';
 import { startOrderHint } from './start-order.ts';
 import type { SymptomSources } from './symptoms.ts';
+import { unformedServiceHint } from './unformed-service.ts';
 
 export function fixFor(
   draft: FailureDraft,
@@ -20,6 +21,7 @@ export function fixFor(
     singlePointHint(draft, runner, sources) ??
     draft.hint ??
     startOrderHint(runner, draft, sources.usage) ??
+    unformedServiceHint(runner, draft) ??
     hintForNotFound(english(draft.actual ?? ''), runner.registry) ??
     notStartedAtBootHint(draft, runner, sources)
   );

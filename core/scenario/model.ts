@@ -52,11 +52,13 @@ export interface ScenarioModel extends MonitoredChecks {
   readonly clusterWarnings?: readonly ClusterWarning[];
   /** The stage at which the timeline begins. */
   readonly start: string;
+  /** Set if a cluster with programs defines stages. Only a hint depends on it. */
+  readonly hasOwnStages?: boolean;
   /** The disk contents at time zero. */
   readonly image: 'bare' | 'configured';
   /** The steps that lead from `image` to the `start` stage. Reports summarize them. */
   readonly setup: readonly Step[];
-  /** How many steps of `setup` lead to the stage `running`. Set only for a run with an uptime, if more steps follow. */
+  /** How many steps of `setup` come before the uptime. Set only for a run with an uptime, if more steps follow. */
   readonly stepsUntilRunning?: number;
   /** How long the cluster idles once it runs. The seed picks the value. */
   readonly uptime?: DurationRange | undefined;

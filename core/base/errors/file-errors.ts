@@ -109,6 +109,10 @@ export const FILE_ERRORS = {
     message: 'circular stages: {chain}',
     hint: 'Change `from` in one of them.',
   },
+  'cluster/forming-order': {
+    message: 'the stage `{name}` forms a service, but does not build on `{other}`',
+    hint: 'The stages in `formed-by` must follow `running` and each other. Chain them with `from`.',
+  },
   'cluster/fixed-stage': {
     message: 'the stage `{name}` cannot have steps because every other stage starts from it',
     hint: 'Override `configured`, `formatted` or `running`, or use another name.',

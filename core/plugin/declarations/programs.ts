@@ -27,6 +27,8 @@ export interface ProgramPlan extends ProgramStart {
   readonly states?: StatePatterns | undefined;
   readonly exclusive?: StatePatterns | undefined;
   readonly standing?: Readonly<Record<string, Standing>> | undefined;
+  /** The stage after which its members become ready, if that is not `running`. */
+  readonly formedBy?: string | undefined;
   readonly readyWithinUs?: number | undefined;
   readonly http?: number | undefined;
   readonly workload?: WorkloadPlan | undefined;

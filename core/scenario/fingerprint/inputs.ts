@@ -15,6 +15,7 @@ const SCENARIO_EXCEPTIONS = [
   'timelineLines',
   'writtenKeys',
   'clusterWarnings',
+  'hasOwnStages',
   'notes',
   'seed',
   'uptime',

@@ -33,7 +33,7 @@ export const SCENARIO_KEYWORDS = {
   },
   start: {
     about:
-      'The stage that the cluster is in when the timeline starts. The report collapses the steps that lead up to it',
+      "The stage that the cluster is in when the timeline starts. The report collapses the steps that lead up to it. A program's `formed-by` changes the default",
     takes: 'stage',
     example: 'start: bare',
     default: 'running',

@@ -10,7 +10,7 @@ import { entryOf } from './shape.ts';
 /** Each with an example. */
 const REQUIRED_KEYS = { http: '8080', states: '{ ready: listening }' };
 /** An adapter is ready at its first state line, whatever these say. */
-const KEYS_OF_MEMBERS = ['poll', 'standing', 'exclusive'];
+const KEYS_OF_MEMBERS = ['poll', 'standing', 'exclusive', 'formed-by'];
 
 export function checkAdapter(
   name: string,

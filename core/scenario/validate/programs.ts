@@ -74,6 +74,10 @@ export const PROGRAM_OPTIONS = {
     about: 'the class of each state: a process `leads`, `follows`, or is not ready yet (`seeks`)',
     optional: true,
   }),
+  'formed-by': t.text({
+    about: 'the stage that forms the service. Its members need not be ready before that stage ends',
+    optional: true,
+  }),
   'ready-within': t.duration({
     about: 'how long its members have to become ready before the timeline; default: `60s`',
     positive: true,
@@ -153,9 +157,10 @@ function readProgram(
     report(context, 'cluster/script-or-command', { name }, keyAt);
   if (isReal) checkPoll(value, context);
   else rejectKeysOfCommands(value, context);
-  const readyLimit = entryOf(value, 'ready-within');
-  if (isReal && readyLimit && states.length === 0)
-    report(context, 'language/needs', { key: readyLimit.key, other: '`states`' }, readyLimit.keyAt);
+  for (const { key, keyAt } of value.entries) {
+    if (states.length === 0 && (key === 'formed-by' || (isReal && key === 'ready-within')))
+      report(context, 'language/needs', { key, other: '`states`' }, keyAt);
+  }
   if (!values) return undefined;
   const {
     workload: clients,
@@ -163,6 +168,7 @@ function readProgram(
     cwd: _cwd,
     files: _files,
     'write-files': writeFiles,
+    'formed-by': formedBy,
     'ready-within': readyWithinUs,
     stop,
     poll,
@@ -180,6 +186,7 @@ function readProgram(
     ...others,
     name,
     script,
+    ...(formedBy !== undefined && { formedBy }),
     ...(readyWithinUs !== undefined && { readyWithinUs }),
     ...(command && { command: { ...command, writeFiles, stop, poll } }),
     ...(plan && { workload: plan }),

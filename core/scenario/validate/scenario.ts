@@ -23,6 +23,7 @@ import type { ScopeContext, StepSources } from './scope-context.ts';
 import { checkKeys, entryOf, expandNamePattern, readExemptions } from './shape.ts';
 import { noteSingleBraces } from './single-braces.ts';
 import {
+  defaultStage,
   initialState,
   placeOfUptime,
   type Stages,
@@ -121,6 +122,7 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
     writtenKeys: listWrittenKeys(source.cluster.origins),
     ...(clusterWarnings.length > 0 && { clusterWarnings }),
     ...beginning,
+    ...(cluster.programs && entryOf(source.cluster.root, 'stages') && { hasOwnStages: true }),
     ...(uptime && { uptime, ...placeOfUptime(stagePath(beginning.start, stages) ?? []) }),
     bindings,
     workloads,
@@ -151,10 +153,10 @@ function checkSelectors({ params, values }: ScenarioDocument, scope: Scope): voi
   }
 }
 
-/** The stage at which the timeline begins; default: `running`. */
+/** The stage at which the timeline begins. */
 function readStart(root: MapNode, stages: Stages, scope: Scope) {
   const node = scope.scalarAt(root, 'start', msg`[name-stage] the name of a stage`);
-  const start = node?.text ?? 'running';
+  const start = node?.text ?? defaultStage(stages.values());
   const path = stagePath(start, stages);
   if (path) return { start, ...initialState(path) };
   // An invalid stage definition has already been reported.

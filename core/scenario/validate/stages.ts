@@ -18,7 +18,7 @@ import { locateConfErrors } from './invalid-conf-value.ts';
 import { Scope } from './scope.ts';
 import type { ScopeContext, StepSources } from './scope-context.ts';
 import { checkKeys, checkName, entryOf, expectMap, mapAt } from './shape.ts';
-import { defaultStartSteps, sortByDependencies } from './start-roles.ts';
+import { defaultStartSteps, formedSteps, sortByDependencies } from './start-roles.ts';
 import { readSteps } from './steps.ts';
 
 export interface Stage {
@@ -28,6 +28,8 @@ export interface Stage {
   readonly steps: readonly Step[];
   /** The location in the cluster file; undefined for stages of plugins. */
   readonly at: Span | undefined;
+  /** Set for the last stage that a `formed-by` names. It takes the place of `running` as the default stage. */
+  readonly isFormed?: boolean;
 }
 
 export type Stages = ReadonlyMap<string, Stage>;
@@ -60,7 +62,51 @@ export function readStages(source: StagesSource, problems: Problem[]): Stages {
     const why = checkReachable(stages, stage, fromAt);
     if (why) problems.push(why);
   }
+  const formed = addReadinessWaits(stages, source, problems);
+  if (formed === undefined) return stages;
+  stages.set(formed, { ...stages.get(formed)!, isFormed: true });
+  for (const { stage, hasFrom } of own) {
+    if (!hasFrom && stage.from === 'running' && !buildsOn(formed, stage.name, stages))
+      stages.set(stage.name, { ...stage, from: formed });
+  }
   return stages;
+}
+
+/** Appends each program's readiness wait to the stage in its `formed-by`. Returns the last of those stages. */
+function addReadinessWaits(
+  stages: Map<string, Stage>,
+  { root, cluster, registry, written }: StagesSource,
+  problems: Problem[],
+): string | undefined {
+  const scope = new Scope(cluster, registry, problems, { written });
+  let last: string | undefined;
+  for (const { name: program, formedBy: name } of cluster.programs ?? []) {
+    if (name === undefined) continue;
+    const keys = mapAt(mapAt(root, 'programs', scope)!, program, scope)!;
+    const { at } = entryOf(keys, 'formed-by')!.value;
+    const stage = stages.get(name);
+    if (!stage) scope.problem(unknownStageProblem(name, stages, at));
+    // A stage that cannot be reached has already been reported.
+    if (!stage || !stagePath(name, stages)) continue;
+    const isEarlier = last !== undefined && buildsOn(last, name, stages);
+    const other = isEarlier ? 'running' : (last ?? 'running');
+    if (!buildsOn(name, other, stages)) scope.report('cluster/forming-order', { name, other }, at);
+    else if (!isEarlier) last = name;
+    const waits = formedSteps(program, registry.roles.get(program)!.definition, cluster);
+    const steps = [...stage.steps, ...readSteps(toSourceNode(waits, at), scope)];
+    stages.set(name, { ...stage, steps });
+  }
+  return last;
+}
+
+/** A stage also builds on itself. */
+function buildsOn(name: string, earlier: string, stages: Stages): boolean {
+  return stagePath(name, stages)?.some((stage) => stage.name === earlier) ?? false;
+}
+
+/** The stage in which all services are ready. */
+export function defaultStage(stages: Iterable<Stage>): string {
+  return [...stages].find(({ isFormed }) => isFormed)?.name ?? 'running';
 }
 
 function builtInStages(source: StagesSource, problems: Problem[]): Stage[] {
@@ -111,7 +157,7 @@ function readStage(entry: MapEntry, source: StagesSource, problems: Problem[]) {
   const what = msg`[stage] stage \`${name}\``;
   if (value.kind === 'list') {
     const steps = readSteps(value, scope, what);
-    return { stage: { name, from: before, steps, at }, fromAt: at };
+    return { stage: { name, from: before, steps, at }, fromAt: at, hasFrom: false };
   }
   const wanted = msg`[list-steps-map] a list of steps, or a map with \`from\` and \`steps\``;
   const map = expectMap(value, what, scope, wanted);
@@ -124,7 +170,8 @@ function readStage(entry: MapEntry, source: StagesSource, problems: Problem[]) {
     return scope.report('language/missing-key', parameters, at);
   }
   const steps = readSteps(body.value, scope);
-  return { stage: { name, from: from?.text ?? before, steps, at }, fromAt: from?.at ?? at };
+  const stage = { name, from: from?.text ?? before, steps, at };
+  return { stage, fromAt: from?.at ?? at, hasFrom: from !== undefined };
 }
 
 /** Returns why a stage cannot be reached: an unknown name or a cycle. */
@@ -168,10 +215,10 @@ export function initialState(path: readonly Stage[]): Pick<ScenarioModel, 'image
   return { image, setup: path.flatMap(({ steps }) => steps) };
 }
 
-/** The uptime comes before the stages that build on `running`, or else it would outlast their faults. */
+/** The uptime comes before the stages that build on the default one, or else it would outlast their faults. */
 export function placeOfUptime(path: readonly Stage[]): Pick<ScenarioModel, 'stepsUntilRunning'> {
   const count = (stages: readonly Stage[]) => stages.flatMap(({ steps }) => steps).length;
-  const end = path.findIndex(({ name }) => name === 'running') + 1;
+  const end = path.findIndex(({ name }) => name === defaultStage(path)) + 1;
   return end > 0 && count(path.slice(end)) > 0
     ? { stepsUntilRunning: count(path.slice(0, end)) }
     : {};

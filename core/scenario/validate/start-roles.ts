@@ -39,13 +39,37 @@ export function defaultStartSteps(
     for (let on = hosts; on.length > 0; on = hostsWith(name, starts.length + 1, cluster)) {
       starts.push({ host: on, run: startCommand(name, role) });
     }
-    const { ready = readyCheck(name, role, hosts), readyWithinMs } = role;
-    const within =
-      readyWithinMs === undefined
-        ? READY_WITHIN
-        : formatDuration(Math.round(readyWithinMs * 1_000));
-    return [...starts, { expect: ready, within }];
+    const isFormedLater = cluster.programs?.some((it) => it.name === name && it.formedBy);
+    const expect = isFormedLater
+      ? anyStateCheck(name, role, hosts)
+      : (role.ready ?? readyCheck(name, role, hosts));
+    return [...starts, { expect, within: readyWithin(role) }];
   });
+}
+
+/** The readiness wait of a program with `formed-by`. It includes the members that have exited during that stage. */
+export function formedSteps(
+  name: string,
+  role: RoleDefinition,
+  cluster: ClusterModel,
+): readonly unknown[] {
+  const hosts = hostsWith(name, 1, cluster);
+  if (hosts.length === 0) return [];
+  const expect = role.ready
+    ? [role.ready, anyStateCheck(name, role, hosts)]
+    : readyCheck(name, role, hosts);
+  return [{ expect, within: readyWithin(role) }];
+}
+
+function anyStateCheck(name: string, role: RoleDefinition, hosts: readonly string[]): unknown {
+  const states = role.states.filter((state) => state !== role.unknownState);
+  return readyCheck(name, { ...role, states, standing: {} }, hosts);
+}
+
+function readyWithin({ readyWithinMs }: RoleDefinition): string {
+  return readyWithinMs === undefined
+    ? READY_WITHIN
+    : formatDuration(Math.round(readyWithinMs * 1_000));
 }
 
 export function startCommand(name: string, { startedWith }: RoleDefinition): string {

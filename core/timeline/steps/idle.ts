@@ -1,4 +1,4 @@
-/** The setup step of a run with an uptime. It comes directly after the stage `running`. */
+/** The setup step of a run with an uptime. It comes directly after the stage `running`, or the one in `formed-by`. */
 
 import { msg } from '../../base/errors/message.ts';
 import { formatDuration } from '../../plugin/values/duration.ts';

@@ -5,7 +5,6 @@ cluster:
   extends: ./cluster.yaml
   programs:
     Adapter: { env: { W: "${{ matrix.w }}" } }
-start: initiated
 workloads: { users: { workload: node/clients, host: c1 } }
 timeline:
   - { expect: { measure: users.acknowledged, is: at least 30 }, within: 1m }

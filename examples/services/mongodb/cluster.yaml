@@ -7,6 +7,9 @@ programs:
       secondary: 'Replica set state transition<...>"newState":"SECONDARY"'
       rollback: 'Replica set state transition<...>"newState":"ROLLBACK"'
       listening: Waiting for connections
+    standing: { primary: leads, rollback: seeks, listening: seeks }
+    formed-by: initiated
+    ready-within: 2m
     workload:
       model: append
       adapter: Adapter
@@ -30,4 +33,3 @@ hosts:
 stages:
   initiated:
     - { host: c1, run: Initiate m1 m2 m3 }
-    - { expect: [{ count: primary Mongod, is: 1 }, { count: secondary Mongod, is: 2 }], within: 2m }

@@ -141,6 +141,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '请使用内置的阶段，或在集群的 `stages:` 下定义它。',
   ],
   'cluster/cyclic-stages': ['阶段形成了循环：{chain}', '请修改其中一个的 `from`。'],
+  'cluster/forming-order': [
+    '阶段 `{name}` 用于组建服务，但它不在 `{other}` 之后',
+    '`formed-by` 中的阶段必须在 `running` 之后依次衔接。请用 `from` 把它们连接起来。',
+  ],
   'cluster/fixed-stage': [
     '阶段 `{name}` 不能有步骤，因为其他阶段都从它开始',
     '请覆盖 `configured`、`formatted` 或 `running`，或换一个名称。',
