@@ -57,7 +57,7 @@ export interface StormFinding {
   readonly cause: string;
   /** A one-line description of the failure. */
   readonly title: string;
-  /** The number of storms that failed this way. `first` is the first such storm, or 0 for a run before the storms. */
+  /** The number of storms that failed this way. `first` is the first such storm, or 0 for the fault-free run. */
   readonly storms: number;
   readonly first: number;
   /** The steps needed to reproduce the failure. */

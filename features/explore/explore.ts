@@ -24,7 +24,7 @@ import { noteOnDoubt } from './real/doubt.ts';
 import { removeLogs, saveLogs } from './real/runner.ts';
 import type { OpeningStorm } from './storm/opening.ts';
 import { StormGenerator } from './storm/storm-generator.ts';
-import { StormQueue } from './storm/storm-queue.ts';
+import { StormQueue, stormNumber } from './storm/storm-queue.ts';
 import type { ScenarioUnderTest } from './subject.ts';
 import { configuredTimeouts, longestTimeout } from './timeouts.ts';
 import { StormRunner, type Trial } from './trial.ts';
@@ -109,8 +109,7 @@ class Explorer {
       this.notes.push(remark('explore/fails-without-storm', {}, text));
     } else if (this.inconclusive === 0) {
       if (this.options.hasOpening) this.opening = this.listOpening(calmTrials);
-      await this.judgeRealFailovers();
-      await this.runStorms();
+      await this.runStorms(await this.judgeRealFailovers());
     }
     return this.summarize();
   }
@@ -133,15 +132,19 @@ class Explorer {
     return calmTrials;
   }
 
-  /** The run that has measured a failover may have shown a failure that no storm repeats. */
-  private async judgeRealFailovers(): Promise<void> {
-    const { trials } = this;
-    const runs = trials.subjects.flatMap(({ isReal, firstRuns }) =>
-      isReal ? firstRuns.slice(1) : [],
-    );
-    for (const { storm, output } of runs)
-      if (!output.result.passed)
-        await this.judge(0, await this.diagnose(trials.trialOf(storm, output)));
+  /**
+   * The real run that has measured a failover may have shown a failure that no storm repeats. It then counts as a storm.
+   * Returns the number of such runs.
+   */
+  private async judgeRealFailovers(): Promise<number> {
+    const { trials, options } = this;
+    const failed = trials.subjects
+      .flatMap(({ isReal, firstRuns }) => (isReal ? firstRuns.slice(1) : []))
+      .map(({ storm, output }) => trials.trialOf(storm, output))
+      .filter(({ result }) => !result.passed);
+    for (const [index, trial] of failed.entries())
+      await this.judge(stormNumber(index, options.shard), await this.diagnose(trial));
+    return failed.length;
   }
 
   private summarize(): ExploreResult {
@@ -208,11 +211,11 @@ class Explorer {
   }
 
   /** Runs storms in parallel and judges them in order. While one is shrunk, the others leave it a thread. */
-  private async runStorms(): Promise<void> {
+  private async runStorms(earlier: number): Promise<void> {
     const { jobs, isOver, verifiesDeterminism } = this.options;
     const hasOwnService = this.trials.subjects.some(({ own }) => own);
     const { guides, opening } = this;
-    const queue = new StormQueue(guides, { ...this.options, hasOwnService, opening });
+    const queue = new StormQueue(guides, { ...this.options, hasOwnService, opening, earlier });
     let running = 0;
     let unjudgedFailures = 0;
     const hasThread = () => unjudgedFailures === 0 || running < jobs - 1;

@@ -204,7 +204,8 @@ async function buildSubject(
     const script = { workloads, let: plain('let'), timeline: actions.map(({ step }) => step) };
     return (await runner.load(written, script)).problems.length === 0;
   };
-  const adapt = (fault: StormAction) => (isReal ? forRealProcesses(fault, cluster) : fault);
+  const adapt = (fault: StormAction) =>
+    isReal ? forRealProcesses(fault, cluster, registry) : fault;
   const whole = new FaultGenerator(registry, targets, commands, nemesis, adapt);
   const invalid: string[] = [];
   for (const kind of whole.kinds) {

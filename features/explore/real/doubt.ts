@@ -54,7 +54,7 @@ interface DoubtedStorm {
 }
 
 export function noteOnDoubt(doubt: Doubt, { number, result, logs }: DoubtedStorm): Remark {
-  const run = number === 0 ? 'A run before the storms' : `Storm ${number}`;
+  const run = number === 0 ? 'The run without a storm' : `Storm ${number}`;
   const where = logs === undefined ? '' : ` Its logs are in \`${logs}\`.`;
   if (doubt.kind === 'no-verdict') {
     const text = `${run} is inconclusive: ${doubt.why}.${doubt.hint ? ` ${doubt.hint}` : ''}`;

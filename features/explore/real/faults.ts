@@ -1,7 +1,9 @@
 /** Limits the faults of storms to those that real processes feel. */
 
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import type { ClusterModel } from '../../../core/scenario/cluster-model.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import { isPluginDeployed } from '../../trials/services.ts';
 import type { StormAction, Victim } from '../storm/storm.ts';
 
 /** Real processes use the machine's own disks and clock. */
@@ -12,9 +14,10 @@ const OF_LINKS = ['partition', 'delay', 'loss'];
 export function forRealProcesses(
   fault: StormAction,
   cluster: ClusterModel,
+  registry: Registry,
 ): StormAction | undefined {
   const { kind = '', step, victims = [] } = fault;
-  if (UNFELT.includes(kind)) return undefined;
+  if (UNFELT.includes(kind) || needsAbsentSystem(kind, cluster, registry)) return undefined;
   if (kind === 'power-off') return { ...fault, step: { ...step, synced: true } };
   if (!OF_LINKS.includes(kind) || cluster.network.isolated) return fault;
   // On the machine's own network, only the links to simulated daemons can fail.
@@ -22,6 +25,12 @@ export function forRealProcesses(
   if (servers.length === 0 || !victims[0]) return undefined;
   const { from: _from, to: _to, ports: _ports, ...options } = step;
   return { ...fault, step: { ...options, between: [selectorOf(victims[0]), servers] } };
+}
+
+/** For example, `expire-session` is known in every cluster, but needs ZooKeeper. */
+function needsAbsentSystem(kind: string, cluster: ClusterModel, registry: Registry): boolean {
+  const plugin = registry.plugins.find(({ name }) => name === registry.faults.get(kind)?.plugin);
+  return plugin?.service !== undefined && !isPluginDeployed(plugin, cluster);
 }
 
 function simulatedServers(cluster: ClusterModel): string[] {

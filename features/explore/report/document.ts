@@ -178,7 +178,7 @@ function verdictOf(exploration: Exploration): string {
     harm && describeOtherHarm(harm),
     interrupted && `stopped after ${humanDuration(wallTimeMs)}`,
     describeInconclusive(exploration),
-    open.length === 0 && untested?.replace(/\.$/, ''),
+    untested?.replace(/\.$/, ''),
     fixed > 0 ? `${found}, ${open.length > 1 ? `${fixed} ` : ''}with a tested fix` : found,
     accepted > 0 && `${pluralize(accepted, 'cause')} accepted`,
   ];

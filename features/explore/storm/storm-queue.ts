@@ -14,6 +14,7 @@ export const MAX_STORMS_IN_FLIGHT = 32;
 const GROWING_FLIGHT = { first: 2, everyStorms: 16 };
 /** Long outages are expensive, and there are few different ones. So the number of storms between two of them grows. */
 const OUTAGE_GAP = { growth: 4, max: 100 };
+const ONLY_SHARD: Shard = { index: 1, count: 1 };
 
 interface QueueOptions {
   /** The total number of storms across all shards. */
@@ -24,6 +25,8 @@ interface QueueOptions {
   readonly hasOwnService: boolean;
   /** The first storms across all shards. */
   readonly opening: readonly Storm[];
+  /** How many storms this shard has already run. */
+  readonly earlier: number;
 }
 
 interface NumberedStorm {
@@ -43,10 +46,9 @@ export class StormQueue {
     private readonly guides: readonly StormGenerator[],
     private readonly options: QueueOptions,
   ) {
-    for (const [at, storm] of options.opening.slice(0, options.runs).entries()) {
-      const number = at + 1;
-      if (number === this.numberOf(this.nextIndex))
-        this.waiting.set(this.nextIndex++, { number, storm });
+    for (const storm of options.opening.filter((_, at) => isInShard(at + 1, options.shard))) {
+      const number = this.nextNumber;
+      if (number <= options.runs) this.waiting.set(this.nextIndex++, { number, storm });
     }
     this.drawAhead();
   }
@@ -74,7 +76,7 @@ export class StormQueue {
     // The regular storms build on what the opening has reached.
     if (regular.drawn === 0 && this.waiting.size >= this.stormsInFlight) return;
     while (regular.drawn < regular.judged + this.stormsInFlight) {
-      const number = this.numberOf(this.nextIndex);
+      const number = this.nextNumber;
       if (number > this.options.runs) return;
       const storm =
         regular.drawn === outages.nextAfterRegular ? this.drawOutage() : this.drawRegular();
@@ -97,9 +99,20 @@ export class StormQueue {
     return guides[turn % guides.length]!.outage(Math.floor(turn / guides.length), random);
   }
 
-  /** Numbers begin at 1, and the shards take them in turn. */
-  private numberOf(index: number): number {
-    const { shard = { index: 1, count: 1 } } = this.options;
-    return index * shard.count + shard.index;
+  private get nextNumber(): number {
+    return this.numberOf(this.options.earlier + this.nextIndex);
   }
+
+  private numberOf(index: number): number {
+    return stormNumber(index, this.options.shard);
+  }
+}
+
+/** Numbers begin at 1, and the shards take them in turn. */
+export function stormNumber(index: number, shard: Shard = ONLY_SHARD): number {
+  return index * shard.count + shard.index;
+}
+
+function isInShard(number: number, shard: Shard = ONLY_SHARD): boolean {
+  return (number - shard.index) % shard.count === 0;
 }
