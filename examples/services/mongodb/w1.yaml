@@ -1,0 +1,4 @@
+# The primary alone acknowledges a write, so `quorate explore` finds a rollback.
+extends: ./cluster.yaml
+programs:
+  Adapter: { env: { W: 1 } }
