@@ -238,6 +238,8 @@ export interface StepResult extends Translatable {
   readonly heldAfterMs?: number;
   /** For an `expect` with `for` that passed: how long its check stayed true. */
   readonly heldForMs?: number;
+  /** For a range in `wait` or in a fault's `for`: the duration that the seed picked. */
+  readonly drawnMs?: number;
   /** Commands and their output, in order; only for `run`. */
   readonly commands: readonly CommandResult[];
   /** The hosts on which the files were written; only for `write`. */

@@ -32,6 +32,8 @@ export interface StepBase extends Translatable, Titled {
   readonly skip: string | undefined;
   /** The earliest time at which the step may start, relative to the start of the timeline. */
   readonly notBefore: Micros | undefined;
+  /** The duration that the seed has picked from the range in `wait` or in a fault's `for`. */
+  readonly drawnUs?: Micros;
   /** `if possible`: the step is skipped if its fault has no effect, or its event does not occur. */
   readonly orSkip?: boolean;
   /** Set if the step begins a section of a lesson. */

@@ -8,6 +8,7 @@ import type { Selector } from '../plugin/matchers/selector.ts';
 import { PlaceholderNumberError } from '../plugin/values/bound-options.ts';
 import { expandPlaceholders } from '../plugin/values/placeholders.ts';
 import type { Span } from '../plugin/values/source.ts';
+import { drawStep } from '../scenario/drawn-durations.ts';
 import type { ScenarioModel, Step } from '../scenario/model.ts';
 import { monitoredChecks } from '../scenario/monitors.ts';
 import type { InterruptedStep, OtherFailure, Sighting, StepResult } from '../scenario/result.ts';
@@ -283,7 +284,9 @@ export class TimelineRunner implements StepContext {
   }
 
   /** Hands the step to the implementation of its verb (`dispatchStep`), and records its result. */
-  async runStep(step: Step, scope: StepScope): Promise<StepOutcome> {
+  async runStep(given: Step, scope: StepScope): Promise<StepOutcome> {
+    // The scenario's own durations were drawn before the run.
+    const step = scope.byHand ? drawStep(given, this.options.seed, scope.path) : given;
     const { timeline } = this;
     if (step.skip !== undefined) return this.skip(step, step.skip, scope);
     // The steps of the timeline are known from its start.
@@ -511,6 +514,7 @@ export class TimelineRunner implements StepContext {
       ...(passed &&
         step.verb === 'expect' &&
         step.throughout && { heldForMs: step.throughout / 1_000 }),
+      ...(step.drawnUs !== undefined && { drawnMs: step.drawnUs / 1_000 }),
       ...(step.messages && { messages: step.messages }),
       commands: outcome.commands ?? [],
       ...((step.verb === 'write' || step.verb === 'configure') &&

@@ -11,7 +11,7 @@ const ASK_ADMIN = 'curl m1:8080/commands/ruok';
 
 test('`run` repeats the trace of a session that `shell` has saved', async () => {
   const { root, run } = tempProject({ 'quorate.config.yaml': CONFIG });
-  const input = `${ASK_ADMIN}\n:save s.yaml\n`;
+  const input = `${ASK_ADMIN}\n:wait 1s..2s\n:save s.yaml\n`;
   const { stdout } = await quorate(['shell', 'quorate/zookeeper'], {}, root, input);
   const [, hash] = /^trace (\w{12})/m.exec(stdout)!;
   expect((await run('run s.yaml')).stdout).toMatch(new RegExp(`PASS .* trace ${hash}`));

@@ -1,6 +1,7 @@
 /** The first half of a comparison, which needs no Java: it simulates the scenario, or says why that is pointless. */
 
 import type { RunPool } from '../../../core/runner/pool/run-pool.ts';
+import { withDrawnDurations } from '../../../core/scenario/drawn-durations.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { pickUptimeUs } from '../../../core/scenario/uptime.ts';
 import { estimateRealMs } from '../../../features/real/compare/estimate.ts';
@@ -43,7 +44,8 @@ export async function planComparison(
   }
   const part = saved?.leftOut ? await findPlayablePart(scenario, saved.leftOut) : playable;
   const uptimeMs = saved ? (saved.uptimeMs ?? 0) : pickUptimeUs(scenario.uptime, seed) / 1_000;
-  const played = withFixedUptime(part.scenario, uptimeMs);
+  // The simulation may try other seeds, which must keep the real run's durations.
+  const played = withFixedUptime(withDrawnDurations(part.scenario, seed), uptimeMs);
   const options = { ...SIMULATION, seed, collect: { ...SIMULATION.collect, processes: !saved } };
   const { result: first, processes = [] } = await pool.run({ scenario: played, options });
   if (isBrokenRun(first)) return brokenComparison(scenario, first);

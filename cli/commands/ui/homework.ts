@@ -2,6 +2,7 @@
 
 import { isMap, isSeq, parseDocument, visit } from 'yaml';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { formatDurationRange } from '../../../core/plugin/values/duration.ts';
 import { findFixStep, HIDDEN_SOLUTION_NOTE } from '../../../core/scenario/exercise.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
@@ -29,8 +30,11 @@ function withoutSolution(scenario: ScenarioModel, text: string): string {
   const verb = allowsFaults(scenario) ? { heal: 'all' } : { wait: '0s' };
   const mark = { as: handles[solutionIndex], ...verb, note: HIDDEN_SOLUTION_NOTE };
   const wait = finalWait(scenario);
-  const last = wait?.verb === 'wait' && 'duration' in wait.until ? wait.until.duration : undefined;
-  const waits = last === undefined ? [] : [{ wait: `${last}us` }];
+  const last = wait?.verb === 'wait' && 'duration' in wait.until ? wait.until : undefined;
+  const waits =
+    last === undefined
+      ? []
+      : [{ wait: last.range ? formatDurationRange(last.range) : `${last.duration}us` }];
   steps.splice(solutionIndex, steps.length, mark, ...waits);
   for (const key of ['reason', 'fix', 'cure']) {
     document.deleteIn(['exercise', key]);

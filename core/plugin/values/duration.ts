@@ -48,6 +48,10 @@ export function parseDuration(text: string, signed = false): Parsed<number> {
     const hint = msg`[add-unit-ms] add a unit: \`${trimmed}s\`, \`${trimmed}ms\` or \`${trimmed}m\``;
     return { wrong: msg`[no-unit] has no unit`, hint };
   }
+  if (/\w\s*\.\.\s*\d/.test(body)) {
+    const wrong = msg`[range-not-allowed] is a range, but only a single duration is allowed here`;
+    return { wrong, hint: EXAMPLES };
+  }
   const [, number, word] = /^(\d+(?:\.\d+)?)\s+([a-zµ]+)$/.exec(body) ?? [];
   if (number !== undefined && word !== undefined) {
     const unit = UNITS.has(word) ? word : UNIT_MISSPELLINGS.get(word);
@@ -97,7 +101,7 @@ export function parseDurationRange(
   single: 'zero' | 'same' = 'zero',
 ): Parsed<DurationRange> {
   const parts = text.split('..');
-  if (parts.length > 2)
+  if (parts.length > 2 || /^\.\.|\.\.(\.|$)/.test(text))
     return {
       wrong: msg`[not-valid-range] is not a valid range`,
       hint: msg`[use-range-such] use a range such as \`1s..6s\``,

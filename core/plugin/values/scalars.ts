@@ -129,6 +129,11 @@ function unitType<T>(
   });
 }
 
+const NOT_POSITIVE = {
+  wrong: msg`[must-greater-than] must be greater than zero`,
+  hint: msg`[use-least-us] use at least \`1us\``,
+};
+
 export interface DurationSpec extends TypeSpec {
   /** Allows `-5s`. */
   readonly signed?: boolean;
@@ -146,12 +151,7 @@ function duration<const S extends DurationSpec = DurationSpec>(spec?: S): Declar
     if ('value' in parsed && parsed.value > maxSeconds * 1e6)
       return { wrong: msg`[at-most-seconds] must be at most ${maxSeconds} s`, hint: undefined };
     const zero = spec?.positive === true && 'value' in parsed && parsed.value <= 0;
-    return zero
-      ? {
-          wrong: msg`[must-greater-than] must be greater than zero`,
-          hint: msg`[use-least-us] use at least \`1us\``,
-        }
-      : parsed;
+    return zero ? NOT_POSITIVE : parsed;
   };
   const schema = schemas.durationSchema(spec?.signed);
   return unitType('duration', schema, 'duration such as 1m30s', parse)(spec);
@@ -168,13 +168,18 @@ export function durationOrNever<const S extends TypeSpec>(spec: S): Declared<num
 export interface DurationRangeSpec extends TypeSpec {
   /** The lower bound if only one duration is given: that duration, or zero. */
   readonly single?: 'same' | 'zero';
+  /** Rejects a range that includes `0s`. */
+  readonly positive?: boolean;
 }
 
 /** A range of durations such as `1s..6s`. The values are in microseconds. */
 function durationRange<const S extends DurationRangeSpec = DurationRangeSpec>(
   spec?: S,
 ): Declared<DurationRange, S> {
-  const parse = (text: string) => parseDurationRange(text, spec?.single ?? 'same');
+  const parse = (text: string) => {
+    const parsed = parseDurationRange(text, spec?.single ?? 'same');
+    return spec?.positive && 'value' in parsed && parsed.value.min === 0 ? NOT_POSITIVE : parsed;
+  };
   return unitType('range', schemas.DURATION_RANGE_SCHEMA, 'range such as 1s..6s', parse)(spec);
 }
 

@@ -3,6 +3,7 @@
 import { messageAt, msg } from '../../base/errors/message.ts';
 import { TraceReader, type TraceReaderSources } from '../../diagnosis/trace/trace-reader.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
+import { withDrawnDurations } from '../../scenario/drawn-durations.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import { rejectCommands } from '../../scenario/real-members.ts';
 import type { VacuousCheck } from '../../scenario/result.ts';
@@ -64,7 +65,7 @@ export async function prepare(
   const registry = await loadClusterRegistry(scenario, options.plugins);
   const adapted = (options.replays ?? []).reduce(
     (changed, replay) => adaptScenario(changed, replay, registry),
-    scenario,
+    withDrawnDurations(scenario, options.seed),
   );
   const blueprint = createBlueprint(adapted, options, startedAtMs);
   const { mode, spec, names } = blueprint;

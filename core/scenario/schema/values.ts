@@ -157,8 +157,8 @@ function untilSchema(): JsonSchema {
   const needsEvent = requiredKeys(['event'], hint);
   return {
     ...patternSchema(
-      `${DURATION_PATTERN}|${NAME}`,
-      'A duration with its unit, the handle of a fault, or `{ event: … }`.',
+      `${DURATION_PATTERN}(\\.\\.${DURATION_PATTERN})?|${NAME}`,
+      'A duration with its unit, a range, the handle of a fault, or `{ event: … }`.',
     ),
     type: ['string', 'object'],
     examples: ['10s'],

@@ -24,8 +24,9 @@ export const fault = defineVerb({
   handle: 'fault',
   beside: {
     for: {
-      about: 'How long the fault lasts. By default, it lasts until `heal` or the end of the run',
-      takes: t.duration({ positive: true }),
+      about:
+        'How long the fault lasts. With a range, the seed picks the duration. By default, it lasts until `heal` or the end of the run',
+      takes: t.durationRange({ positive: true }),
       example: 'for: 30s',
     },
     before: {
@@ -86,11 +87,14 @@ export const fault = defineVerb({
       if (missed?.error)
         scope.report(missed.error, { fault: name.text, host: missed.host }, name.at);
     }
+    const range = step.beside.for;
     return {
       ...title,
       fault: name.text,
       options,
-      lasts: step.beside.for,
+      /** With `lastsRange`, this is its upper end until a run draws the value. */
+      lasts: range?.max,
+      ...(range && range.min < range.max && { lastsRange: range }),
       armed,
       ...(step.beside['if possible'] && { orSkip: true }),
     };

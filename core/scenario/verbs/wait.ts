@@ -1,7 +1,7 @@
 /** `wait`: waits for a duration, until a fault or workload ends, or until an event occurs. */
 
 import { msg } from '../../base/errors/message.ts';
-import { parseDuration } from '../../plugin/values/duration.ts';
+import { type DurationRange, parseDurationRange } from '../../plugin/values/duration.ts';
 import { schemaRef } from '../../plugin/values/json-schema.ts';
 import type { ValueType } from '../grammar/word.ts';
 import type { Check } from '../step-parts.ts';
@@ -11,8 +11,9 @@ import { defineVerb } from './define-verb.ts';
 import { readFaultHandle } from './heal.ts';
 import { ifPossible, readTimeLimit, since, within } from './modifiers.ts';
 
+/** With a `range`, `duration` is its upper end until a run draws the value. */
 type Until =
-  | { readonly duration: number; readonly isUptime?: boolean }
+  | { readonly duration: number; readonly range?: DurationRange; readonly isUptime?: boolean }
   | { readonly handle: string }
   | { readonly event: Check };
 
@@ -38,14 +39,18 @@ const until: ValueType<Until> = {
       const handle = isWorkload ? text : readFaultHandle(node, scope);
       return handle === undefined ? undefined : { handle };
     }
-    const parsed = parseDuration(text);
-    if ('value' in parsed) return { duration: parsed.value };
+    const parsed = parseDurationRange(text, 'same');
+    if ('value' in parsed) {
+      const range = parsed.value;
+      return { duration: range.max, ...(range.min < range.max && { range }) };
+    }
     return scope.report('language/bad-unit', { text, why: parsed.wrong }, node.at, parsed.hint);
   },
 };
 
 export const wait = defineVerb({
-  about: 'Waits for a duration, for a fault or workload to end, or for an event',
+  about:
+    'Waits for a duration, for a fault or workload to end, or for an event. With a range such as `1s..10s`, the seed picks the duration',
   takes: until,
   example: '{ wait: { event: zookeeper/elected }, within: 10s }',
   beside: {

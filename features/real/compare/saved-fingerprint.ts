@@ -6,6 +6,7 @@
 import { compact } from '../../../core/base/util/lists.ts';
 import { isRecord, mapValues, omit } from '../../../core/base/util/records.ts';
 import type { ConfPlan, HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import { withDrawnDurations } from '../../../core/scenario/drawn-durations.ts';
 import { fingerprint } from '../../../core/scenario/fingerprint/fingerprint.ts';
 import { isSpan, portable, scenarioInputs } from '../../../core/scenario/fingerprint/inputs.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
@@ -75,7 +76,7 @@ export function fingerprintsWithSentences(scenario: ScenarioModel): string[] {
 }
 
 function countedInputs(scenario: ScenarioModel) {
-  const inputs = scenarioInputs(scenario);
+  const inputs = scenarioInputs(withDrawnDurations(scenario, scenario.seed));
   const { cluster, setup, eventually, without } = inputs;
   return {
     ...omit(inputs, EXCEPTIONS.scenario),

@@ -1376,6 +1376,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'not-valid-bandwidth': '不是有效的带宽',
   'not-valid-duration': '不是有效的时长',
   'not-valid-percentage': '不是有效的百分比',
+  'range-not-allowed': '是一个范围，但这里只能写单个时长',
   'not-valid-range': '不是有效的范围',
   'not-valid-size': '不是有效的大小',
   'not-whole-number': '不是整数个字节',
