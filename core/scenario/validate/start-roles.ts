@@ -47,7 +47,7 @@ export function defaultStartSteps(
   });
 }
 
-/** The readiness wait of a program with `formed-by`. It includes the members that have exited during that stage. */
+/** The readiness wait of a program with `formed-by`. */
 export function formedSteps(
   name: string,
   role: RoleDefinition,
@@ -55,9 +55,7 @@ export function formedSteps(
 ): readonly unknown[] {
   const hosts = hostsWith(name, 1, cluster);
   if (hosts.length === 0) return [];
-  const expect = role.ready
-    ? [role.ready, anyStateCheck(name, role, hosts)]
-    : readyCheck(name, role, hosts);
+  const expect = role.ready ?? readyCheck(name, role, hosts);
   return [{ expect, within: readyWithin(role) }];
 }
 
