@@ -2,7 +2,9 @@
 
 import { dirname, isAbsolute, relative, resolve } from 'node:path';
 import { toPosixPath } from '../../core/base/util/paths.ts';
+import { formatDuration } from '../../core/plugin/values/duration.ts';
 import type { SourceNode } from '../../core/plugin/values/source.ts';
+import { drawStep } from '../../core/scenario/drawn-durations.ts';
 import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
 import { findPackagedCluster } from '../../core/scenario/load/packaged-clusters.ts';
 import type { Step } from '../../core/scenario/model.ts';
@@ -45,7 +47,7 @@ export function copyScenarioSection(directory: string, node: SourceNode, section
 }
 
 /**
- * Converts a timeline to one action per step. Loops and files are unrolled, and `choose` is decided, so that
+ * Converts a timeline to one action per step. Loops and files are unrolled, and `choose` and ranges are decided, so that
  * the shrinker can remove a step without changing what the others do.
  */
 export function timelineToActions(
@@ -62,12 +64,18 @@ export function timelineToActions(
     }
     const plain = copyScenarioSection(directory, written.get(step)!, 'timeline') as Plain;
     return {
-      step: plain,
+      step: { ...plain, ...(random && drawnDuration(step, random)) },
       isOwn: true,
       phase: phaseOfCheck(steps, at),
       kind: step.verb === 'fault' ? step.fault : undefined,
     };
   });
+}
+
+function drawnDuration(step: Step, random: RandomStream): Plain {
+  if (drawStep(step, 0, 'storm').drawnUs === undefined) return {};
+  const { drawnUs } = drawStep(step, random.int(1, 2 ** 30), 'storm');
+  return { [step.verb === 'wait' ? 'wait' : 'for']: formatDuration(drawnUs!) };
 }
 
 /** Whether the group can be replaced by its steps without changing their meaning. */

@@ -13,6 +13,7 @@ import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
 import { STAGES_BEFORE_RUNNING } from '../../core/scenario/uptime.ts';
 import { LIMITS_OPTIONS } from '../../core/scenario/validate/sections.ts';
 import { entryOf } from '../../core/scenario/validate/shape.ts';
+import { defaultStage } from '../../core/scenario/validate/stages.ts';
 import { LINUX_WRITE_BACK_US } from '../../core/simulator/host/disk/write-back.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
 import { listFailureModes } from '../trials/failure-modes.ts';
@@ -229,7 +230,7 @@ async function buildSubject(
   const ownActions = (random?: RandomStream) =>
     timelineToActions(model.timeline, { written: steps, directory }, random);
   const unrolls = await isValid(ownActions(new RandomStream(0, 'calm')));
-  const prepares = addsWorkloads && model.start === 'running';
+  const prepares = addsWorkloads && model.start === defaultStage(own.stages.values());
   const withClients = plugins.filter(({ name }) => idle.length === 0 || isUsersPlugin(name));
   const prepared = withClients.flatMap((plugin) => (prepares && plugin.prepare?.(cluster)) || []);
   const works = Object.keys(workloads).length > 0 ? [{ name: CHECK_NAMES['before-faults'] }] : [];

@@ -18,7 +18,7 @@ const MIN_MEASURED_MS = 5_000;
 /** With these notes, a run has passed without checking all that it should. */
 const UNCHECKED = ['check/unread-server', 'check/script-incomplete'];
 
-/** `load` is the share of the processors' time that was not idle during the run. */
+/** `load` is that of the machine during the run, from 0 to 1. */
 export function doubtAbout(result: ScenarioResult, load: number): Doubt | undefined {
   const { failure, interrupted, vacuous, realProcesses, virtualTimeMs } = result;
   if (interrupted) return undefined;

@@ -24,7 +24,6 @@ export type StormOutput = TrialOutput & RealEvidence;
 /** The caller must have the user's permission, start one run at a time, and call `close`. */
 export class RealTrialRunner extends TrialRunner {
   private readonly scratch = mkdtempSync(join(tmpdir(), 'quorate-explore-'));
-  protected readonly startLoadMeter = startLoadMeter;
 
   override async run(
     scenario: ScenarioModel,
@@ -32,7 +31,7 @@ export class RealTrialRunner extends TrialRunner {
   ): Promise<StormOutput> {
     if (commandPrograms(scenario.cluster).length === 0) return super.run(scenario, options);
     const parent = mkdtempSync(join(this.scratch, 'run-'));
-    const readLoad = this.startLoadMeter();
+    const readLoad = startLoadMeter();
     const output = await super.run(scenario, { ...options, runner: commandsRunner(parent) });
     const doubt = doubtAbout(output.result, readLoad());
     // Its harm would fail the search.

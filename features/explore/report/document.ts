@@ -223,29 +223,31 @@ function describeLongestFault({ longestFaultMs, longestTimeout }: Exploration): 
 /** Returns panels for the findings that occurred in the most storms. */
 function risks(open: readonly StormFinding[]): Panel[] {
   const frequent = open.toSorted((a, b) => b.storms - a.storms).slice(0, MAX_RISKS);
-  return frequent.map(({ cause, title, why, cure, storms, first, scenario }) => ({
+  return frequent.map(({ cause, title, why, cure, storms, first, ...finding }) => ({
     heading: cause,
     figure: {
       text: first > 0 ? `in ${pluralize(storms, 'storm')}` : 'without a storm',
       tone: 'bad',
-      scenario: scenario?.file,
+      scenario: replayedFile(finding),
     },
     blocks: [{ text: why ?? `${capitalized(title)}.` }, ...(cure ? [{ text: cure }] : [])],
   }));
 }
 
 function tableOf(findings: readonly StormFinding[]): Table {
-  const rows = findings.map(
-    ({ cause, title, storms, first, accepted, scenario, isCured }): Field[] => [
+  const rows = findings.map((finding): Field[] => {
+    const { cause, title, storms, first, accepted, scenario, isCured } = finding;
+    const replayed = replayedFile(finding);
+    return [
       scenario
-        ? { text: `✗ ${cause}`, tone: 'bad', note: title, scenario: scenario.file }
+        ? { text: `✗ ${cause}`, tone: 'bad', note: title, scenario: replayed }
         : { text: `✓ ${cause}`, note: `accepted: ${accepted}` },
-      { text: `${storms}`, tone: scenario && 'bad', scenario: scenario?.file },
+      { text: `${storms}`, tone: scenario && 'bad', scenario: replayed },
       { text: `${first}` },
       { text: scenario ? `${scenario.steps}` : '' },
       scenario ? fixField(isCured) : { text: '' },
-    ],
-  );
+    ];
+  });
   return { head: ['', 'storms', 'first storm', 'steps', 'fix'], rows };
 }
 

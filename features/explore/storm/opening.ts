@@ -94,14 +94,19 @@ function drawFault(
   const peers = hostsWithRole(subject, () => true);
   const isCut = kind === 'partition';
   if (!generator.kinds.includes(kind) || (isCut && peers.length < 2)) return undefined;
-  // A state could select the host of the clients, which must not be cut off.
+  const { role, hosts } = target;
+  // A state could select a spared host, or cut off that of the clients. A named host then stands for the role.
   const isByState =
-    state !== undefined && (!isCut || target.hosts.every((host) => targets.hosts.includes(host)));
-  const preferred = { role: target.role, ...(isByState ? { state } : { count: 'any' as const }) };
-  const fault = generator.fault(kind, random, preferred, (dice) =>
-    isCut ? { between: [dice.host(), peers] } : dice.process(),
-  );
-  return fault && mayHit(fault.victims![0]!, target) ? untimed(fault) : undefined;
+    state !== undefined && (!isCut || hosts.every((host) => targets.hosts.includes(host)));
+  const byHost = random.shuffle(hosts).map((host) => ({ role, host }));
+  for (const preferred of [...(isByState ? [{ role, state }] : []), ...byHost]) {
+    const fault = generator.fault(kind, random, preferred, (dice) =>
+      isCut ? { between: [dice.host(), peers] } : dice.process(),
+    );
+    if (fault && mayHit(fault.victims![0]!, target) && obeysRules({ actions: [fault] }, subject))
+      return untimed(fault);
+  }
+  return undefined;
 }
 
 /** A partition is never one: it leaves the member with its clients, which need not turn to another. */

@@ -196,7 +196,7 @@ describe('no command is started', () => {
   test.each([
     [['run'], 2, '--allow-commands'],
     [['run', '--allow-commands', '--why'], 2, '`Member` is a real process, which `--why`'],
-    [['explore'], 2, 'which `quorate explore` does not'],
+    [['explore'], 2, 'needs your permission'],
     [['assess'], 2, 'which `quorate assess`'],
     [['serve'], 2, 'which `quorate serve` does not'],
     [['shell'], 2, '`Member` is a real process'],

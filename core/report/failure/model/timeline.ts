@@ -176,7 +176,8 @@ class TimelineBuilder {
       ...this.chainFacts(this.chain),
       ...facts(own, 'low'),
       ...facts(joint, this.failure.kind === 'invariant' ? 'medium' : 'detail'),
-      ...facts(this.chain.length > 1 ? [] : lastEvents, 'detail'),
+      // A history is checked at the end, so the run's last events say nothing about it.
+      ...facts(this.chain.length > 1 || this.failure.history ? [] : lastEvents, 'detail'),
     ];
   }
 

@@ -8,11 +8,11 @@ const MINUTE_MS = 60_000;
 const sticking = (after = '4m') =>
   `conf: { relay.properties: { breaker.sticks: true, breaker.after: ${after} } }`;
 const explore = (files: Parameters<typeof relayProject>[0], ...flags: string[]) =>
-  relayProject(files).explore('a.yaml', '--runs', '6', ...flags);
+  relayProject(files).explore('a.yaml', '--no-opening', '--runs', '6', ...flags);
 
 test('a breaker that never closes is found, and its finding passes after the fix', async () => {
   const here = relayProject({ cluster: sticking('10m') });
-  const { findings } = await here.explore('a.yaml', '--runs', '6');
+  const { findings } = await here.explore('a.yaml', '--no-opening', '--runs', '6');
   expect(findings).toMatchObject([
     { faults: [expect.stringMatching(/kill.*Shard.* # for 15m30s$/)] },
   ]);

@@ -1,0 +1,57 @@
+/** Which faults real processes get, and which of their failures count. */
+
+import { expect, test } from 'vitest';
+import type { ScenarioResult } from '../../../../core/scenario/result.ts';
+import { doubtAbout } from '../../../../features/explore/real/doubt.ts';
+import { forRealProcesses } from '../../../../features/explore/real/faults.ts';
+import { runnerInThisThread } from '../support.ts';
+
+const MEMBERS = { 's[1:2]': { roles: 'Member' } };
+const ISOLATED = { hosts: MEMBERS, network: { isolated: true } };
+const WITH_ZOOKEEPER = { hosts: { ...MEMBERS, z1: { roles: 'QuorumPeerMain' } } };
+const CUT = { fault: 'partition', from: 'rest', to: 's1', ports: [80] };
+
+test.each([
+  [ISOLATED, CUT, CUT],
+  [{ hosts: MEMBERS }, CUT, undefined],
+  [WITH_ZOOKEEPER, CUT, { fault: 'partition', between: [['s1'], ['z1']] }],
+  [ISOLATED, { fault: 'disk' }, undefined],
+  [ISOLATED, { fault: 'clock' }, undefined],
+  [ISOLATED, { fault: 'expire-session' }, undefined],
+  [WITH_ZOOKEEPER, { fault: 'expire-session' }, { fault: 'expire-session' }],
+  [ISOLATED, { fault: 'power-off' }, { fault: 'power-off', synced: true }],
+])('in %j, %j becomes %j', async (cluster, step, adapted) => {
+  const programs = { Member: { command: 'true' } };
+  const { registries } = await runnerInThisThread().load(
+    { ...cluster, programs },
+    { timeline: [] },
+  );
+  const [model, registry] = [...registries][0]!;
+  const fault = { kind: step.fault, step, victims: [{ hosts: ['s1'], hitsOne: false }] };
+  expect(forRealProcesses(fault, model, registry)?.step).toEqual(adapted);
+});
+
+const STALL = { failure: { exit: 1, by: 'expectation' } };
+
+function lossOn(...missingOn: string[]) {
+  const finalReads = ['s1', 's2'].map((server) => ({ server, answeredKeys: 1 }));
+  const history = { collection: { finalReads, lost: [{ missingOn }] } };
+  return { failure: { exit: 1, by: 'lost-writes' }, workloads: [{ history }] };
+}
+
+test.each([
+  ['a pass', 1, undefined, {}],
+  ['a stall', 0.5, undefined, STALL],
+  ['a stall', 1, 'slow-machine', STALL],
+  ['a stall with lag', 0.5, 'slow-machine', { ...STALL, realProcesses: { lagMs: 9_000 } }],
+  ['a failed start', 1, undefined, { ...STALL, virtualTimeMs: 100 }],
+  ['a stale read', 1, undefined, { failure: { exit: 1, by: 'linearizability' } }],
+  ['a loss on all servers', 1, undefined, lossOn('s1', 's2')],
+  ['a loss on one server', 1, 'slow-machine', lossOn('s2')],
+  ['a loss on one server', 0.5, undefined, lossOn('s2')],
+  ['an undecided history', 0.5, 'no-verdict', { failure: { exit: 3 } }],
+  ['an unread server', 0.5, 'no-verdict', { vacuous: [{ code: 'check/unread-server' }] }],
+])('%s at a load of %d has the doubt %s', (_, load, kind, fields) => {
+  const result = { vacuous: [], virtualTimeMs: 60_000, ...fields } as unknown as ScenarioResult;
+  expect(doubtAbout(result, load)?.kind).toBe(kind);
+});

@@ -1,0 +1,112 @@
+/** `quorate explore --allow-commands`. The tests mostly wait for the wall clock, so they run together. */
+
+import { test } from 'vitest';
+import { parseJepsenHistory } from '../../../../core/plugin/index.ts';
+import { explorer } from '../support.ts';
+
+/** A set in a file. It forgets the file at a restart while `forget` exists, and with `once` deletes that. */
+const STORE = `const fs = require('node:fs');
+const [port, file, once] = process.argv.slice(2);
+if (fs.existsSync(file) && fs.existsSync('forget')) {
+  fs.rmSync(file);
+  if (once) fs.rmSync('forget');
+}
+fs.appendFileSync(file, '');
+require('node:http').createServer(({ method, url }, response) => {
+  if (method === 'POST') fs.appendFileSync(file, url.slice(1) + ' ');
+  response.end(fs.readFileSync(file));
+}).listen(port, '127.0.0.1', () => console.log('listening'));`;
+
+function storeProject(args: string, rest: string) {
+  return explorer({
+    'store.cjs': STORE,
+    forget: '',
+    'a.yaml': `cluster:
+  programs:
+    Store:
+      command: node store.cjs \${{ port }} \${{ data }}/set ${args}
+      http: 80
+      states: { up: listening }
+      workload:
+        model: set
+        every: 200ms
+        catch-up: 100ms
+        operations: { add: { http: "POST /\${{ value }}" }, read: { http: GET / } }
+  hosts: { s1: { roles: Store }, c1: {} }
+${rest}`,
+  });
+}
+
+function memberProject(member: object, timeline: readonly object[] = [], cluster = {}) {
+  const programs = { Member: { states: { up: 'up' }, ...member } };
+  const hosts = { s1: { roles: 'Member' } };
+  return explorer({
+    'a.yaml': JSON.stringify({ cluster: { programs, hosts, ...cluster }, timeline }),
+  });
+}
+
+test.concurrent('a finding has its logs and history, and its file fails', async ({ expect }) => {
+  const here = storeProject('', 'timeline: []\nnemesis: { kinds: kill, faults: 1 }');
+  const { code, findings } = await here.explore(
+    'a.yaml',
+    '--allow-commands',
+    '--no-opening',
+    '--bail',
+  );
+  expect(code).toBe(1);
+  const logs = 'findings/logs/lost-writes';
+  expect(findings).toMatchObject([{ first: 1, logs, reproduction: { reruns: 5, failed: 5 } }]);
+  expect(here.read(`${logs}/s1/Store.log`)).toBe('listening\nlistening\n');
+  expect(parseJepsenHistory(here.read(`${logs}/clients.history.json`), 'set')).not.toEqual([]);
+  const { stdout } = await here.run('run', 'findings', '--allow-commands');
+  expect(stdout).toMatch(/acknowledged writes? of `clients`/);
+});
+
+test.concurrent('a failure that never recurs still fails the search', async ({ expect }) => {
+  const written = '{ expect: { measure: users.acknowledged, is: at least 30 }, within: 1m }';
+  const here = storeProject(
+    'once',
+    `workloads: { users: { workload: node/clients, host: c1 } }
+timeline: [${written}, { fault: restart, process: Store }]`,
+  );
+  expect(await here.explore('a.yaml', '--allow-commands', '--for', '1s')).toMatchObject({
+    code: 1,
+    findings: [{ cause: 'lost-writes', reproduction: { reruns: 1, failed: 0 } }],
+  });
+});
+
+test.concurrent('a correct service passes', async ({ expect }) => {
+  const here = memberProject({ command: 'echo up; sleep 600' });
+  const flags = ['--allow-commands', '--no-opening', '--runs', '2'];
+  expect(await here.explore('a.yaml', ...flags)).toMatchObject({ code: 0, storms: 2 });
+});
+
+test.concurrent('a crash is a finding', async ({ expect }) => {
+  const here = memberProject({ command: 'echo up; sleep 2; exit 3' });
+  const { findings } = await here.explore('a.yaml', '--allow-commands', '--for', '1s');
+  expect(findings).toMatchObject([{ cause: 'never-event-node-crashed' }]);
+});
+
+test.concurrent('a missed limit on a frozen machine is inconclusive', async ({ expect }) => {
+  // The member's parent is the keeper, whose parent is Quorate.
+  const freeze = 'q=$(ps -o ppid= $PPID); sleep 2; kill -STOP $q; sleep 4; kill -CONT $q';
+  const here = memberProject({ command: `echo up; ${freeze}; sleep 600` }, [
+    { expect: { log: 'Member', host: 's1', contains: 'done' }, within: '8s' },
+  ]);
+  const report = await here.explore('a.yaml', '--allow-commands');
+  expect(report).toMatchObject({ code: 1, findings: [], failed: 0, inconclusive: 1 });
+  expect(report.codedNotes!.map(({ code }) => code)).toContain('explore/machine-too-slow');
+});
+
+test.concurrent('bad input is rejected before anything starts', async ({ expect }) => {
+  const explore = (member: object, ...flags: string[]) =>
+    memberProject({ command: 'true', ...member }).run(
+      'explore',
+      'a.yaml',
+      '--allow-commands',
+      ...flags,
+    );
+  const refusal = (text: string) => ({ code: 2, stderr: expect.stringContaining(text) });
+  expect(await explore({ cwd: 'nowhere' })).toMatchObject(refusal('is not a directory'));
+  expect(await explore({}, '--verify-determinism')).toMatchObject(refusal('does not support'));
+});
