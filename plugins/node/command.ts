@@ -10,24 +10,44 @@ const ERROR_LINE = /error|exception|fatal|panic/i;
 
 export function startCommand(sys: System, program: ProgramPlan, typed: readonly string[]): void {
   const standIn = attachStandIn(sys);
-  const readLine = lineReader(sys, program);
+  let firstLine: string | undefined;
+  let hasStarted = false;
+  const onState = () => {
+    hasStarted = true;
+  };
+  const readLine = lineReader(sys, program, onState);
   const lastLines: string[] = [];
   standIn.start(typed, {
     onLine(text) {
       if (text !== '' && lastLines.push(text) > MAX_LINES_AFTER_ERROR) lastLines.shift();
+      if (text.trim() !== '') firstLine ??= text;
       readLine(text);
     },
-    onAnswer: answerReader(sys, program),
-    onUnexpectedExit: (status) => reportExit(sys, program.name, status, lastLines),
+    onAnswer: answerReader(sys, program, onState),
+    onUnexpectedExit: (status) =>
+      reportExit(sys, program.name, status, lastLines, hasStarted ? undefined : firstLine),
   });
   if (program.http !== undefined) standIn.expose(program.http);
 }
 
-function reportExit(sys: System, role: string, status: number, lastLines: readonly string[]): void {
+/** @param first the first line of a failed start. A wrong flag is reported there, ahead of a long usage text. */
+function reportExit(
+  sys: System,
+  role: string,
+  status: number,
+  lastLines: readonly string[],
+  first: string | undefined,
+): void {
   sys.observe('quit', { role, status });
   if (status === 0) return;
   const error = lastErrorLine(lastLines) ?? lastLines.at(-1) ?? '';
-  sys.observe('crashed', { role, error, place: '', status });
+  sys.observe('crashed', {
+    role,
+    error,
+    place: '',
+    status,
+    ...(first && first !== error && { first }),
+  });
 }
 
 export function lastErrorLine(lines: readonly string[]): string | undefined {

@@ -42,11 +42,15 @@ export const events = {
       }),
       place: t.text({ about: 'file and line; empty if the error has no stack' }),
       status: t.int({ about: 'the exit status of a real process', optional: true }),
+      first: t.text({
+        about: 'the first line of a real process that reached no state, if it is not the error',
+        optional: true,
+      }),
     },
-    ({ error, place, status }) =>
+    ({ error, place, status, first }) =>
       status === undefined
         ? `does not catch ${error}${place && ` (${place})`}`
-        : `crashes with status ${status}${error && ` after "${error}"`}`,
+        : `crashes with status ${status}${error && ` after ${first ? `"${first}" … ` : ''}"${error}"`}`,
     { importance: 'high' },
   ),
 };

@@ -11,7 +11,11 @@ import type { System } from '../../core/plugin/index.ts';
 
 const MAX_QUOTED_LENGTH = 200;
 
-export function lineReader(sys: System, program: ProgramPlan): (text: string) => void {
+export function lineReader(
+  sys: System,
+  program: ProgramPlan,
+  onState?: () => void,
+): (text: string) => void {
   const { name: role, exclusive = {} } = program;
   const states = program.command?.poll ? {} : (program.states ?? {});
   let current: string | undefined;
@@ -21,12 +25,17 @@ export function lineReader(sys: System, program: ProgramPlan): (text: string) =>
     sys.observe('printed', { role, text });
     // An action alone must not count as entering the state again.
     if (state !== undefined && (state !== current || state !== action)) sys.state(state);
+    if (state !== undefined) onState?.();
     current = state ?? current;
     if (action !== undefined) sys.observe('acted', { role, state: action, text });
   };
 }
 
-export function answerReader(sys: System, program: ProgramPlan): (answer: PollAnswer) => void {
+export function answerReader(
+  sys: System,
+  program: ProgramPlan,
+  onState: () => void,
+): (answer: PollAnswer) => void {
   const { name: role, states = {} } = program;
   let current = UNKNOWN_STATE;
   return ({ outcome, text }) => {
@@ -35,6 +44,7 @@ export function answerReader(sys: System, program: ProgramPlan): (answer: PollAn
     const decisive = text.split('\n').find((line) => stateOf(line, states) === state) ?? text;
     sys.observe('polled', { role, outcome, text: quote(decisive) });
     if (state !== current) sys.state(state);
+    if (state !== UNKNOWN_STATE) onState();
     current = state;
   };
 }

@@ -43,6 +43,14 @@ test.each([
   expect(run.result.vacuous.map(({ code }) => code)).toContain('check/member-exited');
 });
 
+test.each([
+  ['', 'again'],
+  ['echo is up;', undefined],
+])('only a failed start is quoted with its first line: `%s`', async (script, first) => {
+  const run = await playRestart(`${script} seq 50; exit 2`);
+  expect(run.events('node/crashed').map(({ data }) => data.first)).toEqual([first]);
+});
+
 test('neither a stopped member nor a failing client has crashed', async () => {
   const programs = {
     Member: { ...IDLE, command: `[ -z "$1" ] || exit 1; trap 'exit 1' TERM; ${IDLE.command}; :` },
