@@ -88,6 +88,7 @@ export const STRICT_RULES = {
   'check/nothing-to-check:invariant': 4,
 
   'check/cached-address': 'informs',
+  'check/delay-dropped-packets': 'informs',
   'check/finding-diverged': 'informs',
   'check/host-list-misread': 'informs',
   'check/job-running': 'informs',

@@ -6,6 +6,7 @@ import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { compiledModule } from '../../core/workers/compiled.ts';
 import { waitForExitError } from '../real/machine/isolated-network.ts';
 import type { NetworkAnswer, NetworkCall, NetworkRequest } from './keeper/network-protocol.ts';
@@ -14,9 +15,20 @@ import type { CloseRequest, KeeperEvent, KeeperMessage, KeeperRequest } from './
 
 export type KeeperSpawner = (command: readonly string[], stdio: StdioOptions) => ChildProcess;
 
+export const NO_REMEDY = 'Quorate knows no remedy for this error.';
+
+export function keeperScript(): string {
+  return fileURLToPath(compiledModule('features/services/keeper.cjs'));
+}
+
+/** Node may need these to find its libraries. The keeper gets no others, since some, like NODE_OPTIONS, would change it. */
+export function loaderVariables(): NodeJS.ProcessEnv {
+  return Object.fromEntries(Object.entries(process.env).filter(([name]) => /^(DY)?LD_/.test(name)));
+}
+
 /** Detached, so that a signal to Quorate's process group does not reach the keeper. */
 const spawnDirectly: KeeperSpawner = ([program, ...args], stdio) =>
-  spawn(program!, args, { detached: true, env: {}, stdio });
+  spawn(program!, args, { detached: true, env: loaderVariables(), stdio });
 
 /** Undefined if the keeper has ended. */
 type CallResult = (NetworkAnswer & { readonly handle: SendHandle }) | undefined;
@@ -37,8 +49,7 @@ export class KeeperLink {
   private calls = 0;
 
   constructor(onEvent: (event: KeeperEvent) => void, spawner = spawnDirectly) {
-    const script = fileURLToPath(compiledModule('features/services/keeper.cjs'));
-    const command = [process.execPath, script, this.run, this.directory];
+    const command = [process.execPath, keeperScript(), this.run, this.directory];
     this.keeper = spawner(command, ['ignore', 'ignore', 'pipe', 'ipc']);
     this.keeper.on('message', (message: KeeperMessage, handle) => {
       if (message.kind === 'done') this.waiting.shift()!();
@@ -56,6 +67,15 @@ export class KeeperLink {
 
   get pid(): number {
     return this.keeper.pid!;
+  }
+
+  /** Explains an end that the run did not ask for. */
+  async endError(): Promise<QuorateError> {
+    const why = (await this.failure) ?? 'it received a signal';
+    let remedy = NO_REMEDY;
+    if (/signal|SIGKILL|Killed/.test(why)) remedy = 'Check that nothing kills it.';
+    if (why.includes(this.directory)) remedy = 'Set TMPDIR to a writable directory.';
+    return new QuorateError('services/keeper-ended', { why, remedy });
   }
 
   call(request: NetworkRequest): Promise<CallResult> {

@@ -1,7 +1,6 @@
 /** The real side of the stand-ins: starts and signals their processes, and passes on what these print. */
 
 import { join } from 'node:path';
-import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { getOrCreate } from '../../core/base/util/maps.ts';
 import type { ProgramPlan } from '../../core/plugin/declarations/programs.ts';
 import type { ServedRunApi } from '../../core/runner/modes/served-controller.ts';
@@ -69,6 +68,10 @@ export class RealProcesses {
     return Math.round((lagUs - (this.lagAtSetupUs ?? lagUs)) / 1_000);
   }
 
+  get delayDrops(): number {
+    return this.network.delayDrops;
+  }
+
   beginTimeline(): void {
     this.lagAtSetupUs = this.clock.lagUs;
   }
@@ -86,7 +89,7 @@ export class RealProcesses {
     const keeper = new KeeperLink((event) => this.onEvent(event), spawner);
     void keeper.ended.then(() => {
       if (keeper.isClosed) return;
-      this.pace.holdFor(() => Promise.reject(new QuorateError('services/keeper-ended', {})));
+      this.pace.holdFor(async () => Promise.reject(await keeper.endError()));
     });
     return keeper;
   }

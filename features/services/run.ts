@@ -18,6 +18,7 @@ import { RealProcesses } from './real-processes.ts';
 import { servicesMode } from './services-mode.ts';
 
 const TOO_SLOW = 'check/machine-too-slow';
+const DROPPED = 'check/delay-dropped-packets';
 /** A smaller lag is within the noise of any limit that real processes can meet reliably. */
 const NOTED_LAG_MS = 200;
 
@@ -55,13 +56,25 @@ export async function runWithCommands(
       { ...options, executor: 'inline', mode: servicesMode(processes, members, kept) },
     );
     const { lagMs } = processes;
-    const vacuous = [...result.vacuous, ...notesOnLag(scenario, processes)];
+    const vacuous = [
+      ...result.vacuous,
+      ...notesOnLag(scenario, processes),
+      ...notesOnDrops(scenario, processes),
+    ];
     const mayFail = !result.passed || vacuous.length > 0 || scenario.watchRules !== undefined;
     const realProcesses = { lagMs, ...(mayFail && { members: members.results }) };
     return { ...collected, result: { ...result, vacuous, realProcesses } };
   } finally {
     await processes.close();
   }
+}
+
+function notesOnDrops(
+  { at, silencedNotes }: ScenarioModel,
+  { delayDrops }: RealProcesses,
+): VacuousCheck[] {
+  if (delayDrops === 0 || silencedNotes?.includes(DROPPED)) return [];
+  return [toNote('timeline', warning(DROPPED, { count: delayDrops }, at))];
 }
 
 function notesOnLag(

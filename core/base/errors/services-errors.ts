@@ -26,15 +26,15 @@ export const SERVICES_ERRORS = {
   },
   'services/no-delay': {
     message: 'cannot `delay` real traffic on this machine: {why}',
-    hint: 'It needs two kernel modules. Run `sudo modprobe -a vxlan nft_fwd_netdev`.',
+    hint: '{remedy} See docs/services.md.',
   },
   'services/port-conflict': {
     message: 'a simulated daemon on {host} cannot offer port {port} to real processes: {why}',
     hint: 'Give the real process on that host another port.',
   },
   'services/keeper-ended': {
-    message: 'the process that supervises the real processes has ended',
-    hint: 'Check that nothing kills it, and that the temporary directory is writable.',
+    message: 'the process that supervises the real processes has ended: {why}',
+    hint: '{remedy} See docs/services.md.',
     exit: 3,
   },
 } as const satisfies Record<string, ErrorEntry>;

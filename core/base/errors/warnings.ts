@@ -144,6 +144,11 @@ export const WARNINGS = {
     message: 'the real process on {host} {outcome}',
     hint: '{fix}',
   },
+  'check/delay-dropped-packets': {
+    message:
+      '`delay` dropped {count} of the packets, because they arrived faster than it could queue them',
+    hint: 'Send less at once, or limit the delay with `ports`. If `net.core.rmem_max` is below 8388608, raise it with `sysctl`.',
+  },
   'check/machine-too-slow': {
     message:
       'this machine was too slow to keep up: the simulation fell {lag} behind the real processes, so they got more time than the limits allow',

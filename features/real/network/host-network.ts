@@ -5,8 +5,15 @@ import type { ClusterModel } from '../../../core/scenario/model.ts';
 import type { AddressChange } from '../../../core/simulator/host/network/address-change.ts';
 import type { LinkRule } from '../../../core/simulator/host/network/links.ts';
 import type { IsolatedNetwork } from '../machine/isolated-network.ts';
-import { firewallScript, type InboundRule, inboundRules, type TcpEndpoint } from './firewall.ts';
-import { addressScript, connectScript, disconnectScript } from './scripts.ts';
+import {
+  firewallScript,
+  type InboundRule,
+  inboundRules,
+  isDelay,
+  reflectorScript,
+  type TcpEndpoint,
+} from './firewall.ts';
+import { addressScript, bridgePortOf, connectScript, disconnectScript } from './scripts.ts';
 
 const IP = ['ip', '-batch', '-'];
 const NFT = ['nft', '-f', '-'];
@@ -19,6 +26,8 @@ export class HostNetwork {
   private pid: number | undefined;
   /** The last script that each tool has run in that namespace. */
   private readonly applied = new Map<readonly string[], string>();
+  /** Whether a delay has been in force since the host was connected. */
+  private hasDelayed = false;
 
   constructor(
     private readonly isolation: IsolatedNetwork,
@@ -52,6 +61,7 @@ export class HostNetwork {
     await this.isolation.configure(IP, connectScript(this.plan, pid));
     this.pid = pid;
     this.applied.clear();
+    this.hasDelayed = false;
     await this.apply();
   }
 
@@ -63,7 +73,12 @@ export class HostNetwork {
 
   /** The firewall comes first, so that no packet slips through a new link or route. */
   async apply(): Promise<void> {
-    await this.runIfChanged(NFT, firewallScript(this.inboundRules, this.simulatedServers));
+    const rules = this.inboundRules;
+    if (this.pid !== undefined && !this.hasDelayed && rules.some(isDelay)) {
+      await this.isolation.configure(NFT, reflectorScript(bridgePortOf(this.plan)));
+      this.hasDelayed = true;
+    }
+    await this.runIfChanged(NFT, firewallScript(rules, this.simulatedServers, this.hasDelayed));
     await this.runIfChanged(IP, addressScript(this.plan, this.cluster));
   }
 

@@ -17,12 +17,12 @@ export const EPHEMERAL_PORTS_SCRIPT =
 
 /** Returns `ip` commands, to run in the bridge's namespace, that attach the host with init process `pid`. */
 export function connectScript(host: HostPlan, pid: number): string {
-  return `link add v${host.index} type veth peer name eth0 address ${macOf(host)} netns ${pid}
-link set v${host.index} master ${BRIDGE} up\n`;
+  return `link add ${bridgePortOf(host)} type veth peer name eth0 address ${macOf(host)} netns ${pid}
+link set ${bridgePortOf(host)} master ${BRIDGE} up\n`;
 }
 
 export function disconnectScript(host: HostPlan): string {
-  return `link del v${host.index}\n`;
+  return `link del ${bridgePortOf(host)}\n`;
 }
 
 /**
@@ -32,15 +32,23 @@ export function disconnectScript(host: HostPlan): string {
 export function addressScript(host: HostPlan, { hosts, network }: ClusterModel): string {
   const others = hosts.filter(({ address }) => address !== host.address);
   const known = network.unreachable === 'silent' ? others : [];
+  // Services find their subnet by the mask. The saved outcomes of `compare` were recorded without one.
+  const mask = network.isolated ? '24 noprefixroute' : '32';
   return [
-    `address replace ${host.address}/32 dev eth0\n`,
+    `address replace ${host.address}/${mask} dev eth0\n`,
     'link set eth0 up\n',
+    // A host may have been given the subnet's broadcast address.
+    ...(network.isolated ? ['route flush table local type broadcast dev eth0\n'] : []),
     ...(network.unreachable === 'neighbour' ? [FORGET_NEIGHBOURS_SOON] : []),
     ...others.map(({ address }) => `route replace ${address} dev eth0\n`),
     ...known.map((plan) => `neighbour replace ${plan.address} lladdr ${macOf(plan)} dev eth0\n`),
   ].join('');
 }
 
-export function macOf({ index }: HostPlan): string {
+export function bridgePortOf({ index }: HostPlan): string {
+  return `v${index}`;
+}
+
+function macOf({ index }: HostPlan): string {
   return `02:00:00:00:${index.toString(16).padStart(4, '0').replace(/^../, '$&:')}`;
 }

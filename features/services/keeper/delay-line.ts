@@ -5,13 +5,18 @@
 
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
+import { DELAYED_SOURCE_MAC } from '../../real/network/firewall.ts';
 import { KEEPER_TUNNEL_ADDRESS, type PacketDelay, TUNNEL_PORTS } from './network-protocol.ts';
+import { readProc } from './process-tree.ts';
 
 const LOOPBACK = '127.0.0.1';
 /** The kernel grants at most `net.core.rmem_max`, and drops the rest of a larger burst. */
 const BUFFER_BYTES = 8 * 1024 * 1024;
 const VXLAN_AND_ETHERNET_BYTES = 8 + 14;
 const SOURCE_ADDRESS_AT = 12;
+const SOURCE_MAC_AT = 8 + 6;
+/** Written here, since some kernels do not let `nft` change packets in a user namespace. */
+const DELAYED_MARK = Buffer.from(DELAYED_SOURCE_MAC.replaceAll(':', ''), 'hex');
 
 export class DelayLine {
   private delays: readonly PacketDelay[] = [];
@@ -21,6 +26,7 @@ export class DelayLine {
     this.delays = delays;
     if (this.socket) return;
     const socket = createSocket({ type: 'udp4', recvBufferSize: BUFFER_BYTES }, (datagram) => {
+      DELAYED_MARK.copy(datagram, SOURCE_MAC_AT);
       const sendBack = () => socket.send(datagram, TUNNEL_PORTS.kernel, LOOPBACK);
       setTimeout(sendBack, this.delayMsOf(datagram.subarray(VXLAN_AND_ETHERNET_BYTES)));
     });
@@ -36,6 +42,16 @@ export class DelayLine {
       .filter(({ ports }) => ports.length === 0 || ends.some((port) => ports.includes(port)))
       .reduce((sum, { delayMs, jitterMs }) => sum + delayMs + Math.random() * jitterMs, 0);
   }
+}
+
+/** How many packets did not fit into the buffer of the delay line in the network of process `pid`. */
+export function countDelayDrops(pid: number): number {
+  const port = `:${TUNNEL_PORTS.keeper.toString(16).toUpperCase()}`;
+  const socket = readProc(pid, 'net/udp')
+    .split('\n')
+    .map((line) => line.trim().split(/\s+/))
+    .find(([, local]) => local?.endsWith(port));
+  return Number(socket?.at(-1) ?? 0);
 }
 
 /** TCP and UDP both begin with their two ports. */

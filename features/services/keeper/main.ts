@@ -144,6 +144,10 @@ async function close(): Promise<void> {
   }
 }
 
+process.on('uncaughtException', (error) => {
+  process.exitCode = 1;
+  if (!isClosing) process.stderr.write(`${error}\n`);
+});
 for (const event of ['disconnect', 'SIGTERM', 'SIGINT', 'SIGHUP', 'uncaughtException'])
   process.on(event, close);
 // Others may enter it, so that a command can hand its own directory to another user.

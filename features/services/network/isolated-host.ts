@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { unique } from '../../../core/base/util/lists.ts';
 import { type HostPlan, namesOf } from '../../../core/plugin/cluster-plan.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
 import {
@@ -14,11 +15,12 @@ import type { NetworkCommand } from '../../../core/simulator/host/outside/real-n
 import type { IsolatedNetwork } from '../../real/machine/isolated-network.ts';
 import { isDelay, type TcpEndpoint } from '../../real/network/firewall.ts';
 import { HostNetwork } from '../../real/network/host-network.ts';
-import { macOf } from '../../real/network/scripts.ts';
 import { LOOPBACK } from '../../serve/listen.ts';
+import { countDelayDrops } from '../keeper/delay-line.ts';
 import type { NetworkRequest } from '../keeper/network-protocol.ts';
 import type { KeeperLink, KeeperSpawner } from '../keeper-link.ts';
-import { delayTunnelScript, namespaceCommand } from './namespaces.ts';
+import { DELAY_TUNNEL_SCRIPT, kernelNameOf, namespaceCommand } from './namespaces.ts';
+import { delayError, neededDirectories } from './requirements.ts';
 
 export interface HostContext {
   readonly cluster: ClusterModel;
@@ -41,6 +43,7 @@ export class IsolatedHost {
   /** The real listeners of the simulated servers, by port. */
   private readonly listeners = new Map<number, Server>();
   private hasDelayTunnel = false;
+  private delayDropsOfEarlierBoots = 0;
 
   constructor(
     plan: HostPlan,
@@ -50,7 +53,10 @@ export class IsolatedHost {
     this.name = plan.name;
     this.network = new HostNetwork(isolation, plan, cluster);
     this.etc = join(isolation.directory, 'etc', plan.name);
-    const lines = cluster.hosts.map((host) => `${host.address} ${namesOf(host).join(' ')}\n`);
+    const lines = cluster.hosts.map((host) => {
+      const names = unique([...namesOf(host), kernelNameOf(host.name)]);
+      return `${host.address} ${names.join(' ')}\n`;
+    });
     this.hostsFile = `${LOOPBACK} localhost\n${lines.join('')}`;
     mkdirSync(this.etc, { recursive: true });
     writeFileSync(join(this.etc, 'hosts'), this.hostsFile);
@@ -58,6 +64,11 @@ export class IsolatedHost {
 
   get address(): string {
     return this.network.plan.address;
+  }
+
+  get delayDrops(): number {
+    const current = this.keeper && this.hasDelayTunnel ? countDelayDrops(this.keeper.pid) : 0;
+    return this.delayDropsOfEarlierBoots + current;
   }
 
   /** Changes of links and routes take effect at the next `apply`. */
@@ -110,6 +121,7 @@ export class IsolatedHost {
   /** Resolves when no process of the host is left. */
   async close(): Promise<void> {
     const keeper = this.keeper ?? this.nextKeeper;
+    this.delayDropsOfEarlierBoots = this.delayDrops;
     this.keeper = undefined;
     this.nextKeeper = undefined;
     this.closeListenersExcept([]);
@@ -124,8 +136,8 @@ export class IsolatedHost {
   }
 
   private startKeeper(): KeeperLink {
-    const { isolation, nextBoot, startKeeper } = this.context;
-    const prefix = namespaceCommand(this.name, this.etc, nextBoot());
+    const { cluster, isolation, nextBoot, startKeeper } = this.context;
+    const prefix = namespaceCommand(this.name, this.etc, nextBoot(), neededDirectories(cluster));
     return startKeeper((command, stdio) => isolation.enter([...prefix, ...command], stdio));
   }
 
@@ -171,13 +183,12 @@ export class IsolatedHost {
       }));
     if (delays.length === 0) return;
     const { error } = await callLiving(keeper, { verb: 'delay', delays });
-    if (error !== undefined) throw new QuorateError('services/no-delay', { why: error });
+    if (error !== undefined) throw delayError(error);
     if (this.hasDelayTunnel) return;
-    const script = delayTunnelScript(macOf(this.network.plan));
     await this.context.isolation
-      .configure(['sh', '-e'], script, keeper.pid)
+      .configure(['sh', '-e'], DELAY_TUNNEL_SCRIPT, keeper.pid)
       .catch(({ parameters }: QuorateError) => {
-        throw new QuorateError('services/no-delay', parameters);
+        throw delayError(String(parameters.why));
       });
     this.hasDelayTunnel = true;
   }
@@ -185,6 +196,6 @@ export class IsolatedHost {
 
 async function callLiving(keeper: KeeperLink, request: NetworkRequest) {
   const answer = await keeper.call(request);
-  if (!answer) throw new QuorateError('services/keeper-ended', {});
+  if (!answer) throw await keeper.endError();
   return answer;
 }

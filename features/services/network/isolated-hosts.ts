@@ -9,7 +9,7 @@ import type { TcpEndpoint } from '../../real/network/firewall.ts';
 import type { KeeperLink } from '../keeper-link.ts';
 import { type HostContext, IsolatedHost } from './isolated-host.ts';
 import type { NetworkContext, ProcessNetwork } from './process-network.ts';
-import { checkTools, withRemedy } from './requirements.ts';
+import { checkAccess, checkTools, withRemedy } from './requirements.ts';
 
 /** The simulated sshd does not speak the real protocol, so its port stays free. */
 const SSH_PORT = 22;
@@ -26,6 +26,7 @@ export class IsolatedHosts implements ProcessNetwork {
     let network: IsolatedHosts | undefined;
     try {
       network = new IsolatedHosts(context, await IsolatedNetwork.open());
+      await checkAccess(network.isolation, context.cluster);
       await network.onEachHost((host) => host.powerOn());
       return network;
     } catch (error) {
@@ -54,6 +55,10 @@ export class IsolatedHosts implements ProcessNetwork {
       this.pending.push({ host, command });
       this.scheduleUpdate();
     };
+  }
+
+  get delayDrops(): number {
+    return this.hosts.reduce((sum, host) => sum + host.delayDrops, 0);
   }
 
   keeperOf(host: string): KeeperLink | undefined {

@@ -10,6 +10,8 @@ import type { ProcessPacer } from '../pace.ts';
 export interface ProcessNetwork {
   /** Contains the scratch and data directories of the run. */
   readonly directory: string;
+  /** How many packets a `delay` has dropped instead of delaying them. */
+  readonly delayDrops: number;
   /** Undefined if the host has lost its keeper together with its power. */
   keeperOf(host: string): KeeperLink | undefined;
   /** Lets a new member reach the simulated servers, and returns its connect string. */

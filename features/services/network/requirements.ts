@@ -1,14 +1,33 @@
 /** Says what this machine lacks for an isolated network, and how to get it. */
 
 import { readFileSync } from 'node:fs';
+import { release } from 'node:os';
+import { dirname } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import type { ClusterModel } from '../../../core/scenario/model.ts';
+import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import type { IsolatedNetwork } from '../../real/machine/isolated-network.ts';
 import { missingNetworkTools } from '../../real/machine/programs.ts';
+import { keeperScript, NO_REMEDY } from '../keeper-link.ts';
 
 const SYSCTLS = [
   { name: 'kernel.apparmor_restrict_unprivileged_userns', forbids: '1', allows: '0' },
   { name: 'kernel.unprivileged_userns_clone', forbids: '0', allows: '1' },
   { name: 'user.max_user_namespaces', forbids: '0', allows: '15000' },
   { name: 'user.max_net_namespaces', forbids: '0', allows: '15000' },
+];
+
+// The tools run without the user's environment, so their errors are in English.
+const FORBIDDEN =
+  /(^unshare: (?!failed to execute)|^mount: |^RTNETLINK |\/proc\/sys\/).*(not permitted|permission denied|read-only)/im;
+const NAMESPACE_LIMIT = /unshare failed: No space left/;
+const MISSING_MODULE =
+  /Unknown device type|(netlink|process rule).* not supported|process rule: No such file/i;
+const REMEDIES: readonly (readonly [RegExp, string])[] = [
+  [FORBIDDEN, 'If this is a Docker container, start it with `--privileged`.'],
+  [MISSING_MODULE, 'Run `sudo modprobe -a bridge veth nf_tables`.'],
+  [/^unshare: unrecognized option/m, 'Install util-linux 2.36 or later.'],
+  [/hostname is invalid/, 'Rename the host, or install Python 3, which can set any name.'],
 ];
 
 /** @throws QuorateError services/no-isolation */
@@ -25,16 +44,49 @@ export function checkTools(): void {
   });
 }
 
+/** The directories of Node, Quorate and the user's programs. */
+export function neededDirectories(cluster: ClusterModel): string[] {
+  const projects = commandPrograms(cluster).map(({ command }) => command.cwd);
+  return [dirname(process.execPath), dirname(keeperScript()), ...projects];
+}
+
+/**
+ * Node would report a closed directory as a missing module, or as a shell that cannot start.
+ * @throws QuorateError services/no-isolation
+ */
+export async function checkAccess(
+  isolation: IsolatedNetwork,
+  cluster: ClusterModel,
+): Promise<void> {
+  if (process.getuid!() !== 0) return;
+  const paths = [...neededDirectories(cluster), isolation.directory].map((path) => `${path}/.`);
+  await isolation.configure(['ls', '-d', ...paths], '').catch(({ parameters }: QuorateError) => {
+    const [why] = /.*Permission denied/.exec(String(parameters.why)) ?? [];
+    const remedy =
+      "On an isolated host, root cannot enter other users' private directories. Run Quorate as the directory's owner.";
+    if (why) throw new QuorateError('services/no-isolation', { why, remedy });
+  });
+}
+
 /** Replaces the error of a failed network tool. Other errors are returned as they are. */
 export function withRemedy(error: unknown, read = readSysctl): unknown {
   if (!(error instanceof QuorateError) || error.code !== 'real/no-isolation') return error;
   const blocking = SYSCTLS.filter(({ name, forbids }) => read(name) === forbids);
   const settings = blocking.map(({ name, allows }) => `${name}=${allows}`).join(' ');
+  const why = String(error.parameters.why);
   const remedy =
-    blocking.length > 0
+    blocking.length > 0 && (FORBIDDEN.test(why) || NAMESPACE_LIMIT.test(why))
       ? `Run \`sudo sysctl -w ${settings}\`.`
-      : 'Start a Docker container with `--privileged`. Elsewhere, run `sudo modprobe -a bridge veth nf_tables`.';
-  return new QuorateError('services/no-isolation', { ...error.parameters, remedy });
+      : (REMEDIES.find(([symptom]) => symptom.test(why))?.[1] ?? NO_REMEDY);
+  return new QuorateError('services/no-isolation', { why, remedy });
+}
+
+export function delayError(why: string, kernelRelease = release()): QuorateError {
+  const forModules = kernelRelease.includes('WSL2')
+    ? "WSL2's kernel lacks `nft_fwd_netdev`. Use another Linux virtual machine."
+    : 'It needs two kernel modules. Run `sudo modprobe -a vxlan nft_fwd_netdev`.';
+  const remedy = MISSING_MODULE.test(why) ? forModules : NO_REMEDY;
+  return new QuorateError('services/no-delay', { why, remedy });
 }
 
 function readSysctl(name: string): string | undefined {

@@ -8,6 +8,7 @@ export function openSharedNetwork({ gateway, startKeeper }: NetworkContext): Pro
   const keeper = startKeeper();
   return {
     directory: keeper.directory,
+    delayDrops: 0,
     keeperOf: () => keeper,
     async connectToServers({ name }, servers) {
       const gate = gateway.standIns.get(name)!;

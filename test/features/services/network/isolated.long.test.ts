@@ -1,9 +1,10 @@
 /** With `network: { isolated: true }`, faults affect all real traffic. All of it stays between the test's own hosts. */
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { definePlugin, type FaultWorld } from '../../../../core/plugin/index.ts';
+import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 const PEER = `'${process.execPath}' '${resolve('test/fixtures/services/peer.cjs')}'`;
@@ -45,6 +46,7 @@ async function passes(timeline: readonly object[], cluster: object = {}) {
   const run = await play({ cluster: { ...CLUSTER, ...cluster }, never, timeline }, OPTIONS);
   run.expectPassed();
   expect(run.result.vacuous.map(({ code }) => code)).not.toContain('check/member-traffic');
+  return run.result.vacuous;
 }
 
 const on = (host: string, run: string, expected?: unknown) => ({ host, run, expect: expected });
@@ -71,6 +73,25 @@ test("hosts have their own names and ports, the user's identity and files, and n
     ),
     on('c1', "Real 'grep -s eth0 /proc/net/if_inet6 | wc -l'", '0'),
   ]));
+
+test('a host has a subnet, ping sockets, and its own devices and shared memory', async () => {
+  const segment = `/dev/shm/quorate-test-${process.pid}`;
+  const gid = process.getgid!();
+  await passes(
+    [
+      on('c1', 'Peer cidr; Peer ask s1 7 a', '10.1.1.0/24\ns1 a'),
+      on('c1', "Real 'xargs </proc/sys/net/ipv4/ping_group_range'", `${gid} ${gid}`),
+      on('c1', "Real 'cat /sys/class/net/eth0/address'", { contains: '02:00:00:00:00:' }),
+      on('c1', "Real 'ls /sys/fs/cgroup'", { contains: readdirSync('/sys/fs/cgroup')[0] ?? '' }),
+      ...['c1', 's1'].map((host) => on(host, `Real 'set -C; : >${segment}'`)),
+      { fault: 'power-off', host: 'c1' },
+      HEAL,
+      on('c1', `Real 'test ! -e ${segment}'`),
+    ],
+    { hosts: { s1: { roles: 'Server', ip: '10.1.1.255' }, c1: { ip: '10.1.1.0' } } },
+  );
+  expect(existsSync(segment)).toBe(false);
+});
 
 test('a partition stops connections and datagrams until it is healed', () =>
   passes([
@@ -128,6 +149,37 @@ test('delays add up, keep data intact, and affect only their ports until they ar
     HEAL,
     ...arrives('c1', 's1', 9),
   ]));
+
+test('delayed packets arrive on eth0, even after a reboot and after the heal', async () => {
+  const notes = await passes(
+    [
+      { ...CUT, fault: 'delay', by: '500ms' },
+      { fault: 'power-off', host: 's1', as: 'off' },
+      { heal: 'off' },
+      on('s1', 'Peer join >heard &'),
+      { ...on('s1', 'cat heard', 'is up'), within: '1m' },
+      on('c1', 'Peer announce'),
+      HEAL,
+      { ...on('s1', 'cat heard', 'is up\ngot news'), within: '20s' },
+    ],
+    { hosts: { s1: {}, c1: {} } },
+  );
+  expect(notes.map(({ code }) => code)).not.toContain('check/delay-dropped-packets');
+});
+
+test('packets that a delay has dropped get a note, which fails no strict level', async () => {
+  const notes = await passes(
+    [
+      { ...CUT, fault: 'delay', by: '1h' },
+      on('c1', 'Peer flood 10.1.1.1'),
+      { fault: 'power-off', host: 's1' },
+      on('c1', 'Real true'),
+    ],
+    { hosts: { s1: { ip: '10.1.1.1' }, c1: {} } },
+  );
+  const dropped = notes.filter(({ code }) => code === 'check/delay-dropped-packets');
+  expect(dropped.map(failingLevel)).toEqual([Number.POSITIVE_INFINITY]);
+});
 
 test('a host without power is silent, and keeps its data and its faults', () =>
   passes(

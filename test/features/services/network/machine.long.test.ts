@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { QuorateError } from '../../../../core/base/errors/quorate-error.ts';
 import { readProc } from '../../../../features/services/keeper/process-tree.ts';
-import { withRemedy } from '../../../../features/services/network/requirements.ts';
+import { delayError, withRemedy } from '../../../../features/services/network/requirements.ts';
 import { start } from '../../../support/cli.ts';
 
 const PATIENTLY = { timeout: 60_000 };
@@ -62,10 +62,11 @@ test.each(['SIGINT', 'SIGKILL'] as const)('no daemon or file outlives %s', async
   await vi.waitFor(() => expect(leftovers()).toEqual([]), PATIENTLY);
 });
 
-test.each(['unshare', 'hostname', 'nft'])('nothing starts if `%s` fails', async (tool) => {
+test.each(['unshare', 'sed', 'nft'])('nothing starts if `%s` fails', async (tool) => {
   const { ended, hasStarted, leftovers } = run([{ wait: '1s' }], tool);
   const { code, stdout, stderr } = await ended;
   expect(stdout + stderr).toContain('cannot give each host its own network: not permitted');
+  expect(stdout + stderr).toContain('no remedy');
   expect([code, hasStarted(), leftovers()]).toEqual([2, false, []]);
 });
 
@@ -77,8 +78,31 @@ test('`delay` is rejected by name if its tunnel cannot be built', async () => {
   expect(await ended).toMatchObject({ code: 2, stdout: expect.stringContaining('cannot `delay`') });
 });
 
+test.each([
+  ['unshare: unshare failed: Operation not permitted', '--privileged'],
+  ['Error: Unknown device type.', 'modprobe'],
+  ["unshare: unrecognized option '--map-user=0'", 'util-linux 2.36'],
+  ['unshare: failed to execute node: Permission denied', 'no remedy'],
+  ['Error: conflicting protocols specified: udp vs. tcp', 'no remedy'],
+])('the remedy fits `%s`', (why, remedy) => {
+  const error = withRemedy(new QuorateError('real/no-isolation', { why }), () => undefined);
+  expect((error as QuorateError).hint).toContain(remedy);
+});
+
+test('`modprobe` is advised for `delay` only where it can help', () => {
+  const why = 'Error: Could not process rule: No such file or directory';
+  expect(delayError(why, '6.1.0').hint).toContain('modprobe');
+  expect(delayError(why, '6.6.0-microsoft-standard-WSL2').hint).not.toContain('modprobe');
+  expect(delayError('bind EADDRINUSE', '6.1.0').hint).not.toContain('modprobe');
+});
+
 test('the remedy names the setting that forbids namespaces', () => {
-  const error = withRemedy(new QuorateError('real/no-isolation', { why: 'denied' }), () => '1');
+  const error = withRemedy(
+    new QuorateError('real/no-isolation', {
+      why: 'unshare: unshare failed: Operation not permitted',
+    }),
+    () => '1',
+  );
   expect((error as QuorateError).hint).toContain(
     '`sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0`',
   );

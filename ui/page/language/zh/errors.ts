@@ -628,6 +628,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '请用 `--keep-logs` 查看它的输出。检查所期望的退出（如 `is: gone`）不会使严格运行失败。',
   ],
   'check/real-disk': ['{host} 上的真实进程{outcome}', '{fix}'],
+  'check/delay-dropped-packets': [
+    '`delay` 丢弃了 {count} 个数据包，因为它们到达得太快，来不及排队',
+    '请减少一次发送的数据量，或用 `ports` 缩小延迟的范围。如果 `net.core.rmem_max` 小于 8388608，请用 `sysctl` 调高。',
+  ],
   'check/machine-too-slow': [
     '这台机器太慢，没能跟上：模拟比真实进程落后了 {lag}，所以它们得到的时间比时限所写的多',
     '请在不那么繁忙的机器上重新运行。',
