@@ -248,7 +248,7 @@ nemesis: { within: 10s, faults: 2, kinds: [drain, ${fault}] }`,
 
   test('must outlast the storm', async () => {
     const here = pair('power-off');
-    const { findings } = await here.explore('a.yaml', '--runs', '100', '--bail');
+    const { findings } = await here.explore('a.yaml', '--no-opening', '--runs', '100', '--bail');
     expect(findings).toMatchObject([{ cause: 'b-is-drained-after-drain-and-power-off' }]);
   });
 });

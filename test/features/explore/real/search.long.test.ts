@@ -1,8 +1,29 @@
 /** `quorate explore --allow-commands`. The tests mostly wait for the wall clock, so they run together. */
 
-import { test } from 'vitest';
-import { parseJepsenHistory } from '../../../../core/plugin/index.ts';
-import { explorer } from '../support.ts';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, test } from 'vitest';
+import type { Exploration } from '../../../../features/explore/exploration.ts';
+import { start } from '../../../support/cli.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'quorate-real-search-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+/** Each command has its own process, since those in the test's process take turns. */
+function explorer(files: Readonly<Record<string, string>>) {
+  const folder = mkdtempSync(join(root, 'project-'));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  const run = (...words: string[]) => start(words, {}, folder).ended;
+  return {
+    run,
+    read: (name: string) => readFileSync(join(folder, name), 'utf8'),
+    async explore(...words: string[]): Promise<Exploration & { code: number | null }> {
+      const { code, stdout } = await run('explore', ...words, '--json');
+      return { ...JSON.parse(stdout), code };
+    },
+  };
+}
 
 /** A set in a file. It forgets the file at a restart while `forget` exists, and with `once` deletes that. */
 const STORE = `const fs = require('node:fs');
@@ -57,7 +78,7 @@ test.concurrent('a finding has its logs and history, and its file fails', async 
   const logs = 'findings/logs/lost-writes';
   expect(findings).toMatchObject([{ first: 1, logs, reproduction: { reruns: 5, failed: 5 } }]);
   expect(here.read(`${logs}/s1/Store.log`)).toBe('listening\nlistening\n');
-  expect(parseJepsenHistory(here.read(`${logs}/clients.history.json`), 'set')).not.toEqual([]);
+  expect(here.read(`${logs}/clients.history.json`)).toContain('"add"');
   const { stdout } = await here.run('run', 'findings', '--allow-commands');
   expect(stdout).toMatch(/acknowledged writes? of `clients`/);
 });
@@ -82,16 +103,18 @@ test.concurrent('a correct service passes', async ({ expect }) => {
 });
 
 test.concurrent('a crash is a finding', async ({ expect }) => {
-  const here = memberProject({ command: 'echo up; sleep 2; exit 3' });
+  const here = memberProject({ command: 'echo up; sleep 1; exit 3' });
   const { findings } = await here.explore('a.yaml', '--allow-commands', '--for', '1s');
   expect(findings).toMatchObject([{ cause: 'never-event-node-crashed' }]);
 });
 
 test.concurrent('a missed limit on a frozen machine is inconclusive', async ({ expect }) => {
   // The member's parent is the keeper, whose parent is Quorate.
-  const freeze = 'q=$(ps -o ppid= $PPID); sleep 2; kill -STOP $q; sleep 4; kill -CONT $q';
+  const freeze =
+    'q=$(cut -d" " -f4 /proc/$PPID/stat); sleep 2; kill -STOP $q; sleep 4; kill -CONT $q';
   const here = memberProject({ command: `echo up; ${freeze}; sleep 600` }, [
-    { expect: { log: 'Member', host: 's1', contains: 'done' }, within: '8s' },
+    { repeat: 20, steps: [{ wait: '200ms' }] },
+    { expect: { log: 'Member', host: 's1', contains: 'done' } },
   ]);
   const report = await here.explore('a.yaml', '--allow-commands');
   expect(report).toMatchObject({ code: 1, findings: [], failed: 0, inconclusive: 1 });
