@@ -19,7 +19,7 @@ test('without a terminal there is a line every 10 s, also while no storm ends', 
   progress.end();
   vi.advanceTimersByTime(10_000);
   expect(write.mock.calls.map(([line]) => line)).toEqual([
-    expect.stringMatching(/without faults, 10.* s\n$/),
+    expect.stringMatching(/before the first storm, 10.* s\n$/),
     expect.stringContaining('storm 2 failed'),
     expect.stringMatching(/1 of 5 storms.*storm 2 failed and is being shrunk, 20.* s\n$/),
   ]);
