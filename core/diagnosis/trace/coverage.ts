@@ -1,9 +1,8 @@
 /** Extracts the coverage of a run from its trace: states, transitions, and the states that faults hit. */
 
-import type { ClusterPlan } from '../../plugin/cluster-plan.ts';
 import { faultLasts } from '../../plugin/declarations/define.ts';
 import { isDaemonRole, type Registry } from '../../plugin/loading/registry.ts';
-import { NODE_ONLY_PLUGIN } from '../../plugin/loading/reserved.ts';
+import type { ClusterModel } from '../../scenario/cluster-model.ts';
 import type { Step } from '../../scenario/model.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
@@ -59,7 +58,7 @@ interface Daemon {
 }
 
 interface Sources {
-  readonly cluster: ClusterPlan;
+  readonly cluster: ClusterModel;
   readonly registry: Registry;
   readonly faultState: FaultState;
   stepAt(path: string): Step | undefined;
@@ -67,6 +66,13 @@ interface Sources {
 
 export function isCoverageKind(kind: string): boolean {
   return !/^(terminal|workload|probe)\/|^process\/timed-out/.test(kind);
+}
+
+/** Outside its roles, a host runs a real program only as a client, and an adapter only for the clients. */
+function isClient(program: string, { programs = [] }: ClusterModel): boolean {
+  return programs.some(
+    ({ name, command, workload }) => (name === program && command) || workload?.adapter === program,
+  );
 }
 
 export class CoverageReader {
@@ -125,8 +131,7 @@ export class CoverageReader {
     const role = String(data.program);
     if (!isDaemonRole(registry, role)) return;
     const { name: host, roles } = cluster.hosts[lane - 1]!;
-    // A user's program that is not among its host's roles is a client or an adapter.
-    if (registry.roles.get(role)!.plugin === NODE_ONLY_PLUGIN && !roles.includes(role)) return;
+    if (!roles.includes(role) && isClient(role, cluster)) return;
     this.daemons.set(`${lane}/${pid}`, { host, role, state: STARTING_STATE });
   }
 

@@ -1,7 +1,7 @@
 /** Builds the storms in which one long fault replaces several. */
 
 import { uniqueBy } from '../../../core/base/util/lists.ts';
-import { beyondFailoverMs, paceOf } from '../storm/pace.ts';
+import { singleFaultMs } from '../storm/outages.ts';
 import {
   createWaitAction,
   drawnFaults,
@@ -25,7 +25,7 @@ export function withOneLongerFault({ storm, result }: Trial, subject: ScenarioUn
     return action !== undefined && !action.isOwn;
   });
   const tookMs = drawnSteps.reduce((sum, { startMs, endMs }) => sum + endMs - startMs, 0);
-  const outageMs = Math.max(Math.ceil(tookMs / 1_000) * 1_000, beyondFailoverMs(paceOf(subject)));
+  const outageMs = singleFaultMs(subject, Math.ceil(tookMs / 1_000) * 1_000);
   const singles = faults.filter(({ step }) => step.fault).map(standingAlone);
   return uniqueBy(singles, ({ step }) => JSON.stringify(step)).map((fault) => ({
     ...storm,

@@ -10,8 +10,7 @@ import { actionsBefore } from '../chain/windows.ts';
 import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
 import { mayInject, obeysRules } from './budget.ts';
 import { withEnding, withEndingAfter } from './ending.ts';
-import { outageLengthMs } from './outages.ts';
-import { beyondFailoverMs, paceOf } from './pace.ts';
+import { outageLengthMs, singleFaultMs } from './outages.ts';
 import { roundsOfEachPattern } from './rounds.ts';
 import {
   createWaitAction,
@@ -75,7 +74,7 @@ function singleFault(
   const fault = drawFault(kind, member, subject, random);
   if (!fault) return undefined;
   const base = baseStorm();
-  const wait = createWaitAction(beyondFailoverMs(paceOf(subject)));
+  const wait = createWaitAction(singleFaultMs(subject));
   const storm = { ...base, actions: [...base.actions, fault, wait] };
   // After a fault in the user's timeline, the service may have no member to spare.
   const loss = stormFaults(base).length === 0 ? survivableLoss(fault, subject) : undefined;

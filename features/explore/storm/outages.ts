@@ -64,6 +64,12 @@ export function outageLengthMs(subject: ScenarioUnderTest): number {
   return Math.ceil(Math.min(availableMs, Math.max(MIN_OUTAGE_MS, ...new Set(neededMs))));
 }
 
+/** The length of a fault that should outlast a failover, and `leastMs`. It is never longer than the user's `outage`. */
+export function singleFaultMs(subject: ScenarioUnderTest, leastMs = 0): number {
+  const ms = Math.max(leastMs, beyondFailoverMs(paceOf(subject)));
+  return subject.nemesis.outage ? Math.min(ms, outageLengthMs(subject)) : ms;
+}
+
 function allowedWays({
   cluster: { systemd, restartPolicies },
   generator,

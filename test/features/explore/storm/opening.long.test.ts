@@ -70,6 +70,11 @@ test.each([
   expect(names.filter((name) => forbidden.test(name))).toEqual([]);
 });
 
+test('no single fault is longer than `outage`', async () => {
+  const here = outboxProject('drift', 'nemesis: { outage: 10s }');
+  expect(await here.explore('a.yaml', '--runs', '6')).toMatchObject({ code: 0 });
+});
+
 test('with --runs, built-in roles get the opening only on request', async () => {
   const here = explorer({ 'a.yaml': ensemble('') });
   expect((await here.explore('a.yaml', '--runs', '1')).coverage.opening).toEqual({});
