@@ -34,6 +34,7 @@ fi`;
 /**
  * Shared memory segments are plain files. The machine's directories stay visible, since one may hold the project or TMPDIR.
  * They are reached through the working directory, which remains in the covered file system, and may vanish at any time.
+ * A small file may be a key or a configuration, so the host gets a copy.
  */
 const MOUNT_SHARED_MEMORY = `
 cd /dev/shm
@@ -43,6 +44,7 @@ for entry in * .[!.]*; do
   mkdir "/dev/shm/$entry"
   mount --no-canonicalize --rbind "./$entry" "/dev/shm/$entry" 2>/dev/null || true
 done
+find . -maxdepth 1 -type f -size -1024k -exec cp {} /dev/shm \\; 2>/dev/null || true
 cd /`;
 
 /**

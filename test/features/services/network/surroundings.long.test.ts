@@ -49,6 +49,13 @@ test('the project and TMPDIR may be in /dev/shm', () => {
   expect(run(directory, 'TMPDIR=/dev/shm')).toEqual(PASSED);
 });
 
+test("a host can read a small file in the machine's /dev/shm", () => {
+  const file = `/dev/shm/quorate-key-${process.pid}`;
+  writeFileSync(file, 'key');
+  onTestFinished(() => rmSync(file));
+  expect(run(project(`grep -q key ${file}`))).toEqual(PASSED);
+});
+
 test('part of /sys may be masked, as in a container', () => {
   const masking = ['unshare', '-rm', 'sh', '-ec', 'mount -t tmpfs none /sys/kernel; "$@"', 'sh'];
   expect(run(project('test -d /sys/class/net/lo'), ...masking)).toEqual(PASSED);
