@@ -20,7 +20,7 @@ import type { Coverage, Exploration, StormFinding } from './exploration.ts';
 import { diagnose, fixAsConfLayer, type StormDiagnosis } from './finding/causes.ts';
 import { FindingCollector, type FindingsListener } from './finding/findings.ts';
 import { prepareScenarioUnderTest } from './open-subject.ts';
-import { noteOnDoubt } from './real/doubt.ts';
+import { noteOnDoubt, notesOnExits } from './real/doubt.ts';
 import { removeLogs, saveLogs } from './real/runner.ts';
 import type { OpeningStorm } from './storm/opening.ts';
 import { StormGenerator } from './storm/storm-generator.ts';
@@ -83,6 +83,8 @@ class Explorer {
   private readonly notes: Remark[];
   /** The names of the caveats that have already been added to `notes`. */
   private readonly caveats = new Set<string>();
+  /** The indexes of the scenarios that have had a storm. */
+  private readonly stormed = new Set<number>();
   private opening: readonly OpeningStorm[] = [];
   private coverage: Coverage;
   private longestFaultMs = 0;
@@ -107,9 +109,12 @@ class Explorer {
     if (this.failed > 0) {
       const text = 'No storms were run, because the scenario fails even without one.';
       this.notes.push(remark('explore/fails-without-storm', {}, text));
-    } else if (this.inconclusive === 0) {
+    }
+    const worksWithoutFaults = this.failed + this.inconclusive === 0;
+    const earlier = await this.judgeRealFailovers();
+    if (worksWithoutFaults) {
       if (this.options.hasOpening) this.opening = this.listOpening(calmTrials);
-      await this.runStorms(await this.judgeRealFailovers());
+      await this.runStorms(earlier);
     }
     return this.summarize();
   }
@@ -141,7 +146,7 @@ class Explorer {
     const failed = trials.subjects
       .flatMap(({ isReal, firstRuns }) => (isReal ? firstRuns.slice(1) : []))
       .map(({ storm, output }) => trials.trialOf(storm, output))
-      .filter(({ result }) => !result.passed);
+      .filter(({ result, doubt }) => !result.passed || doubt);
     for (const [index, trial] of failed.entries())
       await this.judge(stormNumber(index, options.shard), await this.diagnose(trial));
     return failed.length;
@@ -160,7 +165,9 @@ class Explorer {
     const { runs, shard } = this.options;
     // With more shards than storms, some shards are empty. Do not report those as untested.
     const isEmptyShard = shard !== undefined && shard.index > runs;
-    const untested = isEmptyShard ? undefined : untestedReason(storms, coverage);
+    const untested = isEmptyShard
+      ? undefined
+      : (untestedReason(storms, coverage) ?? this.untestedScenario());
     const findings = this.findings.all;
     const { status, otherHarms } = decideVerdict(this.trials.runner.record, [
       { holds: (untested === undefined && inconclusive === 0) || 'unknown' },
@@ -179,6 +186,14 @@ class Explorer {
       ...this.substitutedReleases(),
       ...(isListed && { otherHarms }),
     };
+  }
+
+  /** Real storms are so slow that a search can end before each scenario of a matrix has had one. */
+  private untestedScenario(): string | undefined {
+    const index = this.trials.subjects.findIndex(
+      ({ isReal }, at) => isReal && !this.stormed.has(at),
+    );
+    return index < 0 ? undefined : `No storm ran in scenario ${index + 1} of the matrix.`;
   }
 
   /** The scenarios of a matrix take turns, so that a short search reaches them all. */
@@ -265,7 +280,10 @@ class Explorer {
   private async record(number: number, { trial, diagnoses }: Outcome): Promise<void> {
     const { storm, result, coverage } = trial;
     const guide = this.guides[storm.subject]!;
-    if (number > 0) this.storms++;
+    if (number > 0) {
+      this.storms++;
+      this.stormed.add(storm.subject);
+    }
     if (!result.passed) this.failed++;
     if (coverage)
       this.coverage = addCoverage(this.coverage, stormCoverage(storm, result, coverage));
@@ -278,6 +296,7 @@ class Explorer {
       this.caveats.add(caveat.name);
       this.notes.push(remarkOfCaveat(caveat, `${caveat.text} (first in storm ${number}).`));
     }
+    if (result.passed) this.notes.push(...notesOnExits(result));
     if (trial.symptom && diagnoses.length === 0)
       this.notes.push(
         remark(

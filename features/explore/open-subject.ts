@@ -31,7 +31,7 @@ import { FaultGenerator, isAllowed } from './storm/fault-generator.ts';
 import { isUsersPlugin } from './storm/role-use.ts';
 import { stormToScenario } from './storm/scenario.ts';
 import type { Plain, Storm, StormAction } from './storm/storm.ts';
-import { createWaitAction, UNTIL_WRITTEN_ACTION } from './storm/storm.ts';
+import { createWaitAction, HEAL_EVERYTHING_ACTION, UNTIL_WRITTEN_ACTION } from './storm/storm.ts';
 import { findFaultTargets, survivableFaults } from './storm/targets.ts';
 import type { ScenarioUnderTest } from './subject.ts';
 
@@ -63,8 +63,11 @@ async function observeSubject(
   const runWithoutStorm = async (addsWorkloads: boolean) => {
     const subject = await buildSubject(loaded, index, runner, { vary, addsWorkloads });
     const base = subject.baseStorm(new RandomStream(0, 'calm'));
-    const actions = [...base.actions, createWaitAction(OBSERVED_MS)];
-    const storm = { ...base, actions, seed: subject.seed };
+    // With real processes this run is judged too, so the faults of the user's timeline must end.
+    const isHealed = subject.isReal && loaded.model.timeline.length > 0;
+    const healing = isHealed ? [HEAL_EVERYTHING_ACTION] : [];
+    const actions = [...base.actions, ...healing, createWaitAction(OBSERVED_MS)];
+    const storm = { ...base, actions, seed: subject.seed, skipsWaits: true };
     const { timeline, ...script } = stormToScenario(storm, subject);
     const steps = timeline.slice(0, actions.length);
     const trial = { ...script, timeline: steps, sometimes: { cluster: 'whole' } };

@@ -105,8 +105,10 @@ export async function exploreCommand(
   const runner = isReal ? new RealTrialRunner(pool, folder) : new TrialRunner(pool, folder);
   try {
     // Run the storms on the reduced form of an inline cluster, since that form is what a saved finding contains.
+    // Real processes need their real passwords.
     const inline = redactSources(loaded, { only: loaded.scenarios.map(({ file }) => file) });
-    const subject = inline.isChanged ? requireNoProblems(await load(inline.files)) : loaded;
+    const subject =
+      inline.isChanged && !isReal ? requireNoProblems(await load(inline.files)) : loaded;
     const explored = await explore(await scenariosOf(path, subject, runner), runner, options, {
       onStorm: (sums, number, trial) => {
         if (flags.verbose) progress.list(number, trial);

@@ -69,3 +69,10 @@ export function noteOnDoubt(doubt: Doubt, { number, result, logs }: DoubtedStorm
   const text = `${run} is inconclusive, because the machine was too slow: ${sign}. That may be why it failed (${(actual ?? message).split('\n')[0]}). Search again on an idle machine, or with fewer clients.`;
   return remark('explore/machine-too-slow', { storm: number }, text + where);
 }
+
+/** An exit with status 0, or an accepted crash, fails no storm, and healing hides it. */
+export function notesOnExits({ vacuous }: ScenarioResult): Remark[] {
+  return vacuous
+    .filter(({ code, isMinor }) => code === 'check/member-exited' && !isMinor)
+    .map(({ code, why }) => remark(code!, { why }, `${why}.`));
+}

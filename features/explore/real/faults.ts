@@ -1,6 +1,7 @@
 /** Limits the faults of storms to those that real processes feel. */
 
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import { findPlaceholders } from '../../../core/plugin/values/placeholders.ts';
 import type { ClusterModel } from '../../../core/scenario/cluster-model.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { isPluginDeployed } from '../../trials/services.ts';
@@ -33,11 +34,12 @@ function needsAbsentSystem(kind: string, cluster: ClusterModel, registry: Regist
   return plugin?.service !== undefined && !isPluginDeployed(plugin, cluster);
 }
 
+/** Empty unless a program is told where they are. */
 function simulatedServers(cluster: ClusterModel): string[] {
-  const real = commandPrograms(cluster).map(({ name }) => name);
-  return cluster.hosts
-    .filter(({ roles }) => roles.length > 0 && !roles.some((role) => real.includes(role)))
-    .map(({ name }) => name);
+  const real = commandPrograms(cluster);
+  if (!findPlaceholders(JSON.stringify(real)).some(({ name }) => name === 'zookeeper')) return [];
+  const isSimulated = (role: string) => !real.some(({ name }) => name === role);
+  return cluster.hosts.filter(({ roles }) => roles.some(isSimulated)).map(({ name }) => name);
 }
 
 function selectorOf({ hosts, hitsOne, selectedBy }: Victim): string | readonly string[] {

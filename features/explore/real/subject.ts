@@ -11,14 +11,25 @@ import type { Pace } from '../storm/pace.ts';
 import type { Plain } from '../storm/storm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 
+const CRASH_CAUSE = 'never-event-node-crashed';
 const RECOVERY = { minSeconds: 60, failovers: 5 };
 
 export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel): ScenarioUnderTest {
   const { head, nemesis, generator, notes, cluster } = subject;
-  // Healing restarts a member that has crashed, which would hide the crash.
-  const never = model.silencedNotes?.includes('check/member-exited')
-    ? head.never
-    : [head.never ?? [], { event: 'node/crashed' }].flat();
+  // Healing would hide a crash. An accepted one must not end the storm before its history is checked.
+  const mayCrash =
+    model.silencedNotes?.includes('check/member-exited') ||
+    nemesis.accept.some(({ cause }) => cause === CRASH_CAUSE);
+  const never = mayCrash ? head.never : [head.never ?? [], { event: 'node/crashed' }].flat();
+  const leftOut = (nemesis.kinds ?? [])
+    .filter((kind) => !generator.kinds.includes(kind) && !nemesis.except?.includes(kind))
+    .map((kind) =>
+      remark(
+        'explore/kind-left-out',
+        { kind },
+        `\`kinds\` lists \`${kind}\`, which cannot reach these members.`,
+      ),
+    );
   const network = cluster.network.isolated
     ? ''
     : ' Network faults between them need `network: { isolated: true }`.';
@@ -31,7 +42,7 @@ export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel):
     // Placing a fault at a call and testing a fix both need a run that repeats exactly.
     kinds: generator.kinds,
     causes: [],
-    notes: [...notes, remark('explore/real-faults', {}, text)],
+    notes: [...notes, remark('explore/real-faults', {}, text), ...leftOut],
   };
 }
 

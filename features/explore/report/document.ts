@@ -40,8 +40,9 @@ export function explorationDocument(
   exploration: Exploration,
   mask = new SecretMask(),
 ): ReportDocument {
-  const { path, cluster, passed, findings, interrupted, untested, notes, storms, failed } =
-    exploration;
+  const { path, cluster, passed, findings, interrupted, untested, storms, failed } = exploration;
+  const masked = findings.map((finding) => withMaskedScenario(finding, mask));
+  const notes = [...exploration.notes, ...masked.flatMap(warnOfSecrets)];
   const open = findings.filter(({ accepted }) => accepted === undefined);
   const { overview, missed, reached } = coverageBlocks(exploration.coverage);
   const progress = section(
@@ -111,7 +112,7 @@ export function explorationDocument(
       schema: EXPLORATION_SCHEMA,
       data: {
         ...exploration,
-        findings: findings.map((finding) => withMaskedScenario(finding, mask)),
+        findings: masked,
       },
     },
     replays: () => replaysOf(findings, mask),
@@ -125,6 +126,13 @@ function withMaskedScenario(finding: StormFinding, mask: SecretMask): StormFindi
   return text === scenario.text
     ? finding
     : { ...finding, scenario: { ...scenario, text, isMasked: true } };
+}
+
+function warnOfSecrets({ scenario, reproduction }: StormFinding): string[] {
+  if (!scenario?.isMasked || !reproduction) return [];
+  return [
+    `\`${scenario.file}\` has the passwords of your scenario. To keep them out of findings, move them to a cluster file.`,
+  ];
 }
 
 function checkOf(finding: StormFinding): DocumentCheck {

@@ -3,7 +3,9 @@
 import { uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Point } from '../../../core/diagnosis/trace/point.ts';
 import { areBuiltIn } from '../../../core/plugin/loading/reserved.ts';
+import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { SHORT_WATCH_US } from '../../../core/timeline/watch/durations.ts';
 import { OPENING_NAMES } from '../../trials/identifiers.ts';
 import { Link, pointName } from '../chain/link.ts';
 import { actionsBefore } from '../chain/windows.ts';
@@ -80,7 +82,10 @@ function singleFault(
   const loss = stormFaults(base).length === 0 ? survivableLoss(fault, subject) : undefined;
   const state = fault.victims![0]!.selectedBy?.state;
   const opening = OPENING_NAMES.singleFault(kind, state, member.target.role);
-  return { ...withEndingAfter(loss, storm, subject), opening };
+  // A real member can crash some time after its restart, and the other storms end too soon to see that.
+  const watch = subject.isReal &&
+    kind === 'kill' && { paced: { repair: formatDuration(SHORT_WATCH_US) } };
+  return { ...withEndingAfter(loss, storm, subject), ...watch, opening };
 }
 
 function drawFault(

@@ -8,13 +8,17 @@ import { runnerInThisThread } from '../support.ts';
 
 const MEMBERS = { 's[1:2]': { roles: 'Member' } };
 const ISOLATED = { hosts: MEMBERS, network: { isolated: true } };
-const WITH_ZOOKEEPER = { hosts: { ...MEMBERS, z1: { roles: 'QuorumPeerMain' } } };
+const WITH_ZOOKEEPER = {
+  hosts: { ...MEMBERS, z1: { roles: ['QuorumPeerMain', 'Member'] } },
+  programs: { Member: { command: 'true', args: '${{ zookeeper }}' } },
+};
 const CUT = { fault: 'partition', from: 'rest', to: 's1', ports: [80] };
 
 test.each([
   [ISOLATED, CUT, CUT],
   [{ hosts: MEMBERS }, CUT, undefined],
   [WITH_ZOOKEEPER, CUT, { fault: 'partition', between: [['s1'], ['z1']] }],
+  [{ hosts: WITH_ZOOKEEPER.hosts }, CUT, undefined],
   [ISOLATED, { fault: 'disk' }, undefined],
   [ISOLATED, { fault: 'clock' }, undefined],
   [ISOLATED, { fault: 'expire-session' }, undefined],
@@ -23,7 +27,7 @@ test.each([
 ])('in %j, %j becomes %j', async (cluster, step, adapted) => {
   const programs = { Member: { command: 'true' } };
   const { registries } = await runnerInThisThread().load(
-    { ...cluster, programs },
+    { programs, ...cluster },
     { timeline: [] },
   );
   const [model, registry] = [...registries][0]!;

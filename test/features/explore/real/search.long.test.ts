@@ -58,11 +58,11 @@ ${rest}`,
   });
 }
 
-function memberProject(member: object, timeline: readonly object[] = [], cluster = {}) {
+function memberProject(member: object, timeline: readonly object[] = [], more = {}) {
   const programs = { Member: { states: { up: 'up' }, ...member } };
   const hosts = { s1: { roles: 'Member' } };
   return explorer({
-    'a.yaml': JSON.stringify({ cluster: { programs, hosts, ...cluster }, timeline }),
+    'a.yaml': JSON.stringify({ cluster: { programs, hosts }, timeline, ...more }),
   });
 }
 
@@ -106,6 +106,50 @@ test.concurrent('a crash is a finding', async ({ expect }) => {
   const here = memberProject({ command: 'echo up; sleep 1; exit 3' });
   const { findings } = await here.explore('a.yaml', '--allow-commands', '--for', '1s');
   expect(findings).toMatchObject([{ cause: 'never-event-node-crashed' }]);
+});
+
+test.concurrent('a member gets its real password, and the report does not', async ({ expect }) => {
+  const env = { DB_PASSWORD: 'Env5ecret88' };
+  const here = memberProject({ command: 'echo up; sleep 1; exit ${#DB_PASSWORD}', env });
+  const { stdout } = await here.run(
+    'explore',
+    'a.yaml',
+    '--allow-commands',
+    '--for',
+    '1s',
+    '--reporter',
+    'pretty',
+    '--reporter',
+    'json=a.json',
+  );
+  expect(stdout).toMatch(/status 11.*has the passwords/s);
+  expect(stdout + here.read('a.json')).not.toContain(env.DB_PASSWORD);
+});
+
+test.concurrent('an accepted crash lets the run go on, and is noted', async ({ expect }) => {
+  const nemesis = { accept: [{ cause: 'never-event-node-crashed', because: 'it may' }] };
+  const here = memberProject({ command: 'echo up; sleep 3; exit 3' }, [], { nemesis });
+  const { findings, codedNotes } = await here.explore('a.yaml', '--allow-commands', '--for', '1s');
+  expect(findings).toEqual([]);
+  expect(codedNotes!.map(({ code }) => code)).toContain('check/member-exited');
+});
+
+test.concurrent("a timeline's faults are healed, and each cell needs a storm", async ({
+  expect,
+}) => {
+  const more = {
+    matrix: { cell: [1, 2] },
+    eventually: { count: 'Member', is: 1 },
+    nemesis: { kinds: 'power-off' },
+  };
+  const here = memberProject(
+    { command: 'echo up; sleep 600' },
+    [{ fault: 'kill', process: 'Member' }],
+    more,
+  );
+  const report = await here.explore('a.yaml', '--allow-commands', '--runs', '1');
+  expect(report).toMatchObject({ code: 1, storms: 1, failed: 0 });
+  expect(report.untested).toContain('scenario 2');
 });
 
 test.concurrent('a missed limit on a frozen machine is inconclusive', async ({ expect }) => {
