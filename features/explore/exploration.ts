@@ -109,6 +109,8 @@ export interface RoleWithSpare {
   readonly needs: 'one' | 'majority';
   /** True if the user's plugin does not declare how many daemons it needs. */
   readonly isAssumed: boolean;
+  /** True if the role is one of the cluster's `programs`. */
+  readonly isProgram?: boolean;
 }
 
 /** Each count is the number of storms that reached the item. */

@@ -26,7 +26,7 @@ import { toPlainData } from '../trials/yaml-text.ts';
 import { copyScenarioSection, timelineToActions } from './copy-scenario.ts';
 import { withOwnService } from './own-service.ts';
 import { forRealProcesses } from './real/faults.ts';
-import { requireUsableMachine, withRealRules, workingDirectories } from './real/subject.ts';
+import { requireRunningCluster, withRealRules, workingDirectories } from './real/subject.ts';
 import { FaultGenerator, isAllowed } from './storm/fault-generator.ts';
 import { isUsersPlugin } from './storm/role-use.ts';
 import { stormToScenario } from './storm/scenario.ts';
@@ -76,7 +76,7 @@ async function observeSubject(
       { collect: { coverage: { footprints: true } } },
     );
     const { result, coverage } = output;
-    if (subject.isReal) requireUsableMachine(result);
+    if (subject.isReal) requireRunningCluster(output);
     const built = await buildSubject(loaded, index, runner, { vary, addsWorkloads, coverage });
     return { subject: { ...built, firstRuns: [{ storm, output }] }, result, coverage };
   };

@@ -16,7 +16,7 @@ export const EXPLORE_ERRORS = {
     hint: 'Check `keys` under `nemesis`, and `draw` and `storms` in your plugins. If you use none of these, this is a bug in Quorate.',
     exit: 3,
   },
-  'explore/cannot-run': { message: 'the cluster cannot run: {why}', hint: '{fix}' },
+  'explore/cannot-run': { message: 'cannot explore the cluster: {why}', hint: '{fix}' },
   'explore/file-in-use': {
     message: 'a finding would overwrite {path}, which `quorate explore` did not write',
     hint: 'Pass another directory to `--out`.',

@@ -1,6 +1,7 @@
 /** Says why the service was expected to survive a fault: each role that the fault hit has a spare daemon. */
 
 import { unique } from '../../../core/base/util/lists.ts';
+import { NODE_ONLY_PLUGIN } from '../../../core/plugin/loading/reserved.ts';
 import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
 import type { RoleWithSpare } from '../exploration.ts';
 import { isUsersPlugin } from '../storm/role-use.ts';
@@ -22,15 +23,24 @@ export function rolesWithSpares(
     ...Object.keys(service?.masters ?? {}),
     ...(service?.workers ?? []),
   ]);
-  return lost.map((role) => ({
-    role,
-    daemons: cluster.hosts.flatMap(({ roles }) => roles.filter((name) => name === role)).length,
-    needs: quorums.get(role) === 'majority' ? 'majority' : 'one',
-    isAssumed: !declared.includes(role) && isUsersPlugin(registry.roles.get(role)!.plugin),
-  }));
+  return lost.map((role) => {
+    const { plugin } = registry.roles.get(role)!;
+    // A cluster file cannot say how many members a program needs.
+    const isProgram = plugin === NODE_ONLY_PLUGIN;
+    return {
+      role,
+      daemons: cluster.hosts.flatMap(({ roles }) => roles.filter((name) => name === role)).length,
+      needs: quorums.get(role) === 'majority' ? 'majority' : 'one',
+      isAssumed: isProgram || (!declared.includes(role) && isUsersPlugin(plugin)),
+      ...(isProgram && { isProgram }),
+    };
+  });
 }
 
 export function describeSpares(spares: readonly RoleWithSpare[]): string {
+  const program = spares.find(({ isProgram }) => isProgram);
+  if (program)
+    return `Quorate assumes that the service survives the loss of one of its ${program.daemons} ${program.role} members. If it is not meant to, list this cause under \`nemesis.accept\`.`;
   const shares = spares.map(
     ({ role, daemons, needs }) =>
       `${needs === 'one' ? 'one' : 'a majority'} of the ${daemons} ${role} daemons`,

@@ -1,15 +1,16 @@
 /** Adapts the rules and checks of storms to real processes, which run in wall-clock time. */
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { failureReasons } from '../../../core/report/failure/failure.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { Nemesis } from '../../../core/scenario/nemesis.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
 import { remark } from '../../trials/remark.ts';
 import { portablePath } from '../copy-scenario.ts';
 import type { Pace } from '../storm/pace.ts';
 import type { Plain } from '../storm/storm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
+import type { StormOutput } from './runner.ts';
 
 const CRASH_CAUSE = 'never-event-node-crashed';
 const RECOVERY = { minSeconds: 60, failovers: 5 };
@@ -34,6 +35,11 @@ export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel):
     ? ''
     : ' Network faults between them need `network: { isolated: true }`.';
   const text = `Storms with real processes have no disk or clock faults, and a power failure loses no unsynced data.${network}`;
+  if (generator.kinds.length === 0 && leftOut.length > 0)
+    throw new QuorateError('explore/cannot-run', {
+      why: 'no fault under `kinds` can reach its members',
+      fix: text,
+    });
   return {
     ...subject,
     head: { ...head, never },
@@ -71,9 +77,12 @@ export function workingDirectories({ cluster, at }: ScenarioModel, folder: strin
     }));
 }
 
-/** @throws QuorateError explore/cannot-run, if the machine lacks something, such as `nft` */
-export function requireUsableMachine({ failure }: ScenarioResult): void {
-  if (failure?.exit !== 2) return;
-  const { message, cure = '', detail } = failure;
-  throw new QuorateError('explore/cannot-run', { why: message, fix: cure }, detail);
+/** @throws QuorateError explore/cannot-run, if the machine lacks something such as `nft`, or the service does not start */
+export function requireRunningCluster({ result: { failure }, doubt }: StormOutput): void {
+  if (!failure || doubt?.kind === 'slow-machine') return;
+  const isInSetup = failure.step?.startsWith('0.');
+  if (failure.exit !== 2 && !isInSetup) return;
+  const why = failureReasons(failure).join('\n');
+  const fix = failure.cure ?? 'For all the output, use `quorate run --keep-logs` on a scenario.';
+  throw new QuorateError('explore/cannot-run', { why, fix });
 }

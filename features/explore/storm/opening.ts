@@ -113,15 +113,15 @@ function drawFault(
   return undefined;
 }
 
-/** A partition is never one: it leaves the member with its clients, which need not turn to another. */
+/** A partition leaves the member with its clients. A plugin's need not turn to another, but those of a real program do. */
 function survivableLoss(
   { kind, victims }: StormAction,
-  { lasting }: ScenarioUnderTest,
+  { lasting, isReal }: ScenarioUnderTest,
 ): StormAction | undefined {
   const { role, hosts } = victims![0]!;
   const alike = lasting.filter((loss) => loss.kind === kind && loss.victims![0]!.role === role);
   const losses = hosts.map((host) => alike.find((loss) => loss.victims![0]!.hosts.includes(host)));
-  return kind !== 'partition' && !losses.includes(undefined) ? losses[0] : undefined;
+  return (kind !== 'partition' || isReal) && !losses.includes(undefined) ? losses[0] : undefined;
 }
 
 function rounds({ subject, random, baseStorm }: OpeningContext): OpeningStorm[] {

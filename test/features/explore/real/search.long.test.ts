@@ -165,7 +165,7 @@ test.concurrent('a missed limit on a frozen machine is inconclusive', async ({ e
   expect(report.codedNotes!.map(({ code }) => code)).toContain('explore/machine-too-slow');
 });
 
-test.concurrent('bad input is rejected before anything starts', async ({ expect }) => {
+test.concurrent('bad input is an error, and no finding', async ({ expect }) => {
   const explore = (member: object, ...flags: string[]) =>
     memberProject({ command: 'true', ...member }).run(
       'explore',
@@ -175,5 +175,10 @@ test.concurrent('bad input is rejected before anything starts', async ({ expect 
     );
   const refusal = (text: string) => ({ code: 2, stderr: expect.stringContaining(text) });
   expect(await explore({ cwd: 'nowhere' })).toMatchObject(refusal('is not a directory'));
+  expect(await explore({ command: 'no-such-server' })).toMatchObject(refusal('not found'));
+  const unisolated = memberProject({ command: 'true' }, [], { nemesis: { kinds: 'partition' } });
+  expect(await unisolated.run('explore', 'a.yaml', '--allow-commands')).toMatchObject(
+    refusal('isolated: true'),
+  );
   expect(await explore({}, '--verify-determinism')).toMatchObject(refusal('does not support'));
 });
