@@ -107,10 +107,30 @@ function addTrees(a: Tree, b: Tree): Tree {
   return sum;
 }
 
-/** Returns why nothing was tested, or undefined if something was. */
-export function untestedReason(storms: number, { kinds }: Coverage): string | undefined {
+/** Real storms are so slow that a search can end before each scenario of a matrix has had one. */
+export function unstormed(subjects: readonly ScenarioUnderTest[]): Pick<Coverage, 'scenarios'> {
+  if (subjects.length === 1 || !subjects.some(({ isReal }) => isReal)) return {};
+  return { scenarios: zeros(subjects.map((_, index) => `${index + 1}`)) };
+}
+
+export function withStormIn(subject: number, coverage: Coverage): Coverage {
+  const { scenarios = {} } = coverage;
+  return { ...coverage, scenarios: { ...scenarios, [subject + 1]: scenarios[subject + 1]! + 1 } };
+}
+
+export function untestedScenario({ scenarios = {} }: Coverage): string | undefined {
+  const number = Object.keys(scenarios).find((key) => scenarios[key] === 0);
+  return number && `No storm ran in scenario ${number} of the matrix.`;
+}
+
+/** Returns why nothing was tested, or undefined if something was. A shard may leave some scenarios to the others. */
+export function untestedReason(
+  storms: number,
+  coverage: Coverage,
+  isShard = false,
+): string | undefined {
   if (storms === 0) return 'No storm ran to completion.';
-  return Object.values(kinds).some((count) => count > 0)
-    ? undefined
-    : 'No fault could be injected. `-v` lists the steps that were skipped.';
+  if (!Object.values(coverage.kinds).some((count) => count > 0))
+    return 'No fault could be injected. `-v` lists the steps that were skipped.';
+  return isShard ? undefined : untestedScenario(coverage);
 }

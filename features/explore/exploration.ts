@@ -129,6 +129,8 @@ export interface Coverage {
   readonly combinations?: Counts;
   /** Counts by storm of the opening, such as `pause of follower Broker`. 0 means that it did not run, or injected no fault. */
   readonly opening?: Counts;
+  /** For a matrix with real processes: counts by the number of the scenario, from 1. */
+  readonly scenarios?: Counts;
 }
 
 export interface PointCounts {

@@ -15,14 +15,24 @@ import { OPENING_NAMES } from '../trials/identifiers.ts';
 import { noteFields, type Remark, remark, remarkOfCaveat } from '../trials/remark.ts';
 import type { TrialRunner } from '../trials/runner.ts';
 import { decideVerdict } from '../trials/verdict.ts';
-import { addCoverage, emptyCoverage, stormCoverage, untestedReason, zeros } from './coverage.ts';
+import {
+  addCoverage,
+  emptyCoverage,
+  stormCoverage,
+  unstormed,
+  untestedReason,
+  withStormIn,
+  zeros,
+} from './coverage.ts';
 import type { Coverage, Exploration, StormFinding } from './exploration.ts';
 import { diagnose, fixAsConfLayer, type StormDiagnosis } from './finding/causes.ts';
 import { FindingCollector, type FindingsListener } from './finding/findings.ts';
 import { prepareScenarioUnderTest } from './open-subject.ts';
 import { noteOnDoubt, notesOnExits } from './real/doubt.ts';
 import { removeLogs, saveLogs } from './real/runner.ts';
+import { checkedLoss } from './storm/ending.ts';
 import type { OpeningStorm } from './storm/opening.ts';
+import { type Storm, withoutActions } from './storm/storm.ts';
 import { StormGenerator } from './storm/storm-generator.ts';
 import { StormQueue, stormNumber } from './storm/storm-queue.ts';
 import type { ScenarioUnderTest } from './subject.ts';
@@ -56,6 +66,8 @@ export type ExploreResult = StormTotals &
   Pick<Exploration, 'longestFaultMs' | 'longestTimeout' | 'substitutedReleases' | 'inconclusive'>;
 
 const VERIFIED_EVERY = 20;
+/** A search that cannot judge its runs should not go on saving their logs for hours. */
+const MAX_INCONCLUSIVE = 10;
 
 interface Outcome {
   readonly trial: Trial;
@@ -83,12 +95,11 @@ class Explorer {
   private readonly notes: Remark[];
   /** The names of the caveats that have already been added to `notes`. */
   private readonly caveats = new Set<string>();
-  /** The indexes of the scenarios that have had a storm. */
-  private readonly stormed = new Set<number>();
   private opening: readonly OpeningStorm[] = [];
   private coverage: Coverage;
   private longestFaultMs = 0;
-  private storms = 0;
+  /** The numbers of the storms that have a verdict. */
+  private readonly judged = new Set<number>();
   private failed = 0;
   private inconclusive = 0;
 
@@ -101,7 +112,7 @@ class Explorer {
     this.guides = subjects.map((subject) => new StormGenerator(subject));
     this.findings = new FindingCollector(trials, listener, options.isOver);
     this.notes = subjects.flatMap(({ notes }) => notes);
-    this.coverage = subjects.map(emptyCoverage).reduce(addCoverage);
+    this.coverage = { ...subjects.map(emptyCoverage).reduce(addCoverage), ...unstormed(subjects) };
   }
 
   async run(path: string): Promise<ExploreResult> {
@@ -167,7 +178,7 @@ class Explorer {
     const isEmptyShard = shard !== undefined && shard.index > runs;
     const untested = isEmptyShard
       ? undefined
-      : (untestedReason(storms, coverage) ?? this.untestedScenario());
+      : untestedReason(storms, coverage, shard !== undefined);
     const findings = this.findings.all;
     const { status, otherHarms } = decideVerdict(this.trials.runner.record, [
       { holds: (untested === undefined && inconclusive === 0) || 'unknown' },
@@ -186,14 +197,6 @@ class Explorer {
       ...this.substitutedReleases(),
       ...(isListed && { otherHarms }),
     };
-  }
-
-  /** Real storms are so slow that a search can end before each scenario of a matrix has had one. */
-  private untestedScenario(): string | undefined {
-    const index = this.trials.subjects.findIndex(
-      ({ isReal }, at) => isReal && !this.stormed.has(at),
-    );
-    return index < 0 ? undefined : `No storm ran in scenario ${index + 1} of the matrix.`;
   }
 
   /** The scenarios of a matrix take turns, so that a short search reaches them all. */
@@ -221,8 +224,12 @@ class Explorer {
     return distinct.length > 0 ? { substitutedReleases: distinct } : {};
   }
 
+  private get storms(): number {
+    return this.judged.size;
+  }
+
   private get hasBailed(): boolean {
-    return this.findings.all.some(this.options.isEnough);
+    return this.inconclusive >= MAX_INCONCLUSIVE || this.findings.all.some(this.options.isEnough);
   }
 
   /** Runs storms in parallel and judges them in order. While one is shrunk, the others leave it a thread. */
@@ -275,15 +282,25 @@ class Explorer {
     removeLogs(trial.logs);
     const { storms, failed, coverage } = this;
     this.listener.onStorm({ storms, failed, coverage }, number, trial);
+    const rest = this.withoutAcceptedCheck(outcome);
+    if (rest) await this.judge(number, await this.diagnose(await this.trials.run(rest)));
+  }
+
+  /** An accepted outage has ended the storm before its healing and its history. Real storms are too few to skip those. */
+  private withoutAcceptedCheck({ trial, diagnoses: [diagnosis] }: Outcome): Storm | undefined {
+    const { storm, phase } = trial;
+    const isCutShort = this.trials.subjects[storm.subject]!.isReal && phase === 'during-fault';
+    if (!isCutShort || !checkedLoss(storm) || !diagnosis || !this.findings.isAccepted(diagnosis))
+      return undefined;
+    return withoutActions(storm, (action) => action.loss !== undefined || action === storm.lasting);
   }
 
   private async record(number: number, { trial, diagnoses }: Outcome): Promise<void> {
     const { storm, result, coverage } = trial;
     const guide = this.guides[storm.subject]!;
-    if (number > 0) {
-      this.storms++;
-      this.stormed.add(storm.subject);
-    }
+    if (number > 0) this.judged.add(number);
+    if (number > 0 && this.coverage.scenarios)
+      this.coverage = withStormIn(storm.subject, this.coverage);
     if (!result.passed) this.failed++;
     if (coverage)
       this.coverage = addCoverage(this.coverage, stormCoverage(storm, result, coverage));

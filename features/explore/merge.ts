@@ -3,7 +3,7 @@
 import { groupBy, maxBy } from '../../core/base/util/lists.ts';
 import { harmId } from '../trials/harm.ts';
 import { noteFields, notesOf } from '../trials/remark.ts';
-import { addCoverage } from './coverage.ts';
+import { addCoverage, untestedScenario } from './coverage.ts';
 import type { Exploration, StormFinding } from './exploration.ts';
 
 export function combineShardExplorations(shards: readonly Exploration[]): Exploration {
@@ -22,12 +22,14 @@ export function combineShardExplorations(shards: readonly Exploration[]): Explor
     ...group.reduce((most, harm) => (harm.amount > most.amount ? harm : most)),
     runs: group.reduce((all, { runs }) => all + runs, 0),
   }));
+  const coverage = shards.map((shard) => shard.coverage).reduce(addCoverage);
+  const unreached = untestedScenario(coverage);
   const inconclusive = sum((shard) => shard.inconclusive ?? 0);
   return {
     ...shards[0]!,
     shard: undefined,
-    passed: shards.every(({ passed }) => passed),
-    untested: shards.find(({ untested }) => untested)?.untested,
+    passed: shards.every(({ passed }) => passed) && !unreached,
+    untested: shards.find(({ untested }) => untested)?.untested ?? unreached,
     interrupted: shards.some(({ interrupted }) => interrupted),
     storms: sum(({ storms }) => storms),
     failed: sum(({ failed }) => failed),
@@ -36,7 +38,7 @@ export function combineShardExplorations(shards: readonly Exploration[]): Explor
     longestFaultMs: maxBy(shards, ({ longestFaultMs = 0 }) => longestFaultMs)!.longestFaultMs,
     findings: [...byCause.values()],
     ...(otherHarms.length > 0 && { otherHarms }),
-    coverage: shards.map(({ coverage }) => coverage).reduce(addCoverage),
+    coverage,
     ...noteFields(shards.flatMap(notesOf)),
   };
 }

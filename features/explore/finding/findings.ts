@@ -69,6 +69,10 @@ export class FindingCollector {
     }));
   }
 
+  isAccepted(diagnosis: StormDiagnosis): boolean {
+    return this.findingOf(diagnosis, 0).accepted !== undefined;
+  }
+
   /** Adds a failed storm to its group. Returns the group only if it is new. */
   async add(diagnosis: StormDiagnosis, number: number): Promise<FindingGroup | undefined> {
     const known = this.groupOf(diagnosis);
@@ -162,7 +166,10 @@ export class FindingCollector {
     const subject = this.trials.subjects[storm.subject]!;
     const faults = stormFaults(storm);
     const variants = [...new Set(faults.map(describeFaultVariant))].sort();
-    const after = isExact || faults.length === 0 ? '' : `-after-${slugify(variants.join('-and-'))}`;
+    // Accepting an outage during a fault must not accept one after healing. Simulated causes keep their released names.
+    const when = subject.isReal && trial.phase === 'during-fault' ? 'during' : 'after';
+    const after =
+      isExact || faults.length === 0 ? '' : `-${when}-${slugify(variants.join('-and-'))}`;
     const others = this.groups.filter(
       (group) =>
         isExact && group.trial.symptom!.name === symptom && group.trial.symptom!.detail !== detail,
@@ -232,9 +239,10 @@ export function faultSteps(storm: Storm, failedPhase?: Phase): string[] {
     const { link } = fault;
     const isPlaced = link && storm.actions.find((action) => action.link === link) !== fault;
     const lastsUs = failedPhase === 'during-fault' ? 0 : lengthUs(fault, storm);
+    const isChecked = storm.actions.some(({ loss }) => loss);
     const details = compact([
       isPlaced && `at ${describeLink(link)}`,
-      lastsUs > 0 && `for ${formatDuration(lastsUs)}`,
+      lastsUs > 0 && `for ${isChecked ? 'at least ' : ''}${formatDuration(lastsUs)}`,
     ]);
     return formatAction(fault) + (details.length > 0 ? ` # ${details.join(', ')}` : '');
   });

@@ -40,7 +40,7 @@ export function rolesWithSpares(
 export function describeSpares(spares: readonly RoleWithSpare[]): string {
   const program = spares.find(({ isProgram }) => isProgram);
   if (program)
-    return `Quorate assumes that the service survives the loss of one of its ${program.daemons} ${program.role} members. If it is not meant to, list this cause under \`nemesis.accept\`.`;
+    return `Quorate assumes that the service survives the loss of one of its ${program.daemons} ${program.role} members.`;
   const shares = spares.map(
     ({ role, daemons, needs }) =>
       `${needs === 'one' ? 'one' : 'a majority'} of the ${daemons} ${role} daemons`,

@@ -7,6 +7,7 @@ import type { ScenarioUnderTest } from '../subject.ts';
 import { obeysRules } from './budget.ts';
 import { hitsLeader } from './fault-generator.ts';
 import { drawFailovers, paceOf, untilFailover } from './pace.ts';
+import { SHORT_LIMIT_MICROS } from './scenario.ts';
 import { formatStormDuration, type Storm, type StormAction } from './storm.ts';
 import { mayHit } from './storm-random.ts';
 
@@ -48,25 +49,29 @@ export function withEndingAfter(
   storm: Storm,
   subject: ScenarioUnderTest,
 ): Storm {
-  const actions = withCheckDuring(loss, storm.actions.at(-1)!, storm, subject);
+  const [fault, wait] = storm.actions.slice(-2) as [StormAction, StormAction];
+  const untilFault = { ...storm, actions: storm.actions.slice(0, -1) };
+  const isShort = subject.nemesis.within < SHORT_LIMIT_MICROS;
+  const first = withCheckDuring(isShort ? loss : undefined, fault, untilFault, subject);
+  const actions = withCheckDuring(loss, wait, { ...storm, actions: [...first, wait] }, subject);
   const { answerMs, failoverMs } = paceOf(subject);
   if (answerMs === undefined) return { ...storm, actions, paced: {} };
   const repairMs = Math.max(timeForAnswersMs(answerMs), Math.ceil(failoverMs / 200) * 100);
   return { ...storm, actions, paced: { repair: formatStormDuration(repairMs) } };
 }
 
-/** Replaces the last step by `wait` and a check of the service, if there is a loss and something to check. */
+/** Replaces the last step by `last` and a check of the service since then, if there is a loss and something to check. */
 function withCheckDuring(
   loss: StormAction | undefined,
-  wait: StormAction,
+  last: StormAction,
   { actions }: Storm,
   subject: ScenarioUnderTest,
 ): readonly StormAction[] {
   if (!loss || (!subject.isWhole && paceOf(subject).answerMs === undefined)) return actions;
-  const since = unusedName(`wait-${actions.length}`, subject.takenNames);
+  const since = unusedName(`${last.kind ?? 'wait'}-${actions.length}`, subject.takenNames);
   return [
     ...actions.slice(0, -1),
-    { step: { ...wait.step, as: since } },
+    { ...last, step: { ...last.step, as: since } },
     { step: { name: CHECK_NAMES['during-fault'], since }, loss, phase: 'during-fault' },
   ];
 }

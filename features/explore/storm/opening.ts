@@ -22,7 +22,7 @@ import {
   stormFaults,
   untimed,
 } from './storm.ts';
-import { mayHit, type TargetRole } from './storm-random.ts';
+import type { PreferredTarget, TargetRole } from './storm-random.ts';
 
 /** A member that is cut off from its peers still has its clients, so it can do the most harm. */
 const SINGLE_FAULTS = ['partition', 'pause', 'kill'];
@@ -46,11 +46,18 @@ interface Member {
   readonly state: string | undefined;
 }
 
+interface NamedFault {
+  readonly fault: StormAction;
+  readonly opening: string;
+}
+
 /** The seed decides only the details, such as which follower is hit. Storms that the rules forbid are left out. */
 export function listOpening(context: OpeningContext): OpeningStorm[] {
-  const { subject } = context;
+  const { subject, random } = context;
   const singles = membersOf(subject).flatMap((member) =>
-    SINGLE_FAULTS.flatMap((kind) => singleFault(kind, member, context) ?? []),
+    SINGLE_FAULTS.flatMap((kind) => drawFaults(kind, member, subject, random)).map((fault) =>
+      singleFault(fault, context),
+    ),
   );
   const all = [...singles, ...rounds(context), ...outagesAtEvents(context)];
   const allowed = all.filter((storm) => obeysRules(storm, subject));
@@ -69,48 +76,53 @@ function membersOf({ own, targets }: ScenarioUnderTest): Member[] {
 }
 
 function singleFault(
-  kind: string,
-  member: Member,
-  { subject, random, baseStorm }: OpeningContext,
-): OpeningStorm | undefined {
-  const fault = drawFault(kind, member, subject, random);
-  if (!fault) return undefined;
+  { fault, opening }: NamedFault,
+  { subject, baseStorm }: OpeningContext,
+): OpeningStorm {
   const base = baseStorm();
   const wait = createWaitAction(singleFaultMs(subject));
   const storm = { ...base, actions: [...base.actions, fault, wait] };
   // After a fault in the user's timeline, the service may have no member to spare.
   const loss = stormFaults(base).length === 0 ? survivableLoss(fault, subject) : undefined;
-  const state = fault.victims![0]!.selectedBy?.state;
-  const opening = OPENING_NAMES.singleFault(kind, state, member.target.role);
   // A real member can crash some time after its restart, and the other storms end too soon to see that.
   const watch = subject.isReal &&
-    kind === 'kill' && { paced: { repair: formatDuration(SHORT_WATCH_US) } };
+    fault.kind === 'kill' && { paced: { repair: formatDuration(SHORT_WATCH_US) } };
   return { ...withEndingAfter(loss, storm, subject), ...watch, opening };
 }
 
-function drawFault(
+/** Returns one fault, or one for each allowed host if the members differ and no state may select among them. */
+function drawFaults(
   kind: string,
   { target, state }: Member,
   subject: ScenarioUnderTest,
   random: RandomStream,
-): StormAction | undefined {
+): NamedFault[] {
   const { generator, targets } = subject;
+  const { role, hosts, leads, settledStates } = target;
   const peers = hostsWithRole(subject, () => true);
   const isCut = kind === 'partition';
-  if (!generator.kinds.includes(kind) || (isCut && peers.length < 2)) return undefined;
-  const { role, hosts } = target;
-  // A state could select a spared host, or cut off that of the clients. A named host then stands for the role.
-  const isByState =
-    state !== undefined && (!isCut || hosts.every((host) => targets.hosts.includes(host)));
-  const byHost = random.shuffle(hosts).map((host) => ({ role, host }));
-  for (const preferred of [...(isByState ? [{ role, state }] : []), ...byHost]) {
+  if (!generator.kinds.includes(kind) || (isCut && peers.length < 2)) return [];
+  const draw = (preferred: PreferredTarget, opening: string): NamedFault[] => {
     const fault = generator.fault(kind, random, preferred, (dice) =>
       isCut ? { between: [dice.host(), peers] } : dice.process(),
     );
-    if (fault && mayHit(fault.victims![0]!, target) && obeysRules({ actions: [fault] }, subject))
-      return untimed(fault);
+    return fault && obeysRules({ actions: [fault] }, subject)
+      ? [{ fault: untimed(fault), opening }]
+      : [];
+  };
+  // The host of the clients must not be cut off.
+  const allowed = hosts.filter((host) => !isCut || targets.hosts.includes(host));
+  if (state !== undefined && allowed.length === hosts.length) {
+    const byState = draw({ role, state }, OPENING_NAMES.singleFault(kind, state, role));
+    if (byState.length > 0) return byState;
   }
-  return undefined;
+  const name = OPENING_NAMES.singleFault(kind, undefined, role);
+  if (leads !== undefined || settledStates.length > 1)
+    return allowed.flatMap((host) => draw({ role, host }, OPENING_NAMES.onHost(name, host)));
+  return random
+    .shuffle(allowed)
+    .flatMap((host) => draw({ role, host }, name))
+    .slice(0, 1);
 }
 
 /** A partition leaves the member with its clients. A plugin's need not turn to another, but those of a real program do. */

@@ -17,7 +17,7 @@ const RECOVERIES = {
   'after-healing': { after: 'repair', cluster: 'whole', handles: ['healed', 'back'] },
 } as const;
 /** The wait before the check of a recovery would use up a shorter limit, which is thus checked first, on its own. */
-const SHORT_LIMIT_MICROS = 120e6;
+export const SHORT_LIMIT_MICROS = 120e6;
 
 /** Returns the storm's scenario, without `cluster`. Its timeline begins with one step for each action. */
 export function stormToScenario(

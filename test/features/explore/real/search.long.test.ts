@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, test } from 'vitest';
 import type { Exploration } from '../../../../features/explore/exploration.ts';
+import { combineShardExplorations } from '../../../../features/explore/merge.ts';
 import { start } from '../../../support/cli.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-real-search-'));
@@ -150,6 +151,10 @@ test.concurrent("a timeline's faults are healed, and each cell needs a storm", a
   const report = await here.explore('a.yaml', '--allow-commands', '--runs', '1');
   expect(report).toMatchObject({ code: 1, storms: 1, failed: 0 });
   expect(report.untested).toContain('scenario 2');
+  const shard = { ...report, passed: true, untested: undefined };
+  const other = { ...shard, coverage: { ...shard.coverage, scenarios: { 2: 1 } } };
+  expect(combineShardExplorations([shard, shard]).passed).toBe(false);
+  expect(combineShardExplorations([shard, other]).passed).toBe(true);
 });
 
 test.concurrent('a missed limit on a frozen machine is inconclusive', async ({ expect }) => {

@@ -83,6 +83,22 @@ test('with --runs, built-in roles get the opening only on request', async () => 
   expect(coverage.opening).toMatchObject({ 'kill of follower QuorumPeerMain': 1 });
 });
 
+test('if a state could select a spared host, each other host is hit', async () => {
+  const here = explorer({ 'a.yaml': ensemble('nemesis: { kinds: kill, spare: m1 }') });
+  const { coverage } = await here.explore('a.yaml', '--runs', '2', '--opening');
+  expect(coverage.opening).toEqual({
+    'kill of QuorumPeerMain on m2': 1,
+    'kill of QuorumPeerMain on m3': 1,
+  });
+});
+
+test('a short `within` counts from the fault', async () => {
+  const rules = 'nemesis: { kinds: pause, within: 8s }';
+  const here = explorer({ 'a.yaml': ensemble(rules).replace('every: 5s', 'every: 1s') });
+  const { findings } = await here.explore('a.yaml', '--runs', '1', '--opening');
+  expect(findings).toMatchObject([{ title: expect.stringContaining('during a fault') }]);
+});
+
 test('shrinking replaces two pauses that are both needed by a longer one', async () => {
   expect((await driftTrial(...pause('b', 8))).trial.symptom).toBeUndefined();
   // Without its `heal`, the first pause would last long enough by itself.
