@@ -44,7 +44,7 @@ for entry in * .[!.]*; do
   mkdir "/dev/shm/$entry"
   mount --no-canonicalize --rbind "./$entry" "/dev/shm/$entry" 2>/dev/null || true
 done
-find . -maxdepth 1 -type f -size -1024k -exec cp {} /dev/shm \\; 2>/dev/null || true
+find . -maxdepth 1 -type f -size -1024k -exec cp -t /dev/shm {} + 2>/dev/null || true
 cd /`;
 
 /**
