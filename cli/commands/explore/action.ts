@@ -99,8 +99,11 @@ export async function exploreCommand(
       performance.now() - begun > (flags.for ?? Infinity) / 1_000,
   };
   const { isGuided, hasOpening, vary } = options;
-  const settings = [seed, runs, isGuided, hasOpening, vary, flags.param, flags.software];
-  const id = new InputFingerprints().ofShards(loaded, settings);
+  const settings = [seed, runs, isGuided, vary, flags.param, flags.software];
+  const id = new InputFingerprints().ofShards(
+    loaded,
+    hasOpening ? [...settings, 'opening'] : settings,
+  );
   const progress = new Progress(shard || runs === Infinity ? undefined : runs);
   const runner = isReal ? new RealTrialRunner(pool, folder) : new TrialRunner(pool, folder);
   try {
