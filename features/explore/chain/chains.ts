@@ -73,16 +73,15 @@ export class Chains {
     }
   }
 
-  /** Returns undefined if no route allows the combination whose turn it is. `isSimple` asks for the fewest faults. */
-  next(random: RandomStream, isSimple = false): Storm | undefined {
-    const isDeep = ++this.drawn % DEEP_EVERY === 0 && !isSimple;
+  /** Returns undefined if no route allows the combination whose turn it is. */
+  next(random: RandomStream): Storm | undefined {
+    const isDeep = ++this.drawn % DEEP_EVERY === 0;
     const counts = this.draws[isDeep ? 'deep' : 'sweep'];
     const draws = (key: string) => counts.get(key) ?? 0;
     const count = (key: string) => counts.set(key, draws(key) + 1);
     const [combination] = ranked([...this.combinations.values()], random, (one) => [
       ...turnKeys(one).map(draws),
       Number(isAnswerToRead(one.point)),
-      isSimple ? one.depth : 0,
       draws(pointName(one.point)),
       isDeep ? 0 : one.depth,
     ]);

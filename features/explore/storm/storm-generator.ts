@@ -56,8 +56,6 @@ const MAX_REPEATS = 4;
 const CHAIN_TURN = { every: 4, at: 2 };
 /** One storm in so many is a round: more if the service stands alone, since it then has few kinds of points. */
 const ROUND_EVERY = { alone: 2, withStorage: 4 };
-/** A service with storage has hundreds of single faults at points. They get this many storms after the opening. */
-const SIMPLE_STORMS = 64;
 /** One round in so many begins after an uptime, which multiplies its cost. No chain builds on it. */
 const UPTIME_EVERY = 20;
 const CALM_MS = 30_000;
@@ -77,7 +75,6 @@ export class StormGenerator {
   private readonly commandsLeft: string[];
   private drawn = 0;
   private drawnRounds = 0;
-  private hasOpened = false;
 
   constructor(private readonly subject: ScenarioUnderTest) {
     this.chains = new Chains(subject);
@@ -99,7 +96,6 @@ export class StormGenerator {
   /** Lists the storms that come first. */
   opening(calm: OpeningContext['calm'], random: RandomStream): OpeningStorm[] {
     const { subject } = this;
-    this.hasOpened = true;
     const baseStorm = () => {
       const base = this.baseStorm(random);
       return subject.own ? warmedUp(base, subject.own) : base;
@@ -178,10 +174,8 @@ export class StormGenerator {
     const isLong = !own && number % CHAIN_TURN.every !== CHAIN_TURN.at;
     if (isLong && generator.kinds.length > 0) return undefined;
     const hasStorage = own?.roles.some(({ use }) => use.systems.length > 1);
-    const isSimple = hasStorage && this.hasOpened && number <= SIMPLE_STORMS;
-    const mayBeRound = !isSimple || this.commandsLeft.length > 0;
-    const isRound = mayBeRound && number % ROUND_EVERY[hasStorage ? 'withStorage' : 'alone'] === 1;
-    const [round, chain] = [() => this.round(random), () => this.chains.next(random, isSimple)];
+    const isRound = number % ROUND_EVERY[hasStorage ? 'withStorage' : 'alone'] === 1;
+    const [round, chain] = [() => this.round(random), () => this.chains.next(random)];
     for (const draw of isRound ? [round, chain] : [chain, round]) {
       for (let draws = 0; draws < MAX_DRAWS; draws++) {
         const storm = draw();
