@@ -16,6 +16,8 @@ export interface Pod {
   readonly statefulSet?: {
     readonly name: string;
     readonly ordinal: number;
+    /** The ordinal of the first pod, from `spec.ordinals.start`. */
+    readonly firstOrdinal: number;
     readonly minReadyMs: number;
   };
   readonly workload: Workload;

@@ -37,6 +37,7 @@ export function readPod(
   const statefulSet = {
     name: nameOf(owner),
     ordinal: Number(name.split('-').at(-1)),
+    firstOrdinal: firstOrdinalOf(owner),
     minReadyMs: millisOf(owner.get('spec', 'minReadySeconds'), 0),
   };
   const isEphemeral = (volume: DocumentNode) => EPHEMERAL_VOLUMES.some((type) => volume.has(type));
@@ -62,6 +63,10 @@ export function readPod(
     ...(readiness && { readiness }),
     ...(policy !== 'Never' && { restart }),
   };
+}
+
+export function firstOrdinalOf(statefulSet: DocumentNode): number {
+  return Number(statefulSet.get('spec', 'ordinals', 'start').text) || 0;
 }
 
 function updateOf(owner: DocumentNode, spec: DocumentNode): Omit<Workload, 'probes'> {

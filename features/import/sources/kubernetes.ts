@@ -40,7 +40,7 @@ import {
   shareNamespace,
   storeEntriesToVariables,
 } from './kubernetes-pod.ts';
-import { readPod } from './kubernetes-restart.ts';
+import { firstOrdinalOf, readPod } from './kubernetes-restart.ts';
 import { assume } from './wordings.ts';
 
 const WORKLOADS = [
@@ -285,8 +285,7 @@ function podNames(owner: DocumentNode, pod: DocumentNode, ofKind: OfKind): strin
   const replicas = Number(owner.get('spec', 'replicas').text ?? 1);
   const minReplicas = Number(scaler?.get('spec', 'minReplicas').text ?? 0);
   const count = kind === 'DaemonSet' ? DEFAULT_GROUP_SIZE : Math.max(replicas, minReplicas);
-  if (kind === 'StatefulSet')
-    return replicaNames(name, count, Number(owner.get('spec', 'ordinals', 'start').text) || 0);
+  if (kind === 'StatefulSet') return replicaNames(name, count, firstOrdinalOf(owner));
   return count === 1 ? [pod.get('hostname').text ?? name] : replicaNames(name, count, 1);
 }
 

@@ -138,8 +138,8 @@ export function typedInPod(
     };
   if (!statefulSet)
     return { hosts: [], note: `Scale ${objectOf(workload)} ${starts ? 'up' : 'down'} by one.` };
-  // With ordinals from 0, pod N exists when there are N + 1 replicas, and is gone when there are N.
-  const replicas = statefulSet.ordinal + Number(starts);
+  // A pod with N pods before it exists when there are N + 1 replicas, and is gone when there are N.
+  const replicas = statefulSet.ordinal - statefulSet.firstOrdinal + Number(starts);
   return { hosts: [], run: `${cli(workload)} scale ${objectOf(workload)} --replicas=${replicas}` };
 }
 
