@@ -1,7 +1,7 @@
 /** Injects one fault in each intermediate state of a rollout, then halts the rollout, as an operator would. */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
-import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
+import { masterRoleQuorums, voteOf } from '../../../core/scenario/single-points.ts';
 import { ROW_NAMES, TRIAL_NAMES } from '../../trials/identifiers.ts';
 import type { DaemonSpan } from '../../trials/measurements.ts';
 import { servicesWithFailedClients, type TestedService } from '../../trials/services.ts';
@@ -113,13 +113,22 @@ function roleChangedIn(
   return roles.sorted(intersectDaemons(changed, daemons))[0]?.role;
 }
 
-/** Returns the running daemons of the role in the same redundancy group as `host`, the leader first. */
+/** Whether the daemon has no vote, either before or after the change. */
+function isObserver({ subject, roles }: RehearsalContext, { host, role }: TrialDaemon): boolean {
+  const votes = [...subject.cluster.model.hosts, ...subject.target.hosts]
+    .filter((plan) => plan.name === host && plan.roles.includes(role))
+    .map((plan) => voteOf(plan, role, roles.registry.plugins));
+  return votes.length > 0 && votes.every(({ weight }) => weight === 0);
+}
+
+/** Returns the running daemons of the role in the redundancy group of `host`: the leader first, and observers last. */
 function peersOf(
-  { subject, roles }: RehearsalContext,
+  context: RehearsalContext,
   role: string,
   host: string | undefined,
   running: readonly DaemonSpan[],
 ) {
+  const { subject, roles } = context;
   const groupOf = (name: string) => {
     const plan = [...subject.target.hosts, ...subject.cluster.model.hosts].find(
       (candidate) => candidate.name === name && candidate.roles.includes(role),
@@ -129,6 +138,7 @@ function peersOf(
   return running
     .filter((daemon) => daemon.role === role && daemon.host !== subject.client)
     .filter((daemon) => host === undefined || groupOf(daemon.host) === groupOf(host))
+    .toSorted((a, b) => Number(isObserver(context, a)) - Number(isObserver(context, b)))
     .toSorted((a, b) => Number(b.standing === 'leads') - Number(a.standing === 'leads'));
 }
 
@@ -162,11 +172,11 @@ export class FaultTrials {
     const script = { name, plan, ...failing, isTolerant: true };
     const { limitMs } = context;
     const needs = masterRoleQuorums(context.roles.registry.plugins).get(lost.role);
-    const left = running.filter(
-      ({ role, host }) => role === lost.role && host !== lost.host,
-    ).length;
-    // The quorum consists of the daemons that are left, the lost one, and the one that the step has stopped, if any.
-    const losesMajority = needs === 'majority' && left <= (left + (down ? 2 : 1)) / 2;
+    const countVoters = (daemons: readonly TrialDaemon[]) =>
+      daemons.filter((daemon) => daemon.role === lost.role && !isObserver(context, daemon)).length;
+    const left = countVoters(running.filter(({ host }) => host !== lost.host));
+    const missing = countVoters(down ? [lost, down] : [lost]);
+    const losesMajority = needs === 'majority' && left <= missing;
     const repair = [
       { wait: formatMillis(limitMs) },
       ...(isWholeHost ? [{ heal: 'all' }] : []),

@@ -41,6 +41,14 @@ describe('the failures that are tried', () => {
     ]);
   });
 
+  test('hit a voter rather than an observer while the leader is down', async () => {
+    const steps = [restart('k3', 'Keeper')];
+    const lives: Life[] = [['o1 Keeper'], ...KEEPERS];
+    expect(await described('o1 k1 k2 k3', undefined, { steps }, lives)).toEqual([
+      '1: k1 without k3',
+    ]);
+  });
+
   test('stay in the group of the daemon that is down', async () => {
     const lives: Life[] = [['d1 Desk', 0, undefined, 'leads'], ['e1 Desk'], ['e2 Desk']];
     const steps = [restart('e1', 'Desk'), { ...planSteps(1)[0]!, role: 'Desk' }];
@@ -116,10 +124,14 @@ describe('a failure in a step', () => {
     scripts: { old?: Scripted; held?: Scripted; repaired?: Scripted },
     more: object = {},
   ) {
-    const { context, scenarios } = office('k1 k2 k3 k4 k5 d1', undefined, ({ name, subject }) => {
-      const kind = subject === 'old' ? 'old' : name.endsWith('repaired') ? 'repaired' : 'held';
-      return scripts[kind] ?? {};
-    });
+    const { context, scenarios } = office(
+      'k1 k2 k3 k4 k5 o1 o2 d1',
+      undefined,
+      ({ name, subject }) => {
+        const kind = subject === 'old' ? 'old' : name.endsWith('repaired') ? 'repaired' : 'held';
+        return scripts[kind] ?? {};
+      },
+    );
     const trials = new FaultTrials(context, { steps: [] });
     const run = () => trials.run({ ...INJECTION, ...more });
     return { fault: await run(), scenarios, run };
@@ -206,6 +218,8 @@ describe('a failure in a step', () => {
     ['Keeper', 'k2 k3 k4 k5', 'k1', false],
     ['Keeper', 'k2 k3', '', true],
     ['Keeper', 'k2 k3 k4', '', false],
+    ['Keeper', 'k2 k3 o1 o2', 'k1', true],
+    ['Keeper', 'k1 k2 k3', 'o1', false],
     ['Desk', 'k2', 'k1', false],
   ])(
     'of a %s, of which %s run and %j is down, ends its quorum: %s',

@@ -65,6 +65,7 @@ const PLUGIN = {
   service: {
     name: 'Desks',
     masters: { Keeper: 'majority', Desk: 'one' },
+    voteOf: ({ name }: { name: string }) => ({ weight: name.startsWith('o') ? 0 : 1 }),
     workload: () => ({ workload: 'desk/calls' }),
   },
 };
@@ -77,9 +78,18 @@ const REGISTRY = {
   failureModes: new Map(),
 };
 
-/** The first letter of a host says what it runs. The desks of `d…` and of `e…` are two groups. */
+/**
+ * The first letter of a host says what it runs. The desks of `d…` and of `e…` are two groups, and the keepers of `o…`
+ * are observers.
+ */
 function hostsOf(names: string) {
-  const roles: Record<string, string> = { k: 'Keeper', d: 'Desk', e: 'Desk', w: 'Clerk' };
+  const roles: Record<string, string> = {
+    k: 'Keeper',
+    o: 'Keeper',
+    d: 'Desk',
+    e: 'Desk',
+    w: 'Clerk',
+  };
   return names.split(' ').map((name) => ({ name, roles: [roles[name[0]!]], conf: {} }));
 }
 
