@@ -32,17 +32,9 @@ import type {
   Verdict,
 } from '../engine/protocol.ts';
 import { EngineConnection } from './connect.ts';
+import type { Run } from './finished-run.ts';
 import { isSameRun, selectionOf } from './reported-runs.ts';
 import { Store } from './store.ts';
-
-export interface Run extends ScenarioLocation {
-  readonly seed: number;
-  readonly result: ScenarioResult;
-  /** Undefined if the chart was dropped to save memory. Running the scenario again recreates it. */
-  readonly chart: RunChart | undefined;
-  /** The id of the run in the engine. Undefined for a run that is embedded in a report. */
-  readonly engineId?: number;
-}
 
 export type ChartedRun = Run & { readonly chart: RunChart };
 

@@ -2,10 +2,10 @@
 
 import { type Distribution, distributions } from '../../../core/scenario/over-seeds.ts';
 import { toFragment } from '../address.ts';
+import type { Run } from '../finished-run.ts';
 import { t, translateField, translateTerm } from '../language/language.ts';
 import { TableHead } from '../parts/table-head.tsx';
 import { seedLabel } from '../run/seed-label.ts';
-import type { Run } from '../workspace.ts';
 import { histogram } from './histogram.ts';
 
 const BINS = 40;

@@ -4,8 +4,8 @@ import { groupBy } from '../../../core/base/util/lists.ts';
 import type { Course, ScenarioLocation } from '../../../core/report/web/embedded.ts';
 import type { ScenarioInfo } from '../../engine/protocol.ts';
 import { displayName, findLessonByFile } from '../course/lessons.ts';
+import type { Run } from '../finished-run.ts';
 import { t } from '../language/language.ts';
-import type { Run } from '../workspace.ts';
 
 export interface OverviewEntry extends ScenarioLocation {
   readonly name: string;

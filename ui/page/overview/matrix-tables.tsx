@@ -7,10 +7,10 @@ import {
   matrixTables,
 } from '../../../core/report/summary/matrix.ts';
 import { toFragment } from '../address.ts';
+import type { Run } from '../finished-run.ts';
 import { t, translate, translateTerm } from '../language/language.ts';
 import { Paragraph } from '../parts/inline-markup.tsx';
 import { TableHead } from '../parts/table-head.tsx';
-import type { Run } from '../workspace.ts';
 
 export function MatrixTables({ runs }: { runs: readonly Run[] }) {
   const results = runs.toSorted((a, b) => a.index - b.index).map(({ result }) => result);

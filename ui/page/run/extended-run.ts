@@ -2,7 +2,8 @@
 
 import type { RunChart } from '../../../core/scenario/chart.ts';
 import type { SelectedEvent } from '../chart/picking.ts';
-import type { Run, Workspace } from '../workspace.ts';
+import type { Run } from '../finished-run.ts';
+import type { Workspace } from '../workspace.ts';
 
 export interface ExtendedRun {
   /** The run with the longer limit. */

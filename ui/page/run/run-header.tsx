@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { SHORT_HASH_LENGTH } from '../../../core/report/outcome.ts';
 import { toFragment } from '../address.ts';
 import { findLessonByFile, lessonAfter, lessonLink } from '../course/lessons.ts';
+import type { Run } from '../finished-run.ts';
 import { language, t } from '../language/language.ts';
 import { Badge } from '../parts/badge.tsx';
 import { copyToClipboard } from '../parts/copy.ts';
@@ -11,7 +12,7 @@ import { useLoaded, useStore } from '../parts/hooks.ts';
 import { SubstitutedReleases } from '../parts/substituted-releases.tsx';
 import { Title } from '../parts/title.tsx';
 import { canShare, createShareLink } from '../sharing.ts';
-import type { Run, Workspace } from '../workspace.ts';
+import type { Workspace } from '../workspace.ts';
 import { seedLabel } from './seed-label.ts';
 
 interface RunHeaderProps {

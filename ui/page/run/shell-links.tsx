@@ -2,8 +2,8 @@
 
 import type { Failure } from '../../../core/scenario/result.ts';
 import { toFragment } from '../address.ts';
+import type { Run } from '../finished-run.ts';
 import { t } from '../language/language.ts';
-import type { Run } from '../workspace.ts';
 
 export function ShellLinks({ run, failure }: { run: Run; failure: Failure }) {
   const { file, index, seed } = run;

@@ -1,8 +1,9 @@
 /** A run that was skipped or aborted. It has a result, but no hosts or events to show. */
 
+import type { Run } from '../finished-run.ts';
 import { translateField } from '../language/language.ts';
 import { Paragraph } from '../parts/inline-markup.tsx';
-import type { Run, Workspace } from '../workspace.ts';
+import type { Workspace } from '../workspace.ts';
 import { RunHeader } from './run-header.tsx';
 
 export function TracelessRun({ workspace, run }: { workspace: Workspace; run: Run }) {
