@@ -61,7 +61,7 @@ export function groupEntries(entries: readonly OverviewEntry[], filter: string):
     return words.every((word) => text.includes(word));
   });
   const failed = found.filter(({ runs }) => runs.some(({ result }) => !result.passed));
-  const skipped = found.filter(({ runs }) => runs[0]?.result.skipped !== undefined);
+  const skipped = found.filter(isSkipped);
   const passed = found.filter(
     (entry) => entry.runs.length > 0 && !failed.includes(entry) && !skipped.includes(entry),
   );
@@ -76,6 +76,10 @@ export function groupEntries(entries: readonly OverviewEntry[], filter: string):
     { title: t('Passed'), entries: passed },
   ];
   return groups.filter(({ entries }) => entries.length > 0);
+}
+
+function isSkipped({ runs }: OverviewEntry): boolean {
+  return runs[0]?.result.skipped !== undefined;
 }
 
 function byFolder(entries: readonly OverviewEntry[]): EntryGroup[] {
@@ -95,6 +99,12 @@ export function summarizeEntries(entries: readonly OverviewEntry[]): string {
   const failed = finished.filter(({ runs }) => runs.some(({ result }) => !result.passed));
   const all = finished.length || entries.filter(({ kind }) => kind !== 'cluster').length;
   if (finished.length === 0) return t(all === 1 ? '1 scenario' : '{all} scenarios', { all });
+  const skipped = finished.filter(isSkipped).length;
+  if (skipped > 0 && failed.length === 0) {
+    if (all === 1) return t('The scenario was skipped');
+    const passed = all - skipped;
+    return t('{passed} of {all} scenarios passed, {skipped} skipped', { passed, all, skipped });
+  }
   if (all === 1) return t(failed.length > 0 ? 'The scenario failed' : 'The scenario passed');
   const text =
     failed.length > 0 ? '{failed} of {all} scenarios failed' : 'All {all} scenarios passed';

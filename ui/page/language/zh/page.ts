@@ -66,6 +66,9 @@ export const PAGE = {
   '{all} scenarios': '{all} 个场景',
   'The scenario failed': '场景失败',
   'The scenario passed': '场景通过',
+  'The scenario was skipped': '场景已跳过',
+  '{passed} of {all} scenarios passed, {skipped} skipped':
+    '{all} 个场景中有 {passed} 个通过，{skipped} 个已跳过',
   '{failed} of {all} scenarios failed': '{all} 个场景中有 {failed} 个失败',
   'All {all} scenarios passed': '{all} 个场景全部通过',
   Failed: '失败',
