@@ -13,7 +13,8 @@ import { Icon } from '../parts/icon.tsx';
 import { InlineMarkup, Paragraph } from '../parts/inline-markup.tsx';
 import { useDocumentTitle } from '../parts/title.tsx';
 import type { Workspace } from '../workspace.ts';
-import { type Lesson, lessonLink, lessonStatus, listLessons } from './lessons.ts';
+import { type Lesson, lessonLink, listLessons } from './lessons.ts';
+import { lessonStatus } from './progress.ts';
 
 const isDone = (lesson: Lesson) => lessonStatus(lesson) === 'done';
 

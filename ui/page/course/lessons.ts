@@ -1,9 +1,8 @@
-/** The lessons of a course: their order, their links, and the student's progress in each. */
+/** The lessons of a course: their order and their links. */
 
 import type { Course, CourseLesson } from '../../../core/report/web/embedded.ts';
 import type { ScenarioInfo } from '../../engine/protocol.ts';
 import { type Address, toFragment } from '../address.ts';
-import { loadWork } from '../lab/saved-work.ts';
 import { language } from '../language/language.ts';
 
 export interface Lesson extends CourseLesson {
@@ -11,8 +10,6 @@ export interface Lesson extends CourseLesson {
   readonly chapter: number;
   readonly number: number;
 }
-
-export type LessonStatus = 'new' | 'begun' | 'done';
 
 export function listLessons(course: Course | undefined): Lesson[] {
   return (course?.chapters ?? []).flatMap(({ lessons }, chapter) =>
@@ -47,13 +44,4 @@ export function lessonLink(lesson: Lesson): string {
   return toFragment(
     kind === 'exercise' ? { screen: 'lesson', chapter, number } : lessonAddress(lesson),
   );
-}
-
-export function lessonStatus(lesson: Lesson): LessonStatus {
-  const { steps, hints, isDone, draft } = loadWork(lessonAddress(lesson));
-  // Progress saved by older versions marks a lesson as done once its run was watched. That still counts.
-  const isWatched = loadWork({ screen: 'run', file: lesson.file, index: 0 }).isDone;
-  // A lesson that is just a cluster file has no goal, so any typed step completes it.
-  if (isDone || isWatched || (lesson.kind === 'cluster' && steps.length > 0)) return 'done';
-  return steps.length > 0 || hints > 0 || draft ? 'begun' : 'new';
 }
