@@ -75,9 +75,10 @@ export function listRolloutFaults(
     ) => {
       const running = subtractDaemons(all, down ? [down] : []);
       const peers = peersOf(context, role, down?.host, running);
-      // While a quorum's membership changes, its members are not interchangeable, so try the loss of each.
-      const tried =
-        masters.get(role) === 'majority' && changing.includes(role) ? peers : peers.slice(0, 1);
+      // While a quorum's members or votes change, its members are not interchangeable, so try the loss of each.
+      const isChanging =
+        changing.includes(role) || peers.some((peer) => new Set(weightsOf(context, peer)).size > 1);
+      const tried = masters.get(role) === 'majority' && isChanging ? peers : peers.slice(0, 1);
       return tried.map(({ host }) => ({
         step: number,
         down,
@@ -113,12 +114,17 @@ function roleChangedIn(
   return roles.sorted(intersectDaemons(changed, daemons))[0]?.role;
 }
 
-/** Whether the daemon has no vote, either before or after the change. */
-function isObserver({ subject, roles }: RehearsalContext, { host, role }: TrialDaemon): boolean {
-  const votes = [...subject.cluster.model.hosts, ...subject.target.hosts]
+/** Returns the weight of the daemon's vote in each of OLD and NEW that has the daemon. */
+function weightsOf({ subject, roles }: RehearsalContext, { host, role }: TrialDaemon): number[] {
+  return [...subject.cluster.model.hosts, ...subject.target.hosts]
     .filter((plan) => plan.name === host && plan.roles.includes(role))
-    .map((plan) => voteOf(plan, role, roles.registry.plugins));
-  return votes.length > 0 && votes.every(({ weight }) => weight === 0);
+    .map((plan) => voteOf(plan, role, roles.registry.plugins).weight);
+}
+
+/** Whether the daemon has no vote throughout the change. */
+function isObserver(context: RehearsalContext, daemon: TrialDaemon): boolean {
+  const weights = weightsOf(context, daemon);
+  return weights.length > 0 && weights.every((weight) => weight === 0);
 }
 
 /** Returns the running daemons of the role in the redundancy group of `host`: the leader first, and observers last. */

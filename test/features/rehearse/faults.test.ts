@@ -49,6 +49,17 @@ describe('the failures that are tried', () => {
     ]);
   });
 
+  test('hit each member while one of them gains or loses its vote', async () => {
+    const plan = { steps: [restart('k3', 'Keeper')] };
+    const { context } = office('k1 k2 k3', 'k1 k2 k3', () => ({ lives: KEEPERS }));
+    Object.assign(context.subject.target.hosts[0]!, { isObserver: true });
+    const trial = await runTrial(context, { name: 'the plan', ...plan });
+    expect(listRolloutFaults(context, plan, trial).map(({ lost }) => lost.host)).toEqual([
+      'k1',
+      'k2',
+    ]);
+  });
+
   test('stay in the group of the daemon that is down', async () => {
     const lives: Life[] = [['d1 Desk', 0, undefined, 'leads'], ['e1 Desk'], ['e2 Desk']];
     const steps = [restart('e1', 'Desk'), { ...planSteps(1)[0]!, role: 'Desk' }];

@@ -65,7 +65,7 @@ const PLUGIN = {
   service: {
     name: 'Desks',
     masters: { Keeper: 'majority', Desk: 'one' },
-    voteOf: ({ name }: { name: string }) => ({ weight: name.startsWith('o') ? 0 : 1 }),
+    voteOf: ({ isObserver }: { isObserver: boolean }) => ({ weight: isObserver ? 0 : 1 }),
     workload: () => ({ workload: 'desk/calls' }),
   },
 };
@@ -90,7 +90,12 @@ function hostsOf(names: string) {
     e: 'Desk',
     w: 'Clerk',
   };
-  return names.split(' ').map((name) => ({ name, roles: [roles[name[0]!]], conf: {} }));
+  return names.split(' ').map((name) => ({
+    name,
+    roles: [roles[name[0]!]],
+    conf: {},
+    isObserver: name.startsWith('o'),
+  }));
 }
 
 function chartOf({ lives = [], killed }: Scripted) {
