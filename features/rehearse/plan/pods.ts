@@ -6,7 +6,7 @@ import { UNUSED_VALUE } from '../../../core/plugin/keys/configuration-keys.ts';
 import { quoted } from '../../../core/plugin/values/shell-words.ts';
 import { changesBetween, type FilesByHost } from '../../changes/settings.ts';
 import { CHANGED_UNUSED_VALUE, type RolloutClusters } from '../../changes/subject.ts';
-import { type Pod, podReplacementFault, type Workload } from '../../import/index.ts';
+import { podReplacementFault, type Workload } from '../../import/index.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
 import { deployCommands, type EditPlace } from '../runbook/deploy-commands.ts';
 import type { OperatorLine, StepCommands } from './plan.ts';
@@ -120,9 +120,9 @@ function replaceCommands(host: string, workload: Workload, seconds: number): Ope
 export function typedInPod(
   typed: OperatorLine,
   { host, effect }: ShellCommand,
-  pod: Pod,
+  subject: RolloutClusters,
 ): OperatorLine {
-  const { workload, statefulSet } = pod;
+  const { workload, statefulSet } = subject.pods.get(host)!;
   const isService = workload.kind === 'service';
   if (effect?.is !== 'start' && effect?.is !== 'stop') {
     const through = isService
@@ -138,9 +138,24 @@ export function typedInPod(
     };
   if (!statefulSet)
     return { hosts: [], note: `Scale ${objectOf(workload)} ${starts ? 'up' : 'down'} by one.` };
+  // Scaling adds or removes the highest pod, which may be the wrong one if the range of ordinals moves.
+  if (changesFirstOrdinal(subject, workload)) {
+    const note = `${starts ? 'Add' : 'Remove'} the pod ${host} by hand. \`ordinals.start\` changes, so \`kubectl scale\` could stop other pods.`;
+    return { hosts: [], note };
+  }
   // A pod with N pods before it exists when there are N + 1 replicas, and is gone when there are N.
   const replicas = statefulSet.ordinal - statefulSet.firstOrdinal + Number(starts);
   return { hosts: [], run: `${cli(workload)} scale ${objectOf(workload)} --replicas=${replicas}` };
+}
+
+function changesFirstOrdinal(
+  { old, next }: RolloutClusters,
+  { name, namespace }: Workload,
+): boolean {
+  const firstOrdinals = [...old.pods.values(), ...(next?.pods.values() ?? [])]
+    .filter(({ workload }) => workload.name === name && workload.namespace === namespace)
+    .flatMap(({ statefulSet }) => statefulSet?.firstOrdinal ?? []);
+  return new Set(firstOrdinals).size > 1;
 }
 
 /** The simulation edits the files that the images would write. The operator deploys the user's changed files. */

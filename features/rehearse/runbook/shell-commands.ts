@@ -27,9 +27,12 @@ export function commandsOf(
 ): StepCommands {
   const typed = planned.map((command): OperatorLine => {
     const onHost = typedOf(command, roles);
-    const pod = subject.pods.get(command.host);
-    if (pod)
-      return typedInPod({ ...onHost, run: withHelpers(command.run, roles.helpers) }, command, pod);
+    if (subject.pods.has(command.host))
+      return typedInPod(
+        { ...onHost, run: withHelpers(command.run, roles.helpers) },
+        command,
+        subject,
+      );
     if (worker === undefined) return onHost;
     const loop = { from: roles.adminHost, names: [worker], alike: hostsLike(subject, [worker]) };
     return inLoop(onHost, worker, { ...loop, isOnEach: command.host === worker });

@@ -1,18 +1,32 @@
 import { expect, test } from 'vitest';
-import { typedInPod } from '../../../features/rehearse/plan/pods.ts';
-import { imported } from '../import/support.ts';
-import { statefulSet } from './planned.ts';
+import { planned, statefulSet } from './planned.ts';
 
-test.each([0, 1, 5])(
-  'scaling adds or removes the third pod if ordinals start at %i',
-  async (start) => {
-    const { pods } = await imported(statefulSet({ spec: `ordinals: { start: ${start} }` }));
-    const host = `zk-${start + 2}`;
-    const typed = (is: 'start' | 'stop') => {
-      const command = { host, run: `zkServer.sh ${is}`, effect: { is, role: 'QuorumPeerMain' } };
-      return typedInPod({ hosts: [host] }, command, pods.get(host)!).run;
-    };
-    expect(typed('start')).toBe('kubectl -n data scale statefulset/zk --replicas=3');
-    expect(typed('stop')).toBe('kubectl -n data scale statefulset/zk --replicas=2');
-  },
-);
+function ensemble(start: number, replicas: number) {
+  const servers = Array.from({ length: replicas }, (_, at) => start + at).map(
+    (ordinal) => `server.${ordinal + 1}=zk-${ordinal}.peers:2888:3888;2181`,
+  );
+  const text = statefulSet({ spec: `ordinals: { start: ${start} }`, mountPath: '/data' })[
+    'zk.yaml'
+  ]!;
+  return {
+    'zk.yaml': text
+      .replace('replicas: 3', `replicas: ${replicas}`)
+      .replace('example/zookeeper:1', 'zookeeper:3.8.4')
+      .replace(/command: .*/, `env: [{ name: ZOO_SERVERS, value: "${servers.join(' ')}" }]`),
+  };
+}
+
+test.each([
+  [0, 3, 4],
+  [5, 3, 4],
+  [5, 4, 3],
+])('a StatefulSet whose ordinals start at %i is scaled from %i to %i', async (start, from, to) => {
+  const { script } = await planned(ensemble(start, from), ensemble(start, to));
+  expect(script.match(/--replicas=\d+/g)).toEqual([`--replicas=${to}`]);
+});
+
+test('a StatefulSet whose first ordinal changes is not scaled', async () => {
+  const { script } = await planned(ensemble(1, 3), ensemble(2, 3));
+  expect(script).not.toContain('--replicas');
+  expect(script).toContain('Remove the pod zk-1');
+});
