@@ -168,7 +168,8 @@ export class Encoder {
     else this.varint(size);
     const { bytes, length: start } = this;
     for (let at = 0; at < size; at++) {
-      const code = text.charCodeAt(at);
+      // Strings arrive here in so many of V8's representations that `text.charCodeAt` would be a megamorphic lookup.
+      const code = String.prototype.charCodeAt.call(text, at);
       if (code >= 0x80) {
         this.length = length;
         return this.twoByteString(text);
