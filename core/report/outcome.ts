@@ -91,10 +91,10 @@ export interface Note {
 
 /** Returns the notes about checks that proved nothing, or less than they seem to say. */
 export function checkNotes({ vacuous }: Pick<ScenarioReport, 'vacuous'>): (Note & { at: Span })[] {
-  return vacuous.flatMap(({ check, at, why, code, hint }) => {
+  return vacuous.flatMap(({ check, at, why, code, rule = code, hint }) => {
     if (!at) return [];
     return {
-      text: code ? `${check}: ${why}. ${hint}` : `${check} had nothing to check: ${why}`,
+      text: code ? `${check}: ${why}. ${hint} [${rule}]` : `${check} had nothing to check: ${why}`,
       at,
     };
   });

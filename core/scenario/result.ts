@@ -362,7 +362,7 @@ export interface VacuousCheck extends Translatable {
   readonly why: string;
   /** The code of the warning, if the check proved less than it seems to say. It fails a run from its strict level on. */
   readonly code?: string;
-  /** The strict rule that applies, if it is not the one named after `code`. */
+  /** The strict rule that gave the note: `code`, or `code:case`. Reports before 0.1.9 omit it if it equals `code`. */
   readonly rule?: string;
   /** The note only informs, at every strict level. */
   readonly isMinor?: boolean;

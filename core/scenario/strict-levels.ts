@@ -1,105 +1,126 @@
-/** The level of each `--strict` rule. A released level never gains a rule, so an upgrade fails no true scenario. */
+/**
+ * The rules of strict mode, and the level of each. Levels are editions: a released level is frozen, so that an upgrade
+ * fails no true scenario. Whatever can fail a scenario that used to pass is a new rule of the newest level, even if it
+ * only widens an old note. test/core/scenario/released-levels.test.ts holds the released levels to that.
+ */
 
 import type { WarningCode } from '../base/errors/warnings.ts';
 
-export const STRICT_LEVELS = [1, 2, 3, 4] as const;
+export const STRICT_LEVELS = [1, 2, 3, 4, 5] as const;
 
 export type StrictLevel = (typeof STRICT_LEVELS)[number];
 
 /** The levels as a choice in a message. */
 export const STRICT_LEVEL_CHOICES = `${STRICT_LEVELS.slice(0, -1).join(', ')} or ${STRICT_LEVELS.at(-1)}`;
 
-export const LATEST_STRICT_LEVEL: StrictLevel = 4;
+export const LATEST_STRICT_LEVEL: StrictLevel = 5;
 
-type RuleLevel = StrictLevel | 'informs';
+interface RuleRow {
+  /** The lowest level at which the rule's note fails a run. */
+  readonly level: StrictLevel | 'informs';
+  /** The release that added the rule to that level. */
+  readonly since: `${number}.${number}.${number}`;
+}
 
-/**
- * The lowest level at which each note fails a run. A rule is named after the code of its note.
- * If a later level fails more cases of a note, those cases are a separate rule, named `code:case`.
- */
+/** A rule is named after the code of its note. Further cases of that note are separate rules, named `code:case`. */
 export const STRICT_RULES = {
-  'check/cannot-match': 1,
-  'check/dead-client': 1,
-  'check/deposed-leader': 1,
-  'check/goal-already-met': 1,
-  'check/harm-refused': 1,
-  'check/held-before-fault': 1,
-  'check/held-only-at-first': 1,
-  'check/job-failed': 1,
-  'check/matches-everything': 1,
-  'check/misplaced-option': 1,
-  'check/missing-dollar': 1,
-  'check/never-triggered': 1,
-  'check/no-checks': 1,
-  'check/no-operations': 1,
-  'check/nothing-to-check': 1,
-  'check/one-seed': 1,
-  'check/random-hosts': 1,
-  'check/rest-without-fault': 1,
-  'check/shared-memory': 1,
-  'check/shutdown-never-began': 1,
-  'check/some-hosts': 1,
-  'check/too-soon': 1,
-  'check/unknown': 1,
-  'check/unknown-option': 1,
-  'check/workload-failed': 1,
-  'cluster/added-voter': 1,
-  'cluster/no-daemon': 1,
+  'check/cannot-match': { level: 1, since: '0.1.0' },
+  'check/dead-client': { level: 1, since: '0.1.2' },
+  'check/deposed-leader': { level: 1, since: '0.1.0' },
+  'check/goal-already-met': { level: 1, since: '0.1.1' },
+  'check/harm-refused': { level: 1, since: '0.1.3' },
+  'check/held-before-fault': { level: 1, since: '0.1.0' },
+  'check/held-only-at-first': { level: 1, since: '0.1.0' },
+  'check/job-failed': { level: 1, since: '0.1.1' },
+  'check/matches-everything': { level: 1, since: '0.1.0' },
+  'check/misplaced-option': { level: 1, since: '0.1.4' },
+  'check/missing-dollar': { level: 1, since: '0.1.4' },
+  'check/never-triggered': { level: 1, since: '0.1.0' },
+  'check/no-checks': { level: 1, since: '0.1.1' },
+  'check/no-operations': { level: 1, since: '0.1.0' },
+  'check/nothing-to-check': { level: 1, since: '0.1.1' },
+  'check/one-seed': { level: 1, since: '0.1.1' },
+  'check/random-hosts': { level: 1, since: '0.1.1' },
+  'check/rest-without-fault': { level: 1, since: '0.1.1' },
+  'check/shared-memory': { level: 1, since: '0.1.4' },
+  'check/shutdown-never-began': { level: 1, since: '0.1.4' },
+  'check/some-hosts': { level: 1, since: '0.1.0' },
+  'check/too-soon': { level: 1, since: '0.1.1' },
+  'check/unknown': { level: 1, since: '0.1.0' },
+  'check/unknown-option': { level: 1, since: '0.1.4' },
+  'check/workload-failed': { level: 1, since: '0.1.1' },
+  'cluster/added-voter': { level: 1, since: '0.1.1' },
+  'cluster/no-daemon': { level: 1, since: '0.1.1' },
 
-  'check/held-before-fault:across-lists': 2,
-  'check/skipped-member': 2,
-  'check/stopped-means-paused': 2,
-  'check/script-incomplete': 2,
-  'check/harm-refused:uncertain': 2,
-  'check/harm-pending': 2,
-  'check/job-not-scheduled': 2,
-  'check/serving-unconfirmed': 2,
-  'check/deposed-leader:out-of-sync': 2,
-  'check/too-soon:across-lists': 2,
-  'check/hidden-failure': 2,
+  'check/held-before-fault:across-lists': { level: 2, since: '0.1.5' },
+  'check/skipped-member': { level: 2, since: '0.1.5' },
+  'check/stopped-means-paused': { level: 2, since: '0.1.5' },
+  'check/script-incomplete': { level: 2, since: '0.1.5' },
+  'check/harm-refused:uncertain': { level: 2, since: '0.1.5' },
+  'check/harm-pending': { level: 2, since: '0.1.5' },
+  'check/job-not-scheduled': { level: 2, since: '0.1.5' },
+  'check/serving-unconfirmed': { level: 2, since: '0.1.5' },
+  'check/deposed-leader:out-of-sync': { level: 2, since: '0.1.5' },
+  'check/too-soon:across-lists': { level: 2, since: '0.1.5' },
+  'check/hidden-failure': { level: 2, since: '0.1.5' },
 
-  'check/false-later': 3,
-  'check/fault-never-fired': 3,
-  'check/known-bug': 3,
-  'check/machine-too-slow': 3,
-  'check/member-traffic': 3,
-  'check/real-disk': 3,
-  'check/never-redundant': 3,
-  'check/not-verified': 3,
-  'check/single-braces': 3,
-  'check/some-processes': 3,
-  'check/undeclared-event': 3,
-  'check/undeclared-field': 3,
-  'check/unused-matrix': 3,
-  'check/unused-param': 3,
+  'check/false-later': { level: 3, since: '0.1.6' },
+  'check/fault-never-fired': { level: 3, since: '0.1.6' },
+  'check/known-bug': { level: 3, since: '0.1.6' },
+  'check/machine-too-slow': { level: 3, since: '0.1.6' },
+  'check/member-traffic': { level: 3, since: '0.1.6' },
+  'check/real-disk': { level: 3, since: '0.1.6' },
+  'check/never-redundant': { level: 3, since: '0.1.6' },
+  'check/not-verified': { level: 3, since: '0.1.6' },
+  'check/single-braces': { level: 3, since: '0.1.6' },
+  'check/some-processes': { level: 3, since: '0.1.6' },
+  'check/undeclared-event': { level: 3, since: '0.1.6' },
+  'check/undeclared-field': { level: 3, since: '0.1.6' },
+  'check/unused-matrix': { level: 3, since: '0.1.6' },
+  'check/unused-param': { level: 3, since: '0.1.6' },
 
-  'check/did-not-last': 4,
-  'check/false-later:any-harm': 4,
-  'check/not-verified:any-watch': 4,
-  'check/member-traffic:by-effect': 4,
-  'check/real-disk:by-effect': 4,
-  'check/member-exited': 4,
+  'check/did-not-last': { level: 4, since: '0.1.7' },
+  'check/false-later:any-harm': { level: 4, since: '0.1.7' },
+  'check/not-verified:any-watch': { level: 4, since: '0.1.7' },
+  'check/member-traffic:by-effect': { level: 4, since: '0.1.7' },
+  'check/real-disk:by-effect': { level: 4, since: '0.1.7' },
+  'check/member-exited': { level: 4, since: '0.1.7' },
   // Only `set` and `append` can get this note, so it fails no scenario that is older than the rule.
-  'check/unread-server': 4,
-  'check/script-incomplete:real-client': 4,
-  'check/overwritten-variable': 4,
-  'check/deposed-leader:invariant': 4,
-  'check/deposed-leader:several': 4,
-  'check/nothing-to-check:invariant': 4,
+  'check/unread-server': { level: 4, since: '0.1.8' },
+  'check/script-incomplete:real-client': { level: 4, since: '0.1.7' },
+  'check/overwritten-variable': { level: 4, since: '0.1.7' },
+  'check/deposed-leader:invariant': { level: 4, since: '0.1.7' },
+  'check/deposed-leader:several': { level: 4, since: '0.1.7' },
+  'check/nothing-to-check:invariant': { level: 4, since: '0.1.7' },
 
-  'check/cached-address': 'informs',
-  'check/delay-dropped-packets': 'informs',
-  'check/finding-diverged': 'informs',
-  'check/host-list-misread': 'informs',
-  'check/job-running': 'informs',
-  'check/loss-excused': 'informs',
-  'check/old-line': 'informs',
-  'check/same-restart-times': 'informs',
-  'check/unknown-operations': 'informs',
-} as const satisfies Record<Extract<WarningCode, `check/${string}`>, RuleLevel> &
-  Partial<Record<WarningCode | `${WarningCode}:${string}`, RuleLevel>>;
+  'check/script-incomplete:in-step': { level: 5, since: '0.1.9' },
+  'check/script-incomplete:in-workload': { level: 5, since: '0.1.9' },
+  'check/misplaced-option:in-step': { level: 5, since: '0.1.9' },
+  'check/some-hosts:in-result': { level: 5, since: '0.1.9' },
+  'check/no-operations:not-counted': { level: 5, since: '0.1.9' },
+  'check/real-disk:in-step': { level: 5, since: '0.1.9' },
+  'check/did-not-last:fewer-excuses': { level: 5, since: '0.1.9' },
+  'check/false-later:fewer-excuses': { level: 5, since: '0.1.9' },
+  'check/not-verified:fewer-excuses': { level: 5, since: '0.1.9' },
+
+  'check/cached-address': { level: 'informs', since: '0.1.5' },
+  'check/delay-dropped-packets': { level: 'informs', since: '0.1.8' },
+  'check/finding-diverged': { level: 'informs', since: '0.1.5' },
+  'check/host-list-misread': { level: 'informs', since: '0.1.5' },
+  'check/job-running': { level: 'informs', since: '0.1.5' },
+  'check/loss-excused': { level: 'informs', since: '0.1.2' },
+  'check/old-line': { level: 'informs', since: '0.1.2' },
+  'check/same-restart-times': { level: 'informs', since: '0.1.6' },
+  'check/unknown-operations': { level: 'informs', since: '0.1.2' },
+} as const satisfies Record<Extract<WarningCode, `check/${string}`>, RuleRow> &
+  Partial<Record<WarningCode | `${WarningCode}:${string}`, RuleRow>>;
 
 export type StrictRule = keyof typeof STRICT_RULES;
+
+/** The code of the note that a rule gives. */
+export function codeOfRule(rule: string): WarningCode {
+  return rule.split(':')[0] as WarningCode;
+}
 
 interface RatedNote {
   readonly code?: string;
@@ -111,7 +132,7 @@ interface RatedNote {
 export function failingLevel({ code, rule = code, isMinor }: RatedNote): number {
   if (rule === undefined || isMinor) return Number.POSITIVE_INFINITY;
   // A plugin may report any other warning as a mistake, which fails at every level.
-  const level: RuleLevel = STRICT_RULES[rule as StrictRule] ?? 1;
+  const level = STRICT_RULES[rule as StrictRule]?.level ?? 1;
   return level === 'informs' ? Number.POSITIVE_INFINITY : level;
 }
 

@@ -33,9 +33,14 @@ export function noteKey({ code, at }: Pick<VacuousCheck, 'code' | 'at'>): string
   return `${code} ${at?.file}:${at?.line}:${at?.column}`;
 }
 
-export function toNote(check: string, { code, at, ...problem }: Problem): VacuousCheck {
+/** @param rule the case of the problem's code that applies, if it is a rule of its own */
+export function toNote(
+  check: string,
+  { code, at, ...problem }: Problem,
+  rule: string = code,
+): VacuousCheck {
   const [why, hint] = [messageAt(problem, 'message'), messageAt(problem, 'hint')];
-  return render({ check, at, why, code, hint });
+  return render({ check, at, why, code, rule, hint });
 }
 
 /** Returns the note that fails at the lower level, or the first if both fail at the same. */

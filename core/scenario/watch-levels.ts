@@ -20,6 +20,7 @@ const WATCH_RULES: Readonly<Record<StrictLevel, WatchRules>> = {
   2: { longWatch: 'too-soon', hasShortWatch: false, letsTransientStatesEnd: false },
   3: { longWatch: 'after-fault', hasShortWatch: false, letsTransientStatesEnd: false },
   4: { longWatch: 'while-harm-pending', hasShortWatch: true, letsTransientStatesEnd: true },
+  5: { longWatch: 'while-harm-pending', hasShortWatch: true, letsTransientStatesEnd: true },
 };
 
 /** A scenario with `fails` expects some check to stop holding, so its rules are capped at level 3. */

@@ -1,6 +1,6 @@
 /** The keys of a configuration file. docs/reference/command-line.md and `--print-config` use this table. */
 
-import { STRICT_LEVEL_CHOICES } from '../../core/scenario/strict-levels.ts';
+import { LATEST_STRICT_LEVEL } from '../../core/scenario/strict-levels.ts';
 
 export type ConfigShape = 'text' | 'texts' | 'number' | 'duration' | 'flag' | 'limits' | 'risks';
 
@@ -58,12 +58,12 @@ const KEYS = {
   strict: {
     shape: 'flag',
     decides: true,
-    about: 'The same as `strictLevel: 1`, unless a level is set',
+    about: 'The oldest strict mode, unless `strictLevel` is set. Use that instead',
   },
   strictLevel: {
     shape: 'number',
     decides: true,
-    about: `Fail a scenario if a check is vacuous, by the rules up to this level: ${STRICT_LEVEL_CHOICES}`,
+    about: `${LATEST_STRICT_LEVEL} turns on strict mode, which fails a scenario if a check is vacuous. A lower number keeps an older release's rules`,
   },
   applyToPlay: {
     shape: 'flag',

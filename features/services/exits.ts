@@ -41,8 +41,7 @@ export function noteUnusableClients({ timeline, scenario, view, notes }: Timelin
       hint: msg`[install-client] Install it, or correct \`command\`. If the status is intended, turn off \`check/script-incomplete\` in the cluster's \`without\`.`,
     };
     const noted = { title: 'command', at: program.command.at };
-    const rule = 'check/script-incomplete:real-client';
-    notes.add('check/script-incomplete', {}, noted, [], { rule, wording });
+    notes.add('check/script-incomplete:real-client', {}, noted, [], { wording });
   });
 }
 

@@ -1,7 +1,7 @@
 /** `quorate run`: runs scenarios and reports the results. */
 
 import { Option } from 'commander';
-import { STRICT_LEVEL_CHOICES } from '../../../core/scenario/strict-levels.ts';
+import { LATEST_STRICT_LEVEL } from '../../../core/scenario/strict-levels.ts';
 import {
   readDuration,
   readSeed,
@@ -116,13 +116,13 @@ export const addRun: AddCommand = (program, lazy) =>
     .addOption(
       new Option(
         '--strict',
-        'the same as --strict-level 1, unless a level is configured',
+        'the oldest strict mode, unless a level is configured; see docs/reference/compatibility.md',
       ).helpGroup(OTHER_NAMES),
     )
     .addOption(
       optionWithEnv(
         '--strict-level <n>',
-        `fail a scenario if a check is vacuous (passes without proving anything), by the rules up to this level: ${STRICT_LEVEL_CHOICES}`,
+        `${LATEST_STRICT_LEVEL} turns on strict mode, which fails a scenario if a check is vacuous (passes without proving anything); a lower number keeps an older release's rules`,
         readStrictLevel,
       ),
     )

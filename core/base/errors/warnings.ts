@@ -237,7 +237,7 @@ export const WARNINGS = {
   },
   'check/job-running': {
     message: 'it is still running on {host} when the run ends, so no check sees what it does later',
-    hint: 'Wait for it, or kill it. `--strict-level 2` tests whether it would do harm.',
+    hint: 'Wait for it, or kill it. Strict mode tests whether it would do harm.',
   },
   'check/job-not-scheduled': {
     message: 'simulated hosts do not have `{name}`, so its job never runs',

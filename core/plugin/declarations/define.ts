@@ -192,7 +192,7 @@ export interface FaultDefinition<O extends Options = Options> {
   noEffect?(world: FaultWorld, options: BoundValues<O>): Text | undefined;
   /**
    * Returns the options that have no effect together with the others, each with the reason. They get a note, which fails
-   * a strict run unless it `isMinor`.
+   * a strict run from level 5 on, unless it `isMinor`.
    */
   ignoredOptions?(
     options: BoundValues<O>,

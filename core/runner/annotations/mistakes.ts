@@ -1,12 +1,12 @@
 /** Turns the mistakes that a run has met in a plugin's code into notes, which reports show and `--strict` judges. */
 
-import { uniqueBy } from '../../base/util/lists.ts';
+import { groupBy } from '../../base/util/lists.ts';
 import { isDaemonRole, type Registry } from '../../plugin/loading/registry.ts';
 import { formatSuggestion, nearestStrictly } from '../../plugin/values/names.ts';
 import { warning } from '../../plugin/values/problem.ts';
 import type { ScenarioModel, Step } from '../../scenario/model.ts';
 import type { ScenarioResult, VacuousCheck } from '../../scenario/result.ts';
-import { toNote } from '../../scenario/strict.ts';
+import { moreSevere, toNote } from '../../scenario/strict.ts';
 import {
   fromMistakeAnnotation,
   MISTAKE_TAG,
@@ -52,13 +52,13 @@ function toNotes(
 ): VacuousCheck[] {
   const notes = mistakes
     .filter(({ code }) => !scenario.silencedNotes?.includes(code))
-    .map(({ program, code, facts, spelling, isMinor, ...mistake }) => {
+    .map(({ program, code, rule, facts, spelling, isMinor, ...mistake }) => {
       const meant = mistake.meant ?? (spelling && meantName(spelling.given, spelling.known));
       const { at } = stepAt?.(mistake.step ?? '') ?? scenario;
-      const note = toNote(program, warning(code, facts, at, formatSuggestion(meant)));
+      const note = toNote(program, warning(code, facts, at, formatSuggestion(meant)), rule);
       return isMinor && meant === undefined ? { ...note, isMinor } : note;
     });
-  return uniqueBy(notes, ({ why }) => why);
+  return groupBy(notes, ({ why }) => why).map((same) => same.reduce(moreSevere));
 }
 
 /** The name that is spelt nearly so, or that is longer or shorter by a word: `ttl` for `ttlMs`, `createMode` for `mode`. */

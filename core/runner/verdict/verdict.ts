@@ -35,7 +35,6 @@ import {
   STRICT_RULES,
   type StrictLevel,
   type StrictRule,
-  strictFlags,
 } from '../../scenario/strict-levels.ts';
 import { watchRulesOf } from '../../scenario/watch-levels.ts';
 import {
@@ -108,7 +107,8 @@ export function preparedForLevel(
 ): ScenarioModel {
   if (level === undefined) return scenario;
   const code = 'check/serving-unconfirmed';
-  const triesAllMoments = level >= STRICT_RULES[code] && !scenario.silencedNotes?.includes(code);
+  const triesAllMoments =
+    level >= STRICT_RULES[code].level && !scenario.silencedNotes?.includes(code);
   const watchRules = watchRulesOf(level, scenario.fails !== undefined);
   return { ...scenario, watchRules, ...(triesAllMoments && { triesAllMoments }) };
 }
@@ -233,7 +233,7 @@ export function applyStrict<R extends ScenarioResult>(
 ): R {
   const note = result.vacuous.find((note) => failingLevel(note) <= level && counts(note.code!));
   if (!result.passed || !note?.at) return result;
-  const message = `${strictFlags(failingLevel(note)).join(' ')}: ${note.why}`;
+  const message = `strict rule ${note.rule ?? note.code}: ${note.why}`;
   const failure = blankFailure({ kind: 'strict', by: note.code!, message, at: note.at });
   return conclude(result, { failure: { ...failure, atMs: result.virtualTimeMs, cure: note.hint } });
 }

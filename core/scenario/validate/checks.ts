@@ -20,7 +20,14 @@ import type { Check } from '../step-parts.ts';
 import { checkFilter } from './event-filters.ts';
 import { measureOptions } from './measure.ts';
 import type { Scope } from './scope.ts';
-import { asList, entryOf, expectMap, formatOneLine, readExemptions } from './shape.ts';
+import {
+  asList,
+  entryOf,
+  expectMap,
+  formatOneLine,
+  readExemptions,
+  unknownWarningHint,
+} from './shape.ts';
 
 const COMBINATORS = ['not', 'any', 'all'] as const;
 
@@ -42,7 +49,7 @@ function readExcusedCheck(map: MapNode, scope: Scope): Check | undefined {
   if (!entryOf(map, 'without') || own?.without) return readCheck(map, scope);
   const excused = readExemptions(map, 'warning', 'check/unknown', scope).flatMap(({ name }) => {
     if (CHECK_NOTE_CODES.includes(name.text)) return name.text;
-    const hint = unknownNameHint(name.text, CHECK_NOTE_CODES, 'warnings');
+    const hint = unknownWarningHint(name.text, CHECK_NOTE_CODES);
     return scope.report('cluster/unknown-warning', { name: name.text }, name.at, hint) ?? [];
   });
   const entries = map.entries.filter(({ key }) => key !== 'without');

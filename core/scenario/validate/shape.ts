@@ -1,7 +1,7 @@
 /** Helpers for reading YAML nodes, shared by the validators of scenarios and clusters. */
 
 import { msg, type Text } from '../../base/errors/message.ts';
-import { didYouMean } from '../../plugin/values/names.ts';
+import { didYouMean, unknownNameHint } from '../../plugin/values/names.ts';
 import {
   formatList,
   type ProblemSink,
@@ -15,6 +15,7 @@ import type {
   SourceNode,
   Span,
 } from '../../plugin/values/source.ts';
+import { codeOfRule } from '../strict-levels.ts';
 
 export function entryOf(map: MapNode, key: string): MapEntry | undefined {
   return map.entries.find((entry) => entry.key === key);
@@ -115,6 +116,14 @@ export function readExemptions(
     const [named, because] = [text(name, example), text('because', 'the reason')];
     return named && because ? [{ name: named, because: because.text }] : [];
   });
+}
+
+/** A note shows its rule, such as `check/too-soon:across-lists`, but `without` takes only the code before the colon. */
+export function unknownWarningHint(name: string, codes: readonly string[]): Text {
+  const code = codeOfRule(name);
+  return codes.includes(code)
+    ? msg`[write] write \`${code}\``
+    : unknownNameHint(name, codes, 'warnings');
 }
 
 /** Expands an entry of `without`: `zookeeper/*` matches all names of that plugin. */

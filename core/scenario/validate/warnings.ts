@@ -4,14 +4,13 @@ import { WARNINGS } from '../../base/errors/warnings.ts';
 import type { Advice } from '../../plugin/declarations/advice.ts';
 import type { ClusterPlan } from '../../plugin/declarations/define.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
-import { unknownNameHint } from '../../plugin/values/names.ts';
 import { type ProblemSink, report, warning } from '../../plugin/values/problem.ts';
 import type { MapNode, Problem, Span } from '../../plugin/values/source.ts';
 import type { ConfReporter } from './conf-layers.ts';
 import { locateConfErrors } from './invalid-conf-value.ts';
 import type { ConfOrigins } from './origins.ts';
 import { findPortConflicts } from './ports.ts';
-import { entryOf, expandNamePattern, readExemptions } from './shape.ts';
+import { entryOf, expandNamePattern, readExemptions, unknownWarningHint } from './shape.ts';
 
 export class Warnings implements ConfReporter {
   /** The warnings that the cluster disables. */
@@ -87,7 +86,7 @@ export class Warnings implements ConfReporter {
     return readExemptions(this.root, 'warning', 'conf/deprecated', this).flatMap(({ name }) => {
       const matching = expandNamePattern(name.text, names);
       if (matching.length > 0) return matching;
-      const hint = unknownNameHint(name.text, names, 'warnings');
+      const hint = unknownWarningHint(name.text, names);
       report(this, 'cluster/unknown-warning', { name: name.text }, name.at, hint);
       return [];
     });

@@ -9,6 +9,7 @@
 import { findFixStep } from '../../scenario/exercise.ts';
 import { allSteps, type Step } from '../../scenario/model.ts';
 import type { Check } from '../../scenario/step-parts.ts';
+import type { StrictRule } from '../../scenario/strict-levels.ts';
 import type { StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import { isTrueUntil } from '../temporal/throughout.ts';
@@ -16,15 +17,20 @@ import type { BoundNames } from '../view/names.ts';
 import { type ActionLog, isPassive } from './action-log.ts';
 import { checksOf } from './check-needs.ts';
 import type { CheckRun } from './check-run.ts';
-import type { Severity } from './notes.ts';
 import { namesIn, type QuietChecks, recordQuietly } from './quiet-recording.ts';
 import type { SignalRecording } from './signal-recording.ts';
 import { isAction } from './step-order.ts';
 
 /** The most steps whose checks are recorded after one action, since each recording costs time at every event. */
 const MAX_MONITORED = 20;
-/** A note that never fails a run. In contrast, the severity `{}` leaves the strict level to the note's code. */
-const INFORMS: Severity = { isMinor: true };
+
+interface Severity {
+  readonly rule: StrictRule;
+  readonly isMinor?: boolean;
+}
+
+const HELD: Severity = { rule: 'check/held-before-fault' };
+const INFORMS: Severity = { ...HELD, isMinor: true };
 /** For a check whose fault is in another list of steps, such as a group. This rule has its own strict level. */
 const HELD_ACROSS_LISTS: Severity = { rule: 'check/held-before-fault:across-lists' };
 
@@ -135,21 +141,21 @@ export class EmptyChecks {
     if (step.throughout !== undefined) return INFORMS;
     const since = step.within?.since;
     if (since !== undefined) {
-      if (this.faultHandles.has(since)) return {};
+      if (this.faultHandles.has(since)) return HELD;
       return this.afterFault.has(since) ? HELD_ACROSS_LISTS : INFORMS;
     }
     const before = position?.steps.slice(0, position.index) ?? [];
     const previous = before.findLast((earlier) => !isPassive(earlier));
-    if (previous?.verb === 'fault') return {};
+    if (previous?.verb === 'fault') return HELD;
     // If a command precedes the step in the same list, the check is about that command, and not about a parallel fault.
     if (previous && this.actions.order.has(previous)) return INFORMS;
     return this.afterFault.has(step) ? HELD_ACROSS_LISTS : INFORMS;
   }
 
-  severityOfImmediate(step: Step): Severity {
+  ruleOfImmediate(step: Step): StrictRule {
     return this.writtenImmediateChecks.includes(step)
-      ? {}
-      : { rule: 'check/too-soon:across-lists' };
+      ? 'check/too-soon'
+      : 'check/too-soon:across-lists';
   }
 
   private waitingAfter(action: Step): Step<'expect'>[] {

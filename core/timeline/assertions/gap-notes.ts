@@ -12,7 +12,6 @@ import { isPluginSpan } from '../../scenario/plugin-span.ts';
 import { commandPrograms } from '../../scenario/real-members.ts';
 import type { ExpectedResult } from '../../scenario/step-parts.ts';
 import { CANNOT_RUN, type ReportedGap } from '../../simulator/host/records/gaps.ts';
-import { SCRIPT_INCOMPLETE } from '../../simulator/host/records/mistakes.ts';
 import { type TypedCommand, visibleOutput } from '../actions/commands.ts';
 import type { RunningStep } from '../steps/step-context.ts';
 
@@ -116,7 +115,10 @@ function noteGap(
   isDecisive: boolean,
 ): void {
   const add = (message: Text, hint: Text, fails: boolean) =>
-    notes.add(SCRIPT_INCOMPLETE, {}, step, [], { isMinor: !fails, wording: { message, hint } });
+    notes.add('check/script-incomplete:in-step', {}, step, [], {
+      isMinor: !fails,
+      wording: { message, hint },
+    });
   const realPrograms = commandPrograms(scenario.cluster).map(({ name }) => name);
   switch (gap.kind) {
     case 'missing':
@@ -167,7 +169,7 @@ function noteGap(
     case 'clock': {
       const outcome = msg`[uses-real-disk-and-clock] is not affected, because it uses your machine's disk and clock`;
       const fix = msg`[set-clock-elsewhere] Set the clock of a host that runs no real process.`;
-      return notes.add('check/real-disk', { host, outcome, fix }, step, []);
+      return notes.add('check/real-disk:in-step', { host, outcome, fix }, step, []);
     }
     case 'directory': {
       const message = msg`[gap-directory] ${gap.program} always starts in its own directory, so \`dir\` does not apply to it`;
@@ -175,7 +177,7 @@ function noteGap(
       const isOnlyUse =
         text.split(/\s+/).includes(gap.program) && !SHELL_SYNTAX.test(text.replaceAll('2>&1', ''));
       const severity = { isMinor: !isOnlyUse, wording: { message, hint } };
-      return notes.add('check/misplaced-option', {}, step, [], severity);
+      return notes.add('check/misplaced-option:in-step', {}, step, [], severity);
     }
   }
 }

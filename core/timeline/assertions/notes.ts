@@ -9,20 +9,16 @@ import type { ScenarioModel } from '../../scenario/model.ts';
 import type { VacuousCheck } from '../../scenario/result.ts';
 import { type Check, leaves } from '../../scenario/step-parts.ts';
 import { moreSevere, noteKey, toNote } from '../../scenario/strict.ts';
-import type { StrictRule } from '../../scenario/strict-levels.ts';
+import { codeOfRule, type StrictRule } from '../../scenario/strict-levels.ts';
 import { formatPlainSeconds } from '../../simulator/kernel/time.ts';
 import type { TruthSignal } from '../temporal/signal.ts';
 import { isBrieflyUnknown, unknownTime } from '../temporal/throughout.ts';
 
-/**
- * Overrides the strict level at which a note fails a run, which normally follows from the note's code.
- *
- * `{}` overrides nothing. With `isMinor`, the note fails at no level; with `rule`, at that rule's level.
- */
-export interface Severity {
-  readonly isMinor?: boolean;
-  readonly rule?: StrictRule;
-}
+/** How one note differs from the others of its rule. */
+type NoteOptions = Pick<Doubt, 'isMinor' | 'wording'>;
+
+/** A plugin's doubt can name any warning, which is then its own rule. */
+type NoteRule = StrictRule | WarningCode;
 
 /** A check whose verdict is literally correct, but probably not what its author meant. */
 export interface DoubtfulCheck {
@@ -62,19 +58,18 @@ export class CheckNotes {
 
   /** Adds a note, unless one of the `checks` that it is about has an excuse for it. */
   add(
-    code: WarningCode,
+    rule: NoteRule,
     facts: Facts,
     noted: Noted,
     checks: readonly Check[],
-    { isMinor, rule, wording }: Severity & Pick<Doubt, 'wording'> = {},
+    { isMinor, wording }: NoteOptions = {},
   ): void {
+    const code = codeOfRule(rule);
     if (leaves(checks).some(({ excused }) => excused?.includes(code))) return;
+
     const { title, at } = noted;
-    const note = toNote(
-      title,
-      wording ? render({ code, at, ...wording }) : warning(code, facts, at),
-    );
-    this.keep({ ...note, ...(isMinor && { isMinor }), ...(rule && { rule }) });
+    const problem = wording ? render({ code, at, ...wording }) : warning(code, facts, at);
+    this.keep({ ...toNote(title, problem, rule), ...(isMinor && { isMinor }) });
   }
 
   /** Makes room for a fuller note, which would otherwise replace the one at its place only if it were more severe. */
@@ -86,9 +81,9 @@ export class CheckNotes {
    * Adds the note if the check was vacuous this time. One round, cell or seed in which it was not withdraws the note.
    */
   addIfEmpty(isEmpty: boolean, ...note: Parameters<CheckNotes['add']>): void {
-    const [code, , { at }] = note;
+    const [rule, , { at }] = note;
     if (isEmpty) this.add(...note);
-    else this.exercisedKeys.add(noteKey({ code, at }));
+    else this.exercisedKeys.add(noteKey({ code: codeOfRule(rule), at }));
   }
 
   /** Notes for how long nobody could tell whether a watched check held. */
@@ -102,7 +97,7 @@ export class CheckNotes {
   addDoubt(doubtful: DoubtfulCheck | undefined): void {
     if (!doubtful) return;
     const { check, doubt } = doubtful;
-    this.add(doubt.code, doubt.facts, check, [check], doubt);
+    this.add(doubt.rule ?? doubt.code, doubt.facts, check, [check], doubt);
   }
 
   private keep(note: VacuousCheck): void {

@@ -12,7 +12,7 @@ import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import { SUPERVISOR_TERMINAL } from '../actions/supervisor.ts';
 import type { TimelineHost } from '../timeline.ts';
-import type { CheckNotes, Severity } from './notes.ts';
+import type { CheckNotes } from './notes.ts';
 
 /** The step during which a process or its ancestor started, or `daemon` if a daemon started it. */
 type Origin = Step | 'daemon';
@@ -22,8 +22,6 @@ interface PendingRefusal {
   readonly fallbacks: readonly string[];
   addNote(): void;
 }
-
-const UNCERTAIN: Severity = { rule: 'check/harm-refused:uncertain' };
 
 export class RefusedHarm {
   /** By lane and pid. */
@@ -51,12 +49,11 @@ export class RefusedHarm {
       const harm = HARMFUL_COMMANDS.find(({ names }) => names.includes(command));
       if (!harm) return;
       // Unless the refusal itself names the harm, it is only inferred from the program's arguments.
-      const severity = data.harm ? {} : UNCERTAIN;
+      const rule = data.harm ? HARM_REFUSED : 'check/harm-refused:uncertain';
       const origin = this.origins.get(`${lane} ${pid}`);
       const step = this.stepBehind(command, String(data.terminal), origin);
       if (!step || acceptsRefusal(step)) return;
-      const addNote = () =>
-        notes.add(HARM_REFUSED, { command, instead: faultsInstead(harm) }, step, [], severity);
+      const addNote = () => notes.add(rule, { command, instead: faultsInstead(harm) }, step, []);
       const { fallbacks } = harm;
       this.settle(lane);
       if (fallbacks && this.typed.some(({ isRunning }) => isRunning))

@@ -128,18 +128,11 @@ function noteIfEmpty(
   if (heldOnlyAtFirst && !isEmpty) notes.add('check/held-only-at-first', {}, step, checks);
   else if (within) {
     const severity = emptyChecks.severityOfHeld(step, scope);
-    notes.addIfEmpty(isEmpty, 'check/held-before-fault', {}, step, checks, severity);
+    notes.addIfEmpty(isEmpty, severity.rule, {}, step, checks, severity);
   } else if (emptyChecks.immediateChecks.includes(step)) {
     // The checks straight after the last fault are judged together: if one has reacted to it, none came too soon.
     for (const noted of isEmpty ? [step] : emptyChecks.immediateChecks)
-      notes.addIfEmpty(
-        isEmpty,
-        'check/too-soon',
-        {},
-        noted,
-        checks,
-        emptyChecks.severityOfImmediate(noted),
-      );
+      notes.addIfEmpty(isEmpty, emptyChecks.ruleOfImmediate(noted), {}, noted, checks);
   }
 }
 

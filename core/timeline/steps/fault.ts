@@ -116,7 +116,7 @@ function noteIgnoredOptions(
   for (const { option, why, isMinor = false } of ignored) {
     const message = msg`[fault-option-ignored] \`${option}\` has no effect, because ${why}`;
     const wording = { message, hint: msg`[remove-option] Remove it, or use a separate step.` };
-    context.notes.add('check/misplaced-option', {}, step, [], { isMinor, wording });
+    context.notes.add('check/misplaced-option:in-step', {}, step, [], { isMinor, wording });
   }
 }
 

@@ -25,7 +25,7 @@ export function bindResults(
   const note = (written: string, values: readonly string[], hint: Text) => {
     const message = msg`[value-of-one-host] \`${`\${{ ${written} }}`}\` has the result of only one of this step's ${values.length} hosts`;
     const severity = { isMinor: unique(values).length === 1, wording: { message, hint } };
-    running.context.notes.add('check/some-hosts', {}, step, [], severity);
+    running.context.notes.add('check/some-hosts:in-result', {}, step, [], severity);
   };
   const { as: handle } = step;
   if (handle !== undefined) {

@@ -64,7 +64,7 @@ export function noteUnseenWrites(
   if (!isReal) return;
   const outcome = msg`[writes-not-seen] fires this trigger after it has printed a line, because its writes are not seen`;
   const fix = msg`[trigger-on-printed] Use \`after: { event: node/printed }\`, with the \`text\` to wait for.`;
-  notes.add('check/real-disk', { host, outcome, fix }, step, []);
+  notes.add('check/real-disk:in-step', { host, outcome, fix }, step, []);
 }
 
 function reject(
@@ -86,7 +86,7 @@ function addNote(
   const isTraffic = kind === 'link' || kind === 'names';
   const code = isTraffic ? 'check/member-traffic' : 'check/real-disk';
   const facts = { fault: step.fault, host, ...(!isTraffic && explainHostEffect(kind)) };
-  context.notes.add(code, facts, step, [], strictLevel === 4 ? { rule: `${code}:by-effect` } : {});
+  context.notes.add(strictLevel === 4 ? `${code}:by-effect` : code, facts, step, []);
 }
 
 function explainHostEffect(kind: MissedEffect['kind']): { outcome: Text; fix: Text } {

@@ -23,7 +23,8 @@ export interface WatchedInReplay {
 export interface Experiment {
   readonly checks: readonly WatchedInReplay[];
   readonly actionCount: number;
-  readonly slowsWorkloads?: boolean;
+  /** `true` leaves the workloads their pace while they are filling a disk, since the harm depends on it. */
+  readonly slowsWorkloads?: true | 'always';
   /** From this time on, no fault ends by itself, and no trigger fires. */
   readonly freezesFaultsUs?: number;
   /** Also records the past of all checks, from the fault before the first of them. */

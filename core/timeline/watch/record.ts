@@ -48,6 +48,7 @@ export interface RecordedStep {
   readonly endedUs: number;
   /** Whether the step has `within`, but waits for something other than a check, such as the output of a command. */
   readonly awaitsOutput: boolean;
+  readonly hasWithin: boolean;
 }
 
 /** A step that does something to the cluster: a fault, a heal, a command or an edit. */
@@ -104,6 +105,8 @@ export interface DeclaredCheck {
   readonly stepAt: Span | undefined;
   /** `group` and `scenario` stand for their `always` and `never`. */
   readonly owner: 'expect' | 'wait' | 'group' | 'scenario';
+  /** It is the `always` or `never` of a group that has no action, or a `wait`, `within` or `for` after its last one. */
+  readonly isOfWaitingGroup?: boolean;
   /** The `for` of its step. */
   readonly forUs: number | undefined;
   /** The codes of the notes that `without` turns off. */
@@ -143,6 +146,8 @@ export interface ClusterAtCheck {
   readonly outages: readonly Outage[];
   /** A daemon is not ready yet, or a fault is waiting for its trigger. */
   readonly isUnsettled: boolean;
+  /** A `disk` fault has left some free space, which writers can use up. */
+  readonly hasFillingDisk?: boolean;
   readonly lastDamageUs: number;
   readonly lastTriggerUs: number;
   /** When a `wait`, `at`, `for` or `sleep` last ended. */

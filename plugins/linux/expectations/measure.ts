@@ -82,7 +82,8 @@ export const measure = defineExpectation({
 function assumptionIn({ assumed }: Exclude<Measurement, { missing: string }>, facts: Facts) {
   if (!assumed) return undefined;
   const { isMinor, ...wording } = assumed;
-  return { meant: 'unknown', code: 'check/no-operations', facts, wording, isMinor } as const;
+  const rule = 'check/no-operations:not-counted';
+  return { meant: 'unknown', code: 'check/no-operations', rule, facts, wording, isMinor } as const;
 }
 
 /** A workload that has done a stated amount of work goes on to do more. */

@@ -89,7 +89,7 @@ test('level 4 notices a member that dies at a restart after which nothing waits 
   expect(result.realProcesses?.members).toMatchObject([{ exit: { code: 1 } }]);
 });
 
-async function failureAt(strictLevel: 2 | 3 | 4, programs: object, timeline: readonly object[]) {
+async function failureAt(strictLevel: 3 | 4 | 5, programs: object, timeline: readonly object[]) {
   const without = [{ warning: 'check/machine-too-slow', because: 'no limit is close' }];
   const cluster = { plugins: [], programs, hosts: ONE, without };
   const { result } = await play({ cluster, timeline }, { allowCommands: true, strictLevel });
@@ -111,10 +111,10 @@ test.each([
   ['./no-such-client', 'check/script-incomplete'],
   ['/dev/null', 'check/script-incomplete'],
   ['false', undefined],
-])('the refusal of the client `%s` fails level 2 by %s', async (command, code) => {
+])('the refusal of the client `%s` fails level 5 by %s', async (command, code) => {
   const programs = { Member: IDLE, Client: { command } };
   const timeline = [{ host: 's1', run: 'Client 2> /dev/null || echo no', expect: 'no' }];
-  expect(await failureAt(2, programs, timeline)).toBe(code);
+  expect(await failureAt(5, programs, timeline)).toBe(code);
 });
 
 test('the note names every member of the program that has exited', async () => {

@@ -10,7 +10,7 @@ async function strictNotes(step: object): Promise<unknown[]> {
   const run = await playMember(IDLE, [step], TWO);
   run.expectPassed();
   return run.result.vacuous
-    .filter((note) => failingLevel(note) <= 4 && CODES.includes(note.code!))
+    .filter((note) => failingLevel(note) <= 5 && CODES.includes(note.code!))
     .map(({ code }) => code);
 }
 

@@ -45,7 +45,7 @@ export function Summary({ result }: { result: ScenarioResult }) {
               <InlineMarkup
                 text={`${translateField(note, 'why')}. ${translateField(note, 'hint')}`}
               />{' '}
-              <SourceLink place={note.at} />
+              <code>{note.rule ?? note.code}</code> <SourceLink place={note.at} />
             </p>
           ),
       )}

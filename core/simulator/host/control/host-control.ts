@@ -164,6 +164,7 @@ export class HostControl {
     const facts = { name };
     annotateMistake(this.machine.lane, {
       code: SCRIPT_INCOMPLETE,
+      rule: 'check/script-incomplete:in-workload',
       facts,
       program: root.program.name,
     });

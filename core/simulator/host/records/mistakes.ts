@@ -22,6 +22,8 @@ export interface Mistake {
 
 export interface ProgramMistake extends Mistake {
   readonly program: string;
+  /** Set if the mistake is a case of its code that has a strict rule of its own. */
+  readonly rule?: `${WarningCode}:${string}`;
 }
 
 /** A script needed a program or feature that the simulation lacks. It counts only if a daemon started the script. */

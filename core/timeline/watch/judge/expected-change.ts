@@ -129,7 +129,7 @@ function isPlainlyRelated(later: RecordedCheck, check: RecordedCheck, fall: Fall
   return turnsTrueAt(fall, later) || overlap(later.subjects, check.subjects);
 }
 
-function turnsTrueAt(fall: Fall, later: RecordedCheck): boolean {
+export function turnsTrueAt(fall: Fall, later: RecordedCheck): boolean {
   return Math.abs((turnedTrueUs(later) ?? NEVER) - fall.time) <= INSTANT_US;
 }
 
@@ -143,7 +143,7 @@ function endsWhileOutputIsAwaited({ check, record }: Recorded, fall: Fall): bool
 }
 
 /** Whether the check passed on being true for the first time. True, false, true would be a recovery instead. */
-function assertsNewState(check: RecordedCheck): boolean {
+export function assertsNewState(check: RecordedCheck): boolean {
   const values = pastSince(check, 0);
   return values.length > 1 && values.indexOf(true) === values.length - 1;
 }

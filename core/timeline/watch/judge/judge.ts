@@ -25,7 +25,15 @@ import type { StrictLevel } from '../../../scenario/strict-levels.ts';
 import { watchRulesOf } from '../../../scenario/watch-levels.ts';
 import type { CheckWatch } from '../../../scenario/watches.ts';
 import type { Experiment } from '../experiment.ts';
-import { combineExperiments, evaluate, indexResults, type MadeExperiment } from './inquiry.ts';
+import { findFrozenExcuse } from './frozen-excuses.ts';
+import {
+  combineExperiments,
+  evaluate,
+  type Inquiry,
+  indexResults,
+  type MadeExperiment,
+  type Watched,
+} from './inquiry.ts';
 import { judgeLongWatch } from './long-watch.ts';
 import { hasOpenNote, type JudgedCheck, type NoteSettings, settledNotes } from './notes.ts';
 import { selectWatch } from './select-watch.ts';
@@ -59,13 +67,21 @@ export function judgeWatches(run: RecordedRun, made: readonly MadeExperiment[]):
       continue;
     }
     const watched = { check, record, rules, watch, canReplay, isNoted: isNoted && !expectsFailure };
-    const judge = watch.kind === 'long' ? judgeLongWatch : judgeShortWatch;
-    const step = evaluate(judge(watched), resultOf);
+    const step = evaluate(judgeCheck(watched), resultOf);
     if (step.done) {
-      judged.push({ check, watch, outcome: step.value });
-      watches.push({ ...named, watch: watch.kind, outcome: step.value.kind });
+      judged.push(step.value);
+      watches.push({ ...named, watch: watch.kind, outcome: step.value.outcome.kind });
     } else needed.push(step.value);
   }
   if (needed.length > 0) return { experiments: combineExperiments(needed) };
   return { notes: settledNotes(judged, rules, run), watches };
+}
+
+function* judgeCheck(watched: Watched): Inquiry<JudgedCheck> {
+  const { check, watch } = watched;
+  const outcome = yield* watch.kind === 'long' ? judgeLongWatch(watched) : judgeShortWatch(watched);
+
+  const isRejected = outcome.kind === 'failed' || outcome.kind === 'unverified';
+  const frozenExcuse = isRejected ? yield* findFrozenExcuse(watched, outcome) : undefined;
+  return { check, watch, outcome, frozenExcuse };
 }

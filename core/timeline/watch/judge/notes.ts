@@ -5,12 +5,12 @@
  * in the result, but makes it minor, so that it fails nothing. ../record.ts defines the watches and a fall.
  */
 
-import { messageAt, msg, render, type Text } from '../../../base/errors/message.ts';
-import { uniqueBy } from '../../../base/util/lists.ts';
+import { type Facts, messageAt, msg, render, type Text } from '../../../base/errors/message.ts';
+import { groupBy } from '../../../base/util/lists.ts';
 import { warning } from '../../../plugin/values/problem.ts';
 import type { VacuousCheck } from '../../../scenario/result.ts';
-import { noteKey, toNote } from '../../../scenario/strict.ts';
-import type { StrictRule } from '../../../scenario/strict-levels.ts';
+import { moreSevere, noteKey, toNote } from '../../../scenario/strict.ts';
+import { codeOfRule, type StrictRule } from '../../../scenario/strict-levels.ts';
 import type { WatchRules } from '../../../scenario/watch-levels.ts';
 import { formatPlainSeconds, SECOND } from '../../../simulator/kernel/time.ts';
 import { SHORT_WATCH_US } from '../durations.ts';
@@ -24,6 +24,25 @@ const HELD_BEFORE_FAULT = 'check/held-before-fault';
 const NOT_VERIFIED = 'check/not-verified';
 /** Notes that also need replays to be settled, although not the watch's replays. */
 const NOTES_FOR_REPLAYS: readonly unknown[] = ['check/job-running', 'check/serving-unconfirmed'];
+
+/** The rule of a note, by the watch in which the check failed and by the lowest level that rejects it. */
+const RULES = {
+  short: {
+    3: 'check/did-not-last',
+    4: 'check/did-not-last',
+    5: 'check/did-not-last:fewer-excuses',
+  },
+  long: {
+    3: 'check/false-later',
+    4: 'check/false-later:any-harm',
+    5: 'check/false-later:fewer-excuses',
+  },
+  unverified: {
+    3: NOT_VERIFIED,
+    4: 'check/not-verified:any-watch',
+    5: 'check/not-verified:fewer-excuses',
+  },
+} as const;
 
 export interface NoteSettings {
   readonly record: WatchRecord;
@@ -41,6 +60,8 @@ export interface JudgedCheck {
   readonly check: RecordedCheck;
   readonly watch: Watch;
   readonly outcome: Outcome;
+  /** For a check that failed or is unverified: its outcome at the frozen levels, if they accept it. */
+  readonly frozenExcuse: Outcome | undefined;
 }
 
 /** Whether the check's step has a note that a watch can dismiss. */
@@ -64,10 +85,9 @@ export function settledNotes(
     ...(rules.longWatch === 'too-soon' ? [] : judged.flatMap((one) => notesOf(one, settings))),
     ...(replays === 'real-processes' ? noteOnRealProcesses(judged, kept) : []),
   ];
-  return [
-    ...kept,
-    ...uniqueBy(added, noteKey).filter(({ code }) => !silencedNotes.includes(code!)),
-  ];
+  // The rounds of a loop give one note, which must fail every level that one of them fails.
+  const merged = groupBy(added, noteKey).map((same) => same.reduce(moreSevere));
+  return [...kept, ...merged.filter(({ code }) => !silencedNotes.includes(code!))];
 }
 
 /** A check that a fault never made false is a fair claim of survival, once a watch has seen it stay true. */
@@ -101,40 +121,38 @@ function withMeasuredAdvice(note: VacuousCheck, judged: readonly JudgedCheck[]):
   return note;
 }
 
-function hasSurvived({ check, outcome }: JudgedCheck): boolean {
+/** The notes that this dismisses are rules of level 1, so it goes by the outcome at the frozen levels. */
+function hasSurvived({ check, frozenExcuse, ...judged }: JudgedCheck): boolean {
+  const outcome = frozenExcuse ?? judged.outcome;
   if (outcome.kind === 'transient') return !check.isCombined;
   return 'isClean' in outcome && outcome.isClean;
 }
 
-/**
- * The new note, if any, for a check that fell or could not be verified. If only the watches of strict level 4 could
- * find it, the note gets a `rule` or a code of its own, so that it does not fail the lower levels.
- */
-function notesOf(
-  { check, watch, outcome }: JudgedCheck,
-  { replays, record }: NoteSettings,
-): VacuousCheck[] {
-  const { title, at } = check;
-  const isOfLevel4 = watch.kind === 'short' || watch.early === 'while-harm-pending';
-  const withRule = (note: VacuousCheck, rule: StrictRule) =>
-    isOfLevel4 ? { ...note, rule } : note;
+/** The new note, if any, for a check that fell or could not be verified. */
+function notesOf(judged: JudgedCheck, { replays, record }: NoteSettings): VacuousCheck[] {
+  const { check, outcome } = judged;
+  const note = (rule: StrictRule, facts: Facts) =>
+    toNote(check.title, warning(codeOfRule(rule), facts, check.at), rule);
+
   if (outcome.kind === 'unverified' && replays === 'possible') {
     const why = outcome.error ?? msg`[replay-ended-early] the replay ended early`;
-    return [
-      withRule(toNote(title, warning(NOT_VERIFIED, { why }, at)), 'check/not-verified:any-watch'),
-    ];
+    return [note(RULES.unverified[lowestLevelOf(judged)], { why })];
   }
   if (outcome.kind !== 'failed') return [];
+
   const { fall } = outcome;
   const facts = {
     time: formatPlainSeconds(fall.afterUs),
     saw: fall.saw,
     edit: withAdviceOnCommands(editThatShows(fall, check), check, record),
   };
-  if (outcome.watch === 'short') return [toNote(title, warning('check/did-not-last', facts, at))];
-  return [
-    withRule(toNote(title, warning('check/false-later', facts, at)), 'check/false-later:any-harm'),
-  ];
+  return [note(RULES[outcome.watch][lowestLevelOf(judged)], facts)];
+}
+
+/** The lowest level whose watch rejects the check. */
+function lowestLevelOf({ watch, frozenExcuse }: JudgedCheck): 3 | 4 | 5 {
+  if (frozenExcuse) return 5;
+  return watch.kind === 'short' || watch.early === 'while-harm-pending' ? 4 : 3;
 }
 
 /**
@@ -171,13 +189,18 @@ function noteOnRealProcesses(
   const open = notes.find(
     ({ code, isMinor }) => NOTES_FOR_REPLAYS.includes(code) || (code === TOO_SOON && !isMinor),
   );
-  const unverified = judged.find(
+  const unverified = judged.filter(
     ({ watch, outcome }) => watch.early && outcome.kind === 'unverified',
   );
-  const noted = open?.at ? { title: open.check, at: open.at } : unverified?.check;
+  const unexcused = open?.at
+    ? { title: open.check, at: open.at }
+    : unverified.find(({ frozenExcuse }) => !frozenExcuse)?.check;
+  const noted = unexcused ?? unverified[0]?.check;
   if (!noted) return [];
+
+  const rule = RULES.unverified[unexcused ? 3 : 5];
   const why = msg`[real-processes-not-replayable] a run with real processes cannot be replayed; add \`for\` to show that the check stays true`;
-  return [toNote(noted.title, warning(NOT_VERIFIED, { why }, noted.at))];
+  return [toNote(noted.title, warning(NOT_VERIFIED, { why }, noted.at), rule)];
 }
 
 function isOpen({ code, isMinor }: VacuousCheck): boolean {

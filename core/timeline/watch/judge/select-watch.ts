@@ -4,6 +4,7 @@
  * ../record.ts defines the terms: short and long watch, early, harm and damage.
  */
 
+import type { Truth } from '../../../base/util/truth.ts';
 import { LASTING_CHECK_CODES } from '../../../scenario/strict.ts';
 import type { WatchRules } from '../../../scenario/watch-levels.ts';
 import type { UnwatchedReason } from '../../../scenario/watches.ts';
@@ -20,6 +21,8 @@ export interface Watch {
    * the most lenient `longWatch` rule that counts the check as early.
    */
   readonly early: WatchRules['longWatch'] | undefined;
+  /** The check is early, but has been unknown for a while since the harm or damage. */
+  readonly wasUnknown?: boolean;
 }
 
 interface NoWatch {
@@ -41,10 +44,11 @@ export function selectWatch(
     return { kind: 'short', forUs: check.forUs, early: undefined };
   if (hasOwnDuration(check, record)) return none('own-duration');
 
-  const early = earlinessOf(check, record, rules);
-  if (early && (rules.longWatch !== 'while-harm-pending' || isHarmPending(check)))
-    return { kind: 'long', forUs: LONG_WATCH_US, early };
-  return rules.hasShortWatch ? { kind: 'short', forUs: SHORT_WATCH_US, early } : none('level');
+  const earliness = earlinessOf(check, record, rules);
+  if (earliness.early && (rules.longWatch !== 'while-harm-pending' || isHarmPending(check)))
+    return { kind: 'long', forUs: LONG_WATCH_US, ...earliness };
+  if (!rules.hasShortWatch) return none('level');
+  return { kind: 'short', forUs: SHORT_WATCH_US, ...earliness };
 }
 
 /** A group that goes on after its last action has said how long its `always` and `never` must hold. */
@@ -69,25 +73,32 @@ function earlinessOf(
   check: RecordedCheck,
   record: WatchRecord,
   { longWatch }: WatchRules,
-): Watch['early'] {
-  if (check.isTooSoon) return 'too-soon';
+): Pick<Watch, 'early' | 'wasUnknown'> {
+  if (check.isTooSoon) return { early: 'too-soon' };
   if (longWatch === 'too-soon' || check.excused.includes('check/held-before-fault'))
-    return undefined;
+    return { early: undefined };
+
   const isRecent = (timeUs: number) => check.passedUs - timeUs < LONG_WATCH_US;
   // A fault can make a check true at the instant at which it begins, so include the value just before that.
   const valuesSince = (timeUs: number) => pastSince(check, timeUs - 1);
   const { lastDamageUs } = check.cluster;
   const harm = lastHarm(check, record);
   const sinceHarm = harm && isRecent(harm.endedUs) ? valuesSince(harm.beganUs) : undefined;
-  if (check.owner !== 'group' && sinceHarm?.every((truth) => truth === true)) return 'after-fault';
-  if (longWatch === 'after-fault') return undefined;
+  if (check.owner !== 'group' && sinceHarm?.every(isTrue)) return { early: 'after-fault' };
+  if (longWatch === 'after-fault') return { early: undefined };
 
   const sinceDamage = isRecent(lastDamageUs) ? valuesSince(lastDamageUs) : undefined;
+  const periods = [sinceHarm, sinceDamage];
+  if (periods.some((values) => values?.every(isTrue))) return { early: 'while-harm-pending' };
+
   // A znode is unknown during an election, which is no reaction of its own. A metric is unknown until it has a value.
-  const hasNotReacted = [sinceHarm, sinceDamage].some((values) =>
-    values?.every((truth) => (check.readsMeasure ? truth === true : truth !== false)),
-  );
-  return hasNotReacted ? 'while-harm-pending' : undefined;
+  const wasNeverFalse = periods.some((values) => values && !values.includes(false));
+  if (check.readsMeasure || !wasNeverFalse) return { early: undefined };
+  return { early: 'while-harm-pending', wasUnknown: true };
+}
+
+function isTrue(truth: Truth): boolean {
+  return truth === true;
 }
 
 /**

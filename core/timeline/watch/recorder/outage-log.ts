@@ -60,7 +60,7 @@ export class OutageLog {
 
   /** The outages in the result are live objects, not copies: their `endedUs` is filled in when they end. */
   snapshot(): ClusterAtCheck {
-    const { scenario, armed } = this.context;
+    const { scenario, armed, faultState } = this.context;
     const daemons = scenario.cluster.hosts.flatMap((host) =>
       unique(this.rolesOn(host)).map((role) => ({ host, role })),
     );
@@ -74,6 +74,7 @@ export class OutageLog {
       ...this.last,
       outages: [...this.faults.values(), ...down, ...damage],
       isUnsettled: armed.size > 0 || daemons.some((daemon) => this.isStarting(daemon)),
+      hasFillingDisk: faultState.hasFillingDisk,
       lastWaitUs: this.steps.lastWaitUs,
     };
   }

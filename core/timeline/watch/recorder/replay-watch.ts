@@ -199,7 +199,8 @@ export class ReplayWatch {
     )
       return;
     this.suspension = new Promise(() => {});
-    if (experiment.slowsWorkloads && !context.faultState.hasFillingDisk) {
+    const { slowsWorkloads } = experiment;
+    if (slowsWorkloads === 'always' || (slowsWorkloads && !context.faultState.hasFillingDisk)) {
       const checks = experiment.checks.map(({ id }) => recorder.watchable[id]!.check);
       slowDownWorkloads(context.timeline, context.workloads, checks);
     }

@@ -105,9 +105,7 @@ export class RunWatch {
 
   private noteFailure(why: Text, noted: Noted): void {
     if (this.rules.hasShortWatch)
-      this.context.notes.add('check/not-verified', { why }, noted, [], {
-        rule: 'check/not-verified:any-watch',
-      });
+      this.context.notes.add('check/not-verified:any-watch', { why }, noted, []);
   }
 
   private addChecksOf(step: Step | undefined, names: BoundNames, passed: PassedChecks): void {

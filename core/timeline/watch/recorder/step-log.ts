@@ -59,8 +59,8 @@ export class StepLog {
     const id = this.ids.get(step);
     if (id === undefined) return;
     const { now } = this.context.timeline;
-    const awaitsOutput = 'within' in step && step.within !== undefined && !passed;
-    this.ended[id] = { beganUs, endedUs: now, awaitsOutput };
+    const hasWithin = 'within' in step && step.within !== undefined;
+    this.ended[id] = { beganUs, endedUs: now, awaitsOutput: hasWithin && !passed, hasWithin };
     if (statesDuration(step)) this.waited();
     const action = this.running.get(step);
     if (!action) return;

@@ -10,7 +10,7 @@ import { allSteps, type ScenarioModel, type Step } from '../../../scenario/model
 import type { MonitoredChecks } from '../../../scenario/monitors.ts';
 import { type Check, type Leaf, leaves } from '../../../scenario/step-parts.ts';
 import { checksOf, eventKindsReadByChecks } from '../../assertions/check-needs.ts';
-import { stepsAfterSetup } from '../../assertions/step-order.ts';
+import { isAction, stepsAfterSetup } from '../../assertions/step-order.ts';
 import type { RunContext } from '../../run-context.ts';
 import type { StepView } from '../../view/step-view.ts';
 import type { DeclaredCheck } from '../record.ts';
@@ -62,12 +62,21 @@ export function declarationOf(
     at: check.at,
     stepAt: step?.at,
     owner: step?.verb === 'steps' ? 'group' : (step?.verb ?? 'scenario'),
+    isOfWaitingGroup: step?.verb === 'steps' && !endsWithAction(step),
     forUs: step?.verb === 'expect' ? step.throughout : undefined,
     excused: [...ofStep.flatMap(({ excused = [] }) => excused), ...(scenario.silencedNotes ?? [])],
     isCombined: check.kind !== 'check',
     readsMeasure: leaves([check]).some(({ expectation }) => expectation === 'measure'),
     claimsSurvival: leaves([check]).every((leaf) => readsPresentState(leaf, registry)),
   };
+}
+
+function endsWithAction(group: Step<'steps'>): boolean {
+  const takesTime = (step: Step) =>
+    step.verb === 'wait' ||
+    (step.verb === 'expect' && (step.within ?? step.throughout) !== undefined);
+  const last = allSteps(group.steps).findLast((step) => isAction(step) || takesTime(step));
+  return last !== undefined && isAction(last);
 }
 
 /** With `except`, the author expects a takeover, which has not happened if the check was true all along. */

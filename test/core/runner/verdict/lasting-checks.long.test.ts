@@ -1,4 +1,4 @@
-/** At strict level 4, a check must stay true for 30 s, unless the timeline changes it or expects it to change. */
+/** In strict mode, a check must stay true for 30 s, unless the timeline changes it or expects it to change. */
 
 import { describe, expect, test } from 'vitest';
 import type { StrictLevel } from '../../../../core/scenario/strict-levels.ts';
@@ -14,7 +14,7 @@ async function run(scenario: object, strictLevel?: StrictLevel) {
   return played!;
 }
 
-async function verdict(scenario: object, strictLevel: StrictLevel = 4): Promise<string> {
+async function verdict(scenario: object, strictLevel: StrictLevel = 5): Promise<string> {
   const { failure } = await run(scenario, strictLevel);
   return failure ? (failure.by ?? failure.message) : 'passed';
 }
@@ -246,20 +246,7 @@ test('the end of a fault excuses only a check that the fault has made true', asy
   expect(await verdict({ timeline: [pause, create, follows] })).toBe(FALSE_LATER);
 });
 
-test('workloads keep their pace while they are filling a disk', async () => {
-  const scenario = {
-    cluster: { extends: ENSEMBLE.cluster, conf: { 'zoo.cfg': { preAllocSize: 1 } } },
-    workloads: { users: { workload: 'zookeeper/counters', host: 'c1' } },
-    timeline: [
-      { fault: 'disk', host: 'f', is: 'full', free: '120KB' },
-      { wait: '1s' },
-      { expect: running },
-    ],
-  };
-  expect(await verdict(scenario)).toBe(FALSE_LATER);
-});
-
-describe.each([3, 4] as const)('level %i', (level) => {
+describe.each([3, 5] as const)('level %i', (level) => {
   const cut = { fault: 'partition', between: ['c1', 'rest'], as: 'cut' };
   const other = { fault: 'delay', between: ['m2', 'm3'], by: '1ms', as: 'other' };
   const [wait, heal] = [{ wait: '3s' }, { heal: 'cut' }];

@@ -81,6 +81,8 @@ test.each(Object.entries(TWINS))(
 );
 
 test('every level 1 rule has a harmless twin', () => {
-  const rules = Object.entries(STRICT_RULES).flatMap(([rule, level]) => (level === 1 ? rule : []));
+  const rules = Object.entries(STRICT_RULES).flatMap(([rule, { level }]) =>
+    level === 1 ? rule : [],
+  );
   expect([...Object.keys(TWINS), ...TESTED_ELSEWHERE].toSorted()).toEqual(rules.toSorted());
 });

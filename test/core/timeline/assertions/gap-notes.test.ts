@@ -13,7 +13,7 @@ async function noteOf(step: object, script = ''): Promise<'strict' | 'informs' |
   expect(failure).toBeUndefined();
   const levels = vacuous.filter(({ code }) => code === 'check/script-incomplete').map(failingLevel);
   if (levels.length === 0) return 'none';
-  return Math.min(...levels) <= 4 ? 'strict' : 'informs';
+  return Math.min(...levels) === 5 ? 'strict' : 'informs';
 }
 
 test.each([

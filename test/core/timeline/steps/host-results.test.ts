@@ -38,7 +38,7 @@ test('a loop can ask for the result of each host', async () => {
 });
 
 test('a value without a host gets a note, which fails a strict run if the hosts differ', async () => {
-  expect(await noteLevels(NAMES, echoes('h.stdout', 'm1'))).toEqual([1]);
+  expect(await noteLevels(NAMES, echoes('h.stdout', 'm1'))).toEqual([5]);
   expect(await noteLevels(NAMES, echoes('h.stderr', ''))).toEqual([Number.POSITIVE_INFINITY]);
 });
 
@@ -46,7 +46,7 @@ test('a capture from several hosts gets the note once it is used', async () => {
   const captures = '{ host: [m1, m2], run: hostname, expect: "m<int as n>" }';
   const again = '{ host: m1, run: hostname, expect: "m<int as n>" }';
   expect(await noteLevels(captures)).toEqual([]);
-  expect(await noteLevels(`{ parallel: [${captures}] }`, echoes('n', '2'))).toEqual([1]);
+  expect(await noteLevels(`{ parallel: [${captures}] }`, echoes('n', '2'))).toEqual([5]);
   expect(await noteLevels(captures, again, echoes('n', '1'))).toEqual([]);
 });
 

@@ -18,5 +18,5 @@ test.each([
   expect(notes.map(({ why }) => why)).toEqual([
     expect.stringContaining(`\`${option}\` has no effect`),
   ]);
-  expect(failingLevel(notes[0]!) <= 4).toBe(isStrict);
+  expect(failingLevel(notes[0]!) === 5).toBe(isStrict);
 });

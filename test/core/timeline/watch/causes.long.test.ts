@@ -206,7 +206,7 @@ async function failureOf(timeline: readonly object[], hasSystemd = false) {
   return (
     await play(
       { cluster, uptime: '0s', let: names, timeline },
-      { strictLevel: 4, plugins: [ownChecks] },
+      { strictLevel: 5, plugins: [ownChecks] },
     )
   ).failure;
 }
@@ -244,7 +244,7 @@ test('a repair does not excuse a late effect of the outage that the run shows', 
     { heal: 'everything' },
     { wait: '5m' },
   ];
-  const { failure } = await play({ cluster: 'quorate/hdfs-ha', timeline }, { strictLevel: 4 });
+  const { failure } = await play({ cluster: 'quorate/hdfs-ha', timeline }, { strictLevel: 5 });
   expect(failure?.by).toBe('check/false-later');
 });
 
@@ -274,7 +274,7 @@ test('a check that had to wait for a failover has waited in the outage', async (
     soon({ datanode: 'm4', is: 'live' }),
     { heal: 'everything' },
   ];
-  const { failure } = await play({ cluster: 'quorate/hdfs-ha', timeline }, { strictLevel: 4 });
+  const { failure } = await play({ cluster: 'quorate/hdfs-ha', timeline }, { strictLevel: 5 });
   expect(failure?.message).toBeUndefined();
 });
 

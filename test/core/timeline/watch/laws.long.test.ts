@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { play } from '../../../../features/test-api/index.ts';
 
 type Step = Record<string, unknown>;
-type Level = 3 | 4;
+type Level = 3 | 5;
 
 const ZK = 'QuorumPeerMain';
 const WATCH_NOTES: readonly unknown[] = [
@@ -114,7 +114,7 @@ const RECOVERY: Step[] = [
 
 async function expectSameVerdicts(
   edits: fc.Arbitrary<Edit>,
-  levels: readonly Level[] = [3, 4],
+  levels: readonly Level[] = [3, 5],
   numRuns = 40,
 ) {
   const seen = new Set<boolean>();
@@ -158,15 +158,15 @@ const eachWait =
 test('an unrelated check changes no verdict', async () => {
   const hostsFile = { file: '/etc/hosts', host: 'x1' };
   const touchLater = { host: 'x1', run: '(sleep 50; touch /f) >/dev/null 2>&1 &' };
-  await expectSameVerdicts(inserted(oneOf([{ expect: hostsFile }], [soon(hostsFile)])), [3, 4], 20);
-  await expectSameVerdicts(appended(oneOf([touchLater, soon({ file: '/f', host: 'x1' })])), [4]);
+  await expectSameVerdicts(inserted(oneOf([{ expect: hostsFile }], [soon(hostsFile)])), [3, 5], 20);
+  await expectSameVerdicts(appended(oneOf([touchLater, soon({ file: '/f', host: 'x1' })])), [5]);
 });
 
 test('an unrelated fault changes no verdict', async () => {
   const delay = { fault: 'delay', between: ['x1', 'x2'], by: '1ms' };
   const faults = oneOf([delay], [{ ...delay, for: '8s' }], [{ fault: 'power-off', host: 'x2' }]);
   // Level 3 watches only the checks that follow a fault, so there a fault can uncover a false claim.
-  await expectSameVerdicts(inserted(faults), [4], 80);
+  await expectSameVerdicts(inserted(faults), [5], 80);
   await expectSameVerdicts(appended(faults), [3], 20);
 });
 
@@ -185,12 +185,12 @@ test('`sleep` in place of `wait` changes no verdict', async () => {
 
 test('the edit that a note advises makes the steps themselves fail', async () => {
   const law = fc.asyncProperty(claims, async (timeline) => {
-    const note = (await run(timeline, 4)).vacuous.find(({ code }) => WATCH_NOTES.includes(code));
+    const note = (await run(timeline, 5)).vacuous.find(({ code }) => WATCH_NOTES.includes(code));
     fc.pre(note !== undefined);
     const [, duration] = /in the next step, with `for: (\w+)`/.exec(note!.hint!)!;
     const at = timeline.findIndex((step) => step.expect && !step.terminal);
     const edited = timeline.toSpliced(at + 1, 0, { expect: timeline[at]!.expect, for: duration });
-    expect((await run(edited, 4)).failure?.kind).toBe('expectation');
+    expect((await run(edited, 5)).failure?.kind).toBe('expectation');
   });
   await fc.assert(law, { numRuns: 15, endOnFailure: true });
 });
@@ -214,7 +214,7 @@ test.each([
   [{ never: { ...noErrors, is: 'at least 1' } }, 'end the timeline with `wait: 30s`', wait(30)],
 ])('the advice for %j keeps it failing', async (final, advice, lastStep) => {
   const rest = { workloads, ...final };
-  expect((await run(REFUSE_WRITES, 4, rest)).failure?.cure).toContain(advice);
-  const { failure } = await run([...REFUSE_WRITES, lastStep], 4, rest);
+  expect((await run(REFUSE_WRITES, 5, rest)).failure?.cure).toContain(advice);
+  const { failure } = await run([...REFUSE_WRITES, lastStep], 5, rest);
   expect(failure?.kind).toMatch(/expectation|always|never/);
 });

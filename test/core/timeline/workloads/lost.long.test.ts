@@ -84,7 +84,7 @@ test('a history without a write fails as such, and not as an unknown metric', as
 test.each([
   ['zookeeper/sessions', [], Number.POSITIVE_INFINITY],
   ['zookeeper/idle', [], Number.POSITIVE_INFINITY],
-  ['zookeeper/sessions', [{ invariant: 'zookeeper/*', because: 'a test' }], 1],
+  ['zookeeper/sessions', [{ invariant: 'zookeeper/*', because: 'a test' }], 5],
 ])('%s reports no `lost`, and a check of it gets a note', async (workload, without, level) => {
   const { result } = await play({
     cluster: { hosts: { z1: { roles: 'QuorumPeerMain' } } },
@@ -120,7 +120,7 @@ workloads: { users: { workload: zookeeper/sessions, host: z1 } }
 timeline: [{ wait: 1s }]
 eventually: { measure: users.lost, is: 0 }
 `;
-  (await play(text, { strictLevel: 1 })).expectPassed();
+  (await play(text, { strictLevel: 5 })).expectPassed();
 });
 
 test('a limit on a metric that never had a value gets a note', async () => {
@@ -135,9 +135,9 @@ test('a limit on a metric that never had a value gets a note', async () => {
 });
 
 test.each([
-  ['kvctl del', [2]],
-  ['sh ./delete.sh', [2]],
-  ['kvctl del | grep', [2]],
+  ['kvctl del', [5]],
+  ['sh ./delete.sh', [5]],
+  ['kvctl del | grep', [5]],
   ['logger deleting; false', []],
 ])('the operation `%s`, which can hide a loss, fails at the levels %j', async (run, levels) => {
   const operations = {

@@ -704,7 +704,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   ],
   'check/job-running': [
     '运行结束时它仍在 {host} 上运行，因此没有检查能看到它之后的行为',
-    '请等待它结束，或将其杀死。`--strict-level 2` 会测试它是否会造成破坏。',
+    '请等待它结束，或将其杀死。严格模式会测试它是否会造成破坏。',
   ],
   'check/job-not-scheduled': [
     '模拟主机上没有 `{name}`，因此它的作业不会运行',

@@ -932,7 +932,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'plugin-has-no-client': '插件 `{1}` 没有声明 `writes.attempt`',
   'clients-erratic': '客户端时而成功时而失败，因此从最后一次失败起视为不成立',
   'plugin-object-keeps-state': '传给 `play` 的插件保留了上一次模拟的状态',
-  'clients-sampled': '客户端只尝试了 {2} 个时刻中的 {1} 个；`--strict-level 2` 会尝试全部时刻',
+  'clients-sampled': '客户端只尝试了 {2} 个时刻中的 {1} 个；`--strict-level 5` 会尝试全部时刻',
   'run-not-replayable': '这次运行无法重放，因此只检查了服务端',
   'failed-after-last-step': '运行在最后一步之后失败：{1}',
   'end-group-with-wait': '在这组步骤的末尾加上 `wait: {1}`',

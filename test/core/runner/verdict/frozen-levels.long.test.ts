@@ -1,0 +1,161 @@
+/** Scenarios that passed with the release that introduced level 4. They still pass there, with a note that fails level 5. */
+
+import { expect, test } from 'vitest';
+import type { StrictLevel } from '../../../../core/scenario/strict-levels.ts';
+import { play } from '../../../../features/test-api/index.ts';
+
+const ZK = 'QuorumPeerMain';
+const ENSEMBLE = { extends: 'quorate/zookeeper', hosts: { x1: {}, x2: {} } };
+const RESTARTING = { ...ENSEMBLE, systemd: {} };
+
+const soon = (check: object) => ({ expect: check, within: '1m' });
+const inBackground = (host: string, line: string) => ({ host, run: `(${line}) >/dev/null 2>&1 &` });
+const running = { process: ZK, host: 'f' };
+const gone = { ...running, is: 'gone' };
+const follows = { role: ZK, host: 'f', is: 'follower' };
+const hostsFile = { file: '/etc/hosts', host: 'x1' };
+const KILL = { fault: 'kill', ...running, as: 'harm' };
+const CUT = { fault: 'partition', between: ['f', 'rest'] };
+const counters = { users: { workload: 'zookeeper/counters', host: 'c1' } };
+
+const DID_NOT_LAST = 'check/did-not-last:fewer-excuses';
+const FALSE_LATER = 'check/false-later:fewer-excuses';
+
+const CASES: Record<string, readonly [rule: string, scenario: object]> = {
+  'a missing optional tool': [
+    'check/script-incomplete:in-step',
+    { timeline: [{ host: 'm1', run: 'ncat -z m2 2181 || nc -z m2 2181' }] },
+  ],
+  'an option without effect': [
+    'check/misplaced-option:in-step',
+    { timeline: [{ ...CUT, from: 'f' }, soon({ not: follows })] },
+  ],
+  'the result of one of several hosts': [
+    'check/some-hosts:in-result',
+    {
+      timeline: [
+        { host: ['m1', 'm2'], run: 'hostname', as: 'names' },
+        { host: 'm1', run: 'echo ${{ names.stdout }} > /tmp/last' },
+      ],
+    },
+  ],
+  'losses that nothing counts': [
+    'check/no-operations:not-counted',
+    {
+      without: { invariant: 'zookeeper/agreement', because: 'a test' },
+      workloads: { users: { workload: 'zookeeper/sessions', host: 'c1' } },
+      timeline: [{ wait: '1s' }],
+      eventually: { measure: 'users.lost', is: 0 },
+    },
+  ],
+  'a limit on a total that the workloads go on raising': [
+    DID_NOT_LAST,
+    {
+      workloads: { users: { ...counters.users, clients: 1, every: '1s' } },
+      timeline: [{ host: 'x1', run: 'date' }, { wait: '3s' }],
+      eventually: [{ expect: { measure: 'users.acknowledged', is: 'at most 10' }, for: '20s' }],
+    },
+  ],
+  'a state that ends while an unrelated step waits': [
+    DID_NOT_LAST,
+    {
+      cluster: RESTARTING,
+      timeline: [
+        inBackground('x1', 'sleep 20; touch /late'),
+        KILL,
+        { expect: gone },
+        soon({ file: '/late', host: 'x1' }),
+      ],
+    },
+  ],
+  'a state that ends after an unrelated fault has expired': [
+    DID_NOT_LAST,
+    {
+      cluster: RESTARTING,
+      timeline: [
+        { fault: 'delay', between: ['x1', 'x2'], by: '1ms', for: '1s' },
+        KILL,
+        { expect: gone },
+        { wait: '20s' },
+      ],
+    },
+  ],
+  'a znode that was unknown during an election': [
+    FALSE_LATER,
+    {
+      timeline: [
+        { terminal: 'holder', host: 'boss', run: 'zkCli.sh -timeout 40000' },
+        { terminal: 'holder', type: 'create -e /lock', expect: { contains: 'Created' } },
+        { fault: 'power-off', host: 'boss' },
+        soon({ count: `leader ${ZK}`, is: 1 }),
+        soon({ znode: '/lock', exists: true }),
+      ],
+    },
+  ],
+  'a check that falls long after a repair': [
+    FALSE_LATER,
+    {
+      timeline: [
+        inBackground('f', 'sleep 100; pkill -9 java'),
+        CUT,
+        { wait: '2s' },
+        { expect: follows },
+        { heal: 'all' },
+        { wait: '1m' },
+        { wait: '1m' },
+      ],
+    },
+  ],
+  'a group that ends with a check that need not wait': [
+    FALSE_LATER,
+    {
+      timeline: [
+        { steps: [CUT, { host: 'x1', run: 'date' }, soon(hostsFile)], always: follows },
+        { heal: 'all' },
+      ],
+    },
+  ],
+  'a disk that only workloads at full pace fill': [
+    FALSE_LATER,
+    {
+      cluster: { ...ENSEMBLE, conf: { 'zoo.cfg': { preAllocSize: 1 } } },
+      workloads: { users: { ...counters.users, clients: 1, every: '100ms' } },
+      timeline: [
+        { fault: 'disk', host: 'f', is: 'full', free: '40KB' },
+        { wait: '1s' },
+        { expect: running },
+      ],
+    },
+  ],
+};
+
+async function run(scenario: object, strictLevel: StrictLevel) {
+  const names = { f: `any follower ${ZK}`, boss: `leader ${ZK}` };
+  const whole = { cluster: ENSEMBLE, uptime: '0s', let: names, ...scenario };
+  return (await play(whole, { strictLevel })).result;
+}
+
+test.each(Object.entries(CASES))('%s', async (_, [rule, scenario]) => {
+  const frozen = await run(scenario, 4);
+  expect(frozen.failure?.message).toBeUndefined();
+  expect(frozen.vacuous.map((note) => note.rule)).toContain(rule);
+
+  const { failure } = await run(scenario, 5);
+  expect(failure).toMatchObject({ by: rule.split(':')[0], message: expect.stringContaining(rule) });
+});
+
+test('an excused round of a loop does not hide one that level 4 rejects', async () => {
+  const round = [KILL, { expect: gone }, { wait: '20s' }];
+  const excuse = { fault: 'delay', between: ['x1', 'x2'], by: '1ms', for: '1s' };
+  const timeline = [excuse, { repeat: 2, steps: round.with(0, { fault: 'kill', ...running }) }];
+
+  const { failure } = await run({ cluster: RESTARTING, timeline }, 4);
+  expect(failure?.message).toContain('check/did-not-last:');
+  expect(failure?.message).not.toContain(DID_NOT_LAST);
+});
+
+test('`without` names the code of a rule that is pasted from a note', async () => {
+  const without = { warning: DID_NOT_LAST, because: 'it may end' };
+  const scenario = { timeline: [{ expect: { ...running, without } }] };
+  await expect(run(scenario, 5)).rejects.toThrow('write `check/did-not-last`');
+});
