@@ -1,5 +1,7 @@
 /** Runs a scenario with the replays that its verdict needs. */
 
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { formatList } from '../../core/plugin/values/problem.ts';
 import { replayOptions } from '../../core/runner/replay/replay.ts';
 import type { RunReport } from '../../core/runner/run.ts';
 import { isExplainedSeed } from '../../core/runner/verdict/decisive-syncs.ts';
@@ -8,8 +10,8 @@ import { type DecidingSettings, isSweep } from '../../core/scenario/deciding-set
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
 import { leaves } from '../../core/scenario/step-parts.ts';
+import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
 import { collectChecks, pluginPartOf } from '../../core/timeline/assertions/check-needs.ts';
-import { runBareObjects } from './bare-objects/stand-ins.ts';
 import type { GivenPlugins } from './object-plugins.ts';
 import {
   COLLECTED,
@@ -20,6 +22,9 @@ import {
   settleVerified,
   TimedOut,
 } from './repeats.ts';
+
+/** From this strict level on, a plugin that needs a replay must come from a factory. */
+const FACTORY_LEVEL: StrictLevel = 5;
 
 export interface RunPlan {
   readonly scenario: ScenarioModel;
@@ -33,9 +38,9 @@ export interface RunPlan {
 
 /**
  * Replays are needed to probe clients and to apply a strict level. A plugin that the test has passed in may keep state
- * between simulations, so its replays must be verified: by `settleVerified` if all plugins have factories, and else by
- * `runBareObjects`. A run with real processes cannot be replayed, so there is nothing to verify.
- * @throws QuorateError plugin/not-repeatable
+ * between simulations, so its replays must be verified: by `settleVerified` if all plugins have factories, and below
+ * `FACTORY_LEVEL` by `runBareObjects`. A run with real processes cannot be replayed, so there is nothing to verify.
+ * @throws QuorateError plugin/not-repeatable or plugin/needs-factory
  */
 export async function runAndSettle(plan: RunPlan): Promise<RunReport> {
   const { scenario, settings, plugins: given, hasUserClient } = plan;
@@ -46,8 +51,12 @@ export async function runAndSettle(plan: RunPlan): Promise<RunReport> {
     (hasClients || settings.strictLevel !== undefined) &&
     commandPrograms(scenario.cluster).length === 0;
   try {
-    if (needsVerifying && given.objects.length > 0)
+    if (needsVerifying && given.objects.length > 0) {
+      if (!allowsCopies(settings.strictLevel))
+        return await runWithoutReplays(simulations, given, hasClients);
+      const { runBareObjects } = await import('./bare-objects/stand-ins.ts');
       return await runBareObjects(simulations, given, { hasClients, hasUserClient });
+    }
     const plugins = given.source();
     const report = await simulations.run({ plugins, collect: COLLECTED });
     if (!needsVerifying)
@@ -59,6 +68,29 @@ export async function runAndSettle(plan: RunPlan): Promise<RunReport> {
     if (error instanceof TimedOut) return error.report;
     throw error;
   }
+}
+
+/** A copy of a plugin object can share state with the original, and then pass a false claim. */
+function allowsCopies(level: StrictLevel | undefined): boolean {
+  return level === undefined || level < FACTORY_LEVEL;
+}
+
+/**
+ * Runs plugin objects, which cannot be created again, as long as the verdict needs no second simulation.
+ * @throws QuorateError plugin/needs-factory
+ */
+async function runWithoutReplays(
+  simulations: Simulations,
+  given: GivenPlugins,
+  hasClients: boolean,
+): Promise<RunReport> {
+  const names = formatList(given.objects.map(({ name }) => name));
+  const needsFactory = () => new QuorateError('plugin/needs-factory', { names });
+  // The clients that confirm `cluster: serving` run in replays.
+  if (hasClients) throw needsFactory();
+
+  const report = await simulations.run({ plugins: given.source(), collect: COLLECTED });
+  return simulations.settle(report, () => Promise.reject(needsFactory()));
 }
 
 function simulationsOf({ scenario, seed, settings, plugins: given, run }: RunPlan): Simulations {

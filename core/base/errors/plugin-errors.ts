@@ -53,6 +53,10 @@ export const PLUGIN_ERRORS = {
     message: 'the plugins `{first}` and `{second}` both define {what} `{name}`',
     hint: 'Load only one of them, or use another name.',
   },
+  'plugin/needs-factory': {
+    message: 'the verdict needs a replay, but `play` got {names} without a factory',
+    hint: 'Pass a function that creates the plugin and all its state, as in `plugins: [() => makeStub()]`.',
+  },
   'plugin/not-repeatable': {
     message: 'the verdict needs a replay, but the run cannot be repeated: {why}',
     hint: 'Pass a factory that creates the plugin and all its state, as in `plugins: [() => makeStub()]`, and use no real clock or randomness.',

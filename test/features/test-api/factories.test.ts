@@ -61,6 +61,31 @@ test.each([
   },
 );
 
+test.each([
+  ['a long watch', WATCHED],
+  ['clients', [SERVING]],
+])('level 5 rejects a plugin object if the verdict needs %s', async (_, steps) => {
+  const scenario = { cluster, timeline: [PAGE, ...steps] };
+  const bare = { name: 'bare', summary: 'Does nothing' };
+
+  await expect(
+    play(scenario, { plugins: [makePager, bare], strictLevel: 5 }),
+  ).rejects.toMatchObject({
+    code: 'plugin/needs-factory',
+    message: expect.stringContaining('got `bare` without'),
+  });
+  (await play(scenario, { plugins: [makePager, bare], strictLevel: 4 })).expectPassed();
+  (await play(scenario, { plugins: [makePager], strictLevel: 5 })).expectPassed();
+});
+
+test('level 5 runs a plugin object once if the verdict needs no replay', async () => {
+  const pages: string[] = [];
+  const scenario = { cluster, timeline: [PAGE, WATCHED[1]] };
+
+  (await play(scenario, { plugins: [makePager(pages)], strictLevel: 5 })).expectPassed();
+  expect(pages).toEqual(['c1']);
+});
+
 test('each cell gets a new instance, whose events are typed', async () => {
   const scenario = { cluster, matrix: { n: [1, 2] }, timeline: [PAGE] };
   const runs = await playAll(scenario, { plugins: [makePager] });
