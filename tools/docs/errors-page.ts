@@ -54,7 +54,7 @@ function warnings(): string {
   const rows = Object.entries(WARNINGS).map(([code, texts]) => [`\`${code}\``, ...cellsOf(texts)]);
   return `## Warnings
 
-Warnings do not change the exit status. The \`check/\` codes are notes, which [can fail a strict run](language.md#notes-and-strict-levels). A cluster can turn one off with \`without\`. [Plugins](plugins.md) add their own.
+Warnings do not change the exit status. The \`check/\` codes are notes, which [can fail a strict run](language.md#notes-and-strict-mode). A cluster can turn one off with \`without\`. [Plugins](plugins.md) add their own.
 
 ${table(COLUMNS, rows)}
 `;
