@@ -6,6 +6,7 @@
 
 import { SECRET_MASK } from '../../../base/util/secret-names.ts';
 import type { RemoteCall } from '../system.ts';
+import { takesCredential } from './credential-methods.ts';
 
 /** The name is empty for a positional argument or a bare result. */
 export type CallValue = { readonly name: string; readonly text: string };
@@ -32,7 +33,9 @@ export function isSensitiveName(name: string): boolean {
 
 /** The path of an `rpc` call is its first argument, as in `login(password)`. Returns `paths` itself if it has no secret. */
 export function maskPaths(method: string, paths: readonly string[]): readonly string[] {
-  return paths.length > 0 && isSensitiveName(method) ? paths.map(() => SECRET_MASK) : paths;
+  // Nearly every call fails the cheap test of `isSensitiveName`.
+  const hasSecret = paths.length > 0 && isSensitiveName(method) && takesCredential(method);
+  return hasSecret ? paths.map(() => SECRET_MASK) : paths;
 }
 
 /** A server may repeat the token that it rejects. */
