@@ -7,6 +7,7 @@ import { MAIN_TERMINAL, originalTerminal } from '../../simulator/host/control/co
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { PUBLISHED_KIND, type Published, withHostNames } from '../../simulator/host/published.ts';
 import { deletionFromNote } from '../../simulator/host/records/deletion.ts';
+import { delegatorOf } from '../../simulator/kernel/delegated-records.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { TimelineHost } from '../timeline.ts';
 import { LivingProcesses, type ProcessEdit } from './living-processes.ts';
@@ -146,7 +147,7 @@ export class ObservedCluster {
       host,
       sequence,
       pid,
-      process: process?.program ?? '',
+      process: (process ?? delegatorOf(record))?.program ?? '',
       terminal: process?.terminal,
       kind,
       data,

@@ -37,7 +37,8 @@ import type { MeasureResult, WorkloadResult } from '../../scenario/result.ts';
 import { leaves } from '../../scenario/step-parts.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { timeoutDescription } from '../../simulator/host/records/timeout.ts';
-import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import { delegatedRef, delegationNote } from '../../simulator/kernel/delegated-records.ts';
+import type { RecordData, TraceRecord } from '../../simulator/kernel/trace.ts';
 import { collectChecks } from '../assertions/check-needs.ts';
 import { StepFailure } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
@@ -213,12 +214,20 @@ export class Workloads {
       if (isMessage(lost)) continue;
       for (const [at, { exit }] of running.workers.entries()) {
         // The hosts' values are summed, so only the first carries the total.
-        const data = { workload, lost: at === 0 ? lost : 0 };
-        // The trace is for tests and reports. Checks need the event on the workload's host.
-        this.context.timeline.lane.emit(WORKLOAD_KIND.verified, data);
-        this.context.timeline.observe({ ...exit!, kind: WORKLOAD_KIND.verified, data });
+        this.emitVerified(running.model, exit!, { workload, lost: at === 0 ? lost : 0 });
       }
     }
+  }
+
+  /** Emits the event on behalf of the process that ended with `exit`, both to the trace and to the checks. */
+  private emitVerified(model: WorkloadModel, exit: TraceRecord, data: RecordData): void {
+    const { timeline } = this.context;
+    const kind = WORKLOAD_KIND.verified;
+    const process = { lane: exit.lane, pid: exit.pid, program: model.workload };
+    const awaits = [delegationNote(process)];
+
+    const stored = timeline.lane.emit(kind, data, 0, awaits);
+    timeline.observe({ ...exit, ...delegatedRef(stored, process), kind, data, awaits });
   }
 
   private hasCompleteHistory({ model, workers, log }: RunningWorkload): boolean {
