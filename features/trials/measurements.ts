@@ -2,6 +2,7 @@
 
 import type { RunChart, StateSpan } from '../../core/scenario/chart.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
+import { measuredBy } from '../../core/scenario/unmeasured.ts';
 import type { TestedService } from './services.ts';
 
 export interface TrialDaemon {
@@ -45,5 +46,6 @@ export function countLosses(service: TestedService, result: ScenarioResult): Los
 }
 
 export function measuresOf({ handle }: TestedService, { workloads }: ScenarioResult) {
-  return workloads.find(({ name }) => name === handle)?.measures ?? {};
+  const workload = workloads.find(({ name }) => name === handle);
+  return workload ? measuredBy(workload) : {};
 }

@@ -35,6 +35,7 @@ import type { OutageBar, WorkloadOperations } from '../../scenario/chart.ts';
 import type { WorkloadModel } from '../../scenario/model.ts';
 import type { MeasureResult, WorkloadResult } from '../../scenario/result.ts';
 import { leaves } from '../../scenario/step-parts.ts';
+import { UNMEASURED } from '../../scenario/unmeasured.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { timeoutDescription } from '../../simulator/host/records/timeout.ts';
 import { delegatedRef, delegationNote } from '../../simulator/kernel/delegated-records.ts';
@@ -236,6 +237,12 @@ export class Workloads {
     return isOver && this.histories.has(model.name);
   }
 
+  /** False for a workload that was cut short, or that should have called `verified` and did not. */
+  private hasEndedAsDeclared(running: RunningWorkload): boolean {
+    const hasFinished = running.workers.every((worker) => worker.hasFinished);
+    return this.hasCompleteHistory(running) || (hasFinished && !this.countsLosses(running.model));
+  }
+
   /** A workload that ended with an error has measured or verified only a part. */
   noteErrors(): void {
     for (const { model, workers } of this.running.values()) {
@@ -421,9 +428,11 @@ export class Workloads {
     return [...this.running].map(([name, running]) => {
       const { model, workers } = running;
       const names = [...Object.keys(STANDARD_MEASURES), ...Object.keys(this.ownMeasures(model))];
-      const measures = readMeasureResults(names, (measure) =>
+      const measured = readMeasureResults(names, (measure) =>
         this.measure(name, measure, undefined),
       );
+      const isLossUnmeasured = !measured.lost && this.hasEndedAsDeclared(running);
+      const measures = isLossUnmeasured ? { ...measured, lost: { ...UNMEASURED } } : measured;
       const gapHides = this.hiddenByGap(running, measures);
       return {
         name,
