@@ -45,7 +45,7 @@ export default defineConfig({
       { extends: true, test: { name: 'long', include: [LONG] } },
       { extends: true, test: { name: 'meta', include: [META] } },
     ],
-    globalSetup: ['test/support/build.ts'],
+    globalSetup: ['test/support/temporary-folder.ts', 'test/support/build.ts'],
     ...(ownReporters.length > 0 && { reporters: [...ownReporters, 'default'] }),
     coverage: {
       include: ['{core,features,cli,plugins,ui}/**/*.ts'],

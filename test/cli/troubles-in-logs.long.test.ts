@@ -1,8 +1,7 @@
 /** `quorate troubles` with whole logs. */
 
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
@@ -15,6 +14,7 @@ import { TroubleHints } from '../../features/interactive/shell/trouble-hints.ts'
 import { TroubleMatcher } from '../../features/interactive/troubles/match.ts';
 import { unexplained } from '../clusters/unexplained.ts';
 import { quorate } from '../support/cli.ts';
+import { scratchDirectory } from '../support/scratch.ts';
 import { INLINE, play } from '../support/ways.ts';
 
 const KNOWN = allTroubles();
@@ -31,7 +31,7 @@ com.jcraft.jsch.JSchException: invalid privatekey: [B@77a1
 const NAMENODE =
   '2024-03-09 09:59:01,000 WARN util.JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 61000ms\r\n';
 
-const folder = mkdtempSync(join(tmpdir(), 'quorate-logs-'));
+const folder = scratchDirectory();
 writeFileSync(join(folder, 'zkfc.log.gz'), gzipSync(ZKFC));
 writeFileSync(join(folder, 'nn'), Buffer.from(`\ufeff${NAMENODE}`, 'utf16le'));
 

@@ -1,14 +1,14 @@
 /** What `quorate run` says about a cause without any flag, beyond the chains of the findings. */
 
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { quorate } from '../../support/cli.ts';
 import { effectsOf, sectionOf } from '../../support/report-parts.ts';
+import { scratchDirectory } from '../../support/scratch.ts';
 
 async function reportOf(scenario: string, plugin = '', ...flags: string[]): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-causes-'));
+  const folder = scratchDirectory();
   writeFileSync(join(folder, 's.yaml'), scenario);
   writeFileSync(join(folder, 'p.ts'), plugin);
   const { code, stdout } = await quorate(

@@ -3,8 +3,7 @@
  * what it does not know without claiming either.
  */
 
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
@@ -16,6 +15,7 @@ import {
 } from '../../../plugins/zookeeper/workloads/counter-value.ts';
 import { Increments } from '../../../plugins/zookeeper/workloads/increments.ts';
 import { TEST_PLUGIN } from '../../support/random-faults.ts';
+import { scratchDirectory } from '../../support/scratch.ts';
 import { play } from '../../support/ways.ts';
 
 const OFF = Object.keys(invariants);
@@ -45,7 +45,7 @@ ${OFF.map((name) => `  - { invariant: zookeeper/${name}, because: the workload i
 }
 
 async function resultOf(error: boolean) {
-  const file = join(mkdtempSync(join(tmpdir(), 'quorate-counters-')), 'scenario.yaml');
+  const file = join(scratchDirectory(), 'scenario.yaml');
   writeFileSync(file, scenario(error));
   const { scenarios, problems } = await loadScenarios([file]);
   expect(problems).toEqual([]);

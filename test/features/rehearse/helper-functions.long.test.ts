@@ -1,12 +1,10 @@
 /** The functions of runbooks give the same exit codes in the real bash and in the simulated shell. */
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { builtInHelpers, withHelpers } from '../../../features/rehearse/runbook/helpers.ts';
 import { scenarioOf } from '../../support/scenario-text.ts';
+import { scratchDirectory } from '../../support/scratch.ts';
 import { play } from '../../support/ways.ts';
 
 const REPORT = `echo 'Hostname: w10
@@ -65,7 +63,7 @@ describe.each([
   const run = `(\n${withHelpers(command, builtInHelpers())}\n)`;
 
   test.skipIf(process.platform !== 'linux')('in the real bash', () => {
-    const cwd = mkdtempSync(join(tmpdir(), 'quorate-'));
+    const cwd = scratchDirectory();
     const env = { PATH: process.env.PATH, HOME: cwd };
     expect(spawnSync('bash', ['--norc', '-c', run], { cwd, env }).status).toBe(exit);
   });

@@ -3,8 +3,7 @@
  * replay of its recording.
  */
 
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -16,12 +15,13 @@ import type { ServeRequest } from '../../../features/serve/served-run.ts';
 import { ServedRun } from '../../../features/serve/served-run.ts';
 import { quorate } from '../../support/cli.ts';
 import { RawClient } from '../../support/raw-client.ts';
+import { scratchDirectory } from '../../support/scratch.ts';
 import { INLINE, play, type Way, waysOf } from '../../support/ways.ts';
 
 const CLUSTER = fileURLToPath(
   new URL('../../../clusters/zk-ensemble/cluster.yaml', import.meta.url),
 );
-const folder = mkdtempSync(join(tmpdir(), 'quorate-serve-'));
+const folder = scratchDirectory();
 const open: ServedRun[] = [];
 
 afterEach(async () => {

@@ -1,14 +1,14 @@
 /** `quorate run --why`, from the files to the reports. */
 
-import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Failure } from '../../../core/scenario/result.ts';
 import { quorate, start } from '../../support/cli.ts';
+import { scratchDirectory } from '../../support/scratch.ts';
 
 function folderWith(files: Record<string, string>): string {
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-why-'));
+  const folder = scratchDirectory();
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);

@@ -1,14 +1,14 @@
 /** Runs the command line on files that a test writes as people have them. */
 
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Ended, quorate } from '../../../support/cli.ts';
+import { scratchDirectory } from '../../../support/scratch.ts';
 
 export type Files = Readonly<Record<string, string | Uint8Array>>;
 
 export function folderOf(files: Files): string {
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-input-'));
+  const folder = scratchDirectory();
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), content);

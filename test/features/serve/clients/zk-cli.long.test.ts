@@ -1,10 +1,10 @@
 /** Apache's own Java command line, which has no `multi` command. */
 
-import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { serve } from '../../../../features/test-api/index.ts';
+import { scratchDirectory } from '../../../support/scratch.ts';
 import { CliProgram } from './cli-program.ts';
 import { missing } from './missing.ts';
 
@@ -73,7 +73,7 @@ describe.skipIf(reason !== undefined)(title, () => {
     await using cluster = await serve('clusters/zk-guarantees/logins.yaml');
     const start = (password: string) => {
       const module = 'org.apache.zookeeper.server.auth.DigestLoginModule';
-      const file = join(mkdtempSync(join(tmpdir(), 'quorate-')), 'jaas.conf');
+      const file = join(scratchDirectory(), 'jaas.conf');
       writeFileSync(
         file,
         `Client { ${module} required username="ann" password="${password}"; };\n`,
