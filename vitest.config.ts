@@ -7,12 +7,12 @@ import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { defineConfig, type Plugin } from 'vitest/config';
 import { builtEntryFor } from './test/support/dist-usage.ts';
+import { LONG_TESTS, longTestsOfKind } from './test/support/long-kinds.ts';
 import { NoSkips } from './test/support/no-skips.ts';
 import { LongestFirst } from './test/support/order.ts';
 import { SlowestFiles } from './test/support/slowest-files.ts';
 import { V8_FLAGS } from './test/support/v8-flags.ts';
 
-const LONG = 'test/**/*.long.test.ts';
 /** Tests of the tests, which run before a release. */
 const META = 'test/**/*.meta.test.ts';
 
@@ -28,7 +28,8 @@ const isCoverage = process.argv.includes('--coverage');
 /** Node imports the sources itself: through Vitest, each use of an imported name would call a getter. */
 const SOURCES = new RegExp(`${resolve().replace(/\W/g, '.')}/(core|features|cli|plugins)/.*\\.ts$`);
 
-const { FORBID_SKIPS, SLOWEST_FILES } = process.env;
+const { FORBID_SKIPS, LONG_KIND, SLOWEST_FILES } = process.env;
+const longTests = LONG_KIND ? longTestsOfKind(LONG_KIND) : [LONG_TESTS];
 const ownReporters = [
   ...(FORBID_SKIPS ? [new NoSkips()] : []),
   ...(SLOWEST_FILES ? [new SlowestFiles(Number(SLOWEST_FILES))] : []),
@@ -40,9 +41,9 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: { name: 'short', include: ['test/**/*.test.ts'], exclude: [LONG, META] },
+        test: { name: 'short', include: ['test/**/*.test.ts'], exclude: [LONG_TESTS, META] },
       },
-      { extends: true, test: { name: 'long', include: [LONG] } },
+      { extends: true, test: { name: 'long', include: longTests } },
       { extends: true, test: { name: 'meta', include: [META] } },
     ],
     globalSetup: ['test/support/temporary-folder.ts', 'test/support/build.ts'],

@@ -7,8 +7,11 @@ permissions: { contents: read }
 
 jobs:
   tests:
+    strategy:
+      # Together these are all of .ci/run. A failure, which `early` shows first, cancels the others.
+      matrix: { part: [early, scenarios, long 1/3, long 2/3, long 3/3] }
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
       # Installs and builds on the oldest supported Node. .ci/run downloads the active LTS for the long tests.
@@ -21,8 +24,8 @@ jobs:
       # Real hosts run in a user namespace, from which even root cannot enter another user's private folder.
       - run: chmod o+x "$HOME"
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      # The checks, the short and the long tests. Root installs packages and creates network namespaces.
-      - run: sudo --preserve-env env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
+      # Root installs packages and creates network namespaces.
+      - run: sudo --preserve-env env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${{ matrix.part }}
 
   # Many tests of the command line need a POSIX shell and signals, so the other systems run a part.
   systems:
