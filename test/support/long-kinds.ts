@@ -65,6 +65,7 @@ export const WAITING = [
   'features/real/isolation',
   'features/serve/',
   'features/services/',
+  'plugins/node/adapter',
 ];
 
 /** Whether an entry of the lists above stands for this file. */
