@@ -1,6 +1,6 @@
 /**
  * The scenario that has everything judged that clients hear: an error that they would notice ends it
- * with the invariant that speaks of it, and without the error it passes.
+ * with the invariant that speaks of it. `clusters.long.test.ts` plays it without an error.
  */
 
 import { expect, it } from 'vitest';
@@ -9,11 +9,10 @@ import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { mutantStep, TEST_PLUGIN } from '../../support/random-faults.ts';
 import { play } from '../../support/ways.ts';
 
-async function judged(error?: string): Promise<ScenarioModel> {
+async function judged(error: string): Promise<ScenarioModel> {
   const { scenarios, problems } = await loadScenarios(['clusters/zk-ensemble/clients-judged.yaml']);
   expect(problems).toEqual([]);
   const scenario = scenarios[0]!;
-  if (error === undefined) return scenario;
   const { cluster, timeline } = scenario;
   const [first, ...others] = timeline;
   return {
@@ -22,10 +21,6 @@ async function judged(error?: string): Promise<ScenarioModel> {
     timeline: [first!, mutantStep(scenario, error), ...others],
   };
 }
-
-it('the clients-judged scenario passes with correct servers', async () => {
-  expect((await play(await judged(), 1)).result.failure).toBeUndefined();
-});
 
 it.each([
   ['recursive-is-flat', 'watches'],

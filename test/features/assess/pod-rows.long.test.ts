@@ -27,7 +27,8 @@ test.each([
     'hdfs-site.xml': { 'dfs.replication': '1' },
   });
   const only = 'a pod is replaced (namenode)';
-  const { rows } = await here.assess('.', '--only', only, '--limit', '4m', '--wait', '5m');
+  const flags = ['--only', only, '--limit', '4m', '--wait', '5m', '--no-advice'];
+  const { rows } = await here.assess('.', ...flags);
   expect(rows).toMatchObject([{ name: only, holds: !needsOperator, cells: [{ needsOperator }] }]);
 });
 
@@ -38,7 +39,7 @@ test.each([
   const here = project({
     'compose.yaml': `services: { zk: { image: 'zookeeper:3.8.4', volumes: ${volumes} } }`,
   });
-  const { rows } = await here.assess('.', '--only', 'is replaced', '--wait', '2m');
+  const { rows } = await here.assess('.', '--only', 'is replaced', '--wait', '2m', '--no-advice');
   expect(rows).toMatchObject([{ holds }]);
 });
 

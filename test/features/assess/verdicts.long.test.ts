@@ -94,6 +94,7 @@ describe('each service has its own explanation', () => {
       '150s',
       '--limit',
       '2m',
+      '--quick',
     );
     expect(cellOf(rows[0], 'YARN')?.singlePoints).toHaveLength(1);
     expect(cellOf(rows[0], 'HDFS')?.singlePoints).toBeUndefined();
@@ -105,7 +106,8 @@ describe('each service has its own explanation', () => {
       ...SMALL_HA,
       'etc/core-site.xml': { ...HA_CORE, 'fs.defaultFS': 'hdfs://ash:8020' },
     });
-    const { changes } = await here.assess('etc', '--only', 'NameNode is killed', '--wait', '2m');
+    const flags = ['--only', 'NameNode is killed', '--wait', '2m', '--quick'];
+    const { changes } = await here.assess('etc', ...flags);
     expect(changes).toMatchObject([{ set: [{ key: 'fs.defaultFS', value: 'hdfs://prod' }] }]);
   });
 });
@@ -204,6 +206,7 @@ test('the wait of `sshfence` is known by its key, and is shortened no further th
     'ash loses',
     '--limit',
     '2m',
+    '--quick',
     '-j',
     '1',
   );

@@ -6,6 +6,7 @@
 
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { uniqueBy } from '../../../core/base/util/lists.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { HAMutant } from '../../../plugins/hadoop-common/ha/mutants.ts';
@@ -185,9 +186,12 @@ describe.each(Object.entries(CASES))('the error %s', (error, [caughtBy, situatio
     const { failure } = result;
     expect(`${failure?.message}, ${failure?.actual}`).toContain(caughtBy);
   });
+});
 
-  test('passes without the error', async () => {
-    const { result } = await play(await scenarioOf(situation, error, false), 1);
-    expect(result.failure).toBeUndefined();
-  });
+/** Some errors share their situation, which is the same run without them. */
+const DISTINCT_CASES = uniqueBy(Object.entries(CASES), ([, [, situation]]) => situation);
+
+test.each(DISTINCT_CASES)('the situation of %s passes without it', async (error, [, situation]) => {
+  const { result } = await play(await scenarioOf(situation, error, false), 1);
+  expect(result.failure).toBeUndefined();
 });
