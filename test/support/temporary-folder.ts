@@ -17,9 +17,6 @@ const OPEN_TO_ALL_USERS = 0o1777;
 /** Of the directories that Quorate and its tools make. Browsers, npm and Java leave others, which we cannot help. */
 const OWN_NAME = /^(quorate|mutation)-/;
 
-/** Of tests that do not use `scratchDirectory` yet. */
-const TOLERATED_NAME = /^quorate-(levels|lists|notes|strict)-/;
-
 export default function setup(project: TestProject): (() => void) | undefined {
   // Every project inherits this setup.
   if (!project.isRootProject()) return undefined;
@@ -52,9 +49,7 @@ function haveAllTestsPassed({ vitest }: TestProject): boolean {
 }
 
 function failOnLeftovers(folder: string): void {
-  const leftovers = readdirSync(folder).filter(
-    (name) => OWN_NAME.test(name) && !TOLERATED_NAME.test(name),
-  );
+  const leftovers = readdirSync(folder).filter((name) => OWN_NAME.test(name));
   if (leftovers.length === 0) return;
 
   process.stderr.write(

@@ -1,7 +1,6 @@
 /** The table of strict rules, and how flags, the environment, the configuration and `play` select a level. */
 
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { CHECK_NOTE_CODES } from '../../../core/base/errors/warnings.ts';
@@ -9,6 +8,7 @@ import { LATEST_STRICT_LEVEL, STRICT_RULES } from '../../../core/scenario/strict
 import { SURPRISES } from '../../../core/scenario/validate/surprises.ts';
 import { play } from '../../../features/test-api/index.ts';
 import { quorate } from '../../support/cli.ts';
+import { scratchDirectory } from '../../support/scratch.ts';
 
 test('every note has a row in the strict levels table', () => {
   const codes = [...CHECK_NOTE_CODES, ...SURPRISES];
@@ -22,7 +22,7 @@ timeline:
 `;
 
 function project(config: string, scenario = FAILS_LEVEL_2): string {
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-levels-'));
+  const folder = scratchDirectory();
   writeFileSync(join(folder, 's.yaml'), scenario);
   writeFileSync(join(folder, 'quorate.config.yaml'), `executor: inline\n${config}\n`);
   return folder;

@@ -1,7 +1,6 @@
 /** Which notes fail a strict run: over rounds, cells, seeds and shards, and with an excuse. */
 
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { NotesOfFile } from '../../../../core/runner/verdict/notes-of-file.ts';
@@ -10,6 +9,7 @@ import type { ScenarioResult, VacuousCheck } from '../../../../core/scenario/res
 import { noteKey } from '../../../../core/scenario/strict.ts';
 import { play, playAll } from '../../../../features/test-api/index.ts';
 import { quorate } from '../../../support/cli.ts';
+import { scratchDirectory } from '../../../support/scratch.ts';
 import { ENSEMBLE, LINUX } from '../../../support/verdicts.ts';
 
 const note = (code: string, line = 1): VacuousCheck => ({
@@ -127,7 +127,7 @@ timeline:
       'check/too-soon',
     ]);
     expect(result.traceHash).toBe((await playAll(text)).at(-1)?.traceHash);
-    const file = join(mkdtempSync(join(tmpdir(), 'quorate-strict-')), 's.yaml');
+    const file = join(scratchDirectory(), 's.yaml');
     writeFileSync(file, text);
     expect((await quorate(['run', file, '--strict', '--jobs', '1'])).code).toBe(code);
   },
@@ -178,7 +178,7 @@ whenever: { when: { event: process/started, program: uname }, then: { event: pro
   ])('the matrix %s exits with %i, also in `playAll` and with shards', async (commands, code) => {
     const runs = await playAll(text(commands), { strict: true });
     expect(runs.map(({ passed }) => passed)).toEqual([true, code === 0]);
-    const folder = mkdtempSync(join(tmpdir(), 'quorate-strict-'));
+    const folder = scratchDirectory();
     const file = join(folder, 's.yaml');
     writeFileSync(file, text(commands));
     const flags = ['run', file, '--strict', '--seeds', '1..2', '--jobs', '1'];
@@ -194,7 +194,7 @@ whenever: { when: { event: process/started, program: uname }, then: { event: pro
 });
 
 test('`grade` warns about a goal that an empty submission meets', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-strict-'));
+  const folder = scratchDirectory();
   const goal = (name: string) => `{ goal: ${name}, holds: { host: m1, run: test -f /${name} } }`;
   const text = `cluster: ${JSON.stringify(LINUX)}
 exercise: { task: t }

@@ -1,11 +1,11 @@
 /** A vacuous check gets the same note wherever its steps are written. Across lists, it fails from strict level 2. */
 
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
+import { scratchDirectory } from '../../../support/scratch.ts';
 import { LINUX } from '../../../support/verdicts.ts';
 
 const FAULT = '{ fault: power-off, host: m1, for: 2s }';
@@ -14,7 +14,7 @@ const check = (host: string, more = '') =>
   `{ expect: { process: sshd, host: ${host} }, within: 1m${more} }`;
 const VACUOUS = check('m2');
 
-const folder = mkdtempSync(join(tmpdir(), 'quorate-lists-'));
+const folder = scratchDirectory();
 writeFileSync(join(folder, 'fault.yaml'), `steps: [${FAULT}]\n`);
 for (const host of ['m1', 'm2'])
   writeFileSync(join(folder, `${host}.yaml`), `steps: [${check(host)}]\n`);

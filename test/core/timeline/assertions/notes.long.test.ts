@@ -1,11 +1,11 @@
 /** A check that passes without proving anything gets a note, which `--strict` turns into a failure. */
 
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { play } from '../../../../features/test-api/index.ts';
 import { quorate } from '../../../support/cli.ts';
+import { scratchDirectory } from '../../../support/scratch.ts';
 import { ENSEMBLE, verdictOf } from '../../../support/verdicts.ts';
 
 const CUT = '{ fault: partition, between: [old, rest], as: cut }';
@@ -157,7 +157,7 @@ test('a cluster can suppress a note, with a reason', async () => {
 
 describe('the command line', () => {
   function project(files: Readonly<Record<string, string>>): string {
-    const folder = mkdtempSync(join(tmpdir(), 'quorate-notes-'));
+    const folder = scratchDirectory();
     for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
     return folder;
   }
