@@ -6,6 +6,7 @@ import type { Span } from '../plugin/values/source.ts';
 import { programsOf } from '../scenario/caveats.ts';
 import { LOST_WRITES } from '../scenario/fails.ts';
 import type { CaveatResult, Failure } from '../scenario/result.ts';
+import { failingLevel } from '../scenario/strict-levels.ts';
 import { describeCapped } from './failure/capped.ts';
 import type { ScenarioReport } from './reporter.ts';
 import { formatAssumptions, isStopOrder } from './summary/assumptions.ts';
@@ -91,10 +92,13 @@ export interface Note {
 
 /** Returns the notes about checks that proved nothing, or less than they seem to say. */
 export function checkNotes({ vacuous }: Pick<ScenarioReport, 'vacuous'>): (Note & { at: Span })[] {
-  return vacuous.flatMap(({ check, at, why, code, rule = code, hint }) => {
+  return vacuous.flatMap((note) => {
+    const { check, at, why, code, rule = code, hint } = note;
     if (!at) return [];
+
+    const label = Number.isFinite(failingLevel(note)) ? rule : `${rule}, informational`;
     return {
-      text: code ? `${check}: ${why}. ${hint} [${rule}]` : `${check} had nothing to check: ${why}`,
+      text: code ? `${check}: ${why}. ${hint} [${label}]` : `${check} had nothing to check: ${why}`,
       at,
     };
   });

@@ -219,10 +219,7 @@ export interface Doubt {
   readonly code: WarningCode;
   readonly facts: Facts;
   /** Set for a case of the warning that has its own strict level. */
-  readonly rule?:
-    | 'check/deposed-leader:out-of-sync'
-    | 'check/deposed-leader:several'
-    | 'check/no-operations:not-counted';
+  readonly rule?: 'check/deposed-leader:out-of-sync' | 'check/deposed-leader:several';
   /** If true, the note only informs. */
   readonly isMinor?: boolean;
   /** Replaces the texts of the warning, if they do not describe this case. */

@@ -124,7 +124,7 @@ function noteGap(
     case 'missing':
       return add(
         msg`[gap-missing] \`${gap.name}\` is missing or not executable, so it did not run`,
-        msg`[gap-missing-hint] Check its name, and for a real tool, its \`command\` under \`programs\`. An optional command needs \`|| true\` directly after it, and no check of its output. To test that it is missing, expect status 127.`,
+        msg`[gap-missing-hint] Check its name, and for a real tool, its \`command\` under \`programs\`. If it is optional, test for it with \`command -v\`, or put \`|| true\` directly after it and do not check its output. To test that it is missing, expect status 127.`,
         isDecisive,
       );
     case 'refused':

@@ -1,6 +1,6 @@
 /** `{ measure: writer.p99, is: at most 500ms, outside: cut }`: checks a measured number. */
 
-import type { Truth } from '../../../core/plugin/index.ts';
+import type { Truth, Verdict } from '../../../core/plugin/index.ts';
 import { type CheckWorld, defineExpectation, type Matcher, t } from '../../../core/plugin/index.ts';
 import {
   type Facts,
@@ -79,10 +79,13 @@ export const measure = defineExpectation({
   },
 });
 
+type ReleasedRule = NonNullable<NonNullable<Verdict['doubt']>['rule']>;
+
 function assumptionIn({ assumed }: Exclude<Measurement, { missing: string }>, facts: Facts) {
   if (!assumed) return undefined;
   const { isMinor, ...wording } = assumed;
-  const rule = 'check/no-operations:not-counted';
+  // The public type lists only the released rules, since programs may read it as a closed set.
+  const rule = 'check/no-operations:not-counted' as string as ReleasedRule;
   return { meant: 'unknown', code: 'check/no-operations', rule, facts, wording, isMinor } as const;
 }
 

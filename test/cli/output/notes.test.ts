@@ -35,7 +35,7 @@ test('caveats, checks and invariants of one kind share a note', () => {
   }));
   const without = names.map((invariant) => ({ invariant, because: 'data are deleted' }));
   expect(shortNotes(scenario({ caveats, vacuous, without })).map(({ text }) => text)).toEqual([
-    'expect: the check was true before. Check more. (also at s.yaml:9)',
+    'expect: the check was true before. Check more. [check/held-before-fault] (also at s.yaml:9)',
     'a, b, c and 2 more are not modelled: it may differ',
     'without 5 invariants: data are deleted',
   ]);
