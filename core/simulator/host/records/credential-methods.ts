@@ -11,27 +11,35 @@ const CREDENTIAL =
 /** Words that contain a part of `CREDENTIAL` by chance, and phrases that are about no single credential. */
 const LOOKALIKES = [
   /\bauthor(s|ed|ship|ity|ities|itative)?\b/,
-  /\b(ac)?credit\w*/,
+  /\b(ac)?credit\w*\b(?! card)/,
   /\b(by|com|encom|over|sur|tres|under)pass(es|ed)?\b/,
   /\bpass(ages?|ed|engers?|iv\w+|ing|through)\b/,
-  /^pass (?!word|phrase|code|key|hash)/,
+  /^pass (?!word|phrase|code|key|hash|check)/,
   /\b(tokeni[sz]\w+|secretar\w+|\w*signing|unpin|spin)\b/,
   /\btokens? (counts?|ranges?|rings?|buckets?)\b/,
-  /^(get|read|fetch) (\w+ )?(digest|nonce|salt|signature)s?$/,
+  /(?<=^(get|read|fetch) (\w+ )?)(digest|nonce|salt|signature)s?$/,
 ];
 
 /** A method that lists credentials takes their owner or a prefix, unless it says otherwise: `listOrdersByToken`. */
-const LISTING = /^(list|count) (?!.*\b(by|for|from|of|using|via|with)\b).*s$/;
+const LISTING = /^(list|count) (?!.*\b(by|for|from|match\w*|of|using|via|with)\b).*s$/;
 
-/** Most keys and tickets are data. They are credentials only beside a word of `SECURITY_CONTEXT`. */
-const KEY_OR_TICKET = /keys?$|ticket/;
-const SECURITY_CONTEXT =
-  /(api|app|aes|hmac|gpg|pgp|rsa|ssh|ssl|tls)(\b|key)|access|account|activat|admin|check|cipher|client|crypt|delegation|deploy|exchange|grant|import|install|kerberos|krb|licen[cs]e|master|present|priv|recovery|redeem|regist|renew|revoke|root|rotate|seal|secur|service|session|shared|sign|unlock|valid|verif|wallet|wrap|\b(use|using|with)\b/;
+const KEY_OR_TICKET = /(\b|api|access|secret|ssh)keys?$|ticket/;
+
+/**
+ * A key or ticket is data only if the name has nothing but a verb and these words. Any other word may be the service
+ * that issued it, as in `setStripeKey`.
+ */
+const DATA_KEY =
+  /^(\w+ )?((all|by|cache|first|foreign|hash|index|last|map|max|min|next|object|partition|primary|range|record|routing|row|shard|sort|support|unique) )*(key|ticket)s?$/;
+
+/** The verbs, or kinds of key, that make even a bare key a credential: `checkKey`, `apiKey`. */
+const SECURITY_WORD =
+  /^(api|app|aes|aws|enc|hmac|gpg|jwt|pgp|rsa|ssh|ssl|tls|use)\b|access|account|activat|admin|check|cipher|client|connect|consume|crypt|delegation|deploy|enter|exchange|grant|import|install|kerberos|krb|licen[cs]e|master|present|priv|recovery|redeem|regist|renew|revoke|root|rotate|seal|secur|service|session|shared|sign|submit|unlock|valid|verif|wallet|wrap/;
 
 export function takesCredential(method: string): boolean {
   const name = wordsOf(method).join(' ');
   if (LISTING.test(name)) return false;
-  if (KEY_OR_TICKET.test(name) && SECURITY_CONTEXT.test(name)) return true;
+  if (KEY_OR_TICKET.test(name) && (!DATA_KEY.test(name) || SECURITY_WORD.test(name))) return true;
 
   const withoutLookalikes = LOOKALIKES.reduce(
     (rest, lookalike) => rest.replace(lookalike, '_ '),
