@@ -3,4 +3,11 @@
 type PathsByReason = Readonly<Record<string, readonly string[]>>;
 
 /** By the release that they follow. */
-export const ACCEPTED_ADDITIONS: Readonly<Record<string, PathsByReason>> = {};
+export const ACCEPTED_ADDITIONS: Readonly<Record<string, PathsByReason>> = {
+  '0.1.8': {
+    'a report has strict level 5 only if the user has selected it': [
+      'JSON of run: .scenarios [] .strictLevel 5',
+      'quorate/reporter type ReporterFactory () .onScenarioEnd (1) .strictLevel 5',
+    ],
+  },
+};

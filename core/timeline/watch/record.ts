@@ -49,6 +49,8 @@ export interface RecordedStep {
   /** Whether the step has `within`, but waits for something other than a check, such as the output of a command. */
   readonly awaitsOutput: boolean;
   readonly hasWithin: boolean;
+  /** It is a command that only sleeps, and a signal ended or paused a daemon meanwhile. */
+  readonly sleptThroughSignal: boolean;
 }
 
 /** A step that does something to the cluster: a fault, a heal, a command or an edit. */

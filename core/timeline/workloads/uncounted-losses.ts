@@ -15,11 +15,17 @@ export function uncountedLosses({ workload }: WorkloadModel): Message {
  */
 export function assumedLosses(
   model: WorkloadModel,
+  isIdle: boolean,
   { hasAcceptedLoss, scenario }: RunContext,
 ): Measurement {
   const message = uncountedLosses(model);
   const hint = msg`[use-counting-workload] Remove the check, or use a workload that reads its writes back.`;
   const isGuarded = !hasAcceptedLoss && scenario.without.length === 0;
   const isMinor = isGuarded || scenario.cluster.findingFormat !== undefined;
-  return { value: 0, unit: 'count', assumed: { message, hint, isMinor } };
+  return {
+    value: 0,
+    unit: 'count',
+    isIdle: isIdle && !isMinor,
+    assumed: { message, hint, isMinor },
+  };
 }

@@ -350,8 +350,10 @@ export class Workloads {
     const found = this.measure(workload, name, cut);
     if (running && name === 'lost' && 'missing' in found) {
       const isOver = running.workers.every(({ hasFinished }) => hasFinished);
-      if (isOver && !this.countsLosses(running.model))
-        return assumedLosses(running.model, this.context);
+      if (isOver && !this.countsLosses(running.model)) {
+        const isIdle = running.log.value('acknowledged', this.extentOf(running, cut)) === 0;
+        return assumedLosses(running.model, isIdle, this.context);
+      }
       this.isLossUnknown ||= this.hasCompleteHistory(running) && !this.context.failure;
     }
     if (!running || !['longest-outage', 'unserved'].includes(name)) return found;

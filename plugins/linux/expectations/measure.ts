@@ -63,7 +63,7 @@ export const measure = defineExpectation({
       return render({
         holds,
         saw: said,
-        doubt: assumptionIn(found, facts) ?? idle ?? dead,
+        doubt: idle ?? assumptionIn(found, facts) ?? dead,
         isTransient: isWorkSoFar(measure, is),
       });
     return {

@@ -97,8 +97,8 @@ test('the configuration is also read in a worker thread, as test runners use the
 
 test("`strict: true` keeps the project's level, as `--strict` does", async () => {
   const { root } = tempProject({
-    'quorate.config.yaml': CONFIG,
-    's.yaml': 'cluster: { hosts: [m1] }\ntimeline: [{ host: m1, run: crontab, exit: nonzero }]\n',
+    'quorate.config.yaml': CONFIG.replace('strictLevel: 4', 'strictLevel: 5'),
+    's.yaml': 'cluster: { hosts: [m1] }\ntimeline: [{ host: m1, run: psql, exit: nonzero }]\n',
   });
   expect((await play('s.yaml', { folder: root, strictLevel: 1 })).passed).toBe(true);
   expect((await play('s.yaml', { folder: root, strict: true })).passed).toBe(false);

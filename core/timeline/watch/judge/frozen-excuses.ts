@@ -14,7 +14,7 @@
  */
 
 import { INSTANT_US, SHORT_WATCH_US } from '../durations.ts';
-import { type Action, NEVER, type RecordedCheck, type WatchRecord } from '../record.ts';
+import { type Action, NEVER, type RecordedCheck } from '../record.ts';
 import { actionsBefore, hasWaited } from './causes.ts';
 import { assertsNewState, turnsTrueAt } from './expected-change.ts';
 import type { Inquiry, Outcome, Watched } from './inquiry.ts';
@@ -47,8 +47,10 @@ export function* findFrozenExcuse(
 
   const ownFall = firstFalse(check, NEVER);
   if (ownFall && coincidesWithLaterStep(watched, ownFall)) return { kind: 'expected' };
-  if (watch.kind === 'short')
-    return coincidesWithChange(watched, outcome) ? { kind: 'changed' } : undefined;
+  if (watch.kind === 'short') {
+    const isChanged = coincidesWithHarm(watched) || (yield* followsFaultChange(watched, outcome));
+    return isChanged ? { kind: 'changed' } : undefined;
+  }
 
   return repairBefore(ownFall, watched) ?? (yield* lastsWithSlowWorkloads(watched, outcome));
 }
@@ -112,35 +114,49 @@ function coincidesWithLaterStep({ check, record, watch }: Watched, fall: Fall): 
   return wasStepWaiting || laterChecks.some(changesAfterFall);
 }
 
-/** Whether a fault expired or fired before the fall, or a step was doing harm at that moment. Any fault or step will do. */
-function coincidesWithChange({ check, record, watch }: Watched, outcome: Outcome): boolean {
-  const ownFall = firstFalseOrLost(check, SHORT_WATCH_US);
-  const fall = outcome.kind === 'failed' ? outcome.fall : ownFall;
-  if (fall && followsFaultChange(check, record, fall)) return true;
-  if (!ownFall || watch.early) return false;
+/** Whether any step was doing harm at the fall, or came soon after a check that then became unknown. */
+function coincidesWithHarm({ check, record, watch }: Watched): boolean {
+  const fall = firstFalseOrLost(check, SHORT_WATCH_US);
+  if (!fall || watch.early) return false;
 
-  if (ownFall.truth === 'unknown') {
+  if (fall.truth === 'unknown') {
     const nextAction = record.actions[check.actionCount];
     if (nextAction && nextAction.beganUs < check.passedUs + SHORT_WATCH_US) return true;
   }
-  if (crashesBefore(ownFall, record).length > 0) return false;
-  return record.actions.some((action, index) => {
-    const isParallel = index < check.actionCount && action.endedUs > check.passedUs;
-    const isLaterHit = index >= check.actionCount && isHit(action);
-    const isUnderWay =
-      action.beganUs <= ownFall.time && ownFall.time <= action.endedUs + DIRECT_EFFECT_US;
-    return (isParallel || isLaterHit) && isUnderWay;
-  });
+  if (crashesBefore(fall, record).length > 0) return false;
+
+  const parallel = record.actions
+    .slice(0, check.actionCount)
+    .filter(({ endedUs }) => endedUs > check.passedUs);
+  const laterHits = record.actions.slice(check.actionCount).filter(isHit);
+  const sleeps = Object.values(record.steps).filter(({ sleptThroughSignal }) => sleptThroughSignal);
+  return [...parallel, ...laterHits, ...sleeps].some(
+    ({ beganUs, endedUs }) => beganUs <= fall.time && fall.time <= endedUs + DIRECT_EFFECT_US,
+  );
 }
 
-/** Whether a fault ended or fired by itself, rather than by a `heal`, and the fall is not a crash. */
-function followsFaultChange(check: RecordedCheck, record: WatchRecord, fall: Fall): boolean {
-  const isCrash = crashesBefore(fall, record).some(
+/** Whether, without the later steps, any fault expires or fires before the fall. That does not excuse a crash. */
+function* followsFaultChange(watched: Watched, outcome: Outcome): Inquiry<boolean> {
+  if (outcome.kind !== 'failed') return false;
+
+  const { check, record, canReplay } = watched;
+  const nextAction = record.actions[check.actionCount];
+  const hasLaterStep = nextAction !== undefined && nextAction.beganUs <= outcome.fall.time;
+  const { cluster } = check;
+  const hasFault = cluster.isUnsettled || cluster.outages.some(({ kind }) => kind === 'fault');
+  if (!hasFault || (hasLaterStep && !canReplay)) return false;
+
+  const alone = hasLaterStep
+    ? yield* watchInReplay(watched, SHORT_WATCH_US)
+    : { record, fall: outcome.fall };
+  const { fall } = alone;
+  if (!alone.record || !fall) return false;
+
+  const isCrash = crashesBefore(fall, alone.record).some(
     ({ timeUs }) => fall.time <= timeUs + INSTANT_US,
   );
-  const isByStep = (timeUs: number) => record.actions.some(({ beganUs }) => beganUs === timeUs);
-  const hasChanged = record.faultChangesUs.some(
-    (timeUs) => timeUs > check.passedUs && timeUs <= fall.time && !isByStep(timeUs),
+  const hasChanged = alone.record.faultChangesUs.some(
+    (timeUs) => timeUs > check.passedUs && timeUs <= fall.time,
   );
   return hasChanged && !isCrash;
 }

@@ -21,7 +21,6 @@
  */
 
 import type { VacuousCheck } from '../../../scenario/result.ts';
-import type { StrictLevel } from '../../../scenario/strict-levels.ts';
 import { watchRulesOf } from '../../../scenario/watch-levels.ts';
 import type { CheckWatch } from '../../../scenario/watches.ts';
 import type { Experiment } from '../experiment.ts';
@@ -39,9 +38,7 @@ import { hasOpenNote, type JudgedCheck, type NoteSettings, settledNotes } from '
 import { selectWatch } from './select-watch.ts';
 import { judgeShortWatch } from './short-watch.ts';
 
-export interface RecordedRun extends NoteSettings {
-  readonly level: StrictLevel;
-}
+export type RecordedRun = NoteSettings;
 
 export type Judgement =
   | { readonly experiments: readonly Experiment[] }

@@ -10,7 +10,7 @@ import { groupBy } from '../../../base/util/lists.ts';
 import { warning } from '../../../plugin/values/problem.ts';
 import type { VacuousCheck } from '../../../scenario/result.ts';
 import { moreSevere, noteKey, toNote } from '../../../scenario/strict.ts';
-import { codeOfRule, type StrictRule } from '../../../scenario/strict-levels.ts';
+import { codeOfRule, type StrictLevel, type StrictRule } from '../../../scenario/strict-levels.ts';
 import type { WatchRules } from '../../../scenario/watch-levels.ts';
 import { formatPlainSeconds, SECOND } from '../../../simulator/kernel/time.ts';
 import { SHORT_WATCH_US } from '../durations.ts';
@@ -45,6 +45,7 @@ const RULES = {
 } as const;
 
 export interface NoteSettings {
+  readonly level: StrictLevel;
   readonly record: WatchRecord;
   /** The notes that the run has given. */
   readonly notes: readonly VacuousCheck[];
@@ -94,10 +95,11 @@ export function settledNotes(
 function isDismissed(
   note: VacuousCheck,
   judged: readonly JudgedCheck[],
-  { expectsFailure }: NoteSettings,
+  { expectsFailure, level }: NoteSettings,
 ): boolean {
   if (!isOpen(note)) return false;
   const own = judged.filter(({ check }) => isAbout(note, check));
+  const hasSurvived = (one: JudgedCheck) => isSurvival(outcomeAt(level, one), one.check);
   // What a scenario with `fails` does after its expected failure is no part of its claim.
   if (note.code === TOO_SOON) return expectsFailure || own.every(hasSurvived);
   return (
@@ -121,9 +123,11 @@ function withMeasuredAdvice(note: VacuousCheck, judged: readonly JudgedCheck[]):
   return note;
 }
 
-/** The notes that this dismisses are rules of level 1, so it goes by the outcome at the frozen levels. */
-function hasSurvived({ check, frozenExcuse, ...judged }: JudgedCheck): boolean {
-  const outcome = frozenExcuse ?? judged.outcome;
+function outcomeAt(level: StrictLevel, judged: JudgedCheck): Outcome {
+  return level < lowestLevelOf(judged) ? (judged.frozenExcuse ?? judged.outcome) : judged.outcome;
+}
+
+function isSurvival(outcome: Outcome, check: RecordedCheck): boolean {
   if (outcome.kind === 'transient') return !check.isCombined;
   return 'isClean' in outcome && outcome.isClean;
 }

@@ -5,7 +5,7 @@ import { allSteps, type Step } from '../../../scenario/model.ts';
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
 import { isSignalEvent } from '../../assertions/action-log.ts';
-import { changesCluster, stepsAfterSetup } from '../../assertions/step-order.ts';
+import { changesCluster, isAction, stepsAfterSetup } from '../../assertions/step-order.ts';
 import type { StepOutcome } from '../../outcome.ts';
 import { type Action, type DaemonExit, NEVER, type RecordedStep, type StepId } from '../record.ts';
 import type { WatchContext } from './watch-context.ts';
@@ -19,6 +19,7 @@ export class StepLog {
   readonly ids: ReadonlyMap<Step, StepId>;
   readonly idsByPath = new Map<string, StepId>();
   lastWaitUs = Number.NEGATIVE_INFINITY;
+  private lastSignalUs = Number.NEGATIVE_INFINITY;
   private readonly running = new Map<Step, OpenAction>();
 
   constructor(private readonly context: WatchContext) {
@@ -60,7 +61,14 @@ export class StepLog {
     if (id === undefined) return;
     const { now } = this.context.timeline;
     const hasWithin = 'within' in step && step.within !== undefined;
-    this.ended[id] = { beganUs, endedUs: now, awaitsOutput: hasWithin && !passed, hasWithin };
+    const isSleep = isAction(step) && !changesCluster(step);
+    this.ended[id] = {
+      beganUs,
+      endedUs: now,
+      awaitsOutput: hasWithin && !passed,
+      hasWithin,
+      sleptThroughSignal: isSleep && this.lastSignalUs > beganUs,
+    };
     if (statesDuration(step)) this.waited();
     const action = this.running.get(step);
     if (!action) return;
@@ -73,6 +81,7 @@ export class StepLog {
     const { timeline, registry, view } = this.context;
     const role = String(event.data.program ?? view.event(event).process);
     if (!isDaemonRole(registry, role)) return;
+    if (isSignalEvent(event)) this.lastSignalUs = timeline.now;
     for (const action of this.running.values()) {
       action.harmUs = timeline.now;
       if (isSignalEvent(event))

@@ -5,7 +5,7 @@ import { maskPaths } from '../../../../core/simulator/host/records/call-values.t
 
 const WITH_ORDINARY_ARGUMENT = `
   getKey deleteKey putKey setKey hasKey lockKey watchKeys listKeys get_key getkey GetKey key
-  getPartitionKey getByKey findByPrimaryKey getHotkey feedMonkey
+  getPartitionKey getByKey findByPrimaryKey getHotkey feedMonkey renameKey getRowKey
   getAuthor setAuthors findByAuthor getAuthority addCredit getCredits bypassCache addPassenger
   becomePassive passMessage passThrough tokenize unpin spin assignInstance getLogIndex logInfo
   listTokens list_secrets countLogins listApiKeys getTokenCount getTokenRanges
@@ -22,6 +22,8 @@ const WITH_CREDENTIAL = `
   setSigningKey addSshKey setLicenseKey verifyKey checkKey unlockWithKey unsealKey
   validateTicket renewTicket getServiceTicket addDigest digest verifySignature setCookie checkNonce
   setSalt authorLogin setAuthorPassword bypassAuth getKeyWithToken
+  setAWSKey setJwtKey setStripeKey setClusterKey enterKey submitKey connectByKey getUserByKey getUserByTicket
+  consumeTicket chargeCreditCard countPasswordMatches passCheck getPasswordDigest
 `;
 
 const namesIn = (list: string) => list.trim().split(/\s+/);

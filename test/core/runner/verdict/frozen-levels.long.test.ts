@@ -14,9 +14,15 @@ const running = { process: ZK, host: 'f' };
 const gone = { ...running, is: 'gone' };
 const follows = { role: ZK, host: 'f', is: 'follower' };
 const hostsFile = { file: '/etc/hosts', host: 'x1' };
-const KILL = { fault: 'kill', ...running, as: 'harm' };
+const KILL = { fault: 'kill', ...running };
 const CUT = { fault: 'partition', between: ['f', 'rest'] };
-const counters = { users: { workload: 'zookeeper/counters', host: 'c1' } };
+const DELAY = { fault: 'delay', between: ['x1', 'x2'], by: '1ms', for: '1s' };
+const FILL_DISK = { fault: 'disk', host: 'f', is: 'full', free: '40KB' };
+const counters = { workload: 'zookeeper/counters', host: 'c1', clients: 1 };
+const SMALL_LOGS = {
+  cluster: { ...ENSEMBLE, conf: { 'zoo.cfg': { preAllocSize: 1 } } },
+  workloads: { users: { ...counters, every: '100ms' } },
+};
 
 const DID_NOT_LAST = 'check/did-not-last:fewer-excuses';
 const FALSE_LATER = 'check/false-later:fewer-excuses';
@@ -51,7 +57,7 @@ const CASES: Record<string, readonly [rule: string, scenario: object]> = {
   'a limit on a total that the workloads go on raising': [
     DID_NOT_LAST,
     {
-      workloads: { users: { ...counters.users, clients: 1, every: '1s' } },
+      workloads: { users: { ...counters, every: '1s' } },
       timeline: [{ host: 'x1', run: 'date' }, { wait: '3s' }],
       eventually: [{ expect: { measure: 'users.acknowledged', is: 'at most 10' }, for: '20s' }],
     },
@@ -72,11 +78,30 @@ const CASES: Record<string, readonly [rule: string, scenario: object]> = {
     DID_NOT_LAST,
     {
       cluster: RESTARTING,
+      timeline: [DELAY, KILL, { expect: gone }, { wait: '20s' }],
+    },
+  ],
+  'a state that ends after a fault would have expired, had it not been healed': [
+    DID_NOT_LAST,
+    {
+      cluster: RESTARTING,
       timeline: [
-        { fault: 'delay', between: ['x1', 'x2'], by: '1ms', for: '1s' },
+        { ...DELAY, for: '3s' },
         KILL,
+        { wait: '2s' },
         { expect: gone },
+        { heal: 'all' },
         { wait: '20s' },
+      ],
+    },
+  ],
+  'a daemon that a job kills during a `sleep`': [
+    DID_NOT_LAST,
+    {
+      timeline: [
+        inBackground('f', 'sleep 12; pkill -9 java'),
+        { expect: running },
+        { host: 'x1', run: 'sleep 15' },
       ],
     },
   ],
@@ -118,13 +143,8 @@ const CASES: Record<string, readonly [rule: string, scenario: object]> = {
   'a disk that only workloads at full pace fill': [
     FALSE_LATER,
     {
-      cluster: { ...ENSEMBLE, conf: { 'zoo.cfg': { preAllocSize: 1 } } },
-      workloads: { users: { ...counters.users, clients: 1, every: '100ms' } },
-      timeline: [
-        { fault: 'disk', host: 'f', is: 'full', free: '40KB' },
-        { wait: '1s' },
-        { expect: running },
-      ],
+      ...SMALL_LOGS,
+      timeline: [FILL_DISK, { wait: '1s' }, { expect: running }],
     },
   ],
 };
@@ -146,12 +166,30 @@ test.each(Object.entries(CASES))('%s', async (_, [rule, scenario]) => {
 
 test('an excused round of a loop does not hide one that level 4 rejects', async () => {
   const round = [KILL, { expect: gone }, { wait: '20s' }];
-  const excuse = { fault: 'delay', between: ['x1', 'x2'], by: '1ms', for: '1s' };
-  const timeline = [excuse, { repeat: 2, steps: round.with(0, { fault: 'kill', ...running }) }];
+  const timeline = [DELAY, { repeat: 2, steps: round }];
 
   const { failure } = await run({ cluster: RESTARTING, timeline }, 4);
   expect(failure?.message).toContain('check/did-not-last:');
   expect(failure?.message).not.toContain(DID_NOT_LAST);
+});
+
+test('a fault that is injected after a check does not excuse it by expiring', async () => {
+  const timeline = [KILL, { expect: gone }, DELAY, { wait: '20s' }];
+  expect((await run({ cluster: RESTARTING, timeline }, 4)).failure?.by).toBe('check/did-not-last');
+});
+
+test('losses of a workload without operations fail level 1', async () => {
+  const [, scenario] = CASES['losses that nothing counts']!;
+  const { failure } = await run({ ...scenario, timeline: [{ wait: '0s' }] }, 1);
+  expect(failure?.by).toBe('check/no-operations');
+});
+
+test('an excuse of the frozen levels dismisses no note at level 5', async () => {
+  const without = { warning: 'check/false-later', because: 'a test' };
+  const cluster = { ...SMALL_LOGS.cluster, without };
+  const timeline = [FILL_DISK, { expect: running }];
+
+  expect((await run({ ...SMALL_LOGS, cluster, timeline }, 5)).failure?.by).toBe('check/too-soon');
 });
 
 test('`without` names the code of a rule that is pasted from a note', async () => {
