@@ -50,6 +50,10 @@ export const NOT_GOLDEN = [
   // They only take their input from a page.
   'docs/real',
   'ui/page/page',
+  // These tutorials replay Hadoop for a minute or two each, which would double the early stage. They start next.
+  'docs/first-failover',
+  'docs/guide',
+  'docs/your-cluster',
   // It takes minutes. `released-entries` and the short `links` test check its lists and links in the clone.
   'package/package',
 ];

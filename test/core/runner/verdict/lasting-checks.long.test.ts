@@ -167,7 +167,7 @@ describe('harm by a command', () => {
     expect(await verdict(scenarioWith('/root/hdfs/journal*'), 3)).toBe('passed');
     expect((await run(scenarioWith('/root/hdfs/journal*'), 4)).failure).toMatchObject({
       by: FALSE_LATER,
-      message: expect.stringContaining('--strict-level 4'),
+      message: expect.stringContaining('check/false-later:any-harm'),
     });
     expect(await verdict(scenarioWith('/root/unused'))).toBe('passed');
   });
