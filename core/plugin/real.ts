@@ -115,6 +115,16 @@ export interface RealRole {
   published?(host: HostPlan): Published;
   /** Returns the published values that a log line changes, given those that earlier lines have set. */
   publishedByLine?(line: string, before: Published): Published | undefined;
+  /**
+   * For a master: the log lines with which it begins and ceases to count a member of `role` as live. Both have the
+   * group `id`, and `joined` also has `host`. `forgetsAll` is a line after which it counts none.
+   */
+  readonly members?: {
+    readonly role: string;
+    readonly joined: RegExp;
+    readonly left: RegExp;
+    readonly forgetsAll?: RegExp;
+  };
   /** The `defect` that the simulated daemon would publish, and the log lines with which it begins and ends. */
   readonly defect?: { readonly text: string; readonly begins: RegExp; readonly ends: RegExp };
 }

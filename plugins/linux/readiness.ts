@@ -1,6 +1,7 @@
 /** Whether a daemon has found its place, for `cluster: whole` and `role`. */
 
 import type { CheckWorld, ProcessView } from '../../core/plugin/index.ts';
+import { whyNotJoined } from './joined.ts';
 import { planOf } from './leaders.ts';
 
 /** Says why the process is not ready, in words that can follow "is". Undefined if it is ready. */
@@ -15,7 +16,10 @@ export function defectOf(process: ProcessView, world: CheckWorld): string | unde
     world.groupsOf(role).some(({ name }) => name === group),
   );
   return (
-    published.defect ?? (missed && `waiting for ${missed.group}`) ?? lostLeader(process, world)
+    published.defect ??
+    (missed && `waiting for ${missed.group}`) ??
+    lostLeader(process, world) ??
+    whyNotJoined(process, world)
   );
 }
 

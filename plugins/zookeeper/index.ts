@@ -76,6 +76,7 @@ export default definePlugin({
       group: ensembleOf,
       quorum: votersInReach,
       membership,
+      joins: { master: 'QuorumPeerMain', by: 'rank' },
       rankIs: 'epoch',
       jvm: true,
       startup: quorumPeerMain.startup,

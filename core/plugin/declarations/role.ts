@@ -48,6 +48,12 @@ export interface RoleDefinition {
    * Describes how a daemon is decommissioned. `cluster: whole` and `heal` do not expect a decommissioned daemon to run.
    */
   readonly membership?: Membership;
+  /**
+   * Names the role whose leader must count this daemon as a member, for `cluster: whole`. By default, that leader must
+   * have called `sys.reportMember` for it. With `by: 'rank'`, the daemon must have reached the leader's rank instead,
+   * such as its epoch, unless it reports none. Without `joins`, the daemon's own state decides.
+   */
+  readonly joins?: { readonly master: string; readonly by?: 'report' | 'rank' };
   /** What a daemon can hold, for selectors such as `HRegionServer of hbase:meta`. */
   readonly holders?: Holders;
   /** The valid transitions from each state, for the coverage report of `quorate explore`. Default: all. */

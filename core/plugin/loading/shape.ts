@@ -69,6 +69,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       group: 'function',
       quorum: 'map',
       membership: 'map',
+      joins: 'map',
       holders: 'map',
       next: 'map',
       rankIs: 'text',

@@ -78,6 +78,8 @@ export interface CheckWorld extends Trace {
   reaches(from: string, to: string, port?: number): boolean;
   /** Whether the process is in a leader state, is not paused, and can reach its quorum. */
   leads(process: ProcessView): boolean;
+  /** Whether this master process has reported a live member of the role on that host, with `sys.reportMember`. */
+  countsAsLive?(master: ProcessView, role: string, host: string): boolean;
   /** Returns the host's clock error. */
   clockOf(host: string): { readonly offsetMs: number; readonly ratePpm: number };
   /**

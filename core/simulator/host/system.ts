@@ -10,6 +10,7 @@
 
 import type { Text } from '../../base/errors/message.ts';
 import type { PlainValue } from '../kernel/plain-value.ts';
+import type { MemberReport } from './member-reports.ts';
 import type { Published, SessionChange } from './published.ts';
 import type { CappedTime } from './records/capped.ts';
 import type { Caveat } from './records/caveat.ts';
@@ -615,6 +616,11 @@ export interface System {
    * does not change the trace.
    */
   reportSession(id: bigint, change: SessionChange): void;
+  /**
+   * A master calls this when it begins or ceases to count a member as live. `cluster: whole` needs that for each role
+   * that `joins` this one. This call does not change the trace.
+   */
+  reportMember(member: MemberReport): void;
   /**
    * Records in the result that this program has misused a client. The ZooKeeper client does this for unknown options.
    * This call does not change the trace, but can fail a run with `--strict`.

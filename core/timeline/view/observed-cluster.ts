@@ -10,6 +10,7 @@ import { deletionFromNote } from '../../simulator/host/records/deletion.ts';
 import { delegatorOf } from '../../simulator/kernel/delegated-records.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { TimelineHost } from '../timeline.ts';
+import { LiveMembers } from './live-members.ts';
 import { LivingProcesses, type ProcessEdit } from './living-processes.ts';
 import type { ReadTracker, TrackedPart } from './reads.ts';
 
@@ -35,6 +36,7 @@ export interface DefectChange extends Pick<TraceRecord, 'time' | 'lane' | 'seque
 export class ObservedCluster {
   /** Oldest first. Charts read them here, since publications are not in the trace. */
   readonly defectChanges: DefectChange[] = [];
+  readonly liveMembers: LiveMembers;
   private readonly living: LivingProcesses;
   private readonly powered = new Set<string>();
   private readonly history = new Map<string, TraceEvent[]>();
@@ -55,6 +57,12 @@ export class ObservedCluster {
     private readonly maxEvents: number = Number.POSITIVE_INFINITY,
   ) {
     this.living = new LivingProcesses(tracker);
+    this.liveMembers = new LiveMembers(
+      timeline,
+      tracker,
+      (lane) => this.hostOf(lane),
+      (written) => findNamed(plans, written)?.name ?? written,
+    );
     this.parts = {
       publications: tracker.part('publications'),
       power: tracker.part('power'),

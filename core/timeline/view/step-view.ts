@@ -215,6 +215,10 @@ export class StepView implements CheckWorld, SelectorContext {
     return this.sources.view.running(program, host);
   }
 
+  countsAsLive(master: ProcessView, role: string, host: string): boolean {
+    return this.sources.view.liveMembers.has(master, role, host);
+  }
+
   groupsOf(role: string): readonly RoleGroup[] {
     return this.sources.members.groupsOf(role);
   }

@@ -2,6 +2,7 @@
 
 import type { RealEvent, RealRole, StateConfirmation } from '../../../core/plugin/real.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import type { MemberReport } from '../../../core/simulator/host/member-reports.ts';
 import type { Published } from '../../../core/simulator/host/published.ts';
 import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
 import type { HostEvent } from '../agent/protocol.ts';
@@ -18,6 +19,8 @@ interface Daemon {
   /** The patterns of the role's confirmations that the log has matched. */
   readonly matched: Set<RegExp>;
   rank?: number;
+  /** For a master: the hosts of the members that it counts as live, by id. */
+  readonly members: Map<string, string>;
 }
 
 export class DaemonStates {
@@ -53,7 +56,13 @@ export class DaemonStates {
     const program = String(data.program);
     const { up, first } = this.roles.get(program) ?? {};
     const isUp = up === undefined;
-    const daemon = { program, startedAtMs: performance.now(), isUp, matched: new Set<RegExp>() };
+    const daemon = {
+      program,
+      startedAtMs: performance.now(),
+      isUp,
+      matched: new Set<RegExp>(),
+      members: new Map<string, string>(),
+    };
     this.living.set(pid, daemon);
     return [event, ...this.changeState(pid, daemon, first)];
   }
@@ -70,6 +79,28 @@ export class DaemonStates {
     if (rank !== undefined) daemon.rank = Number(rank);
     const events = (role.events ?? []).flatMap((pattern) => eventIn(line, pattern, pid));
     return [...events, ...this.changeState(pid, daemon, stateAfter(line, daemon, role))];
+  }
+
+  /** Returns the changes to a master's list of live members that a line of its log shows. */
+  memberReportsIn(pid: number, line: string): Required<MemberReport>[] {
+    const daemon = this.living.get(pid);
+    const patterns = daemon && this.roles.get(daemon.program)?.members;
+    if (!daemon || !patterns) return [];
+
+    const { role, joined, left, forgetsAll } = patterns;
+    const arrival = joined.exec(line)?.groups;
+    if (arrival) {
+      daemon.members.set(arrival.id!, arrival.host!);
+      return [{ role, id: arrival.id!, host: arrival.host!, isLive: true }];
+    }
+
+    const leftId = left.exec(line)?.groups?.id;
+    const isCleared = forgetsAll?.test(line) ?? false;
+    if (leftId === undefined && !isCleared) return [];
+
+    const gone = [...daemon.members].filter(([id]) => isCleared || id === leftId);
+    for (const [id] of gone) daemon.members.delete(id);
+    return gone.map(([id, host]) => ({ role, id, host, isLive: false }));
   }
 
   powerOff(): HostEvent[] {

@@ -17,6 +17,10 @@ import {
 } from '../../../core/simulator/host/control/control.ts';
 import type { FileTree } from '../../../core/simulator/host/disk/image.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import {
+  type MemberReport,
+  sendMemberReport,
+} from '../../../core/simulator/host/member-reports.ts';
 import type { AddressChange } from '../../../core/simulator/host/network/address-change.ts';
 import {
   type Published,
@@ -292,6 +296,8 @@ export class RealHost {
         this.emitAll(events);
         const logged = this.daemons.publishedBy(pid);
         if (logged !== before) this.enqueue(() => this.publish(pid, logged));
+        for (const member of this.daemons.memberReportsIn(pid, line))
+          this.enqueue(() => this.reportMember(pid, member));
         // Log lines arrive in batches. If their events shared one instant, the second of two `wait` steps would miss
         // its event.
         if (events.length > 0) this.pending.addPause();
@@ -334,11 +340,19 @@ export class RealHost {
     const { role, event } = this.starts.get(pid)!;
     const planned = this.daemons.roles.get(role)?.published?.(this.plan);
     const published = (planned ?? logged) && { ...planned, ...logged };
-    const nameOf = (written: string) =>
-      written === 'localhost'
-        ? this.plan.name
-        : (this.network.cluster.hosts.find(({ address }) => address === written)?.name ?? written);
+    const nameOf = (written: string) => this.nameOf(written);
     if (published) sendPublished(this.lane, { pid, role, event }, withHostNames(published, nameOf));
+  }
+
+  private reportMember(pid: number, member: Required<MemberReport>): void {
+    const { event } = this.starts.get(pid)!;
+    sendMemberReport(this.lane, { pid, event }, { ...member, host: this.nameOf(member.host) });
+  }
+
+  /** Returns the cluster's name for a name or address that a daemon of this host uses. */
+  private nameOf(written: string): string {
+    if (written === 'localhost' || written.startsWith('127.')) return this.plan.name;
+    return this.network.cluster.hosts.find(({ address }) => address === written)?.name ?? written;
   }
 
   private reportLost({ message }: Error): void {

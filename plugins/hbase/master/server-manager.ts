@@ -208,7 +208,7 @@ export class ServerManager {
   private recovering(server: ServerName): void {
     const load = this.loads.get(server);
     if (load) this.lastLoads.set(server, load);
-    this.loads.delete(server);
+    if (this.loads.delete(server)) this.reportLiveness(server, false);
     this.names = undefined;
     this.crashing.add(server);
     this.expired.add(server);
@@ -252,8 +252,16 @@ export class ServerManager {
   }
 
   private setLoad(server: ServerName, load: ServerLoad): void {
-    if (!this.loads.has(server)) this.names = undefined;
+    if (!this.loads.has(server)) {
+      this.names = undefined;
+      this.reportLiveness(server, true);
+    }
     this.loads.set(server, load);
+  }
+
+  private reportLiveness(server: ServerName, isLive: boolean): void {
+    const { host } = serverAddress(server);
+    this.server.sys.reportMember({ role: 'HRegionServer', host, id: server, isLive });
   }
 }
 

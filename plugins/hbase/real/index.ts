@@ -43,6 +43,11 @@ export default {
         initializing: /Registered as active master=/,
         active: /Master has completed initialization/,
       },
+      members: {
+        role: 'HRegionServer',
+        joined: /Registering regionserver=(?<id>(?<host>[^,\s]+),\d+,\d+)/,
+        left: /Processing expiration of (?<id>\S+) on/,
+      },
       events: [
         ABORTED,
         { kind: 'hbase/master-elected', line: /Registered as active master=(?<master>\S+)/ },

@@ -20,6 +20,7 @@ export const regionServer = daemon({
   logger: LOGGER,
   sites: HBASE_FILES,
   membership,
+  joins: { master: 'HMaster' },
   holders: regionHolders,
   // Excludes the flush interval, which is parsed only when a region opens.
   numbers: {

@@ -26,6 +26,7 @@ export const dataNode = daemon({
   logger: DATANODE_LOG,
   sites: HDFS_FILES,
   membership,
+  joins: { master: 'NameNode' },
   holders: replicaHolders,
   numbers: DATANODE_NUMBER_RULES,
   logsPauses: true,

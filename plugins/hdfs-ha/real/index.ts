@@ -47,6 +47,11 @@ export default {
         // The last line logged during the transition to active.
         active: /Starting CacheReplicationMonitor/,
       },
+      members: {
+        role: 'DataNode',
+        joined: /NetworkTopology: Adding a new node: \S*\/(?<id>(?<host>[^/\s]+):\d+)/,
+        left: /NetworkTopology: Removing a node: \S*\/(?<id>[^/\s]+:\d+)/,
+      },
       rank: /Successfully started new epoch (\d+)/,
       events: [
         { kind: 'hdfs-ha/aborted', line: /Exiting with status 1: (?<why>.*)/ },

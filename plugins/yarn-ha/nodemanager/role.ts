@@ -59,6 +59,7 @@ export const nodeManager = daemon({
   logger: LOGGER,
   sites: YARN_FILES,
   membership,
+  joins: { master: 'ResourceManager' },
   numbers: NUMBERS,
   logsPauses: true,
   summary:

@@ -58,6 +58,13 @@ export default {
         standby: /Transitioned to standby state/,
         active: /Transitioned to active state/,
       },
+      members: {
+        role: 'NodeManager',
+        joined:
+          /(?<id>(?<host>[^\s:]+):\d+) Node Transitioned from \w+ to (?:RUNNING|UNHEALTHY|DECOMMISSIONING)\b/,
+        left: /(?<id>\S+) Node Transitioned from \w+ to (?:LOST|SHUTDOWN|REBOOTED|DECOMMISSIONED)\b/,
+        forgetsAll: /Transitioned to standby state/,
+      },
       // It logs `standby` first, and only then starts its web server, its admin server and its elector.
       confirmations: [
         { state: 'standby', line: /IPC Server listener on \d+: starting/ },

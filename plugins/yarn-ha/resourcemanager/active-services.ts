@@ -214,6 +214,7 @@ export class ActiveServices {
   async stop(drainMs = 0): Promise<void> {
     for (const server of this.servers.reverse()) server.stop();
     this.loop.stop();
+    this.context.nodes.reportAllGone();
     this.context.tokens.stop();
     await this.context.store.close(drainMs);
   }

@@ -125,6 +125,16 @@ export class Nodes {
     node.state = to;
     this.running = undefined;
     sys.observe('yarn-ha/node', { node: node.nodeId, state: to });
+    this.reportLiveness(node, isNodeLive(node));
+  }
+
+  /** A ResourceManager that becomes active again starts with an empty list. */
+  reportAllGone(): void {
+    for (const node of this.present) this.reportLiveness(node, false);
+  }
+
+  private reportLiveness({ host, nodeId }: RMNode, isLive: boolean): void {
+    this.process.sys.reportMember({ role: 'NodeManager', host, id: nodeId, isLive });
   }
 }
 

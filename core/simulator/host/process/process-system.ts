@@ -6,6 +6,7 @@ import { isImmutable } from '../control/view-answers.ts';
 import { parseProgramHeader } from '../disk/image.ts';
 import type { Host, ProcessStreams, StartOptions } from '../host.ts';
 import { EVENT_KIND } from '../kinds.ts';
+import { type MemberReport, sendMemberReport } from '../member-reports.ts';
 import {
   afterSessionChange,
   type Published,
@@ -287,6 +288,17 @@ export class ProcessSystem implements System {
     const { process } = this;
     if (process.program.kind !== 'role') return;
     process.whenRunning(() => this.publish(afterSessionChange(process.published, `${id}`, change)));
+  }
+
+  reportMember({ role, host, id = host, isLive }: MemberReport): void {
+    const { machine, process } = this;
+    const { names } = machine.net;
+    process.whenRunning(() => {
+      if (!process.alive) return;
+      const name = names.hostAt(names.lookUp(host) ?? '')?.name ?? host;
+      const master = { pid: this.pid, event: process.lastStateEvent ?? process.startEvent! };
+      sendMemberReport(machine.lane, master, { role, host: name, id, isLive });
+    });
   }
 
   publish(values: Published): void {

@@ -196,6 +196,11 @@ export class DatanodeDescriptor {
     this.onChange?.();
   }
 
+  disallow(): void {
+    this.disallowed = true;
+    this.onChange?.();
+  }
+
   get adminState(): DatanodeInfo['adminState'] {
     return this.admin;
   }

@@ -43,7 +43,7 @@ export class DatanodeAdmin {
     hosts.refresh();
     for (const node of all) {
       node.upgradeDomain = hosts.upgradeDomainOf(node.registration);
-      if (!hosts.allows(node.registration)) node.disallowed = true;
+      if (!hosts.allows(node.registration)) node.disallow();
       else if (this.isWantedInMaintenance(node)) this.startMaintenance(node);
       else if (hosts.excludes(node.registration)) this.startDecommission(node);
       else if (!node.inService) this.returnToService(node);

@@ -12,6 +12,7 @@ import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
 import type { NamesystemSettings } from '../namesystem/settings.ts';
 import { DatanodeDescriptor, type StorageInfo } from './block-info.ts';
 import { HostLists } from './host-lists.ts';
+import { LivenessReporter } from './liveness-reporter.ts';
 import { checkRack } from './rack-placement.ts';
 import { BlockReportLeaseManager } from './report-leases.ts';
 
@@ -48,6 +49,7 @@ export function disallowedDatanode(why: string, registration: DatanodeRegistrati
 
 export class DatanodeManager {
   readonly leases: BlockReportLeaseManager;
+  private readonly liveness: LivenessReporter;
   private readonly nodes = new Map<string, DatanodeDescriptor>();
   /** Whether the cluster has ever had more than one rack. */
   hadRacks = false;
@@ -70,6 +72,7 @@ export class DatanodeManager {
       settings.fullBlockReportLeaseMs,
     );
     this.hosts = new HostLists(sys, settings, log);
+    this.liveness = new LivenessReporter(sys, this);
   }
 
   get(uuid: string): DatanodeDescriptor | undefined {
@@ -174,6 +177,7 @@ export class DatanodeManager {
     for (const old of replaced) {
       this.log.info('hdfs.StateChange', `BLOCK* registerDatanode: ${old.name}`);
       this.nodes.delete(old.uuid);
+      this.liveness.remove(old);
       this.registrations++;
     }
     checkRack(rack, name, this.live, this.log);
@@ -183,6 +187,7 @@ export class DatanodeManager {
     const node = known ?? new DatanodeDescriptor(registration);
     node.onChange ??= () => {
       for (const changed of this.changedNodes) changed.add(node);
+      if (this.nodes.get(node.uuid) === node) this.liveness.update(node);
     };
     this.nodes.set(registration.uuid, node);
     if (!node.alive) this.log.info('net.NetworkTopology', `Adding a new node: ${rack}/${name}`);

@@ -1,0 +1,61 @@
+/** Whether a daemon has joined its cluster. A worker keeps its last state when its master forgets it, so the master decides. */
+
+import type { CheckWorld, ProcessView } from '../../core/plugin/index.ts';
+
+/**
+ * Says why the current master does not count the process as a member, in words that can follow "is". Undefined if it
+ * does, if the role declares no master, or if none leads, which is a defect of the master's role.
+ */
+export function whyNotJoined(process: ProcessView, world: CheckWorld): string | undefined {
+  const joins = world.roles.get(process.program)?.joins;
+  if (!joins) return undefined;
+
+  const leaders = leadersOf(joins.master, world);
+  if (joins.by === 'rank') return whyBehind(process, leaders, world);
+
+  const countsIt = (master: ProcessView) =>
+    world.countsAsLive?.(master, process.program, process.host);
+  const [unaware] =
+    mastersByGroup(process, joins.master, leaders).find(
+      (masters) => masters.length > 0 && !masters.some(countsIt),
+    ) ?? [];
+  return unaware && `not a live member for the ${unaware.program} on ${unaware.host}`;
+}
+
+/** A deposed leader keeps its state for a while, and its list is out of date. */
+function leadersOf(role: string, world: CheckWorld): readonly ProcessView[] {
+  const { standing = {} } = world.roles.get(role) ?? {};
+  const claimants = world.processes(role).filter(({ state = '' }) => standing[state] === 'leads');
+  return claimants.length > 1 ? claimants.filter((one) => world.leads(one)) : claimants;
+}
+
+/** A worker must join each group that it has published, such as a nameservice. Without a group, any leader will do. */
+function mastersByGroup(
+  { published }: ProcessView,
+  role: string,
+  leaders: readonly ProcessView[],
+): (readonly ProcessView[])[] {
+  const groups = (published.leaders ?? []).flatMap((wanted) =>
+    wanted.role === role && wanted.group !== undefined ? wanted.group : [],
+  );
+  if (groups.length === 0) return [leaders];
+  return groups.map((group) => leaders.filter((leader) => leader.published.group === group));
+}
+
+/** A voter that missed an election goes on calling itself a follower, until its old connection times out. */
+function whyBehind(
+  process: ProcessView,
+  leaders: readonly ProcessView[],
+  world: CheckWorld,
+): string | undefined {
+  const { program, host, rank } = process;
+  const hasReportedRank = rank !== 0;
+  if (!hasReportedRank || leaders.some((leader) => leader.host === host)) return undefined;
+
+  const group = world.groupsOf(program).find(({ hosts }) => hosts.includes(host));
+  const ahead = leaders.find((leader) => group?.hosts.includes(leader.host) && leader.rank > rank);
+  const { rankIs = 'rank' } = world.roles.get(program)!;
+  return (
+    ahead && `still in ${rankIs} ${rank}, while ${ahead.host} leads in ${rankIs} ${ahead.rank}`
+  );
+}
