@@ -48,13 +48,14 @@ function whyBehind(
   leaders: readonly ProcessView[],
   world: CheckWorld,
 ): string | undefined {
-  const { program, host, rank } = process;
+  const { program, host, rank, state = '' } = process;
+  const { rankIs = 'rank', standing = {} } = world.roles.get(program)!;
   const hasReportedRank = rank !== 0;
-  if (!hasReportedRank || leaders.some((leader) => leader.host === host)) return undefined;
+  // A second leader is a defect of its own.
+  if (!hasReportedRank || standing[state] === 'leads') return undefined;
 
   const group = world.groupsOf(program).find(({ hosts }) => hosts.includes(host));
   const ahead = leaders.find((leader) => group?.hosts.includes(leader.host) && leader.rank > rank);
-  const { rankIs = 'rank' } = world.roles.get(program)!;
   return (
     ahead && `still in ${rankIs} ${rank}, while ${ahead.host} leads in ${rankIs} ${ahead.rank}`
   );
