@@ -11,10 +11,7 @@ export interface TraceLine {
   readonly scenario: string;
   readonly time: number;
   readonly host: string;
-  /**
-   * The event's position in its host's trace, or a number from 1,000,000,000 if the timeline recorded it for the host.
-   * `cause` refers to an event by host and sequence number.
-   */
+  /** The event's position in its host's trace. `cause` refers to an event by host and sequence number. */
   readonly sequence: number;
   readonly pid: number;
   /** The program; empty for the host itself and the timeline. */

@@ -12,7 +12,7 @@ export interface TraceEvent<D = Readonly<Record<string, TraceValue>>> {
   readonly hostIndex: number;
   /** The name of the host. */
   readonly host: string;
-  /** The event's position in its host's trace, or a number from 1,000,000,000 if the timeline recorded it for the host. */
+  /** The event's position in its host's trace. */
   readonly sequence: number;
   /** The process ID, or 0 for an event from the host itself. */
   readonly pid: number;

@@ -4,7 +4,6 @@
  */
 
 import { createHash } from 'node:crypto';
-import { withDelegatedOnHosts } from './delegated-records.ts';
 import { RunningHash } from './running-hash.ts';
 import type { Annotation, TraceRecord } from './trace.ts';
 import { ALL_KINDS, type ReadPosition, type RecordSpan, TraceDecoder } from './trace-decoder.ts';
@@ -86,9 +85,7 @@ export class TraceLog {
 }
 
 function inOrder(records: TraceRecord[]): TraceRecord[] {
-  records.sort((a, b) => a.time - b.time || a.lane - b.lane || a.sequence - b.sequence);
-  // After sorting, so that a delegated event still precedes the timeline's events that it caused.
-  return withDelegatedOnHosts(records);
+  return records.sort((a, b) => a.time - b.time || a.lane - b.lane || a.sequence - b.sequence);
 }
 
 const NONE: readonly TraceRecord[] = [];

@@ -4,10 +4,10 @@ import { getOrCreate } from '../../base/util/maps.ts';
 import { findNamed, type HostPlan } from '../../plugin/cluster-plan.ts';
 import type { EventPlace, ProcessView, TraceEvent } from '../../plugin/declarations/define.ts';
 import { MAIN_TERMINAL, originalTerminal } from '../../simulator/host/control/control.ts';
+import { programOfLateEvent } from '../../simulator/host/control/late-event.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { PUBLISHED_KIND, type Published, withHostNames } from '../../simulator/host/published.ts';
 import { deletionFromNote } from '../../simulator/host/records/deletion.ts';
-import { delegatorOf } from '../../simulator/kernel/delegated-records.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { TimelineHost } from '../timeline.ts';
 import { LiveMembers } from './live-members.ts';
@@ -155,7 +155,7 @@ export class ObservedCluster {
       host,
       sequence,
       pid,
-      process: (process ?? delegatorOf(record))?.program ?? '',
+      process: process?.program ?? programOfLateEvent(record) ?? '',
       terminal: process?.terminal,
       kind,
       data,

@@ -38,8 +38,7 @@ import { leaves } from '../../scenario/step-parts.ts';
 import { UNMEASURED } from '../../scenario/unmeasured.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { timeoutDescription } from '../../simulator/host/records/timeout.ts';
-import { delegatedRef, delegationNote } from '../../simulator/kernel/delegated-records.ts';
-import type { RecordData, TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import { collectChecks } from '../assertions/check-needs.ts';
 import { StepFailure } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
@@ -81,7 +80,6 @@ interface Worker {
   readonly host: string;
   pid?: number;
   start?: TraceRecord;
-  exit?: TraceRecord;
   exitedAt?: number;
   /** How the process exited, if that was before it was asked to stop, or by a signal at any time. */
   early?: Text;
@@ -208,27 +206,27 @@ export class Workloads {
   }
 
   /** A workload that leaves `lost` to its history cannot report it, so checks of `workload/verified` learn it here. */
-  private announceLosses(): void {
+  private async announceLosses(): Promise<void> {
+    const { timeline } = this.context;
+    const announced: RunningWorkload[] = [];
+
     for (const [workload, running] of this.running) {
       if (!this.hasCompleteHistory(running) || running.log.verifications > 0) continue;
       const lost = this.histories.countLost(workload);
       if (isMessage(lost)) continue;
-      for (const [at, { exit }] of running.workers.entries()) {
+
+      const program = running.model.workload;
+      for (const [index, { host, pid }] of running.workers.entries()) {
         // The hosts' values are summed, so only the first carries the total.
-        this.emitVerified(running.model, exit!, { workload, lost: at === 0 ? lost : 0 });
+        const data = { workload, lost: index === 0 ? lost : 0 };
+        const event = { kind: WORKLOAD_KIND.verified, data, pid: pid!, program };
+        timeline.deliver(host, { verb: 'emit', event });
       }
+      announced.push(running);
     }
-  }
 
-  /** Emits the event on behalf of the process that ended with `exit`, both to the trace and to the checks. */
-  private emitVerified(model: WorkloadModel, exit: TraceRecord, data: RecordData): void {
-    const { timeline } = this.context;
-    const kind = WORKLOAD_KIND.verified;
-    const process = { lane: exit.lane, pid: exit.pid, program: model.workload };
-    const awaits = [delegationNote(process)];
-
-    const stored = timeline.lane.emit(kind, data, 0, awaits);
-    timeline.observe({ ...exit, ...delegatedRef(stored, process), kind, data, awaits });
+    const hasArrived = ({ log, workers }: RunningWorkload) => log.verifications >= workers.length;
+    if (announced.length > 0) await timeline.until(() => announced.every(hasArrived) || undefined);
   }
 
   private hasCompleteHistory({ model, workers, log }: RunningWorkload): boolean {
@@ -565,7 +563,6 @@ export class Workloads {
     );
     this.onWorkerEvent(EVENT_KIND.exited, (record, worker, running) => {
       const { time, data } = record;
-      worker.exit = record;
       worker.exitedAt = time;
       if (data.signal === '' && data.code !== 0) worker.errorCode = Number(data.code);
       const gaveUp = running.stoppedAt === undefined && data.signal === '' && data.code !== 0;

@@ -15,6 +15,7 @@ import {
   decodeHostCommand,
   type HostCommand,
 } from '../../../core/simulator/host/control/control.ts';
+import { emitLateEvent } from '../../../core/simulator/host/control/late-event.ts';
 import type { FileTree } from '../../../core/simulator/host/disk/image.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import {
@@ -187,6 +188,9 @@ export class RealHost {
         return this.agent?.execute(control);
       case 'command':
         return this.command(control);
+      case 'emit':
+        this.enqueue(() => emitLateEvent(this.lane, control.event));
+        return undefined;
       case 'power':
         if (control.on === (this.agent !== undefined)) return undefined;
         return control.on ? this.powerOn() : this.powerOff();

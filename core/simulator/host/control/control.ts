@@ -10,6 +10,7 @@ import type { LinkRule } from '../network/links.ts';
 import type { StartChange } from '../process/start-changes.ts';
 import type { Signal, TypedLine } from '../system.ts';
 import type { CallFault } from './call-faults.ts';
+import type { LateEvent } from './late-event.ts';
 
 export type HostCommand =
   | {
@@ -94,6 +95,7 @@ export type HostCommand =
       /** Sends the answers as messages instead of trace events, so that asking leaves the trace as it is. */
       readonly isQuiet?: boolean;
     }
+  | { readonly verb: 'emit'; readonly event: LateEvent }
   | { readonly verb: 'unprobe'; readonly id: number }
   | { readonly verb: 'arm'; readonly trap: ArmedFault }
   | { readonly verb: 'arm-call'; readonly id: string; readonly fault: CallFault }

@@ -23,6 +23,7 @@ import { ArmedFaults } from './armed-faults.ts';
 import { CallFaults } from './call-faults.ts';
 import { type ArmedFault, type HostCommand, type HostProbe, originalTerminal } from './control.ts';
 import { contentOf } from './file-answers.ts';
+import { emitLateEvent } from './late-event.ts';
 import { Probes } from './probes.ts';
 
 export class HostControl {
@@ -96,6 +97,8 @@ export class HostControl {
         const handler = process?.commands.get(control.name);
         return process && handler && machine.enter(process, () => handler(control.argument));
       }
+      case 'emit':
+        return emitLateEvent(machine.lane, control.event);
       case 'probe':
         return this.probes.query(control);
       case 'unprobe':

@@ -68,6 +68,15 @@ test('a host and a sequence number identify one event, and every cause is an ear
   expect(seen.size).toBe(run.trace.length);
 });
 
+test('each host numbers its events without a gap', () => {
+  for (const host of ['c1', 'c2']) {
+    const numbers = run.trace
+      .filter((event) => event.host === host)
+      .map(({ sequence }) => sequence);
+    expect(numbers.at(-1)! - numbers[0]!).toBe(numbers.length - 1);
+  }
+});
+
 test('the report of a failure shows the event on its host', async () => {
   const makeAuditor = () =>
     definePlugin({

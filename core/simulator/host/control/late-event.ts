@@ -1,0 +1,22 @@
+/** An event of a process that has exited, with a fact that only the timeline knows, such as the losses in a history. */
+
+import type { Lane } from '../../kernel/lane.ts';
+import type { RecordData, TraceRecord } from '../../kernel/trace.ts';
+
+export interface LateEvent {
+  readonly kind: string;
+  readonly data: RecordData;
+  readonly pid: number;
+  readonly program: string;
+}
+
+/** The pid no longer leads to the program, so the event carries its name. */
+const PROGRAM_NOTE = 'exited program ';
+
+export function emitLateEvent(lane: Lane, { kind, data, pid, program }: LateEvent): void {
+  lane.emit(kind, data, pid, [`${PROGRAM_NOTE}${program}`]);
+}
+
+export function programOfLateEvent({ awaits: [note] }: TraceRecord): string | undefined {
+  return note?.startsWith(PROGRAM_NOTE) ? note.slice(PROGRAM_NOTE.length) : undefined;
+}
