@@ -126,6 +126,7 @@ export interface RecordedCheck extends DeclaredCheck {
   readonly subjects: readonly CheckSubject[];
   /** With `since`, this can be before its step began. */
   readonly passedUs: number;
+  readonly stepEndedUs: number;
   /** The number of actions that had begun when its step ended. */
   readonly actionCount: number;
   /** Whether the check came after the last step of `timeline`, and uses only names that were bound by then. */

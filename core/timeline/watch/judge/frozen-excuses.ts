@@ -70,7 +70,9 @@ function wasUnwatched({ check, record, rules }: Watched): boolean {
     ...record.faultChangesUs,
     ...record.daemonStartsUs,
   ];
-  const isDisturbed = changesUs.some((timeUs) => timeUs > check.passedUs);
+  const isDisturbed = changesUs.some(
+    (timeUs) => timeUs > check.passedUs && timeUs <= check.stepEndedUs,
+  );
   const hasLapsedSoon = check.hasLapsed && firstFalseOrLost(check, SHORT_WATCH_US) !== undefined;
   return isDisturbed || !hasLapsedSoon || !rules.hasShortWatch;
 }
@@ -107,7 +109,7 @@ function coincidesWithLaterStep({ check, record, watch }: Watched, fall: Fall): 
 
   const wasStepWaiting = Object.values(record.steps).some(
     ({ hasWithin, beganUs, endedUs }) =>
-      hasWithin && beganUs <= fall.time && endsWhileFalse(endedUs),
+      hasWithin && endedUs > check.stepEndedUs && beganUs <= fall.time && endsWhileFalse(endedUs),
   );
   const changesAfterFall = (later: RecordedCheck) =>
     pastSince(later, fall.time - INSTANT_US).length > 1;

@@ -115,6 +115,7 @@ export class Recorder {
       ...declarationOf(watchable, context),
       subjects: this.subjectsOf(watchable, passed),
       passedUs: lapse?.heldUs ?? context.timeline.now,
+      stepEndedUs: context.timeline.now,
       actionCount: this.steps.actions.length,
       isFinal:
         this.timelineEnd !== undefined && namesIn(context, [check], context.names) !== undefined,

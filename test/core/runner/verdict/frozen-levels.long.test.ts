@@ -178,6 +178,34 @@ test('a fault that is injected after a check does not excuse it by expiring', as
   expect((await run({ cluster: RESTARTING, timeline }, 4)).failure?.by).toBe('check/did-not-last');
 });
 
+test('a change long after its step does not excuse a check with `since` that had lapsed', async () => {
+  const timeline = [
+    { ...inBackground('x1', 'sleep 1; touch /flag; sleep 2; rm /flag'), as: 'begun' },
+    { wait: '5s' },
+    { ...soon({ file: '/flag', host: 'x1' }), since: 'begun' },
+    { wait: '40s' },
+    DELAY,
+    { wait: '2s' },
+  ];
+  expect((await run({ timeline }, 4)).failure?.by).toBe('check/did-not-last');
+});
+
+test('the step of a check is not the later step that waits for its end', async () => {
+  const timeline = [
+    inBackground('x1', 'sleep 1; touch /flag; sleep 0.005; rm /flag'),
+    soon({ file: '/flag', host: 'x1' }),
+  ];
+  expect((await run({ timeline }, 4)).failure?.by).toBe('check/did-not-last');
+});
+
+test('a warning under the `without` of a scenario is sent to the cluster', async () => {
+  const without = { warning: 'check/did-not-last', because: 'it may end' };
+  const refusal = await run({ without, timeline: [KILL] }, 5).catch(String);
+
+  expect(refusal).toContain('under `cluster`');
+  expect(refusal).not.toContain('zookeeper/agreement');
+});
+
 test('losses of a workload without operations fail level 1', async () => {
   const [, scenario] = CASES['losses that nothing counts']!;
   const { failure } = await run({ ...scenario, timeline: [{ wait: '0s' }] }, 1);

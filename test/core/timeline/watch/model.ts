@@ -87,6 +87,7 @@ class World {
       claimsSurvival: true,
       subjects: [{ kind: 'znode', name: kind === 'expect-other' ? '/other' : '/lock' }],
       passedUs: this.now,
+      stepEndedUs: this.now,
       actionCount: this.actions.length,
       isFinal: false,
       isTransient: false,
