@@ -20,26 +20,30 @@ const LOOKALIKES = [
   /(?<=^(get|read|fetch) (\w+ )?)(digest|nonce|salt|signature)s?$/,
 ];
 
-/** A method that lists credentials takes their owner or a prefix, unless it says otherwise: `listOrdersByToken`. */
-const LISTING = /^(list|count) (?!.*\b(by|for|from|match\w*|of|using|via|with)\b).*s$/;
+/**
+ * A method that lists credentials takes their owner or a prefix. One that lists something else may take a credential:
+ * `listOrdersByToken`, `listTokenScopes`.
+ */
+const LISTING =
+  /^(list|count) (?!.*\b(by|for|from|match\w*|of|using|via|with)\b).*(credential|key|login|password|secret|ticket|token)s$/;
 
-const KEY_OR_TICKET = /(\b|api|access|secret|ssh)keys?$|ticket/;
+const KEY_OR_TICKET = /(?<!\b(don|hoc|hot|joc|mon|tur|whis))keys?$|ticket/;
+
+const DATA_VERBS =
+  'add|append|claim|clear|close|compact|contains|copy|count|create|del|delete|drop|evict|exists|expire|fetch|find|get|has|increment|insert|invalidate|list|load|locate|lock|lookup|migrate|move|open|put|query|read|release|remove|rename|repair|replicate|route|save|scan|set|store|sync|touch|unwatch|update|upsert|watch|write';
+const KINDS_OF_DATA_KEY =
+  'all|by|cache|first|foreign|hash|index|last|map|max|min|next|object|partition|primary|range|record|routing|row|shard|sort|support|unique';
 
 /**
- * A key or ticket is data only if the name has nothing but a verb and these words. Any other word may be the service
- * that issued it, as in `setStripeKey`.
+ * A key or ticket is data only if the name has nothing but these words. Any other word may be the service that issued
+ * it, as in `setStripeKey` or `stripeKey`.
  */
-const DATA_KEY =
-  /^(\w+ )?((all|by|cache|first|foreign|hash|index|last|map|max|min|next|object|partition|primary|range|record|routing|row|shard|sort|support|unique) )*(key|ticket)s?$/;
-
-/** The verbs, or kinds of key, that make even a bare key a credential: `checkKey`, `apiKey`. */
-const SECURITY_WORD =
-  /^(api|app|aes|aws|enc|hmac|gpg|jwt|pgp|rsa|ssh|ssl|tls|use)\b|access|account|activat|admin|check|cipher|client|connect|consume|crypt|delegation|deploy|enter|exchange|grant|import|install|kerberos|krb|licen[cs]e|master|present|priv|recovery|redeem|regist|renew|revoke|root|rotate|seal|secur|service|session|shared|sign|submit|unlock|valid|verif|wallet|wrap/;
+const DATA_KEY = new RegExp(`^((${DATA_VERBS}) ?)?((${KINDS_OF_DATA_KEY}) ?)*(key|ticket)s?$`);
 
 export function takesCredential(method: string): boolean {
   const name = wordsOf(method).join(' ');
   if (LISTING.test(name)) return false;
-  if (KEY_OR_TICKET.test(name) && (!DATA_KEY.test(name) || SECURITY_WORD.test(name))) return true;
+  if (KEY_OR_TICKET.test(name) && !DATA_KEY.test(name)) return true;
 
   const withoutLookalikes = LOOKALIKES.reduce(
     (rest, lookalike) => rest.replace(lookalike, '_ '),

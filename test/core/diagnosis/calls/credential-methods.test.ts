@@ -24,6 +24,7 @@ const WITH_CREDENTIAL = `
   setSalt authorLogin setAuthorPassword bypassAuth getKeyWithToken
   setAWSKey setJwtKey setStripeKey setClusterKey enterKey submitKey connectByKey getUserByKey getUserByTicket
   consumeTicket chargeCreditCard countPasswordMatches passCheck getPasswordDigest setPassValue getSignatureOwner
+  listTokenScopes countPasswordBreaches stripeKey totpKey ssoTicket setprivkey setstripekey kmsKey
 `;
 
 const namesIn = (list: string) => list.trim().split(/\s+/);
