@@ -108,7 +108,14 @@ export function readExemptions(
   return itemsAt(root, word).flatMap((item) => {
     const map = expectMap(item, where, reporter, wanted);
     if (!map) return [];
-    checkKeys(map, [name, 'because'], where, reporter);
+    const isMisplacedWarning = name === 'invariant' && entryOf(map, 'warning') !== undefined;
+    checkKeys(map, [name, 'because'], where, reporter, (key) =>
+      key === 'warning'
+        ? msg`[warning-belongs-to-cluster] to turn off a warning or note, put \`without\` under \`cluster\`, or on one check`
+        : undefined,
+    );
+    if (isMisplacedWarning) return [];
+
     const text = (key: string, sample: string) => {
       if (entryOf(map, key)) return scalarsAt(map, key, reporter)[0];
       return report(reporter, 'language/missing-key', { where, key, example: sample }, map.at);

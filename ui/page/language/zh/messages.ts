@@ -1316,6 +1316,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'key-of': '{2} 的 `{1}`',
   keys: '它的键有 {1}',
   'known-fields': '`{1}` 有 {2}',
+  'warning-belongs-to-cluster': '要关闭警告或提示，请把 `without` 写在 `cluster` 下，或写在某个检查上',
   'known-keys': '{1} 有 {2}',
   'known-names': '可用的有 {2}',
   'lacks-key': '{1} 缺少 `{2}`',
