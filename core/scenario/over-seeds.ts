@@ -10,7 +10,6 @@ import type { Matcher } from '../plugin/matchers/matcher.ts';
 import { formatValueOrLowerBound } from '../plugin/matchers/measurement.ts';
 import type { Span } from '../plugin/values/source.ts';
 import type { MeasureResult, ScenarioResult } from './result.ts';
-import { measuredBy } from './unmeasured.ts';
 
 /** Maps each statistic that `over-seeds` accepts to its quantile. */
 export const STATISTICS = { least: 0, median: 0.5, p99: 0.99, most: 1 } as const;
@@ -47,7 +46,7 @@ export function distributions(runs: readonly Measured[]): ReadonlyMap<string, Di
   const names = new Set<string>();
   for (const { workloads, measures } of runs) {
     for (const workload of workloads)
-      for (const measure in measuredBy(workload)) names.add(`${workload.name}.${measure}`);
+      for (const measure in workload.measures) names.add(`${workload.name}.${measure}`);
     for (const measure in measures) names.add(measure);
   }
   // One measure at a time, since a large sweep has millions of samples.
@@ -66,7 +65,7 @@ function samplesOf(measure: string, runs: readonly Measured[]): Sample[] {
 function resultOf(measure: string, { workloads, measures }: Measured): MeasureResult | undefined {
   for (const { name, measures: own } of workloads) {
     const result = measure.startsWith(`${name}.`) && own[measure.slice(name.length + 1)];
-    if (result && !result.isUnmeasured) return result;
+    if (result) return result;
   }
   return measures[measure];
 }

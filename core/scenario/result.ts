@@ -285,8 +285,6 @@ export interface MeasureResult extends Translatable {
   readonly unit: MeasureUnit;
   /** The value is a lower bound: the length of an interval that had not ended. */
   readonly isOpen?: boolean;
-  /** Set for `lost` of a workload that could not count its losses. `value` is then -1: leave it out of sums and limits. */
-  readonly isUnmeasured?: boolean;
   /** The formatted value, as in reports. */
   readonly text: string;
 }

@@ -10,7 +10,6 @@ import { DEFAULT_NEMESIS } from '../../core/scenario/nemesis.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
-import { measuredBy } from '../../core/scenario/unmeasured.ts';
 import { STAGES_BEFORE_RUNNING } from '../../core/scenario/uptime.ts';
 import { LIMITS_OPTIONS } from '../../core/scenario/validate/sections.ts';
 import { entryOf } from '../../core/scenario/validate/shape.ts';
@@ -109,9 +108,7 @@ function withPassingChecks(
   ...notes: Diagnostic[]
 ): ScenarioUnderTest {
   const { registry } = subject;
-  const harms = result.workloads.flatMap((workloadResult) => {
-    const { name, workload } = workloadResult;
-    const measures = measuredBy(workloadResult);
+  const harms = result.workloads.flatMap(({ name, workload, measures }) => {
     const { measures: ownMeasures, countsLosses = true } =
       registry.workloads.get(workload)!.definition;
     const all = measuresThatMustBeZero(ownMeasures);

@@ -2,7 +2,6 @@
 
 import type { RunChart, StateSpan } from '../../core/scenario/chart.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
-import { measuredBy } from '../../core/scenario/unmeasured.ts';
 import type { TestedService } from './services.ts';
 
 export interface TrialDaemon {
@@ -46,6 +45,5 @@ export function countLosses(service: TestedService, result: ScenarioResult): Los
 }
 
 export function measuresOf({ handle }: TestedService, { workloads }: ScenarioResult) {
-  const workload = workloads.find(({ name }) => name === handle);
-  return workload ? measuredBy(workload) : {};
+  return workloads.find(({ name }) => name === handle)?.measures ?? {};
 }

@@ -4,7 +4,6 @@ import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import type { Style } from '../../../core/report/text/style.ts';
 import { formatVersions, humanDuration } from '../../../core/report/text/units.ts';
 import { truncate } from '../../../core/report/text/width.ts';
-import { UNMEASURED } from '../../../core/scenario/unmeasured.ts';
 import { ASPECTS, type Aspect } from '../../../features/real/compare/aspects.ts';
 import { errorsByConcern } from '../../../features/real/compare/errors.ts';
 import { describeRange } from '../../../features/real/compare/measures.ts';
@@ -237,7 +236,7 @@ function formatSteps(
     const difference = differences.find(({ measure }) => measure === name);
     const line = row(difference ? style.red('≠') : ' ', name, text, real.measures[name] ?? '');
     if (difference) return [line, ...formatDifference(difference, style)];
-    return MEASURES.test(name) && text !== UNMEASURED.text ? [line] : [];
+    return MEASURES.test(name) ? [line] : [];
   });
   return [style.bold(row(' ', '', 'simulated', 'real')), ...steps, ...measures];
 }

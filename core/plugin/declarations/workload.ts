@@ -81,7 +81,7 @@ export interface WorkloadDefinition<O extends Options = Options> {
    * options to a model. The run fails unless the operations that record their input satisfy it.
    */
   readonly model?: ModelName | CollectionName | CollectionModel | Model | ModelOf<O>['modelOf'];
-  /** False if the workload never reads its results back. Its `lost` is then not measured, and a check of it gets a note. */
+  /** False if the workload never reads its results back. Reports then have no `lost`, and a check of it gets a note. */
   readonly countsLosses?: boolean;
   /** Derives omitted options from the cluster. */
   fromCluster?(options: Values<O>, cluster: ClusterPlan): Partial<Values<O>>;

@@ -12,6 +12,7 @@ import { isPath } from '../../base/util/paths.ts';
 import { didYouMean } from '../../plugin/values/names.ts';
 import { formatList } from '../../plugin/values/problem.ts';
 import type { Reporter, ReporterFactory, ReporterOptions } from '../reporter.ts';
+import { withUnmeasuredLost } from './unmeasured-lost.ts';
 
 export const REPORTER_METHODS = [
   'onProblems',
@@ -42,7 +43,7 @@ export async function importReporter(
   }
   const invalid = whyNoReporter(reporter);
   if (invalid !== undefined) throw noReporter(name, invalid);
-  return reporter as Reporter;
+  return withUnmeasuredLost(reporter as Reporter);
 }
 
 export function reporterError(name: string, where: string, error: unknown): QuorateError {

@@ -2,7 +2,6 @@
 
 import { unique } from '../../base/util/lists.ts';
 import type { MeasureResult, ScenarioResult } from '../../scenario/result.ts';
-import { measuredBy } from '../../scenario/unmeasured.ts';
 import { formatOutage } from '../failure/outage.ts';
 import type { ReporterOptions } from '../reporter.ts';
 import type { Style } from '../text/style.ts';
@@ -37,7 +36,7 @@ export function formatMeasureTable(
   };
   const names = unique(
     workloads.flatMap((workload) =>
-      Object.entries(measuredBy(workload)).flatMap(([name, result]) =>
+      Object.entries(workload.measures).flatMap(([name, result]) =>
         ALWAYS_SHOWN.includes(name) ||
         matters(`${workload.name}.${name}`, result, DETAIL_MEASURES.includes(name))
           ? name
@@ -46,9 +45,9 @@ export function formatMeasureTable(
     ),
   );
   const tableOf = (some: readonly string[]) => {
-    const rows = workloads.map((workload) => [
-      workload.name,
-      ...some.map((measure) => measuredBy(workload)[measure]?.text ?? '-'),
+    const rows = workloads.map(({ name, measures }) => [
+      name,
+      ...some.map((measure) => measures[measure]?.text ?? '-'),
     ]);
     return formatTable([['', ...some], ...rows], true).map(
       (line, at) => INDENT + (at === 0 ? style.dim(line) : line),

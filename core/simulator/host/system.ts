@@ -618,9 +618,9 @@ export interface System {
   reportSession(id: bigint, change: SessionChange): void;
   /**
    * A master calls this when it begins or ceases to count a member as live. `cluster: whole` needs that for each role
-   * that `joins` this one. This call does not change the trace.
+   * that `joins` this one. This call does not change the trace. Only a test's own `System` can lack it.
    */
-  reportMember(member: MemberReport): void;
+  reportMember?(member: MemberReport): void;
   /**
    * Records in the result that this program has misused a client. The ZooKeeper client does this for unknown options.
    * This call does not change the trace, but can fail a run with `--strict`.

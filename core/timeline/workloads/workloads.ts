@@ -35,7 +35,6 @@ import type { OutageBar, WorkloadOperations } from '../../scenario/chart.ts';
 import type { WorkloadModel } from '../../scenario/model.ts';
 import type { MeasureResult, WorkloadResult } from '../../scenario/result.ts';
 import { leaves } from '../../scenario/step-parts.ts';
-import { UNMEASURED } from '../../scenario/unmeasured.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { timeoutDescription } from '../../simulator/host/records/timeout.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
@@ -235,12 +234,6 @@ export class Workloads {
     return isOver && this.histories.has(model.name);
   }
 
-  /** False for a workload that was cut short, or that should have called `verified` and did not. */
-  private hasEndedAsDeclared(running: RunningWorkload): boolean {
-    const hasFinished = running.workers.every((worker) => worker.hasFinished);
-    return this.hasCompleteHistory(running) || (hasFinished && !this.countsLosses(running.model));
-  }
-
   /** A workload that ended with an error has measured or verified only a part. */
   noteErrors(): void {
     for (const { model, workers } of this.running.values()) {
@@ -428,11 +421,9 @@ export class Workloads {
     return [...this.running].map(([name, running]) => {
       const { model, workers } = running;
       const names = [...Object.keys(STANDARD_MEASURES), ...Object.keys(this.ownMeasures(model))];
-      const measured = readMeasureResults(names, (measure) =>
+      const measures = readMeasureResults(names, (measure) =>
         this.measure(name, measure, undefined),
       );
-      const isLossUnmeasured = !measured.lost && this.hasEndedAsDeclared(running);
-      const measures = isLossUnmeasured ? { ...measured, lost: { ...UNMEASURED } } : measured;
       const gapHides = this.hiddenByGap(running, measures);
       return {
         name,

@@ -3,7 +3,6 @@
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import { describeMeasure } from '../../../core/plugin/matchers/measurement.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import { UNMEASURED } from '../../../core/scenario/unmeasured.ts';
 import { collectChecks } from '../../../core/timeline/assertions/check-needs.ts';
 import { findMeasureSpec } from '../slack.ts';
 import { flattenChecks } from '../unsupported.ts';
@@ -67,9 +66,7 @@ function compareCount(
   realText: string,
 ): MeasureDifference | undefined {
   const text = simulated.measures[measure];
-  if (text === undefined || [text, realText].includes(UNMEASURED.text)) return undefined;
-  if ((text === '0') === (realText === '0')) return undefined;
-
+  if (text === undefined || (text === '0') === (realText === '0')) return undefined;
   const line = (count: string) => `${measure} is ${count === '0' ? count : 'more than 0'}`;
   return { simulated: [line(text)], real: [line(realText)] };
 }

@@ -12,7 +12,6 @@ import type {
   ScenarioResult,
   StepResult,
 } from '../../../core/scenario/result.ts';
-import { UNMEASURED } from '../../../core/scenario/unmeasured.ts';
 
 export interface OutcomeDifference {
   readonly step: string;
@@ -48,7 +47,7 @@ export interface ComparedOutcome {
   };
   /** The outcome of each step. The first entry summarizes all setup steps before the timeline. */
   readonly steps: readonly ComparedStep[];
-  /** Maps each measure's name, such as `writer.lost`, to its value as formatted in reports, or to `not measured`. */
+  /** Maps each measure's name, such as `writer.lost`, to its value as formatted in reports. */
   readonly measures: Readonly<Record<string, string>>;
   /** Of a real run: the last errors since the timeline began, or since the start if that failed. Times are as in `steps`. */
   readonly errors?: readonly DaemonErrors[];
@@ -242,8 +241,7 @@ function monitorIn(failure: Failure, zeroMs: number): FailedMonitor | undefined 
 }
 
 /** The format of saved files, which {@link parseMeasuredDuration} reads. */
-function storedMeasure({ value, unit, isOpen, isUnmeasured }: MeasureResult): string {
-  if (isUnmeasured) return UNMEASURED.text;
+function storedMeasure({ value, unit, isOpen }: MeasureResult): string {
   return `${isOpen ? 'at least ' : ''}${describeMeasure(value, unit)}`;
 }
 

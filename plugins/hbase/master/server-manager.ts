@@ -261,7 +261,7 @@ export class ServerManager {
 
   private reportLiveness(server: ServerName, isLive: boolean): void {
     const { host } = serverAddress(server);
-    this.server.sys.reportMember({ role: 'HRegionServer', host, id: server, isLive });
+    this.server.sys.reportMember?.({ role: 'HRegionServer', host, id: server, isLive });
   }
 }
 

@@ -134,7 +134,7 @@ export class Nodes {
   }
 
   private reportLiveness({ host, nodeId }: RMNode, isLive: boolean): void {
-    this.process.sys.reportMember({ role: 'NodeManager', host, id: nodeId, isLive });
+    this.process.sys.reportMember?.({ role: 'NodeManager', host, id: nodeId, isLive });
   }
 }
 

@@ -110,9 +110,9 @@ const makePool = (declaresMaster: boolean) => () =>
         standing: { leading: 'leads' },
         async main(sys) {
           sys.state('leading');
-          sys.reportMember({ role: 'Hand', host: 'w1', id: 'old', isLive: true });
-          sys.reportMember({ role: 'Hand', host: 'w1', id: 'new', isLive: true });
-          sys.reportMember({ role: 'Hand', host: 'w1', id: 'old', isLive: false });
+          sys.reportMember?.({ role: 'Hand', host: 'w1', id: 'old', isLive: true });
+          sys.reportMember?.({ role: 'Hand', host: 'w1', id: 'new', isLive: true });
+          sys.reportMember?.({ role: 'Hand', host: 'w1', id: 'old', isLive: false });
           return sys.forever();
         },
       },

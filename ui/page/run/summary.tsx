@@ -5,7 +5,6 @@ import { describeDecisiveSync } from '../../../core/report/summary/decisive-sync
 import { formatTimestamp, humanDuration } from '../../../core/report/text/units.ts';
 import { programsOf } from '../../../core/scenario/caveats.ts';
 import type { CaveatResult, ScenarioResult } from '../../../core/scenario/result.ts';
-import { measuredBy } from '../../../core/scenario/unmeasured.ts';
 import { t, translate, translateField, translateTerm } from '../language/language.ts';
 import { listHosts, useHostNames } from '../parts/host-names.ts';
 import { InlineMarkup } from '../parts/inline-markup.tsx';
@@ -19,10 +18,8 @@ export function Summary({ result }: { result: ScenarioResult }) {
   const names = useHostNames();
   const measured = [
     ...Object.entries(measures),
-    ...workloads.flatMap((workload) =>
-      Object.entries(measuredBy(workload)).map(
-        ([key, measure]) => [`${workload.name}.${key}`, measure] as const,
-      ),
+    ...workloads.flatMap(({ name, measures }) =>
+      Object.entries(measures).map(([key, measure]) => [`${name}.${key}`, measure] as const),
     ),
   ].filter(([, { value }]) => value !== 0);
   const verdict = skipped === undefined ? 'All checks passed' : 'Skipped';

@@ -44,7 +44,7 @@ export class LivenessReporter {
   }
 
   private report({ uuid, registration }: DatanodeDescriptor, isLive: boolean): void {
-    this.sys.reportMember({ role: 'DataNode', host: registration.address, id: uuid, isLive });
+    this.sys.reportMember?.({ role: 'DataNode', host: registration.address, id: uuid, isLive });
   }
 
   /** One timer serves all nodes. If heartbeats have come meanwhile, it only arms the next. */

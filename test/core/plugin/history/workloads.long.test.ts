@@ -182,11 +182,11 @@ describe('plugin workloads', () => {
       `call(1, { op: 'write', value: 1 }).acknowledged(); call(1, { op: 'read' }).unknown('late')`,
     ],
   ])(
-    "a plugin's workload does not pass with %s, and does not measure `lost`",
+    "a plugin's workload does not pass with %s, and does not report `lost`",
     async (missing, main) => {
       const { result } = await playWorkload(`'register'`, `${main}; operations.verified(0)`);
       expect([result.passed, result.failure?.kind]).toEqual([false, `history/${missing}`]);
-      expect(result.workloads[0]!.measures.lost).toMatchObject({ isUnmeasured: true });
+      expect(result.workloads[0]!.measures.lost).toBeUndefined();
     },
   );
 

@@ -91,7 +91,7 @@ async function playStore({ workload, options, steps = [], scenario, ...behaviour
     failure: run.result.failure,
     summary: history?.collection,
     printed: describeHistory(history).join('\n'),
-    lost: measures.lost?.isUnmeasured ? undefined : measures.lost?.value,
+    lost: measures.lost?.value,
     measures,
   };
 }

@@ -47,8 +47,7 @@ async function playCounter(model: string, steps: readonly object[], env = {}, mo
   });
   const { result } = run;
   const verified = run.events('workload/verified').map(({ data }) => data.lost);
-  const entry = result.workloads[0]!.measures.lost!;
-  const lost = entry.isUnmeasured ? entry.text : entry.value;
+  const lost = result.workloads[0]!.measures.lost?.value;
   return { ...result, lost, verified, hasCheckPassed: result.steps.at(-1)!.passed };
 }
 
@@ -74,32 +73,29 @@ test('the additions that a restart has forgotten are counted', async () => {
 test('with a custom model, the number is unknown, and the history still meets `fails`', async () => {
   const fails = { by: 'linearizability' };
   const result = await playCounter('model.js', RESTART, {}, { fails });
-  expect(result).toMatchObject({ passed: true, lost: 'not measured', hasCheckPassed: false });
+  expect(result).toMatchObject({ passed: true, lost: undefined, hasCheckPassed: false });
 });
 
 test('a history without a write fails as such, and not as an unknown metric', async () => {
   const { lost, failure } = await playCounter('counter', [], { READ_ONLY: 1 });
-  expect([lost, failure?.kind]).toEqual(['not measured', 'history/no-write']);
+  expect([lost, failure?.kind]).toEqual([undefined, 'history/no-write']);
 });
 
 test.each([
   ['zookeeper/sessions', [], Number.POSITIVE_INFINITY],
   ['zookeeper/idle', [], Number.POSITIVE_INFINITY],
   ['zookeeper/sessions', [{ invariant: 'zookeeper/*', because: 'a test' }], 5],
-])(
-  '%s does not measure `lost`, and a check of it gets a note',
-  async (workload, without, level) => {
-    const { result } = await play({
-      cluster: { hosts: { z1: { roles: 'QuorumPeerMain' } } },
-      workloads: { users: { workload, host: 'z1' } },
-      timeline: [{ wait: '1s' }],
-      eventually: { measure: 'users.lost', is: 0 },
-      ...(without.length > 0 && { without }),
-    });
-    expect(result.workloads[0]!.measures.lost).toMatchObject({ isUnmeasured: true });
-    expect([result.passed, notesOf(result).map(failingLevel)]).toEqual([true, [level]]);
-  },
-);
+])('%s reports no `lost`, and a check of it gets a note', async (workload, without, level) => {
+  const { result } = await play({
+    cluster: { hosts: { z1: { roles: 'QuorumPeerMain' } } },
+    workloads: { users: { workload, host: 'z1' } },
+    timeline: [{ wait: '1s' }],
+    eventually: { measure: 'users.lost', is: 0 },
+    ...(without.length > 0 && { without }),
+  });
+  expect(result.workloads[0]!.measures.lost).toBeUndefined();
+  expect([result.passed, notesOf(result).map(failingLevel)]).toEqual([true, [level]]);
+});
 
 test.each([
   [{ eventually: { not: { measure: 'users.lost', is: 'at least 1' } } }, 'check/no-operations'],

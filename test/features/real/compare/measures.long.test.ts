@@ -75,27 +75,6 @@ it('an outage that is a little longer, and measures that no check reads, are the
   expect(code).toBe(0);
 });
 
-it.each(['not measured', '0', '1'])(
-  'a simulated `lost` that is not measured is in the JSON, and is not compared with a real %s',
-  async (real) => {
-    const workloads = { work: { workload: 'zookeeper/idle', host: 'm1' } };
-    const scenario = { cluster: ONE_SERVER, workloads, timeline: [{ wait: '2s' }] };
-
-    const { code, stdout } = await compareWith(
-      scenario,
-      { 'work.lost': real },
-      { flags: ['--json'] },
-    );
-
-    expect(stdout).toContain('"work.lost": "not measured"');
-    expect(code).toBe(0);
-  },
-);
-
-it('a real `lost` that is not measured is no loss', async () => {
-  expect((await compareWith(PAUSED, { 'work.lost': 'not measured' })).code).toBe(0);
-});
-
 it('a verdict shows the seeds that it rests on, if only a later one is near the real outage', async () => {
   const steps = ['8s', '40s'].map((time) => ({ ...PAUSED.timeline[1], for: time }));
   const timeline = [{ wait: '2s' }, { choose: 1, steps }, { wait: '45s' }];
