@@ -1,7 +1,7 @@
 /** Whether a daemon has found its place, for `cluster: whole` and `role`. */
 
 import type { CheckWorld, ProcessView } from '../../core/plugin/index.ts';
-import { whyNotJoined } from './joined.ts';
+import { whyNotJoined } from '../../core/plugin/internal.ts';
 import { planOf } from './leaders.ts';
 
 /** Says why the process is not ready, in words that can follow "is". Undefined if it is ready. */

@@ -1,6 +1,6 @@
 /** Whether a daemon has joined its cluster. A worker keeps its last state when its master forgets it, so the master decides. */
 
-import type { CheckWorld, ProcessView } from '../../core/plugin/index.ts';
+import type { CheckWorld, ProcessView } from './world.ts';
 
 /**
  * Says why the current master does not count the process as a member, in words that can follow "is". Undefined if it
