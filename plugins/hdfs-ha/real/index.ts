@@ -47,10 +47,12 @@ export default {
         // The last line logged during the transition to active.
         active: /Starting CacheReplicationMonitor/,
       },
+      // `Liveness.java` writes the second form of each line.
       members: {
         role: 'DataNode',
-        joined: /NetworkTopology: Adding a new node: \S*\/(?<id>(?<host>[^/\s]+):\d+)/,
-        left: /NetworkTopology: Removing a node: \S*\/(?<id>[^/\s]+:\d+)/,
+        joined:
+          /(?:NetworkTopology: Adding a new node: \S*\/|Liveness: Reported as live: )(?<id>(?<host>[^/\s]+):\d+)/,
+        left: /(?:NetworkTopology: Removing a node: \S*\/|Liveness: Reported as dead: )(?<id>[^/\s]+:\d+)/,
       },
       rank: /Successfully started new epoch (\d+)/,
       events: [

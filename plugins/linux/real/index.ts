@@ -61,7 +61,7 @@ export default {
     process: { how: 'reads `/proc`' },
     count: { how: 'states are read from logs' },
     cluster: {
-      how: 'states and members are read from logs, which show a dead DataNode up to five minutes late, and omit the epoch of a ZooKeeper follower; for `serving` and `redundant`, Java agents answer inside the NameNodes of Hadoop 3 and the ResourceManager',
+      how: 'states and members are read from logs, which in Hadoop 2 show a dead DataNode up to five minutes late; for `serving` and `redundant`, Java agents answer inside the NameNodes of Hadoop 3 and the ResourceManager',
       only: { cluster: ['led', 'whole', 'serving', 'redundant'] },
     },
     file: { how: 'reads the file on its host', only: { synced: [false] } },

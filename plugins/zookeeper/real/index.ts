@@ -27,8 +27,8 @@ export default {
         standalone: /\[main:ContainerManager.* Using checkIntervalMs=/,
       },
       published: (host) => ({ ports: [clientPort(host)], ...plannedVoters(host) }),
-      // Only a leader logs its epoch. The empty match resets it to 0, so that a former leader does not follow with its old one.
-      rank: /((?<=last processed zxid: |NEWLEADER zxid is )0x[\da-f]+(?=[\da-f]{8}\b)|(?<= - FOLLOWING| - OBSERVING)$)/,
+      // `Epochs.java` logs the epoch of a learner. Until then, the empty match resets it to 0, which stands for unknown.
+      rank: /((?<=last processed zxid: |NEWLEADER zxid is )0x[\da-f]+(?=[\da-f]{8}\b)|(?<=Synchronized in epoch )\d+|(?<= - FOLLOWING| - OBSERVING)$)/,
       events: [
         { kind: 'zookeeper/looking', line: / - LOOKING$/ },
         { kind: 'zookeeper/elected', line: / - (?:LEADING|FOLLOWING|OBSERVING)$/ },

@@ -22,9 +22,13 @@ function changesIn(role: RealRole, lines: readonly string[]): string[] {
 test('a NameNode adds and removes DataNodes by their address', () => {
   const lines = [
     'INFO org.apache.hadoop.net.NetworkTopology: Adding a new node: /east/r1/10.0.0.3:9866',
+    'INFO quorate.Liveness: Reported as dead: 10.0.0.3:9866',
+    'INFO quorate.Liveness: Reported as live: 10.0.0.3:9866',
     'INFO org.apache.hadoop.net.NetworkTopology: Removing a node: /east/r1/10.0.0.3:9866',
   ];
   expect(changesIn(hdfs.roles.NameNode, lines)).toEqual([
+    '+ 10.0.0.3 10.0.0.3:9866',
+    '- 10.0.0.3 10.0.0.3:9866',
     '+ 10.0.0.3 10.0.0.3:9866',
     '- 10.0.0.3 10.0.0.3:9866',
   ]);
@@ -62,6 +66,10 @@ test('a former ZooKeeper leader does not follow with its old epoch', () => {
     '[QuorumPeer] - Peer state changed: leading - broadcast',
     '[QuorumPeer] - FOLLOWING',
     '[QuorumPeer] - Peer state changed: following - broadcast',
+    '[QuorumPeer] - LOOKING',
+    '[QuorumPeer] - FOLLOWING',
+    '[Epochs] - Synchronized in epoch 3',
+    '[QuorumPeer] - Peer state changed: following - broadcast',
   ];
 
   const events = lines.flatMap((line) => daemons.handleLogLine(PID, line));
@@ -69,5 +77,7 @@ test('a former ZooKeeper leader does not follow with its old epoch', () => {
   expect(states).toMatchObject([
     { state: 'leader', rank: 2 },
     { state: 'follower', rank: 0 },
+    { state: 'looking' },
+    { state: 'follower', rank: 3 },
   ]);
 });

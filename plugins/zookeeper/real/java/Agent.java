@@ -7,6 +7,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeer;
 public final class Agent {
   public static void premain(String arguments) {
     Sessions.follow();
+    Epochs.follow();
     Inside.watch(() -> {
       Inside.answer((name, path) -> Znodes.view(server(), path));
       Inside.obey("expire-session", id -> Sessions.expire(server(), Long.parseLong(id)));

@@ -11,6 +11,7 @@ public final class Views {
 
   public static void premain(String arguments) {
     Inside.watch(() -> Inside.answer((name, argument) -> Json.MAPPER.writeValueAsString(view(name, argument))));
+    if ("namenode".equals(arguments)) Inside.watch(Liveness::logChanges);
   }
 
   private static Object view(String name, String argument) throws Exception {
