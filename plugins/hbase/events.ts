@@ -119,7 +119,14 @@ export const events: Readonly<Record<string, EventDefinition>> = {
     (data) => `opens region ${data.region} of ${data.table}`,
     { importance: 'high' },
   ),
-  'region-closed': t.event({ region, server }, (data) => `closes region ${data.region}`),
+  'region-closed': t.event(
+    {
+      region,
+      server,
+      to: t.text({ about: 'its next server, if it is being moved', optional: true }),
+    },
+    (data) => `closes region ${data.region}`,
+  ),
   'edit-acknowledged': t.event(
     { region, seq, log: t.text({ about: 'the name of the log that has the edit' }) },
     (data) => `acknowledges edit ${data.seq} of region ${data.region}`,

@@ -8,11 +8,11 @@ import { OpenRegions } from './measures/open-regions.ts';
 export const redundancy: RedundancyDefinition = {
   kinds: OpenRegions.kinds,
   check(world) {
-    const [table] = OpenRegions.of(world).tablesNotServedBy(world.processes('HRegionServer'));
-    return redundantUnless(
-      table
-        ? msg`[hbase-region-in-transition] a region of ${table} is in transition`
-        : lastWorker('HRegionServer', world),
-    );
+    const regions = OpenRegions.of(world);
+    const [table] = regions.tablesNotServedBy(world.processes('HRegionServer'));
+    if (!table) return redundantUnless(lastWorker('HRegionServer', world));
+
+    const why = msg`[hbase-region-in-transition] a region of ${table} is in transition`;
+    return { ...redundantUnless(why), isRoutine: regions.isMoving('all', world) };
   },
 };

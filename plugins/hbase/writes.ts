@@ -20,9 +20,9 @@ export const writes: WritesDefinition = {
     const unserved = regions.tablesNotServedBy(servers);
     const table = regions.countOpen(META) === 0 || unserved.includes(META) ? META : unserved[0];
     if (table === undefined) return CAN_WRITE;
-    return cannotWrite(
-      msg`[hbase-region-unserved] a region of ${table} is not open on a working RegionServer that ${client} reaches`,
-    );
+
+    const why = msg`[hbase-region-unserved] a region of ${table} is not open on a working RegionServer that ${client} reaches`;
+    return { ...cannotWrite(why), isRoutine: regions.isMoving('all', world) };
   },
 };
 

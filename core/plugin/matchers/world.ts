@@ -200,6 +200,11 @@ export interface Verdict<H extends Truth = boolean> extends Translatable {
   readonly isTransient?: boolean | undefined;
   /** True if the observed state is not the normal end of a transient one, as for a job that has failed. */
   readonly isSetback?: boolean | undefined;
+  /**
+   * True while routine work that ends within seconds, such as the move of a region, may distort the result. A strict
+   * run overlooks a check that is untrue only then.
+   */
+  readonly isRoutine?: boolean | undefined;
   /** Describes the observed value, for the report. */
   readonly saw: string;
   /**

@@ -174,6 +174,10 @@ export class CheckRun {
     return [...this.prepared.values()].some(({ verdict }) => verdict?.isSetback);
   }
 
+  get showsRoutine(): boolean {
+    return [...this.prepared.values()].some(({ verdict }) => verdict?.isRoutine);
+  }
+
   get asksHosts(): boolean {
     return [...this.prepared.values()].some(({ openProbes }) => openProbes.length > 0);
   }

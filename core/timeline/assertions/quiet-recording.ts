@@ -15,12 +15,13 @@ export interface QuietChecks {
   readonly isFromNow: boolean;
   /** Selectors such as `leader Role` follow the cluster, instead of keeping their first hosts. */
   readonly follows?: boolean;
+  readonly overlooksRoutine?: boolean;
 }
 
 /** Returns undefined if a selector finds nothing yet. The step itself reports that, if it is still so then. */
 export function recordQuietly(
   context: RunContext,
-  { checks, names, isFromNow, follows = false }: QuietChecks,
+  { checks, names, isFromNow, follows = false, overlooksRoutine = false }: QuietChecks,
   isOver: (holds: boolean) => boolean = () => false,
 ): SignalRecording | undefined {
   const world = context.stepView({ names: names.branch() }, 'earlier', context.startedAt);
@@ -30,6 +31,7 @@ export function recordQuietly(
     const onQuietAnswer = () => recording.sample();
     const run = new CheckRun(context, checks, world, { onQuietAnswer, follows });
     const recording: SignalRecording = new SignalRecording(context.timeline, run, {
+      overlooksRoutine,
       onSample: ({ holds }) => isOver(holds === true) && recording.close(),
     });
     recording.sample();

@@ -24,6 +24,8 @@ export interface RecordingOptions {
   readonly onSample?: (verdict: Verdict<Truth>, record: TraceRecord | undefined) => void;
   /** If set, only calls of `sample` take samples. Events and the clock do not. */
   readonly isPolled?: boolean;
+  /** If set, no sample is taken while routine work makes the checks untrue. */
+  readonly overlooksRoutine?: boolean;
   /** Called when the selectors have found other hosts, before the next sample. */
   readonly onReselect?: () => void;
   /** Called if the check throws, for example because a selector finds nothing. Default: `decide` throws. */
@@ -72,24 +74,18 @@ export class SignalRecording {
    */
   sample(record?: TraceRecord): void {
     if (this.isStopped) return;
-    const { samples, options } = this;
+    const { options } = this;
     try {
       this.run.world.time.wasRead = false;
       this.run.askFurther();
       if (!this.run.ready) return;
       const verdict = this.run.evaluate();
-      const { doubt } = this.run;
-      const last = samples.at(-1);
-      const isSameDoubt =
-        last?.doubt?.check === doubt?.check &&
-        last?.doubt?.doubt.code === doubt?.doubt.code &&
-        last?.doubt?.doubt.rule === doubt?.doubt.rule;
-      if (last?.truth !== verdict.holds || !isSameDoubt) {
-        const time = (last ? undefined : options.from) ?? this.timeline.now;
-        const isTransient = verdict.holds === true && this.run.isTransient();
-        samples.push({ time, truth: verdict.holds, doubt, isTransient });
+      const isOverlooked =
+        options.overlooksRoutine && verdict.holds !== true && this.run.showsRoutine;
+      if (!isOverlooked) {
+        this.store(verdict.holds);
+        options.onSample?.(verdict, record);
       }
-      options.onSample?.(verdict, record);
       if (this.run.world.time.wasRead && !options.isPolled) this.tick();
     } catch (error) {
       this.error = error;
@@ -147,6 +143,20 @@ export class SignalRecording {
   close(): void {
     this.stop();
     this.run.close();
+  }
+
+  private store(truth: Truth): void {
+    const { doubt } = this.run;
+    const last = this.samples.at(-1);
+    const isSameDoubt =
+      last?.doubt?.check === doubt?.check &&
+      last?.doubt?.doubt.code === doubt?.doubt.code &&
+      last?.doubt?.doubt.rule === doubt?.doubt.rule;
+    if (last?.truth === truth && isSameDoubt) return;
+
+    const time = (last ? undefined : this.options.from) ?? this.timeline.now;
+    const isTransient = truth === true && this.run.isTransient();
+    this.samples.push({ time, truth, doubt, isTransient });
   }
 
   private reselect(): void {

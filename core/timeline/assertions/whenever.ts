@@ -120,7 +120,7 @@ export class WheneverMonitor {
     this.openWindows--;
     if (decision.kind === 'held') {
       const { notes, emptyChecks, hooks } = context;
-      hooks.onChecksPassed?.(rule.answer, world);
+      hooks.onChecksPassed?.(rule.answer, world, time);
       const doubt = recording.doubtIn(decision.at, decision.at);
       const isEmpty =
         decision.at === time && emptyChecks.wasTrueThroughout(this, run, timeline.now);

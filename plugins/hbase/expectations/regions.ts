@@ -33,6 +33,7 @@ export const regions = defineExpectation({
     if (world.test(open, served) === all.holds)
       return render({
         holds: all.holds,
+        isRoutine: state.isMoving(table, world),
         saw: hosts ? withRemark(total, msg`[regions-open-on] , on ${hosts}`) : total,
       });
     const saw = msg`[regions-paused] ${served} regions are being served, and others are open on a paused server`;

@@ -4,6 +4,7 @@ import { defineExpectation, t } from '../../../core/plugin/index.ts';
 import { matcherToMessage, msg, render, term } from '../../../core/plugin/internal.ts';
 import { hostsOf } from '../../hadoop-common/api.ts';
 import { absenceConflict, CONTAINS_OPTION, textMatcher } from '../../zookeeper/api.ts';
+import { MOVING } from '../routine-move.ts';
 
 /** Column -> its newest value. */
 type RowView = Readonly<Record<string, string>>;
@@ -35,7 +36,9 @@ export const row = defineExpectation({
   check(options, world, answers) {
     const { row, table, column, exists } = options;
     const is = textMatcher(options);
-    const [view, ...others] = answers.filter((answer) => answer !== null) as RowView[];
+    const [view, ...others] = answers.filter(
+      (answer) => answer !== null && answer !== MOVING,
+    ) as RowView[];
     // A server that has not yet noticed its death still answers the clients that know no better.
     if (others.some((other) => JSON.stringify(other) !== JSON.stringify(view))) {
       const saw = msg`[regionservers-disagree] several RegionServers have the row ${row}, and they disagree`;
@@ -46,6 +49,7 @@ export const row = defineExpectation({
       return render({
         holds: 'unknown' as const,
         saw,
+        isRoutine: answers.includes(MOVING),
         absent: `the row ${row} of ${table} was never served`,
       });
     }

@@ -1,6 +1,7 @@
 /** Tracks from RegionServer trace events which regions are open, and how long each region was unavailable. */
 
 import type { CheckWorld, MeasureValue, TraceEvent } from '../../../core/plugin/index.ts';
+import { ROUTINE_MOVE_MS } from '../routine-move.ts';
 import { Installations } from './installations.ts';
 
 interface Gap {
@@ -14,6 +15,8 @@ interface Region {
   readonly on: Set<string>;
   /** Since when no server has had the region open, in microseconds. Undefined if it is open or closed on purpose. */
   closedSince: number | undefined;
+  /** Whether it was last closed so that another server opens it. */
+  isMoved?: boolean;
   /** The cluster ID. Undefined if the server has not declared one. */
   cluster?: string | undefined;
 }
@@ -45,7 +48,7 @@ export class OpenRegions {
       state.opened(String(data.region), String(data.table), `${host} ${pid}`, time);
     },
     'hbase/region-closed': (state, { host, pid, time, data }) => {
-      state.closed(String(data.region), `${host} ${pid}`, time);
+      state.closed(String(data.region), `${host} ${pid}`, time, data.to !== undefined);
     },
     'process/exited': (state, { host, pid, time }) => {
       const process = `${host} ${pid}`;
@@ -101,6 +104,17 @@ export class OpenRegions {
         (table === 'all' || region.table === table) &&
         [...region.on].some((process) => !left.includes(process)),
     ).length;
+  }
+
+  /** Whether a region of `table`, or of `all` tables, is closed only for the moment that a move takes. */
+  isMoving(table: string, world: CheckWorld): boolean {
+    return [...this.regions.values()].some(
+      (region) =>
+        (table === 'all' || region.table === table) &&
+        region.isMoved &&
+        region.closedSince !== undefined &&
+        world.now - region.closedSince < ROUTINE_MOVE_MS * 1_000,
+    );
   }
 
   /** The hosts on which regions of `table`, or of `all` tables, are open. */
@@ -187,10 +201,11 @@ export class OpenRegions {
     region.closedSince = undefined;
   }
 
-  private closed(name: string, process: string, time: number): void {
+  private closed(name: string, process: string, time: number, isMoved = false): void {
     this.byProcess.get(process)?.delete(name);
     const region = this.regions.get(name);
     if (!region?.on.delete(process) || region.on.size > 0) return;
+    region.isMoved = isMoved;
     if (!this.off.has(region.table)) region.closedSince = time;
   }
 }

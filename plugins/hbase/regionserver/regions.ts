@@ -7,9 +7,10 @@ import type { Mutation, Result } from '../protocols/cells.ts';
 import type { RegionLoad } from '../protocols/cluster-status.ts';
 import { hbaseException } from '../protocols/exceptions.ts';
 import { META_TABLE, serverAddress } from '../protocols/names.ts';
-import type { ServerName, TableName } from '../protocols/regions.ts';
+import type { RegionInfo, ServerName, TableName } from '../protocols/regions.ts';
 import type { CloseRegion, OpenRegion, RegionTransition } from '../protocols/servers.ts';
 import type { TableDescriptor } from '../protocols/tables.ts';
+import { ROUTINE_MOVE_MS } from '../routine-move.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import { Workers } from '../server/workers.ts';
 import type { WalManager } from './logs.ts';
@@ -39,6 +40,10 @@ export class Regions {
   private readonly opening = new Set<Bytes>();
   /** The new servers of regions that have moved away, for `RegionMovedException`. */
   private readonly moved = new Map<Bytes, { readonly to: ServerName; readonly seq: number }>();
+  private readonly departures = new Map<
+    Bytes,
+    { readonly info: RegionInfo; readonly atMs: number }
+  >();
   /** The regions whose last attempt to open here failed. */
   readonly failedOpens = new Map<Bytes, TimedFailure & { readonly table: TableName }>();
   private readonly openers = new Workers(THREADS);
@@ -57,6 +62,14 @@ export class Regions {
 
   all(): readonly OnlineRegion[] {
     return [...this.byName.values()];
+  }
+
+  /** The regions that it has just closed, so that another server opens them. */
+  moving(): RegionInfo[] {
+    const nowMs = this.server.sys.clock.monotonic();
+    return [...this.departures.values()].flatMap(({ info, atMs }) =>
+      nowMs - atMs < ROUTINE_MOVE_MS ? info : [],
+    );
   }
 
   /** @throws NotServingRegionException, RegionMovedException, RegionOpeningException */
@@ -184,7 +197,7 @@ export class Regions {
     this.closers.run(async () => {
       const online = this.byName.get(regionName);
       if (!online) return;
-      await this.closeNow(online);
+      await this.closeNow(online, destination);
       const { encodedName } = online.region.info;
       if (destination !== undefined && destination !== this.server.serverName) {
         this.moved.set(regionName, { to: destination, seq: online.region.seq });
@@ -194,7 +207,7 @@ export class Regions {
   }
 
   /** Flushes and closes a region, so that its next server has no edits to replay. */
-  private async closeNow(online: OnlineRegion): Promise<void> {
+  private async closeNow(online: OnlineRegion, destination?: ServerName): Promise<void> {
     const { region, storage } = online;
     const { sys, log, serverName } = this.server;
     log.info('regionserver.HRegion', `Closing region ${region.info.regionName}`);
@@ -211,7 +224,13 @@ export class Regions {
     }
     this.byName.delete(region.info.regionName);
     this.changes += 1;
-    sys.observe('region-closed', { region: region.key, server: serverName });
+    if (destination !== undefined)
+      this.departures.set(region.info.regionName, {
+        info: region.info,
+        atMs: sys.clock.monotonic(),
+      });
+    const move = destination !== undefined && { to: destination };
+    sys.observe('region-closed', { region: region.key, server: serverName, ...move });
     log.info('regionserver.HRegion', `Closed ${region.info.regionName}`);
   }
 

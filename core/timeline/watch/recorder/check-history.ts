@@ -59,6 +59,7 @@ export class CheckHistory {
         checks: [past.check],
         names,
         isFromNow: past.isFromNow,
+        overlooksRoutine: true,
       });
       if (!past.recording) past.unselectedUs ??= this.context.timeline.now;
     }

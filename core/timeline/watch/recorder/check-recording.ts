@@ -45,6 +45,7 @@ export class CheckRecording {
     const run = new CheckRun(context, [check], world, world.isQuiet ? { onQuietAnswer } : {});
     this.recording = new SignalRecording(context.timeline, run, {
       isPolled: run.readsMeasure,
+      overlooksRoutine: true,
       onError: listener.onError,
       onSample: (verdict, event) => this.onSample(verdict, event),
     });
