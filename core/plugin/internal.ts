@@ -108,6 +108,7 @@ export { type Measurement, measureToMessage } from './matchers/measurement.ts';
 export { MAX_SHOWN_LINES, NearestLine, requiredParts } from './matchers/nearest-line.ts';
 export { withEvidence } from './matchers/verdict.ts';
 export { deriveOwnAddress, isLocal } from './own-addresses.ts';
+export { ALWAYS_A_QUERY, type Queries, withQueries } from './queries.ts';
 export { asAccount } from './service-accounts.ts';
 export {
   rejectUnmodelledOptions,

@@ -8,7 +8,7 @@
 import { getOrCreate } from '../base/util/maps.ts';
 import type { Step } from '../scenario/model.ts';
 import { encodeHostCommand, type HostCommand } from '../simulator/host/control/control.ts';
-import { DAEMON_DATA_CHANGED } from '../simulator/host/kinds.ts';
+import { DAEMON_DATA_CHANGED, PROCESS_ACTED } from '../simulator/host/kinds.ts';
 import { GAP_MESSAGE, type ReportedGap } from '../simulator/host/records/gaps.ts';
 import type { PlainValue } from '../simulator/kernel/codec.ts';
 import type { Timeline } from '../simulator/kernel/coordinator.ts';
@@ -43,6 +43,7 @@ export class TimelineHost implements Timeline {
   onInput: (input: TimelineInput) => void = () => {};
   onQuietAnswer: (id: number, answer: PlainValue) => void = () => {};
   onDaemonDataChanged: (lane: number) => void = () => {};
+  onProcessActed: (lane: number, pid: number) => void = () => {};
   onGap: (lane: number, gap: ReportedGap) => void = () => {};
   private readonly listeners = new Map<string, Listener[]>();
   private readonly actionListeners: (() => void)[] = [];
@@ -61,6 +62,7 @@ export class TimelineHost implements Timeline {
       if (!Array.isArray(body)) this.observe(body as unknown as TraceRecord);
       else if (body[0] === 'answer') this.onQuietAnswer(body[1], body[2]);
       else if (body[0] === DAEMON_DATA_CHANGED) this.onDaemonDataChanged(source);
+      else if (body[0] === PROCESS_ACTED) this.onProcessActed(source, body[1]);
       else if (body[0] === GAP_MESSAGE) this.onGap(source, body[1]);
       else this.onInput(body as unknown as TimelineInput);
     };

@@ -112,6 +112,7 @@ export { type HadoopScript, runChild } from './scripts/hadoop-config.ts';
 export { hadoopScript } from './scripts/hadoop-script.ts';
 export { javaVariables } from './scripts/java-variables.ts';
 export { type PathVariable, substitutesPath } from './scripts/original-paths.ts';
+export { isSubcommandAmong } from './scripts/queries.ts';
 export { ScriptVariables } from './scripts/script-variables.ts';
 export * from './scripts/start-script.ts';
 export * from './scripts/subcommands.ts';

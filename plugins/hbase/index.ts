@@ -1,7 +1,7 @@
 /** `hbase`: masters, RegionServers, the shell and scripts of HBase on ZooKeeper and HDFS. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
-import { rejectUnmodelledOptions } from '../../core/plugin/internal.ts';
+import { rejectUnmodelledOptions, withQueries } from '../../core/plugin/internal.ts';
 import { absentScriptCommands } from '../hadoop-common/api.ts';
 import { ABSENT_OPTIONS, ABSENT_SCRIPTS } from './absent.ts';
 import { advice } from './advice.ts';
@@ -18,6 +18,7 @@ import { invariants } from './invariants/index.ts';
 import { master } from './master/role.ts';
 import { regionClosed } from './measures/region-closed.ts';
 import { procedures } from './procedures.ts';
+import { QUERIES } from './queries.ts';
 import { redundancy } from './redundancy.ts';
 import { regionServer } from './regionserver/role.ts';
 import { releases } from './releases.ts';
@@ -35,6 +36,19 @@ import { rows } from './workloads/rows.ts';
 import { attempt, target } from './write-attempt.ts';
 import { writes } from './writes.ts';
 
+const commands = rejectUnmodelledOptions(ABSENT_OPTIONS, {
+  hbase,
+  'hbase-daemon.sh': hbaseDaemon,
+  'hbase-daemons.sh': hbaseDaemons,
+  'start-hbase.sh': startHBase,
+  'stop-hbase.sh': stopHBase,
+  'graceful_stop.sh': gracefulStop,
+  'rolling-restart.sh': rollingRestart,
+  HMasterCommandLine: masterCommand,
+  ...tools,
+  ...absentScriptCommands(ABSENT_SCRIPTS),
+});
+
 export default definePlugin({
   name: 'hbase',
   summary: 'HBase: masters, RegionServers and the shell, on ZooKeeper and HDFS',
@@ -50,18 +64,7 @@ export default definePlugin({
   advice,
   events,
   roles: rejectUnmodelledOptions(ABSENT_OPTIONS, { HMaster: master, HRegionServer: regionServer }),
-  commands: rejectUnmodelledOptions(ABSENT_OPTIONS, {
-    hbase,
-    'hbase-daemon.sh': hbaseDaemon,
-    'hbase-daemons.sh': hbaseDaemons,
-    'start-hbase.sh': startHBase,
-    'stop-hbase.sh': stopHBase,
-    'graceful_stop.sh': gracefulStop,
-    'rolling-restart.sh': rollingRestart,
-    HMasterCommandLine: masterCommand,
-    ...tools,
-    ...absentScriptCommands(ABSENT_SCRIPTS),
-  }),
+  commands: withQueries(QUERIES, commands),
   faults: { 'hbase/behaviour': behaviour, 'hbase/slow-listener': slowListener },
   expectations: { regions, row },
   measures: { 'region-closed': regionClosed },

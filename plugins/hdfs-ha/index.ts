@@ -1,7 +1,7 @@
 /** `hdfs-ha`: NameNodes, DataNodes, failover controllers and their commands. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
-import { rejectUnmodelledOptions } from '../../core/plugin/internal.ts';
+import { rejectUnmodelledOptions, withQueries } from '../../core/plugin/internal.ts';
 import {
   behaviourFault,
   hadoopArchive,
@@ -46,6 +46,7 @@ import { namesystemEvents } from './namenode/events.ts';
 import { nameNodeEvents } from './namenode/process-events.ts';
 import { nameNode } from './namenode/role.ts';
 import { procedures } from './procedures/index.ts';
+import { QUERIES } from './queries.ts';
 import { redundancy } from './redundancy.ts';
 import { releases } from './releases.ts';
 import { RPC_METHODS } from './rpc-methods.ts';
@@ -65,6 +66,32 @@ import { attempt, target } from './write-attempt.ts';
 import { writes } from './writes.ts';
 import { haAdmin } from './zkfc/dfs-ha-admin.ts';
 import { zkfc } from './zkfc/zkfc.ts';
+
+const commands = rejectUnmodelledOptions(ABSENT_OPTIONS, {
+  hdfs,
+  'start-dfs.sh': startDfs,
+  'stop-dfs.sh': stopDfs,
+  'start-all.sh': startAll,
+  'stop-all.sh': stopAll,
+  ...formerScripts,
+  ...sbinScripts,
+  DebugAdmin: debugAdmin,
+  DelegationTokenFetcher: tokenFetcher,
+  DFSAdmin: dfsAdmin,
+  DFSHAAdmin: haAdmin,
+  DFSck: dfsFsck,
+  FsShell: fsShell,
+  Balancer: balancer,
+  StoragePolicyAdmin: storagePolicies,
+  ECAdmin: erasureCoding,
+  Mover: mover,
+  GetConf: getConf,
+  GetGroups: getGroups,
+  LsSnapshottableDir: lsSnapshottableDir,
+  OfflineEditsViewer: editsViewer,
+  OfflineImageViewerPB: imageViewer,
+  SnapshotDiff: snapshotDiff,
+});
 
 export default definePlugin({
   name: 'hdfs-ha',
@@ -88,31 +115,7 @@ export default definePlugin({
     DFSZKFailoverController: zkfc,
     SecondaryNameNode: secondaryNameNode,
   }),
-  commands: rejectUnmodelledOptions(ABSENT_OPTIONS, {
-    hdfs,
-    'start-dfs.sh': startDfs,
-    'stop-dfs.sh': stopDfs,
-    'start-all.sh': startAll,
-    'stop-all.sh': stopAll,
-    ...formerScripts,
-    ...sbinScripts,
-    DebugAdmin: debugAdmin,
-    DelegationTokenFetcher: tokenFetcher,
-    DFSAdmin: dfsAdmin,
-    DFSHAAdmin: haAdmin,
-    DFSck: dfsFsck,
-    FsShell: fsShell,
-    Balancer: balancer,
-    StoragePolicyAdmin: storagePolicies,
-    ECAdmin: erasureCoding,
-    Mover: mover,
-    GetConf: getConf,
-    GetGroups: getGroups,
-    LsSnapshottableDir: lsSnapshottableDir,
-    OfflineEditsViewer: editsViewer,
-    OfflineImageViewerPB: imageViewer,
-    SnapshotDiff: snapshotDiff,
-  }),
+  commands: withQueries(QUERIES, commands),
   faults: { 'hdfs-ha/behaviour': behaviourFault('hdfs-ha', BUGS, 'HDFS-3561') },
   invariants,
   service,

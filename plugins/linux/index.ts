@@ -1,6 +1,7 @@
 /** `linux`: the base of every host: a shell and its commands, ssh, faults and checks. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
+import { withQueries } from '../../core/plugin/internal.ts';
 import { advice } from './advice.ts';
 import { COMMANDS, SSHD } from './commands/index.ts';
 import { events } from './events.ts';
@@ -8,6 +9,7 @@ import { expectations } from './expectations/index.ts';
 import { faults } from './faults/index.ts';
 import { baseImage } from './image.ts';
 import { serviceUsersInScripts } from './lib/named-folders.ts';
+import { QUERIES } from './queries.ts';
 
 export default definePlugin({
   name: 'linux',
@@ -22,7 +24,10 @@ export default definePlugin({
       main: SSHD.main,
     },
   },
-  commands: Object.fromEntries(COMMANDS.map((command) => [command.name, command])),
+  commands: withQueries(
+    QUERIES,
+    Object.fromEntries(COMMANDS.map((command) => [command.name, command])),
+  ),
   services: ['sshd'],
   events,
   advice,

@@ -1,7 +1,12 @@
 /** `mapreduce`: jobs on YARN, their history server and their commands. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
-import { NO_REPLICAS, NO_WRITES, rejectUnmodelledOptions } from '../../core/plugin/internal.ts';
+import {
+  NO_REPLICAS,
+  NO_WRITES,
+  rejectUnmodelledOptions,
+  withQueries,
+} from '../../core/plugin/internal.ts';
 import { hadoopArchive, siteFile, textFile, underHadoopHome } from '../hadoop-common/api.ts';
 import { ABSENT_OPTIONS } from './absent.ts';
 import { mapredHome, noShuffle, noWebAddress, submitReplication } from './advice.ts';
@@ -14,11 +19,20 @@ import { configured, FILES, historyServerStartSteps } from './install.ts';
 import { MAPRED_SITE } from './keys.ts';
 import { mrAppMaster } from './master/mr-app-master.ts';
 import { procedures } from './procedures.ts';
+import { QUERIES } from './queries.ts';
 import { releases } from './releases.ts';
 import { RPC_METHODS } from './rpc-methods.ts';
 import { historyDaemon, mapred } from './scripts/mapred.ts';
 import { yarnChild } from './task/yarn-child.ts';
 import { jobs } from './workloads/jobs.ts';
+
+const commands = rejectUnmodelledOptions(ABSENT_OPTIONS, {
+  mapred,
+  'mr-jobhistory-daemon.sh': historyDaemon,
+  RunJar: runJar,
+  HadoopStreaming: hadoopStreaming,
+  JobClient: jobCli,
+});
 
 export default definePlugin({
   name: 'mapreduce',
@@ -40,13 +54,7 @@ export default definePlugin({
     'web-address': noWebAddress,
   },
   roles: { JobHistoryServer: jobHistoryServer, MRAppMaster: mrAppMaster, YarnChild: yarnChild },
-  commands: rejectUnmodelledOptions(ABSENT_OPTIONS, {
-    mapred,
-    'mr-jobhistory-daemon.sh': historyDaemon,
-    RunJar: runJar,
-    HadoopStreaming: hadoopStreaming,
-    JobClient: jobCli,
-  }),
+  commands: withQueries(QUERIES, commands),
   archives: hadoopArchive(FILES),
   image: { bare: () => underHadoopHome(FILES), configured },
   running: historyServerStartSteps,

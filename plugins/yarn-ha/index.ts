@@ -1,7 +1,7 @@
 /** `yarn-ha`: ResourceManagers, NodeManagers and their commands. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
-import { rejectUnmodelledOptions } from '../../core/plugin/internal.ts';
+import { rejectUnmodelledOptions, withQueries } from '../../core/plugin/internal.ts';
 import { hadoopArchive, siteFile, textFile, underHadoopHome } from '../hadoop-common/api.ts';
 import { ABSENT_OPTIONS } from './absent.ts';
 import { advice } from './advice/index.ts';
@@ -26,6 +26,7 @@ import { withoutActive } from './measures/without-active.ts';
 import { CONTAINER_EXECUTOR, containerExecutor } from './nodemanager/container-executor.ts';
 import { nodeManager } from './nodemanager/role.ts';
 import { procedures } from './procedures.ts';
+import { QUERIES } from './queries.ts';
 import { redundancy } from './redundancy.ts';
 import { releases } from './releases.ts';
 import { resourceManager } from './resourcemanager/role.ts';
@@ -38,6 +39,20 @@ import { storms } from './storms.ts';
 import { wiring } from './wiring.ts';
 import { attempt } from './write-attempt.ts';
 import { writes } from './writes.ts';
+
+const commands = rejectUnmodelledOptions(ABSENT_OPTIONS, {
+  yarn,
+  'start-yarn.sh': startYarn,
+  'stop-yarn.sh': stopYarn,
+  ...formerScripts,
+  [CONTAINER_EXECUTOR]: containerExecutor,
+  ApplicationCLI: applicationCli,
+  ClusterCLI: clusterCli,
+  LogsCLI: logsCli,
+  NodeCLI: nodeCli,
+  QueueCLI: queueCli,
+  RMAdminCLI: rmAdminCli,
+});
 
 export default definePlugin({
   name: 'yarn-ha',
@@ -60,19 +75,7 @@ export default definePlugin({
     ResourceManager: resourceManager,
     NodeManager: nodeManager,
   }),
-  commands: rejectUnmodelledOptions(ABSENT_OPTIONS, {
-    yarn,
-    'start-yarn.sh': startYarn,
-    'stop-yarn.sh': stopYarn,
-    ...formerScripts,
-    [CONTAINER_EXECUTOR]: containerExecutor,
-    ApplicationCLI: applicationCli,
-    ClusterCLI: clusterCli,
-    LogsCLI: logsCli,
-    NodeCLI: nodeCli,
-    QueueCLI: queueCli,
-    RMAdminCLI: rmAdminCli,
-  }),
+  commands: withQueries(QUERIES, commands),
   archives: hadoopArchive(FILES),
   image: { bare: () => underHadoopHome(FILES), configured },
   running,

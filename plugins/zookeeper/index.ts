@@ -1,7 +1,7 @@
 /** `zookeeper`: `QuorumPeerMain`, `zkServer.sh`, `zkCli.sh`, checks, faults and invariants. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
-import { ZOOKEEPER_METHODS } from '../../core/plugin/internal.ts';
+import { withQueries, ZOOKEEPER_METHODS } from '../../core/plugin/internal.ts';
 import { CONTENTS_HOOK } from '../../core/plugin/zookeeper.ts';
 import { advice } from './advice.ts';
 import { ARCHIVE_NAME, archiveTree } from './archive.ts';
@@ -18,6 +18,7 @@ import { withoutLeader } from './measures/without-leader.ts';
 import { membership } from './membership.ts';
 import { procedures } from './procedures.ts';
 import { ZOOKEEPER_COMMANDS } from './programs.ts';
+import { QUERIES } from './queries.ts';
 import { votersInReach } from './quorum.ts';
 import { quorumPeerMain } from './quorum-peer-main.ts';
 import { redundancy } from './redundancy.ts';
@@ -91,7 +92,10 @@ export default definePlugin({
       main: quorumPeerMain.main,
     },
   },
-  commands: Object.fromEntries(ZOOKEEPER_COMMANDS.map((command) => [command.name, command])),
+  commands: withQueries(
+    QUERIES,
+    Object.fromEntries(ZOOKEEPER_COMMANDS.map((command) => [command.name, command])),
+  ),
   faults: { 'expire-session': expireSession, 'tell-contents': tellContents },
   expectations: { znode },
   invariants,

@@ -275,6 +275,11 @@ export interface CommandDefinition {
   readonly javaVariables?: readonly string[];
   /** For an interactive command: how `quorate shell` and `quorate grade` recognise its prompt and complete input. */
   readonly repl?: ReplDefinition;
+  /**
+   * Whether the command only reads when it has these arguments, so that [the watch](docs/reference/watch.md#commands) may
+   * repeat it. The programs that it starts answer for themselves. If its input decides, call `sys.reportChange` as well.
+   */
+  readonly isQuery?: (args: readonly string[]) => boolean;
   /** Runs the command and returns its exit status (0 if it returns nothing). `args` excludes `argv[0]`. */
   main(sys: System, args: readonly string[]): ReturnType<Program['main']>;
 }

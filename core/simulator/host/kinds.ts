@@ -6,6 +6,9 @@ export const UNSYNCED_PREFIX = 'unsynced ';
 /** A host's message to the timeline, outside the trace: a command has changed data that a daemon may depend on. */
 export const DAEMON_DATA_CHANGED = 'daemon-data-changed';
 
+/** A host's message to the timeline, outside the trace: the process with this pid has done more than read. */
+export const PROCESS_ACTED = 'process-acted';
+
 export const EVENT_KIND = {
   /** `{}`: powered on and disk mounted; no process runs yet. */
   booted: 'host/booted',

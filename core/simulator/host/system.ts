@@ -622,6 +622,11 @@ export interface System {
    */
   reportMember?(member: MemberReport): void;
   /**
+   * A command that declares `isQuery` calls this if it changes something after all, as a client does that reads its
+   * requests from stdin. Writing a file or sending a signal says so too. This call does not change the trace.
+   */
+  reportChange?(): void;
+  /**
    * Records in the result that this program has misused a client. The ZooKeeper client does this for unknown options.
    * This call does not change the trace, but can fail a run with `--strict`.
    */

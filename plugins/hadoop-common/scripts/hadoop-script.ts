@@ -5,6 +5,7 @@ import { refuse } from '../../../core/plugin/internal.ts';
 import { handleDaemon } from './daemons.ts';
 import { complain, type HadoopScript, hadoopConfig, isFile, runChild } from './hadoop-config.ts';
 import { runJava } from './java.ts';
+import { isScriptQuery } from './queries.ts';
 import { findSubcommand, type Subcommands } from './subcommands.ts';
 import { SCRIPT_STARTUP } from './timing.ts';
 import { usageOf } from './usage.ts';
@@ -31,6 +32,7 @@ export function hadoopScript(spec: ScriptSpec): CommandDefinition {
     summary: spec.summary,
     usage: `${spec.name} [--config DIR] ${daemonOption}SUBCOMMAND [ARG]...`,
     startup: SCRIPT_STARTUP,
+    isQuery: isScriptQuery,
     main: (sys) => run(sys, spec),
   };
 }

@@ -4,6 +4,7 @@ import type { System } from '../../../core/plugin/index.ts';
 import type { Configuration } from '../../hadoop-common/api.ts';
 import type { Admin } from '../client/admin.ts';
 import { HBaseConnection } from '../client/connection.ts';
+import { isShellQuery } from '../queries.ts';
 import type { CommandGroup, Shell, ShellCommand } from './command.ts';
 import { Console } from './console.ts';
 import { toRubyError } from './failure.ts';
@@ -47,6 +48,8 @@ export class ShellSession implements Shell {
   /** `command_safe`: runs a command and prints its duration. @throws RubyError in non-interactive mode (`-n`) */
   async run(name: string, command: ShellCommand, args: readonly Value[]): Promise<Value> {
     const { clock } = this.sys;
+    if (!isShellQuery(name)) this.sys.reportChange?.();
+
     const start = clock.monotonic();
     const took = () => `Took ${((clock.monotonic() - start) / 1_000).toFixed(4)} seconds`;
     try {

@@ -221,8 +221,10 @@ function requestOf(sys: System, options: Options, target: HttpTarget, login: Hea
   const onContinue = (head: string) => {
     if (showsHead(options)) sys.stdout.write(head);
   };
+  const method = options.value('X') ?? usual;
+  if (method !== 'GET' && method !== 'HEAD') sys.reportChange?.();
   return {
-    method: options.value('X') ?? usual,
+    method,
     headers,
     body,
     hasAnswerBody: !options.has('I'),

@@ -16,6 +16,9 @@ const MAX_SECONDS = 2_147_483;
 /** A peer that has not closed after this time may be waiting for the end of the input. */
 const HALF_CLOSE_MATTERS_MS = 1_000;
 
+/** ZooKeeper's four-letter words that only read. What any other request does, only the server knows. */
+const KNOWN_QUERY = /^(conf|cons|dirs|dump|envi|isro|mntr|ruok|srvr|stat|wch[cps])?\s*$/;
+
 const numberOf = (what: string, min: number, max: number) =>
   integer((text, why) => new CommandError(`${what} ${why}: ${text}`), min, max);
 
@@ -98,9 +101,11 @@ function exchangeData(
 async function send(sys: System, connection: Connection): Promise<void> {
   if (!sys.stdin.interactive) {
     const bytes = await sys.stdin.readAll();
+    if (!KNOWN_QUERY.test(new TextDecoder().decode(bytes))) sys.reportChange?.();
     if (connection.state === 'open') connection.write(bytes);
     return;
   }
+  sys.reportChange?.();
   for (;;) {
     const line = await sys.stdin.readLine();
     if (line === undefined || connection.state !== 'open') return;

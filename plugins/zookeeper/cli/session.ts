@@ -14,6 +14,7 @@ import {
   parseCommandLine,
 } from '../../../core/stdlib/java/index.ts';
 import { type ClientOptions, eventText, PathError, type System, ZooKeeper } from '../platform.ts';
+import { isCliQuery } from '../queries.ts';
 import { CliError, toCliError } from './cli-error.ts';
 import type { CliCommand } from './command.ts';
 import { CLI_COMMANDS, helpText, SESSION_COMMANDS } from './commands.ts';
@@ -124,6 +125,7 @@ export class CliSession {
       err.write(`'${old}' has been deprecated. Please use '${now}' instead.\n`);
       if (watch) options = parseCommandLine(syntax, words.with(2, '-w'));
     }
+    if (!isCliQuery(command.name)) this.sys.reportChange?.();
     await command.run({ sys: this.sys, zk: this.zk, out, err, kept: this.kept }, options);
   }
 

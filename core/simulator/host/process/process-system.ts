@@ -290,6 +290,10 @@ export class ProcessSystem implements System {
     process.whenRunning(() => this.publish(afterSessionChange(process.published, `${id}`, change)));
   }
 
+  reportChange(): void {
+    this.machine.audit.reportChange(this.process);
+  }
+
   reportMember({ role, host, id = host, isLive }: MemberReport): void {
     const { machine, process } = this;
     const { names } = machine.net;

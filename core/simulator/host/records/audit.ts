@@ -7,7 +7,7 @@ import { getOrCreate } from '../../../base/util/maps.ts';
 import type { Lane } from '../../kernel/lane.ts';
 import type { DiskDevice, FailedSync } from '../disk/device.ts';
 import type { File } from '../disk/file.ts';
-import { DAEMON_DATA_CHANGED } from '../kinds.ts';
+import { DAEMON_DATA_CHANGED, PROCESS_ACTED } from '../kinds.ts';
 import type { Process } from '../process/process.ts';
 import type { Signal } from '../system.ts';
 import { type CallSiteRecord, CallSites } from './call-sites.ts';
@@ -116,6 +116,11 @@ export class HostAudit {
     const file = oldFile ?? this.disk.fileAt(path);
     pushBounded(this.changes, { time, pid, path, action, cause, before, file });
     if (this.isUsedByDaemon(path)) this.lane.sendToTimelineFirst([DAEMON_DATA_CHANGED]);
+    if (process && !file?.isDisposable) this.reportChange(process);
+  }
+
+  reportChange({ pid }: Process): void {
+    this.lane.sendToTimelineFirst([PROCESS_ACTED, pid]);
   }
 
   deletes(process: Process, store: string, path: string): void {
@@ -169,6 +174,7 @@ export class HostAudit {
     const origin = received?.time === time ? received : { senderPid: sender?.pid ?? 0, cause };
     const sent = { ...origin, time, pid: process.pid, signal };
     this.lastSignals.set(process, sent);
+    if (sender && this.isCommand(sender)) this.reportChange(sender);
     if (process.program.kind === 'role') pushBounded(this.signals, sent);
   }
 
