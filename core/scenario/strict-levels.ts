@@ -102,6 +102,9 @@ export const STRICT_RULES = {
   'check/did-not-last:fewer-excuses': { level: 5, since: '0.1.9' },
   'check/false-later:fewer-excuses': { level: 5, since: '0.1.9' },
   'check/not-verified:fewer-excuses': { level: 5, since: '0.1.9' },
+  'check/result-changed': { level: 5, since: '0.1.9' },
+  'check/only-reads': { level: 5, since: '0.1.9' },
+  'check/member-exited:before-cause': { level: 5, since: '0.1.9' },
 
   'check/cached-address': { level: 'informs', since: '0.1.5' },
   'check/delay-dropped-packets': { level: 'informs', since: '0.1.8' },

@@ -76,6 +76,7 @@ export default definePlugin({
       summary: 'A client takes tickets',
       options: { every: t.duration({ about: 'the pause between two', default: '200ms' }) },
       example: { workload: 'tickets/take', host: 'm3' },
+      isWrite: () => true,
       async main(sys, { every }, operations) {
         const tickets = connectRpc<Tickets>(sys, sys.conf('tickets.properties').servers);
         while (await operations.pause(every)) {

@@ -115,6 +115,11 @@ export const WARNINGS = {
     message: 'the check passed, but was no longer true {time} later: {saw}',
     hint: 'To see why, {edit}.',
   },
+  'check/result-changed': {
+    message:
+      'the command gave the expected result, but no longer did when it was repeated {time} later: {saw}',
+    hint: 'To see why, repeat the step after a `wait` of that length. If the change is intended, end the timeline with a step that expects it.',
+  },
   'check/not-verified': {
     message: 'it could not be confirmed: {why}',
     hint: "Fix the cause, or turn this note off in the cluster's `without`.",
@@ -200,6 +205,10 @@ export const WARNINGS = {
   'check/no-operations': {
     message: '`{measure}` is 0 only because `{workload}` performed no relevant operations',
     hint: 'Give the workload time to work, and add `{ measure: {workload}.acknowledged, is: at least 1 }`.',
+  },
+  'check/only-reads': {
+    message: '`{measure}` has counted only reads, so it does not show that `{workload}` can write',
+    hint: 'Check `{workload}.acknowledged-writes` instead. If only reads are meant to work, turn this note off with the `without` of the check.',
   },
   'check/dead-client': {
     message: '`{workload}` was killed, so `{measure}` says nothing about the time after that',

@@ -27,6 +27,11 @@ export interface MeasureSpec {
 export const STANDARD_MEASURES = {
   ops: { about: 'the number of operations started', unit: 'count' },
   acknowledged: { about: 'successful operations', unit: 'count' },
+  'acknowledged-writes': {
+    about:
+      'successful operations that change data. Use it to check a recovery, since reads often work earlier',
+    unit: 'count',
+  },
   errors: { about: 'operations that did not succeed: `failed` and `unknown`', unit: 'count' },
   'error-rate': {
     about: '`errors` as a share of the operations that have ended. Checks take a percentage',
@@ -57,7 +62,7 @@ export const STANDARD_MEASURES = {
 } as const satisfies Readonly<Record<string, MeasureSpec>>;
 
 /** Metrics that became standard in a later release. For compatibility, a workload may still define them itself. */
-const REPLACEABLE_MEASURES = ['errors', 'error-rate'];
+const REPLACEABLE_MEASURES = ['errors', 'error-rate', 'acknowledged-writes'];
 
 /** Whether Quorate computes this metric. */
 export function isStandardMeasure(
@@ -83,6 +88,8 @@ export interface WorkloadDefinition<O extends Options = Options> {
   readonly model?: ModelName | CollectionName | CollectionModel | Model | ModelOf<O>['modelOf'];
   /** False if the workload never reads its results back. Reports then have no `lost`, and a check of it gets a note. */
   readonly countsLosses?: boolean;
+  /** Whether an operation that began with this `what` changes data. `acknowledged-writes` needs it, unless the model knows. */
+  isWrite?(what: string): boolean;
   /** Derives omitted options from the cluster. */
   fromCluster?(options: Values<O>, cluster: ClusterPlan): Partial<Values<O>>;
   /**

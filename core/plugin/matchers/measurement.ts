@@ -31,6 +31,8 @@ export type Measurement =
       readonly assumed?: { readonly message: Text; readonly hint: Text; readonly isMinor: boolean };
       /** The workload was dead for part of the period, and could not have noticed a problem. */
       readonly hadNoClient?: boolean;
+      /** The workload writes too, but all successes in this part of the run were reads. */
+      readonly hasOnlyReads?: boolean;
       /** Finds the events that explain a bad value. The last one is the most relevant. */
       readonly evidence?: () => readonly {
         readonly hostIndex: number;

@@ -18,7 +18,16 @@ import { humanDuration } from '../text/units.ts';
 import { type CellMeasureRange, type ComparedCell, describeFindings } from './matrix-findings.ts';
 
 /** Workload metrics that are nonzero even in a healthy run. */
-export const DETAIL_MEASURES = ['ops', 'p50', 'p90', 'max', 'longest-gap', 'rate', 'took-place'];
+export const DETAIL_MEASURES = [
+  'ops',
+  'acknowledged-writes',
+  'p50',
+  'p90',
+  'max',
+  'longest-gap',
+  'rate',
+  'took-place',
+];
 /** A metric in `DETAIL_MEASURES` gets a column only if two cells differ by this factor. */
 const MIN_SPREAD = 1.25;
 const FAILURES_AFTER_RUN = ['over-seeds', 'sometimes', 'strict'];

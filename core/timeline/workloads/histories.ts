@@ -62,6 +62,22 @@ export class WorkloadHistories {
     return failures.sort((a, b) => rank(a) - rank(b) || a.time - b.time)[0];
   }
 
+  /** Whether the operation that begins with this event changes data. Undefined if the model does not know. */
+  isWrite({ data }: TraceRecord): boolean | undefined {
+    const model = this.histories.get(String(data.workload))?.model;
+    if (!model || data.input === undefined) return undefined;
+
+    const input = JSON.parse(String(data.input));
+    if (isCollectionModel(model)) return input?.op !== 'read';
+    try {
+      const isRead = model.isRead?.(input);
+      return isRead === undefined ? undefined : !isRead;
+    } catch {
+      // The check of the history reports a model that throws.
+      return undefined;
+    }
+  }
+
   addTo(result: WorkloadResult): WorkloadResult {
     const history = this.results.get(result.name);
     return history ? { ...result, history } : result;

@@ -59,13 +59,19 @@ export class OperationLog {
     this.findOrAddSubject(source, '').waitFrom(dueAt);
   }
 
-  began(source: string, name: Text, { time, lane, sequence, data }: TraceRecord): void {
+  began(
+    source: string,
+    name: Text,
+    { time, lane, sequence, data }: TraceRecord,
+    isWrite?: boolean,
+  ): void {
     const dueAt = this.dueAt.get(source);
     if (this.dueAt.delete(source)) this.subjects.delete(`${source}/`);
     const subject = this.findOrAddSubject(source, name);
     // If the client was slow to prepare, count its wait from when its first operation was due.
     if (dueAt !== undefined) subject.waitFrom(dueAt);
     const operation = subject.begin(time, { lane, sequence });
+    operation.isWrite = isWrite;
     this.operations.push(operation);
     this.pending.set(`${source}/${data.id}`, operation);
   }
@@ -87,6 +93,8 @@ export class OperationLog {
       return;
     }
     this.pending.delete(key);
+    // A compare-and-set that answers `false` has written nothing.
+    if (operation.isWrite && data.output === 'false') operation.isWrite = false;
     operation.answer = { why: data.why as string, event: { lane, sequence } };
     operation.subject.end(operation, end, time);
     if (isAcknowledged(operation)) this.acknowledged.push(operation);
@@ -161,6 +169,8 @@ export class OperationLog {
         return operations().length;
       case 'acknowledged':
         return acknowledged.length;
+      case 'acknowledged-writes':
+        return countWrites(acknowledged);
       case 'errors':
         return operations().filter(isError).length;
       case 'error-rate':
@@ -177,6 +187,12 @@ export class OperationLog {
       default:
         return percentile(acknowledged, name === 'max' ? 100 : Number(name.slice(1)));
     }
+  }
+
+  /** Whether the workload writes, but only its reads have succeeded in the extent. */
+  hasOnlyRead(extent: MeasureExtent): boolean {
+    const writes = countWrites(inExtent(this.acknowledged, extent));
+    return writes === 0 && this.operations.some(({ isWrite }) => isWrite);
   }
 
   outages(now: number): Outage[] {
@@ -322,6 +338,12 @@ function clipOutages(outages: readonly Outage[], { from, to }: Period): readonly
 
 function isAcknowledged({ end }: LoggedOperation): boolean {
   return end === 'acknowledged';
+}
+
+function countWrites(operations: readonly LoggedOperation[]): number | Message {
+  if (operations.some(({ isWrite }) => isWrite === undefined))
+    return msg`[writes-not-declared] the workload does not declare which of its operations are writes`;
+  return operations.filter(({ isWrite }) => isWrite).length;
 }
 
 function inExtent(operations: readonly LoggedOperation[], extent: MeasureExtent) {

@@ -12,6 +12,8 @@ export interface LoggedOperation {
   readonly subject: OperationSubject;
   readonly beganAt: number;
   readonly begin: EventRef;
+  /** Undefined if neither the workload nor its model says so. */
+  isWrite?: boolean | undefined;
   endedAt: number | undefined;
   end: 'acknowledged' | 'failed' | 'unknown' | 'open';
   /** The error message, if any, and the end event. */

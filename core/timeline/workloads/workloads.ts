@@ -71,7 +71,9 @@ const OWN_WAIT_US = 10_000_000;
 
 const ERROR_COUNTS = ['errors', 'failed', 'unknown'];
 /** The standard measures that a dead client does not make look better. */
-const AMOUNTS_OF_WORK = ['ops', 'acknowledged', 'rate'];
+const AMOUNTS_OF_WORK = ['ops', 'acknowledged', 'acknowledged-writes', 'rate'];
+/** The standard measures that reads alone can raise. */
+const AMOUNTS_OF_SUCCESS = ['acknowledged', 'rate'];
 /** The standard measures that change between operations. */
 const TIMED_MEASURES = ['longest-gap', 'longest-outage', 'rate'];
 
@@ -384,7 +386,10 @@ export class Workloads {
     const isIdle = value === 0 && basis !== false && log.value(basis, extent) === 0;
     const showsTrouble = isStandard ? !AMOUNTS_OF_WORK.includes(name) : spec?.isHarm === true;
     const hadNoClient = showsTrouble && this.timeWithoutClient(running, cut) >= MIN_OUTAGE_US;
-    return { ...toMeasurement(value, spec?.unit ?? 'count'), evidence, isIdle, hadNoClient };
+    const hasOnlyReads =
+      cut !== undefined && AMOUNTS_OF_SUCCESS.includes(name) && log.hasOnlyRead(extent);
+    const doubts = { isIdle, hadNoClient, hasOnlyReads };
+    return { ...toMeasurement(value, spec?.unit ?? 'count'), evidence, ...doubts };
   }
 
   /**
@@ -498,6 +503,15 @@ export class Workloads {
     return { periods: cut?.periods(whole) ?? [whole], counted: cut?.counted ?? 'all', now };
   }
 
+  private isWrite({ workload }: WorkloadModel, begin: TraceRecord): boolean | undefined {
+    const { definition } = this.context.registry.workloads.get(workload)!;
+    // As with `prepare`, a class instance may have an unrelated method of that name.
+    const isDeclared = Object.hasOwn(definition, 'isWrite');
+    return isDeclared
+      ? definition.isWrite?.(String(begin.data.what))
+      : this.histories.isWrite(begin);
+  }
+
   private ownMeasures({ workload }: WorkloadModel) {
     return this.context.registry.workloads.get(workload)!.definition.measures ?? {};
   }
@@ -528,11 +542,11 @@ export class Workloads {
     });
     // Only a subject's first operation has the message that names it.
     const subjects = new Map<string, Text>();
-    this.onWorkerEvent(WORKLOAD_KIND.begun, (record, worker, { log }) => {
+    this.onWorkerEvent(WORKLOAD_KIND.begun, (record, worker, { log, model }) => {
       if (record.awaits[0] === HISTORY_ONLY) return log.beganForHistory(sourceOf(worker), record);
       const name = noteOf(record, SUBJECT_PREFIX) ?? '';
       const subject = getOrCreate(subjects, name, () => messageFromNotes(record.awaits, name));
-      log.began(sourceOf(worker), subject, record);
+      log.began(sourceOf(worker), subject, record, this.isWrite(model, record));
     });
     this.onWorkerEvent(WORKLOAD_KIND.ended, (record, worker, { log }) => {
       worker.endless = undefined;

@@ -57,6 +57,7 @@ export const rows = defineWorkload({
     },
   },
   placeOfKeys: ({ table }) => table,
+  isWrite: (what) => what.startsWith('put '),
   async main(sys, { table: name, regions, every, master, bulk }, operations) {
     await logInWorkload(sys);
     const hbase = connectHBase(sys);

@@ -76,6 +76,7 @@ export const append = defineWorkload({
     twice: { about: 'lines that were written more than once', unit: 'count', isHarm: true },
   },
   placeOfKeys: ({ path }, host, cluster) => placeOf(path, host, cluster),
+  isWrite: () => true,
   async main(sys, options, operations) {
     await logInWorkload(sys);
     const { pipelines, 'one-file-on': homes } = options;

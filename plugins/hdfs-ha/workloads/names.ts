@@ -34,6 +34,7 @@ export const names = defineWorkload({
     },
   },
   placeOfKeys: ({ path }, host, cluster) => childOf(placeOf(path, host, cluster), host),
+  isWrite: () => true,
   async main(sys, { path, every }, operations) {
     await logInWorkload(sys);
     const changer = new NameChanger(sys, childOf(path, `${sys.host.name}${operations.keySuffix}`));

@@ -15,6 +15,7 @@ export const reads = defineWorkload({
   },
   example: { workload: 'hdfs-ha/reads', host: 'm3', every: '1s' },
   countsLosses: false,
+  isWrite: () => false,
   async main(sys, { path, every }, operations) {
     await logInWorkload(sys);
     const conf = Configuration.load(sys, ...HDFS_FILES);

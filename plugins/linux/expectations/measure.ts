@@ -59,11 +59,16 @@ export const measure = defineExpectation({
       found.hadNoClient && testLowerBound(is, value, world) === 'unknown'
         ? ({ meant: 'unknown', code: 'check/dead-client', facts } as const)
         : undefined;
+    const demandsSuccess = (since ?? during) !== undefined && !world.test(is, 0);
+    const onlyReads =
+      found.hasOnlyReads && demandsSuccess
+        ? ({ meant: 'unknown', code: 'check/only-reads', facts } as const)
+        : undefined;
     if (holds === true)
       return render({
         holds,
         saw: said,
-        doubt: idle ?? assumptionIn(found, facts) ?? dead,
+        doubt: idle ?? assumptionIn(found, facts) ?? dead ?? onlyReads,
         isTransient: isWorkSoFar(measure, is),
       });
     return {
@@ -91,7 +96,7 @@ function assumptionIn({ assumed }: Exclude<Measurement, { missing: string }>, fa
 
 /** A workload that has done a stated amount of work goes on to do more. */
 function isWorkSoFar(measure: string, matcher: Matcher): boolean {
-  const isAmount = measure.endsWith('.ops') || measure.endsWith('.acknowledged');
+  const isAmount = /\.(ops|acknowledged|acknowledged-writes)$/.test(measure);
   return isAmount && matcher.kind === 'quantity' && matcher.min > 0;
 }
 

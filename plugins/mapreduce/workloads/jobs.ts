@@ -44,6 +44,7 @@ export const jobs = defineWorkload({
     },
   },
   placeOfKeys: ({ path }) => path,
+  isWrite: () => true,
   async main(sys, { path, every }, operations) {
     await logInWorkload(sys);
     const runner = new JobRunner(sys, path, operations.keySuffix);

@@ -35,6 +35,7 @@ export const counters = defineWorkload({
   fromCluster: (_, cluster) => ({ servers: clientAddresses(cluster) }),
   // All clients share the counters, in which each has a share under the name of its host.
   placeOfKeys: ({ path }, host) => `${path} ${host}`,
+  isWrite: () => true,
   async main(sys, options, operations) {
     const quorum = (options.servers ?? []).join(',');
     const open = () => connect(sys, quorum, { timeout: options.timeout });

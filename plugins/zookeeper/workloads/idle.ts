@@ -32,6 +32,7 @@ export const idle = defineWorkload({
   },
   countsLosses: false,
   fromCluster: (_, cluster) => ({ servers: clientAddresses(cluster) }),
+  isWrite: () => false,
   async main(sys, { clients, path, timeout, servers = [] }, operations) {
     const sessions = new IdleSessions(sys, operations);
     const keep = async (number: number) => {

@@ -529,6 +529,14 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '要查看原因，请{edit}。',
   ],
   'check/did-not-last': ['检查已通过，但 {time} 后不再成立：{saw}', '要查看原因，请{edit}。'],
+  'check/result-changed': [
+    '命令给出了预期的结果，但在 {time} 后重复执行时不再如此：{saw}',
+    '要查看原因，请先 `wait` 这么久，再重复这一步。如果这一变化符合预期，请以一个期待它的步骤结束时间线。',
+  ],
+  'check/only-reads': [
+    '`{measure}` 只统计到了读操作，因此不能说明 `{workload}` 可以写入',
+    '请改为检查 `{workload}.acknowledged-writes`。如果只要求读操作可用，请用该检查的 `without` 关闭这条提示。',
+  ],
   'check/not-verified': [
     '无法证实它：{why}',
     '请解决上述原因，或在集群中用 `without` 接受这条提示。',

@@ -1316,7 +1316,14 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'key-of': '{2} 的 `{1}`',
   keys: '它的键有 {1}',
   'known-fields': '`{1}` 有 {2}',
-  'warning-belongs-to-cluster': '要关闭警告或提示，请把 `without` 写在 `cluster` 下，或写在某个检查上',
+  'warning-belongs-to-cluster':
+    '要关闭警告或提示，请把 `without` 写在 `cluster` 下，或写在某个检查上',
+  'repeat-not-finished': '它在 {1} 上没有结束',
+  'repeat-expected': '在 {1} 上；预期为 {2}',
+  'writes-not-declared': '该负载没有声明哪些操作是写操作',
+  'exited-before-cause': '{2} 上的 {1} 在检查认为会停止它的那一步之前，就已以状态 {3} 退出',
+  'name-cause-with-since':
+    '请用 `--keep-logs` 查看它的输出。如果是更早的步骤停止了它，请在检查的 `since` 中指明那一步。',
   'known-keys': '{1} 有 {2}',
   'known-names': '可用的有 {2}',
   'lacks-key': '{1} 缺少 `{2}`',
