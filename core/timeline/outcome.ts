@@ -108,6 +108,25 @@ export interface StepOutcome {
   readonly skipped?: Text;
   /** The checks of an `expect` or a `wait`, or the monitors of a group. */
   readonly passed?: PassedChecks;
+  /** The command of a `run`, if the step expects something of it. */
+  readonly repeatable?: RepeatableCommand;
+}
+
+/** What a `run` hands over to the watch. */
+export interface RepeatableCommand {
+  /** With its placeholders filled in. */
+  readonly text: string;
+  readonly hosts: readonly string[];
+  /** When the last attempt began that did not have the expected result. */
+  readonly mismatchedUs: number | undefined;
+  /** Types it again on one host, and returns how the result differs from the expected one, if at all. */
+  repeat(host: string, patienceUs: number): Promise<ResultChange | undefined>;
+}
+
+export interface ResultChange {
+  readonly saw: Text;
+  /** The command should have succeeded, but has failed or not finished. */
+  readonly isError: boolean;
 }
 
 /** What a step or a monitor hands over to the watch. */

@@ -31,7 +31,7 @@ export interface TimelineHooks {
   beforeStep?(step: Step, scope: StepScope, nextPath: NextPath, path: string): Promise<void>;
   onStepBegin?(step: Step, scope: StepScope): void;
   /** Called when the checks of `expect`, `wait` or a `whenever`'s `then` have passed in this view. */
-  onChecksPassed?(checks: readonly Check[], world: StepView): void;
+  onChecksPassed?(checks: readonly Check[], world: StepView, sinceUs: number | undefined): void;
   onStepFailure?(step: Step, scope: StepScope, error: Error): Promise<void>;
   afterLastStep?(scope: StepScope, nextPath: NextPath): Promise<void>;
   afterFinalChecks?(): Promise<void>;

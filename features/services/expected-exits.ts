@@ -10,6 +10,8 @@ import { stepsAfterSetup } from '../../core/timeline/assertions/step-order.ts';
 import { isStepError } from '../../core/timeline/outcome.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 import type { StepView } from '../../core/timeline/view/step-view.ts';
+import { INSTANT_US } from '../../core/timeline/watch/durations.ts';
+import type { Action } from '../../core/timeline/watch/record.ts';
 
 /** The checks that can see an exit. They ask no host, so they can be evaluated at once. */
 const SEES_EXITS = ['process', 'role', 'count', 'event'];
@@ -51,6 +53,20 @@ export function findExpected(
   const needsExit = (check: Check, member: ExitedMember) =>
     !viewsWithoutExit(world, member).some((view) => holds(runner, check, view));
   return exited.filter((member) => holding.some((check) => needsExit(check, member)));
+}
+
+/**
+ * Returns when the steps began whose effect a check asserts: the last actions in a row, up to the moment that the check
+ * counts from. A heal or a query stops no member, so the check is about what came before those.
+ */
+export function causeBeganUs(actions: readonly Action[], untilUs: number): number {
+  const causes = actions.filter(
+    ({ beganUs, isHeal, isQuery }) => beganUs <= untilUs && !isHeal && !isQuery,
+  );
+  const first = causes.findLast(
+    ({ beganUs }, at) => at === 0 || beganUs > causes[at - 1]!.endedUs + INSTANT_US,
+  );
+  return first?.beganUs ?? Number.NEGATIVE_INFINITY;
 }
 
 function checksThatSeeExits(checks: readonly Check[]): Check[] {

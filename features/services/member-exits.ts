@@ -1,5 +1,6 @@
 /** The members that have exited although no step has stopped them, and whether a check has expected it. */
 
+import { msg } from '../../core/base/errors/message.ts';
 import { unique } from '../../core/base/util/lists.ts';
 import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
 import type { Check } from '../../core/scenario/step-parts.ts';
@@ -7,12 +8,15 @@ import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 import type { StepView } from '../../core/timeline/view/step-view.ts';
-import { type ExitedMember, findExpected } from './expected-exits.ts';
+import { causeBeganUs, type ExitedMember, findExpected } from './expected-exits.ts';
 import { type MemberStates, processOf } from './member-states.ts';
 
 interface Exit extends ExitedMember {
   readonly program: CommandProgram;
   readonly status: string;
+  readonly timeUs: number;
+  /** A check has expected the exit, but as the effect of a step that came only afterwards. */
+  isBeforeCause?: boolean;
 }
 
 export class MemberExits {
@@ -43,10 +47,15 @@ export class MemberExits {
     return this.expected.has(processOf(record));
   }
 
-  onChecksPassed(checks: readonly Check[], world: StepView): void {
+  onChecksPassed(checks: readonly Check[], world: StepView, sinceUs: number | undefined): void {
+    const { runWatch, timeline } = this.runner;
     const found = findExpected(this.runner, checks, world, [...this.unexpected.values()]);
+    if (found.length === 0) return;
+
+    const causeUs = causeBeganUs(runWatch?.record.actions ?? [], sinceUs ?? timeline.now);
     for (const [id, exit] of this.unexpected) {
       if (!found.includes(exit)) continue;
+      exit.isBeforeCause = exit.timeUs < causeUs;
       this.unexpected.delete(id);
       this.expected.set(id, exit);
       this.updateNote(exit.program);
@@ -76,22 +85,41 @@ export class MemberExits {
       process,
       possibleStates: unique([process.state, ...Object.keys(program.states ?? {})]),
       status: String(record.data.status),
+      timeUs: record.time,
     });
     this.updateNote(program);
   }
 
-  /** The note is about the unexpected exits. If there are none, it informs about the expected ones. */
+  /** The note is about the unexpected exits, or else those that came too early. Without either, it only informs. */
   private updateNote({ name, command }: CommandProgram): void {
     const { notes } = this.runner;
     const ofProgram = (all: ReadonlyMap<string, Exit>) =>
       [...all.values()].filter(({ program }) => program.name === name);
-    const isMinor = ofProgram(this.unexpected).length === 0;
-    const exits = ofProgram(isMinor ? this.expected : this.unexpected)
-      .map(({ process, status }) => ({ host: process.host, status }))
-      .sort((a, b) => a.host.localeCompare(b.host, 'en', { numeric: true }));
-    const list = (field: 'host' | 'status') => unique(exits.map((exit) => exit[field])).join(', ');
+    const [unexpected, expected] = [ofProgram(this.unexpected), ofProgram(this.expected)];
+    const early = expected.filter(({ isBeforeCause }) => isBeforeCause);
+    const noted = { title: 'command', at: command.at };
+
     notes.remove('check/member-exited', command.at);
-    const facts = { role: name, host: list('host'), status: list('status') };
-    notes.add('check/member-exited', facts, { title: 'command', at: command.at }, [], { isMinor });
+    if (unexpected.length === 0 && early.length > 0) {
+      const facts = factsOf(name, early);
+      const wording = {
+        message: msg`[exited-before-cause] ${name} on ${facts.host} had exited with status ${facts.status} before the step that a check expects to stop it`,
+        hint: msg`[name-cause-with-since] Read its output with \`--keep-logs\`. If an earlier step was meant to stop it, name that one in the \`since\` of the check.`,
+      };
+      notes.add('check/member-exited:before-cause', facts, noted, [], { wording });
+      return;
+    }
+
+    const isMinor = unexpected.length === 0;
+    const facts = factsOf(name, isMinor ? expected : unexpected);
+    notes.add('check/member-exited', facts, noted, [], { isMinor });
   }
+}
+
+function factsOf(role: string, exits: readonly Exit[]) {
+  const sorted = exits
+    .map(({ process, status }) => ({ host: process.host, status }))
+    .sort((a, b) => a.host.localeCompare(b.host, 'en', { numeric: true }));
+  const list = (field: 'host' | 'status') => unique(sorted.map((exit) => exit[field])).join(', ');
+  return { role, host: list('host'), status: list('status') };
 }

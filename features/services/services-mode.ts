@@ -44,7 +44,7 @@ export function servicesMode(
       let setupEndUs = 0;
       return {
         ...starts,
-        onChecksPassed: (checks, world) => exits.onChecksPassed(checks, world),
+        onChecksPassed: (...passed) => exits.onChecksPassed(...passed),
         afterSetup() {
           setupEndUs = runner.timeline.now;
           processes.beginTimeline();

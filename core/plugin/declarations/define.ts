@@ -260,7 +260,7 @@ export interface ExpectationDefinition<O extends Options = Options> {
   selectors?(options: BoundValues<O>): readonly (Selector | undefined)[];
   /**
    * Returns what the check is about, once it has passed. Default: the value of its first option and of `host`, which
-   * only a check of the same plugin can share.
+   * only the same check can share.
    */
   subjects?(options: BoundValues<O>, world: CheckWorld): readonly CheckSubject[];
   /** Returns the queries to send to hosts. Each query is repeated whenever its answer may have changed. */

@@ -30,7 +30,8 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
     if (decision.at < beganAt && context.timeline.now < window.deadline)
       await context.timeline.until(holds, window.deadline);
     if (!scope.setup) addNotes(running, recording, decision, window);
-    if (!isPluginSpan(step.at)) context.hooks.onChecksPassed?.(step.checks, recording.run.world);
+    if (!isPluginSpan(step.at))
+      context.hooks.onChecksPassed?.(step.checks, recording.run.world, sinceTime(running));
     const isTooSoon =
       context.emptyChecks.immediateChecks.includes(step) &&
       wasAlwaysTrue(running, recording, decision, window);

@@ -39,6 +39,10 @@ export class Retries {
     return this.attempts.length;
   }
 
+  get lastMismatchUs(): number | undefined {
+    return this.attempts.findLast(({ matched }) => !matched)?.startedAt;
+  }
+
   /**
    * Judges an attempt that has ended. Returns false if the command must be typed again, at `dueAt`.
    * `hosts` is the number of hosts that still need an attempt, one after another. @throws StepFailure

@@ -11,6 +11,7 @@ import { selectHosts } from '../assertions/skipped-members.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { untilSettled } from './hanging.ts';
 import { bindResults, type FinishedHost } from './host-results.ts';
+import { repeatableCommand } from './repeatable.ts';
 import { Retries } from './retries.ts';
 import type { RunningStep } from './step-context.ts';
 import { heldAt, windowOf } from './within.ts';
@@ -28,6 +29,8 @@ export async function runCommandStep(running: RunningStep<'run'>): Promise<StepO
     host,
     retries: new Retries(context.timeline, window, step.within?.every ?? 0),
   }));
+  // Filled in now, since the step's own captures may bind the same names.
+  const line = fillCommand(running);
   const results: CommandResult[] = [];
   try {
     if (step.atOnce) await Promise.all(runs.map((run) => runInTurn(running, [run], results)));
@@ -44,7 +47,11 @@ export async function runCommandStep(running: RunningStep<'run'>): Promise<StepO
       last.finished!,
     );
   const endedAt = Math.max(...results.map(({ endMs }) => Math.round(endMs * 1_000)));
-  return { commands: results, ...heldAt(running, endedAt) };
+  const repeatable = repeatableCommand(running, line, {
+    hosts: runs.map(({ host }) => host),
+    mismatchedUs: runs.map(({ retries }) => retries.lastMismatchUs).findLast(Boolean),
+  });
+  return { commands: results, ...(repeatable && { repeatable }), ...heldAt(running, endedAt) };
 }
 
 /** Finishes one host after another. With an earliest time the hosts take turns, since each must be observed. */

@@ -23,7 +23,7 @@ export async function runWait(running: RunningStep<'wait'>): Promise<StepOutcome
   try {
     const { window, decision } = await decided;
     if (decision.kind === 'held') {
-      context.hooks.onChecksPassed?.([until.event], recording.run.world);
+      context.hooks.onChecksPassed?.([until.event], recording.run.world, sinceTime(running));
       const world = recording.run.world.copy();
       scope.names.bindCaptures(recording.run.captured);
       return { ...heldAt(running, decision.at), passed: { viewOf: () => world.copy() } };

@@ -30,11 +30,20 @@ interface Tracked extends JobProcess {
   readonly session: Session;
 }
 
+/** Learns what typed command lines do while their step is waiting for them. */
+export interface ForegroundListener {
+  /** Called for each program that a line starts, directly or not. */
+  onStart(program: string, args: readonly string[]): void;
+  /** Called when a program ends for which the line itself has waited. */
+  onCommandEnd(program: string, startedUs: number): void;
+  /** Called when the line's shell or one of its programs has done more than read, or has left a job behind. */
+  onChange(): void;
+}
+
 export class BackgroundJobs {
   /** The job that has most recently started or ended a process. */
   lastActive: JobProcess | undefined;
-  /** Called when a `sleep` ends for which a typed command line itself has waited. */
-  onSlept: () => void = () => {};
+  foregroundListener: ForegroundListener | undefined;
   private readonly sessionsByTerminal = new Map<string, Session>();
   /** This and the following collections are keyed by lane and pid. */
   private readonly sessions = new Map<string, Session>();
@@ -50,9 +59,15 @@ export class BackgroundJobs {
   ) {
     timeline.on(EVENT_KIND.started, (record) => this.started(record));
     timeline.on(EVENT_KIND.exited, ({ lane, pid }) => this.exited(`${lane} ${pid}`));
-    timeline.on(EVENT_KIND.lineEnded, ({ lane, data }) =>
-      this.sessionsByTerminal.get(`${lane} ${data.terminal}`)?.clear(),
-    );
+    timeline.onProcessActed = (lane, pid) => {
+      if (this.isOfCurrentLine(`${lane} ${pid}`)) this.foregroundListener?.onChange();
+    };
+    timeline.on(EVENT_KIND.lineEnded, ({ lane, data }) => {
+      const session = this.sessionsByTerminal.get(`${lane} ${data.terminal}`);
+      // A job that stays behind may yet do anything.
+      if (session && session.size > 0) this.foregroundListener?.onChange();
+      session?.clear();
+    });
   }
 
   /** The processes that may still act, oldest first. */
@@ -88,6 +103,11 @@ export class BackgroundJobs {
     return [...this.processes.values()].filter((process) => !isInForeground(process));
   }
 
+  private isOfCurrentLine(key: string): boolean {
+    const process = this.processes.get(key);
+    return process ? isInForeground(process) : this.sessions.has(key);
+  }
+
   private ancestry(key: string): Tracked[] {
     const process = this.processes.get(key);
     return process ? [process, ...this.ancestry(process.parentKey)] : [];
@@ -96,6 +116,9 @@ export class BackgroundJobs {
   private started({ lane, pid, time, data }: TraceRecord): void {
     const [key, parentKey] = [`${lane} ${pid}`, `${lane} ${data.ppid}`];
     const program = String(data.program);
+    if (this.isOfCurrentLine(parentKey))
+      this.foregroundListener?.onStart(program, (data.argv as string[]).slice(1));
+
     if (program === 'sshd') this.sshServers.add(key);
     else if (data.role === true) this.parentsOfDaemons.set(key, parentKey);
     else if (data.terminal || this.sshServers.has(parentKey)) {
@@ -121,7 +144,8 @@ export class BackgroundJobs {
   private exited(key: string): void {
     const process = this.processes.get(key);
     if (process && !isInForeground(process)) this.lastActive = process;
-    else if (process?.program === 'sleep' && this.sessions.has(process.parentKey)) this.onSlept();
+    else if (process && this.sessions.has(process.parentKey))
+      this.foregroundListener?.onCommandEnd(process.program, process.startedAt);
     process?.session.delete(process);
     this.sessions.get(key)?.clear();
     for (const known of [this.sessions, this.processes, this.sshServers, this.parentsOfDaemons])

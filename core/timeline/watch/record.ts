@@ -12,6 +12,7 @@
  * - A check is early if it has not reacted to the last harm, and so may have passed before the harm took effect.
  * - The short watch requires a check to stay true for 30 s, in the timeline as it is written.
  * - The long watch requires an early check to stay true for 16 minutes, if the timeline stops right after it.
+ * - A query is a command line that only reads. If a timeline ends with one, it is watched like a check.
  * - An experiment is a replay that stops the timeline at some step, and may omit actions (experiment.ts).
  */
 
@@ -59,11 +60,22 @@ export interface Action {
   readonly beganUs: number;
   readonly endedUs: number;
   readonly isFault: boolean;
+  readonly isHeal: boolean;
   /** When it last did harm: a fault began, or a daemon ended or paused while it ran. Undefined if it did none. */
   readonly harmUs: number | undefined;
   readonly hosts: readonly string[];
   /** The daemons that a signal ended or paused while it ran. */
   readonly stopped: readonly DaemonExit[];
+  /** It is a command line whose programs have all only read. */
+  readonly isQuery: boolean;
+  /** The programs for which its command line has waited, in the order in which they ended. */
+  readonly programs: readonly ProgramRun[];
+}
+
+export interface ProgramRun {
+  readonly beganUs: number;
+  readonly endedUs: number;
+  readonly isSleep: boolean;
 }
 
 export interface DaemonExit {
@@ -105,8 +117,8 @@ export interface DeclaredCheck {
   readonly at: Span;
   /** Where its step is. The scenario's `always` and `never` have none. */
   readonly stepAt: Span | undefined;
-  /** `group` and `scenario` stand for their `always` and `never`. */
-  readonly owner: 'expect' | 'wait' | 'group' | 'scenario';
+  /** `group` and `scenario` stand for their `always` and `never`, and `query` for the expected result of a `run`. */
+  readonly owner: 'expect' | 'wait' | 'group' | 'scenario' | 'query';
   /** It is the `always` or `never` of a group that has no action, or a `wait`, `within` or `for` after its last one. */
   readonly isOfWaitingGroup?: boolean;
   /** The `for` of its step. */
@@ -122,8 +134,13 @@ export interface DeclaredCheck {
   readonly claimsSurvival: boolean;
 }
 
+export interface RecordedSubject extends CheckSubject {
+  /** Set if the check has declared no subject, so that this one was derived from its options: the check's name. */
+  readonly derivedFor?: string;
+}
+
 export interface RecordedCheck extends DeclaredCheck {
-  readonly subjects: readonly CheckSubject[];
+  readonly subjects: readonly RecordedSubject[];
   /** With `since`, this can be before its step began. */
   readonly passedUs: number;
   readonly stepEndedUs: number;
@@ -142,12 +159,14 @@ export interface RecordedCheck extends DeclaredCheck {
   /** The signal since it passed. Undefined if it was not recorded. */
   readonly after: CheckSignal | undefined;
   readonly cluster: ClusterAtCheck;
+  /** For a query: its hosts and command line, as one comparable value. */
+  readonly question?: string;
 }
 
 /** The state of the cluster when a check passed. A time is minus infinity if there was no such event. */
 export interface ClusterAtCheck {
   readonly outages: readonly Outage[];
-  /** A daemon is not ready yet, or a fault is waiting for its trigger. */
+  /** A daemon is not ready or has not joined, or a fault is waiting for its trigger. */
   readonly isUnsettled: boolean;
   /** A `disk` fault has left some free space, which writers can use up. */
   readonly hasFillingDisk?: boolean;

@@ -147,6 +147,27 @@ test.each([
   expect(exitNotes(run.result)).toEqual([]);
 });
 
+test('a check does not excuse an exit that came before its cause', async () => {
+  const rulesOf = async (gone: object) => {
+    const timeline = [
+      { host: 's1', run: 'pgrep Member; date', as: 'first' },
+      { expect: { log: 'Member', host: 's1', contains: 'bye' }, within: '1m' },
+      UNTIL_GONE,
+      { wait: '100ms' },
+      { host: 's1', run: 'touch /tmp/drain' },
+      gone,
+    ];
+    const cluster = { programs: { Member: { command: 'sleep 1; echo bye; exit 3' } }, hosts: ONE };
+    const run = await play({ cluster, timeline }, { allowCommands: true, strictLevel: 1 });
+    return run.result.vacuous.filter(({ isMinor }) => !isMinor).map(({ rule }) => rule);
+  };
+
+  expect(await rulesOf(GONE)).toContain('check/member-exited:before-cause');
+  expect(await rulesOf({ ...GONE, since: 'first' })).not.toContain(
+    'check/member-exited:before-cause',
+  );
+});
+
 test('a check that any one exit satisfies excuses none of several', async () => {
   const timeline = [
     { ...UNTIL_GONE, host: ['s1', 's2'] },

@@ -5,12 +5,10 @@
  * it had begun at that point.
  */
 
-import { unique } from '../../../base/util/lists.ts';
 import { INSTANT_US, REPLAY_JITTER_US, SHUTDOWN_US } from '../durations.ts';
 import type { Action, RecordedCheck, WatchRecord } from '../record.ts';
-import type { Inquiry, Watched } from './inquiry.ts';
-import { type Variation, watchInReplay } from './replays.ts';
-import { crashesBefore, type Fall, isHarmBefore, pastSince, turnedTrueUs } from './signals.ts';
+import type { Variation } from './replays.ts';
+import { crashesBefore, type Fall } from './signals.ts';
 import { isAboutAny } from './subjects.ts';
 
 /** The actions that began between the check's step and its fall. */
@@ -92,52 +90,4 @@ export function interferenceWith(
  */
 export function sameFallWithinUs(fall: Fall, departedUs: number): number {
   return fall.afterUs + Math.min(REPLAY_JITTER_US, fall.time - departedUs);
-}
-
-/**
- * Whether the timeline let time pass between the harm that leads to this fall and the check. A fault after the last
- * wait does not matter if the check falls just the same without it.
- *
- * In "kill A, wait, kill B, check", killing B is `fresh` harm. A replay omits it; if the check still falls, the cause
- * was the earlier kill, for which the timeline did wait.
- */
-export function* hasWaitedForCause(watched: Watched, fall: Fall): Inquiry<boolean> {
-  const { check, record, canReplay } = watched;
-  const { lastDamageUs } = check.cluster;
-  const lastWaitUs = waitedUntilUs(check);
-  const damaging = record.actions
-    .slice(0, check.actionCount)
-    .findLast(({ beganUs }) => beganUs <= lastDamageUs);
-  const fresh = unique([
-    ...harmSinceLastWait(check, record),
-    ...(damaging && lastDamageUs >= lastWaitUs ? [damaging] : []),
-  ]);
-  if (fresh.length === 0) return hasWaited(check, record);
-  if (!canReplay || record.actions[0]!.beganUs >= lastWaitUs) return false;
-  const forUs = fall.afterUs + REPLAY_JITTER_US;
-  const replayed = yield* watchInReplay(watched, forUs, { omitted: fresh.map(({ step }) => step) });
-  return replayed.fall !== undefined;
-}
-
-/** Whether the timeline let time pass between the last harm and the check. */
-export function hasWaited(check: RecordedCheck, record: WatchRecord): boolean {
-  return waitedUntilUs(check) >= 0 && harmSinceLastWait(check, record).length === 0;
-}
-
-function harmSinceLastWait(check: RecordedCheck, { actions }: WatchRecord): Action[] {
-  return actions
-    .slice(0, check.actionCount)
-    .filter((action) => isHarmBefore(check, action) && action.harmUs! >= waitedUntilUs(check));
-}
-
-/**
- * When the timeline last finished waiting before the check; minus infinity if it never waited. If the check was unknown
- * just before it turned true (`at(-2)`), as during an election, that counts as a wait too.
- */
-function waitedUntilUs(check: RecordedCheck): number {
-  const wasUnknown = pastSince(check, 0).at(-2) === 'unknown';
-  return Math.max(
-    check.cluster.lastWaitUs,
-    wasUnknown ? turnedTrueUs(check)! : Number.NEGATIVE_INFINITY,
-  );
 }

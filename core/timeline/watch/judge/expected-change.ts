@@ -21,7 +21,6 @@ import {
   type StepId,
   type WatchRecord,
 } from '../record.ts';
-import { hasWaited, hasWaitedForCause } from './causes.ts';
 import type { Inquiry, Watched } from './inquiry.ts';
 import { checkIn } from './replays.ts';
 import {
@@ -33,17 +32,18 @@ import {
   turnedTrueUs,
 } from './signals.ts';
 import { haveSameSubject, isAboutAny, isOnAny, overlap } from './subjects.ts';
+import { hasWaited, hasWaitedForCause } from './waits.ts';
 
-type Recorded = Pick<Watched, 'check' | 'record' | 'watch'>;
+type Recorded = Pick<Watched, 'check' | 'record' | 'rules' | 'watch'>;
 
 /** The part of `isExpected` that needs no replay. */
 export function isExpectedInRun(watched: Recorded, fall: Fall): boolean {
-  const { check, record, watch } = watched;
+  const { check, watch } = watched;
   if (watch.kind === 'short' && endsWhileOutputIsAwaited(watched, fall)) return true;
-  const mayBeStage = watch.kind === 'short' || hasWaited(check, record);
+  const mayBeStage = watch.kind === 'short' || hasWaited(watched);
   return laterChecks(watched, fall).some(
     (later) =>
-      contradicts(later, check) ||
+      contradicts(later, watched) ||
       (mayBeStage && succeeds(later, watched, fall) && isPlainlyRelated(later, check, fall)),
   );
 }
@@ -56,7 +56,7 @@ export function isExpectedInRun(watched: Recorded, fall: Fall): boolean {
 export function* isExpected(watched: Watched, fall: Fall): Inquiry<boolean> {
   const { check, watch, canReplay } = watched;
   const candidates = yield* withPastOfFall(laterChecks(watched, fall), watched, fall);
-  if (candidates.some((later) => contradicts(later, check))) return true;
+  if (candidates.some((later) => contradicts(later, watched))) return true;
   const successors = candidates.filter((later) => succeeds(later, watched, fall));
   if (successors.length === 0) return false;
   // A check that comes straight after the fault, and has not reacted to it, describes no stage of the failover.
@@ -107,9 +107,9 @@ function mayAffect(
 }
 
 /** Whether `later` has the same subject, and was not yet true when `check` passed. An unrecorded past gives false. */
-function contradicts(later: RecordedCheck, check: RecordedCheck): boolean {
+function contradicts(later: RecordedCheck, { check, rules }: Recorded): boolean {
   const [truthAtPass = true] = pastSince(later, check.passedUs);
-  return truthAtPass !== true && haveSameSubject(later.subjects, check.subjects);
+  return truthAtPass !== true && haveSameSubject(later.subjects, check.subjects, rules);
 }
 
 /**

@@ -15,7 +15,7 @@
 
 import { INSTANT_US, SHORT_WATCH_US } from '../durations.ts';
 import { type Action, NEVER, type RecordedCheck } from '../record.ts';
-import { actionsBefore, hasWaited } from './causes.ts';
+import { actionsBefore } from './causes.ts';
 import { assertsNewState, turnsTrueAt } from './expected-change.ts';
 import type { Inquiry, Outcome, Watched } from './inquiry.ts';
 import { repairDueUs, repairInRun } from './repairs.ts';
@@ -29,6 +29,7 @@ import {
   pastSince,
   truthAt,
 } from './signals.ts';
+import { hasWaited } from './waits.ts';
 
 /** The peers of a killed daemon notice its closed connections within this time. */
 const DIRECT_EFFECT_US = 100_000;
@@ -90,11 +91,12 @@ function* judgeAsIfItHadReacted(watched: Watched): Inquiry<Outcome | undefined> 
 }
 
 /** Whether a later step was waiting at the fall, or saw a change of its own then. It need not be related to the check. */
-function coincidesWithLaterStep({ check, record, watch }: Watched, fall: Fall): boolean {
+function coincidesWithLaterStep(watched: Watched, fall: Fall): boolean {
+  const { check, record, watch } = watched;
   const hasOtherCause = actionsBefore(fall, check, record).some(
     (action) => isHit(action) || action.endedUs >= fall.time,
   );
-  if (watch.kind === 'long' && (hasOtherCause || !hasWaited(check, record))) return false;
+  if (watch.kind === 'long' && (hasOtherCause || !hasWaited(watched))) return false;
 
   const nextHit = record.actions.find((action) => isHit(action) && action.beganUs >= fall.time);
   const endsWhileFalse = (endedUs: number) =>
@@ -165,12 +167,12 @@ function* followsFaultChange(watched: Watched, outcome: Outcome): Inquiry<boolea
 
 /** These levels stop watching a repaired check at new harm, or when a step ends at least a short watch after the repair. */
 function repairBefore(fall: Fall | undefined, watched: Watched): Outcome | undefined {
-  const { check, record } = watched;
+  const { record } = watched;
   // Without replays, the rule for repairs ignores what happens later.
   const repair = repairInRun({ ...watched, canReplay: false });
   if (!repair || !fall) return repair;
 
-  const dueUs = repairDueUs(check, record);
+  const dueUs = repairDueUs(watched);
   const hasNewHarm = record.actions.some(
     (action) =>
       isHit(action) && dueUs - SHORT_WATCH_US <= action.beganUs && action.beganUs <= fall.time,

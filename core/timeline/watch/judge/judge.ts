@@ -21,9 +21,11 @@
  */
 
 import type { VacuousCheck } from '../../../scenario/result.ts';
-import { watchRulesOf } from '../../../scenario/watch-levels.ts';
+import type { StrictLevel } from '../../../scenario/strict-levels.ts';
+import { type WatchRules, watchRulesOf, withoutReplays } from '../../../scenario/watch-levels.ts';
 import type { CheckWatch } from '../../../scenario/watches.ts';
 import type { Experiment } from '../experiment.ts';
+import type { RecordedCheck } from '../record.ts';
 import { findFrozenExcuse } from './frozen-excuses.ts';
 import {
   combineExperiments,
@@ -31,11 +33,13 @@ import {
   type Inquiry,
   indexResults,
   type MadeExperiment,
+  type Outcome,
   type Watched,
 } from './inquiry.ts';
 import { judgeLongWatch } from './long-watch.ts';
 import { hasOpenNote, type JudgedCheck, type NoteSettings, settledNotes } from './notes.ts';
-import { selectWatch } from './select-watch.ts';
+import { isFinalQuery } from './queries.ts';
+import { type NoWatch, selectWatch } from './select-watch.ts';
 import { judgeShortWatch } from './short-watch.ts';
 
 export type RecordedRun = NoteSettings;
@@ -45,40 +49,82 @@ export type Judgement =
   /** `notes` are all notes of the run, including the new ones. */
   | { readonly notes: readonly VacuousCheck[]; readonly watches: readonly CheckWatch[] };
 
+const LAST_FROZEN_LEVEL = 4;
+
 export function judgeWatches(run: RecordedRun, made: readonly MadeExperiment[]): Judgement {
-  const { record, level, expectsFailure } = run;
-  const rules = watchRulesOf(level, expectsFailure);
-  const canReplay = run.replays === 'possible';
+  const { record, level } = run;
+  const rules = rulesAt(level, run);
   const resultOf = indexResults(made);
   const needed: Experiment[] = [];
   const judged: JudgedCheck[] = [];
   const watches: CheckWatch[] = [];
+
   for (const check of record.checks) {
     if (check.owner === 'wait') continue;
+    if (check.owner === 'query' && !(rules.repeatsQueries && isFinalQuery(check, record))) continue;
+
     const named = { check: check.title, at: check.at };
-    const isNoted = hasOpenNote(check, run.notes);
-    // Another round of a loop may have taken the note back.
-    const watch = selectWatch({ ...check, isTooSoon: check.isTooSoon && isNoted }, record, rules);
-    if (watch.kind === 'none') {
-      watches.push({ ...named, watch: 'none', outcome: watch.reason });
+    const watched = toWatched(check, rules, run);
+    if ('reason' in watched) {
+      watches.push({ ...named, watch: 'none', outcome: watched.reason });
       continue;
     }
-    const watched = { check, record, rules, watch, canReplay, isNoted: isNoted && !expectsFailure };
-    const step = evaluate(judgeCheck(watched), resultOf);
+
+    const { watch } = watched;
+    const step = evaluate(judgeCheck(watched, run), resultOf);
     if (step.done) {
-      judged.push(step.value);
+      judged.push({ check, watch, ...step.value });
       watches.push({ ...named, watch: watch.kind, outcome: step.value.outcome.kind });
     } else needed.push(step.value);
   }
+
   if (needed.length > 0) return { experiments: combineExperiments(needed) };
   return { notes: settledNotes(judged, rules, run), watches };
 }
 
-function* judgeCheck(watched: Watched): Inquiry<JudgedCheck> {
-  const { check, watch } = watched;
-  const outcome = yield* watch.kind === 'long' ? judgeLongWatch(watched) : judgeShortWatch(watched);
+function rulesAt(level: StrictLevel, { expectsFailure, replays }: RecordedRun): WatchRules {
+  const rules = watchRulesOf(level, expectsFailure);
+  return replays === 'possible' ? rules : withoutReplays(rules);
+}
 
-  const isRejected = outcome.kind === 'failed' || outcome.kind === 'unverified';
-  const frozenExcuse = isRejected ? yield* findFrozenExcuse(watched, outcome) : undefined;
-  return { check, watch, outcome, frozenExcuse };
+function toWatched(check: RecordedCheck, rules: WatchRules, run: RecordedRun): Watched | NoWatch {
+  const { record, notes, expectsFailure, replays } = run;
+  const hasNote = hasOpenNote(check, notes);
+  // Another round of a loop may have taken the note back.
+  const watch = selectWatch({ ...check, isTooSoon: check.isTooSoon && hasNote }, record, rules);
+  if (watch.kind === 'none') return watch;
+
+  const isNoted = hasNote && !expectsFailure;
+  return { check, record, rules, watch, canReplay: replays === 'possible', isNoted };
+}
+
+function* judgeCheck(
+  watched: Watched,
+  run: RecordedRun,
+): Inquiry<Pick<JudgedCheck, 'outcome' | 'frozenExcuse'>> {
+  const outcome = yield* judgeWatch(watched);
+  if (!isRejection(outcome) || watched.check.owner === 'query')
+    return { outcome, frozenExcuse: undefined };
+
+  const frozenExcuse = yield* run.level > LAST_FROZEN_LEVEL
+    ? judgeAsFrozen(watched.check, run)
+    : findFrozenExcuse(watched, outcome);
+  return { outcome, frozenExcuse };
+}
+
+/** Returns the check's outcome at the last frozen level, if that accepts it. Its note must then name a newer rule. */
+function* judgeAsFrozen(check: RecordedCheck, run: RecordedRun): Inquiry<Outcome | undefined> {
+  const watched = toWatched(check, rulesAt(LAST_FROZEN_LEVEL, run), run);
+  if ('reason' in watched) return undefined;
+
+  const outcome = yield* judgeWatch(watched);
+  return isRejection(outcome) ? yield* findFrozenExcuse(watched, outcome) : outcome;
+}
+
+function judgeWatch(watched: Watched): Inquiry<Outcome> {
+  return watched.watch.kind === 'long' ? judgeLongWatch(watched) : judgeShortWatch(watched);
+}
+
+function isRejection({ kind }: Outcome): boolean {
+  return kind === 'failed' || kind === 'unverified';
 }

@@ -24,8 +24,9 @@ export function isSignalNeeded(progress: InProgress): boolean {
 }
 
 /** The time until which the run must go on after its last step. The long watch itself is left to a replay. */
-export function runNeededUntilUs({ check, watch, record, rules }: InProgress): number {
+export function runNeededUntilUs(progress: InProgress): number {
+  const { check, watch, rules } = progress;
   if (firstFalse(check, watch.forUs)) return 0;
   const shortEndUs = rules.hasShortWatch ? check.passedUs + SHORT_WATCH_US : 0;
-  return Math.max(shortEndUs, watch.kind === 'long' ? repairDueUs(check, record) : 0);
+  return Math.max(shortEndUs, watch.kind === 'long' ? repairDueUs(progress) : 0);
 }

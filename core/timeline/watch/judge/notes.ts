@@ -145,17 +145,16 @@ function notesOf(judged: JudgedCheck, { replays, record }: NoteSettings): Vacuou
   if (outcome.kind !== 'failed') return [];
 
   const { fall } = outcome;
-  const facts = {
-    time: formatPlainSeconds(fall.afterUs),
-    saw: fall.saw,
-    edit: withAdviceOnCommands(editThatShows(fall, check), check, record),
-  };
-  return [note(RULES[outcome.watch][lowestLevelOf(judged)], facts)];
+  const facts = { time: formatPlainSeconds(fall.afterUs), saw: fall.saw };
+  if (check.owner === 'query') return [note('check/result-changed', facts)];
+
+  const edit = withAdviceOnCommands(editThatShows(fall, check), check, record);
+  return [note(RULES[outcome.watch][lowestLevelOf(judged)], { ...facts, edit })];
 }
 
 /** The lowest level whose watch rejects the check. */
-function lowestLevelOf({ watch, frozenExcuse }: JudgedCheck): 3 | 4 | 5 {
-  if (frozenExcuse) return 5;
+function lowestLevelOf({ check, watch, frozenExcuse }: JudgedCheck): 3 | 4 | 5 {
+  if (frozenExcuse || check.owner === 'query') return 5;
   return watch.kind === 'short' || watch.early === 'while-harm-pending' ? 4 : 3;
 }
 

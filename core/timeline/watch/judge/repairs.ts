@@ -8,15 +8,17 @@
 
 import { unique } from '../../../base/util/lists.ts';
 import { SHORT_WATCH_US } from '../durations.ts';
-import { NEVER, type Outage, type RecordedCheck, type WatchRecord } from '../record.ts';
-import { hasWaited, hasWaitedForCause, isActOfLaterStep } from './causes.ts';
+import { NEVER, type Outage, type RecordedCheck } from '../record.ts';
+import { isActOfLaterStep } from './causes.ts';
 import type { Inquiry, Outcome, Watched } from './inquiry.ts';
 import { isClean, watchUnderLoad } from './replays.ts';
 import { type Fall, firstFalse, pastSince, truthAt, wasUnknownBy } from './signals.ts';
+import { hasWaited, hasWaitedForCause, type Recorded } from './waits.ts';
 
 /** The run shows a repair if all outages have ended, and the check has then lasted for a short watch or until new harm. */
-export function repairInRun({ check, record, watch, canReplay }: Watched): Outcome | undefined {
-  const endedUs = outagesEndedUs(check, record);
+export function repairInRun(watched: Watched): Outcome | undefined {
+  const { check, record, watch, canReplay } = watched;
+  const endedUs = outagesEndedUs(watched);
   if (endedUs === undefined || endedUs === NEVER) return undefined;
   const fall = firstFalse(check, watch.forUs);
   // Even after the repair, a fall may be a late effect of the outage.
@@ -54,21 +56,22 @@ export function* repairInReplay(watched: Watched, fall: Fall): Inquiry<Outcome |
 }
 
 /** The time until which the run must go on to show a repair. 0 if it can show none. */
-export function repairDueUs(check: RecordedCheck, record: WatchRecord): number {
-  const endedUs = outagesEndedUs(check, record);
+export function repairDueUs(recorded: Recorded): number {
+  const endedUs = outagesEndedUs(recorded);
   if (endedUs === undefined) return 0;
   // The last action may have started a daemon that has yet to appear.
-  return (endedUs === NEVER ? record.actions.at(-1)!.endedUs : endedUs) + SHORT_WATCH_US;
+  return (endedUs === NEVER ? recorded.record.actions.at(-1)!.endedUs : endedUs) + SHORT_WATCH_US;
 }
 
 /**
  * Returns when the last outage that may affect the check ended, but no earlier than the next action; `NEVER` if one has
  * not ended. Undefined unless the timeline has waited in an outage before the check, and has acted after it.
  */
-function outagesEndedUs(check: RecordedCheck, record: WatchRecord): number | undefined {
+function outagesEndedUs(recorded: Recorded): number | undefined {
+  const { check, record } = recorded;
   const next = record.actions[check.actionCount];
   const outages = check.cluster.outages.filter((outage) => mayStillShow(outage, check));
-  if (!next || outages.every(({ kind }) => kind === 'damage') || !hasWaited(check, record))
+  if (!next || outages.every(({ kind }) => kind === 'damage') || !hasWaited(recorded))
     return undefined;
   return Math.max(next.beganUs, ...outages.map(({ endedUs }) => endedUs));
 }

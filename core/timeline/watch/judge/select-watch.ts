@@ -25,7 +25,7 @@ export interface Watch {
   readonly wasUnknown?: boolean;
 }
 
-interface NoWatch {
+export interface NoWatch {
   readonly kind: 'none';
   readonly reason: UnwatchedReason;
 }
@@ -36,7 +36,7 @@ export function selectWatch(
   rules: WatchRules,
 ): Watch | NoWatch {
   const none = (reason: UnwatchedReason): NoWatch => ({ kind: 'none', reason });
-  if (check.actionCount === 0) return none('before-first-action');
+  if (!followsAction(check, record)) return none('before-first-action');
   if (!check.isTooSoon && LASTING_CHECK_CODES.some((code) => check.excused.includes(code)))
     return none('excused');
   // The workloads have stopped before `eventually`, so its `for` has not been tested with them.
@@ -49,6 +49,12 @@ export function selectWatch(
     return { kind: 'long', forUs: LONG_WATCH_US, ...earliness };
   if (!rules.hasShortWatch) return none('level');
   return { kind: 'short', forUs: SHORT_WATCH_US, ...earliness };
+}
+
+/** A query is an action too, but gives no other query a reason to change. */
+function followsAction({ owner, actionCount }: RecordedCheck, { actions }: WatchRecord): boolean {
+  if (owner !== 'query') return actionCount > 0;
+  return actions.slice(0, actionCount).some(({ isQuery }) => !isQuery);
 }
 
 /** A group that goes on after its last action has said how long its `always` and `never` must hold. */

@@ -1,14 +1,18 @@
 /** Compares what checks have declared as their subjects. */
 
-import type { CheckSubject } from '../../../plugin/matchers/world.ts';
-import type { DaemonExit } from '../record.ts';
+import type { WatchRules } from '../../../scenario/watch-levels.ts';
+import type { DaemonExit, RecordedSubject } from '../record.ts';
 
-type Subjects = readonly CheckSubject[];
+type Subjects = readonly RecordedSubject[];
 
 /** Whether both ask the same question about the same thing, so that one can contradict the other. */
-export function haveSameSubject(first: Subjects, second: Subjects): boolean {
-  const keyOf = ({ kind, name, aspect, hosts }: CheckSubject) =>
-    JSON.stringify([kind, name, aspect, hosts?.toSorted()]);
+export function haveSameSubject(
+  first: Subjects,
+  second: Subjects,
+  { sharesDerivedSubjects }: WatchRules,
+): boolean {
+  const keyOf = ({ kind, name, aspect, hosts, derivedFor }: RecordedSubject) =>
+    JSON.stringify([kind, name, aspect, hosts?.toSorted(), sharesDerivedSubjects || derivedFor]);
   const keys = new Set(first.map(keyOf));
   return second.some((subject) => keys.has(keyOf(subject)));
 }

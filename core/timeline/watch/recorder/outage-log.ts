@@ -8,6 +8,7 @@
 import { unique } from '../../../base/util/lists.ts';
 import { getOrCreate } from '../../../base/util/maps.ts';
 import type { HostPlan, ProcessView } from '../../../plugin/declarations/define.ts';
+import { whyNotJoined } from '../../../plugin/matchers/joined.ts';
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
 import { isSignalEvent } from '../../assertions/action-log.ts';
@@ -167,7 +168,10 @@ export class OutageLog {
       state === undefined
         ? states.length > 0
         : standing[state] === 'seeks' && state !== published.idleState;
-    return view.running(role, host.name).some(isUnready);
+    const world = this.context.stepView(this.context, 'membership');
+    return view
+      .running(role, host.name)
+      .some((process) => isUnready(process) || whyNotJoined(process, world) !== undefined);
   }
 }
 

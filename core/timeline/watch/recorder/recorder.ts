@@ -6,20 +6,22 @@
  */
 
 import { getOrCreate } from '../../../base/util/maps.ts';
-import type { CheckSubject } from '../../../plugin/matchers/world.ts';
 import { allSteps, type Step } from '../../../scenario/model.ts';
 import { namesIn } from '../../assertions/quiet-recording.ts';
-import { isStepError, type PassedChecks } from '../../outcome.ts';
+import { isStepError, type PassedChecks, type RepeatableCommand } from '../../outcome.ts';
 import type { Sample } from '../../temporal/signal.ts';
 import type { BoundNames } from '../../view/names.ts';
-import { NEVER, type RecordedCheck, type WatchRecord } from '../record.ts';
+import { NEVER, type RecordedCheck, type RecordedSubject, type WatchRecord } from '../record.ts';
 import { CheckHistory } from './check-history.ts';
 import { CheckRecording, type RecordingListener } from './check-recording.ts';
 import { OutageLog } from './outage-log.ts';
+import { QueryRecording } from './query-recording.ts';
 import { StepLog } from './step-log.ts';
 import type { WatchContext } from './watch-context.ts';
 import {
   declarationOf,
+  declarationOfQuery,
+  numberCommands,
   subjectsOf,
   type WatchableCheck,
   watchableChecks,
@@ -29,10 +31,11 @@ export class Recorder {
   readonly steps: StepLog;
   readonly history: CheckHistory;
   readonly watchable: readonly WatchableCheck[];
+  readonly commandIds: ReadonlyMap<Step, number>;
   private readonly outages: OutageLog;
   private readonly checksByStep = new Map<Step | undefined, WatchableCheck[]>();
   private readonly checks: RecordedCheck[] = [];
-  private readonly recordings = new Map<number, CheckRecording>();
+  private readonly recordings = new Map<number, CheckRecording | QueryRecording>();
   /** The steps whose checks `checksComingUp` has returned. */
   private readonly announced = new Set<Step>();
   private timelineEnd: WatchRecord['timelineEnd'] | undefined;
@@ -42,6 +45,7 @@ export class Recorder {
     this.history = new CheckHistory(context);
     this.outages = new OutageLog(context, this.steps);
     this.watchable = watchableChecks(context.scenario);
+    this.commandIds = numberCommands(context.scenario, this.watchable.length);
     for (const one of this.watchable) getOrCreate(this.checksByStep, one.step, () => []).push(one);
   }
 
@@ -152,6 +156,38 @@ export class Recorder {
     return recording;
   }
 
+  /** Adds a query that has just passed. Its past is known only if it had to be retried. */
+  addQuery(step: Step, { text, hosts, mismatchedUs }: RepeatableCommand): void {
+    const { scenario, timeline } = this.context;
+    const retried: Sample[] = [
+      { time: mismatchedUs ?? 0, truth: false },
+      { time: timeline.now, truth: true },
+    ];
+
+    this.checks.push({
+      ...declarationOfQuery(step, this.commandIds.get(step)!, scenario),
+      question: JSON.stringify([hosts, text]),
+      subjects: [],
+      passedUs: timeline.now,
+      stepEndedUs: timeline.now,
+      actionCount: this.steps.actions.length,
+      isFinal: false,
+      isTransient: false,
+      isTooSoon: false,
+      hasLapsed: false,
+      past: mismatchedUs === undefined ? [] : retried,
+      after: undefined,
+      cluster: this.outages.snapshot(),
+    });
+  }
+
+  /** Prepares the recording of a query that has been added. Call its `record` next. */
+  followQuery(step: Step, command: RepeatableCommand): QueryRecording {
+    const recording = new QueryRecording(this.context.timeline, this.steps, command);
+    this.recordings.set(this.commandIds.get(step)!, recording);
+    return recording;
+  }
+
   private pastOf(watchable: WatchableCheck, names: BoundNames): Sample[] {
     // The event for which a `wait` has waited had not occurred until now.
     return watchable.step?.verb === 'wait'
@@ -159,7 +195,7 @@ export class Recorder {
       : this.history.pastOf(watchable, names);
   }
 
-  private subjectsOf({ check }: WatchableCheck, passed: PassedChecks): CheckSubject[] {
+  private subjectsOf({ check }: WatchableCheck, passed: PassedChecks): RecordedSubject[] {
     const world = passed.viewOf(check);
     world.isQuiet = true;
     try {

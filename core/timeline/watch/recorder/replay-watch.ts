@@ -11,14 +11,19 @@
 import { messageAt, type Text } from '../../../base/errors/message.ts';
 import type { Step } from '../../../scenario/model.ts';
 import { errorOfFailedEvent, FAILED_EVENT } from '../../../simulator/kernel/failure.ts';
-import { isStepError, type PassedChecks, type StepOutcome, type StepScope } from '../../outcome.ts';
+import {
+  isStepError,
+  type PassedChecks,
+  type RepeatableCommand,
+  type StepOutcome,
+  type StepScope,
+} from '../../outcome.ts';
 import type { BoundNames } from '../../view/names.ts';
 import type { StepView } from '../../view/step-view.ts';
 import type { Workloads } from '../../workloads/workloads.ts';
 import { REPLAY_JITTER_US } from '../durations.ts';
 import type { Experiment, ExperimentResult, WatchedInReplay } from '../experiment.ts';
 import type { StepId, WatchRecord } from '../record.ts';
-import type { CheckRecording } from './check-recording.ts';
 import { Recorder } from './recorder.ts';
 import { slowDownWorkloads } from './slow-workloads.ts';
 import type { WatchContext } from './watch-context.ts';
@@ -36,7 +41,9 @@ export class ReplayWatch {
   suspension: Promise<never> | undefined;
   private readonly recorder: Recorder;
   private readonly unopened: Map<WatchableCheck, WatchedInReplay>;
-  private readonly recordings: CheckRecording[] = [];
+  /** By the id of their check. */
+  private readonly unopenedQueries: Map<number, WatchedInReplay>;
+  private readonly recordings: { readonly isOpen: boolean }[] = [];
   private hasOtherFailure = false;
   private isComplete = false;
   private error: Text | undefined;
@@ -49,7 +56,12 @@ export class ReplayWatch {
     const { timeline, faultState, armed } = context;
     const { checks, freezesFaultsUs } = experiment;
     this.recorder = new Recorder(context);
-    this.unopened = new Map(checks.map((one) => [this.recorder.watchable[one.id]!, one]));
+    const { watchable } = this.recorder;
+    const queries = checks.filter(({ id }) => !watchable[id]);
+    this.unopenedQueries = new Map(queries.map((one) => [one.id, one]));
+    this.unopened = new Map(
+      checks.flatMap((one) => (watchable[one.id] ? [[watchable[one.id]!, one]] : [])),
+    );
     timeline.on(FAILED_EVENT, ({ data }) => this.abort(errorOfFailedEvent(data)));
     // `+ 1` lets whatever was due at that very instant happen as it did in the run.
     if (freezesFaultsUs !== undefined)
@@ -91,6 +103,7 @@ export class ReplayWatch {
     this.recorder.steps.ends(step, beganUs, outcome);
     for (const watchable of this.recorder.checksOf(step))
       this.open(watchable, names, outcome.passed);
+    this.openQuery(step, outcome.repeatable);
     this.recorder.forget(step);
     this.suspendIfReady();
   }
@@ -190,18 +203,33 @@ export class ReplayWatch {
     }
   }
 
+  private openQuery(step: Step, command: RepeatableCommand | undefined): void {
+    const id = this.recorder.commandIds.get(step) ?? -1;
+    const request = this.unopenedQueries.get(id);
+    this.unopenedQueries.delete(id);
+    if (!request || !command) return;
+
+    this.recorder.addQuery(step, command);
+    const recording = this.recorder.followQuery(step, command);
+    this.recordings.push(recording);
+    recording.record(request.forUs).then(
+      () => this.endIfAllClosed(),
+      (error: Error) => this.abort(error),
+    );
+  }
+
   private suspendIfReady(): void {
     const { context, recorder, experiment } = this;
     if (
       this.suspension ||
-      this.unopened.size > 0 ||
+      this.unopened.size + this.unopenedQueries.size > 0 ||
       recorder.steps.actions.length < experiment.actionCount
     )
       return;
     this.suspension = new Promise(() => {});
     const { slowsWorkloads } = experiment;
     if (slowsWorkloads === 'always' || (slowsWorkloads && !context.faultState.hasFillingDisk)) {
-      const checks = experiment.checks.map(({ id }) => recorder.watchable[id]!.check);
+      const checks = experiment.checks.flatMap(({ id }) => recorder.watchable[id]?.check ?? []);
       slowDownWorkloads(context.timeline, context.workloads, checks);
     }
     this.endIfAllClosed();

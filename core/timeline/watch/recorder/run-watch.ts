@@ -74,6 +74,8 @@ export class RunWatch {
     this.recorder.steps.ends(step, beganUs, outcome);
     for (const one of this.followed) this.closeIfDone(one);
     if (outcome.passed) this.addChecksOf(step, names, outcome.passed);
+    if (outcome.repeatable && this.rules.repeatsQueries && this.recorder.steps.wasQuery(step))
+      this.recorder.addQuery(step, outcome.repeatable);
     this.recorder.forget(step);
   }
 

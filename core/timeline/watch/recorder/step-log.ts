@@ -7,10 +7,20 @@ import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
 import { isSignalEvent } from '../../assertions/action-log.ts';
 import { changesCluster, isAction, stepsAfterSetup } from '../../assertions/step-order.ts';
 import type { StepOutcome } from '../../outcome.ts';
-import { type Action, type DaemonExit, NEVER, type RecordedStep, type StepId } from '../record.ts';
+import {
+  type Action,
+  type DaemonExit,
+  NEVER,
+  type ProgramRun,
+  type RecordedStep,
+  type StepId,
+} from '../record.ts';
 import type { WatchContext } from './watch-context.ts';
 
-type OpenAction = { -readonly [K in keyof Action]: Action[K] } & { stopped: DaemonExit[] };
+type OpenAction = { -readonly [K in keyof Action]: Action[K] } & {
+  stopped: DaemonExit[];
+  programs: ProgramRun[];
+};
 
 export class StepLog {
   readonly actions: Action[] = [];
@@ -20,18 +30,30 @@ export class StepLog {
   readonly idsByPath = new Map<string, StepId>();
   lastWaitUs = Number.NEGATIVE_INFINITY;
   private lastSignalUs = Number.NEGATIVE_INFINITY;
+  /** Of the running actions that have started a program or made a change: whether they have only read so far. */
+  private readonly haveOnlyRead = new Map<Action, boolean>();
   private readonly running = new Map<Step, OpenAction>();
 
   constructor(private readonly context: WatchContext) {
-    const { scenario, timeline, jobs } = context;
+    const { scenario, timeline, registry, jobs } = context;
     this.ids = new Map(allSteps(stepsAfterSetup(scenario)).map((step, id) => [step, id]));
     timeline.on(EVENT_KIND.exited, (event) => this.onExitOrPause(event));
     timeline.on(EVENT_KIND.stopped, (event) => this.onExitOrPause(event));
-    jobs.onSlept = () => this.waited();
+    jobs.foregroundListener = {
+      onStart: (program, args) =>
+        this.noteAccess(registry.commands.get(program)?.definition.isQuery?.(args) === true),
+      onCommandEnd: (program, beganUs) => this.onCommandEnd(program, beganUs),
+      onChange: () => this.noteAccess(false),
+    };
   }
 
   get isActing(): boolean {
     return this.running.size > 0;
+  }
+
+  wasQuery(step: Step): boolean {
+    const id = this.ids.get(step);
+    return this.actions.findLast((action) => action.step === id)?.isQuery ?? false;
   }
 
   begins(step: Step, path: string): void {
@@ -48,9 +70,12 @@ export class StepLog {
       beganUs: now,
       endedUs: NEVER,
       isFault,
+      isHeal: step.verb === 'heal',
       harmUs,
       hosts: [],
       stopped: [],
+      isQuery: false,
+      programs: [],
     };
     this.actions.push(action);
     this.running.set(step, action);
@@ -75,6 +100,22 @@ export class StepLog {
     this.running.delete(step);
     action.endedUs = now;
     action.hosts = hit ?? commands.map(({ host }) => host);
+    action.isQuery = step.verb === 'run' && this.haveOnlyRead.get(action) === true;
+    this.haveOnlyRead.delete(action);
+  }
+
+  /** A program does not know its step, so a change counts for all steps that run in parallel. */
+  private noteAccess(isRead: boolean): void {
+    for (const action of this.running.values())
+      this.haveOnlyRead.set(action, isRead && this.haveOnlyRead.get(action) !== false);
+  }
+
+  private onCommandEnd(program: string, beganUs: number): void {
+    const isSleep = program === 'sleep';
+    if (isSleep) this.waited();
+
+    const endedUs = this.context.timeline.now;
+    for (const { programs } of this.running.values()) programs.push({ beganUs, endedUs, isSleep });
   }
 
   private onExitOrPause(event: TraceRecord): void {

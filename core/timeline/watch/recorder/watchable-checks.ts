@@ -3,7 +3,6 @@
 import type { Options } from '../../../plugin/declarations/define.ts';
 import { type Registry, unqualifiedName } from '../../../plugin/loading/registry.ts';
 import { bindMatchers } from '../../../plugin/matchers/verdict.ts';
-import type { CheckSubject } from '../../../plugin/matchers/world.ts';
 import { expandOptionPlaceholders } from '../../../plugin/values/bound-options.ts';
 import type { Values } from '../../../plugin/values/types.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../../scenario/model.ts';
@@ -13,7 +12,7 @@ import { checksOf, eventKindsReadByChecks } from '../../assertions/check-needs.t
 import { isAction, stepsAfterSetup } from '../../assertions/step-order.ts';
 import type { RunContext } from '../../run-context.ts';
 import type { StepView } from '../../view/step-view.ts';
-import type { DeclaredCheck } from '../record.ts';
+import type { DeclaredCheck, RecordedSubject } from '../record.ts';
 
 /**
  * An old log line or an operation from before the fault satisfies these checks for ever, so by staying true they do not
@@ -34,6 +33,31 @@ export function watchableChecks(scenario: ScenarioModel): WatchableCheck[] {
   const ofSteps = allSteps(stepsAfterSetup(scenario)).flatMap(checksOfStep);
   const monitored = mustHold(scenario).map((check) => ({ check, step: undefined }));
   return [...ofSteps, ...monitored].map((watchable, id) => ({ ...watchable, id }));
+}
+
+/** Numbers the `run` steps, after the checks. Only the run can tell which of them are queries. */
+export function numberCommands(scenario: ScenarioModel, firstId: number): Map<Step, number> {
+  const commands = allSteps(stepsAfterSetup(scenario)).filter(({ verb }) => verb === 'run');
+  return new Map(commands.map((step, index) => [step, firstId + index]));
+}
+
+export function declarationOfQuery(
+  step: Step,
+  id: number,
+  { silencedNotes = [] }: ScenarioModel,
+): DeclaredCheck {
+  return {
+    id,
+    title: step.title,
+    at: step.at,
+    stepAt: step.at,
+    owner: 'query',
+    forUs: undefined,
+    excused: silencedNotes,
+    isCombined: false,
+    readsMeasure: false,
+    claimsSurvival: false,
+  };
 }
 
 function checksOfStep(step: Step): Omit<WatchableCheck, 'id'>[] {
@@ -87,7 +111,7 @@ function readsPresentState(leaf: Leaf, registry: Registry): boolean {
 }
 
 /** `world` is a quiet copy of the view in which the check has passed. @throws SelectionError */
-export function subjectsOf(check: Check, world: StepView, registry: Registry): CheckSubject[] {
+export function subjectsOf(check: Check, world: StepView, registry: Registry): RecordedSubject[] {
   return leaves([check]).flatMap(({ expectation, options: written }) => {
     const { definition, plugin } = registry.expectations.get(expectation)!;
     const options = expandOptionPlaceholders(written as Values<Options>, world.names.text);
@@ -101,6 +125,6 @@ export function subjectsOf(check: Check, world: StepView, registry: Registry): C
       options.host,
       options.except,
     ]);
-    return { kind: plugin, name };
+    return { kind: plugin, name, derivedFor: expectation };
   });
 }

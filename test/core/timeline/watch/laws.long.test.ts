@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { play } from '../../../../features/test-api/index.ts';
 
 type Step = Record<string, unknown>;
-type Level = 3 | 5;
+type Level = 3 | 4 | 5;
 
 const ZK = 'QuorumPeerMain';
 const WATCH_NOTES: readonly unknown[] = [
@@ -177,10 +177,40 @@ test('splitting a wait changes no verdict', async () => {
   expect([await lasts(RECOVERY, 3), await lasts(split(125)(RECOVERY), 3)]).toEqual([true, true]);
 });
 
-test('`sleep` in place of `wait` changes no verdict', async () => {
+test('how a wait is spent changes no verdict', async () => {
   const sleep = (prefix: string) =>
     eachWait((seconds) => ({ host: 'x1', run: `${prefix}sleep ${seconds}` }));
-  await expectSameVerdicts(fc.constantFrom('', 'date; ').map(sleep));
+  const inScript = eachWait((seconds) => ({ host: 'x1', run: `bash -c 'sleep ${seconds}; date'` }));
+  const forCheck = eachWait((seconds) => ({
+    steps: [
+      { host: 'x1', run: `rm -f /late; (sleep ${seconds}; touch /late) >/dev/null 2>&1 &` },
+      soon({ file: '/late', host: 'x1' }),
+    ],
+  }));
+
+  await expectSameVerdicts(fc.constantFrom('', 'date; ').map(sleep), [3], 15);
+  await expectSameVerdicts(fc.constantFrom(sleep(''), inScript, forCheck), [5], 25);
+});
+
+test('level 5 fails every claim that a lower level fails', async () => {
+  const lateKill = oneOf([], [{ host: 'f', run: '(sleep 200; pkill -9 java) >/dev/null 2>&1 &' }]);
+  const afterRecovery = oneOf([
+    { fault: 'delay', between: ['x1', 'x2'], by: '1ms', for: '1s' },
+    wait(2),
+    { expect: running },
+  ]);
+  const seen = new Set<string>();
+
+  const timelines = fc.oneof(claims, inOrder(lateKill, afterRecovery));
+  const law = fc.asyncProperty(timelines, async (timeline) => {
+    const lower = [await lasts(timeline, 3), await lasts(timeline, 4)];
+    seen.add(lower.join());
+    if (lower.includes(false)) expect(await lasts(timeline, 5)).toBe(false);
+  });
+  await fc.assert(law, { numRuns: 25, endOnFailure: true });
+
+  // Each of the two levels has missed a claim that the other has found.
+  expect([...seen]).toEqual(expect.arrayContaining(['false,true', 'true,false']));
 });
 
 test('the edit that a note advises makes the steps themselves fail', async () => {

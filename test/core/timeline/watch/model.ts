@@ -50,6 +50,9 @@ class World {
         harmUs,
         hosts: [],
         stopped: [],
+        isHeal: harmUs === undefined,
+        isQuery: false,
+        programs: [],
       });
       if (!isOmitted) this.act(step, id);
       this.now += STEP_US;

@@ -1,0 +1,54 @@
+/** Lets the watch type the command of a `run` again, after the step has passed. */
+
+import { concat, msg, type Text } from '../../base/errors/message.ts';
+import { type CommandOptions, untilExitOrPrompt } from '../actions/commands.ts';
+import { compareResult, type ResultMismatch } from '../assertions/compare-result.ts';
+import type { RepeatableCommand, ResultChange } from '../outcome.ts';
+import type { RunningStep } from './step-context.ts';
+
+interface TypedLine {
+  readonly text: string;
+  readonly options: CommandOptions;
+}
+
+/** Undefined if the step accepts any result. */
+export function repeatableCommand(
+  running: RunningStep<'run'>,
+  line: TypedLine,
+  seen: Pick<RepeatableCommand, 'hosts' | 'mismatchedUs'>,
+): RepeatableCommand | undefined {
+  const { exit, stdout, stderr, output } = running.step.result;
+  if (exit === 'any' && !(stdout ?? stderr ?? output)) return undefined;
+
+  return {
+    ...seen,
+    text: line.text,
+    repeat: (host, patienceUs) => repeat(running, line, host, patienceUs),
+  };
+}
+
+async function repeat(
+  { context, step, scope }: RunningStep<'run'>,
+  { text, options }: TypedLine,
+  host: string,
+  patienceUs: number,
+): Promise<ResultChange | undefined> {
+  const { commands, timeline } = context;
+  // As in a parallel branch, since a later step or another query may be using the terminal.
+  const command = commands.typeFor({ ...scope, branches: [scope.path] }, host, text, options);
+  await untilExitOrPrompt(timeline, command, timeline.now + patienceUs);
+  if (command.exit === undefined)
+    return { saw: msg`[repeat-not-finished] on ${host}, it did not finish`, isError: true };
+
+  // The step has already judged how long the command takes, and bound its captures.
+  const { took: _, ...expected } = step.result;
+  const mismatch = compareResult(command, expected, { text: scope.names.text, bindCaptures() {} });
+  if (!mismatch) return undefined;
+
+  const expectsSuccess = expected.exit === undefined || String(expected.exit) === '0';
+  return { saw: describe(mismatch, host), isError: expectsSuccess && command.exit !== 0 };
+}
+
+function describe({ message, expected }: ResultMismatch, host: string): Text {
+  return concat`${message} (${msg`[repeat-expected] on ${host}; expected ${expected}`})`;
+}

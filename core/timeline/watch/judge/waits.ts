@@ -1,0 +1,104 @@
+/**
+ * Finds out whether the timeline let time pass before a check. "Cut off a follower, check that it follows, heal" shows
+ * nothing, but with three seconds between the cut and the check, it claims that the follower survives three seconds.
+ *
+ * ../record.ts defines action, harm, damage and fall.
+ */
+
+import { unique } from '../../../base/util/lists.ts';
+import { INSTANT_US, REPLAY_JITTER_US } from '../durations.ts';
+import type { Action, RecordedCheck, WatchRecord } from '../record.ts';
+import type { Inquiry, Watched } from './inquiry.ts';
+import { watchInReplay } from './replays.ts';
+import { type Fall, isHarmBefore, pastSince, turnedTrueUs } from './signals.ts';
+
+export type Recorded = Pick<Watched, 'check' | 'record' | 'rules'>;
+
+/**
+ * Whether the timeline let time pass between the harm that leads to this fall and the check. A fault after the last
+ * wait does not matter if the check falls just the same without it.
+ *
+ * In "kill A, wait, kill B, check", killing B is `fresh` harm. A replay omits it; if the check still falls, the cause
+ * was the earlier kill, for which the timeline did wait.
+ */
+export function* hasWaitedForCause(watched: Watched, fall: Fall): Inquiry<boolean> {
+  const { check, record, canReplay } = watched;
+  const lastWaitUs = waitedUntilUs(watched);
+  const damaging = damagingAction(check, record);
+  const isDamageFresh = damaging && check.cluster.lastDamageUs >= lastWaitUs;
+  const fresh = unique([...harmSinceLastWait(watched), ...(isDamageFresh ? [damaging] : [])]);
+  if (fresh.length === 0) return hasWaited(watched);
+  if (!canReplay || record.actions[0]!.beganUs >= lastWaitUs) return false;
+
+  const forUs = fall.afterUs + REPLAY_JITTER_US;
+  const replayed = yield* watchInReplay(watched, forUs, { omitted: fresh.map(({ step }) => step) });
+  return replayed.fall !== undefined;
+}
+
+/** Whether the timeline let time pass between the last harm and the check. */
+export function hasWaited(recorded: Recorded): boolean {
+  return waitedUntilUs(recorded) >= 0 && harmSinceLastWait(recorded).length === 0;
+}
+
+function harmSinceLastWait(recorded: Recorded): Action[] {
+  const lastWaitUs = waitedUntilUs(recorded);
+  return harmBefore(recorded.check, recorded.record).filter(({ harmUs }) => harmUs! >= lastWaitUs);
+}
+
+/** When the timeline last finished waiting before the check; minus infinity if it never waited. */
+function waitedUntilUs({ check, record, rules }: Recorded): number {
+  return rules.countsElapsedTime ? endOfElapsedTimeUs(check, record) : endOfStatedWaitUs(check);
+}
+
+/** If the check was unknown just before it turned true (`at(-2)`), as during an election, that counts as a wait too. */
+function endOfStatedWaitUs(check: RecordedCheck): number {
+  const wasUnknown = pastSince(check, 0).at(-2) === 'unknown';
+  return Math.max(
+    check.cluster.lastWaitUs,
+    wasUnknown ? turnedTrueUs(check)! : Number.NEGATIVE_INFINITY,
+  );
+}
+
+/**
+ * Returns the end of the last stretch of time that follows harm or damage, and in which nothing was doing either.
+ *
+ * The time that it takes to do the harm is no wait. `hdfs --daemon stop datanode` returns a second after the exit, and
+ * a check right after it is as premature as one right after a kill. Whatever runs next is a wait, be it another step or
+ * the next command on the same line.
+ */
+function endOfElapsedTimeUs(check: RecordedCheck, record: WatchRecord): number {
+  const damaging = damagingAction(check, record);
+  const acts = [
+    ...harmBefore(check, record).map((action) => periodOfAct(action, action.harmUs!)),
+    ...(damaging ? [periodOfAct(damaging, check.cluster.lastDamageUs)] : []),
+  ].sort((a, b) => b.endedUs - a.endedUs);
+  if (acts.length === 0) return check.passedUs;
+
+  let untilUs = check.passedUs;
+  for (const { beganUs, endedUs } of acts) {
+    if (untilUs - endedUs > INSTANT_US) return untilUs;
+    untilUs = Math.min(untilUs, beganUs);
+  }
+  return Number.NEGATIVE_INFINITY;
+}
+
+/** From the start of the action to the end of the program that was running at `timeUs`, unless that only slept. */
+function periodOfAct(
+  { beganUs, endedUs, programs }: Action,
+  timeUs: number,
+): Pick<Action, 'beganUs' | 'endedUs'> {
+  const program = programs.find((one) => one.endedUs >= timeUs);
+  if (!program) return { beganUs, endedUs };
+
+  const hasDoneIt = program.beganUs <= timeUs + INSTANT_US && !program.isSleep;
+  return { beganUs, endedUs: hasDoneIt ? program.endedUs : timeUs };
+}
+
+function harmBefore(check: RecordedCheck, { actions }: WatchRecord): Action[] {
+  return actions.slice(0, check.actionCount).filter((action) => isHarmBefore(check, action));
+}
+
+function damagingAction(check: RecordedCheck, { actions }: WatchRecord): Action | undefined {
+  const { lastDamageUs } = check.cluster;
+  return actions.slice(0, check.actionCount).findLast(({ beganUs }) => beganUs <= lastDamageUs);
+}

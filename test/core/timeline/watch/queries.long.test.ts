@@ -1,0 +1,109 @@
+/** The watch repeats the commands that end a timeline, if they only read. */
+
+import { expect, test } from 'vitest';
+import { definePlugin } from '../../../../core/plugin/index.ts';
+import type { StrictLevel } from '../../../../core/scenario/strict-levels.ts';
+import { play } from '../../../../features/test-api/index.ts';
+
+const ZK = 'QuorumPeerMain';
+const CHANGED = 'check/result-changed';
+
+const without = { warning: 'check/harm-pending', because: 'only the watch is to find the harm' };
+const cluster = { extends: 'quorate/zookeeper', without };
+
+const later = (line: string) => ({ host: 'f', run: `(${line}) >/dev/null 2>&1 &` });
+const killIn = (seconds: number) => later(`sleep ${seconds}; pkill -9 java`);
+const CUT = { fault: 'partition', between: ['f', 'rest'] };
+const JPS = { host: 'f', run: 'jps', expect: { contains: ZK } };
+const FOLLOWS = { host: 'f', run: 'zkServer.sh status', expect: { contains: 'follower' } };
+
+async function failureOf(timeline: readonly object[], strictLevel: StrictLevel = 5) {
+  const scenario = { cluster, uptime: '0s', let: { f: `any follower ${ZK}` } };
+  const { failure } = await play({ ...scenario, timeline }, { strictLevel });
+  return failure && (failure.by ?? failure.message);
+}
+
+test.each([
+  JPS,
+  { ...JPS, host: ['m1', 'm2', 'm3'] },
+  { host: 'f', run: `jps | grep -q ${ZK}` },
+  { host: 'f', run: `cd /tmp && sudo jps 2>/dev/null | grep -c ${ZK}`, expect: '1' },
+  { host: 'f', run: 'echo srvr | nc localhost 2181', expect: { contains: 'Mode' } },
+  { host: 'f', run: 'zkCli.sh ls /', expect: { contains: 'zookeeper' } },
+  { host: 'f', run: 'zkCli.sh', stdin: 'ls /', expect: { contains: '[zookeeper]' } },
+])('a result that does not last fails: $run', async (query) => {
+  expect(await failureOf([killIn(10), query])).toBe(CHANGED);
+});
+
+test('level 4 does not repeat a query', async () => {
+  expect(await failureOf([killIn(10), JPS], 4)).toBeUndefined();
+});
+
+test('steps that change nothing may follow', async () => {
+  const idle = [{ wait: '1s' }, { expect: { file: '/etc/hosts', host: 'c1' } }];
+  const show = { host: 'c1', run: 'ls /', exit: 'any' };
+  expect(await failureOf([killIn(10), JPS, ...idle, show])).toBe(CHANGED);
+});
+
+test('after harm, a query gets the long watch', async () => {
+  const harm = { fault: 'delay', between: ['c1', 'm1'], by: '1ms' };
+  expect(await failureOf([killIn(200), JPS])).toBeUndefined();
+  expect(await failureOf([killIn(200), harm, JPS])).toBe(CHANGED);
+});
+
+test('a query that has not yet noticed a fault fails, unless the fault ends in time', async () => {
+  expect(await failureOf([CUT, FOLLOWS])).toBe(CHANGED);
+  expect(await failureOf([{ ...CUT, for: '3s' }, FOLLOWS])).toBeUndefined();
+});
+
+test('the end of a fault may change a result that the fault has caused', async () => {
+  const refused = { host: 'f', run: 'zkServer.sh status', exit: 1, within: '1m' };
+  expect(await failureOf([{ ...CUT, for: '25s' }, refused])).toBeUndefined();
+});
+
+test.each([
+  ['a check', { expect: { process: ZK, host: 'f', is: 'gone' }, within: '1m' }],
+  ['another query', { host: 'f', run: 'pgrep java', exit: 1, within: '1m' }],
+  ['the same query', { steps: [{ wait: '15s' }, { ...JPS, expect: { not: JPS.expect } }] }],
+])('%s may expect the change', async (_, last) => {
+  expect(await failureOf([killIn(10), JPS, last])).toBeUndefined();
+});
+
+test.each([
+  { run: 'zkCli.sh create /once' },
+  { run: 'zkCli.sh', stdin: 'create /once', expect: { output: { contains: 'Created' } } },
+  { run: 'echo x >> /tmp/lines; cat /tmp/lines', expect: 'x' },
+  { run: 'sed -i s/$/x/ /tmp/word; cat /tmp/word', expect: 'wx' },
+  { run: 'kill $(pgrep java)' },
+  { run: 'cd zookeeper-3.8.4 && ls' },
+  { run: 'mkdir /once && ls /once' },
+])('a line that changes something is not repeated: $run', async (step) => {
+  const prepare = { host: 'f', run: 'echo w > /tmp/word' };
+  expect(await failureOf([prepare, { host: 'f', ...step }])).toBeUndefined();
+});
+
+test("a plugin's command is repeated if it declares that, and an error counts only if it recurs", async () => {
+  const verdictOf = async (isQuery: boolean, downUntilS: number) => {
+    const makeProbe = () =>
+      definePlugin({
+        name: 'probe',
+        summary: 'Has a command that fails for a while',
+        commands: {
+          probe: {
+            summary: 'Fails while /down exists',
+            usage: 'probe',
+            isQuery: () => isQuery,
+            main: (sys) => (sys.disk.exists('/down') ? 1 : 0),
+          },
+        },
+      });
+    const outage = `(sleep 2; touch /down; sleep ${downUntilS - 2}; rm /down) >/dev/null 2>&1 &`;
+    const timeline = [outage, 'probe'].map((run) => ({ host: 'h', run }));
+    const options = { plugins: [makeProbe], strictLevel: 5 } as const;
+    return (await play({ cluster: { hosts: { h: {} } }, timeline }, options)).failure?.by;
+  };
+
+  expect(await verdictOf(true, 20)).toBe(CHANGED);
+  expect(await verdictOf(false, 20)).toBeUndefined();
+  expect(await verdictOf(true, 5)).toBeUndefined();
+});

@@ -1,0 +1,43 @@
+/** What counts as a wait between harm and a check, which the timeline then repairs in time. */
+
+import { expect, test } from 'vitest';
+import type { StrictLevel } from '../../../../core/scenario/strict-levels.ts';
+import { play } from '../../../../features/test-api/index.ts';
+
+const ZK = 'QuorumPeerMain';
+const CUT = { fault: 'partition', between: ['f', 'rest'] };
+const FOLLOWS = { expect: { role: ZK, host: 'f', is: 'follower' } };
+
+async function passes(timeline: readonly object[], strictLevel: StrictLevel = 5) {
+  const scenario = { cluster: 'quorate/zookeeper', uptime: '0s', let: { f: `any follower ${ZK}` } };
+  const { failure } = await play({ ...scenario, timeline }, { strictLevel });
+  expect(failure?.by ?? 'check/false-later', failure?.message).toBe('check/false-later');
+  return !failure;
+}
+
+test('the end of a fault is a wait at level 5, and not at level 4', async () => {
+  const lag = { fault: 'delay', between: ['c1', 'm1'], by: '5ms', for: '3s', as: 'lag' };
+  const timeline = [CUT, lag, { wait: 'lag' }, FOLLOWS, { heal: 'all' }];
+  expect([await passes(timeline), await passes(timeline, 4)]).toEqual([true, false]);
+});
+
+test('a millisecond is no wait', async () => {
+  const timeline = [CUT, { wait: '1ms' }, FOLLOWS, { heal: 'all' }];
+  expect([await passes(timeline), await passes(timeline, 4)]).toEqual([false, true]);
+});
+
+test.each([
+  ['pkill -STOP -f ZooKeeperMain', false],
+  ['pkill -STOP -f ZooKeeperMain; ping -c 2 m1', true],
+  // The time that the harmful program itself takes is no wait.
+  ['bash -c "pkill -STOP java; ping -c 2 m1"', false],
+])('after `%s`, the timeline has waited: %s', async (run, hasWaited) => {
+  const timeline = [
+    { terminal: 'holder', host: 'c1', run: 'zkCli.sh -timeout 40000 -server m1' },
+    { terminal: 'holder', type: 'create -e /lock', expect: { contains: 'Created' } },
+    { host: 'c1', run },
+    { expect: { znode: '/lock', exists: true } },
+    { host: 'c1', run: 'pkill -CONT -f ZooKeeperMain' },
+  ];
+  expect(await passes(timeline)).toBe(hasWaited);
+});
