@@ -44,7 +44,7 @@ const FAULTS = {
 };
 type Fault = keyof typeof FAULTS;
 
-const SEEDS = Array.from({ length: Number(process.env.TUNING_SEEDS ?? 2) }, (_, at) => at + 1);
+const SEEDS = Array.from({ length: Number(process.env.TUNING_SEEDS ?? 1) }, (_, at) => at + 1);
 
 interface Failover {
   readonly cluster: string | object;

@@ -138,8 +138,8 @@ describe('HDFS', { timeout: 600_000 }, () => {
     ),
   });
 
-  test('a JournalNode is replaced and a NameNode moves', async () => {
-    const moved = replacing(/elm(?=:8020)|oak(?=:8485)/, 'fir');
+  test('a JournalNode is replaced', async () => {
+    const moved = replacing(/oak(?=:8485)/, 'fir');
     const { code, changes, failovers, waysBack } = await change(old, moved).rehearse(
       'old',
       'new',
@@ -147,19 +147,21 @@ describe('HDFS', { timeout: 600_000 }, () => {
     );
     expect(code).toBe(0);
     expect(waysBack?.from.filter(({ blocked }) => blocked)).toEqual([]);
-    expect(changes.added.map(({ role }) => role)).toEqual([
-      'JournalNode',
-      'NameNode',
-      'DFSZKFailoverController',
-    ]);
-    expect(failovers.map(({ problem }) => problem)).toEqual([null, null, null, null]);
+    expect(changes.added.map(({ role }) => role)).toEqual(['JournalNode']);
+    expect(new Set(failovers.map(({ problem }) => problem))).toEqual(new Set([null]));
   });
 
   test('each rollback from a moved NameNode works, and the worst gives the outage', async () => {
     const here = change(old, replacing(/elm(?=:8020)/, 'fir'));
     const flags = ['--no-faults', '--startup', 'NameNode=100s'];
-    const { code, wayBack, waysBack } = await here.rehearse('old', 'new', ...flags);
+    const { code, changes, failovers, wayBack, waysBack } = await here.rehearse(
+      'old',
+      'new',
+      ...flags,
+    );
     expect([code, waysBack?.from.filter(({ blocked }) => blocked)]).toEqual([0, []]);
+    expect(changes.added.map(({ role }) => role)).toEqual(['NameNode', 'DFSZKFailoverController']);
+    expect(new Set(failovers.map(({ problem }) => problem))).toEqual(new Set([null]));
     // If the other NameNode stays down, clients wait for its start.
     expect(wayBack?.outages.find(({ service }) => service === 'HDFS')?.ms).toBeGreaterThan(100_000);
   });
