@@ -1,10 +1,12 @@
 /** Lets the watch type the command of a `run` again, after the step has passed. */
 
-import { concat, msg, type Text } from '../../base/errors/message.ts';
+import { english, msg, type Text } from '../../base/errors/message.ts';
 import { type CommandOptions, untilExitOrPrompt } from '../actions/commands.ts';
 import { compareResult, type ResultMismatch } from '../assertions/compare-result.ts';
 import type { RepeatableCommand, ResultChange } from '../outcome.ts';
 import type { RunningStep } from './step-context.ts';
+
+const MAX_SHOWN_LINES = 4;
 
 interface TypedLine {
   readonly text: string;
@@ -49,6 +51,10 @@ async function repeat(
   return { saw: describe(mismatch, host), isError: expectsSuccess && command.exit !== 0 };
 }
 
-function describe({ message, expected }: ResultMismatch, host: string): Text {
-  return concat`${message} (${msg`[repeat-expected] on ${host}; expected ${expected}`})`;
+/** Shortens a long output by whole lines, since half of a secret would escape masking. */
+function describe({ expected, actual, nearest, matched }: ResultMismatch, host: string): Text {
+  const lines = english(matched ?? nearest ?? actual).split('\n');
+  const shown = lines.length > MAX_SHOWN_LINES ? [...lines.slice(0, MAX_SHOWN_LINES), '…'] : lines;
+  const seen = shown.join(' | ') || '""';
+  return msg`[repeat-expected] on ${host}, expected ${expected}, but got: ${seen}`;
 }

@@ -74,12 +74,23 @@ function endOfElapsedTimeUs(check: RecordedCheck, record: WatchRecord): number {
   ].sort((a, b) => b.endedUs - a.endedUs);
   if (acts.length === 0) return check.passedUs;
 
-  let untilUs = check.passedUs;
+  let untilUs = lookedUs(check, record);
   for (const { beganUs, endedUs } of acts) {
     if (untilUs - endedUs > INSTANT_US) return untilUs;
     untilUs = Math.min(untilUs, beganUs);
   }
   return Number.NEGATIVE_INFINITY;
+}
+
+/** The time that a query takes to answer is no wait, but a `sleep` on its line is. */
+function lookedUs(
+  { owner, actionCount, passedUs }: RecordedCheck,
+  { actions }: WatchRecord,
+): number {
+  if (owner !== 'query') return passedUs;
+
+  const { beganUs, programs } = actions[actionCount - 1]!;
+  return programs.findLast(({ isSleep }) => isSleep)?.endedUs ?? beganUs;
 }
 
 /** From the start of the action to the end of the program that was running at `timeUs`, unless that only slept. */

@@ -56,6 +56,24 @@ test('a query that has not yet noticed a fault fails, unless the fault ends in t
   expect(await failureOf([{ ...CUT, for: '3s' }, FOLLOWS])).toBeUndefined();
 });
 
+test('a heal hides no premature query, and may end an outage in time', async () => {
+  const healed = [{ heal: 'all' }, { expect: { cluster: 'whole' }, within: '1m' }];
+  const refused = { host: 'f', run: 'zkServer.sh status', exit: 1, within: '1m' };
+
+  expect(await failureOf([CUT, FOLLOWS, ...healed])).toBe(CHANGED);
+  expect(await failureOf([CUT, { wait: '3s' }, FOLLOWS, ...healed])).toBeUndefined();
+  expect(await failureOf([CUT, refused, ...healed])).toBeUndefined();
+});
+
+test('the note quotes the new result', async () => {
+  const timeline = [
+    { host: 'h', run: 'echo old > /f; (sleep 5; echo new > /f) &' },
+    { host: 'h', run: 'cat /f', expect: 'old' },
+  ];
+  const { failure } = await play({ cluster: { hosts: { h: {} } }, timeline }, { strictLevel: 5 });
+  expect(failure?.message).toMatch(/on h, expected .*old.*, but got: new$/);
+});
+
 test('the end of a fault may change a result that the fault has caused', async () => {
   const refused = { host: 'f', run: 'zkServer.sh status', exit: 1, within: '1m' };
   expect(await failureOf([{ ...CUT, for: '25s' }, refused])).toBeUndefined();

@@ -1319,7 +1319,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'warning-belongs-to-cluster':
     '要关闭警告或提示，请把 `without` 写在 `cluster` 下，或写在某个检查上',
   'repeat-not-finished': '它在 {1} 上没有结束',
-  'repeat-expected': '在 {1} 上；预期为 {2}',
+  'repeat-expected': '在 {1} 上，预期为 {2}，但得到：{3}',
   'writes-not-declared': '该负载没有声明哪些操作是写操作',
   'exited-before-cause': '{2} 上的 {1} 在检查认为会停止它的那一步之前，就已以状态 {3} 退出',
   'name-cause-with-since':
