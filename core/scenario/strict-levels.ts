@@ -106,6 +106,7 @@ export const STRICT_RULES = {
   'check/only-reads': { level: 5, since: '0.1.9' },
   'check/member-exited:before-cause': { level: 5, since: '0.1.9' },
 
+  'check/brief-outage': { level: 'informs', since: '0.1.9' },
   'check/cached-address': { level: 'informs', since: '0.1.5' },
   'check/delay-dropped-packets': { level: 'informs', since: '0.1.8' },
   'check/finding-diverged': { level: 'informs', since: '0.1.5' },

@@ -114,8 +114,6 @@ export interface StepOutcome {
 
 /** What a `run` hands over to the watch. */
 export interface RepeatableCommand {
-  /** With its placeholders filled in. */
-  readonly text: string;
   readonly hosts: readonly string[];
   /** When the last attempt began that did not have the expected result. */
   readonly mismatchedUs: number | undefined;

@@ -123,7 +123,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
     {
       region,
       server,
-      to: t.text({ about: 'its next server, if it is being moved', optional: true }),
+      moved: t.bool({ about: 'set if another server is to open it', optional: true }),
     },
     (data) => `closes region ${data.region}`,
   ),

@@ -115,6 +115,11 @@ export const WARNINGS = {
     message: 'the check passed, but was no longer true {time} later: {saw}',
     hint: 'To see why, {edit}.',
   },
+  'check/brief-outage': {
+    message:
+      'the check came only {time} after the fault, and a later step ended the outage, so it shows nothing about a longer one',
+    hint: 'Put a `wait` before the check that is as long as the outage to be survived.',
+  },
   'check/result-changed': {
     message:
       'the command gave the expected result, but no longer did when it was repeated {time} later: {saw}',

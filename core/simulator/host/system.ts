@@ -623,7 +623,7 @@ export interface System {
   reportMember?(member: MemberReport): void;
   /**
    * A command that declares `isQuery` calls this if it changes something after all, as a client does that reads its
-   * requests from stdin. Writing a file or sending a signal says so too. This call does not change the trace.
+   * requests from stdin, or if it shows a state that ends by itself. Writing a file or sending a signal says so too. This call does not change the trace.
    */
   reportChange?(): void;
   /**

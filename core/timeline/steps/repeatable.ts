@@ -24,7 +24,6 @@ export function repeatableCommand(
 
   return {
     ...seen,
-    text: line.text,
     repeat: (host, patienceUs) => repeat(running, line, host, patienceUs),
   };
 }

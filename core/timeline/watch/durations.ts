@@ -11,3 +11,5 @@ export const INSTANT_US = 10_000;
 export const REPLAY_JITTER_US = 2 * SECOND;
 /** A daemon that gets a signal stops serving up to this long before it exits. A slower one only costs a replay. */
 export const SHUTDOWN_US = 1 * SECOND;
+/** A command or two take less, even if each starts a JVM. */
+export const INCIDENTAL_WAIT_US = 3 * SECOND;

@@ -101,6 +101,8 @@ export interface CheckSample extends Sample {
   readonly isSetback: boolean;
   /** The number of actions that had begun, since one may begin at the same instant. Absent if the check's step saw it. */
   readonly actionCount?: number;
+  /** A query is only sampled, so it has changed at some time between this one and `time`. */
+  readonly lastTrueUs?: number;
 }
 
 export interface CheckSignal {
@@ -159,8 +161,6 @@ export interface RecordedCheck extends DeclaredCheck {
   /** The signal since it passed. Undefined if it was not recorded. */
   readonly after: CheckSignal | undefined;
   readonly cluster: ClusterAtCheck;
-  /** For a query: its hosts and command line, as one comparable value. */
-  readonly question?: string;
 }
 
 /** The state of the cluster when a check passed. A time is minus infinity if there was no such event. */

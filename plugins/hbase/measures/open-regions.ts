@@ -48,7 +48,7 @@ export class OpenRegions {
       state.opened(String(data.region), String(data.table), `${host} ${pid}`, time);
     },
     'hbase/region-closed': (state, { host, pid, time, data }) => {
-      state.closed(String(data.region), `${host} ${pid}`, time, data.to !== undefined);
+      state.closed(String(data.region), `${host} ${pid}`, time, data.moved === true);
     },
     'process/exited': (state, { host, pid, time }) => {
       const process = `${host} ${pid}`;

@@ -46,6 +46,8 @@ export interface CloseRegion {
   readonly regionName: Bytes;
   /** The server that the region moves to. Clients are redirected there. */
   readonly destination?: ServerName;
+  /** Set for a move whose destination the master picks only after the close. */
+  readonly isMove?: true;
 }
 
 export interface SplitWal {

@@ -193,11 +193,11 @@ export class Regions {
   }
 
   /** `UnassignRegionHandler` */
-  close({ regionName, procId, destination }: CloseRegion): void {
+  close({ regionName, procId, destination, isMove }: CloseRegion): void {
     this.closers.run(async () => {
       const online = this.byName.get(regionName);
       if (!online) return;
-      await this.closeNow(online, destination);
+      await this.closeNow(online, isMove ?? destination !== undefined);
       const { encodedName } = online.region.info;
       if (destination !== undefined && destination !== this.server.serverName) {
         this.moved.set(regionName, { to: destination, seq: online.region.seq });
@@ -207,7 +207,7 @@ export class Regions {
   }
 
   /** Flushes and closes a region, so that its next server has no edits to replay. */
-  private async closeNow(online: OnlineRegion, destination?: ServerName): Promise<void> {
+  private async closeNow(online: OnlineRegion, isMoved = false): Promise<void> {
     const { region, storage } = online;
     const { sys, log, serverName } = this.server;
     log.info('regionserver.HRegion', `Closing region ${region.info.regionName}`);
@@ -224,13 +224,16 @@ export class Regions {
     }
     this.byName.delete(region.info.regionName);
     this.changes += 1;
-    if (destination !== undefined)
+    if (isMoved)
       this.departures.set(region.info.regionName, {
         info: region.info,
         atMs: sys.clock.monotonic(),
       });
-    const move = destination !== undefined && { to: destination };
-    sys.observe('region-closed', { region: region.key, server: serverName, ...move });
+    sys.observe('region-closed', {
+      region: region.key,
+      server: serverName,
+      ...(isMoved && { moved: true }),
+    });
     log.info('regionserver.HRegion', `Closed ${region.info.regionName}`);
   }
 

@@ -59,9 +59,10 @@ export const measure = defineExpectation({
       found.hadNoClient && testLowerBound(is, value, world) === 'unknown'
         ? ({ meant: 'unknown', code: 'check/dead-client', facts } as const)
         : undefined;
-    const demandsSuccess = (since ?? during) !== undefined && !world.test(is, 0);
+    // Without the reads, the value would be 0.
+    const restsOnReads = found.hasOnlyReads && world.test(is, 0) !== holds;
     const onlyReads =
-      found.hasOnlyReads && demandsSuccess
+      restsOnReads && (since ?? during) !== undefined
         ? ({ meant: 'unknown', code: 'check/only-reads', facts } as const)
         : undefined;
     if (holds === true)
@@ -73,7 +74,7 @@ export const measure = defineExpectation({
       });
     return {
       holds,
-      doubt: assumptionIn(found, facts) ?? dead,
+      doubt: assumptionIn(found, facts) ?? dead ?? onlyReads,
       ...render({ saw: msg`[wrong-measure] ${said} (expected ${matcherToMessage(is)})` }),
       violations: violations(value),
       // Computed lazily, because it scans all operations and a wait step needs it only once, when the wait ends.

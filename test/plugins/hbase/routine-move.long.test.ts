@@ -34,8 +34,8 @@ async function watchDuring(line: string) {
   return play({ cluster, uptime: '0s', timeline }, { strictLevel: 4 });
 }
 
-test('a move fails no check, and leaves no note open', async () => {
-  const run = await watchDuring(shell("move '$R', '$OTHER'"));
+test('moves with and without a target fail no check, and leave no note open', async () => {
+  const run = await watchDuring(shell("move '$R', '$OTHER'; move '$R'"));
   run.expectPassed();
   expect(run.result.vacuous.filter(({ isMinor, code }) => code && !isMinor)).toEqual([]);
 });

@@ -70,7 +70,8 @@ export function* isExpected(watched: Watched, fall: Fall): Inquiry<boolean> {
  * since the checks after that action describe its effects instead.
  */
 function laterChecks({ check, record }: Recorded, fall: Fall): RecordedCheck[] {
-  if (fall.truth !== false) return [];
+  // queries.ts has the rule for a query.
+  if (fall.truth !== false || check.owner === 'query') return [];
   const nextHarm = record.actions.find(
     (action) =>
       action.harmUs !== undefined &&

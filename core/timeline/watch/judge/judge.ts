@@ -38,7 +38,7 @@ import {
 } from './inquiry.ts';
 import { judgeLongWatch } from './long-watch.ts';
 import { hasOpenNote, type JudgedCheck, type NoteSettings, settledNotes } from './notes.ts';
-import { isFinalQuery } from './queries.ts';
+import { isFallExpected, isFinalQuery } from './queries.ts';
 import { type NoWatch, selectWatch } from './select-watch.ts';
 import { judgeShortWatch } from './short-watch.ts';
 
@@ -103,11 +103,16 @@ function* judgeCheck(
   run: RecordedRun,
 ): Inquiry<Pick<JudgedCheck, 'outcome' | 'frozenExcuse'>> {
   const outcome = yield* judgeWatch(watched);
-  if (!isRejection(outcome) || watched.check.owner === 'query')
-    return { outcome, frozenExcuse: undefined };
+  if (!isRejection(outcome)) return { outcome, frozenExcuse: undefined };
+
+  const { check, record } = watched;
+  if (check.owner === 'query') {
+    const isExpected = outcome.kind === 'failed' && isFallExpected(check, record, outcome.fall);
+    return { outcome: isExpected ? { kind: 'expected' } : outcome, frozenExcuse: undefined };
+  }
 
   const frozenExcuse = yield* run.level > LAST_FROZEN_LEVEL
-    ? judgeAsFrozen(watched.check, run)
+    ? judgeAsFrozen(check, run)
     : findFrozenExcuse(watched, outcome);
   return { outcome, frozenExcuse };
 }

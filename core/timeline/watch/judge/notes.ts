@@ -18,6 +18,7 @@ import type { RecordedCheck, WatchRecord } from '../record.ts';
 import type { Outcome } from './inquiry.ts';
 import type { Watch } from './select-watch.ts';
 import { type Fall, truthAt } from './signals.ts';
+import { incidentalWaitUs } from './waits.ts';
 
 const TOO_SOON = 'check/too-soon';
 const HELD_BEFORE_FAULT = 'check/held-before-fault';
@@ -142,6 +143,9 @@ function notesOf(judged: JudgedCheck, { replays, record }: NoteSettings): Vacuou
     const why = outcome.error ?? msg`[replay-ended-early] the replay ended early`;
     return [note(RULES.unverified[lowestLevelOf(judged)], { why })];
   }
+  const briefUs = outcome.kind === 'repaired' ? incidentalWaitUs({ check, record }) : undefined;
+  if (briefUs !== undefined)
+    return [note('check/brief-outage', { time: formatPlainSeconds(briefUs) })];
   if (outcome.kind !== 'failed') return [];
 
   const { fall } = outcome;

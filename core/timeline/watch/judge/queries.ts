@@ -1,31 +1,42 @@
-/** Selects the queries that are watched. ../record.ts defines the terms. */
+/** The rules that apply only to queries. ../record.ts defines the terms. */
 
+import { REPLAY_JITTER_US } from '../durations.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
-import { pastSince } from './signals.ts';
+import { type Fall, pastSince } from './signals.ts';
 
 /**
- * Whether the timeline ends with the query: nothing after it changes the cluster, or expects it to change. A heal only
- * tidies up, and must not hide that the query came too soon; the checks after it are about the heal.
- *
- * A command has no subject, so the judge could not tell whether a later step is about the same thing. In "jps lists the
- * DataNode, it is gone within a minute", the second step would have to excuse the first.
+ * Whether the timeline ends with the query: no later step changes the cluster. A heal only tidies up, and must not hide
+ * that the query came too soon.
  */
-export function isFinalQuery(query: RecordedCheck, { actions, checks }: WatchRecord): boolean {
-  if (actions.slice(query.actionCount).some(({ isQuery, isHeal }) => !isQuery && !isHeal))
-    return false;
+export function isFinalQuery({ actionCount }: RecordedCheck, { actions }: WatchRecord): boolean {
+  return actions.slice(actionCount).every(({ isQuery, isHeal }) => isQuery || isHeal);
+}
 
+/**
+ * Whether a later step may expect the query's fall.
+ *
+ * A command has no subject, so this goes by time: the step passed when the query may already have been false, and has
+ * either seen a change or asked the same host. In "jps lists the DataNode, it is gone within a minute", the second step
+ * excuses the first. It would not if the output of jps changed only ten minutes after that step.
+ */
+export function isFallExpected(
+  query: RecordedCheck,
+  { actions, checks }: WatchRecord,
+  fall: Fall,
+): boolean {
+  const lastTrueUs = fall.lastTrueUs ?? fall.time;
+  // The checks after a heal are about the heal.
   const healAt = actions.findIndex(({ isHeal }, at) => isHeal && at >= query.actionCount);
-  const later = checks
-    .slice(checks.indexOf(query) + 1)
-    .filter(({ actionCount }) => healAt === -1 || actionCount <= healAt);
-  return !later.some((check) => asksAgain(check, query) || hasSeenChange(check, query));
-}
+  const hostsOf = ({ actionCount }: RecordedCheck) => actions[actionCount - 1]!.hosts;
 
-function asksAgain(later: RecordedCheck, { question }: RecordedCheck): boolean {
-  return later.question === question;
-}
+  return checks.slice(checks.indexOf(query) + 1).some((later) => {
+    if (healAt !== -1 && later.actionCount > healAt) return false;
+    // A metric grows with time, which is no change of the cluster.
+    if (!later.readsMeasure && pastSince(later, query.passedUs).includes(false))
+      return later.passedUs + REPLAY_JITTER_US > lastTrueUs;
 
-function hasSeenChange(later: RecordedCheck, { passedUs }: RecordedCheck): boolean {
-  // A metric grows with time, which is no change of the cluster.
-  return !later.readsMeasure && pastSince(later, passedUs).includes(false);
+    const asksSameHost =
+      later.owner === 'query' && hostsOf(later).some((host) => hostsOf(query).includes(host));
+    return asksSameHost && later.passedUs > lastTrueUs + REPLAY_JITTER_US;
+  });
 }

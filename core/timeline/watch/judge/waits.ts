@@ -6,7 +6,7 @@
  */
 
 import { unique } from '../../../base/util/lists.ts';
-import { INSTANT_US, REPLAY_JITTER_US } from '../durations.ts';
+import { INCIDENTAL_WAIT_US, INSTANT_US, REPLAY_JITTER_US } from '../durations.ts';
 import type { Action, RecordedCheck, WatchRecord } from '../record.ts';
 import type { Inquiry, Watched } from './inquiry.ts';
 import { watchInReplay } from './replays.ts';
@@ -38,6 +38,15 @@ export function* hasWaitedForCause(watched: Watched, fall: Fall): Inquiry<boolea
 /** Whether the timeline let time pass between the last harm and the check. */
 export function hasWaited(recorded: Recorded): boolean {
   return waitedUntilUs(recorded) >= 0 && harmSinceLastWait(recorded).length === 0;
+}
+
+/** Returns how long after the last harm the check came, if that was so brief that the author may not have meant a wait. */
+export function incidentalWaitUs({ check, record }: Omit<Recorded, 'rules'>): number | undefined {
+  const lastHarm = harmBefore(check, record).at(-1);
+  if (!lastHarm || endOfStatedWaitUs(check) > lastHarm.harmUs!) return undefined;
+
+  const waitedUs = check.passedUs - lastHarm.harmUs!;
+  return waitedUs < INCIDENTAL_WAIT_US ? waitedUs : undefined;
 }
 
 function harmSinceLastWait(recorded: Recorded): Action[] {

@@ -40,6 +40,7 @@ export class QueryRecording {
     let dueUs = timeline.now;
 
     while (dueUs < endUs && this.samples.length === 0) {
+      const lastTrueUs = dueUs;
       dueUs = Math.min(endUs, timeline.now + intervalUs);
       intervalUs = Math.min(MAX_INTERVAL_US, 2 * intervalUs);
       await timeline.sleepUntil(dueUs);
@@ -53,6 +54,7 @@ export class QueryRecording {
           saw: change.saw,
           isSetback: true,
           actionCount,
+          lastTrueUs,
         });
     }
     this.closedUs = timeline.now;

@@ -60,7 +60,8 @@ export const transitRegion = procedureType<Transit>({
       if (server === undefined || (state !== 'OPEN' && state !== 'CLOSING')) return;
       await master.assignment.change(node, 'CLOSING');
       const { regionName } = node.info;
-      const destination = data.target === undefined ? {} : { destination: data.target };
+      const anywhere = data.kind === 'MOVE' ? ({ isMove: true } as const) : {};
+      const destination = data.target === undefined ? anywhere : { destination: data.target };
       const task = { kind: 'close', procId: id, regionName, ...destination } as const;
       const { code } = await master.assignment.tasks.run(server, task);
       if (code !== 'CRASHED') return;

@@ -32,6 +32,8 @@ export const safemode: AdminCommand = {
         });
         isOn = await proxy.setSafeMode({ action, isChecked: false });
       }
+      // Safe mode ends by itself after a start.
+      if (isOn) sys.reportChange?.();
       sys.print(`Safe mode is ${isOn ? 'ON' : 'OFF'}${name && ` in ${name}`}`);
     }
   },

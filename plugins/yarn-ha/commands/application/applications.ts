@@ -72,11 +72,17 @@ async function list(context: ToolContext, line: CommandLine): Promise<number> {
   printRow(sys, COLUMNS, [...titles, 'State', 'Final-State', 'Progress', 'Tracking-URL']);
   for (const report of shown) {
     const { applicationId, name, type, user, queue, state, finalStatus } = report;
+    reportIfUnfinished(sys, state);
     const progress = percent(report.progress);
     const cells = [applicationId, name, type, user, queue, state, finalStatus, progress];
     printRow(sys, COLUMNS, [...cells, report.originalTrackingUrl]);
   }
   return 0;
+}
+
+/** An application that has not ended is meant to, so the watch must not expect this output to last. */
+function reportIfUnfinished(sys: ToolContext['sys'], state: ApplicationState): void {
+  if (!['FINISHED', 'FAILED', 'KILLED'].includes(state)) sys.reportChange?.();
 }
 
 const stateOf = (name: string): ApplicationState | undefined =>
@@ -97,6 +103,7 @@ async function status(context: ToolContext, line: CommandLine): Promise<number> 
     return FAILED;
   }
   logResourceTypesLookup(context);
+  reportIfUnfinished(sys, report.state);
   const { memorySeconds, vcoreSeconds } = report.usage;
   printReport(sys, 'Application Report : ', {
     'Application-Id': applicationId,

@@ -87,6 +87,17 @@ test.each([
   expect(await failureOf([killIn(10), JPS, last])).toBeUndefined();
 });
 
+test('a change that a later step has waited for excuses no fall that comes long after it', async () => {
+  const flag = [later('sleep 2; touch /flag'), killIn(25), JPS];
+  expect(await failureOf([...flag, { expect: { file: '/flag', host: 'f' }, within: '1m' }])).toBe(
+    CHANGED,
+  );
+});
+
+test('a second query right after the first excuses nothing', async () => {
+  expect(await failureOf([killIn(1), JPS, { host: 'f', run: 'ls /' }])).toBe(CHANGED);
+});
+
 test.each([
   { run: 'zkCli.sh create /once' },
   { run: 'zkCli.sh', stdin: 'create /once', expect: { output: { contains: 'Created' } } },

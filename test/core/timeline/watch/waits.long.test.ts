@@ -5,12 +5,12 @@ import type { StrictLevel } from '../../../../core/scenario/strict-levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 const ZK = 'QuorumPeerMain';
+const ENSEMBLE = { cluster: 'quorate/zookeeper', uptime: '0s', let: { f: `any follower ${ZK}` } };
 const CUT = { fault: 'partition', between: ['f', 'rest'] };
 const FOLLOWS = { expect: { role: ZK, host: 'f', is: 'follower' } };
 
 async function passes(timeline: readonly object[], strictLevel: StrictLevel = 5) {
-  const scenario = { cluster: 'quorate/zookeeper', uptime: '0s', let: { f: `any follower ${ZK}` } };
-  const { failure } = await play({ ...scenario, timeline }, { strictLevel });
+  const { failure } = await play({ ...ENSEMBLE, timeline }, { strictLevel });
   expect(failure?.by ?? 'check/false-later', failure?.message).toBe('check/false-later');
   return !failure;
 }
@@ -19,6 +19,18 @@ test('the end of a fault is a wait at level 5, and not at level 4', async () => 
   const lag = { fault: 'delay', between: ['c1', 'm1'], by: '5ms', for: '3s', as: 'lag' };
   const timeline = [CUT, lag, { wait: 'lag' }, FOLLOWS, { heal: 'all' }];
   expect([await passes(timeline), await passes(timeline, 4)]).toEqual([true, false]);
+});
+
+test('a quick command is a wait, and gets a note', async () => {
+  const codesAfter = async (step: object) => {
+    const timeline = [CUT, step, FOLLOWS, { heal: 'all' }];
+    const run = await play({ ...ENSEMBLE, timeline }, { strictLevel: 5 });
+    run.expectPassed();
+    return run.result.vacuous.map(({ code }) => code);
+  };
+
+  expect(await codesAfter({ host: 'f', run: 'jps' })).toContain('check/brief-outage');
+  expect(await codesAfter({ wait: '1s' })).not.toContain('check/brief-outage');
 });
 
 test('a millisecond is no wait', async () => {

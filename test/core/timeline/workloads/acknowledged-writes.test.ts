@@ -54,6 +54,22 @@ test.each([BY_MODEL, BY_NAME])('reads are no recovery (%#)', async (plugin) => {
   (await recover(plugin, 'date', ALL)).expectPassed();
 });
 
+test('`not` does not hide that only reads were counted', async () => {
+  const none = { ...ALL, since: 'fault', is: 0 };
+  const timeline = [
+    { wait: '1s' },
+    { host: 'c1', run: 'touch /full', as: 'fault' },
+    { expect: { not: none }, within: '5s' },
+  ];
+  const workloads = { users: { workload: 'store/clients', host: 'c1' } };
+
+  const run = await play(
+    { cluster: { hosts: { c1: {} } }, workloads, timeline },
+    { plugins: [BY_NAME], strictLevel: 5 },
+  );
+  expect(run.failure?.by).toBe('check/only-reads');
+});
+
 test('the metric is unknown if nothing says which operations are writes', async () => {
   const { failure, result } = await recover(pluginWith({}), 'date', WRITES);
 

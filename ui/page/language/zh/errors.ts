@@ -529,6 +529,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '要查看原因，请{edit}。',
   ],
   'check/did-not-last': ['检查已通过，但 {time} 后不再成立：{saw}', '要查看原因，请{edit}。'],
+  'check/brief-outage': [
+    '检查在故障后仅 {time} 就进行了，而后面的步骤结束了中断，因此它不能说明更长的中断会怎样',
+    '请在检查之前加一个 `wait`，时长等于要承受的中断。',
+  ],
   'check/result-changed': [
     '命令给出了预期的结果，但在 {time} 后重复执行时不再如此：{saw}',
     '要查看原因，请先 `wait` 这么久，再重复这一步。如果这一变化符合预期，请以一个期待它的步骤结束时间线。',
