@@ -40,6 +40,11 @@ timeline:
   - { fault: power-off, host: [m1, d1], note: "the first rack, with the active NameNode" }
   - host: m3
     run: hdfs dfsadmin -report
+    expect: { stdout: { contains: Dead datanodes (2) } }
+    within: 4m
+  - { wait: 30s, note: the NameNode counts the lost replicas only at its next check }
+  - host: m3
+    run: hdfs dfsadmin -report
     expect:
       stdout:
         contains: [Dead datanodes (2), "Missing blocks: 0", "Under replicated blocks: 0"]

@@ -2,7 +2,9 @@
 # HDFS rejects anyone without a ticket, even root. To act as the superuser, log in with the
 # NameNode's keytab. Tickets expire after ten minutes here.
 name: HDFS rejects users without a Kerberos ticket
-cluster: ./cluster.yaml
+cluster:
+  extends: ./cluster.yaml
+  without: { warning: check/result-changed, because: the renewed ticket expires too }
 timeline:
   - host: c1
     run: hdfs dfs -ls /

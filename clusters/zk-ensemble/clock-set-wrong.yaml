@@ -6,7 +6,7 @@ name: a wrong wall clock affects timestamps but not sessions
 cluster: { extends: ./cluster.yaml, hosts: { c1: {} } }
 timeline:
   - host: c1
-    run: (echo create -e /lock c1; sleep 120) | zkCli.sh -server m1:2181 > client.txt 2>&1 &
+    run: (echo create -e /lock c1; sleep 3600) | zkCli.sh -server m1:2181 > client.txt 2>&1 &
   - expect: { znode: /lock, is: c1 }
     within: 3s
   - { fault: clock, host: leader QuorumPeerMain, offset: 1d, as: tomorrow }

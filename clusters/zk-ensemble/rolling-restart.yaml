@@ -7,7 +7,7 @@ cluster: { extends: ./cluster.yaml, hosts: { c1: {} } }
 let: { lead: leader QuorumPeerMain, others: each follower QuorumPeerMain }
 timeline:
   - host: c1
-    run: (echo create -e /worker c1; sleep 120) | zkCli.sh -server m1:2181,m2:2181,m3:2181 > worker.txt 2>&1 &
+    run: (echo create -e /worker c1; sleep 3600) | zkCli.sh -server m1:2181,m2:2181,m3:2181 > worker.txt 2>&1 &
   - expect: { znode: /worker, is: c1 }
     within: 3s
   - name: one after another

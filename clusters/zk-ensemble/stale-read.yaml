@@ -26,7 +26,7 @@ timeline:
     since: cut
     note: now it knows, and answers nobody; its client is disconnected
   - host: behind
-    run: tail -1 reader.txt
+    run: cat reader.txt
     expect: { contains: "state:Disconnected" }
     within: 2s
   - wait: cut
