@@ -48,7 +48,7 @@ const TWINS: readonly Twin[] = [
     client: counters,
     steps: [{ fault: 'delay', between: ['c1', 'rest'], by: '200ms' }, wait(6)],
     rises: ['p50', 'p90', 'p99', 'max', 'longest-gap', 'longest-outage'],
-    falls: ['ops', 'acknowledged', 'rate'],
+    falls: ['ops', 'acknowledged', 'acknowledged-writes', 'rate'],
   },
   {
     cause: 'a leader that dies among writes',

@@ -43,7 +43,7 @@ export function isExpectedInRun(watched: Recorded, fall: Fall): boolean {
   const mayBeStage = watch.kind === 'short' || hasWaited(watched);
   return laterChecks(watched, fall).some(
     (later) =>
-      contradicts(later, watched) ||
+      contradicts(later, watched, fall) ||
       (mayBeStage && succeeds(later, watched, fall) && isPlainlyRelated(later, check, fall)),
   );
 }
@@ -56,7 +56,7 @@ export function isExpectedInRun(watched: Recorded, fall: Fall): boolean {
 export function* isExpected(watched: Watched, fall: Fall): Inquiry<boolean> {
   const { check, watch, canReplay } = watched;
   const candidates = yield* withPastOfFall(laterChecks(watched, fall), watched, fall);
-  if (candidates.some((later) => contradicts(later, watched))) return true;
+  if (candidates.some((later) => contradicts(later, watched, fall))) return true;
   const successors = candidates.filter((later) => succeeds(later, watched, fall));
   if (successors.length === 0) return false;
   // A check that comes straight after the fault, and has not reacted to it, describes no stage of the failover.
@@ -107,10 +107,16 @@ function mayAffect(
   return stopped.length > 0 || hosts.some((host) => involved.includes(host));
 }
 
-/** Whether `later` has the same subject, and was not yet true when `check` passed. An unrecorded past gives false. */
-function contradicts(later: RecordedCheck, { check, rules }: Recorded): boolean {
+/**
+ * Whether `later` has the same subject, and was not yet true when `check` passed. An unrecorded past gives false.
+ *
+ * Equal options do not show that two different checks look at one thing: `shard: orders` and `backup: orders` do not.
+ * They do if the one turns true just as the other falls, like `down: m1` and `up: m1`.
+ */
+function contradicts(later: RecordedCheck, { check, rules }: Recorded, fall: Fall): boolean {
   const [truthAtPass = true] = pastSince(later, check.passedUs);
-  return truthAtPass !== true && haveSameSubject(later.subjects, check.subjects, rules);
+  const sharesDerived = rules.sharesDerivedSubjects || turnsTrueAt(fall, later);
+  return truthAtPass !== true && haveSameSubject(later.subjects, check.subjects, sharesDerived);
 }
 
 /**

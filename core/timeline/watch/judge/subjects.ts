@@ -1,6 +1,5 @@
 /** Compares what checks have declared as their subjects. */
 
-import type { WatchRules } from '../../../scenario/watch-levels.ts';
 import type { DaemonExit, RecordedSubject } from '../record.ts';
 
 type Subjects = readonly RecordedSubject[];
@@ -9,10 +8,10 @@ type Subjects = readonly RecordedSubject[];
 export function haveSameSubject(
   first: Subjects,
   second: Subjects,
-  { sharesDerivedSubjects }: WatchRules,
+  sharesDerived: boolean,
 ): boolean {
   const keyOf = ({ kind, name, aspect, hosts, derivedFor }: RecordedSubject) =>
-    JSON.stringify([kind, name, aspect, hosts?.toSorted(), sharesDerivedSubjects || derivedFor]);
+    JSON.stringify([kind, name, aspect, hosts?.toSorted(), sharesDerived || derivedFor]);
   const keys = new Set(first.map(keyOf));
   return second.some((subject) => keys.has(keyOf(subject)));
 }

@@ -263,7 +263,7 @@ test('a repair does not excuse a check that the run later shows to be false', as
 
 test('a fault in a parallel branch does not excuse a check that has missed it', async () => {
   const failure = await failureOf([{ parallel: [KILL, { expect: running }] }, { wait: '1s' }]);
-  expect(failure?.by).toBe('check/did-not-last');
+  expect(failure?.by).toBe('check/false-later');
 });
 
 test('a check that had to wait for a failover has waited in the outage', async () => {

@@ -203,6 +203,7 @@ export const MEASURES: ReadonlyMap<string, string> = new Map(
   Object.entries({
     ops: '发起的操作',
     acknowledged: '成功的操作',
+    'acknowledged-writes': '成功的写操作',
     'error-rate': '错误率',
     errors: '未成功的操作',
     failed: '被拒绝的操作',
