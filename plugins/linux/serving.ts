@@ -58,7 +58,7 @@ function checkSystem({ name, writes }: RunningSystem, world: CheckWorld, answerO
   const ofBestClient = (seen: CheckWorld): Verdict<Truth> => {
     let best: Verdict<Truth> | undefined;
     for (const client of clientsOf(world)) {
-      const verdict = writes.check(seen, client, answerOf);
+      const verdict = writes.check(seenFrom(client, seen), client, answerOf);
       if (verdict.holds === true) return verdict;
       if (!best || (best.holds === false && verdict.holds !== false)) best = verdict;
     }
@@ -69,6 +69,24 @@ function checkSystem({ name, writes }: RunningSystem, world: CheckWorld, answerO
   return mayNotWrite(
     msg`[writes-need-faulty-part] writes to \`${name}\` depend on a disk or link that has a fault`,
   );
+}
+
+/**
+ * `leads` is false for a host that is cut off from all other servers. But a leader that has its quorum on that host, as
+ * a standalone server does, still works for a client that reaches it.
+ */
+function seenFrom(client: string, world: CheckWorld): CheckWorld {
+  if (world.linkRules().length === 0) return world;
+
+  function leads(this: CheckWorld, process: ProcessView): boolean {
+    if (world.leads.call(this, process)) return true;
+    const { host, program, state = '', stopped } = process;
+    const { standing = {}, quorum } = this.roles.get(program) ?? {};
+    const isReached = client !== host && this.reaches(client, host);
+    const isAwakeLeader = standing[state] === 'leads' && !stopped;
+    return isAwakeLeader && isReached && quorum?.isInReach(process, this) === true;
+  }
+  return Object.create(world, { leads: { value: leads } });
 }
 
 /** The hosts without daemons, or else all. Without faults of links, one stands for the others. */

@@ -22,6 +22,13 @@ export function whyNotJoined(process: ProcessView, world: CheckWorld): string | 
   return unaware && `not a live member for the ${unaware.program} on ${unaware.host}`;
 }
 
+/** Returns the role of the master that must count the process, if none leads. Nobody can then tell whether it has joined. */
+export function missingMaster({ program }: ProcessView, world: CheckWorld): string | undefined {
+  const joins = world.roles.get(program)?.joins;
+  if (!joins || joins.by === 'rank') return undefined;
+  return leadersOf(joins.master, world).length === 0 ? joins.master : undefined;
+}
+
 /** A deposed leader keeps its state for a while, and its list is out of date. */
 function leadersOf(role: string, world: CheckWorld): readonly ProcessView[] {
   const { standing = {} } = world.roles.get(role) ?? {};

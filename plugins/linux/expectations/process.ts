@@ -19,6 +19,7 @@ import {
   some,
   withEvidence,
 } from '../../../core/plugin/internal.ts';
+import { missingMaster } from '../joined.ts';
 import { deposedDoubt, planOf } from '../leaders.ts';
 import { defectOf } from '../readiness.ts';
 import {
@@ -64,7 +65,8 @@ export const role = defineExpectation({
     ...HOST_OPTIONS,
     is: t.matcher(undefined, { about: 'the expected state' }),
     ready: t.bool({
-      about: 'whether it has also joined the cluster, as `cluster: whole` requires',
+      about:
+        'whether it has also joined the cluster, as `cluster: whole` requires. For a worker, this is unknown while its master has no leader',
       optional: true,
     }),
   },
@@ -123,14 +125,24 @@ function checkRole(
   world: CheckWorld,
 ): Verdict<Truth> {
   const { is, ready } = options;
+  const test = (state: string) => testState(is, state, roleOf(role), world);
+  const undecidedStates = new Set<string>();
+
   const stateOf = (view: ProcessView) => {
     const state = view.state ?? 'starting';
     if (ready === undefined || state === world.roles.get(view.program)?.unknownState) return state;
     const defect = defectOf(view, world);
-    return ready === (defect === undefined) ? state : `${state} (${defect ?? 'ready'})`;
+    const master = defect === undefined && test(state) !== false && missingMaster(view, world);
+    if (!master)
+      return ready === (defect === undefined) ? state : `${state} (${defect ?? 'ready'})`;
+
+    const undecided = `${state} (no ${master} leads)`;
+    undecidedStates.add(undecided);
+    return undecided;
   };
+
   const { result, evidence } = checkStates(world, role, options, stateOf, (state) =>
-    testState(is, state, roleOf(role), world),
+    undecidedStates.has(state) ? 'unknown' : test(state),
   );
   const doubt = result.doubt ?? deposedLeader(world, roleOf(role), result);
   return withEvidence(render({ ...result, doubt }), evidence);

@@ -1,0 +1,55 @@
+/** Cases in which a check once disagreed with the command that an operator would type. */
+
+import { expect, test } from 'vitest';
+import { play } from '../../../features/test-api/index.ts';
+
+const SERVING = { expect: { cluster: 'serving' } };
+const UPLOAD = { host: 'c1', run: 'hdfs dfs -put /etc/hosts /a' };
+const HDFS = { hosts: { m1: { roles: ['NameNode'] }, w1: { roles: ['DataNode'] }, c1: {} } };
+
+test.each([true, false])(
+  'without an active master, nobody can tell whether a worker has `ready: %s`',
+  async (ready) => {
+    const timeline = [
+      { fault: 'kill', process: 'NameNode' },
+      { expect: { role: 'DataNode', host: 'w1', is: 'serving', ready } },
+    ];
+    const { failure } = await play({ cluster: HDFS, timeline });
+    expect(failure?.actual).toBe('DataNode on w1 is serving (no NameNode leads)');
+  },
+);
+
+test('a host that is cut off from the other servers still serves, if its clients need no other', async () => {
+  const cluster = {
+    hosts: { ...HDFS.hosts, m1: { roles: ['QuorumPeerMain', 'NameNode', 'DataNode'] } },
+    conf: { 'hdfs-site.xml': { 'dfs.replication': 1 } },
+  };
+  const timeline = [
+    { fault: 'partition', between: ['m1', 'w1'] },
+    { expect: { datanode: 'w1', is: 'dead' }, within: '11m' },
+    UPLOAD,
+    SERVING,
+    { fault: 'partition', between: ['m1', 'c1'] },
+    { expect: { not: { cluster: 'serving' } } },
+  ];
+  (await play({ cluster, timeline })).expectPassed();
+});
+
+test('a DataNode serves before a heartbeat has told it which NameNode is active', async () => {
+  const cluster = {
+    extends: 'quorate/hdfs-ha',
+    conf: { 'hdfs-site.xml': { 'dfs.heartbeat.interval': 60 } },
+  };
+  const timeline = [
+    { fault: 'kill', process: 'each DFSZKFailoverController' },
+    { fault: 'restart', process: 'each NameNode' },
+    { fault: 'restart', process: 'each DataNode' },
+    { wait: '5s' },
+    { heal: 'daemons' },
+    { expect: { count: 'active NameNode', is: 1 }, within: '30s' },
+    SERVING,
+    UPLOAD,
+    { expect: { count: 'registered DataNode', is: 4 } },
+  ];
+  (await play({ cluster, timeline })).expectPassed();
+});
