@@ -119,6 +119,11 @@ export const PLUGIN_ERRORS = {
     message: 'the plugin `{plugin}`: its role `{role}` cannot have `{state}: {is}` in `standing`',
     hint: 'Use one of its `states`, with `leads`, `follows` or `seeks`.',
   },
+  'plugin/unknown-master': {
+    message:
+      'the plugin `{plugin}`: its role `{role}` joins `{master}`, which no loaded plugin declares',
+    hint: 'Name a role in `joins.master`, and list the plugin that declares it under `requires`.',
+  },
   'plugin/doubled-state': {
     message: 'the plugin `{plugin}`: its role `{role}` has the state `{state}` twice',
     hint: 'Remove the duplicate state.',

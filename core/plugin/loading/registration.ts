@@ -159,6 +159,20 @@ function* checkStates({ name: plugin, roles = {} }: PluginDefinition): Errors {
   }
 }
 
+/** Reports each role whose `joins` names no role. Nothing would ever judge such a daemon's membership. */
+export function unknownMasterErrors(plugins: readonly PluginDefinition[]): QuorateError[] {
+  const known = plugins.flatMap(({ roles = {} }) => Object.keys(roles));
+
+  return plugins.flatMap(({ name: plugin, roles = {} }) =>
+    Object.entries(roles).flatMap(([role, { joins }]) => {
+      if (!joins || known.includes(joins.master)) return [];
+      const master = String(joins.master);
+      const hint = didYouMean(master, known);
+      return new QuorateError('plugin/unknown-master', { plugin, role, master }, hint);
+    }),
+  );
+}
+
 const STANDINGS: readonly string[] = ['leads', 'follows', 'seeks'] satisfies Standing[];
 
 /** Reports configuration files whose name implies no known format, and invalid defaults of keys-only files. */

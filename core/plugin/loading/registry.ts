@@ -26,7 +26,7 @@ import type { ProgramPlan } from '../declarations/programs.ts';
 import type { MeasureDefinition, WorkloadDefinition } from '../declarations/workload.ts';
 import { expandConfigurationSpec } from '../keys/configuration-keys.ts';
 import type { ReadContext } from '../values/type.ts';
-import { registrationErrors } from './registration.ts';
+import { registrationErrors, unknownMasterErrors } from './registration.ts';
 import { BUILT_IN_PLUGINS, rootPluginOf } from './reserved.ts';
 
 export { BUILT_IN_PLUGINS } from './reserved.ts';
@@ -71,12 +71,18 @@ export function makeRegistry(plugins: readonly PluginDefinition[]): Registry {
   };
 }
 
-/** Adds the roles and the workload of a cluster's programs. */
+/** Adds the roles and the workload of a cluster's programs. @throws SeveralErrors */
 export function addProgramRoles(
   registry: Registry,
   programs: readonly ProgramPlan[] = [],
 ): Registry {
-  if (programs.length === 0) return registry;
+  const complete = programs.length === 0 ? registry : withProgramRoles(registry, programs);
+  // Only now are all roles known, since a program may be a master too.
+  throwAll(unknownMasterErrors(complete.plugins));
+  return complete;
+}
+
+function withProgramRoles(registry: Registry, programs: readonly ProgramPlan[]): Registry {
   const plugins = registry.plugins.map((plugin) => {
     const { roleOf } = plugin;
     if (!roleOf) return plugin;

@@ -99,34 +99,36 @@ test('a follower that has missed an election is out until it has the new epoch',
   ]);
 });
 
-const makePool = (declaresMaster: boolean) => () =>
-  definePlugin({
-    name: 'pool',
-    summary: 'A master that counts only its first worker',
-    roles: {
-      Boss: {
-        summary: 'Leads',
-        states: ['leading'],
-        standing: { leading: 'leads' },
-        async main(sys) {
-          sys.state('leading');
-          sys.reportMember?.({ role: 'Hand', host: 'w1', id: 'old', isLive: true });
-          sys.reportMember?.({ role: 'Hand', host: 'w1', id: 'new', isLive: true });
-          sys.reportMember?.({ role: 'Hand', host: 'w1', id: 'old', isLive: false });
-          return sys.forever();
+const makePool =
+  (declaresMaster: boolean, master = 'Boss') =>
+  () =>
+    definePlugin({
+      name: 'pool',
+      summary: 'A master that counts only its first worker',
+      roles: {
+        Boss: {
+          summary: 'Leads',
+          states: ['leading'],
+          standing: { leading: 'leads' },
+          async main(sys) {
+            sys.state('leading');
+            sys.reportMember?.({ role: 'Hand', host: 'w1', id: 'old', isLive: true });
+            sys.reportMember?.({ role: 'Hand', host: 'w1', id: 'new', isLive: true });
+            sys.reportMember?.({ role: 'Hand', host: 'w1', id: 'old', isLive: false });
+            return sys.forever();
+          },
+        },
+        Hand: {
+          summary: 'Works',
+          states: ['working'],
+          ...(declaresMaster && { joins: { master } }),
+          main(sys) {
+            sys.state('working');
+            return sys.forever();
+          },
         },
       },
-      Hand: {
-        summary: 'Works',
-        states: ['working'],
-        ...(declaresMaster && { joins: { master: 'Boss' } }),
-        main(sys) {
-          sys.state('working');
-          return sys.forever();
-        },
-      },
-    },
-  });
+    });
 
 test.each([
   [true, 'Hand on w2 is not a live member for the Boss on m1'],
@@ -139,3 +141,10 @@ test.each([
     expect(failure?.actual).toBe(seen);
   },
 );
+
+test('a misspelt master is rejected, with the nearest role', async () => {
+  const scenario = { cluster: withWorkers(['Boss'], 'Hand'), timeline: [WHOLE] };
+  await expect(play(scenario, { plugins: [makePool(true, 'Bos')] })).rejects.toThrow(
+    /its role `Hand` joins `Bos`, which no loaded plugin declares[\s\S]*did you mean `Boss`\?/,
+  );
+});
