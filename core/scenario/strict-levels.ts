@@ -99,6 +99,7 @@ export const STRICT_RULES = {
   'check/some-hosts:in-result': { level: 5, since: '0.1.9' },
   'check/no-operations:not-counted': { level: 5, since: '0.1.9' },
   'check/real-disk:in-step': { level: 5, since: '0.1.9' },
+  'check/unknown-subject': { level: 5, since: '0.1.9' },
   'check/did-not-last:fewer-excuses': { level: 5, since: '0.1.9' },
   'check/false-later:fewer-excuses': { level: 5, since: '0.1.9' },
   'check/not-verified:fewer-excuses': { level: 5, since: '0.1.9' },

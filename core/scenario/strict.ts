@@ -14,6 +14,7 @@ const ALL_RUNS_CODES: readonly string[] = [
   'check/too-soon',
   'check/never-triggered',
   'check/nothing-to-check',
+  'check/unknown-subject',
   'check/fault-never-fired',
   'check/same-restart-times',
 ] satisfies WarningCode[];

@@ -276,6 +276,7 @@ export class TimelineRunner implements StepContext {
     if (this.scenario.awaitsJobs) await this.jobHarm.awaitJobs();
     else if (endsWithTimeline && (!this.scenario.fails || this.knownFailure))
       this.jobHarm.noteRunningJobs();
+    this.notes.addUnknownSubjects();
     this.workloads.noteErrors();
     this.histories.noteUnreadServers();
     this.workloads.noteUncheckedUnknowns();

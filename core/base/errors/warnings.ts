@@ -284,6 +284,10 @@ export const WARNINGS = {
     message: 'it had nothing to check: {why}',
     hint: 'Check the spelling, or add the step that could make it fail.',
   },
+  'check/unknown-subject': {
+    message: 'no {kind} `{name}` existed at any time in this run',
+    hint: 'Check the spelling. If it is meant never to exist, say so under `without`.',
+  },
   'check/missing-dollar': {
     message: '`{written}` has no `$`, so it is treated as literal text',
     hint: 'Write `{meant}` for the value.',

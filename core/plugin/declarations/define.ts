@@ -227,6 +227,14 @@ export function faultLasts(fault: FaultDefinition): boolean {
 
 // --- expectations and invariants -------------------------------------------------------------
 
+/** Something that a check names, and that a typo would turn into something that is always absent. */
+export interface NamedSubject {
+  /** A noun, such as `table`. */
+  readonly kind: Text;
+  readonly name: string;
+  readonly known: readonly string[];
+}
+
 export interface ExpectationDefinition<O extends Options = Options> {
   /** One sentence without a full stop. */
   readonly summary: string;
@@ -263,6 +271,11 @@ export interface ExpectationDefinition<O extends Options = Options> {
    * only the same check can share.
    */
   subjects?(options: BoundValues<O>, world: CheckWorld): readonly CheckSubject[];
+  /**
+   * Returns the name that the check asks about, and all names of that kind that have existed so far. Called when the run
+   * ends. If the name is not among them, the check gets the note `check/unknown-subject`.
+   */
+  namedSubject?(options: BoundValues<O>, world: CheckWorld): NamedSubject | undefined;
   /** Returns the queries to send to hosts. Each query is repeated whenever its answer may have changed. */
   probes?(options: BoundValues<O>, world: CheckWorld): readonly Probe[];
   /**

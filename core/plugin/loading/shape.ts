@@ -143,6 +143,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       probes: 'function',
       furtherProbes: 'function',
       subjects: 'function',
+      namedSubject: 'function',
       tracked: 'bool',
       check: 'function!',
     },

@@ -18,6 +18,7 @@ import type {
   Probe,
   Verdict,
 } from '../../plugin/declarations/define.ts';
+import { unqualifiedName } from '../../plugin/loading/registry.ts';
 import { BUILT_IN_PLUGINS } from '../../plugin/loading/reserved.ts';
 import { bindMatchers, combineVerdicts, describedBy } from '../../plugin/matchers/verdict.ts';
 import { expandOptionPlaceholders } from '../../plugin/values/bound-options.ts';
@@ -119,8 +120,18 @@ export class CheckRun {
         openProbes: [],
         reads,
       });
+      this.declareSubject(leaf);
     }
     this.ask();
+  }
+
+  private declareSubject(leaf: Leaf): void {
+    const { definition, options, world } = this.prepared.get(leaf)!;
+    if (!definition.namedSubject || this.settings.onQuietAnswer) return;
+
+    const written = String(options[unqualifiedName(leaf.expectation)]);
+    const find = () => definition.namedSubject?.(options, world);
+    this.context.notes.namedSubjects.add(leaf, written, find);
   }
 
   get isSelectionCurrent(): boolean {

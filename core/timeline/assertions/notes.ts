@@ -1,8 +1,9 @@
 /** Collects the notes about checks that passed without proving what they seem to say. */
 
-import { type Facts, render } from '../../base/errors/message.ts';
+import { type Facts, render, type Text } from '../../base/errors/message.ts';
 import type { WarningCode } from '../../base/errors/warnings.ts';
 import type { Doubt } from '../../plugin/matchers/world.ts';
+import { didYouMean } from '../../plugin/values/names.ts';
 import { warning } from '../../plugin/values/problem.ts';
 import type { Span } from '../../plugin/values/source.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
@@ -13,9 +14,10 @@ import { codeOfRule, type StrictRule } from '../../scenario/strict-levels.ts';
 import { formatPlainSeconds } from '../../simulator/kernel/time.ts';
 import type { TruthSignal } from '../temporal/signal.ts';
 import { isBrieflyUnknown, unknownTime } from '../temporal/throughout.ts';
+import { NamedSubjects } from './named-subjects.ts';
 
 /** How one note differs from the others of its rule. */
-type NoteOptions = Pick<Doubt, 'isMinor' | 'wording'>;
+type NoteOptions = Pick<Doubt, 'isMinor' | 'wording'> & { readonly hint?: Text | undefined };
 
 /** A plugin's doubt can name any warning, which is then its own rule. */
 type NoteRule = StrictRule | WarningCode;
@@ -38,6 +40,7 @@ interface Recorded {
 }
 
 export class CheckNotes {
+  readonly namedSubjects = new NamedSubjects();
   /** By code and place, so that a loop gives each note once. */
   private readonly found = new Map<string, VacuousCheck>();
   /** The keys of the notes that are withdrawn, because their check proved something at least once (`addIfEmpty`). */
@@ -62,13 +65,13 @@ export class CheckNotes {
     facts: Facts,
     noted: Noted,
     checks: readonly Check[],
-    { isMinor, wording }: NoteOptions = {},
+    { isMinor, wording, hint }: NoteOptions = {},
   ): void {
     const code = codeOfRule(rule);
     if (leaves(checks).some(({ excused }) => excused?.includes(code))) return;
 
     const { title, at } = noted;
-    const problem = wording ? render({ code, at, ...wording }) : warning(code, facts, at);
+    const problem = wording ? render({ code, at, ...wording }) : warning(code, facts, at, hint);
     this.keep({ ...toNote(title, problem, rule), ...(isMinor && { isMinor }) });
   }
 
@@ -84,6 +87,16 @@ export class CheckNotes {
     const [rule, , { at }] = note;
     if (isEmpty) this.add(...note);
     else this.exercisedKeys.add(noteKey({ code: codeOfRule(rule), at }));
+  }
+
+  /** Call it when the run ends. A subject that existed in another round, cell or seed withdraws the note. */
+  addUnknownSubjects(): void {
+    for (const { check, subject } of this.namedSubjects.all()) {
+      const { kind, name, known } = subject;
+      const hint = didYouMean(name, known);
+      const isUnknown = !known.includes(name);
+      this.addIfEmpty(isUnknown, 'check/unknown-subject', { kind, name }, check, [check], { hint });
+    }
   }
 
   /** Notes for how long nobody could tell whether a watched check held. */

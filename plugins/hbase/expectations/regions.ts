@@ -1,7 +1,7 @@
 /** `regions: orders, open: 4`: counts the regions that RegionServers have open. */
 
 import { defineExpectation, t } from '../../../core/plugin/index.ts';
-import { msg, render, withRemark } from '../../../core/plugin/internal.ts';
+import { msg, render, term, withRemark } from '../../../core/plugin/internal.ts';
 import { briefList } from '../../hadoop-common/api.ts';
 import { OpenRegions } from '../measures/open-regions.ts';
 
@@ -20,7 +20,12 @@ export const regions = defineExpectation({
   noCommand:
     "The master keeps listing a dead server's regions until its session expires. The check stops counting them immediately.",
   kinds: () => OpenRegions.kinds,
-  check({ regions: table, open }, world) {
+  namedSubject({ regions: table }, world) {
+    if (table === 'all') return undefined;
+    return { kind: term('table'), name: shortName(table), known: OpenRegions.tablesOfRun(world) };
+  },
+  check({ regions: written, open }, world) {
+    const table = shortName(written);
     const state = OpenRegions.of(world);
     const paused = ['HRegionServer', 'HMaster']
       .flatMap((role) => world.processes(role))
@@ -40,3 +45,8 @@ export const regions = defineExpectation({
     return render({ holds: 'unknown' as const, saw });
   },
 });
+
+/** HBase omits the default namespace from a table's name. */
+function shortName(table: string): string {
+  return table.replace(/^default:/, '');
+}

@@ -76,6 +76,14 @@ export class OpenRegions {
     return state;
   }
 
+  /** Every table that has existed so far, for a check that reads `kinds`. */
+  static tablesOfRun(world: CheckWorld): string[] {
+    const events = ['hbase/region-opened', 'hbase/table-state'].flatMap((kind) =>
+      world.eventsOfRun(kind),
+    );
+    return [...new Set(events.map(({ data }) => String(data.table)))];
+  }
+
   /** The enabled tables that have an open region. */
   get openTables(): string[] {
     const open = [...this.regions.values()].filter(

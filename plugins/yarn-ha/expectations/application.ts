@@ -8,7 +8,7 @@ import {
   type TraceEvent,
   t,
 } from '../../../core/plugin/index.ts';
-import { msg, render } from '../../../core/plugin/internal.ts';
+import { msg, render, term } from '../../../core/plugin/internal.ts';
 import { APPLICATION_STATES, FINAL_STATUSES, usualStatus } from '../records/application.ts';
 import { applicationIdText, parseAttemptId } from '../records/ids.ts';
 
@@ -49,6 +49,10 @@ export const application = defineExpectation({
     is || status || attempts
       ? undefined
       : msg`[needs-is-or-status] it needs \`is\`, \`status\` or \`attempts\``,
+  namedSubject({ application: name }, world) {
+    const names = world.eventsOfRun(CHANGED).flatMap(({ data }) => [data.name, data.application]);
+    return { kind: term('application'), name, known: [...new Set(names.map(String))] };
+  },
   check({ application: wanted, is, status, attempts }, world) {
     const manager = servingManager(world);
     if (!manager) {

@@ -549,6 +549,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '{bug}',
     '请避开这个缺陷，或在 `software` 中选择已修复它的版本，或在集群中用 `without` 接受这条提示。',
   ],
+  'check/unknown-subject': [
+    '本次运行中从未存在过{kind} `{name}`',
+    '请检查拼写。如果它本来就不应存在，请在 `without` 中说明。',
+  ],
   'check/nothing-to-check': ['它没有可检查的对象：{why}', '请检查拼写，或加上可能使它失败的步骤。'],
   'check/missing-dollar': ['`{written}` 没有 `$`，所以只是文本', '要取值请写 `{meant}`。'],
   'check/single-braces': [

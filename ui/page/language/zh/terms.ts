@@ -107,6 +107,8 @@ export const TERMS: ReadonlyMap<string, string> = new Map(
     file: '文件',
     directory: '目录',
     cells: '单元格',
+    table: '表',
+    application: '应用',
     skipped: '已跳过',
     passed: '通过',
     failed: '失败',

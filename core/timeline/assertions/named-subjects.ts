@@ -1,0 +1,31 @@
+/**
+ * Remembers the checks that name a subject, such as a table. Whether it ever existed is known only when the run ends,
+ * since a check may rightly come before the step that creates it.
+ */
+
+import { getOrCreate } from '../../base/util/maps.ts';
+import type { NamedSubject } from '../../plugin/declarations/define.ts';
+import { isPluginSpan } from '../../scenario/plugin-span.ts';
+import type { Leaf } from '../../scenario/step-parts.ts';
+
+type FindSubject = () => NamedSubject | undefined;
+
+export class NamedSubjects {
+  /** A check in a loop can have another subject in each round. */
+  private readonly finders = new Map<Leaf, Map<string, FindSubject>>();
+
+  /** @param written the subject, with its placeholders filled in */
+  add(check: Leaf, written: string, find: FindSubject): void {
+    if (isPluginSpan(check.at)) return;
+    getOrCreate(this.finders, check, () => new Map()).set(written, find);
+  }
+
+  *all(): Iterable<{ readonly check: Leaf; readonly subject: NamedSubject }> {
+    for (const [check, finders] of this.finders) {
+      for (const find of finders.values()) {
+        const subject = find();
+        if (subject) yield { check, subject };
+      }
+    }
+  }
+}
