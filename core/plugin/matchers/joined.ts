@@ -29,6 +29,29 @@ export function missingMaster({ program }: ProcessView, world: CheckWorld): stri
   return leadersOf(joins.master, world).length === 0 ? joins.master : undefined;
 }
 
+/**
+ * Returns the master that has replaced this one, if it still calls itself the leader. It was replaced if it cannot act
+ * while another of its group can, or if members join by rank and the other has a higher one.
+ */
+export function successorOf(process: ProcessView, world: CheckWorld): ProcessView | undefined {
+  const { program, host, rank, state = '' } = process;
+  const { standing = {}, joins } = world.roles.get(program) ?? {};
+  if (standing[state] !== 'leads' || !isMasterRole(program, world)) return undefined;
+
+  const group = world.groupsOf(program).find(({ hosts }) => hosts.includes(host));
+  const outranks = (other: ProcessView) => joins?.by === 'rank' && rank !== 0 && other.rank > rank;
+  return leadersOf(program, world).find(
+    (other) =>
+      other.host !== host &&
+      group?.hosts.includes(other.host) &&
+      (outranks(other) || !world.leads(process)),
+  );
+}
+
+export function isMasterRole(role: string, world: CheckWorld): boolean {
+  return [...world.roles.values()].some(({ joins }) => joins?.master === role);
+}
+
 /** A deposed leader keeps its state for a while, and its list is out of date. */
 function leadersOf(role: string, world: CheckWorld): readonly ProcessView[] {
   const { standing = {} } = world.roles.get(role) ?? {};

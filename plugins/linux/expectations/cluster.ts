@@ -22,6 +22,7 @@ import {
   withEvidence,
   withRemark,
 } from '../../../core/plugin/internal.ts';
+import { isMasterRole, successorOf } from '../joined.ts';
 import { describeLeaders, lagOf, lossesOf, mayBeLockedOut, planOf } from '../leaders.ts';
 import { defectOf } from '../readiness.ts';
 import { checkRedundant } from '../redundant.ts';
@@ -216,7 +217,7 @@ function defectOn(plan: HostPlan, role: string, world: CheckWorld): string | und
 /** Finds roles with more than one leader, which happens while a deposed leader has not yet stepped down. */
 function duplicateLeaders(world: CheckWorld): Defect[] {
   return [...world.roles].flatMap(([role, { standing = {}, electorate }]) => {
-    if (!electorate) return [];
+    if (!electorate) return deposedMasters(role, world);
     const leaders = processesOf(world, role).filter(
       ({ state = '' }) => standing[state] === 'leads',
     );
@@ -232,6 +233,18 @@ function duplicateLeaders(world: CheckWorld): Defect[] {
       const hosts = [leaders[first]!.host, host];
       return { violation: { kind: 'two-leaders', role, hosts }, changed };
     });
+  });
+}
+
+/** Without an electorate, two masters may belong to separate clusters. So only one that has been replaced counts. */
+function deposedMasters(role: string, world: CheckWorld): Defect[] {
+  if (!isMasterRole(role, world)) return [];
+
+  return processesOf(world, role).flatMap((master) => {
+    const successor = successorOf(master, world);
+    if (!successor) return [];
+    const hosts = [master.host, successor.host].toSorted();
+    return { violation: { kind: 'two-leaders', role, hosts }, changed: successor.changed };
   });
 }
 

@@ -19,7 +19,7 @@ import {
   some,
   withEvidence,
 } from '../../../core/plugin/internal.ts';
-import { missingMaster } from '../joined.ts';
+import { missingMaster, successorOf } from '../joined.ts';
 import { deposedDoubt, planOf } from '../leaders.ts';
 import { defectOf } from '../readiness.ts';
 import {
@@ -131,7 +131,7 @@ function checkRole(
   const stateOf = (view: ProcessView) => {
     const state = view.state ?? 'starting';
     if (ready === undefined || state === world.roles.get(view.program)?.unknownState) return state;
-    const defect = defectOf(view, world);
+    const defect = defectOf(view, world) ?? (successorOf(view, world) && 'deposed');
     const master = defect === undefined && test(state) !== false && missingMaster(view, world);
     if (!master)
       return ready === (defect === undefined) ? state : `${state} (${defect ?? 'ready'})`;

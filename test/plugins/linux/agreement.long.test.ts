@@ -53,3 +53,38 @@ test('a DataNode serves before a heartbeat has told it which NameNode is active'
   ];
   (await play({ cluster, timeline })).expectPassed();
 });
+
+test('a cluster is not whole, nor is the deposed one ready, while two NameNodes are active', async () => {
+  const cluster = {
+    hosts: {
+      'n[1:2]': { roles: ['NameNode', 'DFSZKFailoverController'] },
+      w1: { roles: ['QuorumPeerMain', 'JournalNode', 'DataNode'] },
+      c1: {},
+    },
+    conf: { 'hdfs-site.xml': { 'dfs.ha.fencing.methods': 'shell(true)' } },
+  };
+  const timeline = [
+    { let: { old: 'active NameNode' } },
+    { fault: 'partition', between: ['old', 'rest'] },
+    { expect: { role: 'NameNode', host: ['n1', 'n2'], is: 'active' }, within: '2m' },
+    { wait: '5s' },
+    { expect: { role: 'NameNode', host: 'old', is: 'active', ready: false } },
+    { expect: { cluster: 'whole' } },
+  ];
+  const { failure } = await play({ cluster, timeline });
+  expect(failure?.actual).toBe('NameNode leads on n1 and on n2');
+});
+
+test('a ZooKeeper leader that wakes up in an old epoch is not ready', async () => {
+  const role = 'QuorumPeerMain';
+  const timeline = [
+    { let: { old: `leader ${role}` } },
+    { fault: 'pause', process: role, host: 'old' },
+    { expect: { count: `leader ${role}`, except: 'old', is: 1 }, within: '30s' },
+    {
+      never: { role, host: 'old', is: 'leader', ready: true },
+      steps: [{ heal: 'all' }, { wait: '5s' }],
+    },
+  ];
+  (await play({ cluster: 'quorate/zookeeper', timeline })).expectPassed();
+});
