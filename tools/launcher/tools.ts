@@ -66,6 +66,15 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: 'SEED COUNT [FIRST]',
     command: [...STRIP_TYPES, '--max-semi-space-size=64', 'tools/combinations/health/main.ts'],
   },
+  'combinations:agreement': {
+    about: 'hold the built-in checks against the commands of an operator',
+    usage: 'SEED COUNT [FIRST]',
+    command: [
+      ...STRIP_TYPES,
+      '--max-semi-space-size=64',
+      'tools/combinations/health/agreement/main.ts',
+    ],
+  },
   blind: {
     about: 'measure how soon `explore` finds known bugs',
     usage: 'SYSTEM [ERROR…] [--runs N] [--seed N] [--together] [--unguided [--with TEXT]]',
