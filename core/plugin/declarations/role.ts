@@ -163,6 +163,11 @@ export interface Membership {
    * hosts.
    */
   readonly hostOf?: Readonly<Record<string, (event: TraceEvent) => string>>;
+  /**
+   * The event kinds by which each master reports its own list of members. Only a leader's list counts, so a standby's
+   * last such event is handled when it takes over.
+   */
+  readonly ofLeader?: readonly string[];
   /** True if restarting the daemon recommissions it. `heal` then starts it even though it is decommissioned. */
   readonly returnsByStart?: boolean;
 }

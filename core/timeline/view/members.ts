@@ -24,6 +24,9 @@ import type { ObservedCluster } from './observed-cluster.ts';
 import type { TrackedPart } from './reads.ts';
 import { findGroups } from './role-groups.ts';
 
+type Listener = (event: TraceEvent) => void;
+type Subscribe = (kind: string, listener: Listener) => void;
+
 export class Members {
   /**
    * Host -> role that a command has started there -> its pid, or `ready`. Until it is ready, the cluster may still
@@ -48,7 +51,7 @@ export class Members {
   ) {
     this.parts = { daemons: view.tracker.part('daemons'), groups: view.tracker.part('groups') };
     this.plannedRoles = new Set(cluster.hosts.flatMap((host) => host.roles));
-    const on = (kind: string, listener: (event: TraceEvent) => void) =>
+    const on: Subscribe = (kind, listener) =>
       timeline.on(kind, (record) => listener(view.event(record)));
     on(EVENT_KIND.started, (event) => this.started(event));
     on(EVENT_KIND.state, (event) => this.changedState(event));
@@ -57,12 +60,32 @@ export class Members {
     for (const [role, { membership }] of roles) {
       for (const [kind, isMember] of Object.entries(membership?.on ?? {})) {
         const hostOf = membership?.hostOf?.[kind];
-        on(kind, (event) => {
+        const handle = (event: TraceEvent) => {
           const hosts = hostOf ? allNamed(cluster.hosts, hostOf(event)) : cluster.hosts;
           for (const host of hosts) this.update(role, host, isMember(event, host));
-        });
+        };
+
+        if (membership?.ofLeader?.includes(kind)) this.followLeader(on, kind, handle);
+        else on(kind, handle);
       }
     }
+  }
+
+  /** Handles a leader's events of this kind at once, and any master's last one whenever it begins to lead. */
+  private followLeader(on: Subscribe, kind: string, handle: Listener): void {
+    const lastByHost = new Map<string, TraceEvent>();
+    const isLeading = (role: string, state: unknown) =>
+      this.roles.get(role)?.standing?.[String(state)] === 'leads';
+
+    on(kind, (event) => {
+      lastByHost.set(event.host, event);
+      const [master] = this.view.running(event.process, event.host);
+      if (isLeading(event.process, master?.state)) handle(event);
+    });
+    on(EVENT_KIND.state, ({ host, pid, process, data }) => {
+      const last = lastByHost.get(host);
+      if (last?.pid === pid && isLeading(process, data.state)) handle(last);
+    });
   }
 
   /** The roles that should run on a host now, a repeated one several times. */

@@ -3,6 +3,7 @@
 import { isNamed, type Membership } from '../../../core/plugin/internal.ts';
 
 export const membership: Membership = {
+  ofLeader: ['hdfs-ha/exclusions-read'],
   on: {
     'hdfs-ha/decommissioned': ({ data }, host) =>
       isNamed(host, String(data.node)) ? false : undefined,

@@ -88,3 +88,29 @@ test('a ZooKeeper leader that wakes up in an old epoch is not ready', async () =
   ];
   (await play({ cluster: 'quorate/zookeeper', timeline })).expectPassed();
 });
+
+test.each(['m1', 'm2'])(
+  'a DataNode that only %s excludes is decommissioned just while that NameNode is active',
+  async (excluder) => {
+    const hdfsSite = {
+      'dfs.hosts.exclude': '/root/exclude',
+      'dfs.namenode.heartbeat.recheck-interval': 1_000,
+    };
+    const conf = { 'hdfs-site.xml': hdfsSite, '/root/exclude': '' };
+    const cluster = { extends: 'quorate/hdfs-ha', conf };
+    const [own, other] = excluder === 'm1' ? ['nn1', 'nn2'] : ['nn2', 'nn1'];
+    const timeline = [
+      { host: 'c1', run: `hdfs haadmin -failover ${other} ${own}` },
+      { host: excluder, run: 'echo m4 > /root/exclude' },
+      { fault: 'kill', process: 'DataNode', host: 'm4' },
+      { expect: { datanode: 'm4', is: 'dead' }, within: '1m' },
+      { wait: '5s' },
+      { host: 'c1', run: 'hdfs dfsadmin -refreshNodes' },
+      { expect: [{ datanode: 'm4', is: 'decommissioned' }, { cluster: 'whole' }], within: '1m' },
+      { host: 'c1', run: `hdfs haadmin -failover ${own} ${other}` },
+      { wait: '10s' },
+      { expect: [{ datanode: 'm4', is: 'in-service' }, { not: { cluster: 'whole' } }] },
+    ];
+    (await play({ cluster, timeline })).expectPassed();
+  },
+);
