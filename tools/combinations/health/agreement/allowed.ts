@@ -152,6 +152,11 @@ const STRICTER_CHECK: readonly AllowedDifference[] = [
         (isPartitioned && saysOf(cause, 'no-leader', 'ResourceManager'))),
   },
   {
+    name: 'open write-ahead log',
+    why: 'A RegionServer that is cut off from the NameNode can append to its log, until it needs a new block.',
+    applies: (cause, { isPartitioned }) => isPartitioned && says(cause, 'hbase-region-unserved'),
+  },
+  {
     name: 'another table',
     why: '`serving` needs every table, and the command writes to one.',
     applies: (cause) => saysOf(cause, 'hbase-region-unserved', 'hbase:namespace'),
