@@ -19,6 +19,7 @@ import { CheckRun } from '../../../../core/timeline/assertions/check-run.ts';
 import { SignalRecording } from '../../../../core/timeline/assertions/signal-recording.ts';
 import type { TimelineRunner } from '../../../../core/timeline/timeline-runner.ts';
 import { interceptRejections } from '../../../../core/workers/fence.ts';
+import { setHostsOfThread } from '../../../../core/workers/process-globals.ts';
 import { loadProject } from '../../../../features/import/load-project.ts';
 import type { YamlMap } from '../../draw/model.ts';
 import { CHECKS, COMMANDS } from './draw.ts';
@@ -69,16 +70,19 @@ export async function record(content: YamlMap, tamper?: Tamper): Promise<Recorde
       tamper?.(runner);
       recorder = new Recorder(runner);
     },
-  });
+  }).finally(() => setHostsOfThread(undefined));
 
   const { failure } = result;
   return { rounds: recorder.rounds, failure: failure && `${failure.by}: ${failure.message}` };
 }
 
 async function makeHosts(spec: RunSpecification) {
-  // A process that is killed rejects its open promises.
+  const hosts = await createInlineExecutor(spec, IMPORT_SOURCE, undefined);
+
+  // An unhandled rejection belongs to a simulated process, and must not end the tool.
+  setHostsOfThread(hosts);
   interceptRejections();
-  return createInlineExecutor(spec, IMPORT_SOURCE, undefined);
+  return hosts;
 }
 
 async function load(content: YamlMap): Promise<ScenarioModel> {
