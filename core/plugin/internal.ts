@@ -101,7 +101,7 @@ export {
   reportMissingRemotely,
   reportUnseen,
 } from './launches.ts';
-export { whyNotJoined } from './matchers/joined.ts';
+export { isMasterRole, missingMaster, successorOf, whyNotJoined } from './matchers/joined.ts';
 export { matcherToMessage, testMatcher } from './matchers/match.ts';
 export { matchedLines } from './matchers/matched-lines.ts';
 export { type Measurement, measureToMessage } from './matchers/measurement.ts';

@@ -14,15 +14,16 @@ import {
 import {
   concat,
   groupBy,
+  isMasterRole,
   joinTexts,
   memoize,
   msg,
   render,
+  successorOf,
   type Text,
   withEvidence,
   withRemark,
 } from '../../../core/plugin/internal.ts';
-import { isMasterRole, successorOf } from '../joined.ts';
 import { describeLeaders, lagOf, lossesOf, mayBeLockedOut, planOf } from '../leaders.ts';
 import { defectOf } from '../readiness.ts';
 import { checkRedundant } from '../redundant.ts';

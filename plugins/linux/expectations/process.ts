@@ -14,12 +14,13 @@ import {
 import {
   every,
   joinTexts,
+  missingMaster,
   msg,
   render,
   some,
+  successorOf,
   withEvidence,
 } from '../../../core/plugin/internal.ts';
-import { missingMaster, successorOf } from '../joined.ts';
 import { deposedDoubt, planOf } from '../leaders.ts';
 import { defectOf } from '../readiness.ts';
 import {
