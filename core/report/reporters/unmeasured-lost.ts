@@ -11,6 +11,9 @@ import type { Reporter, ScenarioReport } from '../reporter.ts';
 
 const UNMEASURED = Object.freeze({ value: null, unit: 'count', text: 'not measured' });
 
+/** A reporter may recognize a report that it has seen before. */
+const adaptedReports = new WeakMap<ScenarioReport, ScenarioReport>();
+
 export function withUnmeasuredLost(reporter: Reporter): Reporter {
   const adapted: Reporter = {
     onScenarioRepeat: (report) => reporter.onScenarioRepeat?.(adaptReport(report)),
@@ -30,7 +33,12 @@ export function withUnmeasuredLost(reporter: Reporter): Reporter {
 
 function adaptReport(report: ScenarioReport): ScenarioReport {
   if (report.workloads.every(({ measures }) => measures.lost)) return report;
-  return { ...report, workloads: report.workloads.map(adaptWorkload) };
+  const adapted = adaptedReports.get(report) ?? {
+    ...report,
+    workloads: report.workloads.map(adaptWorkload),
+  };
+  adaptedReports.set(report, adapted);
+  return adapted;
 }
 
 function adaptWorkload(workload: WorkloadResult): WorkloadResult {

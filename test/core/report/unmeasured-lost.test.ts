@@ -41,6 +41,7 @@ async function writtenBy(expression: string): Promise<unknown[]> {
 test.each([
   ['measures.lost.text', 'not measured'],
   ['measures.lost.value', null],
+  ['(this.first ??= measures) === measures', true],
   ['1 + (measures.lost ? measures.lost.value : 0)', 1],
   ['Object.keys(measures).includes("lost")', false],
 ])('%s is %s', async (expression, value) => {

@@ -11,7 +11,7 @@ const CREDENTIAL =
 /** Words that contain a part of `CREDENTIAL` by chance, and phrases that are about no single credential. */
 const LOOKALIKES = [
   /\bauthor(s|ed|ship|ity|ities|itative)?\b/,
-  /\b(ac)?credit\w*\b(?! card)/,
+  /\b(ac)?credit(?! ?card)\w*\b/,
   /\b(by|com|encom|over|sur|tres|under)pass(es|ed)?\b/,
   /\bpass(ages?|ed|engers?|iv\w+|ing|through)\b/,
   /^pass (?!word|phrase|code|key|hash|check)/,

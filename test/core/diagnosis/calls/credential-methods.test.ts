@@ -23,7 +23,7 @@ const WITH_CREDENTIAL = `
   validateTicket renewTicket getServiceTicket addDigest digest verifySignature setCookie checkNonce
   setSalt authorLogin setAuthorPassword bypassAuth getKeyWithToken
   setAWSKey setJwtKey setStripeKey setClusterKey enterKey submitKey connectByKey getUserByKey getUserByTicket
-  consumeTicket chargeCreditCard countPasswordMatches passCheck getPasswordDigest setPassValue getSignatureOwner
+  consumeTicket chargeCreditCard chargeCreditcard countPasswordMatches passCheck getPasswordDigest setPassValue getSignatureOwner
   listTokenScopes countPasswordBreaches stripeKey totpKey ssoTicket setprivkey setstripekey kmsKey
 `;
 
