@@ -164,7 +164,9 @@ export function unknownMasterErrors(plugins: readonly PluginDefinition[]): Quora
   const known = plugins.flatMap(({ roles = {} }) => Object.keys(roles));
 
   return plugins.flatMap(({ name: plugin, roles = {} }) =>
-    Object.entries(roles).flatMap(([role, { joins }]) => {
+    Object.entries(roles).flatMap(([role, definition]) => {
+      // A role that is a class instance may have an unrelated method of that name.
+      const joins = Object.hasOwn(definition, 'joins') ? definition.joins : undefined;
       if (!joins || known.includes(joins.master)) return [];
       const master = String(joins.master);
       const hint = didYouMean(master, known);

@@ -16,17 +16,25 @@ export function whyNotJoined(process: ProcessView, world: CheckWorld): string | 
   const countsIt = (master: ProcessView) =>
     world.countsAsLive?.(master, process.program, process.host);
   const [unaware] =
-    mastersByGroup(process, joins.master, leaders).find(
+    mastersByGroup(process, joins.master, leaders, world).find(
       (masters) => masters.length > 0 && !masters.some(countsIt),
     ) ?? [];
   return unaware && `not a live member for the ${unaware.program} on ${unaware.host}`;
 }
 
-/** Returns the role of the master that must count the process, if none leads. Nobody can then tell whether it has joined. */
-export function missingMaster({ program }: ProcessView, world: CheckWorld): string | undefined {
+/** Returns the role of the master that must count the process, if none leads and no standby counts it. */
+export function missingMaster(
+  { program, host }: ProcessView,
+  world: CheckWorld,
+): string | undefined {
   const joins = world.roles.get(program)?.joins;
   if (!joins || joins.by === 'rank') return undefined;
-  return leadersOf(joins.master, world).length === 0 ? joins.master : undefined;
+  if (leadersOf(joins.master, world).length > 0) return undefined;
+
+  const standbys = world.processes(joins.master);
+  return standbys.some((one) => world.countsAsLive?.(one, program, host))
+    ? undefined
+    : joins.master;
 }
 
 /**
@@ -59,17 +67,24 @@ function leadersOf(role: string, world: CheckWorld): readonly ProcessView[] {
   return claimants.length > 1 ? claimants.filter((one) => world.leads(one)) : claimants;
 }
 
-/** A worker must join each group that it has published, such as a nameservice. Without a group, any leader will do. */
+/**
+ * A worker must join each group that it has published, such as a nameservice, and each whose leader has once counted
+ * it. Without a group, any leader will do.
+ */
 function mastersByGroup(
-  { published }: ProcessView,
+  { published, program, host }: ProcessView,
   role: string,
   leaders: readonly ProcessView[],
+  world: CheckWorld,
 ): (readonly ProcessView[])[] {
   const groups = (published.leaders ?? []).flatMap((wanted) =>
     wanted.role === role && wanted.group !== undefined ? wanted.group : [],
   );
   if (groups.length === 0) return [leaders];
-  return groups.map((group) => leaders.filter((leader) => leader.published.group === group));
+
+  const former = leaders.filter((leader) => world.hasCounted?.(leader, program, host));
+  const required = new Set([...groups, ...former.map((leader) => leader.published.group)]);
+  return [...required].map((group) => leaders.filter((leader) => leader.published.group === group));
 }
 
 /** A voter that missed an election goes on calling itself a follower, until its old connection times out. */

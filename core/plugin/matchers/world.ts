@@ -80,6 +80,8 @@ export interface CheckWorld extends Trace {
   leads(process: ProcessView): boolean;
   /** Whether this master process has reported a live member of the role on that host, with `sys.reportMember`. */
   countsAsLive?(master: ProcessView, role: string, host: string): boolean;
+  /** Like `countsAsLive`, but also true if that process no longer counts it. */
+  hasCounted?(master: ProcessView, role: string, host: string): boolean;
   /** Returns the host's clock error. */
   clockOf(host: string): { readonly offsetMs: number; readonly ratePpm: number };
   /**

@@ -36,9 +36,17 @@ export class LiveMembers {
   }
 
   has(master: { host: string; pid: number }, role: string, host: string): boolean {
-    const masterKey = keyOf(master.host, master.pid);
+    return (this.listOf(master)?.countsByPlace.get(keyOf(host, role)) ?? 0) > 0;
+  }
+
+  hasHad(master: { host: string; pid: number }, role: string, host: string): boolean {
+    return this.listOf(master)?.countsByPlace.has(keyOf(host, role)) ?? false;
+  }
+
+  private listOf({ host, pid }: { host: string; pid: number }): MemberList | undefined {
+    const masterKey = keyOf(host, pid);
     this.part.read(masterKey);
-    return (this.lists.get(masterKey)?.countsByPlace.get(keyOf(host, role)) ?? 0) > 0;
+    return this.lists.get(masterKey);
   }
 
   private onReport({ lane, pid, data }: TraceRecord): void {

@@ -24,6 +24,9 @@ import type { ObservedCluster } from './observed-cluster.ts';
 import type { TrackedPart } from './reads.ts';
 import { findGroups } from './role-groups.ts';
 
+/** A master refuses a daemon that it still excludes as soon as that reports, and the daemon exits. */
+const REFUSAL_US = 10_000_000;
+
 type Listener = (event: TraceEvent) => void;
 type Subscribe = (kind: string, listener: Listener) => void;
 
@@ -35,6 +38,10 @@ export class Members {
   private readonly joined = new Map<string, Map<string, number | 'ready'>>();
   /** The decommissioned daemons, as `m1 DataNode`. */
   private readonly left = new Set<string>();
+  /** By daemon, as in `left`: the groups of masters that have decommissioned it. */
+  private readonly dismissals = new Map<string, Set<string | undefined>>();
+  /** The decommissioned daemons that run again, and that no master has accepted or refused in time. */
+  private readonly returning = new Set<string>();
   private readonly plannedRoles: ReadonlySet<string>;
   /** By role. Measures need them after each change of a daemon, but they rarely change. */
   private readonly groups = new Map<string, readonly RoleGroup[]>();
@@ -55,6 +62,7 @@ export class Members {
       timeline.on(kind, (record) => listener(view.event(record)));
     on(EVENT_KIND.started, (event) => this.started(event));
     on(EVENT_KIND.state, (event) => this.changedState(event));
+    on(EVENT_KIND.state, (event) => this.awaitReturn(event, timeline));
     on(EVENT_KIND.exited, (event) => this.exited(event));
     timeline.on(PUBLISHED_KIND, ({ data }) => this.forgetGroups(String(data.role)));
     for (const [role, { membership }] of roles) {
@@ -62,7 +70,11 @@ export class Members {
         const hostOf = membership?.hostOf?.[kind];
         const handle = (event: TraceEvent) => {
           const hosts = hostOf ? allNamed(cluster.hosts, hostOf(event)) : cluster.hosts;
-          for (const host of hosts) this.update(role, host, isMember(event, host));
+          for (const host of hosts) {
+            const verdict = isMember(event, host);
+            if (verdict !== undefined)
+              this.update(role, host, this.isKept(role, host, event, verdict));
+          }
         };
 
         if (membership?.ofLeader?.includes(kind)) this.followLeader(on, kind, handle);
@@ -91,7 +103,10 @@ export class Members {
   /** The roles that should run on a host now, a repeated one several times. */
   daemonsOn(host: HostPlan): readonly string[] {
     const all = this.installedOn(host);
-    return this.left.size === 0 ? all : all.filter((role) => !this.hasLeft(host, role));
+    if (this.left.size === 0) return all;
+    return all.filter(
+      (role) => !this.hasLeft(host, role) || this.returning.has(`${host.name} ${role}`),
+    );
   }
 
   /** Like {@link daemonsOn}, but with the decommissioned ones. */
@@ -161,16 +176,56 @@ export class Members {
     this.forgetGroups(role);
   }
 
+  /** A decommissioned daemon that is started again, and neither joins nor exits, is a member that fails to join. */
+  private awaitReturn({ host, pid, process: role }: TraceEvent, timeline: TimelineHost): void {
+    const key = `${host} ${role}`;
+    if (!this.left.has(key) || !this.roles.get(role)?.membership?.returnsByStart) return;
+
+    timeline.lane.at(timeline.now + REFUSAL_US, () => {
+      const isRunning = this.view.running(role, host).some((process) => process.pid === pid);
+      if (!isRunning || !this.left.has(key)) return;
+      this.returning.add(key);
+      this.parts.daemons.changed();
+      timeline.changed();
+    });
+  }
+
   private exited({ host, pid, data }: TraceEvent): void {
     const joined = this.joined.get(host);
     const role = String(data.program);
+    if (this.returning.delete(`${host} ${role}`)) this.parts.daemons.changed();
     if (joined?.get(role) !== pid) return;
     joined.delete(role);
     this.parts.daemons.changed();
   }
 
-  private update(role: string, host: HostPlan, isMember: boolean | undefined): void {
-    if (isMember === undefined || isMember === !this.hasLeft(host, role)) return;
+  /**
+   * Applies one master's verdict, and returns whether the daemon still belongs to the cluster. With several groups of
+   * masters, such as nameservices, it does until all that have counted it have decommissioned it.
+   */
+  private isKept(role: string, { name }: HostPlan, event: TraceEvent, isMember: boolean): boolean {
+    const masterRole = this.roles.get(role)?.joins?.master;
+    const groups = event.process === masterRole ? this.groupsOf(masterRole) : [];
+    if (groups.length < 2) return isMember;
+
+    const dismissals = getOrCreate(this.dismissals, `${name} ${role}`, () => new Set());
+    const group = groups.find(({ hosts }) => hosts.includes(event.host))?.name;
+    if (isMember) dismissals.delete(group);
+    else dismissals.add(group);
+
+    const hasCounted = (host: string) =>
+      this.view
+        .running(masterRole!, host)
+        .some((master) => this.view.liveMembers.hasHad(master, role, name));
+    return (
+      dismissals.size === 0 ||
+      groups.some(({ name: other, hosts }) => !dismissals.has(other) && hosts.some(hasCounted))
+    );
+  }
+
+  private update(role: string, host: HostPlan, isMember: boolean): void {
+    if (isMember === !this.hasLeft(host, role)) return;
+    this.returning.delete(`${host.name} ${role}`);
     this.parts.daemons.changed();
     this.forgetGroups(role);
     if (isMember) {

@@ -219,6 +219,10 @@ export class StepView implements CheckWorld, SelectorContext {
     return this.sources.view.liveMembers.has(master, role, host);
   }
 
+  hasCounted(master: ProcessView, role: string, host: string): boolean {
+    return this.sources.view.liveMembers.hasHad(master, role, host);
+  }
+
   groupsOf(role: string): readonly RoleGroup[] {
     return this.sources.members.groupsOf(role);
   }

@@ -67,7 +67,7 @@ export const role = defineExpectation({
     is: t.matcher(undefined, { about: 'the expected state' }),
     ready: t.bool({
       about:
-        'whether it has also joined the cluster, as `cluster: whole` requires. For a worker, this is unknown while its master has no leader',
+        'whether it has also joined the cluster, as `cluster: whole` requires. For a worker, this is unknown while no master leads and no standby counts it',
       optional: true,
     }),
   },

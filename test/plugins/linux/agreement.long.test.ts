@@ -19,6 +19,80 @@ test.each([true, false])(
   },
 );
 
+test('a DataNode stays ready during a failover, since the standby counts it', async () => {
+  const timeline = [
+    { fault: 'kill', process: 'active NameNode' },
+    { expect: { role: 'DataNode', host: 'm3', is: 'serving', ready: true }, for: '20s' },
+  ];
+  (await play({ cluster: 'quorate/hdfs-ha', timeline })).expectPassed();
+});
+
+test('a decommissioned NodeManager that is started again counts unless it is refused', async () => {
+  const cluster = {
+    hosts: { rm: { roles: ['ResourceManager'] }, 'w[1:2]': { roles: ['NodeManager'] } },
+    conf: { 'yarn-site.xml': { 'yarn.resourcemanager.nodes.exclude-path': '/out' }, '/out': '' },
+  };
+  const wrongPort = { 'yarn.resourcemanager.resource-tracker.address': 'rm:9999' };
+  const timeline = [
+    { host: 'rm', run: 'echo w1 > /out; yarn rmadmin -refreshNodes' },
+    { wait: '20s' },
+    { heal: 'daemons' },
+    { expect: { cluster: 'whole' }, within: '1m' },
+    { wait: '40s' },
+    { configure: 'yarn-site.xml', host: 'w1', set: wrongPort },
+    { host: 'w1', run: 'yarn --daemon start nodemanager' },
+    { expect: { not: { cluster: 'whole' } }, within: '20s', for: '1m' },
+  ];
+  (await play({ cluster, timeline }, { strictLevel: 4 })).expectPassed();
+});
+
+test.each([
+  [
+    'is decommissioned from one',
+    [
+      { host: 'n1', run: 'echo w2 > /out; hdfs dfsadmin -fs hdfs://n1:8020 -refreshNodes' },
+      { wait: '40s' },
+      { fault: 'kill', process: 'DataNode', host: 'w2' },
+    ],
+  ],
+  [
+    'no longer reports to one',
+    [
+      { configure: 'hdfs-site.xml', host: 'w2', set: { 'dfs.internal.nameservices': 'a' } },
+      { fault: 'restart', process: 'DataNode', host: 'w2' },
+    ],
+  ],
+])('a DataNode that %s of two nameservices is missing from the other', async (_, steps) => {
+  const site = {
+    'dfs.nameservices': 'a,b',
+    'dfs.namenode.rpc-address.a': 'n1:8020',
+    'dfs.namenode.rpc-address.b': 'n2:8020',
+    'dfs.hosts.exclude': '/out',
+    'dfs.namenode.heartbeat.recheck-interval': 1_000,
+  };
+  const cluster = {
+    hosts: { 'n[1:2]': { roles: ['NameNode'] }, 'w[1:2]': { roles: ['DataNode'] } },
+    conf: {
+      'hdfs-site.xml': site,
+      'core-site.xml': { 'fs.defaultFS': 'hdfs://n1:8020' },
+      '/out': '',
+    },
+  };
+  const report = 'hdfs dfsadmin -fs hdfs://n2:8020 -report';
+  const timeline = [
+    ...steps,
+    {
+      host: 'n2',
+      run: report,
+      expect: { contains: 'Dead datanodes (1)' },
+      within: '2m',
+      every: '10s',
+    },
+    { expect: { not: { cluster: 'whole' } } },
+  ];
+  (await play({ cluster, timeline })).expectPassed();
+});
+
 test('a host that is cut off from the other servers still serves, if its clients need no other', async () => {
   const cluster = {
     hosts: { ...HDFS.hosts, m1: { roles: ['QuorumPeerMain', 'NameNode', 'DataNode'] } },
