@@ -114,11 +114,12 @@ export interface StepOutcome {
 
 /** What a `run` hands over to the watch. */
 export interface RepeatableCommand {
-  readonly hosts: readonly string[];
+  /** The step has `expect` or `exit`, as opposed to just running the command. */
+  readonly statesResult: boolean;
   /** When the last attempt began that did not have the expected result. */
   readonly mismatchedUs: number | undefined;
-  /** Types it again on one host, and returns how the result differs from the expected one, if at all. */
-  repeat(host: string, patienceUs: number): Promise<ResultChange | undefined>;
+  /** For each host: types it again, and returns how the result differs from the expected one, if at all. */
+  readonly repeats: readonly ((patienceUs: number) => Promise<ResultChange | undefined>)[];
 }
 
 export interface ResultChange {

@@ -64,6 +64,8 @@ export interface CommandOptions {
   readonly place?: TypedLine['place'];
   /** Whether Quorate wrote the command. */
   readonly isGenerated?: boolean;
+  /** The id of a command that this one repeats, in the directory in which that one began. */
+  readonly repeats?: number;
 }
 
 /** How long a command may run if its step sets no limit. It is longer than the usual retries of Hadoop's clients. */
@@ -160,6 +162,7 @@ export class Commands {
       env,
       dir,
       ...(place && { isInBranch: true as const, place }),
+      ...(options.repeats && { repeats: options.repeats }),
       ...(options.isGenerated && { isGenerated: true as const }),
     };
     this.timeline.send(host, { verb: 'type', ...line });

@@ -1,7 +1,7 @@
 /** Lets the watch type the command of a `run` again, after the step has passed. */
 
 import { english, msg, type Text } from '../../base/errors/message.ts';
-import { type CommandOptions, untilExitOrPrompt } from '../actions/commands.ts';
+import { type CommandOptions, type TypedCommand, untilExitOrPrompt } from '../actions/commands.ts';
 import { compareResult, type ResultMismatch } from '../assertions/compare-result.ts';
 import type { RepeatableCommand, ResultChange } from '../outcome.ts';
 import type { RunningStep } from './step-context.ts';
@@ -17,26 +17,32 @@ interface TypedLine {
 export function repeatableCommand(
   running: RunningStep<'run'>,
   line: TypedLine,
-  seen: Pick<RepeatableCommand, 'hosts' | 'mismatchedUs'>,
+  passed: readonly TypedCommand[],
+  mismatchedUs: number | undefined,
 ): RepeatableCommand | undefined {
   const { exit, stdout, stderr, output } = running.step.result;
-  if (exit === 'any' && !(stdout ?? stderr ?? output)) return undefined;
+  const checksOutput = (stdout ?? stderr ?? output) !== undefined;
+  if (exit === 'any' && !checksOutput) return undefined;
 
   return {
-    ...seen,
-    repeat: (host, patienceUs) => repeat(running, line, host, patienceUs),
+    repeats: passed.map((original) => (patienceUs) => repeat(running, line, original, patienceUs)),
+    statesResult: checksOutput || exit !== undefined,
+    mismatchedUs,
   };
 }
 
 async function repeat(
   { context, step, scope }: RunningStep<'run'>,
   { text, options }: TypedLine,
-  host: string,
+  { host, id }: TypedCommand,
   patienceUs: number,
 ): Promise<ResultChange | undefined> {
   const { commands, timeline } = context;
   // As in a parallel branch, since a later step or another query may be using the terminal.
-  const command = commands.typeFor({ ...scope, branches: [scope.path] }, host, text, options);
+  const command = commands.typeFor({ ...scope, branches: [scope.path] }, host, text, {
+    ...options,
+    repeats: id,
+  });
   await untilExitOrPrompt(timeline, command, timeline.now + patienceUs);
   if (command.exit === undefined)
     return { saw: msg`[repeat-not-finished] on ${host}, it did not finish`, isError: true };

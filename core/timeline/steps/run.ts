@@ -47,10 +47,9 @@ export async function runCommandStep(running: RunningStep<'run'>): Promise<StepO
       last.finished!,
     );
   const endedAt = Math.max(...results.map(({ endMs }) => Math.round(endMs * 1_000)));
-  const repeatable = repeatableCommand(running, line, {
-    hosts: runs.map(({ host }) => host),
-    mismatchedUs: runs.map(({ retries }) => retries.lastMismatchUs).findLast(Boolean),
-  });
+  const passed = runs.map(({ finished }) => finished!.command);
+  const mismatchedUs = runs.map(({ retries }) => retries.lastMismatchUs).findLast(Boolean);
+  const repeatable = repeatableCommand(running, line, passed, mismatchedUs);
   return { commands: results, ...(repeatable && { repeatable }), ...heldAt(running, endedAt) };
 }
 

@@ -161,6 +161,8 @@ export interface RecordedCheck extends DeclaredCheck {
   /** The signal since it passed. Undefined if it was not recorded. */
   readonly after: CheckSignal | undefined;
   readonly cluster: ClusterAtCheck;
+  /** It is a query whose step has `expect` or `exit`. */
+  readonly statesResult?: boolean;
 }
 
 /** The state of the cluster when a check passed. A time is minus infinity if there was no such event. */

@@ -24,6 +24,8 @@ export type HostCommand =
       /** Set in a parallel branch, where other commands may overlap with this one. */
       readonly isInBranch?: true;
       readonly isGenerated?: true;
+      /** The id of an earlier line, in whose first directory this one runs. */
+      readonly repeats?: number;
       readonly place?: NonNullable<TypedLine['place']>;
     }
   /** Sends a line or a control key to the foreground program while a command is running. */

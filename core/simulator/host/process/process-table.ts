@@ -61,6 +61,7 @@ export class ProcessTable implements HostProcesses {
     const data = { program: name, role: kind === 'role', jvm, ppid, argv: [...argv], terminal };
     process.startEvent = machine.lane.emit(EVENT_KIND.started, data, process.pid);
     const sys = new ProcessSystem(machine, process, options);
+    if (options.terminal) process.workingDirectory = () => sys.cwd;
     const load = () =>
       machine.lane.at(machine.lane.now + (options.startsAtOnce ? 0 : this.startupOf(program)), () =>
         machine.enter(process, () => this.runMain(process, sys)),

@@ -60,6 +60,8 @@ export class Process {
   dnsCache: JavaDnsCache | undefined;
   /** Name in reports: `QuorumPeerMain (pid 1203)`. */
   readonly title: string;
+  /** Set for the shell of a terminal. */
+  workingDirectory: (() => string) | undefined;
   alive = true;
   stopped = false;
   stoppedMs = 0;

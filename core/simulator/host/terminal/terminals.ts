@@ -24,6 +24,8 @@ export class HostTerminal implements ShellTerminal {
   private lastTyped = 0;
   /** The ids of the lines that Quorate wrote. */
   private readonly generated = new Set<number>();
+  /** Where the shell was when each line was typed. */
+  private readonly directoriesByLine = new Map<number, string | undefined>();
   private lastScreenLine = '';
   /** The last line of the screen when a program began to wait for input. */
   private prompt = '';
@@ -46,14 +48,18 @@ export class HostTerminal implements ShellTerminal {
   type(line: Extract<HostCommand, { verb: 'type' }>): void {
     if (this.original) this.original.admit(this);
     else if (!this.shell?.alive) this.open();
-    const { id, text, stdin, env, dir, isInBranch, place } = line;
+    const { id, text, stdin, env, isInBranch, place, repeats = 0 } = line;
+    const owner = this.original ?? this;
+    const dir = line.dir ?? owner.directoriesByLine.get(repeats);
+    owner.directoriesByLine.set(id, owner.shell?.workingDirectory?.());
+
     if (line.isGenerated) this.generated.add(id);
     this.lines.push({
       id,
       text,
       stdin: stdin ?? undefined,
       env,
-      dir: dir ?? undefined,
+      dir,
       isInBranch,
       place,
     });

@@ -16,7 +16,7 @@ export function isFinalQuery({ actionCount }: RecordedCheck, { actions }: WatchR
  * Whether a later step may expect the query's fall.
  *
  * A command has no subject, so this goes by time: the step passed when the query may already have been false, and has
- * either seen a change or asked the same host. In "jps lists the DataNode, it is gone within a minute", the second step
+ * either seen a change or stated a result on the same host. In "jps lists the DataNode, it is gone within a minute", the second step
  * excuses the first. It would not if the output of jps changed only ten minutes after that step.
  */
 export function isFallExpected(
@@ -36,7 +36,7 @@ export function isFallExpected(
       return later.passedUs + REPLAY_JITTER_US > lastTrueUs;
 
     const asksSameHost =
-      later.owner === 'query' && hostsOf(later).some((host) => hostsOf(query).includes(host));
+      later.statesResult && hostsOf(later).some((host) => hostsOf(query).includes(host));
     return asksSameHost && later.passedUs > lastTrueUs + REPLAY_JITTER_US;
   });
 }

@@ -69,10 +69,7 @@ export class QueryRecording {
   }
 
   private async findChange(): Promise<ResultChange | undefined> {
-    const { command } = this;
-    const changes = await Promise.all(
-      command.hosts.map((host) => command.repeat(host, PATIENCE_US)),
-    );
+    const changes = await Promise.all(this.command.repeats.map((repeat) => repeat(PATIENCE_US)));
     return changes.find((change) => change && !change.isError) ?? changes.find(Boolean);
   }
 }

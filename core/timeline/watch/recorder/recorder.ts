@@ -157,7 +157,7 @@ export class Recorder {
   }
 
   /** Adds a query that has just passed. Its past is known only if it had to be retried. */
-  addQuery(step: Step, { mismatchedUs }: RepeatableCommand): void {
+  addQuery(step: Step, { mismatchedUs, statesResult }: RepeatableCommand): void {
     const { scenario, timeline } = this.context;
     const retried: Sample[] = [
       { time: mismatchedUs ?? 0, truth: false },
@@ -166,6 +166,7 @@ export class Recorder {
 
     this.checks.push({
       ...declarationOfQuery(step, this.commandIds.get(step)!, scenario),
+      statesResult,
       subjects: [],
       passedUs: timeline.now,
       stepEndedUs: timeline.now,

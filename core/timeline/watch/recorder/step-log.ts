@@ -1,6 +1,6 @@
 /** Records the actions and the waits of a timeline. */
 
-import { isDaemonRole } from '../../../plugin/loading/registry.ts';
+import { isDaemonRole, type Registry } from '../../../plugin/loading/registry.ts';
 import { allSteps, type Step } from '../../../scenario/model.ts';
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
@@ -40,8 +40,7 @@ export class StepLog {
     timeline.on(EVENT_KIND.exited, (event) => this.onExitOrPause(event));
     timeline.on(EVENT_KIND.stopped, (event) => this.onExitOrPause(event));
     jobs.foregroundListener = {
-      onStart: (program, args) =>
-        this.noteAccess(registry.commands.get(program)?.definition.isQuery?.(args) === true),
+      onStart: (program, args) => this.noteAccess(isQuery(registry, program, args)),
       onCommandEnd: (program, beganUs) => this.onCommandEnd(program, beganUs),
       onChange: () => this.noteAccess(false),
     };
@@ -133,6 +132,16 @@ export class StepLog {
   private waited(): void {
     this.lastWaitUs = this.context.timeline.now;
   }
+}
+
+/** Only an own property counts, since a command that is a class instance may have an unrelated member of that name. */
+function isQuery({ commands }: Registry, program: string, args: readonly string[]): boolean {
+  const definition = commands.get(program)?.definition;
+  return (
+    definition !== undefined &&
+    Object.hasOwn(definition, 'isQuery') &&
+    definition.isQuery?.(args) === true
+  );
 }
 
 function statesDuration(step: Step): boolean {

@@ -31,8 +31,6 @@ export const cd: Builtin = ({ shell, args, print, fail }) => {
     return fail(1, `${target}: ${strerror(error)}`);
   }
   if (kind !== 'directory') return fail(1, `${target}: Not a directory`);
-  // A second `cd` to a relative path would lead elsewhere.
-  if (operand !== undefined && !operand.startsWith('/')) sys.reportChange?.();
   variables.export('OLDPWD', sys.cwd);
   sys.cwd = path;
   variables.set('PWD', path);

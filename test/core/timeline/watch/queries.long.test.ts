@@ -28,6 +28,7 @@ test.each([
   { ...JPS, host: ['m1', 'm2', 'm3'] },
   { host: 'f', run: `jps | grep -q ${ZK}` },
   { host: 'f', run: `cd /tmp && sudo jps 2>/dev/null | grep -c ${ZK}`, expect: '1' },
+  { host: 'f', run: 'cd zookeeper-3.8.4 && bin/zkServer.sh status' },
   { host: 'f', run: 'echo srvr | nc localhost 2181', expect: { contains: 'Mode' } },
   { host: 'f', run: 'zkCli.sh ls /', expect: { contains: 'zookeeper' } },
   { host: 'f', run: 'zkCli.sh', stdin: 'ls /', expect: { contains: '[zookeeper]' } },
@@ -94,8 +95,19 @@ test('a change that a later step has waited for excuses no fall that comes long 
   );
 });
 
+test('a query is repeated in the directory in which it began', async () => {
+  const inEtc = { host: 'f', run: 'cd /etc; touch /tmp/x' };
+  expect(await failureOf([inEtc, { host: 'f', run: 'cat hostname; cd /root' }])).toBeUndefined();
+});
+
+test('a later query that states no result excuses nothing', async () => {
+  expect(await failureOf([killIn(10), JPS, { wait: '20s' }, { host: 'f', run: 'jps' }])).toBe(
+    CHANGED,
+  );
+});
+
 test('a second query right after the first excuses nothing', async () => {
-  expect(await failureOf([killIn(1), JPS, { host: 'f', run: 'ls /' }])).toBe(CHANGED);
+  expect(await failureOf([killIn(1), JPS, { host: 'f', run: 'ls /', exit: 0 }])).toBe(CHANGED);
 });
 
 test.each([
@@ -104,7 +116,6 @@ test.each([
   { run: 'echo x >> /tmp/lines; cat /tmp/lines', expect: 'x' },
   { run: 'sed -i s/$/x/ /tmp/word; cat /tmp/word', expect: 'wx' },
   { run: 'kill $(pgrep java)' },
-  { run: 'cd zookeeper-3.8.4 && ls' },
   { run: 'mkdir /once && ls /once' },
 ])('a line that changes something is not repeated: $run', async (step) => {
   const prepare = { host: 'f', run: 'echo w > /tmp/word' };
