@@ -75,6 +75,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
       'tools/combinations/health/agreement/main.ts',
     ],
   },
+  differential: {
+    about: 'compare the simulated shell and its tools with the real ones on generated scripts',
+    usage: 'GRAMMAR SEED COUNT',
+    command: [...STRIP_TYPES, 'tools/differential/main.ts'],
+  },
   blind: {
     about: 'measure how soon `explore` finds known bugs',
     usage: 'SYSTEM [ERROR…] [--runs N] [--seed N] [--together] [--unguided [--with TEXT]]',
