@@ -41,6 +41,8 @@ export interface HostPlan {
   readonly release?: Release;
   /** Set if the cluster has `service-accounts: true`. */
   readonly hasServiceAccounts?: true;
+  /** The cluster's `absent-programs`, if it has any. */
+  readonly absentPrograms?: readonly string[];
   /** For each role, the configuration files that its daemon last loaded, if known. Set only during a rollout. */
   readonly loaded?: Readonly<Record<string, HostPlan['conf'] | undefined>>;
 }

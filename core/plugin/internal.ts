@@ -100,6 +100,7 @@ export {
   reportGap,
   reportMissingRemotely,
   reportUnseen,
+  reportUsageError,
 } from './launches.ts';
 export { isMasterRole, missingMaster, successorOf, whyNotJoined } from './matchers/joined.ts';
 export { matcherToMessage, testMatcher } from './matchers/match.ts';

@@ -49,6 +49,11 @@ export function reportGap(sys: System, gap: Gap): void {
   machine.control.recordGap(process, gap);
 }
 
+/** A command calls this when it rejects its arguments, so that a step cannot take that for the refusal that it expects. */
+export function reportUsageError(sys: System): void {
+  reportGap(sys, { kind: 'usage', tool: (sys as ProcessSystem).process.program.name });
+}
+
 /** Records that the step's `dir`, if set, had no effect, because the program chooses its own working directory. */
 export function reportIgnoredDirectory(sys: System): void {
   const { launchContext, program } = (sys as ProcessSystem).process;

@@ -109,6 +109,7 @@ export class SupportChecker {
       ...unknown,
       ...misplaced,
       ...accounts,
+      ...(hosts.some((host) => host.absentPrograms) ? ['`absent-programs`'] : []),
       pastLimit('realHosts', hosts.length) ?? [],
     ].flat();
   }

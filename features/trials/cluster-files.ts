@@ -47,6 +47,7 @@ const KEPT = [
   'disk',
   'systemd',
   'service-accounts',
+  'absent-programs',
   'clock',
   'startup',
   'stages',

@@ -34,7 +34,9 @@ export default definePlugin({
   faults,
   expectations,
   image: {
-    bare: (host, { hosts }) =>
-      baseImage(host, hosts, [...COMMANDS, SSHD], serviceUsersInScripts(host)),
+    bare(host, { hosts }) {
+      const installed = COMMANDS.filter(({ name }) => !host.absentPrograms?.includes(name));
+      return baseImage(host, hosts, [...installed, SSHD], serviceUsersInScripts(host));
+    },
   },
 });

@@ -4,6 +4,7 @@ import { groupBy } from '../../base/util/lists.ts';
 import { isDaemonRole, type Registry } from '../../plugin/loading/registry.ts';
 import { formatSuggestion, nearestStrictly } from '../../plugin/values/names.ts';
 import { warning } from '../../plugin/values/problem.ts';
+import { isDeclaredAbsent } from '../../scenario/absent-programs.ts';
 import type { ScenarioModel, Step } from '../../scenario/model.ts';
 import type { ScenarioResult, VacuousCheck } from '../../scenario/result.ts';
 import { moreSevere, toNote } from '../../scenario/strict.ts';
@@ -52,6 +53,7 @@ function toNotes(
 ): VacuousCheck[] {
   const notes = mistakes
     .filter(({ code }) => !scenario.silencedNotes?.includes(code))
+    .filter(({ facts }) => !isDeclaredAbsent(scenario.cluster, facts.notFound ?? ''))
     .map(({ program, code, rule, facts, spelling, isMinor, ...mistake }) => {
       const meant = mistake.meant ?? (spelling && meantName(spelling.given, spelling.known));
       const { at } = stepAt?.(mistake.step ?? '') ?? scenario;

@@ -75,6 +75,11 @@ export const CLUSTER_KEYWORDS = {
     takes: t.bool(),
     example: 'service-accounts: true',
   },
+  'absent-programs': {
+    about: 'Programs that your hosts lack too, so that a command may fail to find them',
+    takes: t.list(t.text()),
+    example: 'absent-programs: [ncat, mail]',
+  },
   'restart-policies': {
     about:
       'Treats hosts as containers, which Docker or Kubernetes restarts when their daemon exits',

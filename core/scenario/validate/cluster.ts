@@ -52,7 +52,8 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   const release = software && { release: releaseDifferencesFor(registry.plugins, software) };
   const { plans, essentialKeys } = planHosts(hosts, { ...source, ...release });
   const accounts = readServiceAccounts(root, readContext);
-  const planned = plans.map((host) => ({ ...host, ...release, ...accounts }));
+  const absent = readAbsentPrograms(root, readContext);
+  const planned = plans.map((host) => ({ ...host, ...release, ...accounts, ...absent }));
   const systemd = readSystemd(root, planned, readContext);
   const restartPolicies = readRestartPolicies(root, planned, readContext);
   const nameEntry = entryOf(root, 'name');
@@ -98,6 +99,15 @@ function readServiceAccounts(root: MapNode, context: ReadContext): { hasServiceA
   const node = entryOf(root, 'service-accounts')?.value;
   const isOn = node && CLUSTER_KEYWORDS['service-accounts'].takes.read(node, context);
   return isOn ? { hasServiceAccounts: true } : {};
+}
+
+function readAbsentPrograms(
+  root: MapNode,
+  context: ReadContext,
+): { absentPrograms?: readonly string[] } {
+  const node = entryOf(root, 'absent-programs')?.value;
+  const absentPrograms = node && CLUSTER_KEYWORDS['absent-programs'].takes.read(node, context);
+  return absentPrograms?.length ? { absentPrograms } : {};
 }
 
 function readSection<O extends Options>(

@@ -124,8 +124,7 @@ export class Commands {
       const met = remoteGaps.get(gap.name);
       if (!met) return;
       const { terminal, command } = gap;
-      const isOptional = met.isOptional || (gap.isOptional && !met.isTested);
-      this.addGap(lane, { ...met, terminal, command, isOptional });
+      this.addGap(lane, { ...met, terminal, command });
     } else if (gap.terminal !== '') {
       // If the gap's command has exited, the gap is from its background job, and still belongs to it. Otherwise that
       // command may be a nested shell that runs what later steps type, so use the terminal's latest command.

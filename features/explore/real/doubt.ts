@@ -17,6 +17,8 @@ const MAX_LAG_MS = 2_000;
 const MIN_MEASURED_MS = 5_000;
 /** With these notes, a run has passed without checking all that it should. */
 const UNCHECKED = ['check/unread-server', 'check/script-incomplete'];
+/** A step may well call an optional tool, so this one is only reported. */
+const STEP_GAP = 'check/script-incomplete:in-step';
 
 /**
  * Returns why the run's verdict cannot be trusted, if there is a reason: it passed with a check left undone, it ended
@@ -27,7 +29,9 @@ export function doubtAbout(result: ScenarioResult, load: number): Doubt | undefi
   const { failure, interrupted, vacuous, realProcesses, virtualTimeMs } = result;
   if (interrupted) return undefined;
   if (!failure) {
-    const note = vacuous.find(({ code = '', isMinor }) => UNCHECKED.includes(code) && !isMinor);
+    const note = vacuous.find(
+      ({ code = '', rule, isMinor }) => UNCHECKED.includes(code) && rule !== STEP_GAP && !isMinor,
+    );
     return note && { kind: 'no-verdict', why: note.why, hint: note.hint };
   }
   if (failure.kind === 'machine/program-threw') return undefined;
@@ -75,11 +79,14 @@ export function noteOnDoubt(doubt: Doubt, { number, result, logs }: DoubtedStorm
 }
 
 /**
- * Reports the member exits that would go unnoticed: a clean exit or an accepted crash fails no storm, and healing hides
- * it.
+ * Reports what would go unnoticed: a clean exit or an accepted crash fails no storm, and healing hides it. Nor does a
+ * command that could not run.
  */
 export function notesOnExits({ vacuous }: ScenarioResult): Diagnostic[] {
   return vacuous
-    .filter(({ code, isMinor }) => code === 'check/member-exited' && !isMinor)
+    .filter(
+      ({ code, rule, isMinor }) =>
+        (code === 'check/member-exited' || rule === STEP_GAP) && !isMinor,
+    )
     .map(({ code, why }) => diagnostic(code!, { why }, `${why}.`));
 }

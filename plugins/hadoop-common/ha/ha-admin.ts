@@ -1,5 +1,6 @@
 /** The command line that `haadmin` and `rmadmin` share. `admin-commands.ts` has the commands. */
 
+import { reportUsageError } from '../../../core/plugin/internal.ts';
 import { JAVA, JavaException, tryCommandLine } from '../../../core/stdlib/java/index.ts';
 import { confirmPrompt } from '../tool/confirm-prompt.ts';
 import { FAILED } from '../tool/generic-options.ts';
@@ -49,6 +50,7 @@ export abstract class HAAdmin {
   }
 
   protected refuseWithUsage(text?: string): number {
+    reportUsageError(this.context.sys);
     if (text !== undefined) this.context.sys.stderr.write(`${text}\n`);
     this.context.sys.stderr.write(fullUsage(this.usageTitle));
     return FAILED;
@@ -103,6 +105,7 @@ export abstract class HAAdmin {
   }
 
   private refuseCommand(command: string, why?: string): number {
+    reportUsageError(this.context.sys);
     if (why !== undefined) this.refuse(`${command.slice(1)}: ${why}`);
     return this.refuse(`${this.usageTitle} ${synopsisOf(command, HA_ADMIN_USAGE[command]!)}`);
   }

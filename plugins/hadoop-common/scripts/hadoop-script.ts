@@ -1,7 +1,7 @@
 /** `bin/hadoop`, `hdfs`, `yarn` and `mapred`, which differ only in their subcommands. */
 
 import type { CommandDefinition, System } from '../../../core/plugin/index.ts';
-import { refuse } from '../../../core/plugin/internal.ts';
+import { refuse, reportUsageError } from '../../../core/plugin/internal.ts';
 import { handleDaemon } from './daemons.ts';
 import { complain, type HadoopScript, hadoopConfig, isFile, runChild } from './hadoop-config.ts';
 import { runJava } from './java.ts';
@@ -42,6 +42,7 @@ const DAEMON_OPTION = { '--daemon (start|status|stop)': 'in the background, with
 async function run(sys: System, spec: ScriptSpec): Promise<number> {
   const { name: command, subcommands } = spec;
   const usage = (code: number): number => {
+    if (code !== 0) reportUsageError(sys);
     const options = spec.hasDaemons ? DAEMON_OPTION : {};
     sys.print(usageOf(command, subcommands, options, spec.takesClass).trimEnd());
     return code;

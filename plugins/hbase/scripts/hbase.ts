@@ -1,7 +1,7 @@
 /** `bin/hbase`: dispatches a subcommand to its program. */
 
 import { SystemError } from '../../../core/plugin/index.ts';
-import { refuse, splitList } from '../../../core/plugin/internal.ts';
+import { refuse, reportUsageError, splitList } from '../../../core/plugin/internal.ts';
 import { ABSENT_TOOLS } from '../absent.ts';
 import { tools } from '../tools/index.ts';
 import { quorumOf } from '../zookeeper/zk-watcher.ts';
@@ -87,7 +87,10 @@ export const hbase = hbaseScript({
       SHIPPED_PACKAGES.some((start) => name.startsWith(start)) ||
       splitList(ABSENT_TOOLS).includes(name);
     if (isAbsent) return refuse(sys, 'hbase', name);
-    if (!command) return sys.fail(1, `Error: Could not find or load main class ${name}`);
+    if (!command) {
+      reportUsageError(sys);
+      return sys.fail(1, `Error: Could not find or load main class ${name}`);
+    }
     // `hbase master stop` and `clear` use the master's command line, but do not start a master.
     const isTool = name === 'master' && args[0] !== 'start';
     const program = isTool ? 'HMasterCommandLine' : command.program;

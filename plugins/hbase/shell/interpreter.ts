@@ -1,6 +1,7 @@
 /** Runs the statements that users type: shell commands, and a few functions of Ruby. */
 
 import { distance } from 'fastest-levenshtein';
+import { reportUsageError } from '../../../core/plugin/internal.ts';
 import type { Shell } from './command.ts';
 import { GROUPS } from './groups.ts';
 import { printHelp } from './help.ts';
@@ -90,6 +91,8 @@ export class Interpreter {
 
   private unknown(name: string, count: number): RubyError {
     if (JAVA_PACKAGES.test(name)) return notModelled('Classes of Java are');
+
+    reportUsageError(this.shell.sys);
     const [rubyClass, what] =
       count === 0
         ? ['NameError', 'undefined local variable or method']

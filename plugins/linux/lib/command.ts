@@ -7,6 +7,7 @@ import {
   recordLack,
   recordRefusal,
   refuse,
+  reportUsageError,
 } from '../../../core/plugin/internal.ts';
 import { BareError, CommandError, NotModelled, UsageError } from './errors.ts';
 import { type OptionSpec, type Options, parseOptions } from './options.ts';
@@ -49,7 +50,10 @@ export function rawCommand(definition: Definition<readonly string[]>): Command {
         if (error instanceof NotModelled) return refuseForm(sys, name, error.construct);
         if (error instanceof BareError) return sys.fail(error.code, error.message);
         if (!(error instanceof CommandError)) throw error;
-        if (error instanceof UsageError) recordLack(sys.disk, 'usage', name);
+        if (error instanceof UsageError) {
+          recordLack(sys.disk, 'usage', name);
+          reportUsageError(sys);
+        }
         const hint =
           error instanceof UsageError ? `\nTry '${name} --help' for more information.` : '';
         return sys.fail(ended(sys, name, error.code), `${name}: ${error.message}${hint}`);

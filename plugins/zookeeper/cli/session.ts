@@ -7,7 +7,7 @@
  * - Without a live session, commands print "Not connected" and succeed.
  */
 
-import { BEHAVIOURS } from '../../../core/plugin/internal.ts';
+import { BEHAVIOURS, reportUsageError } from '../../../core/plugin/internal.ts';
 import {
   JavaException,
   numberFormatException,
@@ -67,6 +67,7 @@ export class CliSession {
     try {
       if (SESSION_COMMANDS.has(name)) await this.sessionCommands[name]?.(argument);
       else if (!command) {
+        reportUsageError(this.sys);
         this.sys.stderr.write(helpText());
         throw new CliError(`Command not found: Command not found ${name}`, 127);
       }
@@ -119,7 +120,10 @@ export class CliSession {
     const usage = `${command.name} ${command.usage}`;
     const syntax = { options: [], ...command, parser: 'default' } as const;
     let options = parseCommandLine(syntax, words);
-    if (options.args.length < command.arity) throw new CliError(usage);
+    if (options.args.length < command.arity) {
+      reportUsageError(this.sys);
+      throw new CliError(usage);
+    }
     if (command.deprecated && options.args.length > 2) {
       const { old, now, watch } = command.deprecated;
       err.write(`'${old}' has been deprecated. Please use '${now}' instead.\n`);

@@ -197,6 +197,7 @@ export class ProcessSystem implements System {
 
   usage(): number {
     const { name, usage = name } = this.process.program;
+    this.machine.control.recordGap(this.process, { kind: 'usage', tool: name });
     return this.fail(USAGE_EXIT_CODE, `usage: ${usage}`);
   }
 

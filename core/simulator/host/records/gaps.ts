@@ -1,7 +1,7 @@
 /**
  * A gap is something that a command tried and the simulated host could not do for it, so that its result says nothing
  * about the cluster. Hosts send gaps to the timeline outside the trace, so they do not change its hash.
- * core/timeline/assertions/gap-notes.ts decides whether a step has passed only because of a gap.
+ * core/timeline/assertions/gap-notes.ts has the rule for them.
  */
 
 export type Gap =
@@ -13,6 +13,8 @@ export type Gap =
   | { readonly kind: 'remote'; readonly name: string }
   /** The status of a command that could not run has been used: by `$?`, or as that of a tested script. */
   | { readonly kind: 'status' }
+  /** A command has rejected its arguments, and so has tried nothing. */
+  | { readonly kind: 'usage'; readonly tool: string }
   /** A simulated connection was refused at a port on which a real process may listen. */
   | { readonly kind: 'port'; readonly host: string; readonly port: number }
   /** A tool has listed the processes or sockets of a host with real ones, or has searched them for `wanted` in vain. Simulated processes have listened on `knownPorts`. */

@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.hdfs.tools.DFSAdmin` (`hdfs dfsadmin`): administration commands of HDFS. */
 
-import { recordRefusal } from '../../../../core/plugin/internal.ts';
+import { recordRefusal, reportUsageError } from '../../../../core/plugin/internal.ts';
 import { FAILED, type HadoopProcess, JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { hdfsTool } from '../hdfs-tool.ts';
@@ -20,6 +20,7 @@ async function run({ sys, conf }: HadoopProcess, [word, ...words]: readonly stri
   }
   const name = word.slice(1);
   if (usageOf(name) === undefined) {
+    reportUsageError(sys);
     sys.stderr.write(`${name}: Unknown command\n${usageOfAll()}`);
     return FAILED;
   }
@@ -27,7 +28,10 @@ async function run({ sys, conf }: HadoopProcess, [word, ...words]: readonly stri
   if (!command) return sys.fail(FAILED, recordRefusal(sys, 'hdfs dfsadmin', name));
   const usage = `Usage: hdfs dfsadmin ${command.usage ?? usageOf(name)}`;
   const [min, max] = command.arity;
-  if (words.length < min || words.length > max) return sys.fail(FAILED, usage);
+  if (words.length < min || words.length > max) {
+    reportUsageError(sys);
+    return sys.fail(FAILED, usage);
+  }
   try {
     const fs = DistributedFileSystem.of(sys, conf);
     return (await command.run({ sys, conf, fs, client: fs.client }, words)) ?? 0;

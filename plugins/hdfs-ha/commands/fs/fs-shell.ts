@@ -1,7 +1,7 @@
 /** `org.apache.hadoop.fs.FsShell` (`hdfs dfs`, `hadoop fs`): runs a command or prints its usage. */
 
 import type { System } from '../../../../core/plugin/index.ts';
-import { recordRefusal } from '../../../../core/plugin/internal.ts';
+import { recordRefusal, reportUsageError } from '../../../../core/plugin/internal.ts';
 import {
   commonKeys,
   FAILED,
@@ -74,6 +74,7 @@ async function run(process: HadoopProcess, [word, ...words]: readonly string[]):
 }
 
 function wrongCall(sys: System, word: string, why: string, usage: string): number {
+  reportUsageError(sys);
   sys.stderr.write(`${word}: ${why}\n${usageOfAll()}${usage}`);
   return FAILED;
 }

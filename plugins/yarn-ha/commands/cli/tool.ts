@@ -1,7 +1,7 @@
 /** Shared by all tools of YARN: configuration, parsing of options, usage texts and tables. */
 
 import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
-import { refuse } from '../../../../core/plugin/internal.ts';
+import { refuse, reportUsageError } from '../../../../core/plugin/internal.ts';
 import {
   type CommandLine,
   isJava,
@@ -81,6 +81,7 @@ export class Usage {
   }
 
   print(code: number): number {
+    if (code !== 0) reportUsageError(this.sys);
     this.sys.stdout.write(`usage: ${this.title}\n${optionHelp(this.options)}`);
     return code;
   }

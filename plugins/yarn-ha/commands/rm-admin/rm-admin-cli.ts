@@ -1,5 +1,6 @@
 /** `org.apache.hadoop.yarn.client.cli.RMAdminCLI`: `yarn rmadmin`. */
 
+import { reportUsageError } from '../../../../core/plugin/internal.ts';
 import { illegalArgument } from '../../../../core/stdlib/java/index.ts';
 import {
   FAILED,
@@ -50,6 +51,7 @@ class RMAdminCLI extends HAAdmin {
     const isHa = isHaEnabled(conf);
     const [command, ...words] = args;
     const usage = (of: string, code: number): number => {
+      if (code !== 0) reportUsageError(sys);
       sys.stderr.write(rmAdminUsage(of, isHa));
       return code;
     };

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { play } from '../../../../features/test-api/index.ts';
 import { resultOf } from '../lamp.ts';
 
 /** `strict`: the step's note fails a strict run. */
@@ -43,7 +44,6 @@ test.each([
   { run: "bash -c 'cd; psql' || echo unavailable", expect: 'unavailable' },
   { run: 'psql; echo done', expect: { not: { contains: 'secret' } } },
   { run: 'etcdctl get k', exit: 'nonzero', expect: { stderr: { contains: 'not found' } } },
-  { run: "bash -c 'echo > /dev/tcp/m2/22'", exit: 'nonzero' },
   { run: 'ssh m2 psql', exit: 'nonzero' },
   { run: "ssh m2 'psql || echo unavailable'", expect: { contains: 'unavailable' } },
   { run: 'ps --forest || echo refused', expect: 'refused' },
@@ -55,20 +55,20 @@ test.each([
   { run: 'psql; echo next', expect: { contains: 'next' } },
   { run: 'psql || true' },
   { run: 'psql', exit: 'any' },
-  { run: 'tput bold >> log; hostname' },
-  { run: '{ tput bold; hostname; } > log' },
-  { run: 'hostname; tput sgr0', exit: 'any', expect: 'm1' },
-  { run: 'f() { tput bold; hostname; }; f | grep m1' },
-  { run: 'tput bold || true; hostname | grep ERROR || true', expect: '' },
+  { run: 'optional-tool bold >> log; hostname' },
+  { run: '{ optional-tool bold; hostname; } > log' },
+  { run: 'hostname; optional-tool sgr0', exit: 'any', expect: 'm1' },
+  { run: 'f() { optional-tool bold; hostname; }; f | grep m1' },
+  { run: 'optional-tool bold || true; hostname | grep ERROR || true', expect: '' },
   { run: "bash -c '. /etc/default/app; hostname' && echo up", expect: 'm1\nup' },
-  { run: "bash -c 'tput bold; hostname' | cat", expect: 'm1' },
+  { run: "bash -c 'optional-tool bold; hostname' | cat", expect: 'm1' },
   { run: 'psql; echo $?', expect: '127' },
-  { run: 'bold=$(tput bold || true); echo done', expect: 'done' },
-  { run: "bash -c 'tput bold || true; echo done' | cat", expect: 'done' },
-  { run: "bash -c 'tput bold || true; exit 3'", exit: 3 },
-  { run: "ssh m2 'tput bold || true' && echo reached", expect: 'reached' },
-])('%j only informs, since nothing uses the result', async (step) => {
-  expect(await noteOf(step)).toBe('informs');
+  { run: 'bold=$(optional-tool bold || true); echo done', expect: 'done' },
+  { run: "bash -c 'optional-tool bold || true; echo done' | cat", expect: 'done' },
+  { run: "bash -c 'optional-tool bold || true; exit 3'", exit: 3 },
+  { run: "ssh m2 'optional-tool bold || true' && echo reached", expect: 'reached' },
+])('%j fails too, although nothing uses the result', async (step) => {
+  expect(await noteOf(step)).toBe('strict');
 });
 
 test.each([
@@ -87,20 +87,56 @@ test('the gap of a background job belongs to the step that has started it', asyn
     '{ host: m1, run: "sleep 2; false", exit: nonzero }',
   ]);
   const notes = vacuous.filter(({ code }) => code === 'check/script-incomplete');
-  expect(notes).toMatchObject([{ at: { line: 2 }, isMinor: true }]);
+  expect(notes).toMatchObject([{ at: { line: 2 } }]);
+});
+
+test('a refusal in the middle of a remote script fails', async () => {
+  expect(await noteOf({ run: 'bash /tmp/script' }, "ssh m2 'ps --forest; hostname'")).toBe(
+    'strict',
+  );
 });
 
 test.each([
-  ['mail root || true; exit 2', '', 'informs'],
-  ['pg_dump -f dump; test -s dump', '', 'strict'],
-  ['psql 2> errors; if [ -s errors ]; then exit 1; fi', '', 'strict'],
-  ['psql', '', 'strict'],
-  ['psql || exit 1', '', 'strict'],
-  ['psql > out; grep -q row out', '', 'strict'],
-  ['psql; echo done', '| grep -q row', 'strict'],
-  ["ssh m2 'psql; echo done' | grep -q row", '', 'strict'],
-  ["trap 'exit 1' ERR; psql", '', 'strict'],
-  ['set -e; . /etc/default/app; true', '', 'strict'],
-])('the expected failure of the script `%s` %s gets a note: %s', async (script, rest, note) => {
-  expect(await noteOf({ run: `bash /tmp/script ${rest}`, exit: 'nonzero' }, script)).toBe(note);
+  [{ run: 'cp onlyone', exit: 'nonzero' }, 'strict'],
+  [{ run: 'mkdir', exit: 1 }, 'strict'],
+  [{ run: 'mkdir', exit: 1, expect: { stderr: { contains: 'missing operand' } } }, 'none'],
+  [{ run: 'mkdir || true' }, 'none'],
+  [{ run: 'mkdir /tmp', exit: 1 }, 'none'],
+])('a usage error is not the failure that a step expects: %j', async (step, note) => {
+  expect(await noteOf(step)).toBe(note);
+});
+
+test('a program that the cluster lists as absent is missing, and gets no note', async () => {
+  const cluster = { hosts: ['h'], 'absent-programs': ['ncat', 'python3', 'curl'] };
+  const timeline = [
+    { host: 'h', run: 'ncat -z h 22 || python3 -V || curl h || nc -z h 22' },
+    { host: 'h', run: 'which curl', exit: 1 },
+  ];
+  (await play({ cluster, timeline }, { strictLevel: 5 })).expectPassed();
+
+  const other = await play(
+    { cluster, timeline: [{ host: 'h', run: 'psql || true' }] },
+    { strictLevel: 5 },
+  );
+  expect(other.failure?.by).toBe('check/script-incomplete');
+});
+
+test.each([
+  'hdfs dfs -mkdirs /a',
+  'hdfs dsf -ls /',
+  'hdfs dfsadmin -safemode',
+  'hdfs haadmin -failovr a b',
+  'yarn rmadmin -refresh',
+  'yarn application -kill',
+  'zkCli.sh remove /a',
+  'echo "drop_table 1" | hbase shell -n',
+])('`%s` has tried nothing', async (run) => {
+  const roles = ['QuorumPeerMain', 'NameNode', 'DataNode', 'ResourceManager', 'HMaster'];
+  const timeline = [{ host: 'h', run, exit: 'nonzero' }];
+  const { result } = await play({
+    cluster: { hosts: { h: { roles } } },
+    start: 'configured',
+    timeline,
+  });
+  expect(result.vacuous.map(({ why }) => why).join()).toContain('rejected its arguments');
 });

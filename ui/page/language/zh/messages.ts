@@ -1587,8 +1587,10 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   // Commands that could not do their job
   'gap-missing': '`{1}` 不存在或不可执行，因此它没有运行',
   'gap-missing-hint':
-    '请检查它的名字；如果是真实的工具，请检查 `programs` 下它的 `command`。可有可无的命令须紧跟 `|| true`，且不能检查其输出。若要测试它不存在，请期望状态 127。',
-  'gap-refused': '{1} 未被模拟，因此其结果不能证明任何事情',
+    '请检查它的名称；对于真实工具，还要检查 `programs` 下它的 `command`。如果你的主机上也没有它，请把它列在 `absent-programs` 中；否则请用 `write` 写一个替代它的脚本。',
+  'gap-usage': '{1} 因为不接受它的参数而失败，所以什么都没有尝试',
+  'gap-usage-hint': '请改正命令。要测试用法错误本身，请期待它的文本。',
+  'gap-refused': '{1} 没有被建模，所以这一步没有完成它所写的全部内容',
   'gap-redirect': '{1} 没有运行，因为模拟磁盘上的重定向失败了',
   'gap-redirect-hint': '请把真实文件作为参数传入，或用 `write` 创建模拟的文件。',
   'gap-port': '模拟的命令无法连接到 {1} 上的真实进程，因此总是被拒绝',
