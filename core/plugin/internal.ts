@@ -45,6 +45,7 @@ export {
   readAnsiString,
   readEscape,
 } from '../stdlib/formats/shell-escapes.ts';
+export { packagedWasm } from '../workers/packaged-wasm.ts';
 export { ZOOKEEPER_METHODS } from '../zookeeper/client/calls.ts';
 export type { ClientLogger } from '../zookeeper/client/client-log.ts';
 export { parseConnectString } from '../zookeeper/client/paths.ts';
@@ -80,6 +81,13 @@ export type { Membership, Quorum, QuorumWorld } from './declarations/role.ts';
 export { defineStatements, type Statement } from './declarations/statement.ts';
 export { NO_REPLICAS, NO_WRITES } from './declarations/writes.ts';
 export {
+  changeTimeOf,
+  endOfProcess,
+  inodeNumberOf,
+  setModifiedTime,
+  tryFileLock,
+} from './file-state.ts';
+export {
   faultsInstead,
   HARMFUL_COMMANDS,
   harmOf,
@@ -102,6 +110,7 @@ export {
   reportUnseen,
   reportUsageError,
 } from './launches.ts';
+export { REPLACEABLE } from './loading/reserved.ts';
 export { isMasterRole, missingMaster, successorOf, whyNotJoined } from './matchers/joined.ts';
 export { matcherToMessage, testMatcher } from './matchers/match.ts';
 export { matchedLines } from './matchers/matched-lines.ts';

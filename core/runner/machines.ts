@@ -249,6 +249,9 @@ function programsOf(
     });
   }
   for (const [name, { plugin, definition }] of registry.commands) {
+    // A role wins over a built-in command, so that adding a command never breaks a cluster with a `logger` of its own.
+    if (registry.roles.has(name) && areBuiltIn([plugin])) continue;
+
     const {
       jvm = false,
       startup = COMMAND_STARTUP,

@@ -105,3 +105,6 @@ export const STEP_KEYS: readonly string[] = [
   'shows',
   'skip',
 ];
+
+/** A key of the built-in commands that not every server has, such as `mail`. An entry of `programs` may take their names. */
+export const REPLACEABLE = Symbol.for('quorate.replaceable');

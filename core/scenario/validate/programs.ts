@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import { msg, type Text } from '../../base/errors/message.ts';
 import type { ProgramPlan } from '../../plugin/declarations/programs.ts';
 import { type Registry, roleIndex } from '../../plugin/loading/registry.ts';
+import { REPLACEABLE } from '../../plugin/loading/reserved.ts';
 import { SELECTOR_KEYWORDS } from '../../plugin/matchers/selector.ts';
 import { didYouMean } from '../../plugin/values/names.ts';
 import { formatList, type ProblemSink, report } from '../../plugin/values/problem.ts';
@@ -246,8 +247,10 @@ function checkProgramName(entry: MapEntry, earlier: readonly MapEntry[], context
   checkSelectorName(entry, context);
   const isRole =
     roleIndex(roles).has(word) || earlier.some(({ key }) => key.toLowerCase() === word);
+  const command = commands.get(name)?.definition;
+  const isCommand = command !== undefined && !(REPLACEABLE in command);
   if (isRole) reportNameTaken(context, name, msg`[role] a role`, keyAt);
-  else if (commands.has(name)) reportNameTaken(context, name, msg`[command] a command`, keyAt);
+  else if (isCommand) reportNameTaken(context, name, msg`[command] a command`, keyAt);
 }
 
 function checkDeclared(

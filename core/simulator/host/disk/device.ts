@@ -95,6 +95,8 @@ export class DiskDevice {
     object,
     { number: number; isLinked: boolean; accessedMs?: number }
   >();
+  /** When the name, owner, mode or times of a file were last set. */
+  private readonly statusChanges = new WeakMap<File | Directory, number>();
   private inodeCount = 0;
 
   /** The event that started or ended the last fault. The trace gives it as the `reason` of disk errors. */
@@ -231,10 +233,26 @@ export class DiskDevice {
 
   chmod(path: string, mode: number): void {
     this.tree.get(path).mode = mode;
+    this.noteStatusChange(path);
   }
 
   chown(path: string, owner: string, group: string): void {
     Object.assign(this.tree.get(path), { owner, group });
+    this.noteStatusChange(path);
+  }
+
+  /** `st_ctime`. A modification time in the future was set by hand, and so is not the time of a change. */
+  changeTimeOf(path: string): number {
+    const node = this.tree.get(path);
+    const changedMs = this.statusChanges.get(node) ?? node.modifiedMs;
+    return node.modifiedMs > this.options.wallMs()
+      ? changedMs
+      : Math.max(changedMs, node.modifiedMs);
+  }
+
+  private noteStatusChange(path: string): void {
+    const node = this.tree.link(path) ? undefined : this.tree.find(path);
+    if (node) this.statusChanges.set(node, this.options.wallMs());
   }
 
   inodeOf(path: string): Inode | undefined {
@@ -259,6 +277,7 @@ export class DiskDevice {
     const node = this.tree.get(path);
     node.modifiedMs = modifiedMs;
     this.inodeData(node).accessedMs = accessedMs;
+    this.noteStatusChange(path);
   }
 
   /** Creates a hard link. It uses as much space as a copy, because `remove` frees the file's size for each name. */
@@ -388,6 +407,7 @@ export class DiskDevice {
       if (failed) return done(new SystemError('EIO', from));
       try {
         this.tree.rename(from, to);
+        this.noteStatusChange(to);
       } catch (error) {
         return done(error as SystemError);
       }
@@ -416,6 +436,7 @@ export class DiskDevice {
   renameNow(from: string, to: string): void {
     if (faultOf(this.deviceOf(from), 'failing')) throw new SystemError('EIO', from);
     this.tree.rename(from, to);
+    this.noteStatusChange(to);
   }
 
   /** Replaces the content of a file from outside the host: at once, durably, and despite any fault. */

@@ -13,6 +13,8 @@ export interface LaunchContext {
   readonly isTested: boolean;
   /** Whether `|| true` throws its status away. It then does not count as tested. */
   readonly isOptional: boolean;
+  /** The locks that `flock` has taken for the command. */
+  readonly fileLocks?: readonly { readonly inode: number; readonly isShared: boolean }[];
 }
 
 export const PLAIN_LAUNCH: LaunchContext = {
