@@ -6,17 +6,21 @@
 import { ALWAYS_A_QUERY, type Queries } from '../../core/plugin/internal.ts';
 
 const OF_FILES =
-  'cat df diff du file find ls md5sum readlink realpath sha1sum sha256sum stat which';
+  'cat df diff du file find ls md5sum readlink realpath sha1sum sha256sum stat which zcat';
 const OF_THE_HOST =
-  'groups id jps klist lsof netstat nproc pgrep pidof printenv ps ss uname whoami';
+  'groups id jps klist lsb_release lsof netstat nproc pgrep pidof printenv ps ss tput uname whoami';
 /** `curl` and `nc` report a request that may change the server. */
 const OF_THE_NETWORK = 'curl getent nc ping';
 const FILTERS =
   '[ awk base64 basename comm cut dirname echo expr false grep head paste printf sed seq sort tac tail test tr true uniq wc';
 /** What these start answers for itself. */
-const WRAPPERS = 'bash env sh sleep ssh su sudo timeout xargs';
+const WRAPPERS = 'bash env runuser sh sleep ssh su sudo timeout xargs';
 
-const NAMES = [OF_FILES, OF_THE_HOST, OF_THE_NETWORK, FILTERS, WRAPPERS].join(' ').split(' ');
+const CALCULATORS = 'bc jq';
+
+const NAMES = [OF_FILES, OF_THE_HOST, OF_THE_NETWORK, FILTERS, CALCULATORS, WRAPPERS]
+  .join(' ')
+  .split(' ');
 
 export const QUERIES: Queries = {
   ...Object.fromEntries(NAMES.map((name) => [name, ALWAYS_A_QUERY])),

@@ -1,4 +1,4 @@
-/** cp and mv. `cp -p` keeps modes and owners, but not time stamps. A rename is atomic and takes disk time. */
+/** cp and mv. `cp -p` keeps modes, owners and time stamps. A rename is atomic and takes disk time. */
 
 import type { FileStat, System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';

@@ -9,10 +9,11 @@ import {
   type HttpTarget,
   hostHeader,
 } from '../../../core/stdlib/http/index.ts';
+import { noteAbsentAttributes } from '../../../core/stdlib/java/index.ts';
 import { negotiateHeader } from '../kerberos/service-ticket.ts';
 import { command } from '../lib/command.ts';
 import { CommandError, NotModelled } from '../lib/errors.ts';
-import { duration } from '../lib/numbers.ts';
+import { duration, type NumberType } from '../lib/numbers.ts';
 import type { Options } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { basicLoginOf, parseUrl, type Url } from '../lib/url.ts';
@@ -20,6 +21,7 @@ import { toBase64 } from './base64.ts';
 
 /** NUL, LF and CR. */
 const LINE_ENDS = [0, 10, 13];
+const FILTERS = /^([ef]?grep|awk|sed|jq)$/;
 const AGENT = 'curl/7.88.1';
 const ADVICE = "curl: try 'curl --help' or 'curl --manual' for more information";
 const BAD_NUMBER = {
@@ -34,18 +36,12 @@ export const curl = command({
   name: 'curl',
   summary: 'Sends an HTTP request',
   usage:
-    'curl [-fisSIL] [-X METHOD] [-d DATA] [--data-binary DATA] [-T FILE] [-H HEADER] [-o FILE] [-m SECONDS] [-w FORMAT] [-u USER:PASSWORD | --negotiate -u :] URL',
+    'curl [-fiksSIL] [-X METHOD] [-d DATA] [--data-binary DATA] [-T FILE] [-H HEADER] [-o FILE] [-m SECONDS] [--connect-timeout SECONDS] [-w FORMAT] [-u USER:PASSWORD | --negotiate -u :] URL',
   startup: { minMs: 5, maxMs: 15 },
   options: {
-    flags: 'fisSIL^',
+    flags: 'fiksSIL^',
     values: 'XdTHowu@',
-    numbers: {
-      m: duration(
-        (_, why) => new CommandError(`option -m: ${BAD_NUMBER[why]}\n${ADVICE}`, 2),
-        '',
-        9e15,
-      ),
-    },
+    numbers: { m: secondsOf('-m'), '~': secondsOf('--connect-timeout') },
     long: {
       fail: 'f',
       include: 'i',
@@ -60,6 +56,8 @@ export const curl = command({
       header: 'H',
       output: 'o',
       'max-time': 'm',
+      'connect-timeout': '~',
+      insecure: 'k',
       'write-out': 'w',
       user: 'u',
       negotiate: '^',
@@ -76,6 +74,8 @@ export const curl = command({
     try {
       const target = targetOf(url);
       message = await follow(sys, options, target, await authorization(sys, options, target));
+      if (target.path.startsWith('/jmx'))
+        noteAbsentAttributes(sys, message.body, readersArguments(sys));
       show(sys, options, message);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
@@ -91,6 +91,17 @@ export const curl = command({
     return code;
   },
 });
+
+/** The arguments of the filters that are running, among them the rest of this pipeline. */
+function readersArguments(sys: System): string[] {
+  return sys.processes().flatMap(({ program, argv }) => (FILTERS.test(program) ? argv : []));
+}
+
+function secondsOf(option: string): NumberType {
+  const refusal = (why: keyof typeof BAD_NUMBER) =>
+    `option ${option}: ${BAD_NUMBER[why]}\n${ADVICE}`;
+  return duration((_, why) => new CommandError(refusal(why), 2), '', 9e15);
+}
 
 /** The text of `-w`, such as `%{http_code}`. */
 function formatWriteOut(
@@ -169,19 +180,27 @@ async function sendRequest(
   login: Headers,
 ): Promise<HttpResult> {
   const timeoutMs = options.number('m');
+  const connectTimeoutMs = options.number('~');
   const startedMs = sys.clock.monotonic();
   try {
     return await exchange(sys, target, {
       ...requestOf(sys, options, target, login),
       ...(timeoutMs ? { timeoutMs } : {}),
+      ...(connectTimeoutMs ? { connectTimeoutMs } : {}),
     });
   } catch (error) {
     if (!(error instanceof HttpFailure)) throw error;
-    throw failureOf(error, target, Math.floor(sys.clock.monotonic() - startedMs));
+    const elapsedMs = Math.floor(sys.clock.monotonic() - startedMs);
+    throw failureOf(error, target, elapsedMs, Boolean(connectTimeoutMs));
   }
 }
 
-function failureOf({ kind, error }: HttpFailure, { host, port }: HttpTarget, ms: number): Error {
+function failureOf(
+  { kind, error }: HttpFailure,
+  { host, port }: HttpTarget,
+  ms: number,
+  hasConnectTimeout: boolean,
+): Error {
   if (kind === 'late') {
     return new CommandError(
       `Operation timed out after ${ms} milliseconds with 0 bytes received`,
@@ -191,8 +210,11 @@ function failureOf({ kind, error }: HttpFailure, { host, port }: HttpTarget, ms:
   if (kind === 'closed') return new CommandError('Empty reply from server', 52);
   if (error?.code === 'ENOTFOUND') return new CommandError(`Could not resolve host: ${host}`, 6);
   if (kind === 'reset') return new CommandError('Recv failure: Connection reset by peer', 56);
-  const why = "Couldn't connect to server";
-  return new CommandError(`Failed to connect to ${host} port ${port} after ${ms} ms: ${why}`, 7);
+
+  const failed = `Failed to connect to ${host} port ${port} after ${ms} ms`;
+  const isTimeout = hasConnectTimeout && error?.code === 'ETIMEDOUT';
+  if (isTimeout) return new CommandError(`${failed}: Timeout was reached`, 28);
+  return new CommandError(`${failed}: Couldn't connect to server`, 7);
 }
 
 function requestOf(sys: System, options: Options, target: HttpTarget, login: Headers) {

@@ -1,6 +1,7 @@
 /** file: identifies a file's type from its first bytes. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { isGzip } from '../gzip/format.ts';
 import { parseArchiveStub } from '../lib/archives.ts';
 import { command } from '../lib/command.ts';
 import { strerror } from '../lib/errors.ts';
@@ -47,6 +48,7 @@ function kindOf(sys: System, name: string, follows: boolean): string {
 }
 
 function contentKind(bytes: Uint8Array): string {
+  if (isGzip(bytes)) return 'gzip compressed data';
   if (bytes.includes(0)) return 'data';
   let encoding = 'ASCII text';
   let text: string;

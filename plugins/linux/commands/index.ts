@@ -1,10 +1,12 @@
 /** All commands of the linux plugin. */
 
 import type { Command } from '../lib/command.ts';
+import { replaceable } from '../lib/replaceable.ts';
 import { awk } from './awk.ts';
 import { base64 } from './base64.ts';
 import { basename, dirname } from './basename.ts';
 import { bash, sh } from './bash.ts';
+import { bc } from './bc.ts';
 import { bracket, echo, fail, printf, succeed, test } from './builtins.ts';
 import { cat, less, more, tac } from './cat.ts';
 import { md5sum, sha1sum, sha256sum } from './checksums.ts';
@@ -23,20 +25,25 @@ import { env, printenv } from './env.ts';
 import { expr } from './expr.ts';
 import { file } from './file.ts';
 import { find } from './find.ts';
+import { flock } from './flock.ts';
 import { fuser } from './fuser.ts';
 import { getent } from './getent.ts';
 import { grep } from './grep.ts';
+import { gunzip, gzip, zcat } from './gzip.ts';
 import { head, tail } from './head.ts';
 import { hostname, hostnamectl } from './hostname.ts';
 import { groups, id, whoami } from './id.ts';
 import { ifconfig, ip } from './ip.ts';
 import { jps } from './jps.ts';
+import { jq } from './jq.ts';
 import { kill, killall, pidof } from './kill.ts';
 import { kdestroy, kinit } from './kinit.ts';
 import { klist } from './klist.ts';
 import { kvno } from './kvno.ts';
 import { ln } from './ln.ts';
+import { logger, mail } from './logger.ts';
 import { ls } from './ls.ts';
+import { lsbRelease } from './lsb-release.ts';
 import { lsof } from './lsof.ts';
 import { mkdir, rmdir } from './mkdir.ts';
 import { mktemp } from './mktemp.ts';
@@ -49,6 +56,7 @@ import { ps } from './ps.ts';
 import { readlink, realpath } from './readlink.ts';
 import { rm } from './rm.ts';
 import { rsync } from './rsync.ts';
+import { runuser } from './runuser.ts';
 import { scp } from './scp.ts';
 import { sed } from './sed.ts';
 import { seq } from './seq.ts';
@@ -69,6 +77,7 @@ import { tar } from './tar.ts';
 import { tee } from './tee.ts';
 import { telnet } from './telnet.ts';
 import { touch, truncate } from './touch.ts';
+import { tput } from './tput.ts';
 import { tr } from './tr.ts';
 import { nproc, uname } from './uname.ts';
 import { uniq } from './uniq.ts';
@@ -124,6 +133,8 @@ export const COMMANDS: readonly Command[] = [
   ...[hostnamectl, ifconfig, rsync, telnet],
   ...[rmdir, killall, pidof, dd, sync],
   ...[reboot, poweroff, halt, shutdown, cutPower],
+  ...[gzip, gunzip],
+  ...[bc, flock, jq, logger, lsbRelease, mail, runuser, tput, zcat].map(replaceable),
   ...[kinit, klist, kdestroy, kvno],
   ...[df, du, expr, ip, ln, service, sshCopyId, sshKeygen, systemctl, uptime, ...UNMODELLED],
   ...[ssh, succeed, tail, tar, tee, touch, truncate, wc, wget, which, whoami],

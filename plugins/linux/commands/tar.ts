@@ -1,12 +1,14 @@
 /** tar: creates, lists and extracts archives. Reads its own format and the stub archives of lib/archives.ts. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { DamagedData } from '../gzip/bits.ts';
+import { expand, isGzip } from '../gzip/format.ts';
 import { ARCHIVE_ROOT, parseArchiveStub } from '../lib/archives.ts';
 import { rawCommand } from '../lib/command.ts';
 import { copyTree } from '../lib/copy.ts';
 import { CommandError, failureOf, NotModelled, strerror } from '../lib/errors.ts';
 import { createExcludeFilter } from '../lib/exclude.ts';
-import { isDirectory } from '../lib/files.ts';
+import { isDirectory, readToEnd } from '../lib/files.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 import { packMembers, type TarMember, unpackMembers } from '../lib/packed-files.ts';
 import { directoryName, joinPath, resolvePath } from '../lib/paths.ts';
@@ -29,8 +31,8 @@ const LONG = {
 export const tar = rawCommand({
   name: 'tar',
   summary: 'Creates, lists and extracts archives',
-  usage: 'tar -c | -x | -t [-vz] -f ARCHIVE [-C DIRECTORY] [--exclude PATTERN] [FILE]...',
-  main(sys, args) {
+  usage: 'tar -c | -x | -t [-vz] [-f ARCHIVE] [-C DIRECTORY] [--exclude PATTERN] [FILE]...',
+  async main(sys, args) {
     const options = parseOptions(modernStyle(args), {
       flags: 'cxtvzjJp',
       values: 'fC',
@@ -47,10 +49,12 @@ export const tar = rawCommand({
     if (options.operands.length > 0 || options.value('!') !== undefined) {
       throw new NotModelled('extracting single members');
     }
-    const file = options.value('f');
-    if (file === undefined || file === '-') throw new NotModelled('an archive from standard input');
+    const file = options.value('f') ?? '-';
+    if (file === '-' && sys.stdin.interactive) {
+      throw fatal('Refusing to read archive contents from terminal (missing -f option?)');
+    }
     const isCompressed = options.has('z', 'j', 'J');
-    const archive = openArchive(sys, file, isCompressed);
+    const archive = await openArchive(sys, file, isCompressed);
     const directory = options.value('C') ?? '.';
     if (!isDirectory(sys, directory))
       throw fatal(`${directory}: Cannot open: No such file or directory`);
@@ -82,9 +86,9 @@ function create(sys: System, options: Options): number {
   if (operands.length === 0) {
     throw new CommandError(`Cowardly refusing to create an empty archive\n${HINT}`, 2);
   }
-  const file = options.value('f');
-  if (file === undefined || file === '-') throw new NotModelled('an archive on standard output');
-  const own = resolvePath(sys.cwd, file);
+  const file = options.value('f') ?? '-';
+  const own = file === '-' ? undefined : resolvePath(sys.cwd, file);
+  const listing = own === undefined ? sys.stderr : sys.stdout;
   const members: TarMember[] = [];
   const isExcluded = createExcludeFilter(options, '!');
   let hasFailed = false;
@@ -96,7 +100,7 @@ function create(sys: System, options: Options): number {
       const { kind, mode } = target === undefined ? disk.stat(path) : { kind: 'link', mode: 0o777 };
       const name = kind === 'directory' ? shown.replace(/\/*$/, '/') : shown;
       const content = kind === 'file' ? disk.read(path) : new Uint8Array(0);
-      if (options.has('v')) sys.print(name);
+      if (options.has('v')) listing.write(`${name}\n`);
       members.push({
         name: name.replace(/^(\/|\.\.\/)+/, '') || './',
         mode,
@@ -113,7 +117,8 @@ function create(sys: System, options: Options): number {
     sys.stderr.write("tar: Removing leading `/' from member names\n");
   }
   operands.forEach(add);
-  openOrFail(file, () => disk.write(own, packMembers(members)));
+  if (own === undefined) sys.stdout.write(packMembers(members));
+  else openOrFail(file, () => disk.write(own, packMembers(members)));
   return hasFailed ? sys.fail(2, 'tar: Exiting with failure status due to previous errors') : 0;
 }
 
@@ -152,10 +157,14 @@ function modernStyle(args: readonly string[]): string[] {
 }
 
 /** Returns the archive's members or, for a stub archive, its name in the archive catalogue. */
-function openArchive(sys: System, file: string, isCompressed: boolean): TarMember[] | string {
+async function openArchive(
+  sys: System,
+  file: string,
+  isCompressed: boolean,
+): Promise<TarMember[] | string> {
   let bytes: Uint8Array;
   try {
-    bytes = sys.disk.read(resolvePath(sys.cwd, file));
+    bytes = await readToEnd(sys, file);
   } catch (error) {
     const message = `${file}: Cannot open: ${strerror(error)}`;
     if (!isCompressed) throw fatal(message);
@@ -163,6 +172,7 @@ function openArchive(sys: System, file: string, isCompressed: boolean): TarMembe
     sys.stderr.write('tar (child): Error is not recoverable: exiting now\n');
     throw fatal('Child returned status 2');
   }
+  if (isGzip(bytes)) bytes = expandOrFail(bytes);
   const found = unpackMembers(bytes) ?? parseArchiveStub(new TextDecoder().decode(bytes));
   if (found !== undefined) return found;
   if (isCompressed) {
@@ -171,6 +181,14 @@ function openArchive(sys: System, file: string, isCompressed: boolean): TarMembe
   }
   sys.stderr.write('tar: This does not look like a tar archive\n');
   throw new CommandError('Exiting with failure status due to previous errors', 2);
+}
+
+function expandOrFail(bytes: Uint8Array): Uint8Array {
+  try {
+    return expand(bytes);
+  } catch (error) {
+    throw error instanceof DamagedData ? fatal('Child returned status 1') : error;
+  }
 }
 
 function fatal(message: string): CommandError {

@@ -1,26 +1,59 @@
 /** touch and truncate: create missing files, and set their time stamps or their size. */
 
+import type { System } from '../../../core/plugin/index.ts';
+import { setModifiedTime } from '../../../core/plugin/internal.ts';
+import { parseDate } from '../date/parse.ts';
+import { zoneOf } from '../date/zones.ts';
 import { command } from '../lib/command.ts';
 import { readSize } from '../lib/devices.ts';
 import { CommandError, failureOf, NotModelled, UsageError } from '../lib/errors.ts';
-import { forEachPath, isDirectory } from '../lib/files.ts';
+import { forEachPath, isDirectory, statOf } from '../lib/files.ts';
+import type { Options } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 
 export const touch = command({
   name: 'touch',
   summary: 'Creates empty files, or updates their timestamps',
-  usage: 'touch [-c] FILE...',
-  options: { flags: 'c', long: { 'no-create': 'c' } },
+  usage: 'touch [-c] [-d DATE | -t CCYYMMDDhhmm[.ss]] FILE...',
+  options: { flags: 'c', values: 'dt', long: { 'no-create': 'c', date: 'd' } },
   main(sys, options) {
     if (options.operands.length === 0) throw new UsageError('missing file operand');
+    const timeMs = wantedTime(sys, options);
+
     const failure = (path: string) => `touch: cannot touch '${path}'`;
     return forEachPath(sys, options.operands, failure, (path) => {
       const absolute = resolvePath(sys.cwd, path);
-      if (isDirectory(sys, path) || (options.has('c') && !sys.disk.exists(absolute))) return;
-      sys.disk.append(absolute, '');
+      if (options.has('c') && !sys.disk.exists(absolute)) return;
+      if (!isDirectory(sys, path)) sys.disk.append(absolute, '');
+      if (timeMs !== undefined) setModifiedTime(sys, absolute, timeMs);
+      else if (isOwnDirectory(sys, path)) setModifiedTime(sys, absolute, sys.clock.wall());
     });
   },
 });
+
+function isOwnDirectory(sys: System, path: string): boolean {
+  const stat = statOf(sys, path);
+  return stat?.kind === 'directory' && ['root', stat.owner].includes(sys.user);
+}
+
+/** The time of `-d` or `-t`, if there is one. */
+function wantedTime(sys: System, options: Options): number | undefined {
+  const stamp = options.value('t');
+  const given = stamp ?? options.value('d');
+  if (given === undefined) return undefined;
+
+  const text = stamp === undefined ? given : stampAsDate(stamp);
+  const timeMs = parseDate(text, sys.clock.wall(), zoneOf(sys.env.get('TZ')));
+  if (timeMs === undefined) throw new CommandError(`invalid date format ‘${given}’`);
+  return timeMs;
+}
+
+function stampAsDate(stamp: string): string {
+  const [, day, hours, minutes, seconds = '00'] =
+    /^(\d{8})(\d\d)(\d\d)(?:\.(\d\d))?$/.exec(stamp) ?? [];
+  if (day === undefined) throw new NotModelled(`the time stamp ‘${stamp}’`);
+  return `${day} ${hours}:${minutes}:${seconds}`;
+}
 
 /** Computes the new size, for each sign that may precede the amount. */
 const RESIZE: Readonly<Record<string, (size: number, bytes: number) => number>> = {

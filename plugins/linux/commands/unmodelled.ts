@@ -20,8 +20,6 @@ export const UNMODELLED_REASONS: Readonly<Record<string, string>> = {
   dig: DNS,
   dnf: PACKAGES,
   free: 'memory',
-  gunzip: 'compressed files',
-  gzip: 'compressed files',
   host: DNS,
   journalctl: 'systemd; daemons write to log files of their own',
   nslookup: DNS,

@@ -1,12 +1,13 @@
 /** Copies trees on a disk, for `cp` and `tar`. */
 
 import { ERRNO_TEXT, type System } from '../../../core/plugin/index.ts';
+import { setModifiedTime } from '../../../core/plugin/internal.ts';
 import { failureOf } from './errors.ts';
 import { resolvePath } from './paths.ts';
 import { walk } from './walk.ts';
 
 export interface CopyOptions {
-  /** Keeps the mode, and for root the owner. Otherwise the umask applies to a new copy. */
+  /** Keeps the mode and the time, and for root the owner. Otherwise the umask applies to a new copy. */
   readonly preserves?: boolean;
   /** Replaces a file that cannot be opened for writing. */
   readonly isForced?: boolean;
@@ -46,10 +47,12 @@ export function copyTree(
   }
   const keepsOwner = preserves && user === 'root';
   for (const entry of entries.toReversed().filter(({ stat }) => stat.kind !== 'link')) {
-    const { owner, group, mode } = entry.stat;
+    const { owner, group, mode, modifiedMs } = entry.stat;
     const target = targetOf(entry.path);
     if (keepsOwner) disk.chown(target, owner, group);
     if (keepsOwner || added.has(entry)) disk.chmod(target, preserves ? mode : mode & 0o755);
+    const isOwn = keepsOwner || (preserves && disk.stat(target).owner === user);
+    if (isOwn) setModifiedTime(sys, target, modifiedMs);
   }
 }
 

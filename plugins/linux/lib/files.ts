@@ -2,7 +2,7 @@
 
 import { type FileStat, type System, SystemError } from '../../../core/plugin/index.ts';
 import { OutputError } from '../../../core/plugin/internal.ts';
-import { strerror } from './errors.ts';
+import { NotModelled, strerror } from './errors.ts';
 import { resolvePath } from './paths.ts';
 
 /** @returns undefined if the path cannot be reached */
@@ -66,6 +66,15 @@ export async function readBytes(sys: System, path: string): Promise<Uint8Array> 
   const absolute = resolvePath(sys.cwd, path);
   if (absolute === '/dev/null') return new Uint8Array(0);
   return sys.disk.read(absolute);
+}
+
+/** {@link readBytes}, for a command that prints nothing before the end of its input. @throws NotModelled after `tail -f` */
+export async function readToEnd(sys: System, path: string): Promise<Uint8Array> {
+  if (path !== '-') return readBytes(sys, path);
+
+  const bytes = await sys.stdin.readReady();
+  if (sys.stdin.endless) throw new NotModelled('input that never ends');
+  return bytes;
 }
 
 /** {@link readBytes} as text. @throws SystemError */

@@ -174,7 +174,7 @@ test.runIf(process.platform === 'linux')(
 test('an unsolved answer that used an unmodelled feature is marked for review', async () => {
   const files = {
     'editor.txt': 'vi /etc/motto',
-    'hidden.txt': 'ssh m2 gzip /etc/hosts 2>/dev/null',
+    'hidden.txt': 'ssh m2 sysctl vm.swappiness 2>/dev/null',
     'lacking.txt': 'install /tmp/motto /etc/motto',
     'solved.txt': 'free\nmv /tmp/motto /etc',
     'wrong.txt': 'echo not modelled >&2',
@@ -184,12 +184,12 @@ test('an unsolved answer that used an unmodelled feature is marked for review', 
     writeFileSync(join(folder, 'unsure', name), text);
   const words = ['grade', file, 'unsure', '--csv', 'unsure.csv', '--jobs', '1'];
   const { stdout } = await quorate(words, {}, folder);
-  expect(stdout).toMatch(/^\? 0\/3 {2}hidden.txt .*`gzip`.*^For your review: 3 answers/ms);
+  expect(stdout).toMatch(/^\? 0\/3 {2}hidden.txt .*`sysctl`.*^For your review: 3 answers/ms);
   const rows = readFileSync(join(folder, 'unsure.csv'), 'utf8').trimEnd().split('\n');
   expect(rows.map((row) => row.split(',').at(-1))).toEqual([
     'review',
     'needs review (not modelled: `vi /etc/motto`)',
-    'needs review (not modelled: `gzip`)',
+    'needs review (not modelled: `sysctl`)',
     'needs review (not modelled: `install (this program)`)',
     '',
     '',

@@ -1,0 +1,27 @@
+/** lsb_release: names the distribution whose tools the hosts imitate. */
+
+import { command } from '../lib/command.ts';
+import { NotModelled } from '../lib/errors.ts';
+
+const FACTS = [
+  ['i', 'Distributor ID', 'Debian'],
+  ['d', 'Description', 'Debian GNU/Linux 12 (bookworm)'],
+  ['r', 'Release', '12'],
+  ['c', 'Codename', 'bookworm'],
+] as const;
+
+export const lsbRelease = command({
+  name: 'lsb_release',
+  summary: 'Prints the name and release of the distribution',
+  usage: 'lsb_release [-aidrcs]',
+  options: {
+    flags: 'aidrcs',
+    long: { all: 'a', id: 'i', description: 'd', release: 'r', codename: 'c', short: 's' },
+  },
+  main(sys, options) {
+    if (options.operands.length > 0) throw new NotModelled('operands');
+    for (const [letter, label, value] of FACTS) {
+      if (options.has('a', letter)) sys.print(options.has('s') ? value : `${label}:\t${value}`);
+    }
+  },
+});

@@ -1,0 +1,10 @@
+/** Constants of the calendar. */
+
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 3_600_000;
+export const DAY_MS = 86_400_000;
+
+export const MONTH_NAMES =
+  'january february march april may june july august september october november december'.split(
+    ' ',
+  );

@@ -1,0 +1,58 @@
+/** A scenario that brings its own `mail` or `logger` gets that one, and not the built-in command. */
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { definePlugin } from 'quorate/plugin';
+import { onTestFinished, test } from 'vitest';
+import { play } from '../../../../features/test-api/index.ts';
+
+const SCRIPT = '#!/bin/bash\necho own "$@"\n';
+const OPTIONS = { executor: 'inline', strict: false } as const;
+
+test.each(['/usr/local/bin', '/usr/bin', '/opt/bin'])(
+  'a script in %s is run',
+  async (directory) => {
+    const cluster = { plugins: ['linux'], hosts: ['m1'], conf: { [`${directory}/mail`]: SCRIPT } };
+    const timeline = [{ host: 'm1', run: 'PATH=$PATH:/opt/bin; mail -x', expect: 'own -x' }];
+    (await play({ cluster, timeline }, OPTIONS)).expectPassed();
+  },
+);
+
+test('a wrapper at the end of the PATH can call the built-in command', async () => {
+  const conf = { '/opt/bin/jq': '#!/bin/bash\n/usr/bin/jq -c "$@"\n' };
+  const timeline = [{ host: 'm1', run: 'PATH=$PATH:/opt/bin; jq -n [1]', expect: '[1]' }];
+  (
+    await play({ cluster: { plugins: ['linux'], hosts: ['m1'], conf }, timeline }, OPTIONS)
+  ).expectPassed();
+});
+
+test('the command of a plugin is run', async () => {
+  const plugin = definePlugin({
+    name: 'own',
+    summary: 'Has a logger',
+    commands: { logger: { summary: 'Logs', usage: 'logger', main: (sys) => sys.print('own') } },
+  });
+  const timeline = [{ host: 'm1', run: 'logger', expect: 'own' }];
+  (
+    await play(
+      { cluster: { plugins: ['linux', 'own'], hosts: ['m1'] }, timeline },
+      { ...OPTIONS, plugins: [plugin] },
+    )
+  ).expectPassed();
+});
+
+test('a program of the cluster is started', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'quorate-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const script = join(directory, 'mail.cjs');
+  writeFileSync(script, "require('http').createServer((_, reply) => reply.end('own')).listen(80);");
+
+  const cluster = {
+    plugins: ['node'],
+    programs: { mail: { script, http: 80 } },
+    hosts: { m1: { roles: ['mail'] } },
+  };
+  const timeline = [{ host: 'm1', run: 'curl -s m1', expect: 'own' }];
+  (await play({ cluster, timeline }, OPTIONS)).expectPassed();
+});
