@@ -3,7 +3,15 @@
 import { type Bean, metricsBean } from '../http/metrics.ts';
 import type { RpcServer } from './rpc-server.ts';
 
-const RPC = { name: 'rpc', counters: ['RpcProcessingTimeNumOps', 'RpcQueueTimeNumOps'] };
+const RPC = {
+  name: 'rpc',
+  counters: [
+    'RpcAuthorizationFailures',
+    'RpcAuthorizationSuccesses',
+    'RpcProcessingTimeNumOps',
+    'RpcQueueTimeNumOps',
+  ],
+};
 
 /**
  * @param daemon `NameNode`
@@ -12,7 +20,7 @@ const RPC = { name: 'rpc', counters: ['RpcProcessingTimeNumOps', 'RpcQueueTimeNu
 export function rpcActivity(daemon: string, name: string, server: RpcServer): Bean {
   const { hostName, port } = server;
   return metricsBean(`Hadoop:service=${daemon},name=RpcActivityForPort${port}`, RPC, () => {
-    const { answered, open, queued, received, started } = server.activity;
+    const { answered, open, queued, received, started, authorized, unauthorized } = server.activity;
     const users: Record<string, number> = {};
     for (const user of open) if (user !== undefined) users[user] = (users[user] ?? 0) + 1;
     return {
@@ -21,6 +29,8 @@ export function rpcActivity(daemon: string, name: string, server: RpcServer): Be
       'tag.Context': 'rpc',
       'tag.NumOpenConnectionsPerUser': JSON.stringify(users),
       'tag.Hostname': hostName,
+      RpcAuthorizationFailures: unauthorized,
+      RpcAuthorizationSuccesses: authorized,
       RpcProcessingTimeNumOps: answered,
       RpcQueueTimeNumOps: started,
       TotalRequests: received,

@@ -69,6 +69,7 @@ export class RpcServer {
   /** Maps each open connection to its user, which is undefined until the connection header arrives. */
   private readonly connections = new Map<Connection, string | undefined>();
   private readonly calls = { received: 0, started: 0, answered: 0 };
+  private readonly connects = { authorized: 0, unauthorized: 0 };
   private readonly framing = new Framing();
   private listener: Listener | undefined;
   private busy = 0;
@@ -92,7 +93,12 @@ export class RpcServer {
 
   /** For monitoring: calls since the start, and the users of open connections. */
   get activity() {
-    return { ...this.calls, queued: this.queue.length, open: [...this.connections.values()] };
+    return {
+      ...this.calls,
+      ...this.connects,
+      queued: this.queue.length,
+      open: [...this.connections.values()],
+    };
   }
 
   get hostName(): string {
@@ -161,7 +167,9 @@ export class RpcServer {
             const clientId = frame.value() as string;
             const protocol = frame.value() as string;
             caller = { user: first as string, clientId, protocol, hostName };
-            if (!login.authorize(caller.protocol)) return close();
+            const isAuthorized = login.authorize(caller.protocol);
+            this.connects[isAuthorized ? 'authorized' : 'unauthorized'] += 1;
+            if (!isAuthorized) return close();
             // A client may act for another user, as a DataNode does for WebHDFS.
             if (login.client && frame.value() !== true) caller = { ...caller, ...login.client };
             this.connections.set(connection, caller.user);

@@ -35,6 +35,9 @@ const OWN: readonly (readonly [pattern: RegExp, sign: string])[] = [
   [/\b\d{5,}\b/g, '<n>'],
 ];
 
+/** Attributes that are modelled, but that the shortened recording lacks. */
+const NOT_RECORDED = /^ *"RpcAuthorization\w+" : \d+,\n/gm;
+
 /** Headers in any order, without those that depend on the time and the transfer. */
 function headersOf(head: string): string {
   const own = /^(Date|Expires|Transfer-Encoding|Content-Length|Connection):/;
@@ -51,7 +54,7 @@ function sorted(value: unknown): unknown {
 }
 
 function asRecorded(text: string): string {
-  const lines = text.replaceAll('\r', '');
+  const lines = text.replaceAll('\r', '').replace(NOT_RECORDED, '');
   const [head = '', ...body] = /^HTTP.*\n.+/.test(lines) ? lines.split('\n\n') : ['', lines];
   const page = body
     .join('')

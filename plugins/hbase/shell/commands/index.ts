@@ -28,6 +28,7 @@ export const modelledCommands: CommandGroup = {
   ...dml,
   ...regions,
   ...tools,
+  hlog_roll: tools.wal_roll as ShellCommand,
   ...procedures,
   ...snapshots,
   ...decommission,

@@ -1,0 +1,27 @@
+/** What monitoring and maintenance scripts ask of a running cluster. */
+
+import { expect, test } from 'vitest';
+import { play } from '../../../features/test-api/index.ts';
+
+const SERVER_BEAN = 'Hadoop:service=HBase,name=RegionServer,sub=Server';
+
+test('an attribute that only the real bean has gets a note, and `hlog_roll` rolls the log', async () => {
+  const runs = [
+    'hdfs dfs -ls -C /hbase/WALs | head -1 | sed "s,.*/,," > server; host=$(cut -d, -f1 server)',
+    `curl -s "$host:16030/jmx?get=${SERVER_BEAN}::flushQueueLength"`,
+    `curl -s "$host:16030/jmx?get=${SERVER_BEAN}::misspelt"`,
+    'curl -s $host:16030/jmx | grep -e regionCount -e compactionQueueLength',
+    'curl -s m1:9870/jmx > beans; jq ".beans[] | .RpcQueueTimeAvgTime, .MissingBlocks" beans',
+    `jq -e '[.beans[].RpcAuthorizationSuccesses] | add > 0' beans`,
+    `echo "hlog_roll '$(cat server)'" | hbase shell -n`,
+  ];
+  const timeline = runs.map((run) => ({ host: 'm1', run }));
+  const played = await play({ cluster: 'quorate/full-stack', timeline }, { executor: 'inline' });
+
+  const names = played.expectPassed().result.caveats?.map(({ name }) => name);
+  expect(names?.filter((name) => name.startsWith('/jmx'))).toEqual([
+    '/jmx for flushQueueLength',
+    '/jmx for compactionQueueLength',
+    '/jmx for RpcQueueTimeAvgTime',
+  ]);
+});
