@@ -12,7 +12,7 @@ const OF_THE_HOST =
 /** `curl` and `nc` report a request that may change the server. */
 const OF_THE_NETWORK = 'curl getent nc ping';
 const FILTERS =
-  '[ awk base64 basename comm cut dirname echo expr false grep head paste printf sed seq sort tac tail test tr true uniq wc';
+  '[ awk base64 basename comm cut dirname echo egrep expr false fgrep grep head paste printf sed seq sort tac tail test tr true uniq wc';
 /** What these start answers for itself. */
 const WRAPPERS = 'bash env runuser sh sleep ssh su sudo timeout xargs';
 

@@ -1,96 +1,153 @@
 /** The built-in functions of awk. */
 
 import { CommandError, NotModelled } from '../lib/errors.ts';
+import { type Matcher, replaceMatches } from '../lib/matcher.ts';
+import type { AwkFiles } from './files.ts';
+import { splitFields } from './record.ts';
 import type { Expression } from './tree.ts';
-import type { Value } from './values.ts';
+import { fatal, type Value } from './values.ts';
+import type { Variables } from './variables.ts';
+
+/** A variable, field or element, whose subscript has been evaluated once. */
+export interface Place {
+  get(): Value;
+  set(value: Value): void;
+}
 
 /** The part of the running program that built-in functions use. */
 export interface Evaluator {
-  readonly variables: Map<string, Value>;
-  readonly record: string;
+  readonly variables: Variables;
+  readonly files: AwkFiles;
   text(expression: Expression): string;
   number(expression: Expression): number;
-  regex(expression: Expression): RegExp;
-  array(name: string): Map<string, Value>;
+  regex(expression: Expression): Matcher;
   format(args: readonly Expression[]): string;
-  assign(target: Expression, value: Value): void;
+  place(target: Expression): Place;
 }
 
-const WHOLE_RECORD: Expression = { kind: 'field', number: { kind: 'number', value: 0 } };
+type Arguments = readonly Expression[];
+type Builtin = readonly [
+  min: number,
+  max: number,
+  call: (awk: Evaluator, args: Arguments) => Value,
+];
 
-const ARGUMENT_COUNTS = new Map<string, readonly [min: number, max: number]>([
-  ['length', [0, 1]],
-  ['tolower', [1, 1]],
-  ['toupper', [1, 1]],
-  ['int', [1, 1]],
-  ['index', [2, 2]],
-  ['substr', [2, 3]],
-  ['match', [2, 2]],
-  ['split', [2, 3]],
-  ['sprintf', [1, Infinity]],
-  ['sub', [2, 3]],
-  ['gsub', [2, 3]],
+export const WHOLE_RECORD: Expression = { kind: 'field', number: { kind: 'number', value: 0 } };
+
+const ofNumber = (compute: (x: number) => number): Builtin => [
+  1,
+  1,
+  (awk, [x]) => compute(awk.number(x!)),
+];
+
+const BUILTINS = new Map<string, Builtin>([
+  ['length', [0, 1, length]],
+  ['tolower', [1, 1, (awk, [text]) => awk.text(text!).toLowerCase()]],
+  ['toupper', [1, 1, (awk, [text]) => awk.text(text!).toUpperCase()]],
+  ['int', ofNumber(Math.trunc)],
+  ['sqrt', ofNumber(Math.sqrt)],
+  ['exp', ofNumber(Math.exp)],
+  ['log', ofNumber(Math.log)],
+  ['index', [2, 2, index]],
+  ['substr', [2, 3, substr]],
+  ['match', [2, 2, match]],
+  ['split', [2, 3, split]],
+  ['sprintf', [1, Infinity, (awk, args) => awk.format(args)]],
+  ['sub', [2, 3, (awk, args) => substitute(awk, args, 1)]],
+  ['gsub', [2, 3, (awk, args) => substitute(awk, args, Infinity)]],
+  ['close', [1, 1, (awk, [path]) => (awk.files.close(awk.text(path!)) ? 0 : -1)]],
+  ['fflush', [0, 1, flush]],
 ]);
+
+/** The functions to which gawk gives one more argument. */
+const EXTENDED = ['match', 'split', 'close'];
+
+export function isBuiltin(name: string): boolean {
+  return BUILTINS.has(name);
+}
 
 /** @throws CommandError if a built-in function does not take `count` arguments */
 export function checkArgumentCount(name: string, count: number): void {
-  const [min, max] = ARGUMENT_COUNTS.get(name) ?? [0, Infinity];
+  const [min, max] = BUILTINS.get(name) ?? [0, Infinity];
+  if (count === max + 1 && EXTENDED.includes(name)) {
+    throw new NotModelled(`${name} with ${count} arguments`);
+  }
   if (count < min || count > max) {
     throw new CommandError(`wrong number of arguments in call to ${name}`, 2);
   }
 }
 
-export function callFunction(awk: Evaluator, name: string, args: readonly Expression[]): Value {
-  const text = (at: number): string => (args[at] ? awk.text(args[at]) : awk.record);
-  const number = (at: number): number => awk.number(args[at]!);
-  switch (name) {
-    case 'length':
-      return text(0).length;
-    case 'tolower':
-      return text(0).toLowerCase();
-    case 'toupper':
-      return text(0).toUpperCase();
-    case 'int':
-      return Math.trunc(number(0));
-    case 'index':
-      return text(0).indexOf(text(1)) + 1;
-    case 'substr': {
-      const from = Math.round(number(1)) - 1;
-      const to = args[2] ? from + Math.round(number(2)) : undefined;
-      return text(0).slice(Math.max(0, from), to === undefined ? undefined : Math.max(0, to));
-    }
-    case 'match': {
-      const found = awk.regex(args[1]!).exec(text(0));
-      awk.variables.set('RSTART', found ? found.index + 1 : 0);
-      awk.variables.set('RLENGTH', found ? found[0].length : -1);
-      return found ? found.index + 1 : 0;
-    }
-    case 'split': {
-      const isBlank = !args[2] || (args[2].kind !== 'regex' && text(2) === ' ');
-      const separator = isBlank ? /\s+/ : awk.regex(args[2]!);
-      const whole = isBlank ? text(0).trim() : text(0);
-      const parts = whole === '' ? [] : whole.split(separator);
-      const array = awk.array(args[1]?.kind === 'name' ? args[1].text : '');
-      array.clear();
-      for (const [at, part] of parts.entries()) array.set(String(at + 1), part);
-      return parts.length;
-    }
-    case 'sprintf':
-      return awk.format(args);
-    case 'sub':
-    case 'gsub': {
-      const target = args[2] ?? WHOLE_RECORD;
-      const { source } = awk.regex(args[0]!);
-      const replacement = text(1);
-      let count = 0;
-      const flags = name === 'gsub' ? 'gsu' : 'su';
-      const changed = awk.text(target).replace(new RegExp(source, flags), (found) => {
-        count += 1;
-        return replacement.replace(/\\&|&/g, (mark) => (mark === '&' ? found : '&'));
-      });
-      if (count > 0) awk.assign(target, changed);
-      return count;
-    }
-  }
-  throw new NotModelled(`function ${name}`);
+export function callBuiltin(awk: Evaluator, name: string, args: Arguments): Value {
+  const [, , call] = BUILTINS.get(name)!;
+  return call(awk, args);
+}
+
+function countCharacters(text: string): number {
+  return [...text].length;
+}
+
+function length(awk: Evaluator, [subject = WHOLE_RECORD]: Arguments): number {
+  const array = subject.kind === 'name' ? awk.variables.find(subject.text).array : undefined;
+  return array?.size ?? countCharacters(awk.text(subject));
+}
+
+function index(awk: Evaluator, [subject, wanted]: Arguments): number {
+  const text = awk.text(subject!);
+  const start = text.indexOf(awk.text(wanted!));
+  return start < 0 ? 0 : countCharacters(text.slice(0, start)) + 1;
+}
+
+function substr(awk: Evaluator, [subject, start, count]: Arguments): string {
+  const chars = [...awk.text(subject!)];
+  const from = Math.max(1, Math.trunc(awk.number(start!))) - 1;
+  const size = count ? Math.max(0, Math.trunc(awk.number(count))) : Infinity;
+  return chars.slice(from, from + size).join('');
+}
+
+function match(awk: Evaluator, [subject, pattern]: Arguments): number {
+  const text = awk.text(subject!);
+  const found = awk.regex(pattern!).find(text);
+  const start = found ? countCharacters(text.slice(0, found.start)) + 1 : 0;
+
+  awk.variables.set('RSTART', start);
+  awk.variables.set('RLENGTH', found ? countCharacters(found.groups[0]!) : -1);
+  return start;
+}
+
+function split(awk: Evaluator, args: Arguments): number {
+  const [subject, target, by = { kind: 'name', text: 'FS' } as const] = args;
+  if (target?.kind !== 'name') throw fatal('split: second argument is not an array');
+  const parts = splitFields(awk.text(subject!), by.kind === 'regex' ? awk.regex(by) : awk.text(by));
+
+  const array = awk.variables.array(target.text);
+  array.clear();
+  for (const [at, text] of parts.entries()) array.set(String(at + 1), { text });
+  return parts.length;
+}
+
+function substitute(awk: Evaluator, args: Arguments, limit: number): number {
+  const [pattern, replacement, target = WHOLE_RECORD] = args;
+  const matcher = awk.regex(pattern!);
+  const template = awk.text(replacement!);
+  const place = awk.place(target);
+
+  const text = awk.variables.toText(place.get());
+  const matches = [...matcher.findAll(text)].slice(0, limit);
+  if (matches.length === 0) return 0;
+
+  place.set(replaceMatches(text, matches, ({ groups }) => fillTemplate(template, groups[0]!)));
+  return matches.length;
+}
+
+/** gawk's rule: backslashes are special only before `&`, and in a run of four. */
+function fillTemplate(template: string, found: string): string {
+  return template.replace(/\\{3}&|\\{4}|\\{0,2}&/g, (mark) => {
+    if (mark === '&') return found;
+    return mark === '\\\\&' ? `\\${found}` : mark.slice(-mark.length / 2);
+  });
+}
+
+function flush(awk: Evaluator): number {
+  awk.files.flush();
+  return 0;
 }

@@ -1,284 +1,220 @@
-/** The grammar of awk, without user-defined functions, `getline` and output to files. */
+/** The grammar of awk's rules, functions and statements. */
 
 import { CommandError, NotModelled } from '../lib/errors.ts';
-import { checkArgumentCount } from './functions.ts';
-import { type Token, tokenize } from './lexer.ts';
-import type { Expression, Rule, Statement } from './tree.ts';
-
-const REFUSED = new Set(['getline', 'function', 'func', 'system', 'close', 'srand', 'rand', 'do']);
-/** Binary operators, from the lowest precedence to the highest. */
-const LEVELS = [['||'], ['&&'], ['~', '!~'], ['<', '<=', '==', '!=', '>', '>=']];
+import { ExpressionParser } from './expression-parser.ts';
+import { Tokens } from './lexer.ts';
+import type { Expression, Program, Rule, Statement, UserFunction } from './tree.ts';
 
 /** @throws CommandError, NotModelled */
-export function parseAwk(source: string): Rule[] {
-  return new Parser(tokenize(source)).rules();
+export function parseAwk(source: string): Program {
+  return new Parser(new Tokens(source)).program();
 }
 
 class Parser {
-  private at = 0;
-  /** Set while parsing the arguments of `print`, where `>` is a redirection, not a comparison. */
-  private isPrinting = false;
+  private readonly expressions: ExpressionParser;
+  private loopDepth = 0;
+  private isInFunction = false;
 
-  constructor(private readonly tokens: readonly Token[]) {}
+  constructor(private readonly tokens: Tokens) {
+    this.expressions = new ExpressionParser(tokens);
+  }
 
-  rules(): Rule[] {
+  program(): Program {
+    const { tokens } = this;
     const rules: Rule[] = [];
-    for (this.skip(); this.peek.kind !== 'end'; this.skip()) rules.push(this.rule());
-    return rules;
+    const functions = new Map<string, UserFunction>();
+    for (tokens.skipTerminators(); tokens.peek.kind !== 'end'; tokens.skipTerminators()) {
+      if (tokens.take('function', 'func')) functions.set(tokens.next().text, this.definition());
+      else rules.push(this.rule());
+    }
+
+    const { calledFunctions, getsMainInput, streams } = this.expressions;
+    const unknown = [...calledFunctions].find((name) => !functions.has(name));
+    if (unknown) throw new NotModelled(`function ${unknown}`);
+    return { rules, functions, getsMainInput, streams };
+  }
+
+  private definition(): UserFunction {
+    const { tokens } = this;
+    tokens.expect('(');
+    const parameters = this.expressions.list(')').map((parameter) => {
+      return parameter.kind === 'name' ? parameter.text : tokens.fail();
+    });
+
+    tokens.skipNewlines();
+    this.isInFunction = true;
+    const body = this.block();
+    this.isInFunction = false;
+    return { parameters, body };
   }
 
   private rule(): Rule {
-    const { text } = this.peek;
-    let when: Rule['when'];
-    let until: Expression | undefined;
-    if (text === 'BEGIN' || text === 'END') {
-      this.at += 1;
-      when = text;
-    } else if (text !== '{') {
-      when = this.expression();
-      if (this.take(',')) until = this.expression();
-    }
-    return { when, until, body: this.peek.text === '{' ? this.statement() : undefined };
+    const { tokens, expressions } = this;
+    const special = tokens.take('BEGIN', 'END');
+    if (special || tokens.symbol() === '{')
+      return { when: special, until: undefined, body: this.block() };
+
+    const when = expressions.expression();
+    const until = tokens.take(',') ? this.afterNewlines() : undefined;
+    return { when, until, body: tokens.symbol() === '{' ? this.block() : undefined };
+  }
+
+  private block(): Statement {
+    const { tokens } = this;
+    const body: Statement[] = [];
+    tokens.expect('{');
+    for (tokens.skipTerminators(); !tokens.take('}'); tokens.skipTerminators())
+      body.push(this.statement());
+    return { kind: 'block', body };
   }
 
   private statement(): Statement {
-    this.newlines();
-    if (this.take('{')) {
-      const body: Statement[] = [];
-      for (this.skip(); !this.take('}'); this.skip()) body.push(this.statement());
-      return { kind: 'block', body };
-    }
-    const { text: word, kind } = this.peek;
-    if (kind === 'operator' && word === ';') return { kind: 'block', body: [] };
-    if (kind !== 'name' && kind !== 'call') return this.simple();
-    if (this.take('if')) {
-      const condition = this.parenthesized();
-      const yes = this.statement();
-      const before = this.at;
-      this.skip();
-      if (this.take('else')) return { kind: 'if', condition, yes, no: this.statement() };
-      this.at = before;
-      return { kind: 'if', condition, yes };
-    }
-    if (this.take('while')) {
-      return { kind: 'loop', condition: this.parenthesized(), body: this.statement() };
-    }
-    return this.take('for') ? this.forLoop() : this.simple();
+    const { tokens } = this;
+    tokens.skipNewlines();
+    if (tokens.symbol() === '{') return this.block();
+    if (tokens.symbol() === ';') return { kind: 'block', body: [] };
+    if (tokens.take('if')) return this.conditional();
+    if (tokens.take('while'))
+      return { kind: 'loop', condition: this.condition(), body: this.loopBody() };
+    if (tokens.take('do')) return this.doLoop();
+    if (tokens.take('for')) return this.forLoop();
+
+    const statement = this.simple();
+    return this.isAtEnd ? statement : tokens.fail();
+  }
+
+  private conditional(): Statement {
+    const condition = this.condition();
+    const yes = this.statement();
+
+    this.tokens.skipTerminators();
+    if (!this.tokens.take('else')) return { kind: 'if', condition, yes };
+    return { kind: 'if', condition, yes, no: this.statement() };
+  }
+
+  private doLoop(): Statement {
+    const body = this.loopBody();
+    this.tokens.skipTerminators();
+    this.tokens.expect('while');
+    return { kind: 'loop', body, condition: this.condition(), testsLast: true };
   }
 
   private forLoop(): Statement {
-    this.expect('(');
-    const [variable, word, array, close] = this.tokens.slice(this.at, this.at + 4);
-    if (word?.text === 'in' && close?.text === ')') {
-      this.at += 4;
-      const names = { variable: variable?.text ?? '', array: array?.text ?? '' };
-      return { kind: 'each', ...names, body: this.statement() };
+    const { tokens, expressions } = this;
+    tokens.expect('(');
+    if (tokens.symbol(1) === 'in' && tokens.symbol(3) === ')') {
+      const variable = expressions.name();
+      tokens.expect('in');
+      const array = expressions.name();
+      tokens.expect(')');
+      return { kind: 'each', variable, array, body: this.loopBody() };
     }
-    const start = this.peek.text === ';' ? undefined : this.simple();
-    this.expect(';');
-    const condition = this.peek.text === ';' ? undefined : this.expression();
-    this.expect(';');
-    const step = this.peek.text === ')' ? undefined : this.simple();
-    this.expect(')');
-    return { kind: 'loop', start, condition, step, body: this.statement() };
+
+    const start = this.clause(';', () => this.simple());
+    const condition = this.clause(';', () => expressions.expression());
+    const step = this.clause(')', () => this.simple());
+    return { kind: 'loop', start, condition, step, body: this.loopBody() };
+  }
+
+  private clause<T>(end: string, parse: () => T): T | undefined {
+    this.tokens.skipNewlines();
+    const parsed = this.tokens.symbol() === end ? undefined : parse();
+    this.tokens.expect(end);
+    return parsed;
+  }
+
+  private loopBody(): Statement {
+    this.loopDepth += 1;
+    const body = this.statement();
+    this.loopDepth -= 1;
+    return body;
+  }
+
+  private condition(): Expression {
+    this.tokens.expect('(');
+    const [only, ...more] = this.expressions.list(')');
+    return only && more.length === 0 ? only : this.tokens.fail();
   }
 
   private simple(): Statement {
-    const { text } = this.peek;
-    if (text === 'print' || text === 'printf') {
-      this.at += 1;
-      return { kind: text, args: this.printed() };
+    const { tokens, expressions } = this;
+    const kind = tokens.take(
+      'print',
+      'printf',
+      'delete',
+      'exit',
+      'return',
+      'next',
+      'nextfile',
+      'break',
+      'continue',
+    );
+    const isOutsideLoop = (kind === 'break' || kind === 'continue') && this.loopDepth === 0;
+    if (isOutsideLoop || (kind === 'return' && !this.isInFunction)) {
+      throw new CommandError(`\`${kind}' is not allowed here`, 2);
     }
-    if (text === 'next' || text === 'break' || text === 'continue') {
-      this.at += 1;
-      return { kind: text };
+
+    switch (kind) {
+      case undefined:
+        return { kind: 'expression', expression: expressions.expression() };
+      case 'print':
+      case 'printf':
+        return this.print(kind);
+      case 'delete':
+        return {
+          kind,
+          array: expressions.name(),
+          index: tokens.take('[') ? expressions.list(']') : [],
+        };
+      case 'exit':
+      case 'return':
+        return { kind, value: this.isAtEnd ? undefined : expressions.expression() };
+      default:
+        return { kind };
     }
-    if (text === 'exit') {
-      this.at += 1;
-      return { kind: 'exit', code: this.isEnd ? undefined : this.expression() };
-    }
-    if (text === 'delete') {
-      this.at += 1;
-      const array = this.next().text;
-      return { kind: 'delete', array, index: this.take('[') ? this.list(']') : [] };
-    }
-    return { kind: 'expression', expression: this.expression() };
   }
 
-  private printed(): readonly Expression[] {
-    if (this.isEnd) return [];
-    this.isPrinting = true;
-    const before = this.at;
-    // Tries `print (a, b)` first, and backtracks if the parentheses only group an operand, as in `print (a) b`.
-    let args = this.take('(') ? this.list(')') : [];
-    if (args.length === 0 || !this.isEnd) {
-      this.at = before;
-      args = [this.expression()];
-      while (this.take(',')) args.push(this.expression());
-    }
-    this.isPrinting = false;
-    if (/^(>|>>|\|)$/.test(this.peek.text)) throw new NotModelled('output to files and commands');
+  private print(kind: 'print' | 'printf'): Statement {
+    const args = this.endsArguments ? [] : (this.parenthesizedArguments() ?? this.bareArguments());
+    if (this.tokens.symbol() === '|') throw new NotModelled('a pipe to or from a command');
+
+    const operator = this.tokens.take('>', '>>');
+    if (!operator) return { kind, args };
+    return {
+      kind,
+      args,
+      redirect: { path: this.expressions.concatenation(), appends: operator === '>>' },
+    };
+  }
+
+  /** Reads `(a, b)`, but backtracks if the parentheses only group an operand, as in `print (a) b`. */
+  private parenthesizedArguments(): Expression[] | undefined {
+    const before = this.tokens.at;
+    const args = this.tokens.take('(') ? this.expressions.list(')') : undefined;
+    if (this.endsArguments) return args;
+
+    this.tokens.at = before;
+    return undefined;
+  }
+
+  private bareArguments(): Expression[] {
+    this.expressions.isPrinting = true;
+    const args = [this.expressions.expression()];
+    while (this.tokens.take(',')) args.push(this.afterNewlines());
+    this.expressions.isPrinting = false;
     return args;
   }
 
-  private list(close: string): Expression[] {
-    const isPrinting = this.isPrinting;
-    this.isPrinting = false;
-    const items: Expression[] = [];
-    this.newlines();
-    while (!this.take(close)) {
-      if (items.length > 0) this.expect(',');
-      items.push(this.expression());
-      this.newlines();
-    }
-    this.isPrinting = isPrinting;
-    return items;
+  private afterNewlines(): Expression {
+    this.tokens.skipNewlines();
+    return this.expressions.expression();
   }
 
-  private parenthesized(): Expression {
-    this.expect('(');
-    return this.closeParenthesis();
+  private get isAtEnd(): boolean {
+    return /newline|end/.test(this.tokens.peek.kind) || /^[;}]$/.test(this.tokens.symbol());
   }
 
-  private closeParenthesis(): Expression {
-    const [only, ...more] = this.list(')');
-    return only && more.length === 0 ? only : this.fail();
-  }
-
-  private expression(): Expression {
-    const left = this.choice();
-    const operator = this.peek.text;
-    if (this.peek.kind !== 'operator' || !/^[-+*/%^]?=$/.test(operator)) return left;
-    if (!/name|field|element/.test(left.kind)) this.fail();
-    this.at += 1;
-    return { kind: 'assign', operator, left, right: this.expression() };
-  }
-
-  private choice(): Expression {
-    const condition = this.level(0);
-    if (!this.take('?')) return condition;
-    const yes = this.expression();
-    this.expect(':');
-    return { kind: 'choice', condition, yes, no: this.expression() };
-  }
-
-  private level(index: number): Expression {
-    const operators = LEVELS[index];
-    if (!operators) return this.concatenation();
-    let left = this.level(index + 1);
-    for (;;) {
-      const operator = this.peek.text;
-      if (index === 2 && operator === 'in') {
-        this.at += 1;
-        left = { kind: 'in', index: left, array: this.next().text };
-        continue;
-      }
-      const isOutput = operator === '>' && this.isPrinting;
-      if (this.peek.kind !== 'operator' || !operators.includes(operator) || isOutput) return left;
-      this.at += 1;
-      this.newlines();
-      left = { kind: 'binary', operator, left, right: this.level(index + 1) };
-    }
-  }
-
-  private concatenation(): Expression {
-    let left = this.sum();
-    for (;;) {
-      const { kind, text } = this.peek;
-      const begins = kind === 'operator' ? /^[$!(]$/.test(text) : !/newline|end|regex/.test(kind);
-      if (!begins || text === 'in') return left;
-      left = { kind: 'binary', operator: ' ', left, right: this.sum() };
-    }
-  }
-
-  private sum(): Expression {
-    return this.chain(['+', '-'], () => this.chain(['*', '/', '%'], () => this.unary()));
-  }
-
-  private chain(operators: readonly string[], next: () => Expression): Expression {
-    let left = next();
-    while (this.peek.kind === 'operator' && operators.includes(this.peek.text)) {
-      left = { kind: 'binary', operator: this.next().text, left, right: next() };
-    }
-    return left;
-  }
-
-  private unary(): Expression {
-    const { kind, text } = this.peek;
-    if (kind === 'operator' && /^[-+!]$/.test(text)) {
-      this.at += 1;
-      return { kind: 'unary', operator: text, operand: this.unary() };
-    }
-    if (kind === 'operator' && /^(\+\+|--)$/.test(text)) {
-      this.at += 1;
-      return { kind: 'step', operator: text, operand: this.primary() };
-    }
-    const operand = this.primary();
-    if (this.take('^'))
-      return { kind: 'binary', operator: '^', left: operand, right: this.unary() };
-    const { text: after } = this.peek;
-    if (after !== '++' && after !== '--') return operand;
-    this.at += 1;
-    return { kind: 'postfix', operator: after, operand };
-  }
-
-  private primary(): Expression {
-    const { kind, text } = this.next();
-    if (REFUSED.has(text) && kind !== 'string') throw new NotModelled(text);
-    switch (kind) {
-      case 'number':
-        return { kind, value: Number(text) };
-      case 'string':
-      case 'regex':
-        return { kind, text };
-      case 'call': {
-        this.at += 1;
-        const args = this.list(')');
-        checkArgumentCount(text, args.length);
-        return { kind, name: text, args };
-      }
-      case 'name':
-        if (this.take('[')) return { kind: 'element', array: text, index: this.list(']') };
-        return text === 'length' ? { kind: 'call', name: text, args: [] } : { kind, text };
-    }
-    if (text === '$') return { kind: 'field', number: this.primary() };
-    return text === '(' ? this.closeParenthesis() : this.fail();
-  }
-
-  private get peek(): Token {
-    return this.tokens[this.at] as Token;
-  }
-
-  private get isEnd(): boolean {
-    return /newline|end/.test(this.peek.kind) || /^[;}|]$|^>>?$/.test(this.peek.text);
-  }
-
-  private next(): Token {
-    const token = this.peek;
-    if (token.kind === 'end') this.fail();
-    this.at += 1;
-    return token;
-  }
-
-  private take(text: string): boolean {
-    if (this.peek.text !== text || this.peek.kind === 'string') return false;
-    this.at += 1;
-    return true;
-  }
-
-  private expect(text: string): void {
-    if (!this.take(text)) this.fail();
-  }
-
-  private newlines(): void {
-    while (this.peek.kind === 'newline') this.at += 1;
-  }
-
-  private skip(): void {
-    while (this.peek.kind === 'newline' || this.peek.text === ';') this.at += 1;
-  }
-
-  private fail(): never {
-    throw new CommandError(`syntax error at or near ${this.peek.text}`, 2);
+  private get endsArguments(): boolean {
+    return this.isAtEnd || /^(>>?|\|)$/.test(this.tokens.symbol());
   }
 }

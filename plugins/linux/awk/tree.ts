@@ -17,7 +17,12 @@ export type Expression =
       readonly left: Expression;
       readonly right: Expression;
     }
-  | { readonly kind: 'in'; readonly index: Expression; readonly array: string }
+  | { readonly kind: 'in'; readonly index: readonly Expression[]; readonly array: string }
+  | {
+      readonly kind: 'getline';
+      readonly target: Expression | undefined;
+      readonly file: Expression | undefined;
+    }
   | {
       readonly kind: 'choice';
       readonly condition: Expression;
@@ -28,7 +33,11 @@ export type Expression =
 
 export type Statement =
   | { readonly kind: 'block'; readonly body: readonly Statement[] }
-  | { readonly kind: 'print' | 'printf'; readonly args: readonly Expression[] }
+  | {
+      readonly kind: 'print' | 'printf';
+      readonly args: readonly Expression[];
+      readonly redirect?: { readonly path: Expression; readonly appends: boolean };
+    }
   | { readonly kind: 'expression'; readonly expression: Expression }
   | { readonly kind: 'delete'; readonly array: string; readonly index: readonly Expression[] }
   | {
@@ -42,6 +51,8 @@ export type Statement =
       readonly start?: Statement;
       readonly condition?: Expression;
       readonly step?: Statement;
+      /** `do … while` */
+      readonly testsLast?: boolean;
       readonly body: Statement;
     }
   | {
@@ -50,8 +61,22 @@ export type Statement =
       readonly array: string;
       readonly body: Statement;
     }
-  | { readonly kind: 'next' | 'break' | 'continue' }
-  | { readonly kind: 'exit'; readonly code: Expression | undefined };
+  | { readonly kind: 'next' | 'nextfile' | 'break' | 'continue' }
+  | { readonly kind: 'exit' | 'return'; readonly value: Expression | undefined };
+
+export interface Program {
+  readonly rules: readonly Rule[];
+  readonly functions: ReadonlyMap<string, UserFunction>;
+  /** Whether a `getline` reads the main input, which BEGIN may then need. */
+  readonly getsMainInput: boolean;
+  /** The streams that a `getline` names, such as `/dev/stdin`. */
+  readonly streams: ReadonlySet<string>;
+}
+
+export interface UserFunction {
+  readonly parameters: readonly string[];
+  readonly body: Statement;
+}
 
 export interface Rule {
   readonly when: 'BEGIN' | 'END' | Expression | undefined;

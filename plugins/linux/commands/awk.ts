@@ -1,43 +1,62 @@
-/** awk: runs a program over the lines of files. */
+/** awk: runs a program over the records of files. */
 
-import { unescapeText } from '../awk/lexer.ts';
+import type { System } from '../../../core/plugin/index.ts';
+import { AwkFiles } from '../awk/files.ts';
+import { assignWord, MainInput } from '../awk/input.ts';
 import { parseAwk } from '../awk/parser.ts';
 import { AwkRun } from '../awk/run.ts';
+import { unescapeText } from '../awk/values.ts';
+import { Variables } from '../awk/variables.ts';
 import { command } from '../lib/command.ts';
 import { CommandError, strerror } from '../lib/errors.ts';
-import { linesOf, orStdin, readText } from '../lib/files.ts';
+import { readText } from '../lib/files.ts';
+import type { Options } from '../lib/options.ts';
 
 export const awk = command({
   name: 'awk',
   summary: 'Processes text by lines and fields',
-  usage: 'awk [-F SEPARATOR] [-v NAME=VALUE]... PROGRAM [FILE]...',
+  usage: 'awk [-F SEPARATOR] [-v NAME=VALUE]... (PROGRAM | -f FILE) [FILE | NAME=VALUE]...',
   options: { values: 'Fvf', ordered: true },
   async main(sys, options) {
-    const [given, ...rest] = options.operands;
-    const file = options.value('f');
-    const source = file === undefined ? given : await readText(sys, file);
-    if (source === undefined) throw new CommandError('no program text', 2);
-    const files = file === undefined || given === undefined ? rest : [given, ...rest];
-    const variables = new Map<string, string>();
-    for (const { letter, value } of options.values) {
-      const [name = ''] = value.split('=', 1);
-      if (letter === 'F') variables.set('FS', value === 't' ? '\t' : unescapeText(value));
-      if (letter === 'v') variables.set(name, unescapeText(value.slice(name.length + 1)));
+    const { source, operands } = await readProgram(sys, options);
+    const program = parseAwk(source);
+    const variables = initialVariables(sys, options);
+
+    const files = new AwkFiles(sys);
+    const input = new MainInput(variables, files, operands);
+    try {
+      return await new AwkRun(program, variables, files, input).main();
+    } finally {
+      files.finish();
     }
-    const run = new AwkRun(parseAwk(source), variables);
-    for (const [name, value] of sys.env) run.array('ENVIRON').set(name, value);
-    let isRunning = run.begin();
-    for (const path of run.reads ? orStdin(files) : []) {
-      if (!isRunning) break;
-      try {
-        isRunning = run.lines(linesOf(await readText(sys, path)));
-      } catch (error) {
-        sys.stderr.write(`awk: cannot open "${path}" (${strerror(error)})\n`);
-        run.exitCode = 2;
-      }
-    }
-    run.end();
-    sys.stdout.write(run.output);
-    return run.exitCode;
   },
 });
+
+async function readProgram(sys: System, options: Options) {
+  const parts: string[] = [];
+  for (const path of options.all('f')) {
+    try {
+      parts.push(await readText(sys, path));
+    } catch (error) {
+      throw new CommandError(`cannot open "${path}" (${strerror(error)})`, 2);
+    }
+  }
+  if (parts.length > 0) return { source: parts.join('\n'), operands: options.operands };
+
+  const [source, ...operands] = options.operands;
+  if (source === undefined) throw new CommandError('no program text', 2);
+  return { source, operands };
+}
+
+function initialVariables(sys: System, options: Options): Variables {
+  const variables = new Variables();
+  for (const [name, text] of sys.env) variables.array('ENVIRON').set(name, { text });
+
+  for (const { letter, value } of options.values) {
+    if (letter === 'F') variables.set('FS', unescapeText(value));
+    if (letter === 'v' && !assignWord(variables, value)) {
+      throw new CommandError(`\`${value}' argument to \`-v' not in \`var=value' form`, 2);
+    }
+  }
+  return variables;
+}

@@ -1,27 +1,34 @@
 /** cut: selects fields or characters of each line. */
 
 import { command } from '../lib/command.ts';
-import { strerror, UsageError } from '../lib/errors.ts';
+import { NotModelled, strerror, UsageError } from '../lib/errors.ts';
 import { linesOf, orStdin, readText } from '../lib/files.ts';
+import type { Options } from '../lib/options.ts';
+
+const NEWLINE = 10;
 
 export const cut = command({
   name: 'cut',
   summary: 'Prints parts of lines',
-  usage: 'cut (-f LIST [-d CHAR] [-s] | -c LIST) [FILE]...',
+  usage:
+    'cut (-f LIST [-d CHAR] [-s] | -c LIST) [--complement] [--output-delimiter TEXT] [FILE]...',
   options: {
     flags: 's',
     values: 'fdcb',
-    long: { fields: 'f', delimiter: 'd', characters: 'c', bytes: 'b' },
+    longValues: 'O',
+    long: {
+      fields: 'f',
+      delimiter: 'd',
+      characters: 'c',
+      bytes: 'b',
+      'only-delimited': 's',
+      complement: 'C',
+      'output-delimiter': 'O',
+    },
   },
   async main(sys, options) {
-    const delimiter = options.value('d') ?? '\t';
-    const fields = options.value('f');
-    const list = fields ?? options.value('c') ?? options.value('b');
-    if (list === undefined) {
-      throw new UsageError('you must specify a list of bytes, characters, or fields');
-    }
-    if ([...delimiter].length > 1) throw new UsageError('the delimiter must be a single character');
-    const isChosen = readList(list);
+    const cutLine = options.value('f') === undefined ? byteCutter(options) : fieldCutter(options);
+
     let code = 0;
     for (const path of orStdin(options.operands)) {
       const text = await readText(sys, path).catch((error: unknown) => {
@@ -29,27 +36,61 @@ export const cut = command({
         return '';
       });
       for (const line of linesOf(text)) {
-        if (fields !== undefined && !line.includes(delimiter)) {
-          if (!options.has('s')) sys.print(line);
-          continue;
-        }
-        const joint = fields === undefined ? '' : delimiter;
-        const parts = fields === undefined ? [...line] : line.split(delimiter);
-        sys.print(parts.filter((_, at) => isChosen(at + 1)).join(joint));
+        const part = cutLine(line);
+        if (part !== undefined) sys.stdout.write(part);
       }
     }
     return code;
   },
 });
 
+/** Gives the output for a line, with its newline. */
+type Cutter = (line: string) => string | Uint8Array | undefined;
+
+function fieldCutter(options: Options): Cutter {
+  const delimiter = (options.value('d') ?? '\t') || '\0';
+  if (delimiter.length > 1 || delimiter > '\x7f')
+    throw new UsageError('the delimiter must be a single character');
+  if (delimiter === '\n') throw new NotModelled('a newline as the delimiter');
+  const joint = (options.value('O') ?? delimiter) || '\0';
+  const isChosen = readChoice(options);
+
+  return (line) => {
+    if (!line.includes(delimiter)) return options.has('s') ? undefined : `${line}\n`;
+    return `${line.split(delimiter).filter(isChosen).join(joint)}\n`;
+  };
+}
+
+/** GNU cut counts bytes even with `-c`. */
+function byteCutter(options: Options): Cutter {
+  const isChosen = readChoice(options);
+  if (options.value('d') !== undefined || options.has('s')) {
+    throw new UsageError('an input delimiter may be specified only when operating on fields');
+  }
+  if (options.value('O') !== undefined)
+    throw new NotModelled('option --output-delimiter without -f');
+
+  return (line) => Uint8Array.from([...new TextEncoder().encode(line).filter(isChosen), NEWLINE]);
+}
+
+function readChoice(options: Options): (part: unknown, index: number) => boolean {
+  const [list, second] = options.values.filter(({ letter }) => 'fcb'.includes(letter));
+  if (!list) throw new UsageError('you must specify a list of bytes, characters, or fields');
+  if (second) throw new UsageError('only one list may be specified');
+
+  const isListed = readList(list.value);
+  return (_, index) => isListed(index + 1) !== options.has('C');
+}
+
 /** `1,3-5,7-` */
 function readList(text: string): (position: number) => boolean {
-  const ranges = text.split(',').map((range) => {
+  const ranges = text.split(/[, ]/).map((range) => {
     const [, from = '', dash, to = ''] = /^(\d*)(-?)(\d*)$/.exec(range) ?? [];
     if (from === '' && to === '') throw new UsageError(`invalid field value ‘${range}’`);
     const first = Number(from || 1);
     if (first === 0) throw new UsageError('fields are numbered from 1');
     const last = dash ? Number(to || Infinity) : first;
+    if (last < first) throw new UsageError('invalid decreasing range');
     return [first, last] as const;
   });
   return (position) => ranges.some(([first, last]) => position >= first && position <= last);

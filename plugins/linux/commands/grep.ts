@@ -2,12 +2,13 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import { rawCommand } from '../lib/command.ts';
-import { CommandError, strerror } from '../lib/errors.ts';
+import { CommandError, NotModelled, strerror } from '../lib/errors.ts';
 import { isDirectory, linesOf, orStdin, readText } from '../lib/files.ts';
+import { compilePattern, patternChars } from '../lib/glob.ts';
+import { compileGrepPattern, type GrepPattern } from '../lib/grep-pattern.ts';
 import { integer } from '../lib/numbers.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
-import { type RegexStyle, translateRegex } from '../lib/posix-regex.ts';
-import { walk } from '../lib/walk.ts';
+import { type WalkEntry, walk } from '../lib/walk.ts';
 
 const LONG = {
   'ignore-case': 'i',
@@ -28,7 +29,16 @@ const LONG = {
   'no-filename': 'h',
   'no-messages': 's',
   regexp: 'e',
+  file: 'f',
+  'perl-regexp': 'P',
+  'files-without-match': 'L',
+  text: 'a',
   color: '0',
+  colour: '0',
+  'line-buffered': '1',
+  include: '2',
+  exclude: '3',
+  'exclude-dir': '4',
   'after-context': 'A',
   'before-context': 'B',
   context: 'C',
@@ -41,50 +51,91 @@ const maxCount = integer(() => new CommandError('invalid max count', 2), -Infini
 export const grep = rawCommand({
   name: 'grep',
   summary: 'Prints lines that match a pattern',
-  usage: 'grep [-EFcHhilnoqrsvwx] [-A N] [-B N] [-C N] [-m N] [-e] PATTERN [FILE]...',
-  async main(sys, args) {
-    // `-2` is short for `-C 2`.
-    const words = args.map((arg, at) =>
-      /^-[ABCem-]$/.test(args[at - 1] ?? '') ? arg : arg.replace(/^-(\d+)$/, '-C$1'),
-    );
-    const options = parseOptions(words, {
-      flags: 'EFGcHhilnoqrsvwx',
-      values: 'e',
-      numbers: { A: context, B: context, C: context, m: maxCount },
-      long: LONG,
-      usageCode: 2,
-    });
-    const given = options.all('e');
-    const patterns = given.length > 0 ? given : options.operands.slice(0, 1);
-    const files = given.length > 0 ? options.operands : options.operands.slice(1);
-    if (patterns.length === 0) {
-      sys.stderr.write('Usage: grep [OPTION]... PATTERNS [FILE]...\n');
-      return sys.fail(2, "Try 'grep --help' for more information.");
-    }
-    const search = new Search(sys, options, compile(patterns, options));
-    const searchesCwd = options.has('r') && files.length === 0;
-    const hasTree =
-      searchesCwd || (options.has('r') && files.some((file) => isDirectory(sys, file)));
-    search.showsNames = !options.has('h') && (options.has('H') || files.length > 1 || hasTree);
-    if (searchesCwd) await search.tree('.', './'.length);
-    for (const file of searchesCwd ? [] : orStdin(files)) {
-      await search.named(file);
-      if (search.isDone) break;
-    }
-    if (search.failed && !search.isDone) return 2;
-    return search.found ? 0 : 1;
-  },
+  usage:
+    'grep [-EFPacHhiLlnoqrsvwx] [-A N] [-B N] [-C N] [-m N] (PATTERN | -e PATTERN... | -f FILE) [FILE]...',
+  main: runGrep,
 });
 
-function compile(patterns: readonly string[], options: Options): RegExp {
-  const style: RegexStyle = options.has('F') ? 'fixed' : options.has('E') ? 'extended' : 'basic';
-  const sources = patterns
-    .flatMap((pattern) => pattern.split('\n'))
-    .map((pattern) => `(?:${translateRegex(pattern, style)})`);
-  let source = sources.length === 1 ? (sources[0] ?? '') : `(?:${sources.join('|')})`;
-  if (options.has('w')) source = `(?<!\\w)${source}(?!\\w)`;
-  if (options.has('x')) source = `^${source}$`;
-  return new RegExp(source, options.has('i') ? 'giu' : 'gu');
+export const egrep = rawCommand({
+  name: 'egrep',
+  summary: 'Runs `grep -E`',
+  usage: 'egrep [OPTION]... PATTERN [FILE]...',
+  main: (sys, args) => runGrep(sys, ['-E', ...args]),
+});
+
+export const fgrep = rawCommand({
+  name: 'fgrep',
+  summary: 'Runs `grep -F`',
+  usage: 'fgrep [OPTION]... PATTERN [FILE]...',
+  main: (sys, args) => runGrep(sys, ['-F', ...args]),
+});
+
+async function runGrep(sys: System, args: readonly string[]): Promise<number> {
+  const options = parseGrepOptions(args);
+  const isListed = options.values.some(({ letter }) => letter === 'e' || letter === 'f');
+  if (!isListed && options.operands.length === 0) {
+    sys.stderr.write('Usage: grep [OPTION]... PATTERNS [FILE]...\n');
+    return sys.fail(2, "Try 'grep --help' for more information.");
+  }
+
+  const patterns = isListed ? await readPatterns(sys, options) : options.operands[0]!.split('\n');
+  const files = options.operands.slice(isListed ? 0 : 1);
+  const search = new Search(sys, options, compileGrepPattern(patterns, options));
+  // If no line can be selected, grep does not even open the files.
+  const matchesAll = patterns.length > 0 && patterns.join('') === '' && !options.has('x', 'w');
+  const isHopeless = options.has('v') ? matchesAll : patterns.length === 0;
+  if ((isHopeless || options.number('m') === 0) && !options.has('L')) return 1;
+
+  const searchesCwd = options.has('r') && files.length === 0;
+  const hasTree = searchesCwd || (options.has('r') && files.some((file) => isDirectory(sys, file)));
+  search.showsNames = !options.has('h') && (options.has('H') || files.length > 1 || hasTree);
+
+  if (searchesCwd) await search.tree('.', './'.length);
+  for (const file of searchesCwd ? [] : orStdin(files)) {
+    await search.named(file);
+    if (search.isDone) break;
+  }
+
+  if (search.failed && !search.isDone) return 2;
+  return search.found ? 0 : 1;
+}
+
+function parseGrepOptions(args: readonly string[]): Options {
+  // `-2` is short for `-C 2`.
+  const words = args.map((arg, at) =>
+    /^-[ABCefm-]$/.test(args[at - 1] ?? '') ? arg : arg.replace(/^-(\d+)$/, '-C$1'),
+  );
+  const options = parseOptions(words, {
+    flags: 'EFGPacHhiLlnoqrsvwx',
+    values: 'ef',
+    longValues: '234',
+    numbers: { A: context, B: context, C: context, m: maxCount },
+    long: LONG,
+    usageCode: 2,
+  });
+
+  const color = options.value('0') ?? 'auto';
+  if (color !== 'auto' && color !== 'never') throw new NotModelled(`option --color=${color}`);
+  if (options.has('l') && options.has('L')) throw new NotModelled('option -l with -L');
+  if (options.has('h') && options.has('H')) throw new NotModelled('option -h with -H');
+  return options;
+}
+
+async function readPatterns(sys: System, options: Options): Promise<string[]> {
+  const lists = options.all('e').map((pattern) => pattern.split('\n'));
+  for (const path of options.all('f')) {
+    try {
+      lists.push(linesOf(await readText(sys, path)));
+    } catch (error) {
+      throw new CommandError(`${path}: ${strerror(error)}`, 2);
+    }
+  }
+  return lists.flat();
+}
+
+function matchesGlob(glob: string, path: string): boolean {
+  const regex = compilePattern(patternChars(glob.replace(/\/+$/, ''), false));
+  return regex.test(path) || regex.test(path.slice(path.lastIndexOf('/') + 1));
 }
 
 class Search {
@@ -97,7 +148,7 @@ class Search {
   constructor(
     private readonly sys: System,
     private readonly options: Options,
-    private readonly pattern: RegExp,
+    private readonly pattern: GrepPattern,
   ) {}
 
   /** With `-q`, the first match ends the search. */
@@ -114,6 +165,7 @@ class Search {
   }
 
   private async file(path: string, shown: string): Promise<void> {
+    if (this.isExcluded(shown)) return;
     try {
       this.text(shown, await readText(this.sys, path));
     } catch (error) {
@@ -121,78 +173,90 @@ class Search {
     }
   }
 
+  /** The last `--include` or `--exclude` that matches decides. If none does, the first one sets the default. */
+  private isExcluded(path: string): boolean {
+    const rules = this.options.values.filter(
+      ({ letter }) => letter === LONG.include || letter === LONG.exclude,
+    );
+    const deciding = rules.findLast(({ value }) => matchesGlob(value, path));
+    return deciding ? deciding.letter === LONG.exclude : rules[0]?.letter === LONG.include;
+  }
+
   /** Searches standard input as it arrives, because the output of `tail -f` never ends. */
   private async input(): Promise<void> {
     const { stdin, stdout } = this.sys;
+    let remaining = this.maxCount;
     do {
       const bytes = await stdin.readReady();
       if (stdin.endless) stdout.endless = true;
-      this.text('(standard input)', new TextDecoder().decode(bytes));
-    } while (stdin.endless && !this.isDone);
+      remaining -= this.text('(standard input)', new TextDecoder().decode(bytes), remaining);
+    } while (stdin.endless && !this.isDone && remaining > 0);
+  }
+
+  private get maxCount(): number {
+    const most = this.options.number('m') ?? -1;
+    return most < 0 ? Infinity : most;
   }
 
   /** Searches all files below a directory. Their names are shown without the first `hidden` characters. */
   async tree(start: string, hidden = 0): Promise<void> {
-    for (const { name, path, stat } of walk(this.sys, start, { followsStart: true })) {
+    const excluded = this.options.all(LONG['exclude-dir']);
+    const enters = ({ name, depth }: WalkEntry) => {
+      return (depth === 0 && hidden > 0) || !excluded.some((glob) => matchesGlob(glob, name));
+    };
+
+    for (const { name, path, stat } of walk(this.sys, start, { followsStart: true, enters })) {
       if (stat.kind === 'file') await this.file(path, name.slice(hidden));
     }
   }
 
-  private text(name: string, text: string): void {
+  /** @returns the number of selected lines */
+  private text(name: string, text: string, most = this.maxCount): number {
     const { sys, options } = this;
-    if (text.includes('\0')) return this.binary(name, text);
-    const lines = linesOf(text);
-    const most = options.number('m') ?? -1;
-    const isSelected = (line: string) => line.search(this.pattern) >= 0 !== options.has('v');
-    const selected = [...lines.keys()]
-      .filter((at) => isSelected(lines[at]!))
-      .slice(0, most < 0 ? undefined : most);
-    this.found ||= selected.length > 0;
-    const prefix = this.showsNames ? `${name}:` : '';
-    if (options.has('q')) return;
-    if (options.has('l')) {
-      if (selected.length > 0) sys.print(name);
-    } else if (options.has('c')) sys.print(`${prefix}${selected.length}`);
-    else if (options.has('o')) this.matches(prefix, lines, selected);
-    else this.lines(name, lines, selected);
+    const isBinary = text.includes('\0') && !options.has('a');
+    const lines = linesOf(isBinary ? text.replaceAll('\0', '\n') : text);
+    const isSelected = (at: number) => this.pattern.test(lines[at]!) !== options.has('v');
+    const selected = [...lines.keys()].filter(isSelected).slice(0, most);
+    const count = selected.length;
+    this.found ||= count > 0;
+
+    if (options.has('q')) return count;
+    if (options.has('l', 'L')) {
+      if (options.has(count > 0 ? 'l' : 'L')) sys.print(name);
+    } else if (options.has('c')) sys.print(this.showsNames ? `${name}:${count}` : `${count}`);
+    else if (!isBinary) this.lines(name, lines, selected);
+    else if (count > 0) sys.stderr.write(`grep: ${name}: binary file matches\n`);
+    return count;
   }
 
-  private matches(prefix: string, lines: readonly string[], selected: readonly number[]): void {
-    if (this.options.has('v')) return;
-    for (const at of selected) {
-      const place = this.options.has('n') ? `${prefix}${at + 1}:` : prefix;
-      for (const [match] of lines[at]!.matchAll(this.pattern)) {
-        if (match !== '') this.sys.print(`${place}${match}`);
-      }
-    }
-  }
-
-  /** Prints the selected lines with their context, which has `-` in place of `:` in its prefix. */
+  /** Prints the selected lines with their context. */
   private lines(name: string, lines: readonly string[], selected: readonly number[]): void {
     const { sys, options } = this;
-    const contextOf = (letter: string) => options.number(letter) ?? options.number('C') ?? 0;
+    const contextOf = (letter: string) => options.number(letter) ?? options.number('C');
     const [before, after] = [contextOf('B'), contextOf('A')];
+    const hasContext = before !== undefined || after !== undefined;
+
     let next = 0;
-    for (const at of selected) {
-      const from = Math.max(next, at - before);
-      const hasContext = before + after > 0;
+    for (const [index, at] of selected.entries()) {
+      const from = Math.max(next, at - (before ?? 0));
       const isApart = from > next || next === 0;
       if (hasContext && this.hasGroup && isApart) sys.print('--');
-      const following = selected.find((index) => index > at) ?? lines.length;
-      next = Math.min(at + after + 1, following, lines.length);
-      for (let line = from; line < next; line++) {
-        const mark = line === at ? ':' : '-';
-        const place = `${this.showsNames ? name + mark : ''}${options.has('n') ? line + 1 + mark : ''}`;
-        sys.print(`${place}${lines[line]}`);
-      }
+
+      next = Math.min(at + (after ?? 0) + 1, selected[index + 1] ?? lines.length);
+      for (let line = from; line < next; line++)
+        this.line(name, line + 1, lines[line]!, line === at);
       this.hasGroup = true;
     }
   }
 
-  private binary(name: string, text: string): void {
-    if (!linesOf(text).some((line) => line.search(this.pattern) >= 0)) return;
-    this.found = true;
-    if (!this.options.has('q')) this.sys.print(`grep: ${name}: binary file matches`);
+  private line(name: string, number: number, text: string, isSelected: boolean): void {
+    const { sys, options } = this;
+    const mark = isSelected ? ':' : '-';
+    const place = `${this.showsNames ? name + mark : ''}${options.has('n') ? number + mark : ''}`;
+    if (!options.has('o')) return sys.print(place + text);
+
+    if (isSelected === options.has('v')) return;
+    for (const part of this.pattern.parts(text)) if (part !== '') sys.print(place + part);
   }
 
   private reportError(path: string, reason: string): void {

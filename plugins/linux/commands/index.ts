@@ -28,7 +28,7 @@ import { find } from './find.ts';
 import { flock } from './flock.ts';
 import { fuser } from './fuser.ts';
 import { getent } from './getent.ts';
-import { grep } from './grep.ts';
+import { egrep, fgrep, grep } from './grep.ts';
 import { gunzip, gzip, zcat } from './gzip.ts';
 import { head, tail } from './head.ts';
 import { hostname, hostnamectl } from './hostname.ts';
@@ -106,6 +106,8 @@ export const COMMANDS: readonly Command[] = [
     fail,
     fuser,
     grep,
+    egrep,
+    fgrep,
     head,
     hostname,
   ],

@@ -1,38 +1,87 @@
-/** sort: orders lines by code unit, as in the C locale. */
+/** sort: orders lines by code unit, as in the C locale, or by keys. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { CommandError, strerror } from '../lib/errors.ts';
+import { CommandError, failureOf, NotModelled, strerror } from '../lib/errors.ts';
 import { linesOf, orStdin, readText } from '../lib/files.ts';
 import { compare } from '../lib/numbers.ts';
+import type { Options } from '../lib/options.ts';
+import { resolvePath } from '../lib/paths.ts';
+import { orderByKeys } from '../lib/sort-keys.ts';
+import type { Order } from '../lib/sort-orders.ts';
 
 export const sort = command({
   name: 'sort',
   summary: 'Sorts lines',
-  usage: 'sort [-nru] [FILE]...',
-  options: { flags: 'nru', long: { 'numeric-sort': 'n', reverse: 'r', unique: 'u' }, usageCode: 2 },
+  usage: 'sort [-bcfghnrsuV] [-t CHAR] [-k KEY]... [-o FILE] [FILE]...',
+  options: {
+    flags: 'bcfghnrsuV',
+    values: 'kto',
+    long: {
+      'ignore-leading-blanks': 'b',
+      'ignore-case': 'f',
+      'general-numeric-sort': 'g',
+      'human-numeric-sort': 'h',
+      'numeric-sort': 'n',
+      'version-sort': 'V',
+      'field-separator': 't',
+      key: 'k',
+      output: 'o',
+      reverse: 'r',
+      stable: 's',
+      unique: 'u',
+    },
+    usageCode: 2,
+  },
   async main(sys, options) {
-    const lines: string[] = [];
-    for (const path of orStdin(options.operands)) {
-      try {
-        for (const line of linesOf(await readText(sys, path))) lines.push(line);
-      } catch (error) {
-        const reason = strerror(error);
-        const verb = reason === 'Is a directory' ? 'read failed' : 'cannot read';
-        throw new CommandError(`${verb}: ${path}: ${reason}`, 2);
-      }
-    }
-    const byNumber = (a: string, b: string): number => leadingNumber(a) - leadingNumber(b);
-    const order = options.has('n') ? byNumber : compare<string>;
-    const sign = options.has('r') ? -1 : 1;
-    // Equal lines are ordered by their bytes, except with -u, which keeps only one of them.
-    lines.sort((a, b) => sign * (order(a, b) || (options.has('u') ? 0 : compare(a, b))));
-    const kept = options.has('u')
-      ? lines.filter((line, index) => index === 0 || order(lines[index - 1] ?? '', line) !== 0)
-      : lines;
-    sys.stdout.write(kept.map((line) => `${line}\n`).join(''));
+    const order = orderOfLines(options);
+    const lines = await readLines(sys, options.operands);
+    if (options.has('c')) return check(lines, order, options);
+
+    const isRepeated = (at: number) => at > 0 && order(lines[at - 1]!, lines[at]!) === 0;
+    lines.sort(order);
+    const kept = options.has('u') ? lines.filter((_, at) => !isRepeated(at)) : lines;
+    write(sys, options.value('o'), kept.map((line) => `${line}\n`).join(''));
   },
 });
 
-function leadingNumber(line: string): number {
-  return Number(/^\s*(-?\d*\.?\d+)/.exec(line)?.[1] ?? 0);
+/** Lines with equal keys are ordered by their bytes, except with -s, and with -u, which keeps the first of them. */
+function orderOfLines(options: Options): Order {
+  const byKeys = orderByKeys(options);
+  if (options.has('s', 'u')) return byKeys;
+
+  const sign = options.has('r') ? -1 : 1;
+  return (a, b) => byKeys(a, b) || sign * compare(a, b);
+}
+
+async function readLines(sys: System, paths: readonly string[]): Promise<string[]> {
+  const files: string[][] = [];
+  for (const path of orStdin(paths)) {
+    if (/^\+\d/.test(path)) throw new NotModelled(`the key ${path}`);
+    try {
+      files.push(linesOf(await readText(sys, path)));
+    } catch (error) {
+      const reason = strerror(error);
+      const verb = reason === 'Is a directory' ? 'read failed' : 'cannot read';
+      throw new CommandError(`${verb}: ${path}: ${reason}`, 2);
+    }
+  }
+  return files.flat();
+}
+
+function check(lines: readonly string[], order: Order, options: Options): void {
+  const [path = '-', extra] = options.operands;
+  if (extra) throw new CommandError(`extra operand '${extra}' not allowed with -c`, 2);
+
+  const least = options.has('u') ? 0 : 1;
+  const at = lines.findIndex((line, index) => index > 0 && order(lines[index - 1]!, line) >= least);
+  if (at >= 0) throw new CommandError(`${path}:${at + 1}: disorder: ${lines[at]}`);
+}
+
+function write(sys: System, path: string | undefined, text: string): void {
+  if (path === undefined || path === '/dev/stdout') return sys.stdout.write(text);
+  if (path === '/dev/null') return;
+
+  const reason = failureOf(() => sys.disk.write(resolvePath(sys.cwd, path), text));
+  if (reason) throw new CommandError(`open failed: ${path}: ${reason}`, 2);
 }

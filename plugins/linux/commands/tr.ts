@@ -1,7 +1,9 @@
-/** tr: replaces, deletes or squeezes characters of its input. */
+/** tr: replaces, deletes or squeezes bytes of its input. */
 
 import { command } from '../lib/command.ts';
-import { UsageError } from '../lib/errors.ts';
+import { CommandError, NotModelled, UsageError } from '../lib/errors.ts';
+import { expectOperands, type Options } from '../lib/options.ts';
+import { CONTROL_ESCAPES } from '../lib/posix-regex.ts';
 
 const CLASSES: Readonly<Record<string, string>> = {
   lower: 'a-z',
@@ -11,15 +13,19 @@ const CLASSES: Readonly<Record<string, string>> = {
   alnum: '0-9A-Za-z',
   space: '\t\n\v\f\r ',
   blank: '\t ',
+  punct: '!-/:-@[-`{-~',
+  xdigit: '0-9A-Fa-f',
+  cntrl: '\0-\x1f\x7f',
+  graph: '!-~',
+  print: ' -~',
 };
-const ESCAPES: Readonly<Record<string, string>> = {
-  n: '\n',
-  t: '\t',
-  f: '\f',
-  r: '\r',
-  '\\': '\\',
-  0: '\0',
-};
+
+const ALL_BYTES = Array.from({ length: 256 }, (_, byte) => byte);
+const CHARACTER = String.raw`\\[0-7]{1,3}|\\.|.`;
+const MEMBER = new RegExp(
+  String.raw`\[:(\w+):\]|(\[=.=\]|\[\\?.\*\d*\])|(${CHARACTER})(?:-(${CHARACTER}))?`,
+  'gs',
+);
 
 export const tr = command({
   name: 'tr',
@@ -27,51 +33,76 @@ export const tr = command({
   usage: 'tr [-cds] SET1 [SET2]',
   options: {
     flags: 'cds',
+    ordered: true,
     long: { complement: 'c', delete: 'd', 'squeeze-repeats': 's' },
   },
   async main(sys, options) {
-    const [first, second] = options.operands;
-    if (first === undefined) throw new UsageError('missing operand');
-    if (second === undefined && options.has('d') === options.has('s')) {
-      const why = options.has('d') ? 'both deleting and squeezing repeats' : 'translating';
-      throw new UsageError(
-        `missing operand after ‘${first}’\nTwo strings must be given when ${why}.`,
-      );
-    }
-    const from = readSet(first);
-    const to = second === undefined ? [] : readSet(second);
-    const isIn = (char: string): boolean => from.includes(char) !== options.has('c');
-    const squeezed = to.length > 0 ? (char: string) => to.includes(char) : isIn;
-    let output = '';
-    let last = '';
-    for (const char of new TextDecoder().decode(await sys.stdin.readAll())) {
-      if (options.has('d') && isIn(char)) continue;
-      const at = options.has('c') ? to.length : from.indexOf(char);
-      const replaced = to.length > 0 && isIn(char) ? (to[at] ?? to.at(-1) ?? '') : char;
-      if (options.has('s') && replaced === last && squeezed(replaced)) continue;
-      output += replaced;
-      last = replaced;
-    }
+    const [first, second] = readOperands(options);
+    const listed = readSet(first);
+    const from = options.has('c') ? ALL_BYTES.filter((byte) => !listed.includes(byte)) : listed;
+    const to = second === undefined ? undefined : readSet(second);
+
+    const deleted = new Set(options.has('d') ? from : []);
+    const squeezed = new Set(options.has('s') ? (to ?? from) : []);
+    const replacements = new Map(to && !options.has('d') ? pair(from, to) : []);
+
+    const output = (await sys.stdin.readAll())
+      .filter((byte) => !deleted.has(byte))
+      .map((byte) => replacements.get(byte) ?? byte)
+      .filter((byte, at, all) => !(byte === all[at - 1] && squeezed.has(byte)));
     sys.stdout.write(output);
   },
 });
 
-function readSet(text: string): string[] {
-  const plain = text
-    .replace(/\[:(\w+):\]/g, (whole, name) => CLASSES[name] ?? whole)
-    .replace(/\\(.)/g, (whole, char) => ESCAPES[char] ?? whole.slice(1));
-  const chars = [...plain];
-  const set: string[] = [];
-  for (let at = 0; at < chars.length; at += 1) {
-    const char = chars[at] ?? '';
-    const last = chars[at + 1] === '-' ? chars[at + 2] : undefined;
-    if (last === undefined) set.push(char);
-    else {
-      for (let code = char.codePointAt(0)!; code <= last.codePointAt(0)!; code += 1) {
-        set.push(String.fromCodePoint(code));
-      }
-      at += 2;
-    }
+function readOperands(options: Options): [first: string, second: string | undefined] {
+  const onlyDeletes = options.has('d') && !options.has('s');
+  const [first = '', second] = expectOperands(options.operands, 1, onlyDeletes ? 1 : 2);
+
+  if (second === undefined && options.has('d') === options.has('s')) {
+    const why = options.has('d') ? 'both deleting and squeezing repeats' : 'translating';
+    throw new UsageError(
+      `missing operand after ‘${first}’\nTwo strings must be given when ${why}.`,
+    );
   }
-  return set;
+  if (!options.has('d') && /\[:(?!upper|lower)\w+:\]/.test(second ?? '')) {
+    throw new CommandError(
+      "when translating, the only character classes that may appear in\nstring2 are 'upper' and 'lower'",
+    );
+  }
+  return [first, second];
+}
+
+/** The last byte of `to` is repeated as often as necessary. */
+function pair(from: readonly number[], to: readonly number[]): [number, number][] {
+  if (to.length === 0 && from.length > 0) {
+    throw new CommandError('when not truncating set1, string2 must be non-empty');
+  }
+  return from.map((byte, at) => [byte, to[at] ?? to.at(-1)!]);
+}
+
+function readSet(text: string): number[] {
+  const bytes = String.fromCharCode(...new TextEncoder().encode(text));
+
+  return [...bytes.matchAll(MEMBER)].flatMap(
+    ([whole, name, repetition, first = '', last = first]) => {
+      if (repetition) throw new NotModelled(`${repetition} in a set`);
+      if (name && !Object.hasOwn(CLASSES, name))
+        throw new CommandError(`invalid character class ‘${name}’`);
+      if (name) return readSet(CLASSES[name]!);
+
+      if (byteOf(last) < byteOf(first)) {
+        throw new CommandError(
+          `range-endpoints of '${whole}' are in reverse collating sequence order`,
+        );
+      }
+      return ALL_BYTES.slice(byteOf(first), byteOf(last) + 1);
+    },
+  );
+}
+
+function byteOf(character: string): number {
+  const escaped = character.slice(1);
+  if (/^[0-7]/.test(escaped)) return Number.parseInt(escaped, 8);
+  if (escaped === 'b') return 8;
+  return (CONTROL_ESCAPES[escaped] ?? (escaped || character)).charCodeAt(0);
 }

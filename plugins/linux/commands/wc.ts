@@ -7,13 +7,13 @@ import { orStdin, readBytes, statOf } from '../lib/files.ts';
 export const wc = command({
   name: 'wc',
   summary: 'Counts lines, words and bytes',
-  usage: 'wc [-lwc] [FILE]...',
+  usage: 'wc [-lwmc] [FILE]...',
   options: {
-    flags: 'lwc',
-    long: { lines: 'l', words: 'w', bytes: 'c' },
+    flags: 'lwmc',
+    long: { lines: 'l', words: 'w', chars: 'm', bytes: 'c' },
   },
   async main(sys, options) {
-    const letters = [...'lwc'].filter((letter) => options.has(letter));
+    const letters = [...'lwmc'].filter((letter) => options.has(letter));
     const shown = letters.length > 0 ? letters : [...'lwc'];
     const paths = orStdin(options.operands);
     const totals = shown.map(() => 0);
@@ -51,6 +51,7 @@ export const wc = command({
 
 function countOf(letter: string, bytes: Uint8Array): number {
   if (letter === 'c') return bytes.length;
+  if (letter === 'm') return [...new TextDecoder().decode(bytes)].length;
   if (letter === 'w') return new TextDecoder().decode(bytes).match(/\S+/g)?.length ?? 0;
   let lines = 0;
   for (let at = bytes.indexOf(10); at >= 0; at = bytes.indexOf(10, at + 1)) lines++;

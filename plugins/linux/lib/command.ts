@@ -75,7 +75,7 @@ const WORKS_ON_FILES = /^(awk|cat|cp|cut|head|ln|ls|mv|paste|rsync|sed|sort|tail
 
 /** Records a command that could not work on its files. @returns the exit code */
 function ended({ disk, argv }: System, name: string, code: number): number {
-  if (code === 0 || !(name === 'grep' ? code > 1 : WORKS_ON_FILES.test(name))) return code;
+  if (code === 0 || !(/^[ef]?grep$/.test(name) ? code > 1 : WORKS_ON_FILES.test(name))) return code;
   const missing = argv.slice(1).find((word) => /^\/[\w./-]*\w$/.test(word) && !disk.exists(word));
   recordLack(disk, missing ? 'file' : 'failure', missing ?? name);
   return code;

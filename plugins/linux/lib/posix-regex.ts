@@ -1,9 +1,6 @@
-/**
- * Translates POSIX regular expressions (basic and extended, with GNU extensions) to JavaScript. One difference,
- * visible only in `grep -o`: POSIX picks the longest matching alternative, JavaScript picks the first.
- */
+/** Translates POSIX regular expressions (basic and extended, with GNU extensions) to JavaScript. */
 
-import { CommandError } from './errors.ts';
+import { CommandError, NotModelled } from './errors.ts';
 import { CHARACTER_CLASSES, escapeInBracket, escapeRegExp } from './glob.ts';
 
 export type RegexStyle = 'basic' | 'extended' | 'fixed';
@@ -13,80 +10,192 @@ export class PatternError extends CommandError {
   override readonly code = 2;
 }
 
-/** @returns the source of the JavaScript expression. @throws PatternError */
+/** A character of a word in a UTF-8 locale. JavaScript's `\w` knows only ASCII. */
+export const WORD = '[\\p{L}\\d_]';
+
+const CLASSES: Readonly<Record<string, string>> = {
+  ...CHARACTER_CLASSES,
+  alnum: '\\p{L}\\d',
+  alpha: '\\p{L}',
+  lower: '\\p{Ll}',
+  upper: '\\p{Lu}',
+  cntrl: '\\p{Cc}',
+  graph: '!-~\\u00a0-\\u{10ffff}',
+  print: ' -~\\u00a0-\\u{10ffff}',
+};
+
+const WORD_START = `(?<!${WORD})(?=${WORD})`;
+const WORD_END = `(?<=${WORD})(?!${WORD})`;
+const GNU_ESCAPES: Readonly<Record<string, string>> = {
+  w: WORD,
+  W: '[^\\p{L}\\d_]',
+  s: '\\s',
+  S: '\\S',
+  '<': `(?:${WORD_START})`,
+  '>': `(?:${WORD_END})`,
+  b: `(?:${WORD_START}|${WORD_END})`,
+  B: `(?:(?!${WORD_START}|${WORD_END}))`,
+  '`': '(?:(?<![^]))',
+  "'": '(?:(?![^]))',
+};
+
+/** The letters that sed and awk, but not grep, turn into control characters. */
+export const CONTROL_ESCAPES: Readonly<Record<string, string>> = {
+  a: '\x07',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+};
+
+/** @returns the source of the JavaScript expression, which needs the flag `u`. @throws PatternError, NotModelled */
 export function translateRegex(pattern: string, style: RegexStyle): string {
   if (style === 'fixed') return escapeRegExp(pattern);
-  const special = (char: string): boolean => style === 'extended' && '(){}|+?'.includes(char);
-  let source = '';
-  for (let index = 0; index < pattern.length; index += 1) {
-    const char = pattern[index] ?? '';
-    if (char === '[') {
-      const set = bracket(pattern, index);
-      source += set.source;
-      index = set.last;
-    } else if (char === '\\') {
-      index += 1;
-      source += translateEscape(pattern[index], style);
-    } else if (char === '*') source += canRepeat(source) ? '*' : '\\*';
-    else if (special(char)) {
-      if ('+?{'.includes(char) && !canRepeat(source)) source += char === '{' ? '\\{' : '';
-      else source += char;
-    } else if (char === '^') source += style === 'extended' || isStart(source) ? '^' : '\\^';
-    else if (char === '$') {
-      const rest = pattern.slice(index + 1);
-      const isEnd = rest === '' || rest.startsWith('\\)') || rest.startsWith('\\|');
-      source += style === 'extended' || isEnd ? '$' : '\\$';
-    } else source += char === '.' ? '.' : escapeRegExp(char);
+  return new Translator(pattern, style === 'extended').translate();
+}
+
+class Translator {
+  private at = 0;
+  private groupCount = 0;
+
+  constructor(
+    private readonly pattern: string,
+    private readonly isExtended: boolean,
+  ) {}
+
+  translate(): string {
+    const source = this.alternatives(0);
+    if (this.at < this.pattern.length) throw new PatternError('Unmatched ) or \\)');
+    return source;
   }
-  try {
-    new RegExp(source, 'u');
-  } catch {
-    const opened = source.split('(').length;
-    const closed = source.split(')').length;
-    if (opened > closed) throw new PatternError('Unmatched ( or \\(');
-    if (opened < closed) throw new PatternError('Unmatched ) or \\)');
-    throw new PatternError('Invalid preceding regular expression');
+
+  private alternatives(depth: number): string {
+    const branches = [this.branch(depth)];
+    while (this.take('|')) branches.push(this.branch(depth));
+    return branches.join('|');
   }
-  return source;
-}
 
-function isStart(source: string): boolean {
-  return source === '' || source.endsWith('(') || source.endsWith('|');
-}
-
-function canRepeat(source: string): boolean {
-  return !(isStart(source) || source === '^' || source.endsWith('(^') || source.endsWith('|^'));
-}
-
-function translateEscape(char: string | undefined, style: RegexStyle): string {
-  if (char === undefined) throw new PatternError('Trailing backslash');
-  if (style === 'basic' && '(){}|+?'.includes(char)) return char;
-  if (/[1-9wWsSbB]/.test(char)) return `\\${char}`;
-  if (char === '<') return '(?<!\\w)(?=\\w)';
-  if (char === '>') return '(?<=\\w)(?!\\w)';
-  return escapeRegExp(char);
-}
-
-function bracket(pattern: string, start: number): { source: string; last: number } {
-  let index = start + 1;
-  const negated = pattern[index] === '^';
-  if (negated) index += 1;
-  let body = '';
-  for (let first = true; ; first = false) {
-    const char = pattern[index];
-    if (char === undefined) throw new PatternError('Unmatched [, [^, [:, [., or [=');
-    if (char === ']' && !first) return { source: `[${negated ? '^' : ''}${body}]`, last: index };
-    const named = /^\[:([a-z]+):\]/.exec(pattern.slice(index));
-    if (named) {
-      const members = CHARACTER_CLASSES[named[1] ?? ''];
-      if (members === undefined) throw new PatternError('Invalid character class name');
-      body += members;
-      index += named[0].length;
-      continue;
+  private branch(depth: number): string {
+    let source = '';
+    while (!this.endsBranch(depth)) {
+      const atom = this.atom(depth, source === '');
+      // In a basic expression, `^*` is a star at the start of the line.
+      source += atom === '^' && !this.isExtended ? atom : this.repeated(atom);
     }
-    const isRange = pattern[index + 1] === '-' && pattern[index + 2] !== ']';
-    body +=
-      escapeInBracket(char) + (isRange ? `-${escapeInBracket(pattern[index + 2] ?? '')}` : '');
-    index += isRange ? 3 : 1;
+    return source;
+  }
+
+  private endsBranch(depth: number): boolean {
+    if (this.at >= this.pattern.length || this.sees('|')) return true;
+    return this.sees(')') && (depth > 0 || !this.isExtended);
+  }
+
+  private atom(depth: number, isFirst: boolean): string {
+    if (this.take('(')) return this.group(depth);
+
+    const char = this.next();
+    if (char === '[') return this.bracket();
+    if (char === '\\') return this.escape();
+    if (char === '.') return char;
+    if (char === '^' && (this.isExtended || isFirst)) return char;
+    if (char === '$' && (this.isExtended || this.endsBranch(depth))) return char;
+    // There is nothing to repeat.
+    if (this.isExtended && '*+?'.includes(char)) return '(?:)';
+    return escapeRegExp(char);
+  }
+
+  private group(depth: number): string {
+    this.groupCount += 1;
+    const inner = this.alternatives(depth + 1);
+    if (!this.take(')')) throw new PatternError('Unmatched ( or \\(');
+    return `(${inner})`;
+  }
+
+  private repeated(atom: string): string {
+    let source = atom;
+    for (let count = this.quantifier(); count; count = this.quantifier()) {
+      // JavaScript cannot repeat an anchor, and would read `+?` as a lazy quantifier.
+      const needsGroup = source !== atom || atom === '^' || atom === '$';
+      source = needsGroup ? `(?:${source})${count}` : source + count;
+    }
+    return source;
+  }
+
+  private quantifier(): string | undefined {
+    if (this.pattern[this.at] === '*') return this.next();
+    if (this.take('+')) return '+';
+    if (this.take('?')) return '?';
+    if (!this.sees('{')) return undefined;
+
+    const interval = this.isExtended ? /^\{(?!\})(\d*)(,\d*)?\}/ : /^\\\{(?!\\)(\d*)(,\d*)?\\\}/;
+    const [whole, least, rest = ''] = interval.exec(this.pattern.slice(this.at)) ?? [];
+    if (!whole && this.isExtended) return undefined;
+    if (!whole && !this.pattern.includes('\\}', this.at)) throw new PatternError('Unmatched \\{');
+    if (!whole || Number(least) > Number(rest.slice(1) || Infinity)) {
+      throw new PatternError('Invalid content of \\{\\}');
+    }
+
+    this.at += whole.length;
+    return `{${least || 0}${rest}}`;
+  }
+
+  private escape(): string {
+    const char = this.next();
+    if (char === '') throw new PatternError('Trailing backslash');
+    if (!/[1-9]/.test(char)) return GNU_ESCAPES[char] ?? escapeRegExp(char);
+
+    if (Number(char) > this.groupCount) throw new PatternError('Invalid back reference');
+    return `(?:\\${char})`;
+  }
+
+  private bracket(): string {
+    if (/^:[a-z]+:\]/.test(this.pattern.slice(this.at))) {
+      throw new PatternError('character class syntax is [[:space:]], not [:space:]');
+    }
+
+    const negation = this.pattern[this.at] === '^' ? this.next() : '';
+    let members = this.bracketMember();
+    while (this.pattern[this.at] !== ']') members += this.bracketMember();
+    this.at += 1;
+    return `[${negation}${members}]`;
+  }
+
+  private bracketMember(): string {
+    const rest = this.pattern.slice(this.at);
+    if (rest === '') throw new PatternError('Unmatched [, [^, [:, [., or [=');
+    if (/^\[([.=]).+?\1\]/.test(rest)) throw new NotModelled('collating elements in a pattern');
+
+    const [named, name = ''] = /^\[:([a-z]+):\]/.exec(rest) ?? [];
+    if (named) {
+      if (!Object.hasOwn(CLASSES, name)) throw new PatternError('Invalid character class name');
+      this.at += named.length;
+      return CLASSES[name]!;
+    }
+
+    const first = this.next();
+    if (!/^-[^\]]/.test(this.pattern.slice(this.at))) return escapeInBracket(first);
+    this.at += 1;
+    const last = this.next();
+    if (last < first) throw new PatternError('Invalid range end');
+    return `${escapeInBracket(first)}-${escapeInBracket(last)}`;
+  }
+
+  private next(): string {
+    const code = this.pattern.codePointAt(this.at);
+    const char = code === undefined ? '' : String.fromCodePoint(code);
+    this.at += char.length;
+    return char;
+  }
+
+  /** Whether the operator follows, which a basic expression writes with a backslash. */
+  private sees(operator: string): boolean {
+    return this.pattern.startsWith(this.isExtended ? operator : `\\${operator}`, this.at);
+  }
+
+  private take(operator: string): boolean {
+    if (!this.sees(operator)) return false;
+    this.at += this.isExtended ? 1 : 2;
+    return true;
   }
 }

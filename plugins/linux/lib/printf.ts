@@ -1,7 +1,17 @@
 /** The output of `echo` and `printf`, for the builtins and the programs. */
 
 import { type ExpandedEscapes, expandEscapes, readEscape } from '../../../core/plugin/internal.ts';
-import { checkSizeLimit, NotModelled } from './errors.ts';
+import { NotModelled } from './errors.ts';
+import {
+  type Conversion,
+  type Fraction,
+  formatFloat,
+  formatInteger,
+  fractionOf,
+  longDoubleOf,
+  padText,
+  readConversion,
+} from './number-format.ts';
 
 export function echoText(args: readonly string[]): string {
   let first = 0;
@@ -26,7 +36,7 @@ export interface PrintfOutput {
   readonly errors: readonly string[];
 }
 
-const CONVERSION = /%([-+ 0#]*)(\*|\d+)?(?:\.(\*|\d+))?([a-zA-Z%])/y;
+const CONVERSION = /%([-+ 0#]*)(\*|\d+)?(?:\.(\*|\d*))?l*([a-zA-Z%])/y;
 
 /** Repeats the format until all arguments are used. @throws NotModelled */
 export function formatPrintf(format: string, args: readonly string[]): PrintfOutput {
@@ -63,46 +73,38 @@ function formatOnce(format: string, args: string[], errors: string[]): ExpandedE
     CONVERSION.lastIndex = position;
     const found = CONVERSION.exec(format);
     if (!found) throw new NotModelled(`conversion ${format.slice(position)}`);
-    const [whole, flags = '', width = '', precision, letter = ''] = found;
+    const [whole, ...parts] = found;
     position += whole.length;
-    if (letter === '%') {
+    const conversion = readConversion(parts, () => Number(integer(args.shift() ?? '', errors)));
+    if (conversion.letter === '%') {
       text += '%';
       continue;
     }
-    const size = Number(width === '*' ? (args.shift() ?? 0) : width);
-    const digits = precision === '*' ? args.shift() : precision;
-    checkSizeLimit(
-      'fieldWidth',
-      Math.max(Math.abs(size), letter === 's' ? 0 : Number(digits ?? 0)),
-    );
-    if (/[fF]/.test(letter) && Number(digits) > 100)
-      throw new NotModelled('more than 100 decimal places');
-    const argument = args.shift();
-    const escaped = letter === 'b' ? expandEscapes(argument ?? '', 'printf') : undefined;
+
+    const argument = args.shift() ?? '';
+    const escaped = conversion.letter === 'b' ? expandEscapes(argument, 'printf') : undefined;
     if (escaped?.stopped) return { text: text + escaped.text, stopped: true };
-    const converted = escaped?.text ?? convert(letter, argument, digits, errors);
-    // A precision sets the number of digits, which disables zero padding.
-    const isWhole = digits !== undefined && !'eEfFgG'.includes(letter);
-    text += pad(converted, isWhole ? flags.replaceAll('0', '') : flags, size, letter);
+    text += convert(conversion, escaped?.text ?? argument, errors);
   }
   return { text, stopped: false };
 }
 
-function convert(
-  letter: string,
-  argument: string | undefined,
-  precision: string | undefined,
-  errors: string[],
-): string {
-  if (letter === 's') return (argument ?? '').slice(0, precision ? Number(precision) : undefined);
-  if (letter === 'q') return reusable(argument ?? '');
-  if (letter === 'c') return (argument ?? '').slice(0, 1);
-  if (/^[fF]$/.test(letter)) return Number(argument ?? 0).toFixed(Number(precision ?? 6));
-  const radix = { d: 10, i: 10, u: 10, o: 8, x: 16, X: 16 }[letter];
-  if (radix === undefined) throw new NotModelled(`conversion %${letter}`);
-  const digits = integer(argument ?? '0', errors).toString(radix);
-  const padded = precision ? digits.padStart(Number(precision), '0') : digits;
-  return letter === 'X' ? padded.toUpperCase() : padded;
+function convert(conversion: Conversion, argument: string, errors: string[]): string {
+  const { letter, precision } = conversion;
+  if (/[diouxX]/.test(letter)) return formatInteger(integer(argument, errors), conversion);
+  if (/[efg]/i.test(letter)) return formatFloat(float(argument, errors), conversion);
+  if (!'sbcq'.includes(letter)) throw new NotModelled(`conversion %${letter}`);
+
+  const text = (letter === 'q' ? reusable(argument) : argument).slice(
+    0,
+    letter === 'c' ? 1 : precision,
+  );
+  // The width counts bytes.
+  return padText(
+    text,
+    conversion,
+    conversion.width === 0 ? 0 : new TextEncoder().encode(text).length,
+  );
 }
 
 /** `%q`: the text as a word that bash reads back. */
@@ -116,22 +118,23 @@ function reusable(text: string): string {
   return `$'${escaped}'`;
 }
 
-function integer(text: string, errors: string[]): number {
-  if (/^["']./.test(text)) return text.codePointAt(1) ?? 0;
-  const found = /^\s*([+-]?)(0[xX][0-9a-fA-F]+|0[0-7]*|[1-9]\d*)/.exec(text);
-  if (!found || found[0].length !== text.length) errors.push(`${text}: invalid number`);
-  const digits = found?.[2] ?? '0';
-  const value = /^0[0-7]/.test(digits) ? Number.parseInt(digits, 8) : Number(digits);
-  return found?.[1] === '-' ? -value : value;
+function integer(text: string, errors: string[]): bigint {
+  if (/^["']./.test(text)) return BigInt(text.codePointAt(1)!);
+
+  const [read = '', sign, digits = '0'] =
+    /^\s*([+-]?)(0[xX][0-9a-fA-F]+|0[0-7]*|[1-9]\d*)/.exec(text) ?? [];
+  if (read !== text) errors.push(`${text}: invalid number`);
+  const value = BigInt(digits.replace(/^0(?=[0-7])/, '0o'));
+  if (value >= 2n ** 63n) throw new NotModelled(`the number ${text}`);
+  return sign === '-' ? -value : value;
 }
 
-function pad(text: string, flags: string, width: number, letter: string): string {
-  const isNumber = !'scbq'.includes(letter);
-  const sign = isNumber && !text.startsWith('-') ? (/[+ ]/.exec(flags)?.[0] ?? '') : '';
-  const signed = sign + text;
-  const size = Math.abs(width);
-  if (flags.includes('-') || width < 0) return signed.padEnd(size);
-  if (!isNumber || !flags.includes('0')) return signed.padStart(size);
-  const [, lead = '', digits = ''] = /^([+ -]?)(.*)$/s.exec(signed) ?? [];
-  return lead + digits.padStart(size - lead.length, '0');
+function float(text: string, errors: string[]): Fraction {
+  if (/^["']./.test(text)) return fractionOf(text.codePointAt(1)!);
+  if (/^\s*[+-]?(0x|inf|nan)|e[+-]?\d{4}/i.test(text)) throw new NotModelled(`the number ${text}`);
+
+  const [read = '', sign, whole = '', decimals = '', exponent = '0'] =
+    /^\s*([+-]?)(?=\.?\d)(\d*)\.?(\d*)(?:e([+-]?\d+))?/i.exec(text) ?? [];
+  if (read !== text) errors.push(`${text}: invalid number`);
+  return longDoubleOf(sign === '-', BigInt(whole + decimals), Number(exponent) - decimals.length);
 }

@@ -35,5 +35,5 @@ export default grammarOf({
     BEGIN { while ((getline line < "conf") > 0) n++; close("conf"); print n, line }
     { a[NR, 1] = $1 } END { if ((2, 1) in a) print a[2, 1] } ¦ BEGIN { print ARGC, ARGV[1] }
     function fill(a, n) { if (n) { a[n] = n; fill(a, n - 1) } } END { fill(q, NR); print length(q) }
-    { s += $2 } END { print s / NR } ¦ { print $1 | "sort" } ¦ { print > "/dev/stderr" } ¦ { print $1`,
+    { s += $2 } END { print s / NR } ¦ { print $1 | "sort" } ¦ { print > "/dev/stderr" } ¦ $1 ~ /^[mw][0-9]/ { print $++i }`,
 });

@@ -1,0 +1,53 @@
+/** Combines the patterns of a call of grep, as its options say. */
+
+import { CommandError, NotModelled } from './errors.ts';
+import { Matcher } from './matcher.ts';
+import type { Options } from './options.ts';
+import { compilePerlRegex, findPerlMatches } from './perl-regex.ts';
+import { translateRegex, WORD } from './posix-regex.ts';
+
+export interface GrepPattern {
+  test(line: string): boolean;
+  /** What `-o` prints. */
+  parts(line: string): string[];
+}
+
+export function compileGrepPattern(patterns: readonly string[], options: Options): GrepPattern {
+  if ([...'EFGP'].filter((letter) => options.has(letter)).length > 1) {
+    throw new CommandError('conflicting matchers specified', 2);
+  }
+  if (patterns.length === 0) return { test: () => false, parts: () => [] };
+  return options.has('P') ? compilePerl(patterns, options) : compilePosix(patterns, options);
+}
+
+function compilePosix(patterns: readonly string[], options: Options): GrepPattern {
+  const style = options.has('F') ? 'fixed' : options.has('E') ? 'extended' : 'basic';
+  const sources = patterns.map((pattern) => translateRegex(pattern, style));
+  // The groups of all patterns are numbered together.
+  if (sources.slice(1).some((source) => /\(\?:\\\d\)/.test(source))) {
+    throw new NotModelled('a back reference in one of several patterns');
+  }
+
+  const matcher = new Matcher(
+    anchor(sources.join('|'), options, WORD),
+    options.has('i') ? 'is' : 's',
+  );
+  return {
+    test: (line) => matcher.test(line),
+    parts: (line) => [...matcher.findAll(line)].map(({ groups }) => groups[0]!),
+  };
+}
+
+function compilePerl(patterns: readonly string[], options: Options): GrepPattern {
+  if (patterns.length > 1) throw new NotModelled('several patterns with -P');
+
+  const regex = compilePerlRegex(patterns[0]!, options.has('i'), (source) =>
+    anchor(source, options, '\\w'),
+  );
+  return { test: (line) => line.search(regex) >= 0, parts: (line) => findPerlMatches(regex, line) };
+}
+
+function anchor(source: string, options: Options, wordCharacter: string): string {
+  if (options.has('x')) return `^(?:${source})$`;
+  return options.has('w') ? `(?<!${wordCharacter})(?:${source})(?!${wordCharacter})` : source;
+}

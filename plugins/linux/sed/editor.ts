@@ -1,0 +1,252 @@
+/** Runs a script of sed over lines. */
+
+import { CommandError, NotModelled } from '../lib/errors.ts';
+import { type Matcher, replaceMatches } from '../lib/matcher.ts';
+import { fillReplacement } from './escapes.ts';
+import type { InputLine, Output, Space } from './lines.ts';
+import { type Cursor, Selection } from './selection.ts';
+import type { Action, SedCommand, Substitution } from './tree.ts';
+
+/** A loop that never ends would take no simulated time, so nothing else could stop it. */
+const MAX_JUMPS_PER_LINE = 100_000;
+const MAX_SPACE_LENGTH = 2 ** 26;
+const EMPTY: Space = { text: '', hasNewline: true };
+
+/** How a cycle ends. `restart` runs the script again without reading a line. */
+type Ending = 'print' | 'delete' | 'restart';
+
+export interface EditorOptions {
+  readonly isQuiet: boolean;
+  /** The content of a file for `r`. */
+  read(path: string): string;
+  /** The destination of `w`. */
+  outputTo(path: string): Output;
+}
+
+/** Edits one stream: all files together, or one file with `-i` or `-s`. */
+export class Editor implements Cursor {
+  lineNumber = 0;
+  /** Set by `q` and `Q`. */
+  exitCode: number | undefined;
+  private pattern = EMPTY;
+  private hold = EMPTY;
+  private appended: string[] = [];
+  private hasSubstituted = false;
+  private lastMatcher: Matcher | undefined;
+  private jumps = 0;
+  private readonly selection = new Selection(this);
+
+  constructor(
+    private readonly commands: readonly SedCommand[],
+    private readonly lines: readonly InputLine[],
+    private readonly output: Output,
+    private readonly options: EditorOptions,
+  ) {}
+
+  get isLastLine(): boolean {
+    return this.lineNumber === this.lines.length;
+  }
+
+  matches(matcher: Matcher | undefined): boolean {
+    return this.resolve(matcher).test(this.pattern.text);
+  }
+
+  run(): void {
+    while (!this.isLastLine && this.exitCode === undefined) {
+      this.pattern = this.readLine();
+
+      let ending = this.runScript();
+      while (ending === 'restart') {
+        this.countJump();
+        ending = this.runScript();
+      }
+
+      if (ending === 'print') this.autoprint();
+      if (ending === 'print' && this.exitCode !== undefined) this.output.write('');
+      this.flushAppended();
+    }
+  }
+
+  private runScript(): Ending {
+    for (let at = 0; at < this.commands.length; at += 1) {
+      const command = this.commands[at]!;
+      const { action, isNegated, target = at } = command;
+
+      if (this.selection.selects(command) === isNegated) {
+        if (action.name === '{') at = target;
+      } else if (this.branches(action)) {
+        this.countJump();
+        at = target;
+      } else {
+        const ending = this.execute(command);
+        if (ending) return ending;
+      }
+    }
+    return 'print';
+  }
+
+  private branches({ name }: Action): boolean {
+    if (name !== 't' && name !== 'T') return name === 'b';
+
+    const { hasSubstituted } = this;
+    this.hasSubstituted = false;
+    return hasSubstituted === (name === 't');
+  }
+
+  private execute(command: SedCommand): Ending | undefined {
+    const { action } = command;
+    switch (action.name) {
+      case 'c':
+        if (!this.selection.isOpen(command)) this.output.write(action.text);
+        return 'delete';
+      case 'd':
+        return 'delete';
+      case 'D':
+        return this.deleteFirstLine();
+      case 'n':
+      case 'N':
+        if (this.isLastLine) return 'print';
+        this.advance(action.name);
+        return undefined;
+      case 'q':
+        this.exitCode = action.code;
+        return 'print';
+      case 'Q':
+        this.exitCode = action.code;
+        this.appended = [];
+        return 'delete';
+      default:
+        this.edit(action);
+        this.print(action);
+        return undefined;
+    }
+  }
+
+  /** The commands that change the pattern space or the hold space. */
+  private edit(action: Action): void {
+    const { pattern, hold } = this;
+    switch (action.name) {
+      case 's':
+        this.substitute(action);
+        break;
+      case 'y':
+        this.setText([...pattern.text].map((char) => action.mapping.get(char) ?? char).join(''));
+        break;
+      case 'z':
+        this.setText('');
+        break;
+      case 'g':
+        this.pattern = hold;
+        break;
+      case 'G':
+        this.setText(`${pattern.text}\n${hold.text}`);
+        break;
+      case 'h':
+        this.hold = pattern;
+        break;
+      case 'H':
+        this.hold = { ...hold, text: `${hold.text}\n${pattern.text}` };
+        break;
+      case 'x':
+        [this.pattern, this.hold] = [hold, pattern];
+        break;
+    }
+  }
+
+  /** The commands that only produce output. */
+  private print(action: Action): void {
+    const { pattern, output } = this;
+    switch (action.name) {
+      case 'p':
+        output.writeLine(pattern);
+        break;
+      case 'P': {
+        const end = pattern.text.indexOf('\n');
+        output.writeLine(
+          end < 0 ? pattern : { text: pattern.text.slice(0, end), hasNewline: true },
+        );
+        break;
+      }
+      case '=':
+        output.write(`${this.lineNumber}\n`);
+        break;
+      case 'F':
+        output.write(`${this.lines[this.lineNumber - 1]!.path}\n`);
+        break;
+      case 'i':
+        output.write(action.text);
+        break;
+      case 'a':
+        this.appended.push(action.text);
+        break;
+      case 'r':
+        this.appended.push(this.options.read(action.path));
+        break;
+      case 'w':
+        this.options.outputTo(action.path).writeLine(pattern);
+        break;
+    }
+  }
+
+  private substitute(substitution: Substitution): void {
+    const { matcher, replacement, occurrence, isGlobal, prints, path } = substitution;
+    const { text } = this.pattern;
+    const all = [...this.resolve(matcher).findAll(text)];
+    const chosen = all.slice(occurrence - 1, isGlobal ? undefined : occurrence);
+    if (chosen.length === 0) return;
+
+    this.setText(replaceMatches(text, chosen, (match) => fillReplacement(replacement, match)));
+    this.hasSubstituted = true;
+
+    if (prints) this.output.writeLine(this.pattern);
+    if (path) this.options.outputTo(path).writeLine(this.pattern);
+  }
+
+  private deleteFirstLine(): Ending {
+    const end = this.pattern.text.indexOf('\n');
+    if (end < 0) return 'delete';
+
+    this.setText(this.pattern.text.slice(end + 1));
+    return 'restart';
+  }
+
+  private advance(name: 'n' | 'N'): void {
+    if (name === 'n') this.autoprint();
+    this.flushAppended();
+
+    const kept = name === 'N' ? `${this.pattern.text}\n` : '';
+    const { text, hasNewline } = this.readLine();
+    this.pattern = { text: kept + text, hasNewline };
+  }
+
+  private readLine(): Space {
+    this.hasSubstituted = false;
+    this.jumps = 0;
+    this.lineNumber += 1;
+    return this.lines[this.lineNumber - 1]!;
+  }
+
+  private setText(text: string): void {
+    if (text.length > MAX_SPACE_LENGTH) throw new NotModelled('a pattern space of this size');
+    this.pattern = { text, hasNewline: this.pattern.hasNewline };
+  }
+
+  private autoprint(): void {
+    if (!this.options.isQuiet) this.output.writeLine(this.pattern);
+  }
+
+  private flushAppended(): void {
+    for (const text of this.appended.splice(0)) this.output.write(text);
+  }
+
+  private resolve(matcher: Matcher | undefined): Matcher {
+    this.lastMatcher = matcher ?? this.lastMatcher;
+    if (this.lastMatcher) return this.lastMatcher;
+    throw new CommandError('-e expression #1, char 0: no previous regular expression');
+  }
+
+  private countJump(): void {
+    this.jumps += 1;
+    if (this.jumps > MAX_JUMPS_PER_LINE) throw new NotModelled('a loop that reads no input');
+  }
+}
