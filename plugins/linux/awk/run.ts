@@ -162,7 +162,8 @@ export class AwkRun {
 
   private each({ variable, array, body }: Statement & { kind: 'each' }): void {
     for (const key of [...this.variables.array(array).keys()]) {
-      this.variables.set(variable, key);
+      // gawk keeps whole numbers as such, so that `k > 9` compares numbers.
+      this.variables.set(variable, /^-?[1-9]\d*$|^0$/.test(key) ? { text: key } : key);
       if (!this.runLoopBody(body)) return;
     }
   }

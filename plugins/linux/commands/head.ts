@@ -26,7 +26,9 @@ export const tail = rawCommand({
   async main(sys, args) {
     const { follows, others } = takeFollow(args);
     if (follows) sys.stdout.endless = true;
-    const options = parsePartOptions(others);
+    // `+2` is short for `-n +2`, unless several files follow.
+    const hasShortStart = /^\+\d+$/.test(others[0] ?? '') && others.length <= 2;
+    const options = parsePartOptions(hasShortStart ? ['-n', ...others] : others);
     const code = await showParts(sys, 'tail', options, (units, amount, sign) => {
       if (sign === '+') return units.slice(Math.max(0, amount - 1));
       return amount === 0 ? units.slice(0, 0) : units.slice(-amount);

@@ -3,7 +3,7 @@
 import type { System } from '../../../core/plugin/index.ts';
 import { rawCommand } from '../lib/command.ts';
 import { CommandError, failureOf, NotModelled, strerror, UsageError } from '../lib/errors.ts';
-import { forEachPath, orStdin, readText } from '../lib/files.ts';
+import { forEachPath, isDirectory, orStdin, readText, realPath } from '../lib/files.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { Editor } from '../sed/editor.ts';
@@ -23,7 +23,6 @@ const OPTIONS = {
     'in-place': 'i',
     separate: 's',
     unbuffered: 'u',
-    // An edit in place writes through a link in any case.
     'follow-symlinks': 'L',
   },
 };
@@ -38,11 +37,12 @@ export const sed = rawCommand({
     const commands = parseSedScript(script, options.has('E', 'r') ? 'extended' : 'basic');
 
     const suffix = options.value('i') ?? (options.has('i') ? '' : undefined);
-    if (suffix !== undefined && paths.length === 0) throw new CommandError('no input files');
+    if (suffix !== undefined && paths.length === 0) throw new CommandError('no input files', 4);
     if (/[*/]/.test(suffix ?? '')) throw new NotModelled(`the backup name ${suffix}`);
 
-    const session = new Session(sys, commands, options.has('n') || script.startsWith('#n\n'));
-    return session.run(orStdin(paths), suffix, options.has('s'));
+    const isQuiet = options.has('n') || script.startsWith('#n\n');
+    const inPlace = suffix === undefined ? undefined : { suffix, followsLinks: options.has('L') };
+    return new Session(sys, commands, isQuiet).run(orStdin(paths), inPlace, options.has('s'));
   },
 });
 
@@ -71,6 +71,45 @@ async function readScript(sys: System, { values, operands }: Options) {
   return { script, paths };
 }
 
+interface InPlace {
+  /** Empty if no backup is wanted. */
+  readonly suffix: string;
+  readonly followsLinks: boolean;
+}
+
+/** Real sed renames a new file over the old one, so a symbolic link becomes a file and its target stays as it was. */
+function replaceFile(
+  sys: System,
+  path: string,
+  text: string,
+  { suffix, followsLinks }: InPlace,
+): void {
+  const { disk } = sys;
+  const given = resolvePath(sys.cwd, path);
+  const absolute = followsLinks ? realPath(sys, given)! : given;
+  const link = disk.readLink(absolute);
+  if (!link && suffix === '') return disk.write(absolute, text);
+
+  const { mode, owner, group } = disk.stat(absolute);
+  const create = (name: string, content: Uint8Array | string) => {
+    if (disk.readLink(name)) disk.remove(name);
+    disk.write(name, content);
+    disk.chmod(name, mode);
+    // Only root can give a file to somebody else.
+    failureOf(() => disk.chown(name, owner, group));
+  };
+
+  const backup = absolute + suffix;
+  if (!link) {
+    create(backup, disk.read(absolute));
+    return disk.write(absolute, text);
+  }
+
+  if (suffix !== '' && disk.exists(backup)) disk.remove(backup);
+  if (suffix !== '') disk.symlink(link.target, backup);
+  create(absolute, text);
+}
+
 class Session {
   private readonly stdout = new Output();
   /** The files of `w`, which sed creates even if it writes nothing to them. */
@@ -89,41 +128,42 @@ class Session {
     }
   }
 
-  /** @param suffix defined for an edit in place. @returns the exit code */
-  async run(paths: readonly string[], suffix: string | undefined, isSeparate: boolean) {
+  /** @returns the exit code */
+  async run(paths: readonly string[], inPlace: InPlace | undefined, isSeparate: boolean) {
     const { sys, stdout } = this;
     const joined: InputLine[][] = [];
+    let fatalError: string | undefined;
 
     const failure = (path: string) => `sed: can't read ${path}`;
     const failed = await forEachPath(sys, paths, failure, async (path) => {
-      if (this.exitCode !== undefined) return;
+      if (fatalError || this.exitCode !== undefined) return;
+      if (path !== '-' && isDirectory(sys, path)) {
+        fatalError = inPlace
+          ? `couldn't edit ${path}: not a regular file`
+          : `read error on ${path}: Is a directory`;
+        return;
+      }
+
       const content = await readText(sys, path);
-      if (suffix !== undefined) this.editInPlace(path, content, suffix);
+      if (inPlace) this.editInPlace(path, content, inPlace);
       else if (isSeparate) this.edit(splitInput(path, content), stdout);
       else joined.push(splitInput(path, content));
     });
     this.edit(joined.flat(), stdout);
 
     const printed = stdout.take();
-    if (suffix === undefined || printed !== '') sys.stdout.write(printed);
+    if (!inPlace || printed !== '') sys.stdout.write(printed);
     for (const [path, output] of this.written) this.write(path, output.take());
+    if (fatalError) throw new CommandError(fatalError, 4);
     return failed ? 2 : (this.exitCode ?? 0);
   }
 
-  private editInPlace(path: string, content: string, suffix: string): void {
-    const { disk, cwd } = this.sys;
+  private editInPlace(path: string, content: string, inPlace: InPlace): void {
     const output = new Output();
     this.edit(splitInput(path, content), output);
 
-    const absolute = resolvePath(cwd, path);
-    if (suffix !== '') {
-      const { mode, owner, group } = disk.stat(absolute);
-      disk.write(absolute + suffix, disk.read(absolute));
-      disk.chmod(absolute + suffix, mode);
-      // Only root can give the backup to the owner of the original.
-      failureOf(() => disk.chown(absolute + suffix, owner, group));
-    }
-    disk.write(absolute, output.take());
+    const reason = failureOf(() => replaceFile(this.sys, path, output.take(), inPlace));
+    if (reason) throw new CommandError(`couldn't edit ${path}: ${reason}`, 4);
   }
 
   private edit(lines: readonly InputLine[], output: Output): void {

@@ -18,7 +18,7 @@ export const xargs = rawCommand({
   usage:
     'xargs [-0rt] [-a FILE] [-d CHAR] [-I TEXT | -n NUMBER | -L LINES] [-P PROCESSES] [COMMAND [ARG]...]',
   async main(sys, args) {
-    const options = parseOptions(args, {
+    const options = parseOptions(expandReplaceOption(args), {
       flags: '0rt',
       values: 'adI',
       numbers: { L: countOf('L', 1), n: countOf('n', 1), P: countOf('P', 0) },
@@ -64,6 +64,18 @@ export const xargs = rawCommand({
     return stopped ?? code;
   },
 });
+
+/** `-i` and `--replace` are `-I` with an optional argument. Among the words of the command they mean nothing. */
+function expandReplaceOption(args: readonly string[]): string[] {
+  const takesValue = (arg = '') => /^-[0rt]*[adILnP]$/.test(arg);
+  const commandStart = args.findIndex((arg, at) => arg[0] !== '-' && !takesValue(args[at - 1]));
+
+  return args.map((arg, at) => {
+    const [, text] = /^(?:-i|--replace(?:=|$))(.*)$/.exec(arg) ?? [];
+    const isOption = (commandStart < 0 || at < commandStart) && !takesValue(args[at - 1]);
+    return isOption && text !== undefined ? `-I${text || '{}'}` : arg;
+  });
+}
 
 /** Each option's two spellings in the warning about conflicting options: when given first, and when given last. */
 const GROUPINGS: Readonly<Record<string, readonly [string, string]>> = {

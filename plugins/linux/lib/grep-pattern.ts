@@ -44,7 +44,15 @@ function compilePerl(patterns: readonly string[], options: Options): GrepPattern
   const regex = compilePerlRegex(patterns[0]!, options.has('i'), (source) =>
     anchor(source, options, '\\w'),
   );
-  return { test: (line) => line.search(regex) >= 0, parts: (line) => findPerlMatches(regex, line) };
+  const hasNegatedClass = /\\[DSW]/.test(patterns[0]!);
+
+  const test = (line: string) => {
+    // Whether these match beyond ASCII depends on the versions of grep and PCRE.
+    if (hasNegatedClass && /\P{ASCII}/u.test(line))
+      throw new NotModelled('\\D, \\S or \\W of -P on text that is not ASCII');
+    return line.search(regex) >= 0;
+  };
+  return { test, parts: (line) => findPerlMatches(regex, line) };
 }
 
 function anchor(source: string, options: Options, wordCharacter: string): string {

@@ -23,6 +23,15 @@ export interface EditorOptions {
   outputTo(path: string): Output;
 }
 
+function spaceOf(text: string, hasNewline: boolean): Space {
+  if (text.length > MAX_SPACE_LENGTH) throw new NotModelled('a pattern space of this size');
+  return { text, hasNewline };
+}
+
+function join(first: Space, second: Space): Space {
+  return spaceOf(`${first.text}\n${second.text}`, second.hasNewline);
+}
+
 /** Edits one stream: all files together, or one file with `-i` or `-s`. */
 export class Editor implements Cursor {
   lineNumber = 0;
@@ -139,13 +148,13 @@ export class Editor implements Cursor {
         this.pattern = hold;
         break;
       case 'G':
-        this.setText(`${pattern.text}\n${hold.text}`);
+        this.pattern = join(pattern, hold);
         break;
       case 'h':
         this.hold = pattern;
         break;
       case 'H':
-        this.hold = { ...hold, text: `${hold.text}\n${pattern.text}` };
+        this.hold = join(hold, pattern);
         break;
       case 'x':
         [this.pattern, this.hold] = [hold, pattern];
@@ -214,9 +223,8 @@ export class Editor implements Cursor {
     if (name === 'n') this.autoprint();
     this.flushAppended();
 
-    const kept = name === 'N' ? `${this.pattern.text}\n` : '';
-    const { text, hasNewline } = this.readLine();
-    this.pattern = { text: kept + text, hasNewline };
+    const line = this.readLine();
+    this.pattern = name === 'N' ? join(this.pattern, line) : line;
   }
 
   private readLine(): Space {
@@ -227,8 +235,7 @@ export class Editor implements Cursor {
   }
 
   private setText(text: string): void {
-    if (text.length > MAX_SPACE_LENGTH) throw new NotModelled('a pattern space of this size');
-    this.pattern = { text, hasNewline: this.pattern.hasNewline };
+    this.pattern = spaceOf(text, this.pattern.hasNewline);
   }
 
   private autoprint(): void {
