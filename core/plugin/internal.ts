@@ -22,6 +22,8 @@ export { parseProgramHeader } from '../simulator/host/disk/image.ts';
 export { hasMutant } from '../simulator/host/mutant-hooks.ts';
 export { DNS_CACHE_PROPERTIES } from '../simulator/host/network/java-dns-cache.ts';
 export { blocksNewConnections, isHeavyLoss } from '../simulator/host/network/links.ts';
+export type { DescriptorOptions } from '../simulator/host/process/process-streams.ts';
+export type { OpenFile } from '../simulator/host/process/streams.ts';
 export { joinBytes } from '../simulator/host/process/streams.ts';
 export { recordRefusal, refuse } from '../simulator/host/records/caveat.ts';
 export {
@@ -80,6 +82,7 @@ export {
 export type { Membership, Quorum, QuorumWorld } from './declarations/role.ts';
 export { defineStatements, type Statement } from './declarations/statement.ts';
 export { NO_REPLICAS, NO_WRITES } from './declarations/writes.ts';
+export * from './descriptors.ts';
 export {
   changeTimeOf,
   endOfProcess,

@@ -11,7 +11,7 @@ import type { NetworkStack } from './network/stack.ts';
 import type { RelayFactory } from './outside/external-connections.ts';
 import type { Process } from './process/process.ts';
 import type { StartChange } from './process/start-changes.ts';
-import type { Sink, Source } from './process/streams.ts';
+import type { OpenFile, Sink, Source } from './process/streams.ts';
 import type { HostAudit } from './records/audit.ts';
 import type { CallRecorder } from './records/call-recorder.ts';
 import type { Caveat } from './records/caveat.ts';
@@ -59,6 +59,8 @@ export interface ProcessStreams {
   readonly stdout: Sink;
   readonly stderr: Sink;
   readonly logFile?: string | undefined;
+  /** The descriptors above 2, which children inherit. */
+  readonly others?: ReadonlyMap<number, OpenFile> | undefined;
 }
 
 export interface ShellTerminal {

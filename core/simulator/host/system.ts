@@ -456,6 +456,8 @@ export interface InputStream {
   readSome(): Promise<Uint8Array>;
   /** Like {@link readAll}, but if the input is endless, returns the data that has arrived so far. */
   readReady(): Promise<Uint8Array>;
+  /** Gives back the unused end of what was read, for the next reader of the same file or pipe. */
+  unread?(bytes: Uint8Array): void;
   /** True if this is a pipe whose writer never finishes, such as `tail -f`. */
   readonly endless: boolean;
   /** True for a terminal, false for files and pipes. */

@@ -13,18 +13,18 @@ import { Jump } from '../shell/jumps.ts';
 import { takeInheritedObserver } from '../shell/overwrites.ts';
 import { parseShell } from '../shell/parser.ts';
 import { Paste } from '../shell/paste.ts';
+import { runStandardInput } from '../shell/run-input.ts';
 import { runText } from '../shell/run-text.ts';
 import { ShellSession } from '../shell/session.ts';
 import type { SharedShell } from '../shell/shared-shell.ts';
 import type { Shell, ShellOption } from '../shell/shell.ts';
 import { readStartFiles, setUpVariables } from '../shell/start.ts';
-import { OWN_STREAMS } from '../shell/streams.ts';
 import { ShellSyntaxError } from '../shell/syntax-error.ts';
 import { Variables } from '../shell/variables.ts';
 
 export const bash: Command = shellProgram(
   'bash',
-  'bash [-leux] [-o pipefail] [-c TEXT | FILE] [ARG]...',
+  'bash [-lseux] [-o pipefail] [-c TEXT | FILE] [ARG]...',
 );
 
 /** Debian's sh is dash. The modelled features are the same in both. */
@@ -48,6 +48,8 @@ interface Invocation {
   /** `-e` */
   readonly exitsOnError: boolean;
   readonly options: ReadonlySet<ShellOption>;
+  /** `-s`: all operands are parameters, and the script comes from standard input. */
+  readonly readsInput: boolean;
   /** `-c` */
   readonly text: string | undefined;
   readonly operands: readonly string[];
@@ -70,18 +72,19 @@ async function start(sys: System, name: string, args: readonly string[]): Promis
     if (text !== undefined) {
       const [zero, ...positional] = operands;
       shell.name = zero ?? name;
+      shell.runsCommandString = true;
       shell.positional = positional;
       if (isRunBySsh(shell)) await readStartFiles(shell, 'ssh');
-      return runText(shell, text, OWN_STREAMS, { source: '-c' });
+      return runText(shell, text, shell.streams, { source: '-c' });
     }
     const [file, ...positional] = operands;
-    if (file !== undefined) {
+    if (call.readsInput) shell.positional = operands;
+    else if (file !== undefined) {
       shell.positional = positional;
       return runFile(shell, file);
     }
     if (sys.stdin.interactive || call.isInteractive) return serveLines(sys, call.isLogin);
-    const input = new TextDecoder().decode(await sys.stdin.readAll());
-    return runText(shell, input, OWN_STREAMS, {});
+    return runStandardInput(shell);
   });
 }
 
@@ -110,7 +113,7 @@ async function runFile(shell: Shell, file: string): Promise<number> {
     return (await sys.spawnProgram(program, argv, { env, takesSignals: true }).exited).code;
   }
   shell.name = file;
-  return runText(shell, text, OWN_STREAMS, { source: file });
+  return runText(shell, text, shell.streams, { source: file });
 }
 
 async function serveTerminal(sys: System, terminal: Terminal, call: Invocation): Promise<number> {
@@ -198,18 +201,28 @@ function isUnfinished(text: string): boolean {
 }
 
 async function runForked(sys: System, state: ForkedState): Promise<number> {
-  const { variables, functions, options, history, secondsOriginMs, body, ...plainFields } = state;
+  const {
+    variables,
+    functions,
+    options,
+    history,
+    secondsOriginMs,
+    errorTrap,
+    body,
+    ...plainFields
+  } = state;
   const shell: Shell = Object.assign(newShell(sys), plainFields);
   shell.useVariables(Variables.restore(variables));
   shell.common.dynamicVariables.originMs = secondsOriginMs;
   shell.variables.observer = takeInheritedObserver(sys);
   shell.functions = new Bindings(new Map(functions));
   shell.options = new Set(options);
+  if (errorTrap !== undefined) shell.traps = new Map([['ERR', errorTrap]]);
   for (const line of history) shell.history.push(line);
   return runWithExitTrap(shell, () =>
     'lines' in body
-      ? shell.runner.runScript(body, OWN_STREAMS)
-      : shell.runner.runCommand(body, OWN_STREAMS),
+      ? shell.runner.runScript(body, shell.streams)
+      : shell.runner.runCommand(body, shell.streams),
   );
 }
 
@@ -219,7 +232,7 @@ async function runWithExitTrap(shell: Shell, run: () => Promise<number>): Promis
   if (!shell.traps.has('EXIT')) return code;
   shell.status = code;
   return runToExitCode(shell, async () => {
-    await shell.runner.runTrap('EXIT', OWN_STREAMS);
+    await shell.runner.runTrap('EXIT', shell.streams);
     return code;
   });
 }
@@ -230,7 +243,7 @@ async function runToExitCode(shell: Shell, run: () => Promise<number>): Promise<
   } catch (error) {
     if (error instanceof Jump) return error.code;
     if (!(error instanceof NotModelled)) throw error;
-    shell.complain(OWN_STREAMS, error.record(shell.sys, 'bash'), 0);
+    shell.complain(shell.streams, error.record(shell.sys, 'bash'), 0);
     return 2;
   }
 }
@@ -241,6 +254,7 @@ function parseInvocation(sys: System, args: readonly string[]): Invocation | num
   let isInteractive = false;
   let exitsOnError = false;
   let hasText = false;
+  let readsInput = false;
   const options = new Set<ShellOption>();
   const operands = [...args];
   while (/^[-+]./.test(operands[0] ?? '')) {
@@ -251,13 +265,16 @@ function parseInvocation(sys: System, args: readonly string[]): Invocation | num
       else if (letter === 'i') isInteractive = true;
       else if (letter === 'e') exitsOnError = true;
       else if (letter === 'c') hasText = true;
+      else if (letter === 's') readsInput = true;
+      else if (letter === 'E') options.add('errtrace');
       else if (letter === 'u') options.add('nounset');
       else if (letter === 'x') options.add('xtrace');
       else if (letter === 'o' && operands.shift() === 'pipefail') options.add('pipefail');
       else throw new NotModelled(`option ${arg}`);
     }
   }
+  if (operands[0] === '-') operands.shift();
   const text = hasText ? operands.shift() : undefined;
   if (hasText && text === undefined) return sys.fail(2, 'bash: -c: option requires an argument');
-  return { isLogin, isInteractive, exitsOnError, options, text, operands };
+  return { isLogin, isInteractive, exitsOnError, options, readsInput, text, operands };
 }

@@ -2,7 +2,7 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import { groupNamesOf, hasPermission } from './accounts.ts';
-import { CommandError } from './errors.ts';
+import { CommandError, NotModelled } from './errors.ts';
 import { COMPARISONS, parseShellInteger } from './numbers.ts';
 import { resolvePath } from './paths.ts';
 
@@ -21,7 +21,7 @@ const NUMERIC: Readonly<Record<string, string>> = {
   '-gt': '>',
   '-ge': '>=',
 };
-const BINARY = ['=', '==', '!=', '<', '>', '-nt', '-ot', ...Object.keys(NUMERIC)];
+const BINARY = ['=', '==', '!=', '<', '>', '-nt', '-ot', '-ef', ...Object.keys(NUMERIC)];
 
 /** @throws TestError */
 export function evaluateTest(sys: System, args: readonly string[]): boolean {
@@ -33,6 +33,7 @@ export function evaluateTest(sys: System, args: readonly string[]): boolean {
       return a !== '';
     case 2:
       if (a === '!') return b === '';
+      if (/^-[voR]$/.test(a)) throw new NotModelled(`the test ${a}`);
       if (!isUnary(a)) throw new TestError(`${a}: unary operator expected`);
       return unary(sys, a, b);
     case 3:
@@ -139,6 +140,12 @@ function unary(sys: System, operator: string, operand: string): boolean {
       return stat.owner === sys.user;
     case '-G':
       return stat.group === groupNamesOf(sys, sys.user)[0];
+    case '-u':
+      return (stat.mode & 0o4000) !== 0;
+    case '-g':
+      return (stat.mode & 0o2000) !== 0;
+    case '-N':
+      throw new NotModelled('the test -N');
     case '-k':
       return (stat.mode & 0o1000) !== 0;
     default:
@@ -147,6 +154,7 @@ function unary(sys: System, operator: string, operand: string): boolean {
 }
 
 function binary(sys: System, left: string, operator: string, right: string): boolean {
+  if (operator === '-ef') throw new NotModelled('the test -ef');
   if (operator === '-nt') return modified(sys, left) > modified(sys, right);
   if (operator === '-ot') return modified(sys, left) < modified(sys, right);
   const numeric = NUMERIC[operator];

@@ -1,16 +1,26 @@
 /** The value of `$((…))`, `((…))` and offsets: integers with C's operators and precedence. */
 
 import { COMPARISONS } from '../lib/numbers.ts';
-import type { Variables } from './variables.ts';
+
+/** What an expression needs of the shell's variables. */
+interface Variables {
+  get(name: string): string | undefined;
+  set(name: string, value: string): void;
+  keyOf(name: string, subscript: string): string | number | undefined;
+  element(name: string, key: string | number): string | undefined;
+  setElement(name: string, key: string | number, value: string): void;
+}
 
 /** An invalid expression, with bash's message. */
 export class ArithmeticError extends Error {}
 
 const TOKEN =
-  /\s*(0[xX][\da-fA-F]+|\d+|[A-Za-z_]\w*|(?:<<|>>|[-+*/%&|^])=|\+\+|--|\*\*|<<|>>|<=|>=|==|!=|&&|\|\||[-+*/%<>!~()?:&|^=,])/y;
+  /\s*(0[xX][\da-fA-F]+|\d+#[\w@]+|\d+|[A-Za-z_]\w*(?:\[(?:[^[\]]|\[[^\]]*\])*\])?|(?:<<|>>|[-+*/%&|^])=|\+\+|--|\*\*|<<|>>|<=|>=|==|!=|&&|\|\||[-+*/%<>!~()?:&|^=,])/y;
 
 const ASSIGNMENT = /^(<<|>>|[-+*/%&|^])?=$/;
 const NAME = /^[A-Za-z_]/;
+const ELEMENT = /^(\w+)\[(.*)\]$/s;
+const DIGITS = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_';
 
 /** Binary operators, from the lowest precedence to the highest. */
 const LEVELS = ['||', '&&', '|', '^', '&', '== !=', '< <= > >=', '<< >>', '+ -', '* / %', '**'];
@@ -34,18 +44,29 @@ const OPERATIONS: Readonly<Record<string, (a: bigint, b: bigint) => bigint | boo
 
 /** @throws ArithmeticError */
 export function evaluateArithmetic(text: string, variables: Variables, depth = 0): bigint {
-  const tokens = tokenize(text);
+  const tokens = tokenize(text.replaceAll('"', ''));
   if (tokens.length === 0) return 0n;
   if (depth > 20) throw new ArithmeticError(`${text}: expression recursion level exceeded`);
   let at = 0;
+  // An operand that `&&`, `||` or `?:` leaves out is parsed, but has no effects and no errors.
+  let isSkipped = false;
+  const skippedIf = (skips: boolean, parse: () => bigint): bigint => {
+    const wasSkipped = isSkipped;
+    isSkipped ||= skips;
+    const value = parse();
+    isSkipped = wasSkipped;
+    return value;
+  };
+  const combine = (a: bigint, operator: string, b: bigint) =>
+    isSkipped ? 0n : apply(text, a, operator, b);
   const fail = (): never => {
     throw new ArithmeticError(`${text}: syntax error: operand expected`);
   };
   const take = (token: string): boolean => tokens[at] === token && ++at > 0;
   const numberIn = (name: string): bigint =>
-    evaluateArithmetic(variables.get(name) ?? '', variables, depth + 1);
+    isSkipped ? 0n : evaluateArithmetic(readOperand(variables, name) ?? '', variables, depth + 1);
   const store = (name: string, value: bigint): bigint => {
-    variables.set(name, String(BigInt.asIntN(64, value)));
+    if (!isSkipped) writeOperand(variables, name, String(BigInt.asIntN(64, value)));
     return value;
   };
   const sequence = (): bigint => {
@@ -60,23 +81,29 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
     at += 2;
     const [, change] = found;
     const right = assignment();
-    return store(name, change ? apply(text, numberIn(name), change, right) : right);
+    return store(name, change ? combine(numberIn(name), change, right) : right);
   };
   const ternary = (): bigint => {
     const condition = level(0);
     if (!take('?')) return condition;
-    const yes = assignment();
+    const yes = skippedIf(condition === 0n, sequence);
     if (!take(':')) fail();
-    const no = assignment();
+    const no = skippedIf(condition !== 0n, assignment);
     return condition === 0n ? no : yes;
   };
   const level = (index: number): bigint => {
     const operators = LEVELS[index]?.split(' ');
     if (!operators) return unary();
     let left = level(index + 1);
+    // After a number, `5--3` is a subtraction.
+    if (operators.includes('+') && /^(\+\+|--)$/.test(tokens[at] ?? ''))
+      tokens.splice(at, 1, ...tokens[at]!);
     while (operators.includes(tokens[at] ?? '')) {
       const operator = tokens[at++] as string;
-      left = apply(text, left, operator, level(index + 1));
+      const isDecided = operator === (left === 0n ? '&&' : '||');
+      // Only `**` groups to the right.
+      const right = skippedIf(isDecided, () => level(operator === '**' ? index : index + 1));
+      left = combine(left, operator, right);
     }
     return left;
   };
@@ -88,7 +115,7 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
       return store(next, numberIn(next) + step);
     }
     if (take('-')) return -unary();
-    if (take('+')) return unary();
+    if (take('+') || take('++') || take('--')) return unary();
     if (take('!')) return unary() === 0n ? 1n : 0n;
     if (take('~')) return ~unary();
     if (take('(')) {
@@ -96,6 +123,7 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
       return take(')') ? inner : fail();
     }
     const token = tokens[at++] ?? fail();
+    if (/^\d+#/.test(token)) return numberInBase(text, token);
     if (/^0\d/.test(token)) return BigInt(`0o${token.slice(1)}`);
     if (/^\d/.test(token)) return BigInt(token);
     if (!NAME.test(token)) return fail();
@@ -116,6 +144,39 @@ export function evaluateForCommand(name: string, text: string, variables: Variab
     if (error instanceof ArithmeticError) throw new ArithmeticError(`${name}: ${error.message}`);
     throw error;
   }
+}
+
+/** The value of `name` or `name[subscript]`. */
+export function readOperand(variables: Variables, operand: string): string | undefined {
+  const [, name, subscript = ''] = ELEMENT.exec(operand) ?? [];
+  if (name === undefined) return variables.get(operand);
+  const key = variables.keyOf(name, subscript);
+  return key === undefined ? undefined : variables.element(name, key);
+}
+
+function writeOperand(variables: Variables, operand: string, value: string): void {
+  const [, name, subscript = ''] = ELEMENT.exec(operand) ?? [];
+  if (name === undefined) return variables.set(operand, value);
+  const key = variables.keyOf(name, subscript);
+  if (key === undefined) throw new ArithmeticError(`${operand}: bad array subscript`);
+  variables.setElement(name, key, value);
+}
+
+/** `10#08` */
+function numberInBase(text: string, token: string): bigint {
+  const [prefix, digits = ''] = token.split('#');
+  const base = Number(prefix);
+  if (base < 2 || base > DIGITS.length)
+    throw new ArithmeticError(`${text}: invalid arithmetic base (error token is "${token}")`);
+
+  let value = 0n;
+  for (const char of base <= 36 ? digits.toLowerCase() : digits) {
+    const digit = DIGITS.indexOf(char);
+    if (digit >= base)
+      throw new ArithmeticError(`${text}: value too great for base (error token is "${token}")`);
+    value = value * BigInt(base) + BigInt(digit);
+  }
+  return value;
 }
 
 function tokenize(text: string): string[] {
@@ -142,5 +203,5 @@ function apply(text: string, a: bigint, operator: string, b: bigint): bigint {
   if (operator === '**' && (b < 0n || b > 64n)) {
     throw new ArithmeticError(`${text}: exponent out of range`);
   }
-  return BigInt(OPERATIONS[operator]!(a, b));
+  return BigInt.asIntN(64, BigInt(OPERATIONS[operator]!(a, b)));
 }

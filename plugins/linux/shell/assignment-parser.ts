@@ -1,7 +1,6 @@
 /** Assignments at the start of a command: `NAME=value`, `NAME[index]+=value` and `NAME=(…)`. */
 
-import { NotModelled } from '../lib/errors.ts';
-import { type Assignment, plainText, type Word, type WordPart } from './ast.ts';
+import type { Assignment, Word, WordPart } from './ast.ts';
 import type { Token } from './lexer.ts';
 import type { CommandParser } from './parsing.ts';
 
@@ -13,9 +12,7 @@ export function parseElements(parser: CommandParser, before: Token): readonly Wo
   for (;;) {
     parser.skipNewlines();
     if (lexer.takeOperator(')')) return elements;
-    const word = parser.expectWord();
-    if (/^\[.*\]=/.test(plainText(word) ?? '')) throw new NotModelled('([index]=value)');
-    elements.push(word);
+    elements.push(parser.expectWord());
   }
 }
 
@@ -26,6 +23,15 @@ export function readAssignment(word: Word): Assignment | undefined {
   if (!found) return readElement(first.text, rest);
   const value = withText(first.text.slice(found[0].length), rest);
   return { name: found[1] ?? '', value, ...(found[2] === '+' && { appends: true }) };
+}
+
+/** `[index]=value` among the elements of the array `name`. */
+export function readKeyedElement(
+  name: string,
+  { parts: [first, ...rest] }: Word,
+): Assignment | undefined {
+  const isKeyed = first?.kind === 'text' && first.text.startsWith('[');
+  return isKeyed ? readElement(name + first.text, rest) : undefined;
 }
 
 /** `NAME[index]=value`, whose index may have expansions. */

@@ -57,6 +57,8 @@ export interface SimpleCommand extends CommandBase {
   readonly words: readonly Word[];
   /** The arrays of `local NAME=(…)`, assigned after the command. */
   readonly arrays?: readonly Assignment[];
+  /** Set by `command`, so that a function can wrap the program of its own name. */
+  readonly skipsFunctions?: true;
 }
 
 /** `{ … }` or `( … )` */
@@ -152,12 +154,13 @@ export interface Assignment {
 
 /** A redirection. A command has them in source order. */
 export type Redirect =
-  | { readonly kind: 'write' | 'append'; readonly fd: 1 | 2; readonly target: Word }
-  | { readonly kind: 'read'; readonly target: Word }
-  | { readonly kind: 'duplicate'; readonly fd: 1 | 2; readonly from: 1 | 2 }
+  | { readonly kind: 'write' | 'append'; readonly fd: number; readonly target: Word }
+  | { readonly kind: 'read' | 'update'; readonly fd: number; readonly target: Word }
+  /** `from` expands to a number, or to `-`, which closes `fd`. */
+  | { readonly kind: 'duplicate'; readonly fd: number; readonly from: Word }
   | { readonly kind: 'both'; readonly append: boolean; readonly target: Word }
   /** A here-document or here-string. `body` is already parsed for expansion. */
-  | { readonly kind: 'text'; readonly body: Word; readonly newline: boolean };
+  | { readonly kind: 'text'; readonly fd: number; readonly body: Word; readonly newline: boolean };
 
 export interface Word {
   readonly parts: readonly WordPart[];
@@ -182,6 +185,8 @@ export interface Parameter {
   readonly name: string;
   /** `${name[@]}`, `${name[1]}`. */
   readonly index?: '@' | '*' | Word;
+  /** `${!name}` */
+  readonly isIndirect?: true;
   readonly operator?: ParameterOperator;
   readonly operand?: Word;
   /** The text after the second `/` or `:`. */
@@ -194,8 +199,8 @@ export const PARAMETER_OPERATORS = [
   ...(['-', '=', '+', '?', '#', '%', '/', '^', ',', ':'] as const),
 ] as const;
 
-/** `length` is `${#name}`, and `keys` is `${!name[@]}`. */
-export type ParameterOperator = (typeof PARAMETER_OPERATORS)[number] | 'length' | 'keys';
+/** `length` is `${#name}`, `keys` is `${!name[@]}`, and `@` is a transformation such as `${name@Q}`. */
+export type ParameterOperator = (typeof PARAMETER_OPERATORS)[number] | 'length' | 'keys' | '@';
 
 /** Returns a word's text if it has no quotes or expansions, and so could be a keyword; otherwise undefined. */
 export function plainText(word: Word): string | undefined {
@@ -223,7 +228,11 @@ export function quotedWord(text: string): Word {
 }
 
 /** A simple command whose words need no further expansion. */
-export function literalCommand(words: readonly string[], line: number, text: string): Command {
+export function literalCommand(
+  words: readonly string[],
+  line: number,
+  text: string,
+): SimpleCommand {
   return {
     kind: 'simple',
     assignments: [],

@@ -35,14 +35,8 @@ const COMPOUND: Readonly<Record<string, (parser: CommandParser) => Compound>> = 
 /** Keywords that continue a construct, and are errors where a command should begin. */
 const CONTINUATIONS = new Set(['then', 'elif', 'else', 'fi', 'do', 'done', 'esac', '}', 'in']);
 
-/** Keywords and builtins of bash that are not modelled. */
-const REFUSED = new Set([
-  ...['select', 'coproc'],
-  ...['bind', 'builtin', 'caller', 'compgen', 'complete', 'compopt', 'dirs'],
-  ...['disown', 'enable', 'fc', 'fg', 'bg', 'getopts', 'hash', 'help'],
-  ...['logout', 'popd', 'pushd', 'shopt'],
-  ...['suspend', 'times'],
-]);
+/** Keywords of bash that are not modelled. */
+const REFUSED = new Set(['select', 'coproc']);
 
 /** Builtins whose arguments may be assignments. */
 export const DECLARATIONS = new Set(['export', 'local', 'declare', 'typeset', 'readonly']);
@@ -83,6 +77,7 @@ function parseSimple(parser: CommandParser): Command {
     const token = parser.lexer.peek();
     if (token.kind !== 'word') break;
     parser.lexer.next();
+    refuseNamedDescriptor(parser, token);
     const isDeclaration = words[0] && DECLARATIONS.has(plainText(words[0]) ?? '');
     const assignment = words.length === 0 || isDeclaration ? readAssignment(token.word) : undefined;
     const elements = assignment && parseElements(parser, token);
@@ -94,19 +89,22 @@ function parseSimple(parser: CommandParser): Command {
     } else words.push(token.word);
     refuseParenthesis(parser, words.length);
   }
-  const first = words[0] && plainText(words[0]);
-  // After an assignment or a redirection, the first word is not a keyword, but may be a builtin.
-  if (first !== undefined && REFUSED.has(first)) throw new NotModelled(first);
   const { line } = start;
   const more = arrays.length > 0 ? { arrays } : {};
   const text = textFrom(parser, start);
   return { kind: 'simple', assignments, words, ...more, redirects, line, text };
 }
 
+function refuseNamedDescriptor({ lexer }: CommandParser, { start, end }: Token): void {
+  if (/^\{\w+\}[<>]$/.test(lexer.source.slice(start, end + 1)))
+    throw new NotModelled('redirection of {name}');
+}
+
 function refuseParenthesis(parser: CommandParser, wordCount: number): void {
   if (!isOperator(parser.lexer.peek(), '(')) return;
   // After a single word, bash reads `(` as a function definition and reports the next token.
-  if (wordCount === 1) parser.lexer.next();
+  const isPattern = /[?*+@!]/.test(parser.lexer.source[parser.lexer.peek().start - 1] ?? '');
+  if (wordCount === 1 && !isPattern) parser.lexer.next();
   parser.unexpected(parser.lexer.peek());
 }
 

@@ -34,11 +34,11 @@ export async function runCompound(
     case 'case':
       return runCase(shell, command, streams);
     case 'arithmetic':
-      return (await numberOf(shell, command.expression)) === 0n ? 1 : 0;
+      return (await numberOf(shell, streams, command.expression)) === 0n ? 1 : 0;
     case 'counting for':
       return runCountingFor(shell, command, streams);
     case 'conditional':
-      return (await evaluateCondition(shell, command.condition)) ? 0 : 1;
+      return (await evaluateCondition(shell, command.condition, streams)) ? 0 : 1;
     case 'function':
       shell.functions.set(command.name, command.body);
       return 0;
@@ -46,13 +46,13 @@ export async function runCompound(
 }
 
 async function runCase(shell: Shell, command: Case, streams: Streams): Promise<number> {
-  const value = await shell.runner.expander().text(command.word);
+  const value = await shell.runner.expander(streams).text(command.word);
   let status = 0;
   let runsNext = false;
   for (const { patterns, body, end } of command.branches) {
     let matches = runsNext;
     for (const pattern of matches ? [] : patterns) {
-      matches ||= compilePattern(await shell.runner.expander().pattern(pattern)).test(value);
+      matches ||= compilePattern(await shell.runner.expander(streams).pattern(pattern)).test(value);
     }
     if (!matches) continue;
     status = body.lines.length === 0 ? 0 : await shell.runner.runScript(body, streams);
@@ -73,7 +73,7 @@ async function runIf(shell: Shell, command: If, streams: Streams): Promise<numbe
 
 async function runFor(shell: Shell, command: For, streams: Streams): Promise<number> {
   const values = command.words
-    ? await shell.runner.expander().fields(command.words)
+    ? await shell.runner.expander(streams).fields(command.words)
     : [...shell.positional];
   let status = 0;
   for (const value of values) {
@@ -85,8 +85,8 @@ async function runFor(shell: Shell, command: For, streams: Streams): Promise<num
   return status;
 }
 
-async function numberOf(shell: Shell, expression: Word): Promise<bigint> {
-  const text = await shell.runner.expander().text(expression);
+async function numberOf(shell: Shell, streams: Streams, expression: Word): Promise<bigint> {
+  const text = await shell.runner.expander(streams).text(expression);
   return evaluateForCommand('((', text, shell.variables);
 }
 
@@ -107,8 +107,8 @@ function idleBrake(shell: Shell): () => Promise<void> | undefined {
 async function runCountingFor(shell: Shell, loop: CountingFor, streams: Streams): Promise<number> {
   const brake = idleBrake(shell);
   let status = 0;
-  for (await numberOf(shell, loop.first); ; await numberOf(shell, loop.next)) {
-    if ((await numberOf(shell, loop.condition)) === 0n) return status;
+  for (await numberOf(shell, streams, loop.first); ; await numberOf(shell, streams, loop.next)) {
+    if ((await numberOf(shell, streams, loop.condition)) === 0n) return status;
     await brake();
     const turn = await runIteration(shell, loop.body, streams);
     status = turn.status;

@@ -5,7 +5,20 @@ import { type Condition, plainText } from './ast.ts';
 import { keywordOf, type Operator } from './lexer.ts';
 import type { CommandParser, Compound } from './parsing.ts';
 
-const BINARY = new Set(['=', '==', '!=', '=~', '-eq', '-ne', '-lt', '-le', '-gt', '-ge']);
+const BINARY = new Set([
+  '=',
+  '==',
+  '!=',
+  '=~',
+  '-eq',
+  '-ne',
+  '-lt',
+  '-le',
+  '-gt',
+  '-ge',
+  '-nt',
+  '-ot',
+]);
 
 export function parseConditional(parser: CommandParser): Compound {
   const condition = parseOr(parser);
@@ -50,7 +63,10 @@ function parsePrimary(parser: CommandParser): Condition {
   const between = keywordOf(next) ?? '';
   if (!BINARY.has(between)) throw new NotModelled(`[[ with ${between}`);
   parser.lexer.next();
-  const right = between === '=~' ? parser.lexer.nextRegex() : parser.expectWord();
+  const right = between.startsWith('-')
+    ? parser.expectWord()
+    : parser.lexer.nextPattern(between === '=~');
+  if (right.parts.length === 0) parser.unexpected(parser.lexer.peek());
   return { kind: 'binary', operator: between, left: first, right };
 }
 

@@ -4,10 +4,11 @@ import { type Child, SystemError } from '../../../core/plugin/index.ts';
 import { recordLack, reportGap } from '../../../core/plugin/internal.ts';
 import { NotModelled, refuseAbsentProgram, reportMissingProgram } from '../lib/errors.ts';
 import { baseName, resolvePath } from '../lib/paths.ts';
+import { childStreams } from './child-streams.ts';
 import { lookUpCommand } from './lookup.ts';
 import { withOverwrittenNames } from './overwrites.ts';
 import type { Shell } from './shell.ts';
-import { childStreams, type Streams } from './streams.ts';
+import type { Streams } from './streams.ts';
 
 const SHELLS = /^#!\s*(?:\/usr)?\/bin\/(?:env\s+)?(?:ba|da)?sh\b/;
 

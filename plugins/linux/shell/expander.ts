@@ -9,21 +9,25 @@ import { type PatternChar, patternChars } from '../lib/glob.ts';
 import { ArithmeticError, evaluateArithmetic } from './arithmetic.ts';
 import type { Parameter, Script, Word, WordPart } from './ast.ts';
 import { expandBraces } from './braces.ts';
-import { type Piece, singleField, splitFields } from './fields.ts';
+import { hasGroup } from './extended-pattern.ts';
+import { fieldText, type Piece, singleField, splitFields } from './fields.ts';
 import { changeCase, replacePattern, substring, trimPattern } from './parameter-edit.ts';
 import { expandPath } from './path-expansion.ts';
+import { REFUSED_VARIABLES, Refusal } from './refusal.ts';
 import type { Variables } from './variables.ts';
 
 export interface ExpansionContext {
   readonly disk: Disk;
   readonly cwd: string;
   readonly variables: Variables;
-  /** `set -u`: an unset variable is an error. */
-  readonly failsUnset: boolean;
+  /** The options of `set` and `shopt` that are on. */
+  readonly options: ReadonlySet<string>;
   /** `$1` and following. */
   readonly positional: readonly string[];
   /** `$?`, `$$`, `$!`, `$0`. */
   special(name: string): string | undefined;
+  /** `PIPESTATUS` and `FUNCNAME`. */
+  specialArray(name: string): readonly string[] | undefined;
   /** The home directory of a user: `~hdfs`. */
   homeOf(user: string): string | undefined;
   /** Runs `$(…)` and returns its raw output. */
@@ -34,24 +38,24 @@ export interface ExpansionContext {
 
 /** An expansion error, such as `${X:?…}` or an invalid assignment. It aborts the remaining commands. */
 export class ExpansionFailure extends Error {
-  /** @param code the exit code of a shell that is not interactive */
+  /** @param isFatal whether it ends a script, and not only the current line */
   constructor(
     message: string,
-    readonly code = 127,
+    readonly isFatal = true,
   ) {
     super(message);
   }
 }
 
-/** `fields` splits and globs the result (command words); `text` keeps a single string (assignments). */
-type Mode = 'fields' | 'text';
+/** `fields` splits and globs the result (command words); `text` keeps a single string (assignments). `quoted` is inside double quotes. */
+type Mode = 'fields' | 'text' | 'quoted';
 
 export class Expander {
   constructor(private readonly context: ExpansionContext) {}
 
   /** Expands the words of a command, `for` list or redirection target to any number of fields. */
   async fields(words: readonly Word[]): Promise<string[]> {
-    const { disk, cwd, variables } = this.context;
+    const { disk, cwd, variables, options } = this.context;
     const results: string[] = [];
     for (const written of words) {
       for (const word of expandBraces(written)) {
@@ -61,7 +65,10 @@ export class Expander {
         if (single !== undefined) results.push(single);
         else {
           for (const field of splitFields(pieces, ifs)) {
-            for (const path of expandPath(disk, cwd, field)) results.push(path);
+            const paths = options.has('noglob')
+              ? [fieldText(field)]
+              : expandPath(disk, cwd, field, options.has('nullglob'));
+            for (const path of paths) results.push(path);
           }
         }
       }
@@ -70,22 +77,36 @@ export class Expander {
   }
 
   /** Expands the value of an assignment or a here-document to a single text. */
-  async text(word: Word, { assignment = false } = {}): Promise<string> {
-    const separator = this.separator();
-    const { parts } = assignment ? this.expandTilde(word, true) : word;
+  async text(
+    word: Word,
+    { assignment = false, tilde = assignment }: { assignment?: boolean; tilde?: boolean } = {},
+  ): Promise<string> {
+    const { parts } = tilde ? this.expandTilde(word, assignment) : word;
     let text = '';
     for (const piece of await this.pieces(parts, 'text')) {
-      text += piece === 'boundary' ? separator : piece.text;
+      text += piece === 'boundary' ? ' ' : piece.text;
     }
     return text;
   }
 
   /** Expands a word to a glob pattern in which quoted characters match literally. */
-  async pattern(word: Word): Promise<PatternChar[]> {
-    const separator = this.separator();
-    return (await this.pieces(word.parts, 'text')).flatMap((piece) =>
-      piece === 'boundary' ? patternChars(separator, true) : patternChars(piece.text, piece.quoted),
+  async pattern(word: Word, allowsGroups = false): Promise<PatternChar[]> {
+    const pattern = (await this.pieces(word.parts, 'text')).flatMap((piece) =>
+      piece === 'boundary' ? patternChars(' ', true) : patternChars(piece.text, piece.quoted),
     );
+    if (!allowsGroups && this.context.options.has('extglob') && hasGroup(pattern)) {
+      throw new Refusal('an extended pattern outside of [[ … ]]');
+    }
+    return pattern;
+  }
+
+  /** The key for a subscript of the array `name`; undefined if it is invalid. */
+  async key(name: string, subscript: Word): Promise<string | number | undefined> {
+    const { variables } = this.context;
+    const text = variables.has(name, 'A')
+      ? await this.text(subscript)
+      : String(await this.number(subscript));
+    return variables.keyOf(name, text);
   }
 
   private async pieces(parts: readonly WordPart[], mode: Mode): Promise<Piece[]> {
@@ -100,20 +121,15 @@ export class Expander {
 
   private async doubleQuoted(parts: readonly WordPart[]): Promise<Piece[]> {
     const pieces: Piece[] = [];
-    let hasAll = false;
     for (const part of parts) {
-      const isAll = part.kind === 'parameter' && (part.name === '@' || part.index === '@');
-      if (isAll && isList(part)) {
-        hasAll = true;
-        pieces.push(...(await this.all(true, part)));
-      } else {
-        const inner = await this.pieces([part], 'text');
-        const texts = inner.map((each) => (each === 'boundary' ? ' ' : each.text));
-        pieces.push({ text: texts.join(''), quoted: true, splits: false });
-      }
+      const inner = await (part.kind === 'parameter'
+        ? this.parameter(part, 'quoted')
+        : this.pieces([part], 'text'));
+      for (const piece of inner)
+        pieces.push(piece === 'boundary' ? piece : { ...piece, quoted: true, splits: false });
     }
-    if (pieces.length === 0 && !hasAll) return [{ text: '', quoted: true, splits: false }];
-    return pieces;
+    // Only `"$@"` and its like can give no field at all.
+    return parts.length === 0 ? [{ text: '', quoted: true, splits: false }] : pieces;
   }
 
   private async piece(
@@ -142,47 +158,105 @@ export class Expander {
     try {
       return evaluateArithmetic(await this.text(expression), this.context.variables);
     } catch (error) {
-      if (error instanceof ArithmeticError) throw new ExpansionFailure(error.message, 1);
+      if (error instanceof ArithmeticError) throw new ExpansionFailure(error.message, false);
       throw error;
     }
   }
 
-  private async parameter(part: Parameter, mode: Mode): Promise<Piece[]> {
-    const isArray = part.index === '@' || part.index === '*';
-    const isAll = isArray || part.name === '@' || part.name === '*';
-    if (isAll && isList(part) && mode === 'fields') return this.all(false, part);
-    const value = part.index ? await this.lookUpElement(part) : this.lookUp(part.name);
-    const plain = (text: string): Piece[] => [{ text, quoted: false, splits: mode === 'fields' }];
-    const { operator, operand = { parts: [] } } = part;
-    const isOptional = isAll || /^:?[-=+?]$/.test(operator ?? '');
-    if (value === undefined && this.context.failsUnset && !isOptional) {
-      const shown = /^\d/.test(part.name) ? `$${part.name}` : part.name;
+  private async parameter(written: Parameter, mode: Mode): Promise<Piece[]> {
+    const part = written.isIndirect ? await this.followName(written) : written;
+    const { name, operator } = part;
+    if (REFUSED_VARIABLES.test(name)) throw new Refusal(`variable ${name === '-' ? '$-' : name}`);
+    if (operator === '@') throw new Refusal('parameter transformation');
+
+    const values = await this.valuesOf(part);
+    if (/^:?[-=+?]$/.test(operator ?? '')) return this.withDefault(part, values, mode);
+
+    const isList = listKind(part) !== undefined;
+    if (values.length === 0 && !isList && this.context.options.has('nounset')) {
+      const shown = /^\d/.test(name) ? `$${name}` : name;
       recordLack(this.context.disk, 'variable', shown);
       throw new ExpansionFailure(`${shown}: unbound variable`);
     }
-    if (operator === undefined || operator === 'keys') return plain(value ?? '');
     if (operator === 'length') {
-      const count = isArray ? this.elementsOf(part).length : [...(value ?? '')].length;
-      return plain(String(count));
+      const count = isList ? values.length : [...(values[0] ?? '')].length;
+      return [{ text: String(count), quoted: false, splits: false }];
     }
-    if (operator.startsWith('#') || operator.startsWith('%')) {
-      return plain(trimPattern(value ?? '', operator, await this.pattern(operand)));
-    }
-    if (operator.startsWith('/')) {
-      const pattern = await this.pattern(operand);
-      const text = await this.text(part.second ?? { parts: [] }, { assignment: true });
-      return plain(replacePattern(value ?? '', operator, pattern, text));
-    }
-    if (/^[\^,]/.test(operator)) return plain(changeCase(value ?? '', operator));
+
+    const isSlice = isList && operator === ':';
+    return this.piecesOf(
+      part,
+      await (isSlice ? this.slice(part) : this.edited(part, values)),
+      mode,
+    );
+  }
+
+  /** Replaces `${!name}` by the parameter that it names. */
+  private async followName({ isIndirect, index, ...part }: Parameter): Promise<Parameter> {
+    const [target] = await this.valuesOf({ ...part, ...(index && { index }) });
+    if (target === undefined)
+      throw new ExpansionFailure(`${part.name}: invalid indirect expansion`, false);
+    if (!/^\w+$/.test(target)) throw new Refusal(`indirect expansion of '${target}'`);
+    return { ...part, name: target };
+  }
+
+  /** The elements of a list, or the one value of another parameter. Empty if it is unset. */
+  private async valuesOf(part: Parameter): Promise<readonly string[]> {
+    if (listKind(part)) return this.elementsOf(part);
+    const value =
+      typeof part.index === 'object'
+        ? await this.lookUpElement(part.name, part.index)
+        : this.lookUp(part.name);
+    return value === undefined ? [] : [value];
+  }
+
+  private piecesOf(part: Parameter, values: readonly string[], mode: Mode): Piece[] {
+    const pieceOf = (text: string): Piece => ({ text, quoted: false, splits: mode === 'fields' });
+    const kind = listKind(part);
+    const isSeparate = kind === '@' || (kind === '*' && mode === 'fields');
+    if (!isSeparate) return [pieceOf(values.join(this.separator()))];
+    return values.flatMap((text, at) => (at === 0 ? [pieceOf(text)] : ['boundary', pieceOf(text)]));
+  }
+
+  /** Applies an operator such as `#` or `/` to each value. */
+  private async edited(part: Parameter, values: readonly string[]): Promise<readonly string[]> {
+    const { operator, operand = { parts: [] }, second } = part;
+    if (operator === undefined || operator === 'keys') return values;
     if (operator === ':') {
-      if (isAll) return plain((await this.slice(part)).join(this.separator()));
-      const length = part.second && Number(await this.number(part.second));
-      return plain(substring(value ?? '', Number(await this.number(operand)), length));
+      const offset = Number(await this.number(operand));
+      const length = second && Number(await this.number(second));
+      return values.map((value) => substring(value, offset, length));
     }
-    const isSet = operator.startsWith(':') ? (value ?? '') !== '' : value !== undefined;
-    if (operator.endsWith('+')) return isSet ? this.operand(operand, mode) : [];
-    if (isSet) return plain(value ?? '');
+
+    const pattern = await this.pattern(operand);
+    if (/^[#%]/.test(operator)) return values.map((value) => trimPattern(value, operator, pattern));
+    if (operator.startsWith('/')) {
+      const replacement = await this.pattern(
+        this.expandTilde(second ?? { parts: [] }, false),
+        true,
+      );
+      return values.map((value) => replacePattern(value, operator, pattern, replacement));
+    }
+    if (pattern.length > 0) throw new Refusal(`\${name${operator}pattern}`);
+    return values.map((value) => changeCase(value, operator));
+  }
+
+  /** `-`, `=`, `+` and `?`, with or without a colon. */
+  private async withDefault(
+    part: Parameter,
+    values: readonly string[],
+    mode: Mode,
+  ): Promise<Piece[]> {
+    const { operator = '-', operand = { parts: [] } } = part;
+    const isSet = operator.startsWith(':') ? values.join(' ') !== '' : values.length > 0;
+    if (operator.endsWith('+')) {
+      return isSet
+        ? this.operand(operand, mode)
+        : this.piecesOf(part, values.slice(0, 1).fill(''), mode);
+    }
+    if (isSet) return this.piecesOf(part, values, mode);
     if (operator.endsWith('-')) return this.operand(operand, mode);
+
     const text = await this.text(operand);
     if (operator.endsWith('?')) {
       const reason = operator === ':?' ? 'parameter null or not set' : 'parameter not set';
@@ -191,12 +265,14 @@ export class Expander {
     if (!/^[A-Za-z_]/.test(part.name)) {
       throw new ExpansionFailure(`$${part.name}: cannot assign in this way`);
     }
+    if (part.index) throw new Refusal('assigning a default to an element');
     this.context.variables.set(part.name, text);
-    return plain(text);
+    return this.piecesOf(part, [text], mode);
   }
 
   /** Expands the word after `:-`. Its unquoted parts are split like an expansion. */
   private async operand(word: Word, mode: Mode): Promise<Piece[]> {
+    if (mode === 'quoted') return this.doubleQuoted(word.parts);
     const pieces = await this.pieces(this.expandTilde(word, false).parts, mode);
     return pieces.map((piece) =>
       piece === 'boundary' || piece.quoted ? piece : { ...piece, splits: mode === 'fields' },
@@ -206,44 +282,43 @@ export class Expander {
   /** The values of `@` and `*`: the positional parameters, or the elements or indexes of an array. */
   private elementsOf({ name, index, operator }: Parameter): readonly string[] {
     if (index === undefined) return this.context.positional;
-    const elements = this.context.variables.elements(name);
-    return elements.map(([at, value]) => (operator === 'keys' ? String(at) : value));
+    return this.entriesOf(name).map(([key, value]) => (operator === 'keys' ? String(key) : value));
   }
 
-  private async lookUpElement(part: Parameter): Promise<string | undefined> {
-    const { name, index } = part;
-    if (typeof index !== 'object') {
-      const elements = this.elementsOf(part);
-      return elements.length === 0 ? undefined : elements.join(this.separator());
-    }
-    const elements = this.context.variables.elements(name);
-    const at = Number(await this.number(index));
-    const wanted = at < 0 ? (elements.at(-1)?.[0] ?? -1) + 1 + at : at;
-    return elements.find(([index]) => index === wanted)?.[1];
+  private entriesOf(name: string): readonly (readonly [key: string | number, value: string])[] {
+    const special = this.context.specialArray(name);
+    return special ? [...special.entries()] : this.context.variables.entries(name);
   }
 
-  /** Expands `${@:FROM:COUNT}`. FROM counts from `$0`, or from the end if negative. */
-  private async slice({ operand = { parts: [] }, second }: Parameter): Promise<string[]> {
-    const all = [this.lookUp('0') ?? '', ...this.context.positional];
-    const from = Number(await this.number(operand));
+  private async lookUpElement(name: string, subscript: Word): Promise<string | undefined> {
+    const special = this.context.specialArray(name);
+    if (special) return special.at(Number(await this.number(subscript)));
+    const key = await this.key(name, subscript);
+    return key === undefined ? undefined : this.context.variables.element(name, key);
+  }
+
+  /** Expands `${@:FROM:COUNT}` and the same for an array. FROM counts from `$0`, or from the end if negative. */
+  private async slice({
+    name,
+    index,
+    operand = { parts: [] },
+    second,
+  }: Parameter): Promise<string[]> {
+    if (this.context.variables.has(name, 'A')) throw new Refusal('a slice of an associative array');
+    const all = index
+      ? this.entriesOf(name)
+      : [...[this.lookUp('0') ?? '', ...this.context.positional].entries()];
+    const offset = Number(await this.number(operand));
     const count = second && Number(await this.number(second));
-    if ((count ?? 0) < 0) throw new ExpansionFailure(`${count}: substring expression < 0`);
-    return from < -all.length ? [] : all.slice(from).slice(0, count);
-  }
+    if ((count ?? 0) < 0) throw new ExpansionFailure(`${count}: substring expression < 0`, false);
 
-  private async all(quoted: boolean, part: Parameter): Promise<Piece[]> {
-    const elements = part.operator === ':' ? await this.slice(part) : this.elementsOf(part);
-    return elements.flatMap((text, index): Piece[] => {
-      const piece = { text, quoted, splits: !quoted };
-      return index === 0 ? [piece] : ['boundary', piece];
-    });
+    const from = offset < 0 ? Number(all.at(-1)?.[0] ?? -1) + 1 + offset : offset;
+    const rest = from < 0 ? [] : all.filter(([at]) => Number(at) >= from);
+    return rest.slice(0, count).map(([, value]) => value);
   }
 
   private lookUp(name: string): string | undefined {
     const { positional, variables } = this.context;
-    if (name === '@' || name === '*') {
-      return positional.length === 0 ? undefined : positional.join(this.separator());
-    }
     if (name === '#') return String(positional.length);
     if (/^[1-9]\d*$/.test(name)) return positional[Number(name) - 1];
     return this.context.special(name) ?? variables.get(name);
@@ -291,7 +366,8 @@ export class Expander {
   }
 }
 
-/** Whether `@` with this operator still gives a field for each element. */
-function isList({ operator }: Parameter): boolean {
-  return operator === undefined || operator === 'keys' || operator === ':';
+/** `@` or `*` if the parameter stands for all positional parameters, or all elements of an array. */
+function listKind({ name, index }: Parameter): '@' | '*' | undefined {
+  const selector = index ?? name;
+  return selector === '@' || selector === '*' ? selector : undefined;
 }

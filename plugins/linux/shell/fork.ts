@@ -7,10 +7,11 @@
 import { type Child, remembered } from '../../../core/plugin/index.ts';
 import { memoize } from '../../../core/plugin/internal.ts';
 import { type Command, literalCommand, type Script } from './ast.ts';
+import { childStreams } from './child-streams.ts';
 import { launching } from './launch-context.ts';
 import { withOverwrittenNames } from './overwrites.ts';
 import type { Shell, ShellOption } from './shell.ts';
-import { childStreams, type Streams } from './streams.ts';
+import type { Streams } from './streams.ts';
 import type { VariableSnapshot } from './variables.ts';
 
 const STATE_VARIABLE = 'QUORATE_FORKED_SHELL';
@@ -20,7 +21,15 @@ const FUNCTIONS_VARIABLE = 'QUORATE_FORKED_FUNCTIONS';
 const bodyText = memoize((body: Command) => JSON.stringify(body));
 const parseFunctions = remembered((text): ForkedState['functions'] => JSON.parse(text));
 
-type PlainField = 'name' | 'positional' | 'status' | 'shellPid' | 'lastBackgroundPid' | 'sources';
+type PlainField =
+  | 'name'
+  | 'positional'
+  | 'status'
+  | 'shellPid'
+  | 'lastBackgroundPid'
+  | 'sources'
+  | 'pipeStatus'
+  | 'functionNames';
 
 export interface ForkedState extends Pick<Shell, PlainField | 'tellsLines' | 'exitsOnError'> {
   readonly variables: VariableSnapshot;
@@ -30,6 +39,10 @@ export interface ForkedState extends Pick<Shell, PlainField | 'tellsLines' | 'ex
   readonly history: readonly string[];
   /** A subshell goes on counting `SECONDS`. */
   readonly secondsOriginMs: number;
+  /** The trap of `ERR`, which `set -E` passes on. */
+  readonly errorTrap: string | undefined;
+  /** Whether the status is tested, so that `set -e` has no effect even inside the subshell. */
+  readonly isCondition: boolean;
   readonly body: Script | Command;
 }
 
@@ -44,6 +57,10 @@ export function fork(
     positional: shell.positional,
     variables: shell.variables.snapshot(),
     status: shell.status,
+    pipeStatus: shell.pipeStatus,
+    functionNames: shell.functionNames,
+    errorTrap: shell.options.has('errtrace') ? shell.traps.get('ERR') : undefined,
+    isCondition: shell.runner.isTesting || shell.runner.isBestEffort,
     shellPid: shell.shellPid,
     lastBackgroundPid: shell.lastBackgroundPid,
     tellsLines: shell.tellsLines && !shell.interactive,

@@ -1,8 +1,8 @@
 /** Runs the lists and pipelines of a shell. Subshells are separate processes (see fork.ts). */
 
-import type { Child, ExitStatus, System } from '../../../core/plugin/index.ts';
+import type { Child, ExitStatus, Pipe, System } from '../../../core/plugin/index.ts';
 import { pastLimit } from '../../../core/plugin/index.ts';
-import { reportGap } from '../../../core/plugin/internal.ts';
+import { isPipeOverfull, reportGap } from '../../../core/plugin/internal.ts';
 import { accountOf } from '../lib/accounts.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { PatternError } from '../lib/posix-regex.ts';
@@ -21,14 +21,19 @@ import { runCompound } from './compound.ts';
 import { Expander, ExpansionFailure } from './expander.ts';
 import { fork } from './fork.ts';
 import { SIGNAL_NOTICES } from './jobs.ts';
-import { ExitShell, Interrupted } from './jumps.ts';
-import { OwnInput } from './own-input.ts';
-import { openRedirects, RedirectFailure } from './redirects.ts';
+import { AbandonLine, ExitShell, Interrupted } from './jumps.ts';
+import { closeRedirects, openRedirects, RedirectFailure } from './redirects.ts';
+import { Refusal } from './refusal.ts';
 import { runText } from './run-text.ts';
 import { type Runner, Shell, type TrapName } from './shell.ts';
 import { runSimple, startSimple } from './simple-command.ts';
 import { stopwatch } from './stopwatch.ts';
-import { OWN_STREAMS, type Streams, writeTo } from './streams.ts';
+import { type Streams, writeTo } from './streams.ts';
+import { ReadonlyError } from './variables.ts';
+
+const SIGPIPE_STATUS = 141;
+/** The commands that have a status of their own. The others pass on that of a command inside them. */
+const OWN_STATUS = new Set<Command['kind']>(['simple', 'subshell', 'conditional', 'arithmetic']);
 
 export function newShell(sys: System): Shell {
   return new Shell(sys, (shell) => new Interpreter(shell));
@@ -44,7 +49,8 @@ class Interpreter implements Runner {
   private readonly pending: TrapName[] = [];
   private isInTrap = false;
   private lineNumber = 0;
-  private readonly input = new OwnInput();
+  /** The last compound command whose redirection failed. That is a failure of its own, unlike that of its body. */
+  private unstarted: Command | undefined;
 
   constructor(private readonly shell: Shell) {}
 
@@ -64,7 +70,11 @@ class Interpreter implements Runner {
   }
 
   get endsOnFailure(): boolean {
-    return this.shell.exitsOnError && this.conditions === 0;
+    return this.shell.exitsOnError && !this.isInCondition;
+  }
+
+  private get isInCondition(): boolean {
+    return this.conditions > 0 || this.shell.isCondition;
   }
 
   get isTesting(): boolean {
@@ -87,14 +97,24 @@ class Interpreter implements Runner {
     const steps = [{ when: '&&', pipeline: first }, ...rest];
     for (const [i, { when, pipeline }] of steps.entries()) {
       if (i > 0 && (this.shell.status === 0) !== (when === '&&')) continue;
-      const run = () => this.runPipeline(pipeline, this.input.applyTo(streams));
+      const run = () => this.runPipeline(pipeline, streams);
       const isChecked = i === steps.length - 1 && !pipeline.negated;
       const status = await (isChecked ? run() : this.runCondition(run, isBestEffort(steps, i)));
-      if (isChecked && status !== 0 && this.conditions === 0) await this.runTrap('ERR', streams);
-      if (isChecked && status !== 0 && this.endsOnFailure) throw new ExitShell(status);
+      if (isChecked && status !== 0 && this.hasOwnStatus(pipeline))
+        await this.onFailure(status, streams);
       for (const name of this.pending.splice(0)) await this.runTrap(name, streams);
     }
     return this.shell.status;
+  }
+
+  private hasOwnStatus({ commands }: Pipeline): boolean {
+    const [first, second] = commands;
+    return !first || second !== undefined || OWN_STATUS.has(first.kind) || first === this.unstarted;
+  }
+
+  private async onFailure(status: number, streams: Streams): Promise<void> {
+    if (!this.isInCondition) await this.runTrap('ERR', streams);
+    if (this.endsOnFailure) throw new ExitShell(status);
   }
 
   signalled(name: 'HUP' | 'INT' | 'TERM'): void {
@@ -107,37 +127,60 @@ class Interpreter implements Runner {
   async runTrap(name: TrapName, streams: Streams): Promise<void> {
     const text = this.shell.traps.get(name);
     if (text === undefined || this.isInTrap) return;
-    const { status } = this.shell;
+    const { status, pipeStatus } = this.shell;
     this.isInTrap = true;
     try {
       await runText(this.shell, text, streams, { source: 'trap' });
     } finally {
       this.isInTrap = false;
     }
+    this.shell.pipeStatus = pipeStatus;
     this.shell.status = status;
   }
 
   private async runPipeline(pipeline: Pipeline, streams: Streams): Promise<number> {
     const last = pipeline.commands.at(-1);
     const formatElapsed = pipeline.timed && stopwatch(this.shell, pipeline.timed);
-    const status =
-      pipeline.commands.length === 1 && last
-        ? await this.runCommand(last, streams)
-        : await this.waitFor(await this.startPipeline(pipeline, streams), streams, last);
+    const isSingle = pipeline.commands.length === 1 && last !== undefined;
+    const status = await (isSingle
+      ? this.runCommand(last, streams)
+      : this.runPiped(pipeline, streams));
+    if (isSingle && this.hasOwnStatus(pipeline)) this.shell.pipeStatus = [status];
     if (formatElapsed) writeTo(this.shell.sys, streams.stderr, formatElapsed());
     this.shell.status = pipeline.negated ? Number(status === 0) : status;
     return this.shell.status;
   }
 
-  private async startPipeline(pipeline: Pipeline, streams: Streams): Promise<Child[]> {
+  private async runPiped(pipeline: Pipeline, streams: Streams): Promise<number> {
+    const pipes: Pipe[] = [];
+    const children = await this.startPipeline(pipeline, streams, pipes);
+    const codes = await this.waitForAll(children, streams, pipeline.commands.at(-1));
+
+    const statuses = codes.map((code, at) =>
+      pipes[at] && isPipeOverfull(pipes[at]) ? SIGPIPE_STATUS : code,
+    );
+    this.shell.pipeStatus = statuses;
+    const isPipefail = this.shell.options.has('pipefail');
+    return (isPipefail ? statuses.findLast((code) => code !== 0) : statuses.at(-1)) ?? 0;
+  }
+
+  /** @param pipes receives the pipe after each command but the last */
+  private async startPipeline(
+    pipeline: Pipeline,
+    streams: Streams,
+    pipes: Pipe[] = [],
+  ): Promise<Child[]> {
     const children: Child[] = [];
-    let { stdin } = streams;
     const last = pipeline.commands.length - 1;
     for (const [index, command] of pipeline.commands.entries()) {
       const pipe = index === last ? undefined : this.shell.sys.pipe();
-      const stdout = pipe ? ({ to: 'pipe', pipe } as const) : streams.stdout;
-      children.push(await this.startCommand(command, { ...streams, stdin, stdout }));
-      if (pipe) stdin = { from: 'pipe', pipe };
+      const before = pipes.at(-1);
+      const piped = streams.with({
+        stdin: before && { from: 'pipe', pipe: before },
+        stdout: pipe && { to: 'pipe', pipe },
+      });
+      children.push(await this.startCommand(command, piped));
+      if (pipe) pipes.push(pipe);
     }
     return children;
   }
@@ -148,7 +191,7 @@ class Interpreter implements Runner {
   }
 
   private async runInBackground(chain: Chain, outer: Streams): Promise<void> {
-    const streams: Streams = { ...outer, stdin: { from: 'null' } };
+    const streams = outer.with({ stdin: { from: 'null' } });
     const { first } = chain;
     const isPipeline = chain.rest.length === 0 && !first.negated && !first.timed;
     const children = isPipeline
@@ -175,56 +218,84 @@ class Interpreter implements Runner {
     }
     this.depth += 1;
     try {
-      if (!this.shell.interactive && this.input.isReplacedBy(command, streams)) {
-        const { stdin } = await openRedirects(
-          this.shell,
-          command.redirects,
-          streams,
-          this.expander(),
-        );
-        this.input.replace(stdin);
-        return 0;
-      }
       if (command.kind === 'simple') return await runSimple(this.shell, command, streams);
-      const open = await openRedirects(this.shell, command.redirects, streams, this.expander());
-      return await runCompound(this.shell, command, open);
+      if (command === this.unstarted) this.unstarted = undefined;
+      const open = await openRedirects(
+        this.shell,
+        command.redirects,
+        streams,
+        this.expander(streams),
+      );
+      try {
+        return await runCompound(this.shell, command, open);
+      } finally {
+        closeRedirects(open, streams);
+      }
     } catch (error) {
-      if (error instanceof RedirectFailure || error instanceof ArithmeticError) {
-        this.shell.complain(streams, error.message, command.line);
-        return 1;
-      }
-      if (error instanceof PatternError || error instanceof TestError) {
-        this.shell.complain(streams, error.message, command.line);
-        return error.code;
-      }
-      if (error instanceof NotModelled) {
-        this.shell.complain(streams, error.record(this.shell.sys, 'bash'), command.line);
-        return 2;
-      }
-      if (!(error instanceof ExpansionFailure)) throw error;
-      this.shell.complain(streams, error.message, command.line);
-      throw this.shell.interactive ? new Interrupted(1) : new ExitShell(error.code);
+      return this.statusAfter(error, command, streams);
     } finally {
       this.depth -= 1;
     }
   }
 
+  /** Reports the error of a command. @returns its exit code. @throws Jump if the error also ends other commands */
+  private statusAfter(error: unknown, command: Command, streams: Streams): number {
+    const { shell } = this;
+    const complain = (message: string) => shell.complain(streams, message, command.line);
+    if (error instanceof RedirectFailure) {
+      for (const line of error.message.split('\n'))
+        shell.complain(error.streams ?? streams, line, command.line);
+      this.unstarted = command;
+      return 1;
+    }
+    if (
+      error instanceof ArithmeticError ||
+      error instanceof PatternError ||
+      error instanceof TestError
+    ) {
+      complain(error.message);
+      return error instanceof ArithmeticError ? 1 : error.code;
+    }
+    if (error instanceof NotModelled) {
+      complain(error.record(shell.sys, 'bash'));
+      if (error instanceof Refusal) throw shell.interactive ? new Interrupted(2) : new ExitShell(2);
+      this.unstarted = command;
+      return 2;
+    }
+    if (!(error instanceof ExpansionFailure || error instanceof ReadonlyError)) throw error;
+
+    complain(error.message);
+    if (shell.interactive) throw new Interrupted(1);
+    if (error instanceof ExpansionFailure && error.isFatal) {
+      throw new ExitShell(shell.runsCommandString && !shell.exitsOnError ? 127 : 1);
+    }
+    throw this.endsOnFailure ? new ExitShell(1) : new AbandonLine(1);
+  }
+
   // --- children ----------------------------------------------------------------------------
 
   async waitFor(children: readonly Child[], streams: Streams, command?: Command): Promise<number> {
+    return (await this.waitForAll(children, streams, command)).at(-1) ?? 0;
+  }
+
+  private async waitForAll(
+    children: readonly Child[],
+    streams: Streams,
+    command?: Command,
+  ): Promise<number[]> {
     let status: ExitStatus = { code: 0 };
-    let failed = 0;
+    const codes: number[] = [];
     for (const { pid } of children) this.foreground.add(pid);
     for (const { pid, exited } of children) {
       status = await exited;
-      failed = status.code || failed;
+      codes.push(status.code);
       this.foreground.delete(pid);
     }
     if (status.signal === 'INT' || this.isInterrupted) throw this.interruption();
     const notice = status.signal && SIGNAL_NOTICES[status.signal];
     if (notice !== undefined && command)
       this.notify(children.at(-1)!.pid, notice, command, streams);
-    return this.shell.options.has('pipefail') ? failed : status.code;
+    return codes;
   }
 
   private notify(pid: number, notice: string, command: Command, streams: Streams): void {
@@ -261,18 +332,27 @@ class Interpreter implements Runner {
 
   // --- expansion ---------------------------------------------------------------------------
 
-  expander(variables = this.shell.variables, stdin = OWN_STREAMS.stdin): Expander {
+  expander(streams: Streams, variables = this.shell.variables): Expander {
     return new Expander({
       disk: this.shell.sys.disk,
       cwd: this.shell.sys.cwd,
       variables,
-      failsUnset: this.shell.options.has('nounset'),
+      options: this.shell.options,
       positional: this.shell.positional,
       special: (name) => this.special(name),
+      specialArray: (name) => this.specialArray(name),
       homeOf: (user) => accountOf(this.shell.sys, user)?.home,
-      substitute: (body) => this.substitute(body, stdin),
-      outputFile: (body) => this.outputFile(body),
+      substitute: (body) => this.substitute(body, streams),
+      outputFile: (body) => this.outputFile(body, streams),
     });
+  }
+
+  private specialArray(name: string): readonly string[] | undefined {
+    const { pipeStatus, functionNames, runsCommandString, interactive } = this.shell;
+    if (name === 'PIPESTATUS') return pipeStatus.map(String);
+    if (name !== 'FUNCNAME') return undefined;
+    const hasMain = functionNames.length > 0 && !runsCommandString && !interactive;
+    return hasMain ? [...functionNames, 'main'] : functionNames;
   }
 
   private special(name: string): string | undefined {
@@ -286,13 +366,13 @@ class Interpreter implements Runner {
     if (name === 'LINENO') return String(this.lineNumber);
     if (name === 'BASH_SOURCE') return this.shell.sources.at(-1) ?? this.shell.name;
     if (name === 'BASH_VERSION') return '5.2.15(1)-release'; // of Debian 12
-    return name === '0' ? this.shell.name : undefined;
+    return name === '0' ? this.shell.name : this.specialArray(name)?.[0];
   }
 
   /** Runs `<(…)` to its end and stores the output. In bash it runs concurrently with its reader. */
-  private async outputFile(body: Script): Promise<string> {
+  private async outputFile(body: Script, streams: Streams): Promise<string> {
     const { status } = this.shell;
-    const text = await this.substitute(body);
+    const text = await this.substitute(body, streams);
     const path = `/dev/fd/${this.shell.common.nextDescriptor--}`;
     this.shell.sys.disk.mkdir('/dev/fd', { parents: true });
     this.shell.sys.disk.write(path, text);
@@ -300,14 +380,15 @@ class Interpreter implements Runner {
     return path;
   }
 
-  private async substitute(body: Script, stdin = OWN_STREAMS.stdin): Promise<string> {
+  private async substitute(body: Script, outer: Streams): Promise<string> {
     const decoder = new TextDecoder();
     let output = '';
     const collect = (bytes: Uint8Array) => (output += decoder.decode(bytes, { stream: true }));
-    const streams: Streams = { ...OWN_STREAMS, stdin, stdout: { to: 'collect', collect } };
+    const streams = outer.with({ stdout: { to: 'collect', collect } });
     // A command substitution does not inherit -e in bash.
-    const child = fork(this.shell, fileReader(body) ?? body, streams, false);
-    this.shell.substitutionStatus = await this.waitFor([child], OWN_STREAMS);
+    const exitsOnError = this.shell.options.has('inherit_errexit') && this.endsOnFailure;
+    const child = fork(this.shell, fileReader(body) ?? body, streams, exitsOnError);
+    this.shell.substitutionStatus = await this.waitFor([child], outer);
     this.shell.status = this.shell.substitutionStatus;
     return output;
   }
@@ -332,7 +413,7 @@ function fileReader({ lines: [line, ...others] }: Script): Script | undefined {
   const [command, ...next] = item.chain.first.commands;
   if (command?.kind !== 'simple' || next.length > 0) return undefined;
   const { words, assignments, redirects } = command;
-  const isFile = redirects.length === 1 && redirects[0]?.kind === 'read';
+  const isFile = redirects.length === 1 && redirects[0]?.kind === 'read' && redirects[0].fd === 0;
   if (words.length + assignments.length > 0 || !isFile) return undefined;
   const cat: Command = { ...command, words: [quotedWord('cat')] };
   const chain = { ...item.chain, first: { ...item.chain.first, commands: [cat] } };

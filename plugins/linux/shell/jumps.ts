@@ -13,6 +13,9 @@ export class ExitShell extends Jump {}
 /** Ctrl-C, or a failed expansion in an interactive shell: skips the remaining commands. */
 export class Interrupted extends Jump {}
 
+/** A failed assignment or arithmetic expansion: skips the rest of the line, and goes on with the next one. */
+export class AbandonLine extends Jump {}
+
 /** `return` in a function or a sourced file. */
 export class ReturnFromSource extends Jump {}
 

@@ -4,14 +4,7 @@
  */
 
 import { NotModelled } from '../lib/errors.ts';
-import {
-  literalText,
-  plainText,
-  quotedWord,
-  type Redirect,
-  type Script,
-  type Word,
-} from './ast.ts';
+import { literalText, plainText, quotedWord, type Script, type Word } from './ast.ts';
 import { ShellSyntaxError } from './syntax-error.ts';
 import { WordReader } from './word-reader.ts';
 
@@ -64,7 +57,7 @@ interface PendingHereDocument {
   readonly delimiter: string;
   readonly quoted: boolean;
   readonly stripTabs: boolean;
-  readonly filled: (redirect: Redirect) => void;
+  readonly filled: (body: Word) => void;
 }
 
 export function isOperator(token: Token, ...operators: Operator[]): boolean {
@@ -83,7 +76,7 @@ export class Lexer {
   constructor(
     readonly source: string,
     private readonly parseNested: NestedParser,
-    private position = 0,
+    public position = 0,
     public line = 1,
   ) {}
 
@@ -112,11 +105,11 @@ export class Lexer {
     return true;
   }
 
-  /** The regular expression after `=~`: a word in which parentheses and `|` are ordinary. */
-  nextRegex(): Word {
+  /** The word after `=~`, `==` or `!=`, which may have parentheses. */
+  nextPattern(isRegex: boolean): Word {
     this.skipBlanks();
     const reader = this.reader(this.source, this.position, this.line);
-    const word = reader.readRegex();
+    const word = reader.readPattern(isRegex);
     this.position = reader.position;
     return word;
   }
@@ -138,7 +131,7 @@ export class Lexer {
   }
 
   /** Registers a here-document, whose body is read after the next newline and passed to `filled`. */
-  expectHereDocument(delimiter: Word, stripTabs: boolean, filled: (text: Redirect) => void): void {
+  expectHereDocument(delimiter: Word, stripTabs: boolean, filled: (body: Word) => void): void {
     const text = literalText(delimiter);
     if (text === undefined) throw new NotModelled('expansion in a here-document delimiter');
     const quoted = delimiter.parts.some((part) => part.kind !== 'text');
@@ -211,7 +204,7 @@ export class Lexer {
       const body = document.quoted
         ? quotedWord(text)
         : this.reader(text, 0, firstLine).readHereDocument();
-      document.filled({ kind: 'text', body, newline: false });
+      document.filled(body);
     }
   }
 

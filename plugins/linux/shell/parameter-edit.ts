@@ -23,13 +23,18 @@ export function replacePattern(
   value: string,
   operator: string,
   pattern: PatternChar[],
-  replacement: string,
+  replacement: PatternChar[],
 ): string {
-  if (pattern.length === 0) return value;
+  const isAnchored = operator === '/#' || operator === '/%';
+  if (pattern.length === 0 && !isAnchored) return value;
   const source = compilePattern(pattern).source.slice(1, -1);
   const anchored = { '/#': `^${source}`, '/%': `${source}$` }[operator] ?? source;
   const flags = operator === '//' ? 'gsu' : 'su';
-  return value.replace(new RegExp(anchored, flags), (found) => (found === '' ? '' : replacement));
+  return value.replace(new RegExp(anchored, flags), (found) => {
+    if (found === '' && value !== '' && !isAnchored) return '';
+    // Since bash 5.2, an unquoted `&` stands for the match.
+    return replacement.map(({ char, quoted }) => (char === '&' && !quoted ? found : char)).join('');
+  });
 }
 
 export function changeCase(value: string, operator: ParameterOperator): string {

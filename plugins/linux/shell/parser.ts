@@ -5,7 +5,17 @@
 
 import { remembered } from '../../../core/plugin/index.ts';
 import { NotModelled } from '../lib/errors.ts';
-import type { Chain, Command, List, ListItem, Pipeline, Script, Word } from './ast.ts';
+import {
+  type Chain,
+  type Command,
+  type List,
+  type ListItem,
+  type Pipeline,
+  quotedWord,
+  type Redirect,
+  type Script,
+  type Word,
+} from './ast.ts';
 import { parseCommand, startsCommand } from './command-parser.ts';
 import { isOperator, keywordOf, Lexer, type Token } from './lexer.ts';
 import type { CommandParser } from './parsing.ts';
@@ -16,6 +26,8 @@ export interface ParsedText {
   readonly script: Script;
   /** The offset of each line of the script. */
   readonly starts: readonly number[];
+  /** The offset after each line, with its here-documents. */
+  readonly ends: readonly number[];
   /** The error after the last valid line. */
   readonly error: ShellSyntaxError | undefined;
 }
@@ -25,19 +37,21 @@ export const parseShell = remembered((source): ParsedText => {
   const parser = new Parser(new Lexer(source, parseSubstitution));
   const lines: List[] = [];
   const starts: number[] = [];
+  const ends: number[] = [];
   try {
     for (;;) {
       parser.skipNewlines();
       const { kind, start } = parser.lexer.peek();
-      if (kind === 'end') return { script: { lines }, starts, error: undefined };
+      if (kind === 'end') return { script: { lines }, starts, ends, error: undefined };
       const line = parser.parseLine();
       const after = parser.lexer.peek();
       if (after.kind !== 'newline' && after.kind !== 'end') parser.unexpected(after);
       lines.push(line);
       starts.push(start);
+      ends.push(parser.lexer.position);
     }
   } catch (error) {
-    if (error instanceof ShellSyntaxError) return { script: { lines }, starts, error };
+    if (error instanceof ShellSyntaxError) return { script: { lines }, starts, ends, error };
     if (error instanceof NotModelled) error.line = parser.lexer.line;
     throw error;
   }
@@ -49,6 +63,14 @@ function parseSubstitution(lexer: Lexer): Script {
   const body = parser.parseScript((token) => isOperator(token, ')'));
   if (!lexer.takeOperator(')')) throw unclosed(')', parser.lineOfEnd(lexer.peek()));
   return body;
+}
+
+/** `a |& b` is `a 2>&1 | b`. */
+function withErrorsInOutput(command: Command): Command {
+  const merge = { kind: 'duplicate', fd: 2, from: quotedWord('1') } as const;
+  // The parser may have yet to fill in a here-document, so this must stay the same list.
+  (command.redirects as Redirect[]).push(merge);
+  return command;
 }
 
 class Parser implements CommandParser {
@@ -113,7 +135,8 @@ class Parser implements CommandParser {
     }
     if (timed && !startsCommand(this.lexer.peek())) return { negated, commands: [], timed };
     const commands: Command[] = [parseCommand(this)];
-    while (this.lexer.takeOperator('|')) {
+    while (isOperator(this.lexer.peek(), '|', '|&')) {
+      if (isOperator(this.lexer.next(), '|&')) commands.push(withErrorsInOutput(commands.pop()!));
       this.skipNewlines();
       commands.push(parseCommand(this));
     }
@@ -143,6 +166,9 @@ class Parser implements CommandParser {
       throw new ShellSyntaxError('syntax error: unexpected end of file', this.lineOfEnd(token));
     }
     const { source } = this.lexer;
+    if (isOperator(token, '(') && /[?*+@!]/.test(source[token.start - 1] ?? '')) {
+      throw new NotModelled('an extended pattern outside of [[ … ]]');
+    }
     const text = token.kind === 'newline' ? 'newline' : source.slice(token.start, token.end);
     const excerpt = source.split('\n')[token.line - 1] ?? '';
     throw new ShellSyntaxError(

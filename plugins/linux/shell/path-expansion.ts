@@ -5,8 +5,8 @@ import { compilePattern, hasWildcard, type PatternChar } from '../lib/glob.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { type Field, fieldText } from './fields.ts';
 
-/** The matching paths, or the text of the field if there are none. */
-export function expandPath(disk: Disk, cwd: string, field: Field): string[] {
+/** The matching paths. If there are none, the text of the field, unless `nullglob` is set. */
+export function expandPath(disk: Disk, cwd: string, field: Field, isNullglob = false): string[] {
   if (!hasWildcard(field)) return [fieldText(field)];
   const [first = [], ...rest] = splitComponents(field);
   let found = matchNames(disk, cwd, '', first);
@@ -20,7 +20,7 @@ export function expandPath(disk: Disk, cwd: string, field: Field): string[] {
       ? isDirectory(disk, resolvePath(cwd, path))
       : disk.exists(resolvePath(cwd, path)),
   );
-  return matches.length > 0 ? matches.sort() : [fieldText(field)];
+  return matches.length > 0 || isNullglob ? matches.sort() : [fieldText(field)];
 }
 
 function splitComponents(field: Field): Field[] {

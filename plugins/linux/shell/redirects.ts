@@ -1,55 +1,129 @@
 /** Opens the redirections of a command, in source order. */
 
 import { SystemError } from '../../../core/plugin/index.ts';
-import { recordLack } from '../../../core/plugin/internal.ts';
-import { refuseKernelRequest, strerror } from '../lib/errors.ts';
+import { openInput, openOutput, openText, recordLack } from '../../../core/plugin/internal.ts';
+import { NotModelled, refuseKernelRequest, strerror } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
 import type { Redirect, Word } from './ast.ts';
 import type { Expander } from './expander.ts';
-import { reportShellGap } from './launch-context.ts';
 import type { Shell } from './shell.ts';
-import { OWN_STREAMS, type Sink, type Source, type Streams, TextInput } from './streams.ts';
+import { closeUnused, connect, SOCKET_PATH } from './sockets.ts';
+import { type Descriptor, descriptorOf, type Sink, type Streams } from './streams.ts';
 
 /** A failed redirection, with bash's message but without its prefix. */
-export class RedirectFailure extends Error {}
+export class RedirectFailure extends Error {
+  /** With the redirections before the failed one, which apply to the message. */
+  streams: Streams | undefined;
+}
 
-const CHANNELS = { 1: 'stdout', 2: 'stderr' } as const;
+type FileMode = 'read' | 'update' | 'write' | 'append';
 
-/** @throws RedirectFailure */
+const STANDARD_PATHS = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
+
+/** Call {@link closeRedirects} when the command has ended. @throws RedirectFailure */
 export async function openRedirects(
   shell: Shell,
   redirects: readonly Redirect[],
   streams: Streams,
   expander: Expander,
 ): Promise<Streams> {
-  const open = { ...streams };
-  for (const redirect of redirects) {
-    switch (redirect.kind) {
-      case 'write':
-      case 'append': {
-        const target = await targetOf(expander, redirect.target);
-        open[CHANNELS[redirect.fd]] = openSink(shell, target, redirect.kind === 'append', open);
-        break;
-      }
-      case 'both': {
-        const target = await targetOf(expander, redirect.target);
-        open.stdout = openSink(shell, target, redirect.append, open);
-        open.stderr = open.stdout;
-        break;
-      }
-      case 'duplicate':
-        open[CHANNELS[redirect.fd]] = open[CHANNELS[redirect.from]];
-        break;
-      case 'read':
-        open.stdin = openSource(shell, await targetOf(expander, redirect.target), open.stdin);
-        break;
-      case 'text': {
-        const text = await expander.text(redirect.body);
-        open.stdin = { from: 'text', text: new TextInput(redirect.newline ? `${text}\n` : text) };
-      }
+  if (redirects.length === 0) return streams;
+
+  const open = streams.with();
+  try {
+    for (const redirect of redirects) {
+      const descriptor = await openRedirect(shell, redirect, open, expander);
+      for (const fd of redirect.kind === 'both' ? [1, 2] : [redirect.fd])
+        open.own.set(fd, descriptor);
     }
+  } catch (error) {
+    closeRedirects(open, streams);
+    if (error instanceof RedirectFailure) error.streams = open;
+    throw error;
   }
   return open;
+}
+
+export function closeRedirects(open: Streams, outer: Streams): void {
+  if (open !== outer) closeUnused(open.own.values(), outer);
+}
+
+/** `exec` without a command: the redirections of `open` stay in effect. @throws NotModelled */
+export function keepRedirects(shell: Shell, open: Streams, outer: Streams): void {
+  if (open === outer) return;
+  if (shell.interactive && [...open.own.keys()].some((fd) => fd <= 2)) {
+    throw new NotModelled("redirecting a terminal's own standard streams");
+  }
+
+  const replaced = [...open.own.keys()].map((fd) => outer.get(fd));
+  for (const [fd, descriptor] of open.own) {
+    // From now on it must be the same file, even if a log rotation renames it.
+    const path = descriptor?.sink?.to === 'file' ? descriptor.sink.path : undefined;
+    const file = path && openOutput(shell.sys, { file: path, append: true });
+    outer.replace(fd, file ? descriptorOf(file) : descriptor);
+  }
+  closeUnused(replaced, outer);
+}
+
+async function openRedirect(
+  shell: Shell,
+  redirect: Redirect,
+  open: Streams,
+  expander: Expander,
+): Promise<Descriptor | undefined> {
+  switch (redirect.kind) {
+    case 'text': {
+      const text = await expander.text(redirect.body);
+      return descriptorOf(openText(redirect.newline ? `${text}\n` : text));
+    }
+    case 'duplicate':
+      return duplicate(await targetOf(expander, redirect.from), open);
+    case 'both':
+      return openPath(
+        shell,
+        await targetOf(expander, redirect.target),
+        redirect.append ? 'append' : 'write',
+        open,
+      );
+    default:
+      return openPath(shell, await targetOf(expander, redirect.target), redirect.kind, open);
+  }
+}
+
+function duplicate(from: string, open: Streams): Descriptor | undefined {
+  if (from === '-') return undefined;
+  if (!/^\d+$/.test(from)) throw new NotModelled(`redirection &${from}`);
+
+  const descriptor = open.get(Number(from));
+  if (!descriptor) throw new RedirectFailure(`${from}: Bad file descriptor`);
+  return descriptor;
+}
+
+async function openPath(
+  shell: Shell,
+  target: string,
+  mode: FileMode,
+  open: Streams,
+): Promise<Descriptor | undefined> {
+  if (SOCKET_PATH.test(target)) {
+    const result = await connect(shell.sys, target);
+    if (typeof result === 'string') throw new RedirectFailure(result);
+    return result;
+  }
+
+  const path = resolvePath(shell.sys.cwd, target);
+  if (path === '/dev/null') return { sink: { to: 'null' }, source: { from: 'null' } };
+  const fd = Number(/^\/dev\/fd\/(\d)$/.exec(path)?.[1] ?? STANDARD_PATHS.indexOf(path));
+  if (fd >= 0) return duplicate(String(fd), open);
+
+  if (mode === 'update') throw new NotModelled('redirection <> of a file');
+  if (mode !== 'read') return { sink: openSink(shell, target, path, mode === 'append') };
+  try {
+    // Fails at once for a directory, whereas Linux would open it and fail on the first read.
+    return descriptorOf(openInput(shell.sys, path));
+  } catch (error) {
+    throw failureToOpen(shell, target, error);
+  }
 }
 
 async function targetOf(expander: Expander, word: Word): Promise<string> {
@@ -65,12 +139,8 @@ function sourceOf(part: Word['parts'][number]): string {
   return part.kind === 'parameter' ? `$${part.name}` : '';
 }
 
-function openSink(shell: Shell, target: string, append: boolean, open: Streams): Sink {
-  const { disk, cwd } = shell.sys;
-  const path = resolvePath(cwd, target);
-  if (path === '/dev/null') return { to: 'null' };
-  if (path === '/dev/stdout') return open.stdout;
-  if (path === '/dev/stderr') return open.stderr;
+function openSink(shell: Shell, target: string, path: string, append: boolean): Sink {
+  const { disk } = shell.sys;
   const refusal = refuseKernelRequest(shell.sys, path);
   if (refusal) throw new RedirectFailure(refusal);
   try {
@@ -84,22 +154,7 @@ function openSink(shell: Shell, target: string, append: boolean, open: Streams):
   return { to: 'file', path };
 }
 
-function openSource(shell: Shell, target: string, stdin: Source): Source {
-  const path = resolvePath(shell.sys.cwd, target);
-  if (path === '/dev/null') return { from: 'null' };
-  if (path === '/dev/stdin') return stdin;
-  try {
-    // Fails at once for a directory, whereas Linux would open it and fail on the first read.
-    return { from: 'text', text: new TextInput(shell.sys.disk.read(path)) };
-  } catch (error) {
-    throw failureToOpen(shell, target, error);
-  }
-}
-
 function failureToOpen(shell: Shell, target: string, error: unknown): RedirectFailure {
   recordLack(shell.sys.disk, 'file', target);
-  // The real bash would connect.
-  const name = /^\/dev\/(tcp|udp)(?=\/)/.exec(target)?.[0];
-  if (name) reportShellGap(shell, OWN_STREAMS, { kind: 'refused', name });
   return new RedirectFailure(`${target}: ${strerror(error)}`);
 }

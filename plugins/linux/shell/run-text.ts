@@ -2,8 +2,8 @@
 
 import { recordLack } from '../../../core/plugin/internal.ts';
 import { NotModelled } from '../lib/errors.ts';
-import { literalCommand } from './ast.ts';
-import { ReturnFromSource } from './jumps.ts';
+import { type List, literalCommand } from './ast.ts';
+import { AbandonLine, ReturnFromSource } from './jumps.ts';
 import { parseShell } from './parser.ts';
 import type { Paste } from './paste.ts';
 import type { Shell } from './shell.ts';
@@ -18,6 +18,10 @@ export interface RunTextOptions {
   readonly paste?: Paste | undefined;
   /** Called with each source line before it runs. */
   readonly onLine?: (text: string) => void;
+  /** Called with the offset at which the line ends. */
+  readonly beforeLine?: (end: number) => void;
+  /** Returns whether to go on with the next line. */
+  readonly afterLine?: () => boolean;
 }
 
 /**
@@ -47,8 +51,10 @@ export async function runText(
   paste?.fill(typed);
   for (const [at, line] of paste?.take() ?? typed.entries()) {
     options.onLine?.(line);
-    await shell.runner.runList(script.lines[at]!, streams);
+    options.beforeLine?.(parsed.ends[at]!);
+    await runLine(shell, script.lines[at]!, streams);
     shell.status = paste?.failure ?? shell.status;
+    if (options.afterLine?.() === false) return shell.status;
     if (options.stopOnError && shell.status !== 0) return shell.status;
   }
   if (!error) return shell.status;
@@ -56,6 +62,15 @@ export async function runText(
   reportSyntaxError(shell, error, streams, options.source);
   shell.status = 2;
   return 2;
+}
+
+async function runLine(shell: Shell, line: List, streams: Streams): Promise<void> {
+  try {
+    await shell.runner.runList(line, streams);
+  } catch (error) {
+    if (!(error instanceof AbandonLine)) throw error;
+    shell.status = error.code;
+  }
 }
 
 function reportSyntaxError(
@@ -86,12 +101,13 @@ export async function runSourced(shell: Shell, source: string, text: string, str
   }
 }
 
-/** Runs already expanded words as a simple command. */
+/** Runs already expanded words as a builtin or program, for `command` and `exec`. */
 export function runWords(
   shell: Shell,
   words: readonly string[],
   streams: Streams,
   line: number,
 ): Promise<number> {
-  return shell.runner.runCommand(literalCommand(words, line, words.join(' ')), streams);
+  const command = literalCommand(words, line, words.join(' '));
+  return shell.runner.runCommand({ ...command, skipsFunctions: true }, streams);
 }

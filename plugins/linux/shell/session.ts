@@ -12,7 +12,6 @@ import { runText } from './run-text.ts';
 import { SharedShell } from './shared-shell.ts';
 import type { Shell } from './shell.ts';
 import { readStartFiles, setUpVariables } from './start.ts';
-import { OWN_STREAMS, type Streams, TextInput } from './streams.ts';
 
 /** Every command gets the whole of `stdin` as its input. `env` and `dir` apply to this call only. */
 export interface RunOptions
@@ -94,10 +93,9 @@ export class ShellSession {
   private async runCommand(text: string, options: RunOptions): Promise<number> {
     const { shell } = this;
     const { dir, env = {}, stdin, stopOnError, onLine, isInBranch = false } = options;
-    const streams: Streams =
-      stdin === undefined
-        ? OWN_STREAMS
-        : { ...OWN_STREAMS, stdin: { from: 'text', text: new TextInput(stdin) } };
+    const streams = shell.streams.with(
+      stdin === undefined ? {} : { stdin: { from: 'step', text: stdin } },
+    );
     shell.isInBranch = isInBranch;
     shell.hasStepDirectory = dir !== undefined;
     const endCommand = this.shared.beginCommand(shell, dir);

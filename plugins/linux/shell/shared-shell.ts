@@ -27,6 +27,7 @@ export class SharedShell {
   admit(shell: Shell): void {
     const { original } = this;
     shell.common = original.common;
+    shell.streams = original.streams;
     shell.useVariables(new Variables(original.variables.bindings.share()));
     shell.functions = original.functions.share();
     shell.aliases = original.aliases.share();

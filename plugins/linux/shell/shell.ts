@@ -6,11 +6,20 @@ import { Bindings } from './bindings.ts';
 import { DynamicVariables } from './dynamic-variables.ts';
 import type { Expander } from './expander.ts';
 import { Jobs } from './jobs.ts';
-import { type Streams, writeTo } from './streams.ts';
+import { inheritedStreams, type Streams, writeTo } from './streams.ts';
 import { Variables } from './variables.ts';
 
 /** `nounset`: an unset variable is an error. `pipefail`: a pipeline fails if one command does. */
-export type ShellOption = 'nounset' | 'pipefail' | 'xtrace';
+export type ShellOption =
+  | 'nounset'
+  | 'pipefail'
+  | 'xtrace'
+  | 'errtrace'
+  | 'noglob'
+  // Those of `shopt`.
+  | 'nullglob'
+  | 'extglob'
+  | 'inherit_errexit';
 
 export type TrapName = 'EXIT' | 'ERR' | 'HUP' | 'INT' | 'TERM';
 
@@ -40,8 +49,8 @@ export interface Runner {
   signalled(name: 'HUP' | 'INT' | 'TERM'): void;
 
   /** @param variables pass a copy when bash would expand in a subshell, so that assignments do not leak */
-  /** `stdin` is the input of a command substitution. */
-  expander(variables?: Variables, stdin?: Streams['stdin']): Expander;
+  /** `streams` are those of a command substitution. */
+  expander(streams: Streams, variables?: Variables): Expander;
 
   runTrap(name: TrapName, streams: Streams): Promise<void>;
 
@@ -63,7 +72,19 @@ interface CommonState {
 
 export class Shell {
   readonly runner: Runner;
+  /** The descriptors outside of any command. `exec` changes them. */
+  streams: Streams;
   variables = new Variables();
+  /** `PIPESTATUS` */
+  pipeStatus: readonly number[] = [0];
+  /** `FUNCNAME`: the running functions, innermost first. */
+  functionNames: readonly string[] = [];
+  /** Whether this is a subshell inside a condition of its parent. */
+  isCondition = false;
+  /** Whether the shell runs the text of `-c`, which exits with another code after a failed expansion. */
+  runsCommandString = false;
+  /** Where `getopts` is within a group of options such as `-ab`. It holds as long as `OPTIND` is not assigned. */
+  optionCursor: { readonly variable: object | undefined; readonly letter: number } | undefined;
   positional: readonly string[] = [];
   /** Set by `exec`: the next program takes the place of the shell. */
   isReplaced = false;
@@ -106,6 +127,7 @@ export class Shell {
     runnerOf: (shell: Shell) => Runner,
   ) {
     this.runner = runnerOf(this);
+    this.streams = inheritedStreams(sys);
     this.shellPid = sys.pid;
     this.common = {
       jobs: new Jobs(sys),

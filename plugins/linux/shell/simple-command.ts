@@ -7,7 +7,8 @@ import type { Child } from '../../../core/plugin/index.ts';
 import { NotModelled, strerror } from '../lib/errors.ts';
 import { singleQuoted } from '../lib/quotes.ts';
 import { expandAlias, runExpandedAlias } from './aliases.ts';
-import { type Assignment, plainText, quotedWord, type SimpleCommand, type Word } from './ast.ts';
+import { assignArray } from './array-assignment.ts';
+import { plainText, quotedWord, type SimpleCommand, type Word } from './ast.ts';
 import type { Builtin } from './builtins/builtin.ts';
 import { BUILTINS } from './builtins/index.ts';
 import { shellFunction } from './builtins/scope.ts';
@@ -16,11 +17,12 @@ import { launch } from './execute.ts';
 import { type Expander, ExpansionFailure } from './expander.ts';
 import { fork, forkFailure } from './fork.ts';
 import { launching, reportShellGap } from './launch-context.ts';
-import { openRedirects, RedirectFailure } from './redirects.ts';
+import { closeRedirects, keepRedirects, openRedirects, RedirectFailure } from './redirects.ts';
+import { REFUSED_BUILTINS, Refusal } from './refusal.ts';
 import type { Shell } from './shell.ts';
-import { NeedsFork, OWN_STREAMS, type Streams, writeTo } from './streams.ts';
-import { expandElements, expandValue } from './updates.ts';
-import type { Variables } from './variables.ts';
+import { BadDescriptor, NeedsFork, type Streams, writeTo } from './streams.ts';
+import { expandValue } from './updates.ts';
+import { ReadonlyError, type Variables } from './variables.ts';
 
 interface Prepared {
   readonly argv: readonly string[];
@@ -38,16 +40,36 @@ export async function runSimple(
   if (other)
     return runExpandedAlias(shell, other, (script) => shell.runner.runScript(script, streams));
   const prepared = await prepare(shell, command, streams, shell.variables);
-  const { argv } = prepared;
-  if (shell.options.has('xtrace')) trace(shell, prepared);
-  const [word] = argv;
+  if (shell.options.has('xtrace')) trace(shell, prepared, streams);
+  try {
+    if (prepared.argv.length !== 1 || prepared.argv[0] !== 'exec')
+      return await runPrepared(shell, command, prepared);
+    keepRedirects(shell, prepared.streams, streams);
+    return 0;
+  } finally {
+    closeRedirects(prepared.streams, streams);
+  }
+}
+
+async function runPrepared(
+  shell: Shell,
+  command: SimpleCommand,
+  prepared: Prepared,
+): Promise<number> {
+  const [word] = prepared.argv;
   if (word === undefined) return shell.substitutionStatus ?? 0;
-  const body = shell.functions.get(word);
+  const body = command.skipsFunctions ? undefined : shell.functions.get(word);
   const builtin = body ? shellFunction(body) : BUILTINS.get(word);
+  if (!builtin && REFUSED_BUILTINS.has(word)) throw new Refusal(word);
   if (builtin) {
     const status = await runBuiltin(shell, builtin, prepared, command);
-    for (const array of command.arrays ?? []) {
-      await assignArray(shell, shell.variables, shell.runner.expander(), array);
+    for (const array of status === 0 ? (command.arrays ?? []) : []) {
+      const expander = shell.runner.expander(prepared.streams);
+      // The builtin has made the name read-only before it has its elements.
+      const isConstant = word === 'readonly' || prepared.argv.some((arg) => /^-\w*r/.test(arg));
+      if (isConstant) shell.variables.setAttribute(array.name, 'r', false);
+      await assignArray(shell, shell.variables, expander, array);
+      if (isConstant) shell.variables.setAttribute(array.name, 'r', true);
     }
     return status;
   }
@@ -57,11 +79,11 @@ export async function runSimple(
 }
 
 /** Prints the `set -x` trace of a command and its assignments. */
-function trace(shell: Shell, { argv, assignments }: Prepared): void {
+function trace(shell: Shell, { argv, assignments }: Prepared, { stderr }: Streams): void {
   const set = assignments.map(([name, value]) => `${name}=${quoted(value)}`);
   const lines = argv.length === 0 ? set : [...set, argv.map(quoted).join(' ')];
   const text = lines.map((line) => `${shell.variables.get('PS4') ?? '+ '}${line}\n`).join('');
-  writeTo(shell.sys, OWN_STREAMS.stderr, text);
+  writeTo(shell.sys, stderr, text);
 }
 
 function quoted(word: string): string {
@@ -81,10 +103,32 @@ export async function startSimple(
   try {
     prepared = await prepare(shell, command, streams, variables);
   } catch (error) {
-    if (!(error instanceof RedirectFailure) && !(error instanceof ExpansionFailure)) throw error;
+    if (error instanceof NotModelled) {
+      shell.complain(streams, error.record(shell.sys, 'bash'), command.line);
+      return forkFailure(shell, 2, streams);
+    }
+    const isFailure =
+      error instanceof RedirectFailure ||
+      error instanceof ExpansionFailure ||
+      error instanceof ReadonlyError;
+    if (!isFailure) throw error;
     shell.complain(streams, error.message, command.line);
     return forkFailure(shell, 1, streams);
   }
+
+  const child = startPrepared(shell, command, prepared, streams, variables);
+  const hasSocket = [...prepared.streams.own.values()].some((one) => one?.connection);
+  if (hasSocket) child.exited.then(() => closeRedirects(prepared.streams, streams));
+  return child;
+}
+
+function startPrepared(
+  shell: Shell,
+  command: SimpleCommand,
+  prepared: Prepared,
+  streams: Streams,
+  variables: Variables,
+): Child {
   const [word] = prepared.argv;
   const inFork = () => {
     const words = prepared.argv.map(quotedWord);
@@ -94,8 +138,14 @@ export async function startSimple(
     }));
     return fork(shell, { ...command, words, assignments, redirects: [] }, prepared.streams);
   };
-  if (word === undefined || shell.functions.has(word) || BUILTINS.has(word)) return inFork();
-  if (shell.options.has('xtrace')) trace(shell, prepared);
+  if (
+    word === undefined ||
+    shell.functions.has(word) ||
+    BUILTINS.has(word) ||
+    REFUSED_BUILTINS.has(word)
+  )
+    return inFork();
+  if (shell.options.has('xtrace')) trace(shell, prepared, streams);
   let child: Child | number;
   try {
     child = launchPrepared(shell, prepared, command, variables);
@@ -106,7 +156,13 @@ export async function startSimple(
     shell.complain(streams, error.record(shell.sys, 'bash'), command.line);
     child = 2;
   }
-  return typeof child === 'number' ? forkFailure(shell, child, prepared.streams) : child;
+  return typeof child === 'number'
+    ? forkFailure(
+        shell,
+        child,
+        prepared.streams.stdout.to === 'closed' ? streams : prepared.streams,
+      )
+    : child;
 }
 
 async function prepare(
@@ -115,7 +171,7 @@ async function prepare(
   streams: Streams,
   variables: Variables,
 ): Promise<Prepared> {
-  const expander = shell.runner.expander(variables, streams.stdin);
+  const expander = shell.runner.expander(streams, variables);
   const argv = await expandWords(shell, expander, command.words);
   let open: Streams;
   try {
@@ -133,34 +189,12 @@ async function prepare(
       continue;
     }
     const added = await expandValue(shell, expander, name, value);
-    const text = appends ? `${variables.get(name) ?? ''}${added}` : added;
+    const text = appends ? variables.appended(name, variables.get(name), added) : added;
     assignments.push([name, text]);
     // Without a command, assignments persist, and `A=1 B=$A` sees A.
     if (argv.length === 0) variables.set(name, text);
   }
   return { argv, assignments, streams: open };
-}
-
-async function assignArray(
-  shell: Shell,
-  variables: Variables,
-  expander: Expander,
-  { name, value, appends, index, elements }: Assignment,
-): Promise<void> {
-  if (elements) {
-    variables.setArray(
-      name,
-      await expandElements(shell, expander, name, elements),
-      appends === true,
-    );
-    return;
-  }
-  const at = Number(await expander.number(index ?? { parts: [] }));
-  const text = await expander.text(value, { assignment: true });
-  const before = appends
-    ? variables.elements(name).find(([index]) => index === at)?.[1]
-    : undefined;
-  variables.setElement(name, at, (before ?? '') + text);
 }
 
 /** Assignments in the arguments of `export` and `local` are expanded like assignments. */
@@ -225,7 +259,10 @@ async function runBuiltin(
       usage: (text) => writeTo(shell.sys, streams.stderr, `${name}: usage: ${text}\n`),
     });
   } catch (error) {
+    if (error instanceof Refusal) throw error;
     if (error instanceof NotModelled) return fail(2, error.record(shell.sys, name));
+    if (error instanceof BadDescriptor) return fail(1, 'write error: Bad file descriptor');
+    if (error instanceof ReadonlyError) return fail(1, error.message);
     return fail(1, `write error: ${strerror(error)}`);
   } finally {
     restoreVariables();

@@ -9,10 +9,7 @@ import { newShell } from './interpreter.ts';
 import { Jump, ReturnFromSource } from './jumps.ts';
 import { parseShell } from './parser.ts';
 import { runText } from './run-text.ts';
-import { OWN_STREAMS, type Streams } from './streams.ts';
 import type { Variables } from './variables.ts';
-
-const SILENT: Streams = { ...OWN_STREAMS, stdout: { to: 'null' }, stderr: { to: 'null' } };
 
 /** Returns the first construct of a script that is not modelled, with its line number. */
 export function findUnmodelledConstruct(
@@ -46,9 +43,10 @@ export async function sourceFile(
   shell.name = sys.argv[0] ?? 'bash';
   shell.sources.push(path);
   const isExamined = isExaminer(sys);
+  const silent = shell.streams.with({ stdout: { to: 'null' }, stderr: { to: 'null' } });
   try {
-    if (functions !== '') await runText(shell, functions, OWN_STREAMS, {});
-    await runText(shell, text, isExamined ? SILENT : OWN_STREAMS, { source: path });
+    if (functions !== '') await runText(shell, functions, shell.streams, {});
+    await runText(shell, text, isExamined ? silent : shell.streams, { source: path });
     return undefined;
   } catch (error) {
     if (error instanceof ReturnFromSource) return undefined;

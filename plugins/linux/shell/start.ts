@@ -6,7 +6,6 @@ import { statOf } from '../lib/files.ts';
 import { takeInheritedObserver } from './overwrites.ts';
 import { runSourced } from './run-text.ts';
 import type { Shell } from './shell.ts';
-import { OWN_STREAMS } from './streams.ts';
 
 export function setUpVariables(shell: Shell): void {
   const { sys, variables } = shell;
@@ -21,6 +20,7 @@ export function setUpVariables(shell: Shell): void {
   const uid = sys.user === 'root' ? '0' : String(accountOf(sys, sys.user)?.uid ?? 65_534);
   variables.set('UID', uid);
   variables.set('EUID', uid);
+  variables.set('OPTIND', '1');
   variables.set('IFS', ' \t\n');
   if (variables.get('PATH') === undefined) variables.set('PATH', DEFAULT_PATH);
   if (variables.get('HOSTNAME') === undefined) variables.set('HOSTNAME', sys.host.name);
@@ -46,5 +46,5 @@ export async function readStartFiles(
 
 async function readStartFile(shell: Shell, path: string): Promise<void> {
   if (statOf(shell.sys, path)?.kind !== 'file') return;
-  await runSourced(shell, path, shell.sys.disk.readText(path), OWN_STREAMS);
+  await runSourced(shell, path, shell.sys.disk.readText(path), shell.streams);
 }

@@ -1,21 +1,18 @@
 /**
- * The standard streams of a command: builtins write to them directly, children inherit them. A
+ * The file descriptors of a command: builtins use them directly, children inherit them. A
  * redirection opens (creates or truncates) its file once; all later writes append.
  */
 
-import type {
-  Pipe,
-  SpawnOptions,
-  StreamSource,
-  StreamTarget,
-  System,
-} from '../../../core/plugin/index.ts';
+import type { Connection, Pipe, System } from '../../../core/plugin/index.ts';
+import { descriptorsOf, type OpenFile, writeOpenFile } from '../../../core/plugin/internal.ts';
 
 export type Sink =
   | { readonly to: 'stdout' }
   | { readonly to: 'stderr' }
   | { readonly to: 'null' }
+  | { readonly to: 'closed' }
   | { readonly to: 'file'; readonly path: string }
+  | { readonly to: 'open'; readonly file: OpenFile }
   | { readonly to: 'pipe'; readonly pipe: Pipe }
   /** Read by the shell itself, for `$(…)`. */
   | { readonly to: 'collect'; readonly collect: (bytes: Uint8Array) => void };
@@ -24,94 +21,97 @@ export type Source =
   | { readonly from: 'stdin' }
   | { readonly from: 'null' }
   | { readonly from: 'pipe'; readonly pipe: Pipe }
-  /** A file or here-document. `read` consumes lines from it, and children get the rest. */
-  | { readonly from: 'text'; readonly text: TextInput };
+  | { readonly from: 'open'; readonly file: OpenFile }
+  /** The `stdin` of a step. Every command gets all of it, until `read` begins to go through it. */
+  | { from: 'step'; readonly text: string | Uint8Array; file?: OpenFile };
 
-export interface Streams {
-  readonly stdin: Source;
-  readonly stdout: Sink;
-  readonly stderr: Sink;
+export interface Descriptor {
+  readonly sink?: Sink | undefined;
+  readonly source?: Source | undefined;
+  /** Set for `/dev/tcp`, in the shell that has connected. */
+  readonly connection?: Connection;
 }
 
-export const OWN_STREAMS: Streams = {
-  stdin: { from: 'stdin' },
-  stdout: { to: 'stdout' },
-  stderr: { to: 'stderr' },
-};
+/** Undefined closes the descriptor. */
+export type DescriptorTable = Map<number, Descriptor | undefined>;
 
-/** An input buffer with a read position. Child processes get a copy of the unread data and do not advance it. */
-export class TextInput {
-  remaining: Uint8Array;
+/** The redirections of one command, on top of those of the commands around it. */
+export class Streams {
+  constructor(
+    readonly own: DescriptorTable,
+    private readonly outer?: Streams,
+  ) {}
 
-  constructor(data: string | Uint8Array) {
-    this.remaining = typeof data === 'string' ? new TextEncoder().encode(data) : data;
+  get stdin(): Source {
+    return this.get(0)?.source ?? { from: 'null' };
   }
 
-  readLine(): string | undefined {
-    if (this.remaining.length === 0) return undefined;
-    const newline = this.remaining.indexOf(10);
-    const end = newline < 0 ? this.remaining.length : newline;
-    const line = new TextDecoder().decode(this.remaining.subarray(0, end));
-    this.remaining = this.remaining.subarray(end + 1);
-    return line;
+  get stdout(): Sink {
+    return this.get(1)?.sink ?? { to: 'closed' };
   }
+
+  get stderr(): Sink {
+    return this.get(2)?.sink ?? { to: 'null' };
+  }
+
+  get(fd: number): Descriptor | undefined {
+    return this.own.has(fd) ? this.own.get(fd) : this.outer?.get(fd);
+  }
+
+  /** Returns the streams of an inner command. */
+  with({ stdin, stdout, stderr }: { stdin?: Source; stdout?: Sink; stderr?: Sink } = {}): Streams {
+    const own: DescriptorTable = new Map();
+    if (stdin) own.set(0, { source: stdin });
+    if (stdout) own.set(1, { sink: stdout });
+    if (stderr) own.set(2, { sink: stderr });
+    return new Streams(own, this);
+  }
+
+  /** `exec`: the change lasts until the end of the innermost command that redirects `fd` itself. */
+  replace(fd: number, descriptor: Descriptor | undefined): void {
+    if (this.outer && !this.own.has(fd)) this.outer.replace(fd, descriptor);
+    else this.own.set(fd, descriptor);
+  }
+
+  entries(): [number, Descriptor][] {
+    const all = new Map([...(this.outer?.entries() ?? []), ...this.own]);
+    return [...all].filter((entry): entry is [number, Descriptor] => entry[1] !== undefined);
+  }
+
+  /** Whether any descriptor refers to the connection, also one that an inner command hides for now. */
+  holds(connection: Connection): boolean {
+    const isOwn = [...this.own.values()].some((one) => one?.connection === connection);
+    return isOwn || this.outer?.holds(connection) === true;
+  }
+}
+
+/** The descriptors with which a shell starts. */
+export function inheritedStreams(sys: System): Streams {
+  const table: DescriptorTable = new Map([
+    [0, { source: { from: 'stdin' } }],
+    [1, { sink: { to: 'stdout' } }],
+    [2, { sink: { to: 'stderr' } }],
+  ]);
+  for (const [fd, file] of descriptorsOf(sys)) if (fd > 2) table.set(fd, descriptorOf(file));
+  return new Streams(table);
+}
+
+export function descriptorOf(file: OpenFile): Descriptor {
+  return { sink: file.sink && { to: 'open', file }, source: file.source && { from: 'open', file } };
 }
 
 /** Thrown when the shell itself writes to a pipe, which only a child process can do. */
 export class NeedsFork extends Error {}
 
-/** Writes the output of a builtin. @throws SystemError ENOSPC */
+/** Thrown by a write to a descriptor that is closed, or open only for reading. */
+export class BadDescriptor extends Error {}
+
+/** Writes the output of a builtin. @throws SystemError ENOSPC, BadDescriptor */
 export function writeTo(sys: System, sink: Sink, text: string): void {
   if (sink.to === 'stdout') sys.stdout.write(text);
   else if (sink.to === 'stderr') sys.stderr.write(text);
   else if (sink.to === 'file') sys.disk.append(sink.path, text);
+  else if (sink.to === 'open') writeOpenFile(sys, sink.file, text);
+  else if (sink.to === 'closed') throw new BadDescriptor();
   else if (sink.to !== 'null') throw new NeedsFork();
-}
-
-export async function readLineFrom(sys: System, source: Source): Promise<string | undefined> {
-  if (source.from === 'stdin') return sys.stdin.readLine();
-  return source.from === 'text' ? source.text.readLine() : undefined;
-}
-
-export function childStreams(
-  sys: System,
-  { stdin, stdout, stderr }: Streams,
-): Pick<SpawnOptions, 'stdin' | 'stdout' | 'stderr'> {
-  if (stdout.to === 'stderr' && stderr.to === 'stderr') {
-    return { stdin: childSource(stdin), stdout: 'stderr', stderr: 'inherit' };
-  }
-  const together = isSame(stdout, stderr);
-  return {
-    stdin: childSource(stdin),
-    stdout: childTarget(sys, stdout, 'stdout'),
-    stderr: together ? 'stdout' : childTarget(sys, stderr, 'stderr'),
-  };
-}
-
-function isSame(a: Sink, b: Sink): boolean {
-  if (a.to === 'file') return b.to === 'file' && a.path === b.path;
-  if (a.to === 'pipe') return b.to === 'pipe' && a.pipe === b.pipe;
-  return a.to === b.to;
-}
-
-function childTarget(sys: System, sink: Sink, channel: 'stdout' | 'stderr'): StreamTarget {
-  switch (sink.to) {
-    case 'null':
-      return 'null';
-    case 'file':
-      return { file: sink.path, append: true };
-    case 'pipe':
-      return { pipe: sink.pipe };
-    case 'collect':
-      return { collect: sink.collect };
-    default:
-      if (sink.to === channel) return 'inherit';
-      return { collect: (bytes) => sys[sink.to].write(bytes) };
-  }
-}
-
-function childSource(source: Source): StreamSource {
-  if (source.from === 'stdin') return 'inherit';
-  if (source.from === 'null') return 'null';
-  return source.from === 'pipe' ? { pipe: source.pipe } : { text: source.text.remaining };
 }

@@ -1,15 +1,29 @@
 /** The variables of a shell, whether they are exported, and arrays. */
 
+import { evaluateArithmetic } from './arithmetic.ts';
 import { Bindings } from './bindings.ts';
 import type { DynamicVariables } from './dynamic-variables.ts';
+import { inHashOrder } from './hash-order.ts';
 
-/** The elements of an array, keyed by index. */
-type Elements = ReadonlyMap<number, string>;
+/** An index, or the key of an associative array. */
+type Key = number | string;
+type Elements = ReadonlyMap<Key, string>;
+
+/** As in `declare`: associative, integer, read-only. */
+type Attribute = 'A' | 'i' | 'r';
+
+export class ReadonlyError extends Error {
+  constructor(name: string) {
+    super(`${name}: readonly variable`);
+  }
+}
 
 interface Variable {
   /** A name can be exported before it has a value. Arrays never reach the environment. */
   readonly value: string | Elements | undefined;
   readonly isExported: boolean;
+  /** The letters of its attributes. */
+  readonly attributes?: string | undefined;
   /** Whether the value is the host's own, and no command of the scenario has assigned it. */
   readonly isPreset?: boolean | undefined;
 }
@@ -38,14 +52,49 @@ export class Variables {
   /** For an array, returns its first element. */
   get(name: string): string | undefined {
     const value = (this.original ?? this).dynamic?.get(name) ?? this.read(name);
-    return typeof value === 'object' ? value.get(0) : value;
+    return typeof value === 'object' ? value.get(this.has(name, 'A') ? '0' : 0) : value;
   }
 
   /** Returns an array's elements in index order. A scalar variable is treated as a one-element array. */
   elements(name: string): readonly (readonly [index: number, value: string])[] {
     const value = this.read(name);
     if (typeof value === 'string') return [[0, value]];
-    return [...(value ?? [])].sort(([a], [b]) => a - b);
+    return [...(value ?? [])]
+      .map(([key, text]) => [Number(key), text] as const)
+      .sort(([a], [b]) => a - b);
+  }
+
+  /** Like {@link elements}, but also for an associative array. */
+  entries(name: string): readonly (readonly [key: Key, value: string])[] {
+    return this.has(name, 'A') ? inHashOrder([...this.table(name)]) : this.elements(name);
+  }
+
+  element(name: string, key: Key): string | undefined {
+    return this.table(name).get(key);
+  }
+
+  /** The key for the expanded text of a subscript; undefined if it is invalid. @throws ArithmeticError */
+  keyOf(name: string, subscript: string): Key | undefined {
+    if (this.has(name, 'A')) return subscript || undefined;
+    const index = Number(evaluateArithmetic(subscript, this));
+    if (index >= 0) return index;
+    const fromEnd = (this.elements(name).at(-1)?.[0] ?? -1) + 1 + index;
+    return fromEnd >= 0 ? fromEnd : undefined;
+  }
+
+  has(name: string, attribute: Attribute): boolean {
+    return this.bindings.get(name)?.attributes?.includes(attribute) === true;
+  }
+
+  setAttribute(name: string, attribute: Attribute, isOn: boolean): void {
+    const before = this.bindings.get(name) ?? { value: undefined, isExported: false };
+    const others = (before.attributes ?? '').replace(attribute, '');
+    this.bindings.set(name, { ...before, attributes: isOn ? others + attribute : others });
+  }
+
+  /** The value that `+=` assigns. */
+  appended(name: string, before: string | undefined, added: string): string {
+    return this.has(name, 'i') ? `${before || 0} + (${added || 0})` : (before ?? '') + added;
   }
 
   isArray(name: string): boolean {
@@ -56,21 +105,32 @@ export class Variables {
   setArray(name: string, elements: readonly string[], appends = false): void {
     const before = appends ? this.elements(name) : [];
     const next = (before.at(-1)?.[0] ?? -1) + 1;
-    const added = elements.map((element, at) => [next + at, element] as const);
-    this.assign(name, { value: new Map([...before, ...added]), isExported: false });
+    const added = elements.map(
+      (element, at) => [next + at, this.converted(name, element)] as const,
+    );
+    const kept = appends && this.has(name, 'A') ? this.table(name) : before;
+    this.assign(name, { value: new Map<Key, string>([...kept, ...added]), isExported: false });
   }
 
-  setElement(name: string, index: number, element: string): void {
-    const value = new Map([...this.elements(name), [index, element]]);
+  setElement(name: string, key: Key, element: string): void {
+    const value = new Map(this.table(name)).set(key, this.converted(name, element));
     this.assign(name, { value, isExported: this.isExported(name) });
   }
 
-  set(name: string, value: string): void {
+  unsetElement(name: string, key: Key): void {
+    const value = new Map(this.table(name));
+    if (value.delete(key)) this.assign(name, { value, isExported: this.isExported(name) });
+  }
+
+  /** @throws ReadonlyError, ArithmeticError */
+  set(name: string, text: string): void {
+    const value = this.converted(name, text);
     this.dynamic?.onAssign(name, value);
     const before = this.bindings.get(name);
+    if (this.has(name, 'A')) return this.setElement(name, '0', value);
     if (typeof before?.value === 'object') return this.setElement(name, 0, value);
     // The environment lists names in the order in which they got a value.
-    if (before && before.value === undefined) this.unset(name);
+    if (before && before.value === undefined && !before.attributes) this.unset(name);
     this.assign(name, { value, isExported: this.exportsAll || before?.isExported === true });
   }
 
@@ -81,13 +141,17 @@ export class Variables {
   /** `export NAME`, or `export NAME=VALUE`. */
   export(name: string, value?: string): void {
     if (value !== undefined) this.set(name, value);
-    const { isPreset } = this.bindings.get(name) ?? {};
-    this.bindings.set(name, { value: this.follow(name), isExported: true, isPreset });
+    const { isPreset, attributes } = this.bindings.get(name) ?? {};
+    this.bindings.set(name, { value: this.follow(name), isExported: true, isPreset, attributes });
   }
 
   unexport(name: string): void {
     if (this.isExported(name))
-      this.bindings.set(name, { value: this.follow(name), isExported: false });
+      this.bindings.set(name, {
+        ...this.bindings.get(name),
+        value: this.follow(name),
+        isExported: false,
+      });
   }
 
   isExported(name: string): boolean {
@@ -96,6 +160,9 @@ export class Variables {
 
   /** Exports values for one command. @returns a function that brings back the outer values */
   exportTemporarily(values: readonly (readonly [name: string, value: string])[]): () => void {
+    const constant = values.find(([name]) => this.has(name, 'r'));
+    if (constant) throw new ReadonlyError(constant[0]);
+
     const restorers = values.map(([name]) => this.bindings.hide(name)).reverse();
     for (const [name, value] of values) this.export(name, value);
     return () => {
@@ -113,9 +180,9 @@ export class Variables {
 
   /** Declares that the values so far are the host's own, except for these. */
   markPreset(except: ReadonlySet<string>): void {
-    for (const [name, { value, isExported, isPreset }] of this.bindings.entries())
-      if (!isPreset && !except.has(name))
-        this.bindings.set(name, { value, isExported, isPreset: true });
+    for (const [name, variable] of this.bindings.entries())
+      if (!variable.isPreset && !except.has(name))
+        this.bindings.set(name, { ...variable, isPreset: true });
   }
 
   /** Returns a function that marks the host's own variables as such again, if their values are still the same. */
@@ -151,8 +218,9 @@ export class Variables {
   }
 
   snapshot(): VariableSnapshot {
-    return this.bindings.entries().map(([name, { value, isExported, isPreset }]) => ({
+    return this.bindings.entries().map(([name, { value, isExported, isPreset, attributes }]) => ({
       name,
+      attributes,
       isPreset,
       value: typeof value === 'object' ? [...value] : value,
       isExported,
@@ -161,15 +229,26 @@ export class Variables {
 
   static restore(snapshot: VariableSnapshot): Variables {
     const table = new Map<string, Variable>();
-    for (const { name, value, isExported, isPreset } of snapshot) {
+    for (const { name, value, isExported, isPreset, attributes } of snapshot) {
       const restored = typeof value === 'object' ? new Map(value) : value;
-      table.set(name, { value: restored, isExported, isPreset });
+      table.set(name, { value: restored, isExported, isPreset, attributes });
     }
     return new Variables(new Bindings(table));
   }
 
+  private table(name: string): Elements {
+    const value = this.read(name);
+    return typeof value === 'object' ? value : new Map(value === undefined ? [] : [[0, value]]);
+  }
+
+  private converted(name: string, text: string): string {
+    return this.has(name, 'i') ? String(evaluateArithmetic(text, this)) : text;
+  }
+
   private assign(name: string, variable: Variable | undefined): void {
-    this.bindings.set(name, variable);
+    if (this.has(name, 'r')) throw new ReadonlyError(name);
+    const attributes = this.bindings.get(name)?.attributes;
+    this.bindings.set(name, variable && attributes ? { ...variable, attributes } : variable);
     if (this.observer && !this.bindings.isLocal(name)) this.observer.onAssign(name);
   }
 
@@ -187,7 +266,9 @@ export class Variables {
 
 export type VariableSnapshot = readonly {
   readonly name: string;
-  readonly value: string | readonly (readonly [number, string])[] | undefined;
+  readonly value: string | readonly (readonly [Key, string])[] | undefined;
   readonly isExported: boolean;
+  /** The letters of its attributes. */
+  readonly attributes?: string | undefined;
   readonly isPreset?: boolean | undefined;
 }[];

@@ -1,11 +1,7 @@
-/** Helpers of the word reader: the end of `((…))`, unsupported variables, and merging parts. */
+/** Helpers of the word reader: the end of `((…))` and merging parts. */
 
 import type { WordPart } from './ast.ts';
 import { ShellSyntaxError } from './syntax-error.ts';
-
-/** Variables that bash computes on each use. */
-export const DYNAMIC =
-  /^(_|SRANDOM|EPOCH\w+|PIPESTATUS|FUNCNAME|DIRSTACK|BASH(?!_(REMATCH|SOURCE|VERSION)$)\w*)$/;
 
 /** The position after the closing `))`; undefined if the two closing parentheses are not adjacent. */
 export function endOfArithmetic(source: string, start: number, line: number): number | undefined {

@@ -13,7 +13,7 @@ import {
   type Word,
   type WordPart,
 } from './ast.ts';
-import { append, DYNAMIC, endOfArithmetic, unclosed } from './word-parts.ts';
+import { append, endOfArithmetic, unclosed } from './word-parts.ts';
 
 /** Parses `$(…)`. @returns the script up to the closing parenthesis, and the end position */
 export type CommandReader = (
@@ -37,9 +37,16 @@ export class WordReader {
     return { parts: this.readParts((char) => WORD_END.test(char)) };
   }
 
-  /** Reads a regular expression of `[[ … =~ … ]]`, up to a blank. */
-  readRegex(): Word {
-    return { parts: this.readParts((char) => /\s/.test(char)) };
+  /** Reads a pattern or regular expression of `[[ … ]]`. Inside its parentheses, blanks and operators are ordinary. */
+  readPattern(isRegex: boolean): Word {
+    let depth = 0;
+    const isEnd = (char: string): boolean => {
+      if (char === '(') depth += 1;
+      else if (char === ')') return depth-- === 0;
+      else if (depth === 0) return WORD_END.test(char) && !(isRegex && char === '|');
+      return false;
+    };
+    return { parts: this.readParts(isEnd) };
   }
 
   /** Reads the body of a here-document: like double quotes, but `"` is an ordinary character. */
@@ -138,8 +145,12 @@ export class WordReader {
     if (this.source.startsWith('$((', this.position)) return this.readArithmetic();
     if (next === '(') return this.readSubstitution();
     if (next === '{') return this.readBraced(inDouble);
-    if (next === '[') throw new NotModelled('arithmetic expansion');
-    if (next === '"' && !inDouble) throw new NotModelled('locale translation $"…"');
+    if (next === '[') return this.readBracketArithmetic();
+    if (next === '"' && !inDouble) {
+      // No host has a message catalogue, so `$"…"` is never translated.
+      this.position += 1;
+      return this.readDouble();
+    }
     if (next === "'" && !inDouble) {
       const found = readAnsiString(this.source, this.position + 2);
       if (!found) throw unclosed("'", this.line);
@@ -168,6 +179,18 @@ export class WordReader {
     if (text === undefined) return this.readSubstitution();
     const reader = new WordReader(text, 0, line, this.readCommand);
     return { kind: 'arithmetic', expression: reader.readHereDocument() };
+  }
+
+  /** `$[…]`, the old form of `$((…))`. */
+  private readBracketArithmetic(): WordPart {
+    const { line } = this;
+    const text = /^(?:[^[\]]|\[[^\]]*\])*(?=\])/.exec(this.source.slice(this.position + 2))?.[0];
+    if (text === undefined) throw unclosed(']', line);
+    this.skipTo(this.position + text.length + 3);
+    return {
+      kind: 'arithmetic',
+      expression: new WordReader(text, 0, line, this.readCommand).readHereDocument(),
+    };
   }
 
   /** Moves to `end`, and counts the lines on the way. */
@@ -208,33 +231,32 @@ export class WordReader {
     const line = this.line;
     this.position += 2;
     const rest = this.source.slice(this.position, this.position + 2);
-    if (rest[0] === '!') {
-      this.position += 1;
-      const name = this.readName() ?? this.badSubstitution();
-      const index = this.readIndex();
-      if (index !== '@' && index !== '*') throw new NotModelled('indirect expansion');
-      return this.closeBraced({ kind: 'parameter', name, index, operator: 'keys' }, line);
-    }
+    const isIndirect = rest[0] === '!' && rest !== '!}';
     const isLength = rest[0] === '#' && rest !== '#}';
-    if (isLength) this.position += 1;
+    if (isLength || isIndirect) this.position += 1;
     const name = this.readName() ?? this.readSpecialName(true) ?? this.badSubstitution();
-    if (isLength && (name === '@' || name === '*')) throw new NotModelled(`\${#${name}}`);
     if (!isLength && name === 'BASH_SOURCE' && this.source.startsWith('[0]', this.position)) {
       this.position += 3;
     }
     const index = this.readIndex();
-    const indexed: Parameter = { kind: 'parameter', name, ...(index && { index }) };
+    if (isIndirect && (index === '@' || index === '*')) {
+      return this.closeBraced({ kind: 'parameter', name, index, operator: 'keys' }, line);
+    }
+    const indexed: Parameter = {
+      kind: 'parameter',
+      name,
+      ...(index && { index }),
+      ...(isIndirect && { isIndirect }),
+    };
     if (isLength) return this.closeBraced({ ...indexed, operator: 'length' }, line);
     const operator = PARAMETER_OPERATORS.find((each) =>
       this.source.startsWith(each, this.position),
     );
     if (operator === undefined) {
-      if (this.source[this.position] === '@') throw new NotModelled('parameter transformation');
-      return this.closeBraced(indexed, line);
+      if (this.source[this.position] !== '@') return this.closeBraced(indexed, line);
+      const operand = { parts: this.readParts((char) => char === '}') };
+      return this.closeBraced({ ...indexed, operator: '@', operand }, line);
     }
-    const isList = index === '@' || index === '*';
-    if (isList && !/^:?[-+]$/.test(operator))
-      throw new NotModelled(`\${${name}[${index}]${operator}…}`);
     this.position += operator.length;
     const separator = operator === ':' ? ':' : operator.startsWith('/') ? '/' : undefined;
     const isPattern = separator !== undefined || /^[#%^,]/.test(operator);
@@ -276,7 +298,6 @@ export class WordReader {
     NAME.lastIndex = this.position;
     const name = NAME.exec(this.source)?.[0];
     if (name === undefined) return undefined;
-    if (DYNAMIC.test(name)) throw new NotModelled(`variable ${name}`);
     this.position += name.length;
     return name;
   }
@@ -287,7 +308,6 @@ export class WordReader {
     pattern.lastIndex = this.position;
     const name = pattern.exec(this.source)?.[0];
     if (name === undefined) return undefined;
-    if (name === '-') throw new NotModelled('variable $-');
     this.position += name.length;
     return name;
   }

@@ -97,8 +97,11 @@ export class SshChannel {
     return channel;
   }
 
-  /** Runs a command and passes its output on. Undefined if the login is refused. @throws SshFailure */
-  async run(request: ExecRequest): Promise<number | undefined> {
+  /**
+   * Runs a command and passes its output on. Undefined if the login is refused. @throws SshFailure
+   * @param hasTerminal a remote terminal merges both streams, and ends lines with CR LF
+   */
+  async run(request: ExecRequest, hasTerminal = false): Promise<number | undefined> {
     this.send('x', JSON.stringify(request));
     for (;;) {
       const frame = await this.receive();
@@ -108,7 +111,9 @@ export class SshChannel {
         this.mayRetry = mayRetry;
         return signalled ? 255 : code;
       }
-      this.sys[frame.kind === 'o' ? 'stdout' : 'stderr'].write(frame.payload);
+      if (hasTerminal)
+        this.sys.stdout.write(new TextDecoder().decode(frame.payload).replaceAll('\n', '\r\n'));
+      else this.sys[frame.kind === 'o' ? 'stdout' : 'stderr'].write(frame.payload);
     }
   }
 

@@ -35,9 +35,9 @@ function pipe({ negated, commands }: Pipe): string {
 
 function command(node: Pipe['commands'][number]): string {
   const redirects = node.redirects.map((each) => {
-    if (each.kind === 'duplicate') return ` ${each.fd}>&${each.from}`;
+    if (each.kind === 'duplicate') return ` ${each.fd}>&${literalText(each.from)}`;
     if (each.kind === 'text') return ` <<${word(each.body)}`;
-    const fd = 'fd' in each ? each.fd : '';
+    const fd = 'fd' in each && each.fd > 0 ? each.fd : '';
     return ` ${fd}${each.kind}${word(each.target)}`;
   });
   return body(node) + redirects.join('');
@@ -148,18 +148,9 @@ const TREES: readonly (readonly [string, string])[] = [
 
 const REFUSALS: readonly (readonly [string, string])[] = [
   ['select x in a; do b; done', 'select'],
-  ['echo "$[1]"', 'arithmetic expansion'],
-  ['echo ${!X}', 'indirect expansion'],
-  ['echo ${X@Q}', 'parameter transformation'],
-  ['echo $"hello"', 'locale translation $"…"'],
-  ['a 3> f', 'redirection of file descriptor 3'],
-  ['a 2>&3', 'redirection of file descriptor 3'],
-  ['a 2>&-', 'closing a file descriptor'],
-  ['a <> f', 'redirection <>'],
-  ['a <&3', 'redirection <&'],
+  ['exec {fd}> f', 'redirection of {name}'],
+  ['rm !(a|b)', 'an extended pattern outside of [[ … ]]'],
   ['echo fine\necho "and $(select x in a; do b; done)"', 'select'],
-  ['a=([3]=x)', '([index]=value)'],
-  ['echo ${a[@]#x}', '${a[@]#…}'],
   ['tee >(cat)', 'process substitution >(…)'],
 ];
 

@@ -15,12 +15,18 @@ import {
   BytePipe,
   joinBytes,
   NULL_SINK,
+  type OpenFile,
   type Sink,
   type Source,
   textSource,
   toBytes,
   writeIgnoringErrors,
 } from './streams.ts';
+
+export interface DescriptorOptions extends SpawnOptions {
+  /** Replaces the inherited descriptors above 2. Entries for 0 to 2 take precedence over `stdin`, `stdout` and `stderr`. */
+  readonly descriptors?: ReadonlyMap<number, OpenFile>;
+}
 
 export function standardStreams(terminal: StartOptions['terminal']): ProcessStreams {
   if (!terminal) return { stdin: textSource(''), stdout: NULL_SINK, stderr: NULL_SINK };
@@ -35,17 +41,18 @@ export function childStreams(
   machine: Host,
   parent: Process,
   inherited: ProcessStreams,
-  options: SpawnOptions,
+  options: DescriptorOptions,
 ): ProcessStreams {
-  const { stdout = 'inherit', stderr = 'inherit', stdin = 'inherit' } = options;
+  const { stdout = 'inherit', stderr = 'inherit', stdin = 'inherit', descriptors } = options;
   const resolve = (target: StreamTarget, inherited: Sink): Sink =>
     target === 'inherit' ? inherited : sinkOf(machine, parent, target);
   const early = stdout === 'stderr' ? undefined : resolve(stdout, inherited.stdout);
   const errors = stderr === 'stdout' ? early! : resolve(stderr, inherited.stderr);
   return {
-    stdin: sourceOf(machine, inherited, stdin),
-    stdout: early ?? errors,
-    stderr: errors,
+    stdin: descriptors?.get(0)?.source ?? sourceOf(machine, inherited, stdin),
+    stdout: descriptors?.get(1)?.sink ?? early ?? errors,
+    stderr: descriptors?.get(2)?.sink ?? errors,
+    others: descriptors ? new Map([...descriptors].filter(([fd]) => fd > 2)) : inherited.others,
     logFile: typeof stdout === 'object' && 'file' in stdout ? stdout.file : undefined,
   };
 }
@@ -57,6 +64,14 @@ export function attachStreams(
   { terminal }: StartOptions,
 ): void {
   const sinks = new Set([streams.stdout, streams.stderr]);
+  const sources = [streams.stdin];
+  for (const { sink, source } of streams.others?.values() ?? []) {
+    if (sink) sinks.add(sink);
+    if (source) sources.push(source);
+  }
+  const readPipes = sources.filter((source) => source instanceof BytePipe);
+
+  for (const pipe of readPipes) pipe.addReader();
   for (const sink of sinks) if (sink instanceof BytePipe) sink.addWriter();
   for (const { held } of sinks) {
     if (!held) continue;
@@ -72,12 +87,13 @@ export function attachStreams(
     const hasFailed = status.code !== 0 && !status.signal;
     if (hasFailed && streams.logFile && process.program.kind === 'role')
       machine.logWarnings.recordFailedExit(streams.logFile, machine.lane.now);
+    for (const pipe of readPipes) pipe.removeReader(machine.lane.now);
     for (const sink of sinks) sink.close();
     terminal?.shellEnded(status.code);
   });
 }
 
-function sinkOf(machine: Host, parent: Process, target: StreamTarget): Sink {
+export function sinkOf(machine: Host, parent: Process, target: StreamTarget): Sink {
   if (typeof target === 'string') return NULL_SINK;
   if ('pipe' in target) return target.pipe as BytePipe;
   if ('collect' in target) {

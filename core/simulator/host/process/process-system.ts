@@ -58,6 +58,7 @@ import { BytePipe, ProcessInput, ProcessOutput } from './streams.ts';
 import { ProcessLock, ProcessThread } from './threads.ts';
 
 const USAGE_EXIT_CODE = 2;
+const SIGPIPE_EXIT_CODE = 141;
 /** For the code of a killed process, which runs on until its next system call. */
 const NO_ATTEMPT: CallAttempt = { to() {}, sent() {}, end() {} };
 
@@ -104,7 +105,9 @@ export class ProcessSystem implements System {
     this.cwd = options.cwd;
     this.streams = options.streams ?? standardStreams(options.terminal);
     this.stdin = new ProcessInput(process, this.streams.stdin, (wait) => this.until(wait));
-    this.stdout = new ProcessOutput(process, this.streams.stdout);
+    this.stdout = new ProcessOutput(process, this.streams.stdout, false, (pipe) =>
+      this.checkPipe(pipe),
+    );
     this.stderr = new ProcessOutput(process, this.streams.stderr, true);
     this.terminal = options.terminal?.serve(process);
     this.clock = createClock(machine, process);
@@ -438,6 +441,13 @@ export class ProcessSystem implements System {
     }
     this.checkTraps('before', call);
     process.lastCall = call;
+  }
+
+  /** SIGPIPE, which JVMs and daemons ignore. */
+  private checkPipe(pipe: BytePipe): void {
+    const { kind, jvm } = this.process.program;
+    if (kind === 'command' && !jvm && pipe.isBroken(this.machine.lane.now))
+      this.exit(SIGPIPE_EXIT_CODE);
   }
 
   /** Reports a mistake once, since finding its line takes a stack trace. */

@@ -9,6 +9,19 @@ import type { Process } from './process.ts';
 const utf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder();
 
+/** What a pipe of Linux holds before its writer has to wait. */
+const PIPE_BYTES = 65_536;
+/** A write this soon after the reader's exit is a race, which the writer usually wins on a real host. */
+const BROKEN_PIPE_GRACE_MICROS = 10_000;
+
+/** What a file descriptor refers to. Processes that share it also share its offset. */
+export interface OpenFile {
+  readonly sink?: Sink | undefined;
+  readonly source?: Source | undefined;
+  /** Set for a file on the disk: the name under which it was opened. */
+  readonly path?: string | undefined;
+}
+
 export interface Sink {
   write(data: string | Uint8Array): void;
   close(): void;
@@ -51,17 +64,59 @@ export function textSource(text: string | Uint8Array): Source {
   };
 }
 
-/** A byte pipe with any number of writers and one reader. */
+/** Reads a file as it is at each moment, so that a reader sees what is appended or truncated after the opening. */
+export function fileSource({ file }: HeldFile): Source {
+  let offset = 0;
+  let left: Uint8Array | undefined;
+  return {
+    interactive: false,
+    take() {
+      const taken = left ?? (offset < file.size ? file.read(offset) : undefined);
+      left = undefined;
+      offset += taken?.length ?? 0;
+      return taken;
+    },
+    unread(bytes) {
+      offset -= bytes.length;
+      if (bytes.length > 0) left = bytes;
+    },
+    onReady: (ready) => ready(),
+  };
+}
+
+/** A byte pipe with any number of writers and readers. Writers never wait. */
 export class BytePipe implements Sink, Source, Pipe {
   readonly interactive = false;
   endless = false;
   private parts: Uint8Array[] = [];
   private writers = 0;
   private opened = false;
-  private ready: (() => void) | undefined;
+  private readonly waiting: (() => void)[] = [];
+  private readers = 0;
+  private abandonedMicros: number | undefined;
 
   get hasHadWriter(): boolean {
     return this.opened;
+  }
+
+  /** Whether it holds more than a real pipe could, so that a real writer would still be waiting. */
+  get isOverfull(): boolean {
+    return this.parts.reduce((sum, part) => sum + part.length, 0) > PIPE_BYTES;
+  }
+
+  /** Whether a write now raises SIGPIPE. */
+  isBroken(nowMicros: number): boolean {
+    const { readers, abandonedMicros = nowMicros } = this;
+    return readers === 0 && nowMicros - abandonedMicros > BROKEN_PIPE_GRACE_MICROS;
+  }
+
+  addReader(): void {
+    this.readers++;
+  }
+
+  removeReader(nowMicros: number): void {
+    this.readers--;
+    this.abandonedMicros = nowMicros;
   }
 
   addWriter(): void {
@@ -93,19 +148,19 @@ export class BytePipe implements Sink, Source, Pipe {
 
   onReady(ready: () => void): void {
     if (this.parts.length > 0 || (this.opened && this.writers === 0)) ready();
-    else this.ready = ready;
+    else this.waiting.push(ready);
   }
 
   private signal(): void {
-    const { ready } = this;
-    this.ready = undefined;
-    ready?.();
+    for (const ready of this.waiting.splice(0)) ready();
   }
 }
 
 export class ProcessInput implements InputStream {
   private buffered: Uint8Array = new Uint8Array(0);
   private ended = false;
+  /** Whether the source probably still has what `unread` gave back, so that there is no need to wait. */
+  private hasGivenBack = false;
 
   /** @param until returns a promise, scheduled by the simulator, that resolves when `wait` calls `ready` */
   constructor(
@@ -149,6 +204,20 @@ export class ProcessInput implements InputStream {
     return this.readUntil((hasData) => this.ended || (this.endless && hasData));
   }
 
+  unread(bytes: Uint8Array): void {
+    if (bytes.length === 0) return;
+    const rest = concatBytes(this.buffered.length > 0 ? [bytes, this.buffered] : [bytes]);
+    if (this.interactive || !this.source.unread) {
+      this.buffered = rest;
+      return;
+    }
+
+    this.source.unread(rest);
+    this.buffered = new Uint8Array(0);
+    this.ended = false;
+    this.hasGivenBack = true;
+  }
+
   private async readUntil(isEnough: (hasData: boolean) => boolean): Promise<Uint8Array> {
     this.process.enterSyscall('read');
     const parts = [this.buffered];
@@ -171,7 +240,8 @@ export class ProcessInput implements InputStream {
   }
 
   private async next(): Promise<Uint8Array> {
-    await this.until((ready) => this.source.onReady(ready, this.process));
+    if (!this.hasGivenBack) await this.until((ready) => this.source.onReady(ready, this.process));
+    this.hasGivenBack = false;
     const taken = this.source.take();
     if (taken === undefined) this.ended = true;
     return taken ?? new Uint8Array(0);
@@ -183,6 +253,8 @@ export class ProcessOutput implements OutputStream {
     private readonly process: Process,
     readonly sink: Sink,
     private readonly isStderr = false,
+    /** Ends the process if nothing reads the pipe any more. */
+    private readonly checkPipe?: (pipe: BytePipe) => void,
   ) {}
 
   set endless(isEndless: boolean) {
@@ -193,6 +265,7 @@ export class ProcessOutput implements OutputStream {
   write(text: string | Uint8Array): void {
     this.process.enterSyscall('write');
     if (text.length === 0) return;
+    if (this.sink instanceof BytePipe) this.checkPipe?.(this.sink);
     const data = typeof text === 'string' ? text : immutableCopy(text);
     this.process.whenRunning(() => {
       if (this.isStderr || this.process.program.jvm) writeIgnoringErrors(this.sink, data);

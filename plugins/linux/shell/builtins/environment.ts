@@ -4,10 +4,12 @@ import { recordLack } from '../../../../core/plugin/internal.ts';
 import { NotModelled, strerror } from '../../lib/errors.ts';
 import { realPath } from '../../lib/files.ts';
 import { parseShellInteger } from '../../lib/numbers.ts';
+import { parseOptions } from '../../lib/options.ts';
 import { resolvePath } from '../../lib/paths.ts';
 import { evaluateForCommand } from '../arithmetic.ts';
 import { ExitShell, ReturnFromSource } from '../jumps.ts';
 import { reportShellGap } from '../launch-context.ts';
+import { Refusal } from '../refusal.ts';
 import { runSourced, runText } from '../run-text.ts';
 import type { Shell } from '../shell.ts';
 import { type Builtin, type BuiltinCall, doubleQuote, NAME, refuseOptions } from './builtin.ts';
@@ -60,24 +62,40 @@ export const exportNames: Builtin = ({ shell, args, print, fail }) => {
       status = fail(1, `\`${operand}': not a valid identifier`);
       continue;
     }
-    const before = appends ? (variables.get(name) ?? '') : '';
-    if (equals >= 0) variables.set(name, before + operand.slice(equals + 1));
+    const value = operand.slice(equals + 1);
+    if (equals >= 0)
+      variables.set(name, appends ? variables.appended(name, variables.get(name), value) : value);
     if (remove) variables.unexport(name);
     else variables.export(name);
   }
   return status;
 };
 
-export const unset: Builtin = ({ shell, args }) => {
-  for (const arg of args) {
-    if (arg === '-v' || arg === '--') continue;
-    if (arg.startsWith('-')) throw new NotModelled(`option ${arg}`);
-    shell.variables.unset(arg);
+export const unset: Builtin = ({ shell, args, fail }) => {
+  const { variables, functions } = shell;
+  const options = parseOptions(args, { flags: 'fv', ordered: true });
+
+  let status = 0;
+  for (const operand of options.operands) {
+    const [, name = operand, subscript] = /^(\w+)\[(.*)\]$/s.exec(operand) ?? [];
+    const isFunction =
+      options.has('f') ||
+      (!options.has('v') && !variables.bindings.has(name) && functions.has(name));
+    if (isFunction) functions.set(name, undefined);
+    else if (variables.has(name, 'r')) status = fail(1, `${name}: cannot unset: readonly variable`);
+    else if (subscript === undefined) variables.unset(name);
+    else if (/^[@*]$|[$`'"]/.test(subscript)) throw new NotModelled(`the subscript ${subscript}`);
+    else {
+      const key = variables.keyOf(name, subscript);
+      if (key === undefined) status = fail(1, `[${subscript}]: bad array subscript`);
+      else variables.unsetElement(name, key);
+    }
   }
-  return 0;
+  return status;
 };
 
 export const shift: Builtin = ({ shell, args, fail }) => {
+  if (args.length > 1) throw new NotModelled('more than one argument');
   const count = parseShellInteger(args[0] ?? '1');
   if (count === undefined) return fail(1, `${args[0]}: numeric argument required`);
   if (count < 0 || count > shell.positional.length) return 1;
@@ -141,7 +159,8 @@ export const returnFrom: Builtin = (call) => {
   return call.fail(2, "can only `return' from a function or sourced script");
 };
 
-function exitCode({ shell, args: [word], fail }: BuiltinCall): number {
+function exitCode({ shell, args: [word, extra], fail }: BuiltinCall): number {
+  if (extra !== undefined) throw new Refusal('more than one argument of exit or return');
   if (word === undefined) return shell.status;
   const code = parseShellInteger(word);
   return code === undefined ? fail(2, `${word}: numeric argument required`) : code & 255;

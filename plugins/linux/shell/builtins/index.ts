@@ -1,14 +1,17 @@
-/** The builtins of this shell, by name. The parser rejects the other builtins of bash. */
+/** The builtins of this shell, by name. refusal.ts lists the other builtins of bash. */
 
 import { NotModelled } from '../../lib/errors.ts';
 import { parseShellInteger } from '../../lib/numbers.ts';
 import { LoopJump } from '../jumps.ts';
 import { lookUpCommand } from '../lookup.ts';
+import { REFUSED_BUILTINS } from '../refusal.ts';
 import { runWords } from '../run-text.ts';
 import type { Shell } from '../shell.ts';
 import { alias, unalias } from './alias.ts';
 import { type Builtin, type BuiltinCall, refuseOptions } from './builtin.ts';
+import { declare, local, readonly } from './declare.ts';
 import * as environment from './environment.ts';
+import { getopts } from './getopts.ts';
 import * as output from './output.ts';
 import * as processes from './processes.ts';
 import { mapfile, read } from './read.ts';
@@ -46,11 +49,13 @@ export const BUILTINS: ReadonlyMap<string, Builtin> = new Map([
   ['unalias', unalias],
   ['break', jump('break')],
   ['continue', jump('continue')],
-  ['local', scope.local],
-  ['declare', scope.declare],
-  ['typeset', scope.declare],
-  ['readonly', scope.readonly],
+  ['local', local],
+  ['declare', declare],
+  ['typeset', declare],
+  ['readonly', readonly],
   ['set', scope.set],
+  ['shopt', scope.shopt],
+  ['getopts', getopts],
   ['ulimit', scope.ulimit],
   ['umask', scope.umask],
   ['trap', trap],
@@ -69,23 +74,29 @@ function jump(kind: 'break' | 'continue'): Builtin {
   };
 }
 
-const KEYWORD = /^(if|then|elif|else|fi|for|in|do|done|while|until|time|\{|\}|!)$/;
+const KEYWORD =
+  /^(if|then|elif|else|fi|for|in|do|done|while|until|time|case|esac|function|select|\[\[|\]\]|\{|\}|!)$/;
 
 /** Finds what a word would run, for `type` and `command -v`. `name` is the word or a path. */
-function describeCommand({ sys, variables }: Shell, word: string) {
-  if (KEYWORD.test(word)) return { name: word, description: 'a shell keyword' };
-  if (BUILTINS.has(word)) return { name: word, description: 'a shell builtin' };
+function describeCommand({ sys, variables, functions }: Shell, word: string) {
+  if (KEYWORD.test(word)) return { name: word, kind: 'keyword' };
+  if (functions.has(word)) return { name: word, kind: 'function' };
+  if (BUILTINS.has(word) || REFUSED_BUILTINS.has(word)) return { name: word, kind: 'builtin' };
   const found = lookUpCommand(sys, word, variables.get('PATH'));
-  return found.found === 'file' ? { name: found.path, description: found.path } : undefined;
+  return found.found === 'file' ? { name: found.path, kind: 'file' } : undefined;
 }
 
+/** For a function, the real one also prints the body. */
 function type({ shell, args, print, fail }: BuiltinCall): number {
+  const isBrief = args[0] === '-t';
   let status = 0;
-  for (const word of args) {
+  for (const word of isBrief ? args.slice(1) : args) {
     refuseOptions([word]);
     const found = describeCommand(shell, word);
-    if (found) print(`${word} is ${found.description}\n`);
-    else status = fail(1, `${word}: not found`);
+    if (!found) status = isBrief ? 1 : fail(1, `${word}: not found`);
+    else if (isBrief) print(`${found.kind}\n`);
+    else if (found.kind === 'function') print(`${word} is a function\n`);
+    else print(`${word} is ${found.kind === 'file' ? found.name : `a shell ${found.kind}`}\n`);
   }
   return status;
 }

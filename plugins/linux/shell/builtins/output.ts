@@ -1,34 +1,44 @@
 /** Builtins for output and conditions: echo, printf, test, true, false, pwd, history. */
 
 import { NotModelled } from '../../lib/errors.ts';
+import { realPath } from '../../lib/files.ts';
 import { parseShellInteger } from '../../lib/numbers.ts';
 import { echoText, formatPrintf } from '../../lib/printf.ts';
 import { evaluateTest, TestError } from '../../lib/test-expression.ts';
-import { type Builtin, refuseOptions } from './builtin.ts';
+import { readOperand } from '../arithmetic.ts';
+import { type Builtin, NAME, refuseOptions } from './builtin.ts';
 
 export const echo: Builtin = ({ args, print }) => {
   print(echoText(args));
   return 0;
 };
 
-export const printf: Builtin = ({ args, print, fail, usage }) => {
-  const [format, ...rest] = args[0] === '--' ? args.slice(1) : args;
+export const printf: Builtin = ({ shell, args, print, fail, usage }) => {
+  const variable = args[0] === '-v' ? args[1] : undefined;
+  if (variable !== undefined && !NAME.test(variable))
+    throw new NotModelled(`option -v ${variable}`);
+  const words = variable === undefined ? args : args.slice(2);
+  const [format, ...rest] = words[0] === '--' ? words.slice(1) : words;
   if (format === undefined) {
     usage('printf [-v var] format [arguments]');
     return 2;
   }
-  if (/^-./.test(format)) throw new NotModelled(`option ${format}`);
+  if (words[0] !== '--' && /^-./.test(format)) throw new NotModelled(`option ${format}`);
   const printed = formatPrintf(format, rest);
   for (const error of printed.errors) fail(1, error);
-  print(printed.text);
+  if (variable === undefined) print(printed.text);
+  else shell.variables.set(variable, printed.text);
   return printed.errors.length > 0 ? 1 : 0;
 };
 
 export const test: Builtin = ({ shell, name, args, fail }) => {
   const isBracket = name === '[';
   if (isBracket && args.at(-1) !== ']') return fail(2, "missing `]'");
+  const words = isBracket ? args.slice(0, -1) : args;
+  if (words.length === 2 && words[0] === '-v')
+    return readOperand(shell.variables, words[1]!) === undefined ? 1 : 0;
   try {
-    return evaluateTest(shell.sys, isBracket ? args.slice(0, -1) : args) ? 0 : 1;
+    return evaluateTest(shell.sys, words) ? 0 : 1;
   } catch (error) {
     if (!(error instanceof TestError)) throw error;
     return fail(2, error.message);
@@ -42,7 +52,8 @@ export const alwaysFail: Builtin = () => 1;
 export const pwd: Builtin = ({ shell, args, print }) => {
   const refused = args.find((arg) => arg !== '-L' && arg !== '-P' && arg !== '--');
   if (refused?.startsWith('-')) throw new NotModelled(`option ${refused}`);
-  print(`${shell.sys.cwd}\n`);
+  const { sys } = shell;
+  print(`${(args.at(-1) === '-P' && realPath(sys, sys.cwd)) || sys.cwd}\n`);
   return 0;
 };
 

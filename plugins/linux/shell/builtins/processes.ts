@@ -99,6 +99,7 @@ function listSignals({ print, fail }: BuiltinCall, specs: readonly string[]): nu
 
 /** Runs a program in place of the shell, which leaves its signals to the program and exits with its code. */
 export const exec: Builtin = async ({ shell, args, streams, line }) => {
+  // The redirections of a plain `exec` never get here, but those of `command exec` would.
   if (args.length === 0) throw new NotModelled('exec without a command');
   refuseOptions(args.slice(0, 1));
   shell.isReplaced = true;

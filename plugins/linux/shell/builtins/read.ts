@@ -1,11 +1,13 @@
 /** read and mapfile: set variables to the fields of a line, or an array to all lines of the input. */
 
+import type { System } from '../../../../core/plugin/index.ts';
 import { CommandError, NotModelled } from '../../lib/errors.ts';
+import type { PatternChar } from '../../lib/glob.ts';
 import { integer } from '../../lib/numbers.ts';
 import { MissingArgument, type OptionSpec, type Options, parseOptions } from '../../lib/options.ts';
-import { fieldText, splitFields } from '../fields.ts';
-import { readLineFrom, writeTo } from '../streams.ts';
-import type { Variables } from '../variables.ts';
+import { type Field, fieldText, splitFields } from '../fields.ts';
+import { type InputRecord, type RecordLimits, readRecord } from '../input.ts';
+import { type Source, writeTo } from '../streams.ts';
 import { type Builtin, type BuiltinCall, NAME } from './builtin.ts';
 
 const READ_USAGE =
@@ -13,7 +15,10 @@ const READ_USAGE =
 const MAPFILE_USAGE =
   '[-d delim] [-n count] [-O origin] [-s count] [-t] [-u fd] [-C callback] [-c quantum] [array]';
 
-/** Prints bash's error and returns undefined if an option lacks its argument. */
+const NEWLINE = 10;
+/** 128 + SIGALRM */
+const TIMEOUT_STATUS = 142;
+
 /** @returns an exit code if the options are wrong */
 function parseCall(call: BuiltinCall, spec: OptionSpec, usage: string): Options | number {
   try {
@@ -31,85 +36,147 @@ function parseCall(call: BuiltinCall, spec: OptionSpec, usage: string): Options 
 export const read: Builtin = async (call) => {
   const { shell, streams, fail } = call;
   const { variables, sys } = shell;
-  const options = parseCall(call, { flags: 'rs', values: 'adp' }, READ_USAGE);
+  const count = integer((text) => new CommandError(`${text}: invalid number`));
+  const options = parseCall(
+    call,
+    { flags: 'rs', values: 'adptu', numbers: { n: count, N: count }, ordered: true },
+    READ_USAGE,
+  );
   if (typeof options === 'number') return options;
   const wrong = options.operands.find((name) => !NAME.test(name));
+  if (wrong?.includes('[')) throw new NotModelled('reading into an element');
   if (wrong !== undefined) return fail(1, `\`${wrong}': not a valid identifier`);
+  const source = sourceOf(call, options);
+  if (!source) return 1;
+
   const question = options.value('p');
-  if (question !== undefined && streams.stdin.from === 'stdin' && sys.stdin.interactive) {
+  if (question !== undefined && source.from === 'stdin' && sys.stdin.interactive) {
     writeTo(sys, streams.stderr, question);
   }
-  const delimiter = options.value('d');
-  if (delimiter) throw new NotModelled('a delimiter that is not empty');
-  const line = await (delimiter === undefined ? readLineFrom : readAllLines)(sys, streams.stdin);
-  if (!options.has('r') && line?.includes('\\')) {
-    throw new NotModelled('a backslash read without -r');
-  }
-  const ifs = variables.get('IFS') ?? ' \t\n';
-  const text = line ?? '';
+  const { line, end } = await readEscaped(sys, source, limitsOf(sys, options), options.has('r'));
+
+  const ifs = options.number('N') === undefined ? (variables.get('IFS') ?? ' \t\n') : '';
   const array = options.value('a');
-  if (array !== undefined) {
-    const fields = splitFields([{ text, quoted: false, splits: true }], ifs);
-    variables.setArray(array, fields.map(fieldText));
-  } else if (options.operands.length === 0) variables.set('REPLY', text);
-  else assign(variables, options.operands, text, ifs);
-  return line === undefined || delimiter !== undefined ? 1 : 0;
+  if (array !== undefined) variables.setArray(array, fieldsOf(line, ifs));
+  else if (options.operands.length === 0) variables.set('REPLY', fieldText(line));
+  else {
+    const values = splitAmong(options.operands.length, line, ifs);
+    for (const [at, name] of options.operands.entries()) variables.set(name, values[at] ?? '');
+  }
+
+  if (end === 'timeout') return TIMEOUT_STATUS;
+  return end === 'end of input' ? 1 : 0;
 };
 
-/** `-d ''` reads up to a NUL. Text has none, so `read` gets to its end, and fails. */
-async function readAllLines(...source: Parameters<typeof readLineFrom>): Promise<string> {
-  let text = '';
-  for (;;) {
-    const line = await readLineFrom(...source);
-    if (line === undefined) return text;
-    if (line.includes('\0')) throw new NotModelled('a NUL in the input');
-    text += `${line}\n`;
-  }
+/** The input that `-u` selects. Prints the error if it is not open for reading. */
+function sourceOf({ streams, fail }: BuiltinCall, options: Options): Source | undefined {
+  const fd = options.value('u') ?? '0';
+  const source = /^\d+$/.test(fd) ? streams.get(Number(fd))?.source : undefined;
+  if (!source) fail(1, `${fd}: invalid file descriptor: Bad file descriptor`);
+  return source;
 }
 
-/** Assigns a field to each name. The last name gets the rest of the line, with its delimiters. */
-function assign(variables: Variables, names: readonly string[], line: string, ifs: string): void {
-  const isBlank = (char: string) => ' \t\n'.includes(char) && ifs.includes(char);
-  let rest = line;
-  const skipBlanks = () => {
-    while (rest !== '' && isBlank(rest[0]!)) rest = rest.slice(1);
+function delimiterOf(options: Options): number {
+  const text = options.value('d');
+  return text === undefined ? NEWLINE : (new TextEncoder().encode(text)[0] ?? 0);
+}
+
+function limitsOf(sys: System, options: Options): RecordLimits {
+  const timeout = options.value('t');
+  if (timeout !== undefined && !(Number(timeout) > 0))
+    throw new NotModelled(`option -t ${timeout}`);
+
+  const exactly = options.number('N');
+  return {
+    delimiter: exactly === undefined ? delimiterOf(options) : undefined,
+    characters: exactly ?? options.number('n'),
+    deadlineMs: timeout === undefined ? undefined : sys.clock.monotonic() + Number(timeout) * 1_000,
   };
-  skipBlanks();
-  for (const name of names.slice(0, -1)) {
-    const end = [...rest].findIndex((char) => ifs.includes(char));
-    const field = end < 0 ? rest : rest.slice(0, end);
-    variables.set(name, field);
-    rest = rest.slice(field.length);
-    skipBlanks();
-    if (rest !== '' && !isBlank(rest[0]!) && ifs.includes(rest[0]!)) rest = rest.slice(1);
-    skipBlanks();
-  }
-  while (rest !== '' && isBlank(rest.at(-1)!)) rest = rest.slice(0, -1);
-  variables.set(names.at(-1)!, lastField(rest, ifs));
 }
 
-/** Strips a trailing non-blank delimiter from the last field, unless the field contains another such delimiter. */
-function lastField(rest: string, ifs: string): string {
-  const end = [...rest].findIndex((char) => ifs.includes(char) && !' \t\n'.includes(char));
-  return end === rest.length - 1 && end >= 0 ? rest.slice(0, -1) : rest;
+/** Unless `isRaw`, a backslash quotes the next character, and continues the line if that is a newline. */
+async function readEscaped(
+  sys: System,
+  source: Source,
+  limits: RecordLimits,
+  isRaw: boolean,
+): Promise<{ line: Field; end: InputRecord['end'] }> {
+  const line: PatternChar[] = [];
+  let isEscaped = false;
+  const add = (char: string) => {
+    const isEscape = char === '\\' && !isRaw && !isEscaped;
+    const isDropped = isEscape || char === '\0' || (isEscaped && char === '\n');
+    if (!isDropped) line.push({ char, quoted: isEscaped });
+    isEscaped = isEscape;
+  };
+
+  for (;;) {
+    const characters =
+      limits.characters === undefined ? undefined : limits.characters - line.length;
+    const { text, end } = await readRecord(sys, source, { ...limits, characters });
+    for (const char of text) add(char);
+
+    if (end === 'delimiter' && isEscaped) add(String.fromCharCode(limits.delimiter ?? 0));
+    else if (end !== 'count' || line.length === limits.characters) return { line, end };
+  }
+}
+
+function fieldsOf(line: Field, ifs: string): string[] {
+  const pieces: { text: string; quoted: boolean; splits: boolean }[] = [];
+  for (const { char, quoted } of line) {
+    const last = pieces.at(-1);
+    if (last?.quoted === quoted) last.text += char;
+    else pieces.push({ text: char, quoted, splits: !quoted });
+  }
+  return splitFields(pieces, ifs).map(fieldText);
+}
+
+/** Returns a field for each name. The last name gets the rest of the line, with its delimiters. */
+function splitAmong(names: number, line: Field, ifs: string): string[] {
+  const isDelimiter = (item?: PatternChar) => item?.quoted === false && ifs.includes(item.char);
+  const isBlank = (item?: PatternChar) => isDelimiter(item) && ' \t\n'.includes(item!.char);
+  let at = 0;
+  const skipBlanks = () => {
+    while (isBlank(line[at])) at++;
+  };
+
+  const values: string[] = [];
+  for (skipBlanks(); values.length < names - 1; skipBlanks()) {
+    const start = at;
+    while (at < line.length && !isDelimiter(line[at])) at++;
+    values.push(fieldText(line.slice(start, at)));
+    skipBlanks();
+    if (isDelimiter(line[at])) at++;
+  }
+
+  // If only one field is left, it loses its delimiter.
+  const rest = line.slice(at, line.findLastIndex((item) => !isBlank(item)) + 1);
+  const [only = '', another] = fieldsOf(rest, ifs);
+  return [...values, another === undefined ? only : fieldText(rest)];
 }
 
 export const mapfile: Builtin = async (call) => {
-  const { shell, streams } = call;
+  const { shell } = call;
   const lineCount = integer((text) => new CommandError(`${text}: invalid line count`));
   const options = parseCall(
     call,
-    { flags: 't', numbers: { n: lineCount, s: lineCount } },
+    { flags: 't', values: 'du', numbers: { n: lineCount, s: lineCount } },
     MAPFILE_USAGE,
   );
   if (typeof options === 'number') return options;
+  const source = sourceOf(call, options);
+  if (!source) return 1;
+
+  const delimiter = delimiterOf(options);
+  const ending = options.has('t') || delimiter === 0 ? '' : String.fromCharCode(delimiter);
   const skipped = options.number('s') ?? 0;
   const most = options.number('n') || Number.POSITIVE_INFINITY;
   const lines: string[] = [];
   for (let count = 0; count < skipped + most; count++) {
-    const line = await readLineFrom(shell.sys, streams.stdin);
-    if (line === undefined) break;
-    if (count >= skipped) lines.push(options.has('t') ? line : `${line}\n`);
+    const { text, end } = await readRecord(shell.sys, source, { delimiter });
+    const isLast = end === 'end of input';
+    if (count >= skipped && !(isLast && text === '')) lines.push(isLast ? text : text + ending);
+    if (isLast) break;
   }
   shell.variables.setArray(options.operands[0] ?? 'MAPFILE', lines);
   return 0;

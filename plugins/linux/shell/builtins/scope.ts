@@ -1,18 +1,21 @@
-/** Builtins for functions and options: local, declare, set, ulimit, umask; and function calls. */
+/** Builtins for functions and options: set, shopt, ulimit, umask; and function calls. */
 
-import { msg } from '../../../../core/plugin/internal.ts';
 import { NotModelled } from '../../lib/errors.ts';
 import type { Command } from '../ast.ts';
 import { ReturnFromSource } from '../jumps.ts';
-import type { ShellOption } from '../shell.ts';
-import { type Builtin, type BuiltinCall, NAME } from './builtin.ts';
+import { Refusal } from '../refusal.ts';
+import type { Shell, ShellOption } from '../shell.ts';
+import type { Builtin, BuiltinCall } from './builtin.ts';
 
 /** Wraps the body of a shell function, so that it runs with its own parameters and local variables. */
 export function shellFunction(body: Command): Builtin {
-  return async ({ shell, args, streams }) => {
-    const outer = shell.positional;
+  return async ({ shell, name, args, streams }) => {
+    const { positional: outer, functionNames, loopDepth } = shell;
+    const restoreTrap = suspendErrorTrap(shell);
     const locals = new Map<string, () => void>();
     shell.positional = args;
+    shell.functionNames = [name, ...functionNames];
+    shell.loopDepth = 0;
     shell.calls.push(locals);
     try {
       return await shell.runner.runCommand(body, streams);
@@ -22,49 +25,43 @@ export function shellFunction(body: Command): Builtin {
     } finally {
       shell.calls.pop();
       shell.positional = outer;
+      shell.functionNames = functionNames;
+      shell.loopDepth = loopDepth;
+      restoreTrap();
       for (const restore of locals.values()) restore();
     }
   };
 }
 
-export const local: Builtin = (call) =>
-  call.shell.calls.length > 0 ? declare(call) : call.fail(1, 'can only be used in a function');
+/** Functions inherit the trap of `ERR` only after `set -E`. @returns the function that brings it back */
+function suspendErrorTrap(shell: Shell): () => void {
+  const text = shell.traps.get('ERR');
+  if (text === undefined || shell.options.has('errtrace')) return () => {};
 
-/** `declare` in a function is the same as `local`. */
-export const declare: Builtin = ({ shell, args, fail }) => {
-  const { variables } = shell;
-  // The attributes read-only, array and integer are accepted, but not enforced.
-  const option = args.find((arg) => /^[-+]/.test(arg) && !/^-[airx]+$|^--$/.test(arg));
-  if (option !== undefined) throw new NotModelled(`option ${option}`);
-  const operands = args.filter((arg) => !arg.startsWith('-'));
-  if (operands.length === 0) throw new NotModelled('a list of variables');
-  if (args.some((arg) => /^-\w*i/.test(arg))) {
-    const what = msg`[no-integer-attribute] assignments are not evaluated as arithmetic`;
-    shell.sys.caveat({ notModelled: 'declare -i', what });
-  }
-  let status = 0;
-  for (const operand of operands) {
-    const [name = ''] = operand.split('=', 1);
-    if (!NAME.test(name)) {
-      status = fail(1, `\`${operand}': not a valid identifier`);
-      continue;
-    }
-    const locals = shell.calls.at(-1);
-    if (locals && !locals.has(name)) {
-      locals.set(name, variables.bindings.hide(name));
-      if (name === operand || variables.isArray(name)) variables.unset(name);
-    }
-    if (name !== operand) variables.set(name, operand.slice(name.length + 1));
-    if (args.some((arg) => /^-\w*x/.test(arg))) variables.export(name);
-  }
-  return status;
-};
+  shell.traps = new Map([...shell.traps].filter(([name]) => name !== 'ERR'));
+  return () => {
+    shell.traps = new Map([['ERR', text], ...shell.traps]);
+  };
+}
 
-/** Sets the variables, but does not protect them from changes. */
-export const readonly: Builtin = ({ shell, args }) => {
-  for (const arg of args) {
-    const equals = arg.indexOf('=');
-    if (equals > 0) shell.variables.set(arg.slice(0, equals), arg.slice(equals + 1));
+function setOption(shell: Shell, name: ShellOption, isOn: boolean): void {
+  const others = [...shell.options].filter((option) => option !== name);
+  shell.options = new Set(isOn ? [...others, name] : others);
+}
+
+const SET_OPTIONS: readonly ShellOption[] = ['nounset', 'pipefail', 'xtrace', 'errtrace', 'noglob'];
+const SHOPT_OPTIONS: readonly ShellOption[] = ['nullglob', 'extglob', 'inherit_errexit'];
+/** They affect only the history, completion and the window of a terminal. */
+const HARMLESS_OPTIONS =
+  /^(hist(append|reedit|verify)|cmdhist|lithist|checkwinsize|(host|prog)comp(lete)?|no_empty_cmd_completion)$/;
+
+/** `shopt -s NAME…` and `shopt -u NAME…` */
+export const shopt: Builtin = ({ shell, args: [flag = '', ...names] }) => {
+  if (!/^-q?[su]q?$/.test(flag) || names.length === 0) throw new Refusal(`shopt ${flag}`.trim());
+  for (const name of names) {
+    const option = SHOPT_OPTIONS.find((known) => known === name);
+    if (option) setOption(shell, option, flag.includes('s'));
+    else if (!HARMLESS_OPTIONS.test(name)) throw new Refusal(`shopt ${flag} ${name}`);
   }
   return 0;
 };
@@ -74,6 +71,8 @@ const OPTIONS: Readonly<Record<string, 'errexit' | 'allexport' | ShellOption>> =
   a: 'allexport',
   u: 'nounset',
   x: 'xtrace',
+  E: 'errtrace',
+  f: 'noglob',
 };
 
 /** `set -euo pipefail`, `set +x`, `set -- a b`. */
@@ -81,6 +80,7 @@ export const set: Builtin = ({ shell, args }) => {
   if (args.length === 0) throw new NotModelled('a list of variables');
   const queue = [...args];
   for (let arg = queue.shift(); arg !== undefined; arg = queue.shift()) {
+    if (arg === '-') throw new NotModelled('option -');
     if (arg === '--' || !/^[-+]./.test(arg)) {
       shell.positional = arg === '--' ? queue : [arg, ...queue];
       return 0;
@@ -89,12 +89,11 @@ export const set: Builtin = ({ shell, args }) => {
     for (const letter of arg.slice(1)) {
       const name = letter === 'o' ? queue.shift() : OPTIONS[letter];
       if (name === undefined && letter === 'o') throw new NotModelled('a list of options');
+      const option = SET_OPTIONS.find((known) => known === name);
       if (name === 'errexit') shell.exitsOnError = isOn;
       else if (name === 'allexport') shell.variables.exportsAll = isOn;
-      else if (name === 'nounset' || name === 'pipefail' || name === 'xtrace') {
-        const others = [...shell.options].filter((option) => option !== name);
-        shell.options = new Set(isOn ? [...others, name] : others);
-      } else if (isOn)
+      else if (option) setOption(shell, option, isOn);
+      else if (isOn || letter === 'B' || name === 'braceexpand')
         throw new NotModelled(letter === 'o' ? `option ${name}` : `option -${letter}`);
     }
   }
@@ -113,6 +112,7 @@ export const ulimit: Builtin = ({ args, print }) => {
 
 /** Prints the default mask. A new mask is accepted, but has no effect. */
 export const umask = ({ args, print }: BuiltinCall): number => {
+  if (args[0]?.startsWith('-')) throw new NotModelled(`option ${args[0]}`);
   if (args.length === 0) print('0022\n');
   return 0;
 };

@@ -21,12 +21,14 @@ const OTHERS = /^(\d+|[A-Z]+\d*)$/;
 export const trap: Builtin = ({ shell, args, print, fail }) => {
   const [first, ...rest] = args[0] === '--' ? args.slice(1) : args;
   if (first === undefined || first === '-p') {
+    if (rest.length > 0) throw new NotModelled('option -p with a signal');
     for (const [name, text] of shell.traps) {
       const signal = name === 'EXIT' || name === 'ERR' ? name : `SIG${name}`;
       print(`trap -- ${singleQuoted(text)} ${signal}\n`);
     }
     return 0;
   }
+  if (/^-./.test(first)) throw new NotModelled(`option ${first}`);
   const isReset = first === '-' || rest.length === 0;
   let status = 0;
   for (const word of rest.length === 0 ? [first] : rest) {

@@ -1,0 +1,38 @@
+/** Redirections to `/dev/tcp/HOST/PORT`, for which bash opens a connection. */
+
+import { ERRNO_TEXT, type System, type SystemError } from '../../../core/plugin/index.ts';
+import { openSocket } from '../../../core/plugin/internal.ts';
+import { NotModelled } from '../lib/errors.ts';
+import { type Descriptor, descriptorOf, type Streams } from './streams.ts';
+
+export const SOCKET_PATH = /^\/dev\/(tcp|udp)\/([^/]*)\/(.*)$/;
+
+const MAX_PORT = 65_535;
+
+/** @returns the descriptor, or bash's message if it cannot connect */
+export function connect(sys: System, path: string): Promise<Descriptor | string> {
+  const [, protocol, host = '', port = ''] = SOCKET_PATH.exec(path) ?? [];
+  if (protocol === 'udp') throw new NotModelled('/dev/udp');
+  if (!/^[1-9]\d*$/.test(port) || Number(port) > MAX_PORT)
+    throw new NotModelled(`/dev/tcp with the port '${port}'`);
+
+  return sys.promise((resolve) => {
+    const connection = sys.net.connect(host, Number(port));
+    connection.onOpen = () => resolve({ ...descriptorOf(openSocket(sys, connection)), connection });
+    connection.onError = (error) => resolve(describeFailure(error, host, path));
+  });
+}
+
+function describeFailure({ code }: SystemError, host: string, path: string): string {
+  const reason = ERRNO_TEXT[code];
+  if (code === 'ENOTFOUND') return `${host}: ${reason}\n${path}: Invalid argument`;
+  return `connect: ${reason}\n${path}: ${reason}`;
+}
+
+/** Closes the connections of those descriptors to which nothing in `streams` refers any more. */
+export function closeUnused(descriptors: Iterable<Descriptor | undefined>, streams: Streams): void {
+  for (const descriptor of descriptors) {
+    const connection = descriptor?.connection;
+    if (connection?.state === 'open' && !streams.holds(connection)) connection.close();
+  }
+}
