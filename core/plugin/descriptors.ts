@@ -37,6 +37,23 @@ export function openOutput(sys: System, target: StreamTarget): OpenFile {
   return { sink: sinkOf(machine, process, target), path };
 }
 
+export function openPipeForReading(pipe: Pipe): OpenFile {
+  return { source: pipe as BytePipe };
+}
+
+/** The readers see no end of input until `close` has been called, or this process has ended. */
+export function openPipeForWriting(sys: System, pipe: Pipe): OpenFile & { close(): void } {
+  const sink = pipe as BytePipe;
+  let isOpen = true;
+  const close = () => {
+    if (isOpen) sink.close();
+    isOpen = false;
+  };
+  sink.addWriter();
+  (sys as ProcessSystem).process.onExit.push(close);
+  return { sink, close };
+}
+
 /** Takes over the callbacks of an open connection. What others write goes through this process, which owns it. */
 export function openSocket(sys: System, connection: Connection): OpenFile {
   const received = new BytePipe();

@@ -456,8 +456,11 @@ export interface InputStream {
   readSome(): Promise<Uint8Array>;
   /** Like {@link readAll}, but if the input is endless, returns the data that has arrived so far. */
   readReady(): Promise<Uint8Array>;
-  /** Gives back the unused end of what was read, for the next reader of the same file or pipe. */
-  unread?(bytes: Uint8Array): void;
+  /**
+   * Gives back the unused end of what was read, for the next reader of the same file or pipe.
+   * A pipe cannot seek, and so loses the `readAheadBytes` that the real program would have buffered.
+   */
+  unread?(bytes: Uint8Array, readAheadBytes?: number): void;
   /** True if this is a pipe whose writer never finishes, such as `tail -f`. */
   readonly endless: boolean;
   /** True for a terminal, false for files and pipes. */

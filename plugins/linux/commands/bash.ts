@@ -10,6 +10,7 @@ import { becomeExaminer, isExaminersTerminal } from '../shell/examiner.ts';
 import { type ForkedState, takeForkedState } from '../shell/fork.ts';
 import { newShell } from '../shell/interpreter.ts';
 import { Jump } from '../shell/jumps.ts';
+import { drainReaders } from '../shell/output-process.ts';
 import { takeInheritedObserver } from '../shell/overwrites.ts';
 import { parseShell } from '../shell/parser.ts';
 import { Paste } from '../shell/paste.ts';
@@ -229,7 +230,13 @@ async function runForked(sys: System, state: ForkedState): Promise<number> {
 /** Runs a shell and returns its exit code, also after `exit` or an error. */
 async function runWithExitTrap(shell: Shell, run: () => Promise<number>): Promise<number> {
   const code = await runToExitCode(shell, run);
-  if (!shell.traps.has('EXIT')) return code;
+  const hasTrap = shell.traps.has('EXIT') && !shell.isReplaced;
+  const finalCode = hasTrap ? await runExitTrap(shell, code) : code;
+  if (shell.outputReaders.length > 0) await drainReaders(shell);
+  return finalCode;
+}
+
+function runExitTrap(shell: Shell, code: number): Promise<number> {
   shell.status = code;
   return runToExitCode(shell, async () => {
     await shell.runner.runTrap('EXIT', shell.streams);

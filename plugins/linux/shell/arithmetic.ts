@@ -95,9 +95,6 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
     const operators = LEVELS[index]?.split(' ');
     if (!operators) return unary();
     let left = level(index + 1);
-    // After a number, `5--3` is a subtraction.
-    if (operators.includes('+') && /^(\+\+|--)$/.test(tokens[at] ?? ''))
-      tokens.splice(at, 1, ...tokens[at]!);
     while (operators.includes(tokens[at] ?? '')) {
       const operator = tokens[at++] as string;
       const isDecided = operator === (left === 0n ? '&&' : '||');
@@ -115,7 +112,7 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
       return store(next, numberIn(next) + step);
     }
     if (take('-')) return -unary();
-    if (take('+') || take('++') || take('--')) return unary();
+    if (take('+')) return unary();
     if (take('!')) return unary() === 0n ? 1n : 0n;
     if (take('~')) return ~unary();
     if (take('(')) {
@@ -191,7 +188,12 @@ function tokenize(text: string): string[] {
       const start = text.slice(0, TOKEN.lastIndex).trimStart();
       throw new ArithmeticError(`${start}: value too great for base (error token is "${token}")`);
     }
-    tokens.push(token);
+    // Without a name next to it, `--` is two signs, as in `5--3`.
+    const isSigns =
+      /^(\+\+|--)$/.test(token) &&
+      !NAME.test(tokens.at(-1) ?? '') &&
+      !NAME.test(text.slice(TOKEN.lastIndex).trimStart());
+    tokens.push(...(isSigns ? token : [token]));
   }
   return tokens;
 }

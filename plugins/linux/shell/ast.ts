@@ -174,8 +174,8 @@ export type WordPart =
   | { readonly kind: 'double'; readonly parts: readonly WordPart[] }
   | Parameter
   | { readonly kind: 'command'; readonly body: Script }
-  /** `<(…)` */
-  | { readonly kind: 'process'; readonly body: Script }
+  /** `<(…)`, or `>(…)` with `readsOutput` */
+  | { readonly kind: 'process'; readonly body: Script; readonly readsOutput?: true }
   /** `$((…))`, already parsed for expansion. */
   | { readonly kind: 'arithmetic'; readonly expression: Word };
 

@@ -6,6 +6,7 @@ import {
   descriptorsOf,
   type OpenFile,
   openOutput,
+  openPipeForReading,
   openText,
 } from '../../../core/plugin/internal.ts';
 import { NotModelled } from '../lib/errors.ts';
@@ -53,7 +54,7 @@ function inputFile(sys: System, source: Source): OpenFile | undefined {
     case 'null':
       return openText('');
     case 'pipe':
-      throw new NotModelled('a copy of the descriptor of a pipe');
+      return openPipeForReading(source.pipe);
     case 'open':
       return source.file;
     case 'step':

@@ -38,7 +38,7 @@ export async function evaluateCondition(
   const { operator } = condition;
   const left = await expander.text(condition.left);
   if (operator === '=~') {
-    const pattern = regexOf(await expander.pattern(condition.right, true)) || '()';
+    const pattern = regexOf(await expander.characters(condition.right)) || '()';
     const match = new RegExp(translateRegex(pattern, 'extended'), 'su').exec(left);
     shell.variables.setArray('BASH_REMATCH', match?.map((group) => group ?? '') ?? []);
     return match !== null;

@@ -91,13 +91,18 @@ export class Expander {
 
   /** Expands a word to a glob pattern in which quoted characters match literally. */
   async pattern(word: Word, allowsGroups = false): Promise<PatternChar[]> {
-    const pattern = (await this.pieces(word.parts, 'text')).flatMap((piece) =>
-      piece === 'boundary' ? patternChars(' ', true) : patternChars(piece.text, piece.quoted),
-    );
+    const pattern = withEscapes(await this.characters(word), /./su);
     if (!allowsGroups && this.context.options.has('extglob') && hasGroup(pattern)) {
       throw new Refusal('an extended pattern outside of [[ … ]]');
     }
     return pattern;
+  }
+
+  /** Expands a word, and tells for each character whether it was quoted. */
+  async characters(word: Word): Promise<PatternChar[]> {
+    return (await this.pieces(word.parts, 'text')).flatMap((piece) =>
+      piece === 'boundary' ? patternChars(' ', true) : patternChars(piece.text, piece.quoted),
+    );
   }
 
   /** The key for a subscript of the array `name`; undefined if it is invalid. */
@@ -145,6 +150,7 @@ export class Expander {
         return [{ text, quoted: false, splits: mode === 'fields' }];
       }
       case 'process':
+        if (part.readsOutput) throw new Refusal('process substitution >(…) as an argument');
         return [{ text: await this.context.outputFile(part.body), quoted: true, splits: false }];
       case 'arithmetic':
         return [{ text: String(await this.number(part.expression)), quoted: false, splits: false }];
@@ -225,16 +231,16 @@ export class Expander {
     if (operator === ':') {
       const offset = Number(await this.number(operand));
       const length = second && Number(await this.number(second));
-      return values.map((value) => substring(value, offset, length));
+      const parts = values.map((value) => substring(value, offset, length));
+      if (parts.every((text) => text !== undefined)) return parts;
+      throw new ExpansionFailure(`${length}: substring expression < 0`, false);
     }
 
     const pattern = await this.pattern(operand);
     if (/^[#%]/.test(operator)) return values.map((value) => trimPattern(value, operator, pattern));
     if (operator.startsWith('/')) {
-      const replacement = await this.pattern(
-        this.expandTilde(second ?? { parts: [] }, false),
-        true,
-      );
+      const written = await this.characters(this.expandTilde(second ?? { parts: [] }, false));
+      const replacement = withEscapes(written, /[&\\]/);
       return values.map((value) => replacePattern(value, operator, pattern, replacement));
     }
     if (pattern.length > 0) throw new Refusal(`\${name${operator}pattern}`);
@@ -364,6 +370,18 @@ export class Expander {
     if (user === '-') return variables.get('OLDPWD');
     return this.context.homeOf(user);
   }
+}
+
+/** A backslash that comes out of an expansion quotes the next character, if that is `escapable`. */
+function withEscapes(chars: readonly PatternChar[], escapable: RegExp): PatternChar[] {
+  const result: PatternChar[] = [];
+  for (const item of chars) {
+    const last = result.at(-1);
+    const isEscaped = last?.char === '\\' && !last.quoted && escapable.test(item.char);
+    if (isEscaped) result[result.length - 1] = { char: item.char, quoted: true };
+    else result.push(item);
+  }
+  return result;
 }
 
 /** `@` or `*` if the parameter stands for all positional parameters, or all elements of an array. */

@@ -29,7 +29,8 @@ type PlainField =
   | 'lastBackgroundPid'
   | 'sources'
   | 'pipeStatus'
-  | 'functionNames';
+  | 'functionNames'
+  | 'hasRedirectedInput';
 
 export interface ForkedState extends Pick<Shell, PlainField | 'tellsLines' | 'exitsOnError'> {
   readonly variables: VariableSnapshot;
@@ -59,6 +60,7 @@ export function fork(
     status: shell.status,
     pipeStatus: shell.pipeStatus,
     functionNames: shell.functionNames,
+    hasRedirectedInput: shell.hasRedirectedInput || streams.hasRedirectedInput,
     errorTrap: shell.options.has('errtrace') ? shell.traps.get('ERR') : undefined,
     isCondition: shell.runner.isTesting || shell.runner.isBestEffort,
     shellPid: shell.shellPid,

@@ -29,7 +29,7 @@ import { type Runner, Shell, type TrapName } from './shell.ts';
 import { runSimple, startSimple } from './simple-command.ts';
 import { stopwatch } from './stopwatch.ts';
 import { type Streams, writeTo } from './streams.ts';
-import { ReadonlyError } from './variables.ts';
+import { AssignmentError, ReadonlyError } from './variables.ts';
 
 const SIGPIPE_STATUS = 141;
 /** The commands that have a status of their own. The others pass on that of a command inside them. */
@@ -191,7 +191,8 @@ class Interpreter implements Runner {
   }
 
   private async runInBackground(chain: Chain, outer: Streams): Promise<void> {
-    const streams = outer.with({ stdin: { from: 'null' } });
+    const keepsInput = this.shell.hasRedirectedInput || outer.hasRedirectedInput;
+    const streams = keepsInput ? outer : outer.with({ stdin: { from: 'null' } });
     const { first } = chain;
     const isPipeline = chain.rest.length === 0 && !first.negated && !first.timed;
     const children = isPipeline
@@ -262,9 +263,10 @@ class Interpreter implements Runner {
       this.unstarted = command;
       return 2;
     }
-    if (!(error instanceof ExpansionFailure || error instanceof ReadonlyError)) throw error;
+    if (!(error instanceof ExpansionFailure || error instanceof AssignmentError)) throw error;
 
     complain(error.message);
+    if (error instanceof ReadonlyError && command.kind !== 'simple') return 1;
     if (shell.interactive) throw new Interrupted(1);
     if (error instanceof ExpansionFailure && error.isFatal) {
       throw new ExitShell(shell.runsCommandString && !shell.exitsOnError ? 127 : 1);

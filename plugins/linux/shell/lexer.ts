@@ -163,8 +163,7 @@ export class Lexer {
     }
     const operator = OPERATORS.find((each) => this.source.startsWith(each, start));
     const opensProcess = this.source[start + 1] === '(';
-    if (operator === '>' && opensProcess) throw new NotModelled('process substitution >(…)');
-    if (operator !== undefined && !(operator === '<' && opensProcess)) {
+    if (operator !== undefined && !((operator === '<' || operator === '>') && opensProcess)) {
       this.position += operator.length;
       return { kind: 'operator', operator, ...place, end: this.position };
     }

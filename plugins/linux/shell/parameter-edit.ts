@@ -43,12 +43,16 @@ export function changeCase(value: string, operator: ParameterOperator): string {
   return operator.length === 2 ? change(value) : change(value.slice(0, 1)) + value.slice(1);
 }
 
-/** `:offset:length`. Negative numbers count from the end. */
-export function substring(value: string, offset: number, length: number | undefined): string {
+/** `:offset:length`. Negative numbers count from the end. Undefined if the end lies before the start. */
+export function substring(
+  value: string,
+  offset: number,
+  length: number | undefined,
+): string | undefined {
   const chars = [...value];
   const from = offset < 0 ? chars.length + offset : offset;
-  if (from < 0) return '';
+  if (from < 0 || from > chars.length) return '';
   const to =
     length === undefined ? chars.length : length < 0 ? chars.length + length : from + length;
-  return chars.slice(from, Math.max(from, to)).join('');
+  return to < from ? undefined : chars.slice(from, to).join('');
 }

@@ -6,8 +6,9 @@ import { NotModelled, refuseKernelRequest, strerror } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
 import type { Redirect, Word } from './ast.ts';
 import type { Expander } from './expander.ts';
+import { startReader } from './output-process.ts';
 import type { Shell } from './shell.ts';
-import { closeUnused, connect, SOCKET_PATH } from './sockets.ts';
+import { connect, SOCKET_PATH } from './sockets.ts';
 import { type Descriptor, descriptorOf, type Sink, type Streams } from './streams.ts';
 
 /** A failed redirection, with bash's message but without its prefix. */
@@ -45,7 +46,7 @@ export async function openRedirects(
 }
 
 export function closeRedirects(open: Streams, outer: Streams): void {
-  if (open !== outer) closeUnused(open.own.values(), outer);
+  if (open !== outer) outer.closeUnused(open.own.values());
 }
 
 /** `exec` without a command: the redirections of `open` stay in effect. @throws NotModelled */
@@ -62,7 +63,7 @@ export function keepRedirects(shell: Shell, open: Streams, outer: Streams): void
     const file = path && openOutput(shell.sys, { file: path, append: true });
     outer.replace(fd, file ? descriptorOf(file) : descriptor);
   }
-  closeUnused(replaced, outer);
+  outer.closeUnused(replaced);
 }
 
 async function openRedirect(
@@ -71,6 +72,10 @@ async function openRedirect(
   open: Streams,
   expander: Expander,
 ): Promise<Descriptor | undefined> {
+  const [part, next] = 'target' in redirect ? redirect.target.parts : [];
+  if (part?.kind === 'process' && part.readsOutput && !next)
+    return startReader(shell, part.body, open);
+
   switch (redirect.kind) {
     case 'text': {
       const text = await expander.text(redirect.body);

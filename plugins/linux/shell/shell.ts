@@ -75,6 +75,10 @@ export class Shell {
   /** The descriptors outside of any command. `exec` changes them. */
   streams: Streams;
   variables = new Variables();
+  /** The commands of `> >(…)`. */
+  readonly outputReaders: { readonly close: () => void; readonly exited: Promise<unknown> }[] = [];
+  /** Whether this is a subshell whose input has been redirected. */
+  hasRedirectedInput = false;
   /** `PIPESTATUS` */
   pipeStatus: readonly number[] = [0];
   /** `FUNCNAME`: the running functions, innermost first. */

@@ -22,7 +22,7 @@ import { REFUSED_BUILTINS, Refusal } from './refusal.ts';
 import type { Shell } from './shell.ts';
 import { BadDescriptor, NeedsFork, type Streams, writeTo } from './streams.ts';
 import { expandValue } from './updates.ts';
-import { ReadonlyError, type Variables } from './variables.ts';
+import { AssignmentError, ReadonlyError, type Variables } from './variables.ts';
 
 interface Prepared {
   readonly argv: readonly string[];
@@ -103,23 +103,30 @@ export async function startSimple(
   try {
     prepared = await prepare(shell, command, streams, variables);
   } catch (error) {
-    if (error instanceof NotModelled) {
-      shell.complain(streams, error.record(shell.sys, 'bash'), command.line);
-      return forkFailure(shell, 2, streams);
-    }
+    if (error instanceof NotModelled) return refuseToStart(shell, command, streams, error);
     const isFailure =
       error instanceof RedirectFailure ||
       error instanceof ExpansionFailure ||
-      error instanceof ReadonlyError;
+      error instanceof AssignmentError;
     if (!isFailure) throw error;
     shell.complain(streams, error.message, command.line);
     return forkFailure(shell, 1, streams);
   }
 
   const child = startPrepared(shell, command, prepared, streams, variables);
-  const hasSocket = [...prepared.streams.own.values()].some((one) => one?.connection);
-  if (hasSocket) child.exited.then(() => closeRedirects(prepared.streams, streams));
+  const needsClosing = [...prepared.streams.own.values()].some((one) => one?.close);
+  if (needsClosing) child.exited.then(() => closeRedirects(prepared.streams, streams));
   return child;
+}
+
+function refuseToStart(
+  shell: Shell,
+  command: SimpleCommand,
+  streams: Streams,
+  error: NotModelled,
+): Child {
+  shell.complain(streams, error.record(shell.sys, 'bash'), command.line);
+  return forkFailure(shell, 2, streams);
 }
 
 function startPrepared(
@@ -131,6 +138,13 @@ function startPrepared(
 ): Child {
   const [word] = prepared.argv;
   const inFork = () => {
+    if (prepared.streams.stdout.to === 'closed')
+      return refuseToStart(
+        shell,
+        command,
+        streams,
+        new NotModelled('closing the output of a pipeline or job'),
+      );
     const words = prepared.argv.map(quotedWord);
     const assignments = prepared.assignments.map(([name, value]) => ({
       name,
@@ -190,6 +204,8 @@ async function prepare(
     }
     const added = await expandValue(shell, expander, name, value);
     const text = appends ? variables.appended(name, variables.get(name), added) : added;
+    if (argv.length > 0 && variables.has(name, 'r'))
+      throw new Refusal('a read-only variable before a command');
     assignments.push([name, text]);
     // Without a command, assignments persist, and `A=1 B=$A` sees A.
     if (argv.length === 0) variables.set(name, text);

@@ -3,7 +3,7 @@
 import { ERRNO_TEXT, type System, type SystemError } from '../../../core/plugin/index.ts';
 import { openSocket } from '../../../core/plugin/internal.ts';
 import { NotModelled } from '../lib/errors.ts';
-import { type Descriptor, descriptorOf, type Streams } from './streams.ts';
+import { type Descriptor, descriptorOf } from './streams.ts';
 
 export const SOCKET_PATH = /^\/dev\/(tcp|udp)\/([^/]*)\/(.*)$/;
 
@@ -18,7 +18,10 @@ export function connect(sys: System, path: string): Promise<Descriptor | string>
 
   return sys.promise((resolve) => {
     const connection = sys.net.connect(host, Number(port));
-    connection.onOpen = () => resolve({ ...descriptorOf(openSocket(sys, connection)), connection });
+    const close = () => {
+      if (connection.state === 'open') connection.close();
+    };
+    connection.onOpen = () => resolve({ ...descriptorOf(openSocket(sys, connection)), close });
     connection.onError = (error) => resolve(describeFailure(error, host, path));
   });
 }
@@ -27,12 +30,4 @@ function describeFailure({ code }: SystemError, host: string, path: string): str
   const reason = ERRNO_TEXT[code];
   if (code === 'ENOTFOUND') return `${host}: ${reason}\n${path}: Invalid argument`;
   return `connect: ${reason}\n${path}: ${reason}`;
-}
-
-/** Closes the connections of those descriptors to which nothing in `streams` refers any more. */
-export function closeUnused(descriptors: Iterable<Descriptor | undefined>, streams: Streams): void {
-  for (const descriptor of descriptors) {
-    const connection = descriptor?.connection;
-    if (connection?.state === 'open' && !streams.holds(connection)) connection.close();
-  }
 }

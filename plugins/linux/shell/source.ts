@@ -52,5 +52,7 @@ export async function sourceFile(
     if (error instanceof ReturnFromSource) return undefined;
     if (error instanceof Jump) return isExamined ? 1 : error.code;
     throw error;
+  } finally {
+    variables.dropRestrictions();
   }
 }

@@ -3,7 +3,7 @@
  * redirection opens (creates or truncates) its file once; all later writes append.
  */
 
-import type { Connection, Pipe, System } from '../../../core/plugin/index.ts';
+import type { Pipe, System } from '../../../core/plugin/index.ts';
 import { descriptorsOf, type OpenFile, writeOpenFile } from '../../../core/plugin/internal.ts';
 
 export type Sink =
@@ -28,8 +28,8 @@ export type Source =
 export interface Descriptor {
   readonly sink?: Sink | undefined;
   readonly source?: Source | undefined;
-  /** Set for `/dev/tcp`, in the shell that has connected. */
-  readonly connection?: Connection;
+  /** Set for `/dev/tcp` and `>(…)`, in the shell that has opened them. It may be called more than once. */
+  readonly close?: () => void;
 }
 
 /** Undefined closes the descriptor. */
@@ -78,10 +78,21 @@ export class Streams {
     return [...all].filter((entry): entry is [number, Descriptor] => entry[1] !== undefined);
   }
 
-  /** Whether any descriptor refers to the connection, also one that an inner command hides for now. */
-  holds(connection: Connection): boolean {
-    const isOwn = [...this.own.values()].some((one) => one?.connection === connection);
-    return isOwn || this.outer?.holds(connection) === true;
+  /** Whether a command around this one has redirected its input, which background jobs then keep. */
+  get hasRedirectedInput(): boolean {
+    if (!this.outer) return false;
+    return this.own.has(0) ? this.stdin.from !== 'step' : this.outer.hasRedirectedInput;
+  }
+
+  /** Closes those of the descriptors that have no number here any more. */
+  closeUnused(descriptors: Iterable<Descriptor | undefined>): void {
+    for (const descriptor of descriptors)
+      if (descriptor?.close && !this.holds(descriptor)) descriptor.close();
+  }
+
+  /** Also true for a descriptor that an inner command hides for now. */
+  private holds(descriptor: Descriptor): boolean {
+    return [...this.own.values()].includes(descriptor) || this.outer?.holds(descriptor) === true;
   }
 }
 

@@ -1,6 +1,6 @@
 /** The variables of a shell, whether they are exported, and arrays. */
 
-import { evaluateArithmetic } from './arithmetic.ts';
+import { ArithmeticError, evaluateArithmetic } from './arithmetic.ts';
 import { Bindings } from './bindings.ts';
 import type { DynamicVariables } from './dynamic-variables.ts';
 import { inHashOrder } from './hash-order.ts';
@@ -12,7 +12,10 @@ type Elements = ReadonlyMap<Key, string>;
 /** As in `declare`: associative, integer, read-only. */
 type Attribute = 'A' | 'i' | 'r';
 
-export class ReadonlyError extends Error {
+/** An assignment that the attributes of the variable do not allow. */
+export class AssignmentError extends Error {}
+
+export class ReadonlyError extends AssignmentError {
   constructor(name: string) {
     super(`${name}: readonly variable`);
   }
@@ -92,6 +95,14 @@ export class Variables {
     this.bindings.set(name, { ...before, attributes: isOn ? others + attribute : others });
   }
 
+  /** For code other than the shell's, whose assignments must not fail. */
+  dropRestrictions(): void {
+    for (const [name, { attributes }] of this.bindings.entries()) {
+      if (attributes)
+        for (const letter of ['i', 'r'] as const) this.setAttribute(name, letter, false);
+    }
+  }
+
   /** The value that `+=` assigns. */
   appended(name: string, before: string | undefined, added: string): string {
     return this.has(name, 'i') ? `${before || 0} + (${added || 0})` : (before ?? '') + added;
@@ -122,7 +133,7 @@ export class Variables {
     if (value.delete(key)) this.assign(name, { value, isExported: this.isExported(name) });
   }
 
-  /** @throws ReadonlyError, ArithmeticError */
+  /** @throws AssignmentError */
   set(name: string, text: string): void {
     const value = this.converted(name, text);
     this.dynamic?.onAssign(name, value);
@@ -160,11 +171,11 @@ export class Variables {
 
   /** Exports values for one command. @returns a function that brings back the outer values */
   exportTemporarily(values: readonly (readonly [name: string, value: string])[]): () => void {
-    const constant = values.find(([name]) => this.has(name, 'r'));
-    if (constant) throw new ReadonlyError(constant[0]);
-
     const restorers = values.map(([name]) => this.bindings.hide(name)).reverse();
-    for (const [name, value] of values) this.export(name, value);
+    for (const [name, value] of values) {
+      if (this.bindings.get(name)?.attributes) this.bindings.set(name, undefined);
+      this.export(name, value);
+    }
     return () => {
       for (const restore of restorers) restore();
     };
@@ -242,7 +253,12 @@ export class Variables {
   }
 
   private converted(name: string, text: string): string {
-    return this.has(name, 'i') ? String(evaluateArithmetic(text, this)) : text;
+    if (!this.has(name, 'i')) return text;
+    try {
+      return String(evaluateArithmetic(text, this));
+    } catch (error) {
+      throw error instanceof ArithmeticError ? new AssignmentError(error.message) : error;
+    }
   }
 
   private assign(name: string, variable: Variable | undefined): void {

@@ -58,8 +58,11 @@ export class WordReader {
     const parts: WordPart[] = [];
     for (;;) {
       const char = this.source[this.position];
-      if (char === '<' && this.source[this.position + 1] === '(') {
-        parts.push(this.readSubstitution('process'));
+      if ((char === '<' || char === '>') && this.source[this.position + 1] === '(') {
+        parts.push({
+          ...this.readSubstitution('process'),
+          ...(char === '>' && { readsOutput: true }),
+        });
         continue;
       }
       if (char === undefined || isEnd(char)) return parts;

@@ -151,7 +151,6 @@ const REFUSALS: readonly (readonly [string, string])[] = [
   ['exec {fd}> f', 'redirection of {name}'],
   ['rm !(a|b)', 'an extended pattern outside of [[ … ]]'],
   ['echo fine\necho "and $(select x in a; do b; done)"', 'select'],
-  ['tee >(cat)', 'process substitution >(…)'],
 ];
 
 const ERRORS: readonly (readonly [string, string, number, boolean])[] = [

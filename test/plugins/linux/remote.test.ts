@@ -98,12 +98,12 @@ describe('ssh', () => {
   it('refuses options and sessions that it does not have', async () => {
     const typed = await typeAll(
       ['m1', 'ssh -o ProxyJump=x m2 ls'],
-      ['m1', 'ssh -t m2 ls'],
+      ['m1', 'ssh -A m2 ls'],
       ['m1', 'ssh m2'],
     );
     expect(typed.map(({ stderr, code }) => [stderr, code])).toEqual([
       ['ssh: not modelled: option -o ProxyJump\n', 2],
-      ['ssh: not modelled: option -t\n', 2],
+      ['ssh: not modelled: option -A\n', 2],
       ['ssh: not modelled: interactive session\n', 2],
     ]);
   });

@@ -66,7 +66,7 @@ const RULES: Readonly<Record<string, string>> = {
     [[ -v «name» ]]
     (( «sum» ))
     grep -q m1 «file»`,
-  show: 'echo «word»\nprintf \'<%s>\' «word» «word»; echo',
+  show: "echo «word»\nprintf '<%s>' «word» «word»; echo",
   simple: '«show»\n«show»\n«test»\n«test» && «show»\n! «test»\n«change»',
   change: `«name»=«word»
     a+=(«word»)
@@ -86,7 +86,7 @@ const RULES: Readonly<Record<string, string>> = {
     read -n 3 x
     read -d : x
     read -t 1 x y`,
-  eater: 'cat > /dev/null\n(read z)\nz=$(cat)\nbash -c \'read z\'\ncat < /dev/null\ntrue',
+  eater: "cat > /dev/null\n(read z)\nz=$(cat)\nbash -c 'read z'\ncat < /dev/null\ntrue",
   compound: `if «test»; then «simple»; else «simple»; fi
     for i in «word» 2; do «simple»; done
     for ((i = 0; i < 3; i++)); do «test» && continue; «simple»; done
@@ -115,6 +115,7 @@ const RULES: Readonly<Record<string, string>> = {
     { echo err >&2; echo fine; } 3>&1 1>&2 2>&3 | cat
     (exec >> log 2>&1; «show»; echo err >&2)
     exec 6>&1 > log; «show»; exec >&6
+    ( «show» ) > >(cat > /dev/null)
     echo lost >&7`,
   builtin: `set -e
     set -e

@@ -204,7 +204,8 @@ export class ProcessInput implements InputStream {
     return this.readUntil((hasData) => this.ended || (this.endless && hasData));
   }
 
-  unread(bytes: Uint8Array): void {
+  unread(unused: Uint8Array, readAheadBytes = 0): void {
+    const bytes = this.source instanceof BytePipe ? unused.subarray(readAheadBytes) : unused;
     if (bytes.length === 0) return;
     const rest = concatBytes(this.buffered.length > 0 ? [bytes, this.buffered] : [bytes]);
     if (this.interactive || !this.source.unread) {

@@ -82,6 +82,8 @@ export const unset: Builtin = ({ shell, args, fail }) => {
       options.has('f') ||
       (!options.has('v') && !variables.bindings.has(name) && functions.has(name));
     if (isFunction) functions.set(name, undefined);
+    else if (options.has('v') && !NAME.test(name))
+      status = fail(1, `\`${operand}': not a valid identifier`);
     else if (variables.has(name, 'r')) status = fail(1, `${name}: cannot unset: readonly variable`);
     else if (subscript === undefined) variables.unset(name);
     else if (/^[@*]$|[$`'"]/.test(subscript)) throw new NotModelled(`the subscript ${subscript}`);

@@ -28,7 +28,7 @@ test.each([
 
 test.each([
   'ssh m2 sudo /sbin/iptables -A INPUT -j DROP',
-  'ssh -t m2 sudo reboot',
+  'ssh -A m2 sudo reboot',
   'setsid reboot',
   'sudo nice iptables -A INPUT -j DROP',
   'systemctl start reboot.target',
@@ -81,7 +81,7 @@ test.each([
   { run: 'iptables -L -n || true' },
   { run: 'iptables -F || true' },
   { run: 'ip r s dev eth0; ip a s; ifconfig eth0; ifconfig eth0 up; true' },
-  { run: 'ssh -t m2 sudo iptables -L; nice mount; systemctl status reboot.target; true' },
+  { run: 'ssh -A m2 sudo iptables -L; nice mount; systemctl status reboot.target; true' },
   { run: 'false && tc qdisc add dev eth0 root netem; true' },
   { run: 'sysctl -w vm.swappiness=1 || true' },
   { run: 'umount /data', exit: 2, expect: { stderr: { contains: 'not modelled' } } },

@@ -179,7 +179,6 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'only-limit-whole': '只有整个集群的上限起作用',
   'any-host-key': '任何主机密钥都会被接受',
   'no-half-close': '对端看不到输入的结束',
-  'no-integer-attribute': '赋值不会按算术表达式求值',
   'command-not-run': '该命令不会运行',
   'empty-output-written': '空的输出文件也会写出',
   'node-asked-once': '每个 NodeManager 只请求一次',
