@@ -23,7 +23,6 @@ test.each([
 
 const shell = (text: string) => `echo "${text}" | hbase shell -n`;
 const NOTED = {
-  'declare -i': 'declare -i n=1+1',
   'nc -N': 'nc -N -w 2 m1 2181 < /dev/null',
   'ssh -o StrictHostKeyChecking=yes': 'ssh -o StrictHostKeyChecking=yes m1 true',
   'keytool -keypass':
