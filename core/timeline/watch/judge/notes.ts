@@ -84,7 +84,9 @@ export function settledNotes(
       : withMeasuredAdvice(note, judged),
   );
   const added = [
-    ...(rules.longWatch === 'too-soon' ? [] : judged.flatMap((one) => notesOf(one, settings))),
+    ...(rules.longWatch === 'too-soon'
+      ? []
+      : judged.flatMap((one) => notesOf(one, rules, settings))),
     ...(replays === 'real-processes' ? noteOnRealProcesses(judged, kept) : []),
   ];
   // The rounds of a loop give one note, which must fail every level that one of them fails.
@@ -134,7 +136,11 @@ function isSurvival(outcome: Outcome, check: RecordedCheck): boolean {
 }
 
 /** The new note, if any, for a check that fell or could not be verified. */
-function notesOf(judged: JudgedCheck, { replays, record }: NoteSettings): VacuousCheck[] {
+function notesOf(
+  judged: JudgedCheck,
+  rules: WatchRules,
+  { replays, record }: NoteSettings,
+): VacuousCheck[] {
   const { check, outcome } = judged;
   const note = (rule: StrictRule, facts: Facts) =>
     toNote(check.title, warning(codeOfRule(rule), facts, check.at), rule);
@@ -143,7 +149,8 @@ function notesOf(judged: JudgedCheck, { replays, record }: NoteSettings): Vacuou
     const why = outcome.error ?? msg`[replay-ended-early] the replay ended early`;
     return [note(RULES.unverified[lowestLevelOf(judged)], { why })];
   }
-  const briefUs = outcome.kind === 'repaired' ? incidentalWaitUs({ check, record }) : undefined;
+  const briefUs =
+    outcome.kind === 'repaired' ? incidentalWaitUs({ check, record, rules }) : undefined;
   if (briefUs !== undefined)
     return [note('check/brief-outage', { time: formatPlainSeconds(briefUs) })];
   if (outcome.kind !== 'failed') return [];

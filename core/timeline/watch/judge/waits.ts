@@ -41,7 +41,9 @@ export function hasWaited(recorded: Recorded): boolean {
 }
 
 /** Returns how long after the last harm the check came, if that was so brief that the author may not have meant a wait. */
-export function incidentalWaitUs({ check, record }: Omit<Recorded, 'rules'>): number | undefined {
+export function incidentalWaitUs({ check, record, rules }: Recorded): number | undefined {
+  if (!rules.countsElapsedTime) return undefined;
+
   const lastHarm = harmBefore(check, record).at(-1);
   if (!lastHarm || endOfStatedWaitUs(check) > lastHarm.harmUs!) return undefined;
 
