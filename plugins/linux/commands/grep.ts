@@ -48,6 +48,8 @@ const LONG = {
 const context = integer((text) => new CommandError(`${text}: invalid context length argument`, 2));
 const maxCount = integer(() => new CommandError('invalid max count', 2), -Infinity);
 
+const READ_AHEAD_BYTES = 65_536;
+
 export const grep = rawCommand({
   name: 'grep',
   summary: 'Prints lines that match a pattern',
@@ -88,7 +90,8 @@ async function runGrep(sys: System, args: readonly string[]): Promise<number> {
 
   const searchesCwd = options.has('r') && files.length === 0;
   const hasTree = searchesCwd || (options.has('r') && files.some((file) => isDirectory(sys, file)));
-  search.showsNames = !options.has('h') && (options.has('H') || files.length > 1 || hasTree);
+  const hidesNames = options.has('h') && !(options.has('H') && endsWithNames(args));
+  search.showsNames = !hidesNames && (options.has('H') || files.length > 1 || hasTree);
 
   if (searchesCwd) await search.tree('.', './'.length);
   for (const file of searchesCwd ? [] : orStdin(files)) {
@@ -98,6 +101,15 @@ async function runGrep(sys: System, args: readonly string[]): Promise<number> {
 
   if (search.failed && !search.isDone) return 2;
   return search.found ? 0 : 1;
+}
+
+/** Of `-h` and `-H`, the later one wins. */
+function endsWithNames(args: readonly string[]): boolean {
+  const spelled = args.map(
+    (arg) => ({ '--with-filename': '-H', '--no-filename': '-h' })[arg] ?? arg,
+  );
+  const letters = spelled.filter((arg) => /^-\w+$/.test(arg)).join('');
+  return letters.lastIndexOf('H') > letters.lastIndexOf('h');
 }
 
 function parseGrepOptions(args: readonly string[]): Options {
@@ -117,7 +129,6 @@ function parseGrepOptions(args: readonly string[]): Options {
   const color = options.value('0') ?? 'auto';
   if (color !== 'auto' && color !== 'never') throw new NotModelled(`option --color=${color}`);
   if (options.has('l') && options.has('L')) throw new NotModelled('option -l with -L');
-  if (options.has('h') && options.has('H')) throw new NotModelled('option -h with -H');
   return options;
 }
 
@@ -189,8 +200,26 @@ class Search {
     do {
       const bytes = await stdin.readReady();
       if (stdin.endless) stdout.endless = true;
-      remaining -= this.text('(standard input)', new TextDecoder().decode(bytes), remaining);
+      const text = new TextDecoder().decode(bytes);
+      const needed = this.options.has('q', 'l') ? 1 : remaining;
+      remaining -= this.text('(standard input)', text, remaining);
+      this.leaveUnread(text, needed);
     } while (stdin.endless && !this.isDone && remaining > 0);
+  }
+
+  /** grep stops reading once it has the lines that it needs, which can end the pipe's writer. */
+  private leaveUnread(text: string, needed: number): void {
+    if (needed === Infinity) return;
+
+    const lines = text.split(/(?<=\n)/);
+    const isSelected = (line: string) =>
+      this.pattern.test(line.replace(/\n$/, '')) !== this.options.has('v');
+    let found = 0;
+    const last = lines.findIndex((line) => isSelected(line) && ++found === needed);
+    if (last === -1) return;
+
+    const rest = new TextEncoder().encode(lines.slice(last + 1).join(''));
+    this.sys.stdin.unread?.(rest, READ_AHEAD_BYTES);
   }
 
   private get maxCount(): number {

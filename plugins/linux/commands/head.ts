@@ -8,6 +8,9 @@ import { orStdin, readBytes } from '../lib/files.ts';
 import { follow, takeFollow } from '../lib/follow.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 
+/** What `head` reads at once. It seeks back in a file, but cannot in a pipe. */
+const READ_AHEAD_BYTES = 8_192;
+
 export const head = rawCommand({
   name: 'head',
   summary: 'Prints the beginning of files',
@@ -82,11 +85,14 @@ async function showParts(
         readDevice(sys, path, deviceBytes) ??
         (await (isInput ? sys.stdin.readReady() : readBytes(sys, path)));
       header(path);
-      if (unit === 'bytes') sys.stdout.write(choose(bytes, amount, sign) as Uint8Array);
-      else {
-        const lines = new TextDecoder().decode(bytes).split(/(?<=\n)/);
-        sys.stdout.write((choose(lines, amount, sign) as readonly string[]).join(''));
-      }
+
+      const units = unit === 'bytes' ? bytes : new TextDecoder().decode(bytes).split(/(?<=\n)/);
+      const chosen = choose(units, amount, sign);
+      const part =
+        chosen instanceof Uint8Array ? chosen : new TextEncoder().encode(chosen.join(''));
+      sys.stdout.write(part);
+      if (isInput && sign !== '-')
+        sys.stdin.unread?.(bytes.subarray(part.length), READ_AHEAD_BYTES);
     } catch (error) {
       const reason = strerror(error);
       if (reason === 'Is a directory') {

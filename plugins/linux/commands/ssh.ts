@@ -9,6 +9,7 @@ import { command } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 import type { Options } from '../lib/options.ts';
 import { parseDestination, SshChannel, SshFailure } from '../ssh/client.ts';
+import { encodeInput } from '../ssh/frames.ts';
 import { withLogin } from '../ssh/log-in.ts';
 import { readSshSettings } from '../ssh/options.ts';
 
@@ -32,15 +33,15 @@ export const ssh = command({
       const to = { user: options.value('l') ?? user, host, ...settings };
       const channel = await SshChannel.open(sys, to);
       const hasInput = !options.has('n') && !isInteractive;
-      const stdin = hasInput ? new TextDecoder().decode(await sys.stdin.readAll()) : '';
+      const input = hasInput ? await sys.stdin.readAll() : new Uint8Array();
       // A terminal would echo the input, and never pass on its end.
-      if (hasTerminal && stdin !== '') throw new NotModelled('option -tt with input');
+      if (hasTerminal && input.length > 0) throw new NotModelled('option -tt with input');
       const command = words.length > 0 ? words.join(' ') : undefined;
       if (words.length === 0 && !options.has('T')) {
         sys.stderr.write(NO_TERMINAL);
       }
       const code = await withLogin(sys, channel, to, (login) =>
-        channel.run({ ...login, command, stdin }, hasTerminal),
+        channel.run({ ...login, command, ...encodeInput(input) }, hasTerminal),
       );
       channel.close();
       if (hasTerminal && !options.has('q')) sys.stderr.write(`Connection to ${host} closed.\n`);

@@ -34,6 +34,25 @@ export interface ExecRequest extends Login {
   readonly command: string | undefined;
   /** All of standard input, which is read to the end before the command is sent. */
   readonly stdin: string;
+  /** Set if the input is no UTF-8. Each character of `stdin` is then one byte. */
+  readonly isBinary?: true;
+}
+
+type Input = Pick<ExecRequest, 'stdin' | 'isBinary'>;
+
+export function encodeInput(bytes: Uint8Array): Input {
+  try {
+    return { stdin: new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes) };
+  } catch {
+    return {
+      stdin: Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''),
+      isBinary: true,
+    };
+  }
+}
+
+export function decodeInput({ stdin, isBinary }: Input): string | Uint8Array {
+  return isBinary ? Uint8Array.from(stdin, (character) => character.charCodeAt(0)) : stdin;
 }
 
 interface Refusal {

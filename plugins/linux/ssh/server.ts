@@ -11,6 +11,7 @@ import { linesOf, readTextIfExists } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
 import type { LoginPolicy } from './admission.ts';
 import {
+  decodeInput,
   decodeJson,
   type ExecRequest,
   type ExitReply,
@@ -56,10 +57,11 @@ export class SshServerSession {
 
   // --- remote commands ---------------------------------------------------------------------
 
-  private execute({ command, stdin, ...login }: ExecRequest): void {
-    this.account ??= this.admission.admit(login);
+  private execute(request: ExecRequest): void {
+    const { command } = request;
+    this.account ??= this.admission.admit(request);
     const { account } = this;
-    if (!account) return this.sendJson('q', this.refusalOf(login.user));
+    if (!account) return this.sendJson('q', this.refusalOf(request.user));
     const argv = command === undefined ? ['-bash'] : ['bash', '-c', command];
     const missing = new Set<string>();
     const child = this.sys.spawnProgram('bash', argv, {
@@ -67,7 +69,7 @@ export class SshServerSession {
       cwd: this.sys.disk.exists(account.home) ? account.home : '/',
       user: account.name,
       missing,
-      stdin: { text: stdin },
+      stdin: { text: decodeInput(request) },
       stdout: { collect: (bytes) => this.send('o', bytes) },
       stderr: { collect: (bytes) => this.send('e', bytes) },
     });
