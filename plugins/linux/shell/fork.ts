@@ -62,7 +62,7 @@ export function fork(
     functionNames: shell.functionNames,
     hasRedirectedInput: shell.hasRedirectedInput || streams.hasRedirectedInput,
     errorTrap: shell.options.has('errtrace') ? shell.traps.get('ERR') : undefined,
-    isCondition: shell.runner.isTesting || shell.runner.isBestEffort,
+    isCondition: shell.runner.isInCondition,
     shellPid: shell.shellPid,
     lastBackgroundPid: shell.lastBackgroundPid,
     tellsLines: shell.tellsLines && !shell.interactive,
@@ -80,7 +80,7 @@ export function fork(
   env.set(STATE_VARIABLE, JSON.stringify(state));
   env.set(FUNCTIONS_VARIABLE, `[${functions.join(',')}]`);
   // The snapshot says which variables the scenario has set.
-  return launching(shell, [], streams, () =>
+  return launching(shell, [], () =>
     shell.sys.spawnProgram('bash', shell.sys.argv, {
       env: withOverwrittenNames(env, shell.variables, () => true),
       cwd: shell.sys.cwd,

@@ -2,7 +2,7 @@
 
 import type { Child, ExitStatus, Pipe, System } from '../../../core/plugin/index.ts';
 import { pastLimit } from '../../../core/plugin/index.ts';
-import { isPipeOverfull, reportGap } from '../../../core/plugin/internal.ts';
+import { isPipeOverfull } from '../../../core/plugin/internal.ts';
 import { accountOf } from '../lib/accounts.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { PatternError } from '../lib/posix-regex.ts';
@@ -44,7 +44,6 @@ class Interpreter implements Runner {
   private isInterrupted = false;
   private stopWaiting: () => void = () => {};
   private conditions = 0;
-  isBestEffort = false;
   private depth = 0;
   private readonly pending: TrapName[] = [];
   private isInTrap = false;
@@ -73,23 +72,16 @@ class Interpreter implements Runner {
     return this.shell.exitsOnError && !this.isInCondition;
   }
 
-  private get isInCondition(): boolean {
+  get isInCondition(): boolean {
     return this.conditions > 0 || this.shell.isCondition;
   }
 
-  get isTesting(): boolean {
-    return this.conditions > 0 && !this.isBestEffort;
-  }
-
-  async runCondition(run: () => Promise<number>, isIdle = false): Promise<number> {
-    const wasBestEffort = this.isBestEffort;
+  async runCondition(run: () => Promise<number>): Promise<number> {
     this.conditions += 1;
-    this.isBestEffort = isIdle;
     try {
       return await run();
     } finally {
       this.conditions -= 1;
-      this.isBestEffort = wasBestEffort;
     }
   }
 
@@ -99,7 +91,7 @@ class Interpreter implements Runner {
       if (i > 0 && (this.shell.status === 0) !== (when === '&&')) continue;
       const run = () => this.runPipeline(pipeline, streams);
       const isChecked = i === steps.length - 1 && !pipeline.negated;
-      const status = await (isChecked ? run() : this.runCondition(run, isBestEffort(steps, i)));
+      const status = await (isChecked ? run() : this.runCondition(run));
       if (isChecked && status !== 0 && this.hasOwnStatus(pipeline))
         await this.onFailure(status, streams);
       for (const name of this.pending.splice(0)) await this.runTrap(name, streams);
@@ -358,11 +350,7 @@ class Interpreter implements Runner {
   }
 
   private special(name: string): string | undefined {
-    if (name === '?') {
-      const { status, sys } = this.shell;
-      if (status === 126 || status === 127) reportGap(sys, { kind: 'status' });
-      return String(status);
-    }
+    if (name === '?') return String(this.shell.status);
     if (name === '$') return String(this.shell.shellPid);
     if (name === '!') return this.shell.lastBackgroundPid?.toString();
     if (name === 'LINENO') return String(this.lineNumber);
@@ -394,18 +382,6 @@ class Interpreter implements Runner {
     this.shell.status = this.shell.substitutionStatus;
     return output;
   }
-}
-
-/** Whether only alternatives that end in `|| true` follow the step at `index`. */
-function isBestEffort(
-  steps: readonly { when: string; pipeline: Pipeline }[],
-  index: number,
-): boolean {
-  const next = steps[index + 1];
-  if (next?.when !== '||') return false;
-  const [command, piped] = next.pipeline.commands;
-  const isTrue = !piped && (command?.text === 'true' || command?.text === ':');
-  return isTrue || isBestEffort(steps, index + 1);
 }
 
 /** Converts `$(< file)` to `cat < file`, which has the same result. */

@@ -28,9 +28,7 @@ export interface Runner {
   /** Whether a failing command would make the shell exit at this point (`set -e`). */
   readonly endsOnFailure: boolean;
   /** Whether the exit status of the current command decides what happens next. */
-  readonly isTesting: boolean;
-  /** Whether `|| true` throws that status away instead. */
-  readonly isBestEffort: boolean;
+  readonly isInCondition: boolean;
   /** @throws ExitShell, LoopJump, ReturnFromSource, Interrupted */
   runScript(script: Script, streams: Streams): Promise<number>;
   runList(list: List, streams: Streams): Promise<number>;

@@ -4,6 +4,7 @@
  */
 
 import type { Child } from '../../../core/plugin/index.ts';
+import { reportGap } from '../../../core/plugin/internal.ts';
 import { NotModelled, strerror } from '../lib/errors.ts';
 import { singleQuoted } from '../lib/quotes.ts';
 import { expandAlias, runExpandedAlias } from './aliases.ts';
@@ -16,7 +17,7 @@ import { DECLARATIONS } from './command-parser.ts';
 import { launch } from './execute.ts';
 import { type Expander, ExpansionFailure } from './expander.ts';
 import { fork, forkFailure } from './fork.ts';
-import { launching, reportShellGap } from './launch-context.ts';
+import { launching } from './launch-context.ts';
 import { closeRedirects, keepRedirects, openRedirects, RedirectFailure } from './redirects.ts';
 import { REFUSED_BUILTINS, Refusal } from './refusal.ts';
 import type { Shell } from './shell.ts';
@@ -191,8 +192,7 @@ async function prepare(
   try {
     open = await openRedirects(shell, command.redirects, streams, expander);
   } catch (error) {
-    if (error instanceof RedirectFailure)
-      reportShellGap(shell, streams, { kind: 'redirect', argv });
+    if (error instanceof RedirectFailure) reportGap(shell.sys, { kind: 'redirect', argv });
     throw error;
   }
   const assignments: [string, string][] = [];
@@ -241,12 +241,8 @@ function launchPrepared(
   for (const [name, value] of assignments) environment.set(name, value);
   const search = new Map(assignments).get('PATH') ?? variables.get('PATH');
   const written = [...variables.scenarioNames(), ...assignments.map(([name]) => name)];
-  return launching(
-    shell,
-    written,
-    streams,
-    () => launch(shell, argv, environment, search, streams, command.line),
-    command.redirects,
+  return launching(shell, written, () =>
+    launch(shell, argv, environment, search, streams, command.line),
   );
 }
 

@@ -4,7 +4,6 @@ import {
   asShownOnTerminal,
   expandPlaceholders,
   HttpError,
-  inLaunchContext,
   type OperationPlan,
   request,
 } from '../../../core/plugin/guest.ts';
@@ -64,13 +63,11 @@ async function sendRequest(
 async function runCommand(sys: System, line: string, { timeoutMs }: Target): Promise<Answer> {
   const stdout: Uint8Array[] = [];
   const stderr: Uint8Array[] = [];
-  const { pid, exited } = inLaunchContext(sys, { isTested: true }, () =>
-    sys.spawn(['bash', '-c', line], {
-      stdin: 'null',
-      stdout: { collect: (bytes) => stdout.push(bytes) },
-      stderr: { collect: (bytes) => stderr.push(bytes) },
-    }),
-  );
+  const { pid, exited } = sys.spawn(['bash', '-c', line], {
+    stdin: 'null',
+    stdout: { collect: (bytes) => stdout.push(bytes) },
+    stderr: { collect: (bytes) => stderr.push(bytes) },
+  });
   let hasTimedOut = false;
   const timer = sys.timer(timeoutMs, () => {
     hasTimedOut = true;

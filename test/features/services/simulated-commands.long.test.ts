@@ -21,6 +21,7 @@ test.each([
   { host: 's1', run: 'pgrep sleep', exit: 1 },
   { host: 's1', run: 'pkill postgres', exit: 1 },
   { host: 's1', run: '! pidof sleep' },
+  { host: 's1', run: 'ps -e' },
   { host: 's1', run: 'pkill postgres || true' },
   { host: 's1', run: 'pgrep -f Member-worker', exit: 1 },
   { host: 's1', run: 'systemctl is-active postgresql', exit: 3 },
@@ -44,7 +45,6 @@ test.each([
   { host: 's1', run: 'nc -z c1 5432', exit: 1 },
   { host: 'c1', run: 'pgrep sleep', exit: 1 },
   { host: 's1', run: 'pgrep Member' },
-  { host: 's1', run: 'ps -e' },
   { host: 's1', run: 'ps aux | grep "[M]ember"' },
   {
     host: 'c1',

@@ -27,8 +27,6 @@ import { emitLateEvent } from './late-event.ts';
 import { Probes } from './probes.ts';
 
 export class HostControl {
-  /** By the process of a workload. */
-  private readonly lastMissingNames = new WeakMap<Process, string>();
   readonly armed = new ArmedFaults(
     (trap, process, place) => this.fireTrap(trap, process, place),
     (filter, data) => this.machine.options.passesEventFilter?.(filter, data) ?? false,
@@ -147,29 +145,20 @@ export class HostControl {
     const terminal = isRemote ? '' : this.terminalOf(process);
     if (role && role !== process && !isRemote) return;
     if (terminal === undefined) return this.recordGapOfWorkload(process, gap);
-    const { command, isTested, isOptional } = process.launchContext;
-    this.machine.lane.sendToTimelineFirst([
-      GAP_MESSAGE,
-      { ...gap, terminal, command, isTested, isOptional },
-    ]);
+    const { command } = process.launchContext;
+    this.machine.lane.sendToTimelineFirst([GAP_MESSAGE, { ...gap, terminal, command }]);
   }
 
-  /**
-   * An operation that could not run gets an unknown outcome, and an unknown `delete` can explain any lost write. As in a
-   * step, a missing command counts once its result is used: by the shell, or as the status of the whole operation.
-   */
+  /** An operation that could not run gets an unknown outcome, and an unknown `delete` can explain any lost write. */
   private recordGapOfWorkload(process: Process, gap: Gap): void {
-    const root = this.rootOf(process);
-    if ('name' in gap) this.lastMissingNames.set(root, gap.name);
-    const name = this.lastMissingNames.get(root);
-    const isUsed = gap.kind === 'status' || ('name' in gap && process.launchContext.isTested);
-    if (name === undefined || !isUsed) return;
-    const facts = { name };
+    if (!('name' in gap)) return;
+
+    const facts = { name: gap.name, notFound: gap.name };
     annotateMistake(this.machine.lane, {
       code: SCRIPT_INCOMPLETE,
       rule: 'check/script-incomplete:in-workload',
       facts,
-      program: root.program.name,
+      program: this.rootOf(process).program.name,
     });
   }
 

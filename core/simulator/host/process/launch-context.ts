@@ -9,10 +9,6 @@ export interface LaunchContext {
   readonly variables: ReadonlySet<string>;
   /** Whether the step has a `dir`. */
   readonly hasDirectory: boolean;
-  /** Whether a condition, a pipe, a substitution or the step's file gets the result. A shell decides this anew for each of its commands. */
-  readonly isTested: boolean;
-  /** Whether `|| true` throws its status away. It then does not count as tested. */
-  readonly isOptional: boolean;
   /** The locks that `flock` has taken for the command. */
   readonly fileLocks?: readonly { readonly inode: number; readonly isShared: boolean }[];
 }
@@ -21,6 +17,4 @@ export const PLAIN_LAUNCH: LaunchContext = {
   command: 0,
   variables: new Set(),
   hasDirectory: false,
-  isTested: false,
-  isOptional: false,
 };

@@ -6,7 +6,6 @@ import { millisToMicros } from '../../kernel/time.ts';
 import { ROOT } from '../disk/access.ts';
 import { type Host, type HostProcesses, loginEnvironment, type StartOptions } from '../host.ts';
 import { EVENT_KIND } from '../kinds.ts';
-import { CANNOT_RUN } from '../records/gaps.ts';
 import {
   type ExitStatus,
   type ProcessInfo,
@@ -115,8 +114,6 @@ export class ProcessTable implements HostProcesses {
     const { lane, net } = this.machine;
     const isOwnExit = cause === '' && lane.current === process;
     if (isOwnExit && process.stopped) return process.held.add(() => this.end(process, status));
-    if (process.launchContext.isTested && CANNOT_RUN.includes(status.code))
-      this.machine.control.recordGap(process, { kind: 'status' });
     process.alive = false;
     const data = { program: process.program.name, code: status.code, signal: cause };
     lane.emit(EVENT_KIND.exited, data, process.pid, this.machine.audit.takeDeletion(process));

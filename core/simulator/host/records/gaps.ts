@@ -11,8 +11,6 @@ export type Gap =
   | { readonly kind: 'refused'; readonly name: string }
   /** An ssh client has learnt that its remote command met the `missing` or `refused` gap with this name. */
   | { readonly kind: 'remote'; readonly name: string }
-  /** The status of a command that could not run has been used: by `$?`, or as that of a tested script. */
-  | { readonly kind: 'status' }
   /** A command has rejected its arguments, and so has tried nothing. */
   | { readonly kind: 'usage'; readonly tool: string }
   /** A simulated connection was refused at a port on which a real process may listen. */
@@ -37,8 +35,6 @@ export type ReportedGap = Gap & {
   readonly terminal: string;
   /** As in `LaunchContext`. */
   readonly command: number;
-  readonly isTested: boolean;
-  readonly isOptional: boolean;
 };
 
 /** The tag of the message. */

@@ -1,6 +1,6 @@
 /** Builtins that change the shell: cd, export, unset, shift, source, eval, exit, return, let. */
 
-import { recordLack } from '../../../../core/plugin/internal.ts';
+import { recordLack, reportGap } from '../../../../core/plugin/internal.ts';
 import { NotModelled, strerror } from '../../lib/errors.ts';
 import { realPath } from '../../lib/files.ts';
 import { parseShellInteger } from '../../lib/numbers.ts';
@@ -8,7 +8,6 @@ import { parseOptions } from '../../lib/options.ts';
 import { resolvePath } from '../../lib/paths.ts';
 import { evaluateForCommand } from '../arithmetic.ts';
 import { ExitShell, ReturnFromSource } from '../jumps.ts';
-import { reportShellGap } from '../launch-context.ts';
 import { Refusal } from '../refusal.ts';
 import { runSourced, runText } from '../run-text.ts';
 import type { Shell } from '../shell.ts';
@@ -122,7 +121,7 @@ export const source: Builtin = async (call) => {
     const reason = strerror(error);
     if (reason === 'Is a directory') return fail(1, `${file}: is a directory`);
     recordLack(shell.sys.disk, 'file', file);
-    reportShellGap(shell, call.streams, { kind: 'missing', name: file });
+    reportGap(shell.sys, { kind: 'missing', name: file });
     shell.complain(call.streams, `${file}: ${reason}`, call.line);
     return 1;
   }

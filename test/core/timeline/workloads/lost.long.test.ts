@@ -138,7 +138,7 @@ test.each([
   ['kvctl del', [5]],
   ['sh ./delete.sh', [5]],
   ['kvctl del | grep', [5]],
-  ['figlet deleting; false', []],
+  ['figlet deleting; false', [5]],
 ])('the operation `%s`, which can hide a loss, fails at the levels %j', async (run, levels) => {
   const operations = {
     get: { http: 'GET /${{ key }}' },
