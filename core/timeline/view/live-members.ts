@@ -16,6 +16,8 @@ interface MemberList {
 export class LiveMembers {
   /** By the master's host and pid. */
   private readonly lists = new Map<string, MemberList>();
+  /** Each master's host, with each place that any process there has counted. */
+  private readonly everCounted = new Set<string>();
   private readonly part: TrackedPart;
 
   /**
@@ -41,6 +43,11 @@ export class LiveMembers {
 
   hasHad(master: { host: string; pid: number }, role: string, host: string): boolean {
     return this.listOf(master)?.countsByPlace.has(keyOf(host, role)) ?? false;
+  }
+
+  /** This read is not tracked. */
+  hasEverHad(masterHost: string, role: string, host: string): boolean {
+    return this.everCounted.has(keyOf(masterHost, keyOf(host, role)));
   }
 
   private listOf({ host, pid }: { host: string; pid: number }): MemberList | undefined {
@@ -69,6 +76,7 @@ export class LiveMembers {
       const place = keyOf(this.nameOf(host), role);
       placesById.set(memberKey, place);
       addToCount(place, 1);
+      this.everCounted.add(keyOf(this.hostOf(lane), place));
     }
     this.part.changed(masterKey);
   }

@@ -20,6 +20,7 @@ import type { RoleGroup } from '../../plugin/matchers/observed.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { PUBLISHED_KIND } from '../../simulator/host/published.ts';
 import type { TimelineHost } from '../timeline.ts';
+import { Dismissals } from './dismissals.ts';
 import type { ObservedCluster } from './observed-cluster.ts';
 import type { TrackedPart } from './reads.ts';
 import { findGroups } from './role-groups.ts';
@@ -38,8 +39,7 @@ export class Members {
   private readonly joined = new Map<string, Map<string, number | 'ready'>>();
   /** The decommissioned daemons, as `m1 DataNode`. */
   private readonly left = new Set<string>();
-  /** By daemon, as in `left`: the groups of masters that have decommissioned it. */
-  private readonly dismissals = new Map<string, Set<string | undefined>>();
+  private readonly dismissals = new Dismissals();
   /** The decommissioned daemons that run again, and that no master has accepted or refused in time. */
   private readonly returning = new Set<string>();
   private readonly plannedRoles: ReadonlySet<string>;
@@ -70,11 +70,7 @@ export class Members {
         const hostOf = membership?.hostOf?.[kind];
         const handle = (event: TraceEvent) => {
           const hosts = hostOf ? allNamed(cluster.hosts, hostOf(event)) : cluster.hosts;
-          for (const host of hosts) {
-            const verdict = isMember(event, host);
-            if (verdict !== undefined)
-              this.update(role, host, this.isKept(role, host, event, verdict));
-          }
+          for (const host of hosts) this.decide(role, host, event, isMember(event, host));
         };
 
         if (membership?.ofLeader?.includes(kind)) this.followLeader(on, kind, handle);
@@ -96,7 +92,9 @@ export class Members {
     });
     on(EVENT_KIND.state, ({ host, pid, process, data }) => {
       const last = lastByHost.get(host);
-      if (last?.pid === pid && isLeading(process, data.state)) handle(last);
+      if (last?.process !== process || !isLeading(process, data.state)) return;
+      // A master that has restarted without a list has an empty one.
+      handle(last.pid === pid ? last : { ...last, data: {} });
     });
   }
 
@@ -199,28 +197,35 @@ export class Members {
     this.parts.daemons.changed();
   }
 
-  /**
-   * Applies one master's verdict, and returns whether the daemon still belongs to the cluster. With several groups of
-   * masters, such as nameservices, it does until all that have counted it have decommissioned it.
-   */
-  private isKept(role: string, { name }: HostPlan, event: TraceEvent, isMember: boolean): boolean {
-    const masterRole = this.roles.get(role)?.joins?.master;
-    const groups = event.process === masterRole ? this.groupsOf(masterRole) : [];
-    if (groups.length < 2) return isMember;
+  /** Applies what an event says about a daemon: that it is a member, that it is none, or nothing. */
+  private decide(
+    role: string,
+    host: HostPlan,
+    event: TraceEvent,
+    isMember: boolean | undefined,
+  ): void {
+    const { joins, membership } = this.roles.get(role)!;
+    const groups = joins?.master === event.process ? this.groupsOf(event.process) : [];
+    if (groups.length < 2) {
+      if (isMember !== undefined) this.update(role, host, isMember);
+      return;
+    }
 
-    const dismissals = getOrCreate(this.dismissals, `${name} ${role}`, () => new Set());
-    const group = groups.find(({ hosts }) => hosts.includes(event.host))?.name;
-    if (isMember) dismissals.delete(group);
-    else dismissals.add(group);
-
-    const hasCounted = (host: string) =>
-      this.view
-        .running(masterRole!, host)
-        .some((master) => this.view.liveMembers.hasHad(master, role, name));
-    return (
-      dismissals.size === 0 ||
-      groups.some(({ name: other, hosts }) => !dismissals.has(other) && hosts.some(hasCounted))
+    // A master's list that does not take the daemon back excludes it.
+    if (isMember === undefined && !membership?.ofLeader?.includes(event.kind)) return;
+    const decision =
+      isMember === undefined ? 'excludes' : isMember ? 'keeps' : 'has-decommissioned';
+    const key = `${host.name} ${role}`;
+    this.dismissals.record(
+      key,
+      groups.find(({ hosts }) => hosts.includes(event.host))?.name,
+      decision,
     );
+
+    const hasCounted = (masterHost: string) =>
+      this.view.liveMembers.hasEverHad(masterHost, role, host.name);
+    const concerned = groups.filter(({ hosts }) => hosts.some(hasCounted)).map(({ name }) => name);
+    this.update(role, host, !this.dismissals.isOut(key, concerned));
   }
 
   private update(role: string, host: HostPlan, isMember: boolean): void {

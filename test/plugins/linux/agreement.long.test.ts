@@ -56,6 +56,21 @@ test.each([
     ],
   ],
   [
+    'is taken back by one',
+    [
+      ...['n1', 'n2'].map((host) => ({
+        host,
+        run: `echo w2 > /out; hdfs dfsadmin -fs hdfs://${host}:8020 -refreshNodes`,
+      })),
+      { wait: '40s' },
+      { fault: 'kill', process: 'DataNode', host: 'w2' },
+      { fault: 'restart', process: 'NameNode', host: 'n2' },
+      { wait: '10s' },
+      { host: 'n2', run: ': > /out; hdfs dfsadmin -fs hdfs://n2:8020 -refreshNodes' },
+      { host: 'w2', run: 'hdfs --daemon start datanode; sleep 10; pkill -9 java' },
+    ],
+  ],
+  [
     'no longer reports to one',
     [
       { configure: 'hdfs-site.xml', host: 'w2', set: { 'dfs.internal.nameservices': 'a' } },
@@ -88,6 +103,23 @@ test.each([
       within: '2m',
       every: '10s',
     },
+    { expect: { not: { cluster: 'whole' } } },
+  ];
+  (await play({ cluster, timeline })).expectPassed();
+});
+
+test('a NameNode that restarts without an exclude file takes its DataNodes back', async () => {
+  const cluster = {
+    ...HDFS,
+    conf: { 'hdfs-site.xml': { 'dfs.hosts.exclude': '/out' }, '/out': '' },
+  };
+  const timeline = [
+    { host: 'm1', run: 'echo w1 > /out; hdfs dfsadmin -refreshNodes' },
+    { expect: { datanode: 'w1', is: 'decommissioned' }, within: '1m' },
+    { configure: 'hdfs-site.xml', host: 'm1', set: { 'dfs.hosts.exclude': '' } },
+    { fault: 'restart', process: 'NameNode' },
+    { fault: 'kill', process: 'DataNode' },
+    { wait: '20s' },
     { expect: { not: { cluster: 'whole' } } },
   ];
   (await play({ cluster, timeline })).expectPassed();

@@ -50,9 +50,11 @@ export class StepLog {
     return this.running.size > 0;
   }
 
+  /** A line of builtins alone, such as `cd`, changes nothing in the cluster, but reads nothing from it either. */
   wasQuery(step: Step): boolean {
     const id = this.ids.get(step);
-    return this.actions.findLast((action) => action.step === id)?.isQuery ?? false;
+    const action = this.actions.findLast((one) => one.step === id);
+    return action?.isQuery === true && action.programs.length > 0;
   }
 
   begins(step: Step, path: string): void {
@@ -99,7 +101,7 @@ export class StepLog {
     this.running.delete(step);
     action.endedUs = now;
     action.hosts = hit ?? commands.map(({ host }) => host);
-    action.isQuery = step.verb === 'run' && this.haveOnlyRead.get(action) === true;
+    action.isQuery = step.verb === 'run' && this.haveOnlyRead.get(action) !== false;
     this.haveOnlyRead.delete(action);
   }
 

@@ -41,7 +41,11 @@ test('level 4 does not repeat a query', async () => {
 });
 
 test('steps that change nothing may follow', async () => {
-  const idle = [{ wait: '1s' }, { expect: { file: '/etc/hosts', host: 'c1' } }];
+  const idle = [
+    { wait: '1s' },
+    { host: 'f', run: 'cd /tmp' },
+    { expect: { file: '/etc/hosts', host: 'c1' } },
+  ];
   const show = { host: 'c1', run: 'ls /', exit: 'any' };
   expect(await failureOf([killIn(10), JPS, ...idle, show])).toBe(CHANGED);
 });
