@@ -11,6 +11,7 @@ import type { Expression } from './tree.ts';
 import {
   calculate,
   compileAwkRegex,
+  compileIgnoringCase,
   isNumeric,
   isTrue,
   toNumber,
@@ -95,14 +96,14 @@ export class Expressions implements Evaluator {
     const comparison = COMPARISONS[operator];
     if (!comparison) return calculate(toNumber(a), operator, toNumber(b));
     if (isNumeric(a) && isNumeric(b)) return Number(comparison(toNumber(a), toNumber(b)));
-    return Number(comparison(this.variables.toText(a), this.variables.toText(b)));
+    return Number(comparison(this.variables.comparable(a), this.variables.comparable(b)));
   }
 
   private getline(target: Expression | undefined, file: Expression | undefined): number {
     const reader = file ? this.files.reader(this.text(file)) : this.input;
     if (!reader) return -1;
 
-    const text = reader.next(this.variables.setting('RS'));
+    const text = reader.next(this.variables);
     if (text === undefined) return 0;
     this.place(target ?? WHOLE_RECORD).set({ text });
     return 1;
@@ -143,7 +144,8 @@ export class Expressions implements Evaluator {
   }
 
   regex(expression: Expression): Matcher {
-    return compileAwkRegex(expression.kind === 'regex' ? expression.text : this.text(expression));
+    const pattern = expression.kind === 'regex' ? expression.text : this.text(expression);
+    return (this.variables.ignoresCase ? compileIgnoringCase : compileAwkRegex)(pattern);
   }
 
   truth(expression: Expression): boolean {

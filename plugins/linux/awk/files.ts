@@ -5,6 +5,7 @@ import { failureOf, NotModelled } from '../lib/errors.ts';
 import { readText } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { compileAwkRegex, fatal } from './values.ts';
+import type { Variables } from './variables.ts';
 
 /** Cuts a text into records. RS may change between two of them. */
 export class RecordReader {
@@ -12,12 +13,15 @@ export class RecordReader {
 
   constructor(private readonly text: string) {}
 
-  next(separator: string): string | undefined {
+  /** Sets RT to the text that ended the record. */
+  next(variables: Variables): string | undefined {
+    const separator = variables.setting('RS');
     while (separator === '' && this.text[this.at] === '\n') this.at += 1;
     if (this.at >= this.text.length) return undefined;
 
     const { start, end } = this.find(separator) ?? { start: Infinity, end: Infinity };
     const record = this.text.slice(this.at, start);
+    variables.set('RT', this.text.slice(start, end));
     this.at = end;
     return record;
   }

@@ -92,8 +92,8 @@ function length(awk: Evaluator, [subject = WHOLE_RECORD]: Arguments): number {
 }
 
 function index(awk: Evaluator, [subject, wanted]: Arguments): number {
-  const text = awk.text(subject!);
-  const start = text.indexOf(awk.text(wanted!));
+  const text = awk.variables.comparable(awk.text(subject!));
+  const start = text.indexOf(awk.variables.comparable(awk.text(wanted!)));
   return start < 0 ? 0 : countCharacters(text.slice(0, start)) + 1;
 }
 
@@ -117,7 +117,10 @@ function match(awk: Evaluator, [subject, pattern]: Arguments): number {
 function split(awk: Evaluator, args: Arguments): number {
   const [subject, target, by = { kind: 'name', text: 'FS' } as const] = args;
   if (target?.kind !== 'name') throw fatal('split: second argument is not an array');
-  const parts = splitFields(awk.text(subject!), by.kind === 'regex' ? awk.regex(by) : awk.text(by));
+  const whole = awk.text(subject!);
+  const separator = by.kind === 'regex' ? awk.regex(by) : awk.text(by);
+  if (typeof separator === 'string') awk.variables.checkSeparator(separator);
+  const parts = splitFields(whole, separator);
 
   const array = awk.variables.array(target.text);
   array.clear();

@@ -1,5 +1,6 @@
 /** The main input of awk: its operands, which are files or assignments. */
 
+import { SystemError } from '../../../core/plugin/index.ts';
 import { CommandError, NotModelled, strerror } from '../lib/errors.ts';
 import type { AwkFiles, RecordReader } from './files.ts';
 import { unescapeText } from './values.ts';
@@ -45,7 +46,7 @@ export class MainInput {
   next(): string | undefined {
     const { variables } = this;
     do {
-      const record = this.reader?.next(variables.setting('RS'));
+      const record = this.reader?.next(variables);
       if (record !== undefined) {
         variables.increment('NR');
         variables.increment('FNR');
@@ -74,6 +75,11 @@ export class MainInput {
     try {
       this.reader = this.files.open(operand);
     } catch (error) {
+      if (error instanceof SystemError && error.code === 'EISDIR') {
+        const warning = `awk: warning: command line argument \`${operand}' is a directory: skipped\n`;
+        this.files.printTo('/dev/stderr', warning, true);
+        return true;
+      }
       throw new CommandError(`cannot open "${operand}" (${strerror(error)})`, 2);
     }
     this.variables.set('FILENAME', operand);

@@ -65,13 +65,16 @@ const BRACKET_OR_ESCAPE = new RegExp(
   'gs',
 );
 
-export const compileAwkRegex = remembered((pattern: string): Matcher => {
+export const compileAwkRegex = remembered((pattern: string) => compile(pattern, 's'));
+export const compileIgnoringCase = remembered((pattern: string) => compile(pattern, 'is'));
+
+function compile(pattern: string, flags: string): Matcher {
   const posix = pattern.replace(BRACKET_OR_ESCAPE, (whole, negation, members, name) => {
     if (name === undefined) return `[${negation}${toPosixMembers(members)}]`;
     return name === 'y' ? '\\b' : (characterOf(name) ?? whole);
   });
-  return new Matcher(translateRegex(posix, 'extended'));
-});
+  return new Matcher(translateRegex(posix, 'extended'), flags);
+}
 
 /** In the brackets of awk a backslash escapes. POSIX has none there, and gives `]`, `^` and `-` places instead. */
 function toPosixMembers(members: string): string {

@@ -3,7 +3,7 @@
 import { NotModelled } from '../lib/errors.ts';
 import { toText } from './format.ts';
 import { CurrentRecord } from './record.ts';
-import { fatal, toNumber, UNSET, type Value } from './values.ts';
+import { fatal, isTrue, toNumber, UNSET, type Value } from './values.ts';
 
 export type AwkArray = Map<string, Value>;
 
@@ -17,11 +17,11 @@ export interface Variable {
 
 const DEFAULTS = {
   ...{ FS: ' ', OFS: ' ', RS: '\n', ORS: '\n', SUBSEP: '\x1c', CONVFMT: '%.6g', OFMT: '%.6g' },
-  ...{ NR: 0, FNR: 0, RSTART: 0, RLENGTH: 0, FILENAME: '' },
+  ...{ NR: 0, FNR: 0, RSTART: 0, RLENGTH: 0, IGNORECASE: 0, FILENAME: '' },
 };
 
 const GAWK_VARIABLES =
-  /^(ARGIND|BINMODE|ERRNO|FIELDWIDTHS|FPAT|FUNCTAB|IGNORECASE|LINT|PREC|PROCINFO|ROUNDMODE|RT|SYMTAB|TEXTDOMAIN)$/;
+  /^(ARGIND|BINMODE|ERRNO|FIELDWIDTHS|FPAT|FUNCTAB|LINT|PREC|PROCINFO|ROUNDMODE|SYMTAB|TEXTDOMAIN)$/;
 
 /** @throws NotModelled for a name that is special in gawk, and would be an ordinary variable here */
 export function checkVariableName(name: string): void {
@@ -66,7 +66,25 @@ export class Variables {
 
   /** The text of a built-in variable such as FS. */
   setting(name: string): string {
-    return toText(this.get(name), DEFAULTS.CONVFMT);
+    const text = toText(this.get(name), DEFAULTS.CONVFMT);
+    if (name === 'FS' || name === 'RS') this.checkSeparator(text);
+    return text;
+  }
+
+  get ignoresCase(): boolean {
+    return isTrue(this.get('IGNORECASE'));
+  }
+
+  /** @throws NotModelled if IGNORECASE would change what the separator matches */
+  checkSeparator(text: string): void {
+    if (text.length > 1 && /[a-z]/i.test(text) && this.ignoresCase) {
+      throw new NotModelled('IGNORECASE with letters in a separator');
+    }
+  }
+
+  /** The text as comparisons and `index` see it. */
+  comparable(value: Value): string {
+    return this.ignoresCase ? this.toText(value).toLowerCase() : this.toText(value);
   }
 
   toText(value: Value): string {

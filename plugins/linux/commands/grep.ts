@@ -126,8 +126,6 @@ function parseGrepOptions(args: readonly string[]): Options {
     usageCode: 2,
   });
 
-  const color = options.value('0') ?? 'auto';
-  if (color !== 'auto' && color !== 'never') throw new NotModelled(`option --color=${color}`);
   if (options.has('l') && options.has('L')) throw new NotModelled('option -l with -L');
   return options;
 }
@@ -250,12 +248,22 @@ class Search {
     this.found ||= count > 0;
 
     if (options.has('q')) return count;
+    this.refuseColors(count);
     if (options.has('l', 'L')) {
       if (options.has(count > 0 ? 'l' : 'L')) sys.print(name);
     } else if (options.has('c')) sys.print(this.showsNames ? `${name}:${count}` : `${count}`);
     else if (!isBinary) this.lines(name, lines, selected);
     else if (count > 0) sys.stderr.write(`grep: ${name}: binary file matches\n`);
     return count;
+  }
+
+  /** Only a bare count, or no output at all, looks the same with colours. */
+  private refuseColors(count: number): void {
+    const { options } = this;
+    const color = options.value('0') ?? 'auto';
+    const printsText = options.has('c') ? this.showsNames : count > 0;
+    if (color === 'auto' || color === 'never' || !(printsText || options.has('L'))) return;
+    throw new NotModelled(`option --color=${color}`);
   }
 
   /** Prints the selected lines with their context. */

@@ -7,6 +7,8 @@ import type { Zone } from './zones.ts';
 
 const CONVERSION = /%([-_0^#+]*)(\d*)(:*[A-Za-z%])/g;
 
+const SAME_IN_EVERY_ZONE = ['s', 'S', '%', 'n', 't'];
+
 /** Conversions that are short for others. */
 const ALIASES: Readonly<Record<string, string>> = {
   h: '%b',
@@ -35,8 +37,9 @@ function convert(timeMs: number, name: string, zone: Zone): string | undefined {
   const alias = ALIASES[name];
   if (alias) return formatDate(timeMs, alias, zone);
 
+  if (SAME_IN_EVERY_ZONE.includes(name)) return formatTime(timeMs, `%${name}`);
+
   const { offsetMs, abbreviation } = zone(timeMs);
-  if (name === 's') return formatTime(timeMs, '%s');
   if (name === 'Z') return abbreviation;
   if (name === 'z' || name === ':z') return formatOffset(offsetMs, name.slice(0, -1));
   // The modifiers `E` and `O`, and more colons.

@@ -68,11 +68,13 @@ export function parseDate(text: string, nowMs: number, localZone: Zone): number 
 
   const zone = namedZoneOf(fields.offset, isUtcNamed) ?? localZone;
   const isFromNow = absolute === '' && words.trim() !== '';
-  const localNowMs = nowMs + localZone(nowMs).offsetMs;
-  const localMs = isFromNow ? localNowMs : localTimeOf(fields, localNowMs);
-  if (localMs === undefined) return undefined;
+  let startMs = nowMs;
+  if (!isFromNow) {
+    const localMs = localTimeOf(fields, nowMs + localZone(nowMs).offsetMs);
+    if (localMs === undefined) return undefined;
+    startMs = fromLocalTime(zone, localMs);
+  }
 
-  const startMs = isFromNow ? nowMs : fromLocalTime(zone, localMs);
   const timeMs = shift(startMs, words, zone);
   if (Number.isNaN(timeMs)) throw new NotModelled(`the date ‘${text}’`);
   return timeMs;
@@ -131,6 +133,8 @@ function shift(startMs: number, words: string, zone: Zone): number {
     const [kind, size] = UNITS[unit!]!;
     total[kind] += count * size * (ago ? -1 : 1);
   }
+
+  if (total.months === 0 && total.days === 0) return new Date(startMs + total.ms).getTime();
 
   const { offsetMs } = zone(startMs);
   const local = new Date(startMs + offsetMs);

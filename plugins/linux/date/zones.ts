@@ -20,17 +20,30 @@ interface Region {
   readonly hours: number;
   readonly winter: string;
   readonly summer?: string;
+  /** The rule of January 1970, if it was not today's winter time. */
+  readonly atEpoch?: LocalRule;
 }
 
 const REGIONS: readonly Region[] = [
   { names: 'Asia/Shanghai Asia/Chongqing Asia/Taipei PRC', hours: 8, winter: 'CST' },
   { names: 'Asia/Hong_Kong', hours: 8, winter: 'HKT' },
-  { names: 'Asia/Singapore', hours: 8, winter: '+08' },
+  {
+    names: 'Asia/Singapore',
+    hours: 8,
+    winter: '+08',
+    atEpoch: { offsetMs: 7.5 * HOUR_MS, abbreviation: '+0730' },
+  },
   { names: 'Asia/Tokyo', hours: 9, winter: 'JST' },
   { names: 'Asia/Seoul', hours: 9, winter: 'KST' },
   { names: 'Asia/Kolkata Asia/Calcutta', hours: 5.5, winter: 'IST' },
   { names: 'Europe/Moscow', hours: 3, winter: 'MSK' },
-  { names: 'Europe/London', hours: 0, winter: 'GMT', summer: 'BST' },
+  {
+    names: 'Europe/London',
+    hours: 0,
+    winter: 'GMT',
+    summer: 'BST',
+    atEpoch: { offsetMs: HOUR_MS, abbreviation: 'BST' },
+  },
   { names: 'Europe/Berlin Europe/Paris Europe/Amsterdam', hours: 1, winter: 'CET', summer: 'CEST' },
   { names: 'America/New_York', hours: -5, winter: 'EST', summer: 'EDT' },
   { names: 'America/Chicago', hours: -6, winter: 'CST', summer: 'CDT' },
@@ -40,20 +53,24 @@ const REGIONS: readonly Region[] = [
 
 /** None of the regions has changed its rules since this year. */
 const FIRST_YEAR = 2015;
+/** Scripts format a duration as a time just after the epoch: `date -d @65 +%M:%S`. */
+const DURATIONS_UP_TO_MS = 31 * DAY_MS;
+const GMT_NAMES =
+  /^:?((Etc\/)?(GMT[+-]?0?|Greenwich)|Africa\/(Abidjan|Accra)|Atlantic\/Reykjavik)$/;
 const [MARCH, OCTOBER, NOVEMBER] = [2, 9, 10];
 
 export function isUtc(variable: string | undefined): boolean {
-  return /^(:?(Etc\/)?UTC|UTC0|:?\/etc\/localtime|)$/.test(variable ?? '');
+  return /^(:?(Etc\/)?(UTC|UCT|Universal|Zulu)|UTC0|:?\/etc\/localtime|)$/.test(variable ?? '');
 }
 
 export function fixedZone(offsetMs: number, abbreviation = ''): Zone {
   return () => ({ offsetMs, abbreviation });
 }
 
-/** @param variable the value of `TZ`. @throws NotModelled */
+/** An unknown zone is refused only when it is consulted, which `date +%s` never does. @param variable the value of `TZ` */
 export function zoneOf(variable = ''): Zone {
   if (isUtc(variable)) return fixedZone(0, 'UTC');
-  if (variable === 'GMT') return fixedZone(0, 'GMT');
+  if (GMT_NAMES.test(variable)) return fixedZone(0, 'GMT');
 
   // POSIX counts westwards: `CST-8` is eight hours ahead of UTC.
   const posix = /^([A-Z]{3,5})([+-]?)(1?\d|0\d|2[0-4])(?::([0-5]\d))?$/.exec(variable);
@@ -65,18 +82,23 @@ export function zoneOf(variable = ''): Zone {
 
   const name = variable.replace(/^:/, '');
   const region = REGIONS.find(({ names }) => names.split(' ').includes(name));
-  if (!region) throw new NotModelled(`the time zone ${variable}`);
-  return (timeMs) => ruleOf(region, timeMs);
+  return (timeMs) => {
+    if (!region) throw new NotModelled(`the time zone ${variable}`);
+    return ruleOf(region, timeMs);
+  };
 }
 
-function ruleOf({ hours, winter, summer }: Region, timeMs: number): LocalRule {
+function ruleOf({ hours, winter, summer, atEpoch }: Region, timeMs: number): LocalRule {
+  const standard = { offsetMs: hours * HOUR_MS, abbreviation: winter };
+  if (timeMs >= 0 && timeMs < DURATIONS_UP_TO_MS) return atEpoch ?? standard;
+
   const year = new Date(timeMs).getUTCFullYear();
   if (!(year >= FIRST_YEAR)) throw new NotModelled(`local time before ${FIRST_YEAR}`);
 
   const [start, end] = summerOf(year, hours);
   return summer !== undefined && timeMs >= start && timeMs < end
     ? { offsetMs: (hours + 1) * HOUR_MS, abbreviation: summer }
-    : { offsetMs: hours * HOUR_MS, abbreviation: winter };
+    : standard;
 }
 
 /** Europe changes at 01:00 UTC, and the United States at 02:00 local time. */

@@ -251,7 +251,10 @@ class Interpreter implements Runner {
     }
     if (error instanceof NotModelled) {
       complain(error.record(shell.sys, 'bash'));
-      if (error instanceof Refusal) throw shell.interactive ? new Interrupted(2) : new ExitShell(2);
+      // A trap usually only reports, so it must not decide how the script goes on or ends.
+      if (error instanceof Refusal && !this.isInTrap) {
+        throw shell.interactive ? new Interrupted(2) : new ExitShell(2);
+      }
       this.unstarted = command;
       return 2;
     }

@@ -110,9 +110,20 @@ export const ulimit: Builtin = ({ args, print }) => {
   return 0;
 };
 
+const DEFAULT_MASK: Readonly<Record<string, string>> = {
+  '': '0022',
+  '-p': 'umask 0022',
+  '-S': 'u=rwx,g=rx,o=rx',
+};
+
 /** Prints the default mask. A new mask is accepted, but has no effect. */
 export const umask = ({ args, print }: BuiltinCall): number => {
-  if (args[0]?.startsWith('-')) throw new NotModelled(`option ${args[0]}`);
-  if (args.length === 0) print('0022\n');
+  const option = args[0]?.startsWith('-') ? args[0] : '';
+  const spelled = DEFAULT_MASK[option];
+  if (spelled === undefined) throw new NotModelled(`option ${option}`);
+
+  const mask = args[option === '' ? 0 : 1];
+  if (mask === undefined) print(`${spelled}\n`);
+  else if (option === '-S') throw new NotModelled('option -S with a mask');
   return 0;
 };

@@ -1,10 +1,11 @@
 /** The text tools refuse what they do not implement, instead of ignoring it. */
 
 import { expect, test } from 'vitest';
+import { play } from '../../../../features/test-api/index.ts';
 import { runSimulated } from '../../../../tools/differential/simulated.ts';
 
 const REFUSED = [
-  `awk 'BEGIN { IGNORECASE = 1 } /A/' f`,
+  `awk -v IGNORECASE=1 -F AA '{ print $1 }' f`,
   `awk -v FPAT=a 1 f`,
   `awk '{ print gensub(/a/, "b", 1) }' f`,
   `awk '{ system ("true") }' f`,
@@ -21,6 +22,7 @@ const REFUSED = [
   String.raw`echo é | grep -P '\S'`,
   'grep --color=always a f',
   'sort -k1M f',
+  'TZ=Asia/Jakarta date +%H',
   `tr a '[x*]' < f`,
 ];
 
@@ -30,4 +32,27 @@ test('the text tools refuse what they do not implement', async () => {
   );
 
   expect(REFUSED.filter((_, at) => results[at] !== 'refused')).toEqual([]);
+});
+
+test('nothing is refused where the missing part cannot change the answer', async () => {
+  const expected = [
+    ['export TZ=Asia/Jakarta; echo $(( $(date +%s) - $(date -d "1 hour ago" +%s) ))', '3600\n'],
+    ['TZ=Asia/Shanghai date -d @65 +%M:%S', '01:05\n'],
+    ['TZ=Etc/GMT date -d @0 +%H%Z', '00GMT\n'],
+    [String.raw`bash -c 'trap "echo \$BASH_COMMAND >&2" ERR; false; echo ok'`, 'ok\n'],
+    [`awk 'BEGIN { IGNORECASE = 1 } /A/ { print $1 == "A", index($1, "A") }' f`, '1 1\n'],
+    [`awk '{ n = length(RT); RT = $1; print n, RT }' f`, '1 a\n'],
+    ['mkdir d; awk 1 d f', 'a\n'],
+    ['grep --color=always -c a f; grep --color=always b f; echo $?', '1\n1\n'],
+    ['umask -p; umask -S', 'umask 0022\nu=rwx,g=rx,o=rx\n'],
+  ];
+
+  for (const [line, stdout] of expected) {
+    const step = { host: 'a', run: `cd /tmp; echo a > f; { ${line}; } > out` };
+    const timeline = [step, { host: 'a', run: `printf %s '${stdout}' | diff - /tmp/out` }];
+
+    const result = await play({ name: line, cluster: { hosts: ['a'] }, timeline });
+
+    expect(result.failure, line).toBeUndefined();
+  }
 });
