@@ -31,7 +31,7 @@ export * from './declarations/programs.ts';
 export { isCollectionName } from './history/collections/types.ts';
 export { loadModel } from './history/load-model.ts';
 export { HttpError, request } from './http.ts';
-export { inLaunchContext, launchContextOf, reportIgnoredDirectory } from './launches.ts';
+export { launchContextOf, reportIgnoredDirectory } from './launches.ts';
 export { testMatcher } from './matchers/match.ts';
 export { expandPlaceholders } from './values/placeholders.ts';
 export { hostsWithRole, sharedWorkload } from './workload/definition.ts';

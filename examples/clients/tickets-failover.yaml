@@ -25,4 +25,7 @@ timeline:
           run: "curl -s http://${{ first.host }}:7380/status",
           expect: '{"active":true,"last":<int>}',
         }
-      - { expect: { measure: client.acknowledged-writes, since: off, is: at least 10 }, within: 30s }
+      - {
+          expect: { measure: client.acknowledged-writes, since: off, is: at least 10 },
+          within: 30s,
+        }

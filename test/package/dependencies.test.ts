@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-const ROW = /^\| `([^`]+)` \| ([\d.]+) \| (\d+) kB \| (.+) \|$/gm;
+const ROW = /^\| `([^`]+)` \| (\d[\w.-]+) \| (\d+) kB \| (.+) \|$/gm;
 
 test('every runtime dependency has its exact version, its size and a reason', () => {
   const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as {

@@ -142,7 +142,7 @@ class Sandbox {
       w: (text: number, format: number, to: number) => parseTime(this.memory, text, format, to),
       x: () => ERRNO.ESPIPE, // seek
       y: this.describeDescriptor,
-      z: this.randomBytes,
+      z: this.hashSeed,
       A: this.stat, // lstat
       B: (_: number, path: number, to: number) => this.stat(path, to),
       C: this.stat,
@@ -231,7 +231,7 @@ class Sandbox {
   };
 
   /** jq only seeds its hash tables with these, which has no effect on its output. */
-  private readonly randomBytes = (to: number, length: number): number => {
+  private readonly hashSeed = (to: number, length: number): number => {
     this.memory.bytes(to, length).fill(1);
     return 0;
   };
