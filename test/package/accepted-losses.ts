@@ -23,6 +23,7 @@ export const ACCEPTED_LOSSES: Readonly<Record<string, readonly string[]>> = {
   'The note described a simplification that is gone.': messageCodes(
     'data-written-only',
     'decommissioned-at-once',
+    'no-integer-attribute',
   ),
   'The report blamed a step without evidence.': messageCodes(
     'by-step',
