@@ -110,6 +110,11 @@ test('a later query that states no result excuses nothing', async () => {
   );
 });
 
+test('a line of builtins alone excuses nothing', async () => {
+  const cd = { host: 'f', run: 'cd /tmp', exit: 0 };
+  expect(await failureOf([killIn(10), JPS, { wait: '20s' }, cd])).toBe(CHANGED);
+});
+
 test('a second query right after the first excuses nothing', async () => {
   expect(await failureOf([killIn(1), JPS, { host: 'f', run: 'ls /', exit: 0 }])).toBe(CHANGED);
 });
