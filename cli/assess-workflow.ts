@@ -19,6 +19,7 @@ export function assessWorkflow({ path, into, sourceTexts }: ImportedCluster): st
   const fromProject = (file: string) => toPosixPath(relative(into, file)) || '.';
   const source = fromProject(resolve(path));
   if (isUrl(path) || isOutside(source)) return undefined;
+
   const isDirectory = statSync(path).isDirectory();
   const read = [...sourceTexts().keys()].map((file) =>
     fromProject(resolve(isDirectory ? path : dirname(path), file)),
@@ -32,6 +33,7 @@ export function assessWorkflow({ path, into, sourceTexts }: ImportedCluster): st
   ]);
   // The import searches subdirectories too, so check out the base branch outside the source directory.
   const base = source === '.' ? '../base' : 'base';
+
   // The template's placeholders start with `own-`. The list item `own-paths` becomes one item for each pattern. The
   // step `mv base ..` (two lines, with its `if`) stays only if the source is the project's root.
   return readFileSync(join(packageRoot(), 'templates/assess/github-actions.yml'), 'utf8')

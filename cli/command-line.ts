@@ -62,6 +62,7 @@ function usageError(error: CommanderError, program: Command, first = ''): Quorat
     )
     .replace(/\n\((.*)\)$/s, '. $1');
   const isCommand = program.commands.some((command) => command.name() === first);
+
   return new QuorateError('command-line/usage', {
     why,
     help: `quorate ${isCommand ? `${first} ` : ''}--help`,

@@ -38,6 +38,7 @@ export async function bootOnce(imported: ImportedCluster, page: CommandOutput): 
   const { style } = page;
   if (imported.hosts.length > MAX_HOSTS)
     return page.print([`  boot  skipped, because the cluster has more than ${MAX_HOSTS} hosts`]);
+
   page.print(['  boot  starting the simulated cluster']);
   const { files, scenario, cluster } = await loadInMemory(imported, BOOT_SCENARIO);
   const result = scenario && (await boot(scenario));
@@ -45,6 +46,7 @@ export async function bootOnce(imported: ImportedCluster, page: CommandOutput): 
     const time = humanDuration(result.virtualTimeMs);
     return page.print([`${style.green('    ok')}  it started in ${time} of virtual time`]);
   }
+
   const failed =
     result && cluster
       ? explainFailure(result, cluster, imported)
@@ -69,6 +71,7 @@ export async function boot(scenario: ScenarioModel): Promise<ScenarioResult> {
   const { stderr } = process;
   const show = (text: string) =>
     stderr.isTTY && stderr.write(`\r\x1b[K${truncate(text, (stderr.columns || 80) - 1)}`);
+
   let shownAtMs = 0;
   const { result } = await runScenario(scenario, {
     seed: 1,
@@ -97,6 +100,7 @@ function explainFailure(
   const ofGuesses = uniqueBy(named, idOf).map(
     ({ why }) => `This assumption may be the cause: ${why}`,
   );
+
   const { causes, warning } = result.failure!;
   const hints = warning
     ? [describeWarning(inSource(warning, imported))]
@@ -107,6 +111,7 @@ function explainFailure(
     ...log.filter((line) => !line.includes(' WARN ')),
   ];
   const setting = settingNamedIn(ofRun, cluster);
+
   return {
     quotes: [startFailureOf({ result }), ...unique(log).map((line) => `| ${line}`)],
     // A warning comes with a fix, so add an example correction only if it can name a property.

@@ -75,6 +75,7 @@ export async function initCommand(
       '`--template` applies only to plugins',
       'Add `--plugin <name>`.',
     );
+
   const into = directory ?? (plugin === undefined ? '.' : PREFIX + plugin);
   const source = installSpecifier(resolve(into));
   // Fill in the templates' placeholders for Quorate's version and its install source.
@@ -83,11 +84,13 @@ export async function initCommand(
     [/\bown-source\b/g, source],
   ];
   if (flags.conf !== undefined) words.push([/\bfirst\.yaml\b/g, STARTER_SCENARIO_FILE]);
+
   const files =
     plugin === undefined
       ? projectFiles(clusterName(flags.cluster), words)
       : pluginFiles(plugin, flags.template, words);
   const page = new CommandOutput(flags.color);
+
   const imported =
     flags.conf === undefined
       ? undefined
@@ -99,11 +102,13 @@ export async function initCommand(
   if (imported && 'problems' in imported) {
     return page.rejectFiles(imported, { hidesValues: true });
   }
+
   let leftOut: string[] = [];
   let misspellings: string[] = [];
   if (imported) {
     printSaveCommands(imported);
     files.delete('first.yaml');
+
     // No later command may depend on a running cluster, so its files are saved.
     if (isUrl(imported.path)) {
       for (const [path, text] of imported.files) files.set(path, text);
@@ -112,6 +117,7 @@ export async function initCommand(
         withRestartTimes(files.get(CLUSTER_FILE)!, unmeasuredRoles(imported)),
       );
     } else files.set(CLUSTER_FILE, formatProjectFile(imported));
+
     const { warnings, loaded } = await loadProject([CLUSTER_FILE], {
       cwd: resolve(into),
       texts: imported.files,
@@ -122,15 +128,18 @@ export async function initCommand(
     if (ruledOut) leftOut = describeRuledOutClients(ruledOut);
     for (const [path, text] of starterScenarios(imported, ruledOut)) files.set(path, text);
     files.set('.github/workflows/quorate.yml', validatingWorkflow());
+
     const workflow = assessWorkflow(imported);
     if (workflow) files.set(WORKFLOW_FILE, workflow);
     misspellings = shortened(
       misspellingNotes(warnings, imported.placeInSource),
       '`quorate validate` lists all misspellings',
     );
+
     const ignored = ignoredKeysText(warnings);
     if (ignored) files.set(IGNORED_KEYS_FILE, ignored);
   }
+
   const schemas = findSchemaDirectory(resolve(into));
   for (const [path, text] of files) files.set(path, withSchemaDirectory(text, schemas));
   if (plugin === undefined)
@@ -140,6 +149,7 @@ export async function initCommand(
   writeScaffold(resolve(into), files, {
     cure: 'Choose another directory: `quorate init <directory>`.',
   });
+
   const at = relativeToCwd(into);
   const written = [...files.keys()].map((path) => {
     return `${page.style.green(' wrote ')} ${at === '.' ? path : `${at}/${path}`}`;
@@ -149,6 +159,7 @@ export async function initCommand(
   const { commands, notes } = installation(resolve(into), isNew, plugin !== undefined);
   const run = plugin === undefined ? 'npx quorate run' : 'npm test';
   page.print(written);
+
   if (imported) {
     page.print(describeImport(imported, files.has(WORKFLOW_FILE), page.style));
     page.print(misspellings.map((note) => `${page.style.yellow(' note ')}  ${sanitizeLine(note)}`));
@@ -157,6 +168,7 @@ export async function initCommand(
       leftOut.map((line, at) => `${at === 0 ? page.style.yellow(' note ') : '      '}  ${line}`),
     );
   }
+
   const lines = ['', `  next  ${[...go, ...commands, run].join(' && ')}`];
   const ofSchemas = plugin === undefined && !schemas.isInstalled ? [schemaNote(schemas)] : [];
   for (const note of [...notes, ...ofSchemas]) lines.push(`  note  ${note}`);
@@ -169,11 +181,13 @@ function describeImport(imported: ImportedCluster, hasWorkflow: boolean, style: 
     formatHostTable(imported),
     `\`quorate explain ${CLUSTER_FILE}\` lists all hosts`,
   );
+
   // List guesses first, so that truncation drops the facts that the source states.
   const ranked = imported.assumed.toSorted((a, b) => Number(isStandIn(b)) - Number(isStandIn(a)));
   const notes = shortened(describeAssumptions(ranked), '`quorate run -v` lists all guesses');
   notes.unshift(...imported.remarks.map(({ why }) => why));
   if (!hasWorkflow) notes.push(NO_WORKFLOW);
+
   return [
     '',
     `  read  ${imported.source}`,

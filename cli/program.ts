@@ -29,6 +29,7 @@ export function makeProgram(version: string, end: (exitCode: number) => void): C
     .configureHelp(HELP_LAYOUT)
     .exitOverride()
     .configureOutput({ outputError: () => {} });
+
   /** Set by the `preAction` hook below. Each lazy action gets it as an extra argument, after Commander's. */
   let applied: AppliedConfig | undefined;
   const lazy: LazyAction = (load) => {
@@ -37,18 +38,22 @@ export function makeProgram(version: string, end: (exitCode: number) => void): C
       end(await action(...([...parameters, applied] as never[])));
     };
   };
+
   for (const [heading, commands] of Object.entries(COMMAND_GROUPS)) {
     program.commandsGroup(heading);
     for (const add of commands) addSharedFlags(addJsonFlags(add(program, lazy)));
   }
+
   addCompletion(program);
   program.helpCommand('help [command]', 'show help for a command');
   for (const command of program.commands) command.exitOverride().copyInheritedSettings(program);
   program.hook('preAction', async (_, command) => {
     const { config } = command.opts<{ config?: string | boolean }>();
     if (config === false || !command.options.some(({ long }) => long === '--config')) return;
+
     const named = typeof config === 'string' ? config : undefined;
     if (named === undefined && !hasConfig(process.cwd())) return;
+
     const [{ loadConfig }, { applyConfig }] = await Promise.all([
       import('../features/config/load.ts'),
       import('./settings/apply.ts'),

@@ -47,13 +47,17 @@ export async function findRuledOutClients(
   const suspects = services.filter((service) => warningsAgainst(service, cluster).length > 0);
   if (suspects.length === 0 || services.length === 1 || imported.hosts.length > MAX_HOSTS)
     return undefined;
+
   const { files, scenario } = await loadInMemory(imported, clientsScenario(suspects, imported));
   const result = scenario && (await boot(scenario));
   if (!result?.failure) return undefined;
+
   const failed = servicesWithFailedClients(suspects, result.failure);
   if (failed.length === 0 || failed.length === services.length) return undefined;
+
   const { warning } = result.failure;
   const ofClients = failed.flatMap((service) => logOf({ result }, service, cluster.registry));
+
   return new SecretMask(files.sources).inData({
     services: failed.map(({ name }) => name),
     errors: unique([...ofClients, ...symptomOfWarning(result.failure, cluster)]),

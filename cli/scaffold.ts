@@ -48,8 +48,10 @@ export function writeScaffold(
     const names = formatList(existing.map((path) => relativeToCwd(join(directory, path))));
     throw new QuorateError('command-line/would-overwrite', { names, cure });
   }
+
   const input = existing.map((path) => join(directory, path)).find(isInput);
   if (input) throw new QuorateError('command-line/output-is-input', { path: relativeToCwd(input) });
+
   const created: string[] = [];
   try {
     for (const [path, text] of files) {

@@ -23,6 +23,7 @@ export async function readSourceArgument(
     throw new QuorateError('import/one-source', {
       path: withoutCredentials(paths.findLast((path) => !isUrl(path))!),
     });
+
   const given = paths.join(',');
   const { path, project } = otherSide ? besideProject(given, otherSide) : withOwnProject(given);
   const cluster = await readUserCluster(path, software, {

@@ -22,6 +22,7 @@ export function tolerateWriteErrors(
     if (isMissing)
       process.stderr.write(`warning: ${name} cannot be written: ${describeFileError(error)}\n`);
   };
+
   stream.on('error', onError);
   if (fstatSync(stream.fd).isFile()) {
     // Use `writeFileSync`, which retries or throws on a short write. Node's stream ignores one, as on a full disk.
@@ -30,6 +31,7 @@ export function tolerateWriteErrors(
       done();
     };
   }
+
   // Catch write errors here. For a file, Node 20 throws instead of emitting `error`, and drops all later writes.
   const write = stream.write.bind(stream) as (...args: unknown[]) => boolean;
   stream.write = (...args: unknown[]) => {
@@ -38,6 +40,7 @@ export function tolerateWriteErrors(
     } catch (error) {
       onError(error as NodeJS.ErrnoException);
     }
+
     const done = args.at(-1);
     if (typeof done === 'function') process.nextTick(done);
     return true;

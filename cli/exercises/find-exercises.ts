@@ -29,12 +29,15 @@ export function findExerciseFile(name: string): string {
 export function builtInExercises(): readonly Trouble[] {
   const directory = join(packageRoot(), 'clusters');
   const files = globSync('troubles/*.yaml', { cwd: directory }).sort();
+
   return files.flatMap((path) => {
     const file = join(directory, path);
     const { name, exercise } = parse(readFileSync(file, 'utf8')) ?? {};
     if (exercise?.message === undefined) return [];
+
     const { message, mode, reason = '', fix = '', zh } = exercise;
     const texts = { message: message.trim(), reason: reason.trim(), cure: fix.trim() };
+
     return {
       name: path.replace(/\.yaml$/, ''),
       file: relativeToCwd(file),

@@ -30,6 +30,7 @@ export async function openExercises(
     await page.problems(loaded);
     return undefined;
   }
+
   const lessons = course?.chapters.flatMap(({ lessons }) => lessons.map(({ file }) => file));
   // Take the first exercise of each lesson file. Without a course, the single lesson `undefined` matches any file.
   const [first, ...others] = [...new Set(lessons ?? [undefined])].flatMap((lesson) => {

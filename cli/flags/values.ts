@@ -37,12 +37,14 @@ export function readReporter(
   const [name = '', ...rest] = text.split('=');
   const file = rest.length > 0 ? rest.join('=') : undefined;
   if (name === '' || file === '') throwBadChoice(text, 'reporter', '`json=file`');
+
   const choices = [...(before ?? []), { name, file }];
   const onStdout = choices.filter((choice) => choice.file === undefined);
   if (onStdout.length > 1) {
     const names = onStdout.map((choice) => `\`${choice.name}\``).join(' and ');
     throwInvalidValue('command-line/two-on-stdout', { names });
   }
+
   const other =
     file && before?.find((choice) => choice.file && resolve(choice.file) === resolve(file));
   if (other && !file.startsWith('/dev/')) {
@@ -53,6 +55,7 @@ export function readReporter(
       cure: 'Use a separate file for each reporter.',
     });
   }
+
   return choices;
 }
 

@@ -22,6 +22,7 @@ export function openDocument(flags: DocumentFlags): (document: ReportDocument) =
     const options = { ...displayOptions(file, flags), version: packageVersion() };
     return { name, render: renderers[at]!, options, write: openWriter(file) };
   });
+
   return async (document) => {
     const errors: QuorateError[] = [];
     for (const { name, render, options, write } of outputs) {
@@ -31,6 +32,7 @@ export function openDocument(flags: DocumentFlags): (document: ReportDocument) =
         errors.push(reporterError(name, `\`${document.command}\``, error));
       }
     }
+
     // A command that throws discards its outputs, so the finished reports are saved first.
     if (errors.length > 0) throwAll([...errors, ...commitOutputs(true)]);
   };

@@ -65,9 +65,11 @@ export class ProgressBar {
     const runs = this.pool.finishedRuns - runsBefore;
     if (runs > this.phase.runs)
       this.phase = { ...this.phase, runs, lastRunAtMs: performance.now() };
+
     // `runs + 1` keeps the bar from filling up when a phase takes more runs than expected.
     const total = expectedRuns && Math.max(expectedRuns, runs + 1);
     const text = `${name}: ${describeRuns(this.phase)}, ${describeTime(this.phase)}`;
+
     if (this.output.isTTY) {
       const filled = total ? Math.floor((BAR_COLUMNS * runs) / total) : 0;
       const line = ` [${'#'.repeat(filled).padEnd(BAR_COLUMNS, '.')}] ${text}`;

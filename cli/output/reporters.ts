@@ -34,6 +34,7 @@ export async function openReporters(
 ): Promise<ReporterGroup> {
   const { reporter: choices = DEFAULT_REPORTERS, verbose = false } = flags;
   const readFile = fileReader(sources, mask);
+
   const members: Member[] = [];
   for (const { name, file } of choices) {
     const isCustom = !REPORTER_NAMES.includes(name);
@@ -47,6 +48,7 @@ export async function openReporters(
     };
     members.push({ name, file, reporter: await makeReporter(name, reporterOptions) });
   }
+
   if (process.env.GITHUB_ACTIONS === 'true' && !choices.some(({ name }) => name === GITHUB)) {
     const { githubAnnotations } = await import('../../core/report/reporters/github-actions.ts');
     // Write annotations to stderr. GitHub's runner reads both streams, and stdout may carry a machine-readable report.

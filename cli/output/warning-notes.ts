@@ -41,6 +41,7 @@ export function warningNotes(
   const ofRecovery = unique(rest.flatMap(({ recoveryKey }) => recoveryKey ?? []));
   const others = rest.filter(({ recoveryKey }) => !recoveryKey);
   const idle = unique(keysOf(others));
+
   const remaining = others.filter((warning) => ignoredKeyOf(warning) === undefined);
   const list = (keys: readonly string[]) => listKeys(keys, isWhole ? keys.length : MAX_NAMED_KEYS);
   const notes = compact([
@@ -52,6 +53,7 @@ export function warningNotes(
     ...accepted.notes,
   ]);
   const notedKeys = memoize((scenario: LoadedScenario) => keysNotedFor(scenario, isWhole));
+
   const isNoted = (caveat: CaveatResult, scenario?: ScenarioRef) => {
     const mayNotice = consequenceOf(caveat)?.code === 'real-daemon-may-notice';
     return scenarios
@@ -61,6 +63,7 @@ export function warningNotes(
         (own) => own.accepted.has(caveat.name) || (mayNotice && own.ofRecovery.has(caveat.name)),
       );
   };
+
   return { notes, isNoted };
 }
 

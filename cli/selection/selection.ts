@@ -39,14 +39,17 @@ export interface Selection {
 export function selectRuns(found: LoadedFiles, criteria: SelectionCriteria): Selection {
   const { scenarios, problems } = found;
   const { targets } = criteria;
+
   if (scenarios.length === 0) {
     if (problems.length > 0) return { runs: [], problems, errors: [], notes: [] };
     return { runs: [], problems: [nothingMatched(targets.paths)], errors: [], notes: [] };
   }
+
   const mask = maskOfFiles(found);
   const selected = filter(scenarios, criteria, mask);
   if (selected instanceof QuorateError)
     return { runs: [], problems, errors: [toReportedError(selected)], notes: [] };
+
   const runs: PlannedRun[] = [];
   const errors: ReportedError[] = [];
   for (const scenario of selected) {
@@ -58,6 +61,7 @@ export function selectRuns(found: LoadedFiles, criteria: SelectionCriteria): Sel
     const named = isMasked ? { ...scenario, name } : scenario;
     const nameFlag =
       isMasked && others.length > 0 ? cellLabel(index) : uniqueNameFilter(name, others);
+
     for (const line of targets.lines.get(scenario.file) ?? [undefined]) {
       try {
         const part =
@@ -69,6 +73,7 @@ export function selectRuns(found: LoadedFiles, criteria: SelectionCriteria): Sel
       }
     }
   }
+
   return { runs, problems, errors, notes: [] };
 }
 
@@ -108,6 +113,7 @@ function filter(
   const indexOf = (scenario: ScenarioModel) =>
     scenarios.filter(({ file }) => file === scenario.file).indexOf(scenario);
   const shownName = (scenario: ScenarioModel) => publicName(scenario, indexOf(scenario), mask);
+
   // Accept a cell's label even if its name is not masked here. A replay command loads only one file, which may not
   // reveal that the name contains a secret.
   const hasName = (scenario: ScenarioModel) =>
@@ -115,20 +121,24 @@ function filter(
     name.test(scenario.name) ||
     name.text === shownName(scenario) ||
     name.text === cellLabel(indexOf(scenario));
+
   const named = scenarios.filter(hasName);
   if (name && named.length === 0) {
     const names = scenarios.map(shownName);
     const parameters = { name: `\`${name.text}\``, names: formatList(names) };
     return selectionError('command-line/no-such-name', parameters, didYouMean(name.text, names));
   }
+
   const known = [...new Set(scenarios.flatMap((scenario) => scenario.tags))].sort();
   const unknown = tags.find(({ word, excluded }) => !excluded && !known.includes(word));
   if (unknown) {
     const parameters = { tag: `\`${unknown.word}\``, tags: formatList(known) };
     return selectionError('command-line/no-such-tag', parameters, didYouMean(unknown.word, known));
   }
+
   const selected = named.filter((model) => hasTags(model, tags));
   if (selected.length > 0) return selected;
+
   const asked = [
     ...(name ? [`-t ${name.text}`] : []),
     ...tags.map(({ word, excluded }) => `--tag ${excluded ? '!' : ''}${word}`),

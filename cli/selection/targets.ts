@@ -28,5 +28,6 @@ export function readTargets(words: readonly string[]): RunTargets {
     const name = sources.nameOf(path);
     lines.set(name, [...(lines.get(name) ?? []), Number(line)]);
   }
+
   return { paths, lines };
 }

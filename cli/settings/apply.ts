@@ -22,15 +22,19 @@ export function applyConfig(command: Command, config: LoadedConfig): AppliedConf
       command.setOptionValueWithSource(entry.key, read(entry, problems), 'config');
       continue;
     }
+
     const texts = readStrings(entry, key.shape, problems);
     if (!texts) continue;
+
     const { file, line, length } = entry.keyAt;
     // A length of 0 means that the key has no position, as in a configuration file that is a script.
     const place = length > 0 ? `${file}:${line}` : file;
+
     if (key.option === undefined) {
       if (applyPaths(command, texts, config.file)) places.set('paths', place);
       continue;
     }
+
     // If this command lacks the option, use another command's parser: the value is then validated, but not applied.
     const own = optionOf([command], key.option);
     const option = own ?? optionOf(command.parent?.commands ?? [], key.option);
@@ -38,9 +42,11 @@ export function applyConfig(command: Command, config: LoadedConfig): AppliedConf
       option &&
       readValue(option.parseArg as ValueParser | undefined, key.shape, texts, entry, problems);
     if (value === undefined || !own || isSet(command, key.option)) continue;
+
     command.setOptionValueWithSource(key.option, value, 'config');
     places.set(key.option, place);
   }
+
   if (problems.length > 0) throw new ConfigProblems(problems, config.sources);
   return places;
 }

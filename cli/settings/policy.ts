@@ -11,6 +11,7 @@ const RISK_KEYS = ['service', 'limit', 'reason'];
 
 export function readLimits({ key, value }: MapEntry, problems: Problem[]): GivenLimit[] {
   if (value.kind !== 'map') return refuse(key, value, 'a map, such as `{ YARN: 20m }`', problems);
+
   return value.entries.flatMap((entry) => {
     // In the short form, `YARN: 20m`, the whole value is the limit.
     const [limit = entry.value, reason] = partsOf(entry.value, LIMIT_KEYS, problems);
@@ -18,6 +19,7 @@ export function readLimits({ key, value }: MapEntry, problems: Problem[]): Given
     if (!limitMs)
       return refuse(entry.key, limit, 'a duration, or `{ limit: 20m, reason: TEXT }`', problems);
     if (reason && !textOf(reason)) return refuse('reason', reason, 'a string', problems);
+
     return {
       ...(entry.key !== 'default' && { service: entry.key }),
       limitMs,
@@ -47,6 +49,7 @@ function readRisk(entry: MapEntry, node: SourceNode, problems: Problem[]): Accep
   if (!textOf(reason)) refuse(entry.key, reason, wanted, problems);
   if (service && !textOf(service)) refuse('service', service, 'the name of one service', problems);
   if (limit && !limitMs && !isUnlimited) refuse('limit', limit, 'a duration, or `none`', problems);
+
   return [
     {
       failure: entry.key,

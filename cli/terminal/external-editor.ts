@@ -14,6 +14,7 @@ export function editText(name: string, text: string, fallbackEditor: string): st
   try {
     const file = join(directory, name.replace(/[^\p{L}\p{N}._-]/gu, '_'));
     writeFileSync(file, text);
+
     const editor =
       process.env.VISUAL || process.env.EDITOR || (IS_WINDOWS ? 'notepad' : fallbackEditor);
     const [program = fallbackEditor, ...args] = editor.split(/\s+/);
@@ -22,6 +23,7 @@ export function editText(name: string, text: string, fallbackEditor: string): st
       ? spawnSync(`${editor} "${file}"`, { stdio: 'inherit', shell: true })
       : spawnSync(program, [...args, file], { stdio: 'inherit' });
     if (error) throw new QuorateError('shell/no-editor', { editor, why: error.message });
+
     const changed = readFileSync(file, 'utf8');
     return status !== 0 || changed === text ? undefined : changed;
   } finally {

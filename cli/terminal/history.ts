@@ -22,8 +22,10 @@ export class History {
 
   add(line: string): void {
     if (line.trim() === '' || line === this.lines.at(-1)) return;
+
     this.lines.push(line);
     if (this.file === '') return;
+
     try {
       if (this.lines.length <= 2 * MAX_HISTORY_LINES) {
         appendFileSync(this.file, `${line}\n`, { mode: 0o600 });

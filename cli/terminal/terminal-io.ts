@@ -62,6 +62,7 @@ export class TerminalIO extends ShellIO {
       escapeCodeTimeout: ESCAPE_MS,
     });
     this.editor = editor;
+
     return new Promise((resolve) => {
       // If the editor closes without a line or Ctrl-C, the input has ended.
       let typed: ShellInput = { key: '^D' };
@@ -70,11 +71,13 @@ export class TerminalIO extends ShellIO {
         this.savedHistory.add(line);
         editor.close();
       });
+
       // On Ctrl-C, leave the interrupted line on the screen, as bash does.
       editor.on('SIGINT', () => {
         typed = { key: '^C' };
         editor.close();
       });
+
       // Without a listener, readline would suspend the process on Ctrl-Z.
       editor.on('SIGTSTP', () => {});
       editor.on('close', () => {

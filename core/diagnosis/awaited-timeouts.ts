@@ -24,6 +24,7 @@ export function withAwaitedTimeouts(
 /** Returns the timeouts that expired during the step and are among the causes of its passing, oldest first. */
 export function awaitedTimeouts(step: StepResult, explainer: Explainer): TraceRecord[] {
   if (!step.passed || step.setup || !WAITING_VERBS.includes(step.verb)) return [];
+
   const { history } = explainer;
   const isDuring = ({ time }: TraceRecord) =>
     time / 1_000 > step.startMs && time / 1_000 <= step.endMs;
@@ -31,10 +32,12 @@ export function awaitedTimeouts(step: StepResult, explainer: Explainer): TraceRe
   const passed = events.findLast(
     ({ kind, data }) => kind === 'timeline/passed' && data.path === step.path,
   );
+
   // A retried command and a check with `for` pass on a timer, so their recorded causes do not lead to the takeover that
   // they waited for. Follow the causes of the step's last takeover too.
   const isIndirect = step.verb === 'run' || step.heldForMs !== undefined;
   const takeover = isIndirect ? events.findLast((event) => history.takesLead(event)) : undefined;
+
   return unique([passed, takeover].flatMap((end) => history.origins.chain(end)))
     .filter((event) => event.kind === EVENT_KIND.timeout && isDuring(event))
     .filter(({ data }) => Number(data.ms) >= MIN_TIMEOUT_MS)
@@ -48,6 +51,7 @@ function linksTo(timeouts: readonly TraceRecord[], explainer: Explainer): CauseL
     const link = explainer.linkTo(last);
     // A session expires on the server, but its owner has the property that sets the timeout.
     const { key = '' } = describeTimeout(last, explainer.history);
+
     return {
       ...link,
       key: link.key?.replace(String(last.data.key), key),

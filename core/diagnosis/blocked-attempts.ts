@@ -34,9 +34,11 @@ export function blockedAttempts(
   // Count non-daemon processes on the same host as part of the attempt, since the daemon may run scripts.
   const isOwn = (record: TraceRecord) =>
     history.isEventOf(record, actor) || (record.lane === actor.lane && !history.isDaemon(record));
+
   return sources.trace.flatMap((record) => {
     if (record.time < since || !history.isEventOf(record, actor)) return [];
     if (history.importanceOf(record) !== 'high') return [];
+
     const attempt: TraceRecord[] = [];
     let event: TraceRecord | undefined = record;
     while (event && isOwn(event) && attempt.length < MAX_ATTEMPT_EVENTS) {
@@ -62,6 +64,7 @@ export function retriedAttempt(
   const actions = history.sources.trace.filter(
     (record) => history.isEventOf(record, actor) && isAction(record),
   );
+
   // An attempt was retried if the process's next action is of a kind that it had already performed between the
   // obstacle's start and the attempt's last event. In other words, it has begun the same sequence again.
   const isRetried = ({ attempt: [last], obstacle }: BlockedAttempt) => {
@@ -70,6 +73,7 @@ export function retriedAttempt(
       kind === next?.kind && time >= obstacle.time && time < last!.time;
     return actions.some(isSame);
   };
+
   const retried = blockedAttempts(history, actor).filter(
     (blocked) => isAction(blocked.attempt[0]!) && isRetried(blocked),
   );

@@ -17,6 +17,7 @@ export async function daemonHealth(
   const broken: BrokenDaemon[] = [];
   let healthy = 0;
   let unstarted = 0;
+
   for (const host of runner.scenario.cluster.hosts) {
     for (const role of unique(runner.viewSources.members.daemonsOn(host))) {
       const daemon = { lane: host.index, program: role };
@@ -40,6 +41,7 @@ export async function daemonHealth(
       }
     }
   }
+
   return { broken, healthy, unstarted };
 }
 
@@ -69,15 +71,18 @@ async function reasonOf(
 function brokenState(runner: TimelineRunner, host: HostPlan, role: string): string | undefined {
   const { view, registry } = runner;
   if (!view.isPowered(host.name)) return 'powered off';
+
   const all = view.running(role);
   const own = all.find((process) => process.host === host.name);
   const definition = registry.roles.get(role)?.definition;
   if (!own || !definition) return 'gone';
   if (own.stopped) return 'paused';
   if (own.state === undefined) return definition.states.length > 0 ? 'starting' : undefined;
+
   const { defect, idleState = definition.idleState?.(host) } = own.published;
   if (defect) return defect;
   if (own.state === idleState) return undefined;
+
   const leading = leadingStates(definition);
   const leads = all.some(({ state = '', stopped }) => !stopped && leading.includes(state));
   const lacksLeader = leading.length > 0 && !leads;

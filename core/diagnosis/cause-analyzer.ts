@@ -54,10 +54,12 @@ export class CauseAnalyzer {
       return this.withLostWrites({ events: [record] }, this.history.countedBy(record)?.time);
     if (this.history.sources.registry.workloads.has(this.history.programOf(record)))
       return this.diagnoseOperation(record);
+
     const member = this.health.member(this.history.actorOf(record));
     if (member?.change.time !== record.time || !this.history.changes.has(record))
       return this.withLostWrites(this.reactionChain(record));
     if (!this.isStuck(member)) return this.diagnoseState(record, member);
+
     // If a daemon of the same role has just gone down, diagnose that daemon instead.
     const fresh = this.health
       .members(member.program)
@@ -188,6 +190,7 @@ export class CauseAnalyzer {
     const plugin = history.pluginOf(change);
     const broken = health.brokenRoles(plugin);
     const leaders = health.isMaster(program) ? [] : broken.filter((role) => health.isMaster(role));
+
     // Also consider the plugin's other master roles on this host, which depend on each other (NameNode and ZKFC).
     const masters = this.membersOf(health.rolesOf(plugin).filter((role) => health.isMaster(role)));
     const partners = health.isMaster(program)
@@ -195,10 +198,12 @@ export class CauseAnalyzer {
       : [member];
     const rivals = health.isLeaderless(program) ? masters : partners;
     const still = unchanged(member);
+
     for (const rival of rivals.filter(({ isDown }) => !isDown)) {
       const attempt = retriedAttempt(history, rival);
       if (attempt) return { parts: [still, this.partOf(attempt)], stuck: [rival] };
     }
+
     const own = [member, ...partners]
       .map((daemon) => this.reactionChain(daemon.change))
       .find(({ events }) => this.isExplained(events));
@@ -220,6 +225,7 @@ export class CauseAnalyzer {
     }
     if (leaders[0])
       return { parts: [still, ...this.diagnoseRole(leaders[0]).parts], stuck: partners };
+
     const lost = rivals.find((rival) => rival.activeFault && !isReachable(rival));
     return { parts: [still, ...(lost ? this.faultOn(lost) : [])], stuck: partners };
   }
@@ -254,6 +260,7 @@ export class CauseAnalyzer {
     const own = words ? { events: [record], words } : this.reactionChain(record);
     const stuck = words ? [client] : [];
     if (this.isExplained(own.events)) return { parts: [own] };
+
     const blocked = this.lastBlockedAttempt(client, (history.beginOf(record) ?? record).time);
     const cause = this.isExplained(eventsAtRoot(blocked))
       ? { parts: blocked }
@@ -261,6 +268,7 @@ export class CauseAnalyzer {
     // Keep only the client's events, since the server's work on a rejected operation is not a cause.
     const events = own.events.filter((event) => history.isEventOf(event, client));
     const head = { ...own, events };
+
     const hasFailedBefore =
       Boolean(record.data.why) &&
       cause?.parts.some((part) => hasTimeoutAfter(part.events, record.time));
@@ -296,6 +304,7 @@ export class CauseAnalyzer {
         events.length = own + 1;
       events.push(event);
     }
+
     return { events };
   }
 

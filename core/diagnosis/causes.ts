@@ -80,6 +80,7 @@ export async function readHostRecords(
 ): Promise<HostRecords> {
   const usage = await Usage.read(coordinator, history);
   const analyzer = new CauseAnalyzer(history, end);
+
   return {
     history,
     usage,

@@ -36,6 +36,7 @@ export function changesBySteps(
 ): RecordedChange[] {
   const writing = steps.filter(({ verb, setup }) => !setup && WRITING_VERBS.includes(verb));
   const files = [...history.sources.registry.configurationFiles.values()];
+
   const found: RecordedChange[] = [];
   for (const [lane, { changes }] of usage.audits) {
     for (const change of changes) {
@@ -47,6 +48,7 @@ export function changesBySteps(
       for (const part of differences(change, file?.definition)) found.push({ ...whole, ...part });
     }
   }
+
   return found.sort((a, b) => a.time - b.time);
 }
 
@@ -63,6 +65,7 @@ export function changesByLines(
   for (const { file, key, place, hosts } of written) {
     const definition = registry.configurationFiles.get(file)?.definition;
     const usual = definition?.keys[key]?.default ?? definition?.defaultOf?.(key);
+
     const names = new Set(hosts);
     const isOfSomeHosts = names.size * 2 <= cluster.hosts.length;
     for (const { name, index: lane, conf } of cluster.hosts) {
@@ -73,6 +76,7 @@ export function changesByLines(
       found.push({ lane, time: 0, path, action: 'written', key, value, place });
     }
   }
+
   return found;
 }
 

@@ -26,6 +26,7 @@ export function condenseCauseChain<L extends CauseLink>(
   const all = fold(chain);
   const isLong = all.length > maxLength;
   const last = all.length - 1;
+
   // The lowest numbers are kept. `at` is 0 at the failure, and grows towards the root cause. User events rank between 0
   // and 1, nearest to the failure first; important events between 1 and 2, nearest to the root cause first; and the
   // rest above 2, nearest to the failure first.
@@ -35,11 +36,13 @@ export function condenseCauseChain<L extends CauseLink>(
     if (isUsers) return at / all.length;
     return importance === 'high' ? 1 + (last - at) / all.length : 2 + at;
   };
+
   const kept = [...all.keys()]
     .filter((at) => !isLong || at === 0 || at === last || all[at]!.importance !== 'low')
     .sort((a, b) => priority(all[a]!, a) - priority(all[b]!, b))
     .slice(0, maxLength)
     .sort((a, b) => a - b);
+
   return kept.map((at, index) => {
     const between = at - (kept[index - 1] ?? -1) - 1;
     return between === 0 ? all[at]!.link : { ...all[at]!.link, between };
@@ -57,6 +60,7 @@ function fold<L extends CauseLink>(chain: readonly RankedLink<L>[]): RankedLink<
     `${host}\n${process}\n${messageSignature(sentence)}`;
   const rounds = new Map<string, number>();
   for (const { link } of chain) rounds.set(kindOf(link), (rounds.get(kindOf(link)) ?? 0) + 1);
+
   const folded: RankedLink<L>[] = [];
   /** For each key, the index in `folded` of the link that absorbs its repeats. */
   const known = new Map<string, number>();
@@ -74,8 +78,10 @@ function fold<L extends CauseLink>(chain: readonly RankedLink<L>[]): RankedLink<
       folded[same!] = { ...before, link: { ...before.link, ...repeats } };
       continue;
     }
+
     if (link.place === undefined && link.sentence !== '') known.set(key, folded.length);
     folded.push(ranked);
   }
+
   return folded;
 }

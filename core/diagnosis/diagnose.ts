@@ -33,11 +33,13 @@ export function diagnoseFailure(
   const plain = (record: TraceRecord | undefined) =>
     record && { parts: [{ events: origins.reactions(record) }] };
   const about = origins.find(draft.about);
+
   // A failed `sometimes` has no event to start from.
   if (draft.kind === 'sometimes') return undefined;
   if (draft.kind === 'fault') return plain(disturbances.lastFault ?? [...changes].at(-1));
   if (draft.exit === 3 && about)
     return plain(LIVELOCK_KINDS.includes(draft.kind) ? findLivelockEvent(history, about) : about);
+
   // The best starting point is a daemon that exited with an error, then one that waits, then any daemon, then a client.
   const subject =
     evidence.findLast((record) => history.exitedWithError(record)) ??
@@ -48,6 +50,7 @@ export function diagnoseFailure(
     evidence.at(-1) ??
     (about?.kind === EVENT_KIND.lineEnded && draft.exit === 1 ? undefined : about);
   if (subject) return slowTakeover(subject, history) ?? analyzer.diagnose(subject);
+
   // There is no event to start from. Try these in order:
   // 1. The event that the failure is about, or the last daemon change on its host, if a fault, pause or crash led to
   //    it.
@@ -63,15 +66,18 @@ export function diagnoseFailure(
       (event) => isFault(event) || event.kind === EVENT_KIND.stopped || history.failed(event),
     );
   };
+
   const here = [...changes].findLast(({ lane }) => lane === about?.lane);
   const near = [about, here].find(isBroken);
   const peers = command?.error && command.peers;
   const error = command?.error?.text;
   const found = near ? analyzer.diagnose(near) : analyzer.diagnoseCluster(peers, error);
   if (found) return command?.error ? found : { ...found, isCircumstantial: true };
+
   const timeout = command && finalTimeoutOf(command, history);
   const obstacle = timeout && origins.obstacleOf(timeout);
   if (obstacle) return { parts: [{ events: [timeout, ...origins.reactions(obstacle)] }] };
+
   const last = [...changes].at(-1);
   if (!isBroken(last) || (!error && endsRestart(last, history, analyzer))) return undefined;
   return { ...analyzer.diagnose(last), isCircumstantial: true };

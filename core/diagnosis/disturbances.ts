@@ -46,16 +46,19 @@ export class TimeoutCauseFinder {
 
   constructor(private readonly sources: DisturbanceSources) {
     const { open } = this;
+
     const begin = (key: string, record: TraceRecord) => {
       const disturbance = { record, endsAt: Number.POSITIVE_INFINITY };
       open.set(key, disturbance);
       this.all.push(disturbance);
     };
+
     const end = (key: string, { time }: TraceRecord) => {
       const disturbance = open.get(key);
       if (disturbance) disturbance.endsAt = time;
       open.delete(key);
     };
+
     for (const record of sources.trace) {
       const { kind, lane, pid, data } = record;
       if (isFault(record)) {
@@ -68,6 +71,7 @@ export class TimeoutCauseFinder {
       else if (kind === EVENT_KIND.exited && data.signal !== 'POWER') {
         begin(`exit/${lane}/${data.program}`, record);
       } else if (kind === EVENT_KIND.started) end(`exit/${lane}/${data.program}`, record);
+
       const { holds } = sources.registry.events.get(kind)?.definition ?? {};
       if (holds !== undefined) this.holders.set(formatResource(data[holds]), record);
     }
@@ -129,9 +133,11 @@ export class TimeoutCauseFinder {
         first.record.pid === peer.pid
       )
         return first.record;
+
       const began = suspects.find(({ record }) => record.time >= from);
       if (suspects.length > 0) return (began ?? suspects.at(-1))?.record;
     }
+
     return undefined;
   }
 

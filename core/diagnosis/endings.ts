@@ -44,11 +44,13 @@ function ownerOf(start: TraceRecord, timeUs: number, history: TraceIndex): Signa
     const host = history.sources.cluster.hosts[daemon.lane - 1]!.name;
     return { daemon: { host, role: history.programOf(daemon) } };
   }
+
   // `root` is the oldest ancestor, such as a terminal's shell, and `job` is its child in this lineage. If the root
   // acted itself, there is no job.
   const root = lineage.at(-1)!;
   const job = lineage.at(-2);
   if (root.data.terminal) return stepBehind(lineTyped(root, job?.time ?? timeUs, history), history);
+
   // A service, such as an SSH server, acts for the client whose request has made it start the job.
   const isOfClient = ({ lane, pid }: TraceRecord) =>
     pid !== 0 && (lane !== root.lane || pid !== root.pid);

@@ -46,6 +46,7 @@ export class ErrorChain {
       if (!change || !line) continue;
       return this.endAtChange(parts, { ...symptom, message: messageWith(line, symptom) }, change);
     }
+
     const symptom = symptoms.find(({ kind, isVague }) => kind !== 'client' && !isVague);
     if (!symptom) {
       const kept = this.upToStart(parts);
@@ -82,10 +83,12 @@ export class ErrorChain {
     const causes = this.join(parts);
     const gist = symptom.message.replace(/^\w+: /, '');
     if (causes.some(({ sentence }) => sentence.includes(gist))) return { parts, causes };
+
     // Leave the error out if the chain would then show a later timeout as its cause. The report's list of broken
     // daemons quotes it anyway.
     const below = eventsOf(parts).slice(eventsOf(head).length);
     if (hasTimeoutAfter(below, symptom.time)) return { parts, causes };
+
     const effect = this.join(head).at(-1);
     const at = causes.findIndex(
       ({ host, sentence }) => host === effect?.host && sentence === effect.sentence,

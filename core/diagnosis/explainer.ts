@@ -103,9 +103,11 @@ export class Explainer {
       const ranked = events.flatMap((record, at) => {
         if (at === 0 && words) return { link: { ...this.link(record, words), timeMs: endMs } };
         if (!this.isWorthShowing(record)) return [];
+
         const isRepeated = at < repeats;
         const { link, ...ranking } = this.rankedLink(record, at === 0 || isRepeated, isRepeated);
         const { event: _, ...plain } = link;
+
         return {
           link: { ...plain, ...this.marksOf(record) },
           ...ranking,
@@ -115,6 +117,7 @@ export class Explainer {
         ranked,
         long.length > 1 ? MAX_PART_LENGTH : undefined,
       );
+
       return links.map((link, at) =>
         at === 0 && index > 0 ? { ...link, isInferred: true } : link,
       );
@@ -144,6 +147,7 @@ export class Explainer {
         this.isWorthShowing(record) &&
         (this.isUsers(record) || hasBearing(record)),
     );
+
     // Prefer events from the user's code, which the many events of built-in plugins would otherwise crowd out.
     const recent = candidates.slice(-RECENT_FACTOR * maxEvents);
     const ranked = recent.toSorted((a, b) => Number(this.isUsers(a)) - Number(this.isUsers(b)));
@@ -294,6 +298,7 @@ export class Explainer {
     const awaits = record.awaits.filter((candidate) => !candidate.includes(' '));
     // Omit the synthetic location, such as `(plugin hdfs)`, of a built-in setup step.
     const place = at?.file.startsWith('(') ? undefined : at;
+
     return {
       timeMs: time / 1_000,
       host: lane === 0 ? '' : this.sources.names[lane]!,
@@ -310,6 +315,7 @@ export class Explainer {
     if (kind === FAILED_EVENT) return msg`[ends-run] ends the run`;
     // Events from real hosts have no fields, so quote the log line that the event was derived from.
     if (typeof data.logLine === 'string') return msg`[logs] logs: ${data.logLine}`;
+
     const definition = this.sources.registry.events.get(kind)?.definition;
     if (definition) return this.eventSentence(record, definition);
     if (kind === 'timeline/step') {

@@ -59,18 +59,21 @@ export async function explainFailure(
   const errors = evidence.filter(isOperationError).toReversed().slice(0, MAX_OPERATION_ERRORS);
   const ofDaemons = evidence.filter((record) => !isOfWorkload(record));
   const { checkedOutages } = runner.workloads;
+
   // Read the conditions first, because the hosts' time advances while they answer the queries below.
   const conditions = await readConditions(
     coordinator.inspectHost,
     runner.scenario.cluster.hosts,
     runner.timeline.now,
   );
+
   const running = await readRunningTimeouts(coordinator, history, outcome.end);
   const ofMasters = timeoutsBeforeTakeover(running, history);
   const outages = checkedOutages.map(({ model, outage }) =>
     explainOutage(model, outage, reader, ofMasters),
   );
   const hosts = await readHostRecords(coordinator, history, runner, Math.round(atMs * 1_000));
+
   const failed = runner.steps.find(({ path, passed }) => path === draft.step && !passed);
   const command = failedCommand(failed, history, hosts.usage);
   const waits = command ? waitsOfCommand(command, hosts.end, history) : [];
@@ -80,9 +83,11 @@ export async function explainFailure(
   const { diagnosis, causes, faults, suspects } = await findCauses(draft, sources);
   const events = diagnosis?.parts.flatMap((part) => part.events) ?? [];
   const { violations = [], during = [] } = draft;
+
   const timeouts = timeoutKeys(events);
   if (timeouts.length === 0 && events[0] && !causes.at(-1)?.isCause)
     timeouts.push(...timeoutKeys(hosts.analyzer.eventsOfDependencies(events[0])));
+
   // Show the last events of the host where the chain starts. If there is none (lane 0 is the timeline), use all hosts.
   const lanes = events[0]?.lane ? [events[0].lane] : [...names.keys()].slice(1);
   const links = (records: readonly TraceRecord[]) =>
@@ -93,6 +98,7 @@ export async function explainFailure(
     ? failedChild(runner, reader)
     : [];
   const childLog = await quoteLog(coordinator, names, children, outcome.end, firstLines);
+
   const state = describeFinalState(runner);
   const own = draft.exit === 1 ? await ownEvents(explainer, hosts, runner.startedAt) : [];
   const linked = pluginsBehindCheck(draft, runner, hosts.usage);
@@ -104,11 +110,13 @@ export async function explainFailure(
   // An event of a built-in daemon is relevant only if the run hit a defect (exit status 3), or if the event is
   // important and occurred while the check was waiting.
   const waitedFrom = draft.comparable ? undefined : draft.looks?.firstMs;
+
   const hasBearing = (record: TraceRecord) =>
     draft.exit === 3 ||
     (waitedFrom !== undefined &&
       record.time >= waitedFrom * 1_000 &&
       history.importanceOf(record) === 'high');
+
   const failure = render({
     kind: draft.kind,
     by: draft.by ?? (draft.kind === 'selector' ? 'expectation' : draft.kind),
@@ -223,10 +231,12 @@ function relevantLogs(
   const [spinning] = LIVELOCK_KINDS.includes(kind) ? (diagnosis?.parts[0]?.events ?? []) : [];
   if (spinning) return [{ ...history.actorOf(spinning), since: 0 }];
   if (exit !== 1 || !mode.endsWithTimeline || kind === 'sometimes' || kind === 'fault') return [];
+
   const ended = diagnosis?.parts
     .flatMap(({ events }) => events)
     .find((record) => history.exitedWithError(record));
   if (ended) return [{ ...history.actorOf(ended), since: 0, until: ended.time }];
+
   const since = (steps.find(({ path }) => path === step)?.startMs ?? 0) * 1_000;
   const all = scenario.cluster.hosts.flatMap(({ index, roles }) =>
     roles.map((program) => ({ lane: index, program })),

@@ -29,10 +29,12 @@ export function describeFinalState({
   const living = view.processes().filter(({ program }) => registry.roles.has(program));
   const lines = scenario.cluster.hosts.flatMap(({ name, roles }) => {
     if (!view.isPowered(name)) return [msg`[powered-off] ${name} powered off`];
+
     const here = living.filter(({ host, jvm, program }) => {
       return host === name && (jvm || roles.includes(program));
     });
     const gone = roles.filter((role) => !here.some(({ program }) => program === role));
+
     return [
       ...here.map(({ program, state = 'starting', stopped, rank }) => {
         const what = registry.roles.get(program)?.definition.rankIs;
@@ -42,6 +44,7 @@ export function describeFinalState({
       ...gone.map((role) => msg`[failure-gone] ${name} ${role} gone`),
     ];
   });
+
   const faults = [...faultState.active].flatMap(([id, fault]) =>
     describeActiveFault(fault, faultState.linksOf.get(id) ?? []),
   );

@@ -35,11 +35,13 @@ function singlePointHint(
 ): Text | undefined {
   const { scenario, registry, view, timeline, faultState } = runner;
   const needed = usage.programsBehind(waitingWorkloads(draft, runner));
+
   const isLostToFault = (host: string, program: string) => {
     const last = history.changesOf({ lane: timeline.laneOf(host), program }).at(-1);
     const works = view.running(program).some((one) => one.host === host && !one.stopped);
     return !works && last !== undefined && !history.exitedWithError(last);
   };
+
   const faultyHosts = unique([...faultState.injected.values()].flatMap(({ hosts }) => hosts));
   const points = faultyHosts.flatMap((faulty) =>
     findSinglePoints(
@@ -80,6 +82,7 @@ function notStartedAtBootHint(
 ): Text | undefined {
   const missed = violations.filter((violation) => violation.kind === 'daemon');
   const gone = missed.filter(({ state }) => state === 'gone');
+
   const wasLostAtBoot = ({ host, role }: (typeof gone)[number]) => {
     const lane = timeline.laneOf(host);
     const exit = history.changesOf({ lane, program: role }).at(-1);
@@ -88,6 +91,7 @@ function notStartedAtBootHint(
       (event) => event.kind === EVENT_KIND.booted && event.lane === lane && event.time >= exit.time,
     );
   };
+
   const [first] = gone;
   if (!first || scenario.cluster.systemd || !gone.every(wasLostAtBoot)) return undefined;
   return msg`[daemon-stays-down] ${first.role} on ${first.host} is down and does not restart automatically. Use \`heal: daemons\` to start it.`;

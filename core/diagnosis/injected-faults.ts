@@ -36,6 +36,7 @@ export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
   const roots = new Map(effects.map((effect) => [effect, origins.reactions(effect).at(-1)]));
   const runsDaemons = (names: readonly string[]) =>
     cluster.hosts.some(({ name, roles }) => roles.length > 0 && names.includes(name));
+
   return trace.filter(isFault).flatMap((begin): InjectedFault | [] => {
     const id = String(begin.data.id);
     const step = origins.stepOfFault(id);
@@ -43,6 +44,7 @@ export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
     const rules = faultState.linksOf.get(id);
     if (!step || !injected || rules?.every((rule) => !canCauseTimeout(rule, MIN_TIMEOUT_MS)))
       return [];
+
     const hosts = affectedHosts(id, sources);
     const { programs } = injected;
     // Lane 0 is the timeline, so hosts start at lane 1. A fault that names no programs hits all programs on its hosts.
@@ -52,6 +54,7 @@ export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
     // A rule without ports covers the whole link. Blocking only some ports does not count as a cut here.
     const cuts = rules?.filter(({ cut, ports }) => cut && ports.length === 0) ?? [];
     const end = healings.find(({ data }) => data.id === id);
+
     return {
       step,
       from: begin.time,

@@ -42,16 +42,19 @@ export async function linkedWarning(
   const { scenario, registry, faultState } = runner;
   const { clusterWarnings = [] } = scenario;
   if (clusterWarnings.length === 0 || failure.exit !== 1) return undefined;
+
   const suspects = suspectsOf(failure).filter(({ role }) => registry.roles.has(role));
   const daemons = [...failedPrograms(draft, scenario), ...suspects.map(({ role }) => role)];
   const clients = [...(command?.programs ?? []), ...(command?.peers ?? [])];
   const programs = unique([...daemons, ...clients.map(({ program }) => program)]);
+
   const logs: string[] = [];
   for (const { host, role: program } of suspects) {
     const daemon = { lane: runner.timeline.laneOf(host), program };
     const log = unusualEntries(await sources.readLog(daemon), sources);
     logs.push(...log.map(([, text]) => text));
   }
+
   // The error of a workload that has exited appears only in the quoted log.
   if (runner.workloads.failedProcesses.length > 0) logs.push(...(failure.log?.lines ?? []));
   const failed: FailedPrograms = {
@@ -64,6 +67,7 @@ export async function linkedWarning(
     warning,
     rank: rankOf(warning, failed, registry),
   }));
+
   return maxBy(
     ranked.filter(({ rank }) => rank > 0),
     ({ rank }) => rank,

@@ -32,8 +32,10 @@ export async function quoteLog(
     const warnings = all.filter(([time]) => time >= since && time <= until && time < end);
     if (warnings.length > 0) logs.push({ lane, program, warnings });
   }
+
   const last = maxBy(logs, ({ warnings }) => warnings.at(-1)![0]);
   if (!last) return undefined;
+
   const lines = last.warnings.flatMap(([, text]) => text.split('\n'));
   return { host: names[last.lane]!, process: last.program, lines: select(lines) };
 }

@@ -46,11 +46,13 @@ export async function errorsOfDaemons(
   const starts = [...history.changes]
     .filter(({ kind }) => kind === EVENT_KIND.started)
     .filter((start) => plugins?.has(history.pluginOf(start) ?? '') ?? true);
+
   const found: DistinctError[] = [];
   for (const start of uniqueBy(starts.reverse(), ({ lane, data }) => `${lane} ${data.program}`)) {
     found.push(...(await warningsOf(start, sinceUs, sources)));
     found.push(...(await failingAttemptsOf(start, sources)));
   }
+
   found.sort(
     (a, b) =>
       Number(isOfSilentPeer(a.message)) - Number(isOfSilentPeer(b.message)) ||
@@ -60,6 +62,7 @@ export async function errorsOfDaemons(
       b.attemptUs - a.attemptUs ||
       a.position - b.position,
   );
+
   return uniqueBy(found, ({ message }) => messageSignature(message))
     .slice(0, MAX_ERRORS)
     .map(({ time, lane, program, message, repeats }) => ({
@@ -83,6 +86,7 @@ async function warningsOf(start: TraceRecord, sinceUs: number, sources: SymptomS
   const errors = all
     .filter(({ time }) => time >= sinceUs && time <= end)
     .filter(({ time, isSevere }) => isSevere || time > start.time + STARTUP_US);
+
   // Connection errors occur at every restart, and errors that were also logged during the setup are harmless. Keep
   // either kind only if it is still recurring at the end.
   return distinct(errors, daemon, mayBeTruncated(log)).filter(({ message, timesUs }) => {
@@ -102,6 +106,7 @@ async function failingAttemptsOf(start: TraceRecord, sources: SymptomSources) {
       ([time, text]): LogWarning => [time, text.slice(Math.max(0, text.search(EXCEPTION_CLASS)))],
     );
   const errors = allErrors(log).map((error) => ({ ...error, isSevere: false }));
+
   return distinct(errors, daemon, mayBeTruncated(kept)).filter(
     ({ message, timesUs }) =>
       !isOfSilentPeer(message) && timesUs.length >= MIN_ATTEMPTS && isStillRepeated(timesUs, end),
@@ -117,6 +122,7 @@ function distinct(
   return groupBy(errors, ({ message }) => messageSignature(message)).map((same) => {
     const last = same.at(-1)!;
     const attempt = errors.filter(({ time }) => Math.abs(time - last.time) <= ATTEMPT_US);
+
     return {
       ...last,
       ...daemon,

@@ -52,6 +52,7 @@ export function lineNaming(
   const hasName = (line: string, name: string) =>
     COMPOUND_NAME.test(name) && (name.startsWith('/') ? hasPath : hasToken)(normalized(line), name);
   const isOwnSetting = key !== undefined && step !== undefined && lane === actor.lane;
+
   return text
     .split('\n')
     .findLast(
@@ -97,6 +98,7 @@ function hasWorkedSince(
   const showsWork = (event: TraceRecord) =>
     history.takesLead(event) ||
     (kind === 'exit' && history.failed(event) && !history.exitedWithError(event));
+
   return events
     .filter(showsWork)
     .some(({ pid }) => has(pid, EVENT_KIND.started) && has(pid, EVENT_KIND.state));

@@ -70,17 +70,20 @@ function unreadEdits(
   const { registry, stepAt } = history.sources;
   const edits = inForceAt(changes, end).filter(({ step, key }) => step && key);
   const bearsOnFailure = (role: string) => plugins?.has(registry.roles.get(role)!.plugin) ?? true;
+
   return groupBy(edits, ({ step, path }) => `${step!.data.path} ${path}`).flatMap((ofStep) => {
     const unread = unreadByRole(ofStep, sources).filter(({ daemon }) =>
       bearsOnFailure(daemon.program),
     );
     if (unread.length === 0) return [];
+
     const { step, time, path } = ofStep[0]!;
     const { file, line } = stepAt(String(step!.data.path))!.at;
     const keys = unique(unread.map(({ edit }) => edit.key)).join(', ');
     const roles = unique(unread.map(({ daemon }) => daemon.program)).join(', ');
     const sentence = msg`[edit-not-reread] ${keys} changed in ${baseName(path)}, which has not been reread by ${roles}`;
     const place = { file, line };
+
     return {
       timeMs: time / 1_000,
       host: '',

@@ -54,6 +54,7 @@ export class EventOrigins {
     for (const record of trace) {
       const { kind, data, lane, sequence } = record;
       if (kind === STEP_KIND) this.steps.set(data.path, record);
+
       const cause = this.nodeOf(record.cause);
       const obstacle = this.nodeOf(this.findObstacle(record));
       const isPrompt = cause !== undefined && isPromptReaction(record, cause.record);
@@ -66,6 +67,7 @@ export class EventOrigins {
           (obstacle.isBroken && !cause.isBroken));
       const origin = usesObstacle ? obstacle : cause;
       const isBroken = DISTURBANCE_KINDS.has(kind) || failed(record) || origin?.isBroken === true;
+
       // Starting an operation is not a reaction, although its cause is often the previous operation's end.
       const reacts = (usesObstacle || isPrompt) && kind !== WORKLOAD_KIND.begun;
       this.nodes[lane] ??= new Map();

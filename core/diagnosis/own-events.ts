@@ -30,19 +30,23 @@ export async function ownEvents(
       .map((program) => ({ lane, program })),
   );
   if (daemons.length === 0) return [];
+
   const begins = trace.filter(isFault);
   const sinceUs = begins[0]?.time ?? timelineStartUs;
   const faults = groupBy(begins, ({ data }) => String(data.id)).flatMap(([begin]) => {
     const step = history.origins.stepOfFault(String(begin!.data.id));
     return step ? { ...explainer.linkTo(step), timeMs: begin!.time / 1_000 } : [];
   });
+
   const warnings: CauseLink[] = [];
   for (const daemon of daemons) warnings.push(...(await warningsOf(daemon, sinceUs, sources)));
+
   const last = (kind: OwnEvent['kind'], links: readonly CauseLink[]) =>
     links
       .toSorted(byTime)
       .slice(-MAX_OF_A_KIND)
       .map((link) => ({ ...link, kind }));
+
   return [
     ...last('fault', faults),
     ...last('event', rareEvents(explainer, sinceUs, sources)),
@@ -71,6 +75,7 @@ async function warningsOf(daemon: HostProgram, sinceUs: number, sources: Symptom
     .filter(([time]) => time >= sinceUs && time <= sources.end)
     .map((entry) => ({ ...lastWarning([entry])!, logged: entry[1] }))
     .filter(({ logged }) => !logged.startsWith('\tat '));
+
   return groupBy(entries, ({ message }) => messageSignature(message)).map((same): CauseLink => {
     const { time, message, logged } = same.at(-1)!;
     return {

@@ -39,9 +39,11 @@ export class RoleHealth {
     const changes = this.history.changesOf(actor);
     const change = changes.at(-1);
     if (!change) return undefined;
+
     const lastReport = changes.findLast(
       ({ kind }) => kind === EVENT_KIND.state || kind === EVENT_KIND.started,
     );
+
     return {
       ...actor,
       change,

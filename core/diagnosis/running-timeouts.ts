@@ -39,12 +39,14 @@ export function timeoutsBeforeTakeover(
 ): RunningTimeout[] {
   const health = new RoleHealth(history, findInjectedFaults(history));
   const { plugins } = history.sources.registry;
+
   return running.flatMap((record) => {
     const program = history.programOf(record);
     const own = history.pluginOf(record);
     const daemon = health.member(history.actorOf(record));
     if (!daemon || !isReachable(daemon) || !health.isMaster(program)) return [];
     if (!health.rolesOf(own).some((role) => health.isLeaderless(role))) return [];
+
     // The master's plugin and all that require it, directly or not. The loop also visits the names that it adds.
     const dependents = new Set([own]);
     for (const needed of dependents)
@@ -57,13 +59,16 @@ export function timeoutsBeforeTakeover(
 export function workerTimeouts(history: TraceIndex, endUs: number): PendingTimeout[] {
   const { registry, cluster } = history.sources;
   const health = new RoleHealth(history, findInjectedFaults(history));
+
   return registry.plugins.flatMap(({ name, service }) => {
     const workers = service?.workers?.flatMap((role) => health.members(role)) ?? [];
     const silent = workers.find(({ isDown, activeFault }) => isDown || activeFault?.cutsLinks);
     const timeout = silent && service?.workerTimeout?.(cluster);
     if (!silent || !timeout) return [];
+
     const { key, limitMs, checkIntervalMs } = timeout;
     const sinceUs = silent.isDown ? silent.change.time : silent.activeFault!.from;
+
     // Only a master that has heard from the worker is waiting for it.
     const masters = health
       .rolesOf(name)
@@ -72,6 +77,7 @@ export function workerTimeouts(history: TraceIndex, endUs: number): PendingTimeo
     const knowsWorker = ({ lane, change }: DaemonStatus) =>
       change.kind !== EVENT_KIND.exited && (history.startOf(lane, change.pid)?.time ?? 0) < sinceUs;
     if (silent.state === undefined || !masters.some(knowsWorker)) return [];
+
     // An upper bound: the master may notice up to one polling interval after the limit has passed.
     const remainingMs = (sinceUs - endUs) / 1_000 + limitMs + checkIntervalMs;
     const what = `no heartbeat from a ${silent.program}`;

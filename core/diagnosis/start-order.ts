@@ -19,6 +19,7 @@ export function startOrderHint(
   // A step that a plugin adds to start the cluster has that plugin as its location. Only such failures get the hint.
   const failed = plugins.find(({ name }) => pluginSpan(name).file === at?.file);
   if (!failed || BUILT_IN_PLUGINS.includes(failed.name)) return undefined;
+
   const called = scenario.cluster.hosts.flatMap(({ index: lane }) =>
     Object.keys(failed.roles ?? {}).flatMap((program) => usage.peersOf({ lane, program })),
   );
@@ -29,6 +30,7 @@ export function startOrderHint(
     .slice(plugins.indexOf(failed) + 1)
     .filter((plugin) => isCalledTooEarly(plugin) && plugin.requires?.[failed.name] === undefined);
   if (later.length === 0) return undefined;
+
   const names = formatList(later.map(({ name }) => name));
   const ranges = later.map(({ name, version = '1' }) => `'${name}': '^${version.split('.')[0]}'`);
   const requires = `requires: { ${ranges.join(', ')} }`;

@@ -50,17 +50,20 @@ export function stepRecords(explainer: Explainer, sources: SymptomSources): Step
   ]
     .filter(({ effect }) => effect.timeMs <= end / 1_000)
     .sort((a, b) => a.effect.timeMs - b.effect.timeMs);
+
   const faults = new Map(
     trace
       .filter(isFault)
       .map((begin) => [history.origins.stepOfFault(String(begin.data.id)), begin]),
   );
+
   const effects = new Map(
     groupBy(linked, ({ step }) => String(step?.sequence)).map((same) => [
       same[0]!.step,
       same.map(({ effect }) => effect),
     ]),
   );
+
   const landmarks = trace.filter(({ kind }) => PERIOD_KINDS.includes(kind));
   const records = unique([...faults.keys(), ...linked.map(({ step }) => step)])
     .filter((step) => step !== undefined)
@@ -111,6 +114,7 @@ function periodOf(
 function endOfPausesUs(fault: string, trace: readonly TraceRecord[], history: TraceIndex): number {
   const { origins, sources } = history;
   if (sources.faultState.injected.get(fault)?.name !== 'pause') return Infinity;
+
   const step = origins.stepOfFault(fault);
   const ends = trace
     .filter((record) => record.kind === EVENT_KIND.stopped && origins.stepBehind(record) === step)
@@ -140,6 +144,7 @@ function effectOf(
     const { signal } = endingOf(record, history, usage);
     return { ...explainer.linkTo(record), kind: signal ? 'killed' : 'exited' };
   }
+
   if (kind === 'zookeeper/session-expired' && typeof data.session === 'bigint') {
     const held = history.disturbances.holderOf(hexId(data.session));
     // A command such as `zkCli.sh` leaves its session behind whenever it ends.
@@ -148,8 +153,10 @@ function effectOf(
     return { ...explainer.linkTo(record), kind: 'session-expired', ...(owner && { owner }) };
   }
   if (isDamage(record, history)) return { ...explainer.linkTo(record), kind: 'damage' };
+
   const deleted = deletionFromNote(awaits[0])?.paths.findLast(({ store }) => store !== 'file');
   if (!deleted) return undefined;
+
   const sentence = msg`[remote-path-removed] ${deleted.path} is removed from ${deleted.store}`;
   return { ...explainer.linkOnHost(lane, time, sentence), kind: 'deleted' };
 }
@@ -180,6 +187,7 @@ function hasEndedByItself(held: TraceRecord, expiry: TraceRecord, history: Trace
  */
 function edits(explainer: Explainer, { changes, usage, history }: SymptomSources): LinkedEffect[] {
   const { roles } = history.sources.registry;
+
   // Count reads by any program, since a start script reads a daemon's environment file for it. The hosts file always
   // counts, because the resolver reads it.
   const isUsed = ({ lane, path, time }: RecordedChange) =>
@@ -187,6 +195,7 @@ function edits(explainer: Explainer, { changes, usage, history }: SymptomSources
     usage
       .programsOn(lane)
       .some((actor) => usage.hasUsed(actor, path, roles.has(actor.program) ? 0 : time + 1));
+
   return changes
     .filter((change) => change.step && (change.key || isUsed(change)))
     .map((change) => ({
@@ -206,12 +215,14 @@ function unreadFiles(
   return inForceAt(changes, end).flatMap(
     ({ step, key, action, lane, path, time }): LinkedEffect[] => {
       if (!step || key || action !== 'written') return [];
+
       const readers = usage.programsOn(lane).filter((actor) => {
         const last = history.changesOf(actor).at(-1);
         const start = last && !history.exitOf(last) && history.startOf(lane, last.pid);
         return start && usage.hasUsed(actor, path, start.time) && !usage.hasUsed(actor, path, time);
       });
       if (readers.length === 0) return [];
+
       const roles = readers.map(({ program }) => program).join(', ');
       const sentence = msg`[file-not-reread] ${baseName(path)} has not been reread by ${roles}`;
       return [{ step, effect: { ...explainer.linkOnHost(lane, time, sentence), kind: 'unread' } }];

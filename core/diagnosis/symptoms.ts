@@ -70,6 +70,7 @@ export function failedCommand(
   const command = step?.commands.at(-1);
   const lane = cluster.hosts.find(({ name }) => name === command?.host)?.index;
   if (!command || lane === undefined) return undefined;
+
   const startedAt = Math.round(command.startMs * 1_000);
   const starts = trace.filter(
     (record) =>
@@ -79,6 +80,7 @@ export function failedCommand(
     history.actorOf(start),
   );
   const output = command.exit === 0 ? '' : printedBy(command);
+
   return {
     lane,
     hasExited: command.exit !== undefined,
@@ -101,6 +103,7 @@ export async function findSymptoms(
 ): Promise<Symptom[]> {
   const { history } = sources;
   const events = diagnosis?.parts.flatMap((part) => part.events) ?? [];
+
   const found: (Symptom | undefined)[] = [];
   // The oldest exit may be the orderly half of a restart, which has no error.
   for (const exit of events.filter((record) => endedByItself(record, history)).reverse()) {
@@ -108,17 +111,20 @@ export async function findSymptoms(
     found.push(error);
     if (error) break;
   }
+
   for (const { events: [first] = [] } of diagnosis?.parts.toReversed() ?? []) {
     if (!first || !history.changes.has(first) || !sources.isWaiting(history.actorOf(first)))
       continue;
     for (const actor of [history.actorOf(first), ...(diagnosis?.stuck ?? [])])
       found.push(await errorOfAttempt(actor, first, sources));
   }
+
   const [first] = events;
   if (first?.kind === WORKLOAD_KIND.ended) {
     const error = errorInOutput(String(first.data.why), first.time);
     found.push(error && { ...error, kind: 'client', actor: history.actorOf(first), effect: first });
   }
+
   // What a command has printed while it still runs is not why it has failed.
   if (command?.error && command.hasExited)
     found.push({ ...command.error, kind: 'client', actor: { lane: command.lane, program: '' } });
@@ -154,12 +160,14 @@ async function errorAtExit(
   const { history, usage } = sources;
   const { time } = exit;
   const about = { kind: 'exit', actor: history.actorOf(exit), effect: exit } as const;
+
   const uncaught = usage.audits.get(exit.lane)?.uncaught.find(({ pid }) => pid === exit.pid);
   if (uncaught) {
     const { text, stack } = uncaught;
     const message = shortened(withMessageBesideClass(text).split('\n')[0] ?? '');
     return { ...about, time, text, message, place: sources.placeOf(stack) };
   }
+
   const log = (await logOfProcess(exit, time, sources)).filter(([at]) => at >= time - MAX_DELAY_US);
   // A daemon that is shut down in good order may warn of all sorts of exceptions on its way.
   const hasFailed = history.exitedWithError(exit) || log.some(([, text]) => ERROR_LEVEL.test(text));
@@ -176,13 +184,16 @@ async function errorOfAttempt(
   const { history, end } = sources;
   const change = history.changesOf(actor).at(-1);
   if (change?.kind !== EVENT_KIND.state && change?.kind !== EVENT_KIND.started) return undefined;
+
   const log = await logOfProcess(change, end, sources);
   const isCurrent = (error: ErrorText) =>
     isStillRepeated([timesOf(error, log).at(-2) ?? error.time, error.time], end);
   const about = { kind: 'attempt', actor, effect } as const;
+
   const error = lastError(log, editedKeys(actor, sources));
   if (error && isCurrent(error))
     return { ...error, ...about, isVague: isOfSilentPeer(error.message) };
+
   const warning = lastWarning(log);
   return warning && isCurrent(warning) ? { ...warning, ...about, isVague: true } : undefined;
 }

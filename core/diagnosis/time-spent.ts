@@ -52,6 +52,7 @@ export function explainOutage(
   const [said = '', ...rest] = String(lastError?.data.why ?? '')
     .trim()
     .split('\n');
+
   return {
     workload: name,
     subject: english(subject.name) || 'a client',
@@ -77,11 +78,14 @@ function waitsOfServers(
   const { registry } = history.sources;
   const { plugin } = registry.workloads.get(workload)!;
   if (outage.endedBy || periodLength(outage) < MIN_ENDLESS_US) return [];
+
   return running.flatMap(({ record, stops }) => {
     const limitMs = Number(record.data.ms);
     if (!stops(plugin) || limitMs * 1_000 < periodLength(outage)) return [];
+
     const { program, awaited, key } = describeTimeout(record, history);
     const { from, to } = outage;
+
     return {
       from,
       to,
@@ -110,6 +114,7 @@ function waitsIn(
   const { plugin } = registry.workloads.get(workload)!;
   const roleOf = (record: TraceRecord) => registry.roles.get(history.programOf(record));
   const during = reader.trace.filter(({ time }) => outage.from < time && time <= outage.to);
+
   // A client waiting on an unresponsive server without a time-out stays stuck, so no event counts as progress.
   const isStuck = during.some(
     (record) =>
@@ -119,6 +124,7 @@ function waitsIn(
   );
   const isLead = (record: TraceRecord | undefined) =>
     record && roleOf(record)?.definition.standing?.[String(record.data.state)] === 'leads';
+
   // If the client gets error responses, only events of a leader count as progress.
   const isProgress = (record: TraceRecord) => {
     if (isStuck || record.kind === EVENT_KIND.timeout || history.importanceOf(record) !== 'high')
@@ -127,6 +133,7 @@ function waitsIn(
       kind === EVENT_KIND.state && time <= record.time;
     return !isRefused || isLead(history.changesOf(history.actorOf(record)).findLast(isBefore));
   };
+
   // Keep each process's first event of each kind, since later events are normal work after the recovery.
   const recoveries = new Map<string, TraceRecord>();
   for (const record of during.toReversed()) {
@@ -138,6 +145,7 @@ function waitsIn(
     if (isRecovery && roleOf(record)?.plugin === plugin)
       recoveries.set(`${lane}/${pid}/${kind}`, record);
   }
+
   const causes = new Set([...recoveries.values()].flatMap((event) => history.origins.chain(event)));
   const ofOperations = new Set(
     outage.subject.operations
@@ -146,18 +154,21 @@ function waitsIn(
   );
   const { workers = [] } = registry.plugins.find(({ name }) => name === plugin)?.service ?? {};
   const isWorker = (record: TraceRecord) => workers.includes(history.programOf(record));
+
   const rankOf = (record: TraceRecord) => {
     const isClient = history.programOf(record) === workload;
     // A wait without a time limit must not get the top rank: it would cover the whole outage.
     if (causes.has(record) && !isClient && record.data.ms !== 0) return RANK.beforeRecovery;
     if (isClient || causes.has(record) || ofOperations.has(record)) return RANK.ofClient;
     if (roleOf(record)?.plugin !== plugin) return undefined;
+
     // Rank a worker's indefinite wait on another plugin's role like a client's wait: it causes the client's errors.
     const awaited = registry.roles.get(history.disturbances.awaitedRole(record) ?? '');
     const hangsBelow =
       isRefused && isWorker(record) && record.data.ms === 0 && awaited && awaited.plugin !== plugin;
     return hangsBelow ? RANK.ofClient : RANK.ofService;
   };
+
   return during.flatMap((record) => {
     const rank = record.kind === EVENT_KIND.timeout ? rankOf(record) : undefined;
     return rank === undefined ? [] : { ...waitOf(record, outage, history), rank };
@@ -230,12 +241,14 @@ function divideOutage(outage: Period, waits: readonly Wait[]): TimeSpent[] {
   for (let left = waits; ; ) {
     left = left.filter((wait) => share(wait) >= MIN_WAIT_US);
     if (left.length === 0) break;
+
     const best = left.reduce((top, wait) =>
       (wait.rank - top.rank || share(wait) - share(top)) > 0 ? wait : top,
     );
     const name = `${best.key ?? best.what} ${best.limitMs}`;
     const { what, program, awaited, key, limitMs, ms = 0, to } = { ...best, ...shares.get(name) };
     const total = ms + share(best) / 1_000;
+
     const isMixed = shares.get(name)?.isMixed || what !== best.what;
     shares.set(name, {
       ...(isMixed && { isMixed }),
@@ -249,6 +262,7 @@ function divideOutage(outage: Period, waits: readonly Wait[]): TimeSpent[] {
     });
     free = free.flatMap((part) => subtract(part, best));
   }
+
   return [...shares.values()].sort((a, b) => a.to - b.to).map(({ to: _, ...spent }) => spent);
 }
 

@@ -48,6 +48,7 @@ export class TraceIndex {
       else if (kind === EVENT_KIND.exited) this.exits.set(`${lane}/${pid}`, record);
       else if (kind === WORKLOAD_KIND.begun) this.begins.set(`${lane}/${pid}/${data.id}`, record);
     }
+
     this.disturbances = new TimeoutCauseFinder({
       ...sources,
       programOf: (record) => this.programOf(record),
@@ -55,6 +56,7 @@ export class TraceIndex {
     this.origins = new EventOrigins(trace, this.disturbances, faultState, (record) =>
       this.failed(record),
     );
+
     const states = new Map<string, unknown>();
     const changes = trace.filter((record) => {
       if (!CHANGES.has(record.kind) || !this.isDaemon(record)) return false;

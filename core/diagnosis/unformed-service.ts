@@ -10,6 +10,7 @@ export function unformedServiceHint(
   { at }: FailureDraft,
 ): Text | undefined {
   if (!scenario.hasOwnStages) return undefined;
+
   const unformed = scenario.cluster.programs?.find(({ name, formedBy, standing = {} }) => {
     const members = view.running(name);
     return (
@@ -20,6 +21,7 @@ export function unformedServiceHint(
       members.every(({ state }) => standing[state ?? ''] !== 'leads')
     );
   });
+
   return (
     unformed &&
     msg`[add-formed-by] If \`${unformed.name}\` has no leader until a stage forms it, name that stage in the program's \`formed-by\`.`

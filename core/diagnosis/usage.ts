@@ -61,13 +61,16 @@ export class Usage {
     const { cluster, registry } = this.history.sources;
     const colon = address.lastIndexOf(':');
     const port = Number(address.slice(colon + 1));
+
     const host =
       findNamed(cluster.hosts, address.slice(0, colon)) ??
       cluster.hosts.find(({ index }) => index === lane);
     if (!host) return [];
+
     const hasListened = (actor: HostProgram) => this.useOf(actor)?.listensOn.includes(port);
     const listeners = this.programsOn(host.index).filter(hasListened);
     if (listeners.length > 0) return listeners;
+
     return host.roles
       .filter((role) => registry.roles.get(role)?.definition.port?.(host) === port)
       .map((program) => ({ lane: host.index, program }));

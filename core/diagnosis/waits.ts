@@ -22,6 +22,7 @@ export function explainWaits(
         explainOutage(model, outage, reader, []),
     );
   const ofClients = outages.flatMap(({ spent }) => spent);
+
   // A cell is one combination of a matrix. The matrix's table compares the longest waits of its cells, so a cell whose
   // clients did not wait falls back to the timeouts that its steps waited for.
   const isCell = Object.keys(runner.scenario.cell).length > 0;

@@ -54,6 +54,7 @@ export function checkLinearizable<State, Input, Output>(
   checkModel(model);
   operations.forEach(checkOperation);
   const history = withEmptyAnswers(model, operations);
+
   let steps = 0;
   let isDecided = true;
   let counterexample: Counterexample | undefined;
@@ -67,11 +68,13 @@ export function checkLinearizable<State, Input, Output>(
       counterexample = findCounterexample(specialized, result.order, result.stuckAt);
     }
   }
+
   if (counterexample) {
     const typed = counterexample as Counterexample<Input, Output>;
     return { linearizable: false, steps, counterexample: typed };
   }
   if (!isDecided) return { linearizable: undefined, steps };
+
   const vacuous = findMissingEvidence(model, history);
   // The built-in models ignore the outputs of writes. For any other model, ignoring all outputs is a mistake.
   const isBuiltIn = Object.values<Model>(MODELS).includes(model);

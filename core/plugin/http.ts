@@ -112,9 +112,11 @@ export function serveHttp(sys: System, port: number, routes: Routes): Listener {
     const route = found.find(
       (entry) => entry.method === method || (entry.method === 'GET' && method === 'HEAD'),
     );
+
     if (found.length === 0) return { status: 404, body: `no route for ${path}\n` };
     if (!route)
       return { status: 405, headers: { Allow: found.map((entry) => entry.method).join(', ') } };
+
     const reply = await route.handle(requestOf(received, route));
     return { status: reply.status ?? 200, ...encodeContent(reply) };
   });
@@ -141,6 +143,7 @@ export async function request(
     mayHaveRun ||= becomesGet;
     if (becomesGet) sent = { ...sent, method: 'GET', body: undefined, json: undefined };
   }
+
   throw new HttpError(`${url}: more than ${MAX_REDIRECTS} redirects`, true);
 }
 
@@ -157,6 +160,7 @@ async function send(
     path: url.pathname + url.search,
   };
   const { headers, body } = encodeContent(options);
+
   let wasSent = mayHaveRun;
   try {
     const answer = await exchange(sys, target, {

@@ -23,11 +23,13 @@ export function deriveOwnAddress(
 ): MissingConf[] {
   const hosts = cluster.hosts.filter(({ roles }) => roles.includes(role));
   if (hosts.length < 2 || cluster.source.listsHosts) return [];
+
   return Object.values(hosts[0]!.conf).flatMap(({ name: file, keys }) => {
     const written = keys[key] ?? '';
     const [, named] = ADDRESS.exec(written.trim()) ?? [];
     if (named === undefined || isLocal(named)) return [];
     if (hosts.some(({ conf }) => conf[file]?.keys[key] !== written)) return [];
+
     return hosts
       .filter((host) => nameOf(host) !== named)
       .map(

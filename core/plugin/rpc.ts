@@ -72,9 +72,11 @@ export function serveRpc<P>(sys: System, port: number, methods: Methods<P>): Lis
     async 'POST /rpc/:name'({ params: { name = '' }, headers, body }) {
       if (headers.get('content-type') !== TYPE)
         return { status: 400, body: 'this port is for RPC\n' };
+
       const method: unknown = name in Object.prototype ? undefined : Reflect.get(methods, name);
       if (typeof method !== 'function')
         return reply(STATUS.refused, `there is no method \`${name}\``);
+
       try {
         return reply(STATUS.done, await method.apply(methods, decodeValues(body)));
       } catch (error) {
@@ -115,6 +117,7 @@ export function connectRpc<P>(
         errorOf,
       });
       if (headers.get('content-type') !== TYPE) return { why: `${server}: is no RPC server` };
+
       const value = resultIn(body);
       if (status === STATUS.refused) throw new RpcError(String(value), 'refused');
       return status === STATUS.done ? { value } : { why: `${server}: ${value}` };
@@ -137,6 +140,7 @@ export function connectRpc<P>(
     };
     const sent = { ...encodeValues(args), call: description };
     const deadlineMs = sys.clock.monotonic() + waitMs;
+
     let outcome: RpcError['outcome'] = 'unserved';
     for (;;) {
       const reasons: string[] = [];
@@ -149,6 +153,7 @@ export function connectRpc<P>(
         reasons.push(why);
       }
       if (sys.clock.monotonic() >= deadlineMs) throw new RpcError(reasons.join('; '), outcome);
+
       await sys.sleep(RETRY_PAUSE_MS);
     }
   }

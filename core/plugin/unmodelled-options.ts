@@ -46,6 +46,7 @@ function rejectIfUnmodelled(
   args: readonly string[],
 ): number | undefined {
   if (HELP_FLAG.test(args[0] ?? '')) return undefined;
+
   const normalizedArgs = new Set(args.map(normalizeOption));
   const isGiven = (option: string) =>
     option.split(' ').every((word) => normalizedArgs.has(normalizeOption(word)));

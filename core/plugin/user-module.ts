@@ -72,12 +72,14 @@ export async function importUserModule(
   });
   const path = jiti.resolve(given);
   const source = readText(path);
+
   let cache: ModuleCache = {};
   const filesOfNode = new Set<string>();
   const evaluate = (async = false) => {
     cache = {};
     for (const file of leftToNode) delete nodeCache[file];
     const ofTest = takeUserFilesFromNode();
+
     const before = new Set(Object.keys(nodeCache));
     try {
       return jiti.evalModule(source, { filename: path, cache, async }) as Exports;
@@ -92,6 +94,7 @@ export async function importUserModule(
       for (const file of Object.keys(ofTest)) leftToNode.delete(file);
     }
   };
+
   const files = () => ({ files: Object.keys(cache), filesOfNode: [...filesOfNode] });
   try {
     const exports = await evaluateWithImports(evaluate);

@@ -67,10 +67,12 @@ export class ConfFileRedactor {
     this.prefixes = new Set(
       this.definitions.flatMap(({ keys }) => Object.keys(keys).map(prefixOf)),
     );
+
     const plans = clusters.flatMap(({ model }) =>
       model.hosts.flatMap(({ conf }) => Object.values(conf)),
     );
     this.plans = uniqueBy([...new Set(plans)], (plan) => JSON.stringify(plan));
+
     // If the cluster has user-written programs, assume that they read every variable.
     const hasOwnCode = clusters.some(
       ({ model }) =>
@@ -90,6 +92,7 @@ export class ConfFileRedactor {
     });
     this.noteReferences(steps);
     for (const [, name = ''] of steps.matchAll(/\$\{?(\w+)/g)) this.scripts.used.add(name);
+
     // Iterate to a fixed point: keeping a value also keeps the keys that it refers to, in any file.
     const count = () => this.referenced.size + this.mentioned.size + this.scripts.used.size;
     for (let before = -1; before < count(); ) {
@@ -102,10 +105,12 @@ export class ConfFileRedactor {
   redactPlan(name: string, { text = '', keys = {} }: Partial<ConfPlan> = {}): string {
     if (this.formatOf(name) !== 'hadoop-xml')
       return this.redactText(name, text).replace(/^\n+|(?<=\n\n)\s*\n/g, '');
+
     // `keys` already has the properties of included files.
     const skip: IncludeReader = () => ({ text: '<configuration/>', include: skip });
     const read = readHadoopXml(text, skip);
     const finals = 'failure' in read ? [] : read.properties.filter(({ final }) => final);
+
     return writeHadoopXml(
       Object.entries(keys).map(([key, value]) => [
         key,
@@ -172,15 +177,18 @@ export class ConfFileRedactor {
     const isOfSystem = this.prefixes.has(prefixOf(key));
     // A plugin that does not declare `reads` may read any key.
     const isRead = !file?.reads || this.isRead(key);
+
     if (PLAIN.test(trimmed) || /^(true|false)$/i.test(trimmed)) {
       const names = isRead && !isSecretName(key) ? this.referenced : this.mentioned;
       if (isRead || isOfSystem) for (const name of referencesIn(value)) names.add(name);
       return value;
     }
+
     const isNumber = NUMBERS.test(trimmed) && !NUMERIC_SECRET.test(key);
     if (isNumber && (isRead || isOfSystem || this.mentioned.has(key))) return value;
     if (!isRead && !this.mentioned.has(key)) return UNUSED_VALUE;
     if (!isRead || isSecretValue(key, trimmed)) return this.secrets.hide(trimmed);
+
     const kept = this.secrets.inText(this.withoutUnreadParts(key, value));
     this.noteReferences(kept);
     return kept;

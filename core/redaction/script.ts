@@ -67,6 +67,7 @@ export class ScriptRedactor {
     const keepsArguments = (name: string) =>
       (isOutputUsed || !ONLY_OUTPUT.test(name)) &&
       (BUILTIN.test(name) || name.includes('$') || this.readers.readsArguments(name));
+
     const redactWord = (word: Word): string => {
       if (array !== undefined) return this.value(word.parts, this.isRead(array));
       if (/^(\d*[<>][<>&|]?|&>>?|<<-)$/.test(previous)) return this.value(word.parts, true);
@@ -76,13 +77,16 @@ export class ScriptRedactor {
         if (!PREFIX.test(word.raw)) command = word.raw.replace(/["']/g, '');
         return this.value(word.parts, true);
       }
+
       // Inside `[[ … ]]`, `&&` and `||` do not end the command. Renaming it lets the next separator end it again.
       if (word.raw === ']]') command = '[';
       if (DECLARES.test(command) || PLAIN_ARGUMENT.test(word.raw)) return word.raw;
+
       // Hide the operand of `-z` and `-n`: they only test for emptiness, which a placeholder preserves.
       const isTested = /^(\[\[?|test)$/.test(command) && /^-[zn]$/.test(previous);
       return this.value(word.parts, !isTested && keepsArguments(command));
     };
+
     const redacted = shellTokens(text).map((token) => {
       const { kind, raw } = token;
       if (kind === 'blank') return raw;
@@ -90,6 +94,7 @@ export class ScriptRedactor {
         return keepsHeredoc || raw.includes('LoginModule')
           ? this.markNames(raw, /\$\{?(\w+)/g)
           : '';
+
       const result = token.kind === 'word' ? redactWord(token) : raw;
       if (raw.startsWith('<<')) keepsHeredoc = isOutputUsed && keepsArguments(command ?? '');
       if (raw === '(' && previous.endsWith('=')) array = ASSIGNMENT.exec(previous)?.[1];
@@ -154,6 +159,7 @@ export class ScriptRedactor {
     const text = masked.join('');
     const restore = (piece: string, isRead: boolean) =>
       piece.replace(/[\uE000\uE001]/g, () => this.expansion(others.shift()!, isRead));
+
     let result = '';
     let rest = 0;
     for (const match of text.matchAll(OPTION)) {
@@ -162,6 +168,7 @@ export class ScriptRedactor {
       const isRead = property !== undefined && this.readers.readsProperty(property);
       if (!isSecret && (isRead || PLAIN_VALUE.test(value))) continue;
       if (decidesOutcome(all.replaceAll(QUOTE, ''))) continue;
+
       // After an expansion, `-` keeps the placeholder from becoming part of the variable's name.
       const hidden = value.replace(
         /[^\uE000\uE001]+/g,
@@ -171,6 +178,7 @@ export class ScriptRedactor {
       result += restore(text.slice(rest, index) + head, true) + restore(hidden, false);
       rest = index + all.length;
     }
+
     return result + restore(text.slice(rest), true);
   }
 
@@ -181,12 +189,15 @@ export class ScriptRedactor {
       const [, opening = '', inside = '', closing = ''] = /^(`|\$\()(.*?)([`)]?)$/s.exec(raw)!;
       return opening + this.redact(inside, isRead) + closing;
     }
+
     const braces = kind === 'braces' ? BRACES.exec(raw) : null;
     if (!braces) return raw;
+
     const [, opening = '', name = '', index = '', operator, word = '', closing = ''] = braces;
     if (isRead) this.used.add(name);
     if (operator === undefined)
       return opening + name + index + (isRead ? this.markNames(word, /\$\{?(\w+)/g) : '') + closing;
+
     // `${A:=word}` assigns the word, which is thus read if `A` is. In `${A:?word}`, it is only an error message.
     const isWordRead = operator.endsWith('=')
       ? this.isRead(name)

@@ -101,6 +101,7 @@ export class SecretMask {
       input instanceof SecretMask || input instanceof KnownSecrets;
     const programs = inputs.map((one) => (one instanceof SecretMask ? one.read.programs : one));
     this.read = readersFor(new ProgramCommands(programs));
+
     const unread = inputs.filter((input) => !isKnown(input));
     const { spellings, names } = findSecrets(unread, this.read);
     this.spellings = new Map([
@@ -109,6 +110,7 @@ export class SecretMask {
     ]);
     this.secrets = new Set(this.spellings.values());
     this.common = new Set([...COMMON_WORDS, ...names]);
+
     const distinctive = [...this.spellings]
       .filter(([, secret]) => isDistinctive(secret) && !names.has(secret))
       .flatMap(([written, secret]) =>
@@ -214,6 +216,7 @@ export class SecretMask {
       ([key, item], at) => key === masked[at]![0] && Object.is(item, masked[at]![1]),
     );
     if (isUnchanged) return object;
+
     const blank = isList ? [] : Object.create(Object.getPrototypeOf(object));
     return Object.assign(blank, Object.fromEntries(masked));
   }
@@ -253,10 +256,12 @@ export class SecretMask {
    */
   private replaceUnparsed(text: string, replace: Replacer, isReplayed = false): string {
     if (this.secrets.size === 0) return text;
+
     const ifSecret = (written: string) => {
       const value = written.trim().replace(/^(["'])(.*)\1$/s, '$2');
       return this.secrets.has(value) ? written.replace(value, replace) : written;
     };
+
     return (
       this.replaceDistinctive(text, replace)
         .replace(isReplayed ? REPLAYED_WORD : WORD, (word) =>

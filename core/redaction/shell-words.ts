@@ -44,11 +44,14 @@ class Scanner {
     let open = 0;
     /** The number of open `case` statements, whose patterns end with an unmatched `)`. */
     let cases = 0;
+
     while (this.at < this.text.length && (open >= 0 || depth === 0)) {
       if (this.take(COMMENT)) continue;
+
       const token = this.token(depth);
       const before = tokens.findLast(({ kind }) => kind !== 'blank');
       tokens.push(token);
+
       if (token.raw === '(') open++;
       else if (token.raw === ')') open -= open === 0 && cases > 0 ? 0 : 1;
       else if (
@@ -62,6 +65,7 @@ class Scanner {
       else if (token.raw === '\n')
         for (const delimiter of delimiters.splice(0)) tokens.push(...this.heredoc(delimiter));
     }
+
     return tokens;
   }
 
@@ -97,12 +101,14 @@ class Scanner {
       const joined = kind === 'text' && parts.at(-1)?.kind === 'text' ? parts.pop()!.raw : '';
       if (joined + raw !== '') parts.push({ kind, raw: joined + raw });
     };
+
     let isQuoted = false;
     while (this.at < this.text.length) {
       const start = this.at;
       const letter = this.text[start]!;
       const isArithmetic = parts.length === 0 && this.text.startsWith('((', start);
       if (!isQuoted && !isArithmetic && end?.test(letter)) break;
+
       const single = isQuoted ? null : this.take(SINGLE_QUOTED);
       if (single) {
         const [opening, inside, closing] = single.slice(single[1] ? 1 : 4);
@@ -111,11 +117,13 @@ class Scanner {
         add('quote', closing);
         continue;
       }
+
       if (letter === '"') isQuoted = !isQuoted;
       const kind = this.skipExpansion(isArithmetic, depth);
       if (!kind) this.at += letter === '\\' ? 2 : 1;
       add(kind ?? (letter === '"' ? 'quote' : 'text'), this.text.slice(start, this.at));
     }
+
     return parts;
   }
 
@@ -127,8 +135,10 @@ class Scanner {
     }
     if (this.take(VARIABLE)) return 'variable';
     if (this.take(BACKTICKS)) return 'command';
+
     const opening = depth < MAX_DEPTH ? this.take(/\$[({]/y)?.[0] : undefined;
     if (opening === '$(') this.tokens(depth + 1);
+
     if (opening === '${') {
       this.parts(/\}/, depth + 1);
       this.at++;

@@ -91,9 +91,11 @@ export function redactSources(
         yamlFiles.set(path, file);
     }
   }
+
   const unredacted = [...sources].flatMap(([path, text]) =>
     only && !only.includes(path) ? text : [],
   );
+
   // A password in a matrix or a parameter reaches the steps too, and must still match the configuration.
   const values = loaded.flatMap((item) =>
     'cluster' in item ? Object.entries({ ...item.model.cell, ...item.model.params }) : [],
@@ -104,6 +106,7 @@ export function redactSources(
   ].join('\n');
   const hasExercise = loaded.some((item) => 'cluster' in item && item.model.exercise);
   const sourceRedactor = new SourceRedactor(clusters, steps, unredacted.join('\n'), hasExercise);
+
   const includeBeside =
     (from: string): IncludeReader =>
     (href) => {
@@ -111,6 +114,7 @@ export function redactSources(
       const text = sources.get(path);
       return text === undefined ? undefined : { text, include: includeBeside(path) };
     };
+
   const files = new Map<string, string>();
   for (const [path, text] of sources) {
     if (only && !only.includes(path)) continue;
@@ -120,6 +124,7 @@ export function redactSources(
       : yamlFiles.get(path)?.redact(sourceRedactor);
     if (redacted !== undefined) files.set(path, redacted);
   }
+
   const replacements = [...sourceRedactor.replacements].map(
     ([text, by]) => [mask?.inData(text) ?? text, by] as const,
   );
@@ -149,12 +154,14 @@ function confFilesOf(
     .filter((node): node is MapNode => node.kind === 'map')
     .flatMap((map) => entryOf(map, 'conf') ?? [])
     .flatMap(({ value }) => asList(value));
+
   const inDirectory = (directory: ScalarNode) =>
     [...sources.keys()].filter(
       (path) =>
         registry.configurationFiles.has(posix.basename(path)) &&
         resolve(cwd, path).startsWith(pathOf(directory)),
     );
+
   return layers.flatMap((layer): [string, string][] =>
     layer.kind === 'scalar'
       ? inDirectory(layer).map((path) => [path, posix.basename(path)])
@@ -213,6 +220,7 @@ class SourceRedactor implements ConfRedactor {
           })
         : this.redactLines(file, text);
     if (redacted === text) return text;
+
     this.isChanged = true;
     const [before, after] = [text.split('\n'), redacted.split('\n')];
     const keptLines = new Set(after);
@@ -267,6 +275,7 @@ function redactor(
     .map((text) => text.replace(/[^\w ]/g, (sign) => (sign < '\x7f' ? `\\${sign}` : sign)));
   if (removed.length === 0) return (result) => result;
   const pattern = new RegExp(`(?<!\\w)(?:${removed.join('|')})(?!\\w)`, 'g');
+
   const copy = (value: unknown): unknown => {
     if (typeof value === 'string')
       return /[\s=]/.test(value)
@@ -276,5 +285,6 @@ function redactor(
     if (value === null || typeof value !== 'object') return value;
     return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, copy(item)]));
   };
+
   return <T>(result: T) => copy(result) as T;
 }

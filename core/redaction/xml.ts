@@ -23,15 +23,18 @@ const COMMENTED_OUT = /^<!--\s*(<property>.*<\/property>)\s*-->$/s;
 
 export function redactXml(text: string, redactor: XmlRedactor): string {
   if (UNUSUAL_SYNTAX.test(text) || 'failure' in readHadoopXml(text)) return rewrite(text, redactor);
+
   const written = ({ start, end }: XmlNode) => text.slice(start, end);
   const visit = (node: XmlNode, parent?: XmlElement): TextEdit[] => {
     const { start, end } = node;
+
     // Comments, stray text and elements such as `<description>` are either kept whole or blanked.
     if (!(node instanceof XmlElement) || (parent?.name === 'property' && !isPart(node))) {
       const isKept = /^(\s*$|<\?xml)/.test(written(node)) || mayStay(written(node), redactor);
       return isKept ? [] : [{ start, end, text: keepOnlyNewlines(written(node)) }];
     }
     if (parent?.name !== 'property') return node.children.flatMap((child) => visit(child, node));
+
     // The node is a property's `<name>`, `<value>` or `<final>`. It is rewritten if its value is redacted, and also to
     // drop a comment inside it.
     const key = parent.children.filter(isPart).findLast(({ name }) => name === 'name')?.text ?? '';
@@ -39,9 +42,11 @@ export function redactXml(text: string, redactor: XmlRedactor): string {
     const value = isValue ? redactor.redactValue(key.trim(), node.text) : node.text;
     if (value === node.text && node.children.length <= 1 && !written(node).includes('<!--'))
       return [];
+
     const padding = keepOnlyNewlines(written(node)).slice(keepOnlyNewlines(value).length);
     return [{ start, end, text: `<${node.name}>${escapeXml(value)}</${node.name}>${padding}` }];
   };
+
   const document = parseXml(text, { includeOffsets: true, preserveComments: true });
   const edits = document.children.flatMap((node) => visit(node));
   return applyEdits(text, edits);

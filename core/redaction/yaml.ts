@@ -76,6 +76,7 @@ export class YamlFile {
   private replace({ range, type }: Scalar, value: string): TextEdit {
     const [start, end] = range!;
     if (!type?.startsWith('BLOCK')) return { start, end, text: JSON.stringify(value) };
+
     const written = this.text.slice(start, end);
     // A block's first non-empty line sets its indentation, so a value that starts with whitespace must be quoted too.
     if (!/^\|[+-]?\s/.test(written) || /^\n*[ \t]/.test(value)) {
@@ -83,6 +84,7 @@ export class YamlFile {
       const text = JSON.stringify(value.includes('\n') ? value : `${value}\n`);
       return { start, end, text: text + keepOnlyNewlines(written) };
     }
+
     const [, indent = ''] = /\n( *)\S/.exec(written) ?? [];
     const block = `${/^\S+/.exec(written)}\n${value.replace(/^(?=.)/gm, indent)}`;
     const padding = keepOnlyNewlines(written).slice(keepOnlyNewlines(block).length);
@@ -97,6 +99,7 @@ export class YamlFile {
     const [from = 0, , to = 0] = isCluster
       ? [0, 0, text.length]
       : (isMap(inline) && inline.range) || [];
+
     const edits: TextEdit[] = [];
     let start = 0;
     let previous = '';
@@ -109,6 +112,7 @@ export class YamlFile {
         edits.push({ start, end, text: '' });
       [start, previous] = [end, token];
     }
+
     return edits;
   }
 }

@@ -13,6 +13,7 @@ export function forDisplay(scenario: ScenarioReport, hosts: readonly string[]): 
   const names = hostNames(hosts);
   const { steps, failure, caveats, workloads, takeovers } = scenario;
   const failed = steps.findLast(({ path, passed }) => path === failure?.step && !passed);
+
   return {
     ...scenario,
     steps: steps.map((step) => shownStep(step, names)),
@@ -47,6 +48,7 @@ function shownFailure(failure: Failure, names: ShortHostNames, isOfCommand: bool
   const links = (all: readonly CauseLink[] = []) => all.map((link) => shownLink(link, names));
   // Keep full names if the check compared values, since the domain may be the only difference.
   const isAboutDaemons = !isOfCommand && !comparable && !failure.expected?.includes(names.domain);
+
   return {
     ...failure,
     ...(isAboutDaemons && { message: names.inText(failure.message) }),

@@ -30,6 +30,7 @@ export function formatExplanation(explanation: Explanation, options: Explanation
   page.stages(explanation.stages);
   page.section('TIMELINE');
   page.steps(explanation.timeline);
+
   const { workloads, selectors, faults, checks, invariants } = explanation;
   const tables = {
     'WORKLOADS, running alongside the timeline': workloads.map(
@@ -90,6 +91,7 @@ function drawHosts(hosts: readonly ExplainedHost[], page: TextBuilder, isShort: 
     ]);
   });
   page.table('HOSTS', rows);
+
   const copies = hosts.flatMap(({ name, files }) => files.map((file) => ({ name, file })));
   for (const same of groupBy(copies, ({ file }) => JSON.stringify(file))) {
     const names = same.map(({ name }) => name);
@@ -152,6 +154,7 @@ class TextBuilder {
     const before = widths.slice(0, last).reduce((sum, width) => sum + width + 2, 0);
     // If the other columns leave too little room, start the last column on a new line.
     const isWide = this.columns - MARGIN - before < MIN_ROOM;
+
     for (const row of rows) {
       const cells = row.slice(0, last).map((cell, at) => padEnd(cell, widths[at] ?? 0));
       const text = row[last] ?? '';
@@ -185,6 +188,7 @@ class TextBuilder {
       for (const [at, line] of (heading === undefined ? [] : wrapWords(heading, room)).entries()) {
         row(at === 0 ? path : '', this.style.dim(at === 0 ? `# ${line}` : `#   ${line}`));
       }
+
       const isItem = yaml[0]?.startsWith('- ');
       for (const [at, line] of yaml.entries()) {
         const label = at === 0 && heading === undefined ? path : '';
@@ -198,15 +202,18 @@ class TextBuilder {
   file(file: ExplainedFile, hosts: readonly string[], isShort: boolean): void {
     this.section(`${file.name} of ${hosts.join(', ')}`);
     this.plain(this.style.dim(file.path));
+
     if (file.text !== undefined) {
       this.plain(this.style.dim(file.origin ?? ''));
       for (const line of file.text.trimEnd().split('\n')) this.plain(`  ${line}`);
     }
+
     const unwritten = file.keys.filter(({ kind }) => kind === 'unwritten');
     const isMany = isShort && unwritten.length > MAX_DEFAULT_KEYS;
     const shown = isMany ? file.keys.filter(({ kind }) => kind !== 'unwritten') : file.keys;
     this.rows(shown.map((key) => this.key(key)));
     if (!isMany) return;
+
     const rest = `and ${unwritten.length} properties at their defaults; use --host ${hosts[0]} to show them`;
     this.plain(this.style.dim(rest));
   }

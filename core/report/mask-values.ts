@@ -29,6 +29,7 @@ export function maskValues(text: string, problem: Problem): { text: string; at: 
   const lines = text.split('\n', at.line).map((line) => line.replace(/\r$/, ''));
   const line = lines[at.line - 1];
   if (line === undefined) return { text: '', at };
+
   const start = at.column - 1;
   let before = maskedStart(line.slice(0, start));
   const marked = line.slice(start, start + at.length);
@@ -39,19 +40,23 @@ export function maskValues(text: string, problem: Problem): { text: string; at: 
   );
   const shownSpan = quoted ?? masked(marked.slice(0, MAX_MASKED_SPAN_CHARS));
   if (shownSpan.startsWith(MASK) && before.endsWith(MASK)) before = before.slice(0, -1);
+
   const rest = line.slice(
     start + (quoted ?? marked).length,
     start + marked.length + MAX_CHARS_AFTER_SPAN,
   );
+
   // In XML, ` x` stands in for everything after this property, and becomes one mask. In other formats, only the quotes,
   // commas and spaces directly after the span stay.
   const after = rest.startsWith('<')
     ? masked(rest.replace(/(?<=<\/property>).+/, ' x'))
     : rest.replace(/^(["',\s]*).*/, (all, end) => (all === end ? end : end + MASK));
+
   // Lines before the excerpt are emptied rather than removed, to preserve the line numbers.
   const context = lines
     .slice(0, -1)
     .map((other, index) => (index < at.line - 1 - PRECEDING_LINES ? '' : masked(other)));
+
   return {
     text: [...context, before + shownSpan + after].join('\n'),
     at: { ...at, column: before.length + 1, length: shownSpan.length },

@@ -66,6 +66,7 @@ export function formatRunFacts(scenario: ScenarioReport): string[] {
     const versions = formatVersions(scenario.real.versions);
     return [`${humanDuration(wallTimeMs)} on the real software`, versions];
   }
+
   const substitutions = formatSubstitutions([scenario]);
   if (scenario.realProcesses)
     return [
@@ -73,12 +74,14 @@ export function formatRunFacts(scenario: ScenarioReport): string[] {
       `${humanDuration(wallTimeMs)} with real processes`,
       'not deterministic',
     ];
+
   const facts = [
     ...substitutions,
     `${humanDuration(virtualTimeMs)} of virtual time in ${humanDuration(wallTimeMs)}`,
     describeSeed(scenario),
     traceHash === '' ? 'no trace' : `trace ${traceHash.slice(0, SHORT_HASH_LENGTH)}`,
   ];
+
   if (determinism?.same) facts.push(`identical in ${determinism.variants.length} variants`);
   return facts;
 }
@@ -113,38 +116,45 @@ export function runNotes(scenario: ScenarioReport, isWhole = true): Note[] {
   const expectedFailure = scenario.expectedFailure ?? scenario.brokeAsTold;
   const notes: Note[] = checkNotes(scenario);
   const addNote = (text: string) => void notes.push({ text, at: undefined });
+
   const idle = vacuous.filter(({ at }) => at === undefined).map(({ check }) => check);
   if (isWhole && idle.length > 0) {
     addNote(`${pluralize(idle.length, 'invariant')} had nothing to check: ${idle.join(', ')}`);
   }
+
   for (const caveat of scenario.caveats ?? [])
     if (!isStopOrder(caveat)) addNote(formatCaveat(caveat));
   for (const line of formatAssumptions([scenario], isWhole)) addNote(line);
   for (const capped of scenario.capped ?? [])
     if (isWhole || !capped.isDefault) addNote(english(describeCapped(capped)));
   for (const sync of scenario.decisiveSyncs ?? []) addNote(english(describeDecisiveSync(sync)));
+
   if (scenario.real) {
     const slack = `time limits are extended by ${humanDuration(scenario.real.slackMs)}`;
     addNote(
       `real runs do not check invariants or trace causes; a power-off loses no unsynced data; ${slack}`,
     );
   }
+
   if (cut) {
     const left = `skipped ${pluralize(cut.notPlayed, 'step')} after it and the final checks`;
     addNote(`ran up to line ${cut.line}; ${left}`);
   }
+
   const byHand = scenario.steps.filter((step) => step.byHand).length;
   if (byHand > 0) {
     addNote(
       `includes ${pluralize(byHand, 'step')} entered interactively, so it differs from the file`,
     );
   }
+
   for (const same of groupBy(without, ({ because }) => because)) {
     const names = same.map(({ invariant }) => invariant);
     const isListed = isWhole || names.length <= MAX_LISTED;
     const what = isListed ? names.join(', ') : `${names.length} invariants`;
     addNote(`without ${what}: ${same[0]!.because}`);
   }
+
   for (const { name, early, gapHides } of workloads) {
     if (gapHides)
       addNote(`${name}.longest-gap does not show that ${gapHides}; check ${name}.longest-outage`);
@@ -156,6 +166,7 @@ export function runNotes(scenario: ScenarioReport, isWhole = true): Note[] {
       );
     }
   }
+
   if (expectedFailure) {
     const { by, message, atMs } = expectedFailure;
     const reason = isOfPluginInvariant(expectedFailure) ? message : `${by}: ${message}`;

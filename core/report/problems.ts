@@ -92,6 +92,7 @@ function drawList(problems: readonly Problem[], { style, columns }: ProblemOptio
         ...wrapList(shared.names, columns).map((line) => `      ${line}`),
       ]
     : problems.map((problem) => `  ${String(problem.at.line).padStart(width)}  ${problem.message}`);
+
   return [
     `${style.bold(at.file)}  ${title}  ${style.dim(code)}`,
     ...lines,
@@ -129,6 +130,7 @@ function drawProblem(
   const place = text === undefined ? '' : style.bold(`${at.file}:${at.line}:${at.column}  `);
   const heading = areWarnings ? `${style.yellow('warning')} ${message}` : style.red(message);
   const lines = [`${place}${heading}  ${style.dim(code)}`];
+
   if (text !== undefined) {
     const room = columns === undefined ? undefined : columns - 2;
     const isPrivate = options.hidesValues || CONFIGURATION_FILE.test(at.file);
@@ -136,6 +138,7 @@ function drawProblem(
     const excerpt = formatExcerpt(shown.text, shown.at, { style, columns: room });
     lines.push(...excerpt.map((line) => `  ${line}`));
   }
+
   if (at.via !== undefined) lines.push(`    where ${at.via}`);
   if (alike.length > 0) lines.push(`    and ${alike.length} more like it: ${countByFile(alike)}`);
   if (hint !== undefined) lines.push(`    ${hint}`);

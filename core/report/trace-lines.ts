@@ -35,6 +35,7 @@ export function traceLines(
   return trace.map(({ time, lane, sequence, pid, kind, data, cause }) => {
     const process = `${lane}/${pid}`;
     if (kind === 'process/started') programs.set(process, String(data.program));
+
     const line: TraceLine = {
       scenario: scenario.name,
       time,

@@ -43,9 +43,11 @@ export function transcript(
   const page = new TranscriptBuilder(steps, options, scenario.failure?.nearest === undefined);
   if (setup.some((step) => !step.passed)) page.failedStart(setup);
   else if (setup.length > 0) page.folded(scenario, setup);
+
   const parts = options.brief ? collapsibleSections(steps) : [];
   page.parts(parts, steps);
   const isFolded = (step: StepResult) => parts.some((part) => isWithin(step, part));
+
   let rounds: StepResult[] = [];
   for (const step of steps) {
     if (step.setup || isFolded(step) || rounds.some((round) => isWithin(step, round))) continue;
@@ -108,12 +110,14 @@ class TranscriptBuilder {
   ) {
     this.style = style;
     this.cutsOutput = cutsOutput;
+
     const times = steps.map((step) => formatTimestamp(step.endMs).length);
     const hosts = steps.flatMap((step) =>
       step.commands.map((command) => displayWidth(hostLabel(command))),
     );
     this.timeWidth = Math.max(6, ...times);
     this.hostWidth = Math.max(2, ...hosts);
+
     const margin = this.timeWidth + this.hostWidth + 7;
     const room = (columns ?? Number.POSITIVE_INFINITY) - margin;
     this.room = room < MIN_ROOM ? Number.POSITIVE_INFINITY : room;
@@ -164,6 +168,7 @@ class TranscriptBuilder {
       const margin = { mark: '-', time: formatTimestamp(step.endMs), host: '' };
       return this.row(margin, `${step.name ?? step.title}   (skipped: ${step.skipped})`, style.dim);
     }
+
     if (step.name !== undefined) {
       if (this.lines.length > 0) this.lines.push('');
       this.lines.push(`   ${style.bold(step.name)}`);
@@ -172,6 +177,7 @@ class TranscriptBuilder {
       for (const line of step.note.trimEnd().split('\n')) this.row(BLANK, `# ${line}`, style.dim);
     }
     if (isGroup(step)) return;
+
     if (step.commands.length === 0) this.stepWithoutCommand(step);
     for (const [at, command] of step.commands.entries()) {
       const isLast = at === step.commands.length - 1;
@@ -196,6 +202,7 @@ class TranscriptBuilder {
     // Prepend the command line if the output lacks it. Skip named terminals, which can print without a new command.
     const screen = isTyped || terminal !== undefined ? command.output : [typed, ...command.output];
     const isCut = this.cutsOutput && (passed || step.setup || !this.needsFailedOutput);
+
     // A daemon that fails to start prints its banner first, and its error last.
     const kept = step.setup ? 'last' : 'first';
     const parts = runsOf(screen, ({ stream }) => stream === 'typed');
@@ -205,6 +212,7 @@ class TranscriptBuilder {
         at === 0 ? margin : BLANK,
         isCut && run[0]!.stream !== 'typed' ? kept : 'all',
       );
+
     const remarks: string[] = [];
     if (exit !== undefined && exit !== 0) remarks.push(`exit ${exit}`);
     if (attempts > 0) remarks.push(`${attempts + 1} attempts`);
@@ -234,6 +242,7 @@ class TranscriptBuilder {
         `… ${pluralize(left, 'more line')}`,
         style.dim,
       ]);
+
     for (const [at, [text, colour]] of lines.entries())
       this.row(at === 0 ? margin : BLANK, text, colour);
   }

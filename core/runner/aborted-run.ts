@@ -46,6 +46,7 @@ export function abortedFailure(
     firstUnfinished(setup, '0.', ended) ?? firstUnfinished(scenario.timeline, '', ended);
   const { code, message, exit, detail } = error;
   const { at } = placeInUsersFile(scenario, { at: current?.step.at ?? scenario.at });
+
   return render({
     ...blankFailure({ kind: code, by: code, message, at }),
     message: messageAt(error, 'message'),
@@ -80,6 +81,7 @@ export function didNotReturnError(
   const detail = userFrames || undefined;
   if (lane === 0)
     return new QuorateError('plugin/did-not-return', { what: process, seconds }, detail);
+
   const parameters = {
     process: process === '' ? 'the kernel' : process,
     host: hostOf(scenario, lane),

@@ -60,6 +60,7 @@ export async function buildMachines(
   const sharedPrograms = shared && programsOf(shared, spec);
   const images = imagesOf(spec, first);
   const network = networkOptionsFor(spec);
+
   const machines: Machine[] = [];
   for (const lane of lanes) {
     const registry = shared ?? (await loadClusterRegistry(spec, source));
@@ -96,6 +97,7 @@ export async function buildMachines(
     const trees = systemd ? [...image, unitFiles(systemd, host, registry, image)] : image;
     machines.push(new Machine({ ...options, passesEventFilter }, trees));
   }
+
   return machines;
 }
 
@@ -142,6 +144,7 @@ export function networkOptionsFor({ cluster, seed, outside }: RunSpecification):
   const hosts = [...peers, ...outside.map((host) => ({ ...host, isOutside: true }))];
   const sharedNames = sharedNamesOf(cluster.hosts);
   const portObservers = outside.slice(0, 1);
+
   return {
     seed,
     hosts,
@@ -174,6 +177,7 @@ export function buildHostImage(
     if (image?.bare) trees.push(image.bare(host, cluster));
   }
   for (const plugin of registry.plugins) trees.push(executablesOf(plugin));
+
   if (image !== 'bare') {
     for (const { image } of registry.plugins) {
       if (image?.configured) trees.push(image.configured(host, cluster));
@@ -184,6 +188,7 @@ export function buildHostImage(
       trees.push({ ...includes, [path]: file });
     }
   }
+
   return trees;
 }
 
@@ -216,12 +221,14 @@ function programsOf(
   const releases = new Map(
     software && plugins.map(({ name }) => [name, releaseDifferencesFor(plugins, software, name)]),
   );
+
   const callOrigins = new Map(
     plugins
       .filter(({ name }) => !areBuiltIn([name]))
       .map((plugin) => [plugin.name, () => findCallOrigin(isFromUserFile(plugin))]),
   );
   const withLines = plugins.filter(isFromUserFile).map(({ name }) => name);
+
   const ofPlugin = (plugin: string) => ({
     plugin,
     conf: createConfReader(registry, plugin, hosts),
@@ -231,10 +238,12 @@ function programsOf(
     callOrigin: callOrigins.get(plugin),
     markLine: withLines.includes(plugin) && !recordedRoles ? markSourceLine : undefined,
   });
+
   for (const [name, { plugin, definition }] of registry.roles) {
     const { jvm = true, startup = ROLE_STARTUP } = definition;
     const fresh = freshDefinitionFactory(plugins, 'roles', definition);
     const main: Program['main'] = (sys, args) => fresh().main(sys, args);
+
     // Capturing a stack for every promise is too slow for a search, which sets `recordedRoles`. The search reruns each
     // finding without that option, and gets the call sites then.
     const keepsCallSites = !areBuiltIn([plugin]) && !recordedRoles;
@@ -248,6 +257,7 @@ function programsOf(
       ...ofPlugin(plugin),
     });
   }
+
   for (const [name, { plugin, definition }] of registry.commands) {
     // A role wins over a built-in command, so that adding a command never breaks a cluster with a `logger` of its own.
     if (registry.roles.has(name) && areBuiltIn([plugin])) continue;
@@ -264,17 +274,20 @@ function programsOf(
     const program = { jvm, startup, usage, javaVariables, setuid, main, ...ofPlugin(plugin) };
     programs.set(name, { name, kind: 'command', ...program });
   }
+
   for (const [name, { plugin, definition }] of registry.workloads) {
     const fresh = freshDefinitionFactory(plugins, 'workloads', definition);
     // Make a workload cache DNS like a JVM if its plugin has Java daemons, since their real clients are Java too.
     const cachesDns = [...programs.values()].some((other) => other.plugin === plugin && other.jvm);
     programs.set(name, { ...workloadProgram(name, fresh), cachesDns, ...ofPlugin(plugin) });
   }
+
   for (const { name, writes } of plugins) {
     if (!writes?.attempt) continue;
     const client = clientProgram(name, freshDefinitionFactory(plugins, 'writes', writes.attempt));
     programs.set(client.name, { ...client, ...ofPlugin(name) });
   }
+
   if (clientHosts?.length) programs.set(CLIENT_STAND_IN.name, CLIENT_STAND_IN);
   return programs;
 }

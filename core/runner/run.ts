@@ -48,6 +48,7 @@ export async function runScenario(
   const { plugins = IMPORT_SOURCE } = options;
   // Block the wall clock and I/O before loading plugins, which could otherwise keep the original functions.
   if (options.fenced) setCurrentExecutor(undefined);
+
   const progress = new ProgressBoard(options.progressMemory);
   const makeHosts = (spec: RunSpecification) => createExecutor(spec, options, plugins, progress);
   const isWatched = options.fenced && !areBuiltIn(scenario.cluster.plugins);
@@ -60,6 +61,7 @@ export async function runScenario(
     progress,
     yieldToEventLoop: periodicYield(),
   };
+
   // A thread that is dedicated to runs (`fenced`) has wrapped its console already. In any other, wrap it for this run.
   const isBorrowed = !options.fenced && options.executor === 'inline';
   const restoreConsole = isBorrowed ? useHostConsole(runningMachine) : undefined;
@@ -93,6 +95,7 @@ async function createExecutor(
   if (executor === 'threads') {
     const { ThreadsExecutor } = await import('../workers/threads.ts');
     const count = spec.cluster.hosts.length;
+
     return new ThreadsExecutor({
       hostFactoryUrl: compiledModule('core/runner/host-factory.js'),
       specification: spec,
@@ -103,6 +106,7 @@ async function createExecutor(
       stateless: areBuiltIn(spec.cluster.plugins),
     });
   }
+
   const hosts = await createInlineExecutor(spec, plugins, progressBoard);
   setHostsOfThread(hosts);
   if (fenced) setCurrentExecutor(hosts);

@@ -51,6 +51,7 @@ export function createRunSpecification(
     cluster.hosts.length + outside.length > 1
       ? Math.min(latency, MAX_LOOKAHEAD_US)
       : MAX_LOOKAHEAD_US;
+
   const limits = { ...cluster.limits, events: Number.MAX_SAFE_INTEGER };
   const unlimited = neighbours ? { ...cluster, limits } : cluster;
   return { seed, image, cluster: unlimited, lookahead, outside };

@@ -31,10 +31,12 @@ function undeclaredEvent(name: string, plugin: string, registry: Registry): read
   const prefix = isQualified ? name.slice(0, name.indexOf('/')) : plugin;
   // Quorate's clients and workloads emit events of their own inside a user's process.
   if (areBuiltIn([prefix]) || OWN_KINDS.includes(name)) return NO_MISTAKES;
+
   const ofUser = registry.plugins.map(({ name }) => name).filter((name) => !areBuiltIn([name]));
   // The prefix itself may be misspelt. One that resembles none of the user's plugins is not reported.
   const owner = ofUser.includes(prefix) ? prefix : nearestStrictly(prefix, ofUser);
   if (owner === undefined) return NO_MISTAKES;
+
   const kinds = eventKindsOfPlugin(registry, owner);
   return [
     {
@@ -53,6 +55,7 @@ function undeclaredFields(
 ): readonly Mistake[] {
   const undeclared = Object.keys(data).filter((field) => !Object.hasOwn(fields, field));
   if (undeclared.length === 0) return NO_MISTAKES;
+
   const missing = Object.keys(fields).filter((field) => !Object.hasOwn(data, field));
   return undeclared.map((field) => ({
     code: 'check/undeclared-field',

@@ -22,10 +22,12 @@ export function truncateAtLine(scenario: ScenarioModel, line: number): Truncated
   if (line < first || line > last) {
     throw new QuorateError('command-line/line-outside', { file, line, first, last });
   }
+
   const path = stepAt(scenario, line);
   const timeline = stepsUpTo(scenario.timeline, path);
   const notPlayed = countSteps(scenario.timeline) - countSteps(timeline);
   if (notPlayed === 0) return { scenario, cut: undefined };
+
   // Drop the end-of-run checks, since they assume that the whole timeline ran.
   const part = { ...scenario, timeline, eventually: [], sometimes: [], fails: undefined };
   // The dropped steps may be the ones that wait for a background job.
@@ -55,6 +57,7 @@ function stepAt({ file, timeline }: ScenarioModel, line: number): readonly numbe
       if (step.verb === 'steps') search(step.steps, [...above, at]);
     }
   };
+
   search(timeline, []);
   return path;
 }

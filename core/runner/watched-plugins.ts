@@ -47,6 +47,7 @@ function watchedPlugin(plugin: PluginDefinition, watcher: CallWatcher): PluginDe
       watcher.watch(definition, `the ${noun} \`${name}\` of the plugin \`${plugin.name}\``),
     );
   }
+
   for (const section of SINGLE_SECTIONS.filter((name) => plugin[name])) {
     const title = `\`${section}\` of the plugin \`${plugin.name}\``;
     sections[section] = watcher.watch(plugin[section], title);

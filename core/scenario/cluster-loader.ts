@@ -143,10 +143,12 @@ export class ClusterLoader {
     const layers = new HostLayers(this);
     const merged = await this.#extended([map], chain, layers);
     if (!merged) return undefined;
+
     const { imported } = merged;
     const extended = layers.applyTo(merged.map);
     const plugins = await this.#loadPlugins(extended);
     if (!plugins) return undefined;
+
     const { sources, software, use, maxTime } = this.context;
     const { registry, directories, named } = plugins;
     const root = overrideProductVersions(extended, software, registry);
@@ -154,14 +156,17 @@ export class ClusterLoader {
     const checkDocument = await documentChecker(registry, directories, sources).catch((error) =>
       this.#reportError(error, entryOf(root, 'plugins')?.keyAt ?? root.at),
     );
+
     // Two checkouts of a project are the same cluster, whatever their directories are called.
     const fallbackName = entryOf(root, 'source') ? 'cluster' : nameFrom(file);
     const source = { file, fallbackName, root, reporter: warnings, sources, checkDocument };
     const origins: ConfOrigins = new Map();
     const claims = new Map<string, Span>();
+
     try {
       const model = readCluster({ ...source, ...plugins, origins, claims });
       if (!model) return undefined;
+
       const isClaimed = (host: string, role: string) => claims.has(`${host} ${role}`);
       const voters = addedVoters(model, layers.added, registry, origins, isClaimed);
       const dropped = droppedDaemons(model, layers.replaced, registry);
@@ -173,13 +178,16 @@ export class ClusterLoader {
         ...defaults,
       ])
         warnings.warning(found);
+
       const tooLarge = findUnstartableEnsemble(model.hosts, { registry, root, origins });
       if (!tooLarge) warnings.advise(model, origins);
+
       const written: StepSources = new Map();
       const stages = readStages(
         { root, cluster: model, registry, use, written, isBareOnly: tooLarge !== undefined },
         this.problems,
       );
+
       const found = warnings.found.filter(({ at }) => !imported?.isAtStandIn(at));
       const { without } = warnings;
       const cluster = {
@@ -220,6 +228,7 @@ export class ClusterLoader {
     const [map] = maps;
     if (entryOf(map, 'source')) return this.#corrected(maps, layers);
     if (!entryOf(map, 'extends')) return layers.add(map) ? { map } : undefined;
+
     const [path] = scalarsAt(map, 'extends', this);
     const below = path && this.#clusterFile(path, chain);
     const base =
@@ -236,16 +245,20 @@ export class ClusterLoader {
     const [map] = maps;
     const extension = entryOf(map, 'extends');
     if (extension) return report(this, 'cluster/source-and-extends', {}, extension.keyAt);
+
     const path = entryOf(map, 'source')!.value;
     if (path.kind !== 'scalar' || path.text === '' || path.text.includes('://'))
       return report(this, 'cluster/source-is-no-path', {}, path.at);
+
     const { sources, importSource } = this.context;
     const imported = importSource && (await this.#import(importSource, path, maps));
     if (importSource && !imported) return undefined;
+
     const file = `${importedDirectoryOf(path.at.file)}/cluster.yaml`;
     const read = sources.read(file);
     const base = read && 'text' in read ? readYaml(file, read.text).root : undefined;
     if (base?.kind !== 'map') return report(this, 'cluster/source-not-imported', {}, path.at);
+
     layers.addImported(base);
     if (!layers.add(map, imported?.isOtherVersion)) return undefined;
     return { map: mergeClusters(base, map), imported };
@@ -263,9 +276,11 @@ export class ClusterLoader {
       importSource(request),
     ).catch((error) => this.#reportError(error, at));
     if (!found) return undefined;
+
     for (const [name, content] of 'problems' in found ? found.sources : found.files)
       sources.texts.set(name, content);
     if (!('problems' in found)) return found;
+
     for (const problem of found.problems) this.problem(problem);
     return undefined;
   }
@@ -277,14 +292,17 @@ export class ClusterLoader {
       const cycle = [...chain.slice(chain.indexOf(file)), file].join(' → ');
       return report(this, 'cluster/cyclic-extends', { chain: cycle }, at);
     }
+
     const read = sources.read(file);
     if (!read) {
       const packaged = listPackagedClusters(path, sources.directoryOf(at.file), sources.files);
       return report(this, 'cluster/not-found', { path }, at, clusterNameHint(path, packaged));
     }
     if ('why' in read) return report(this, 'input/unreadable', { path, why: read.why }, at);
+
     const yaml = getOrCreate(known.read, file, () => readYaml(file, read.text));
     for (const problem of yaml.problems) this.problem(problem);
+
     const wanted = msg`[map-hosts] a map with \`hosts:\``;
     const root =
       yaml.root && expectMap(yaml.root, msg`[cluster-file] a cluster file`, this, wanted);
@@ -314,24 +332,30 @@ export class ClusterLoader {
     const written = scalarsAt(root, 'plugins', this);
     const at = entry?.keyAt ?? root.at;
     const wanted = entry ? written : DEFAULT_PLUGINS.map((text) => ({ text, at }));
+
     const names: string[] = [];
     const plugins: PluginDefinition[] = [];
     const directories = new Map<string, string>();
     const named = new Map<PluginDefinition, Span>();
     let isValid = true;
+
     const add = async (text: string, from: Span): Promise<void> => {
       const resolved = source.resolve(text, sources.directoryOf(from.file));
       if (names.includes(resolved)) return;
+
       const plugin = await source.load(resolved);
       if (plugins.includes(plugin)) return;
+
       for (const needed of requiredBuiltIns(plugin)) await add(needed, from);
       // Skip a plugin that is already loaded. This happens to a sub-plugin whose parent was just loaded above.
       if (names.includes(resolved)) return;
+
       names.push(resolved);
       plugins.push(plugin);
       directories.set(plugin.name, directoryOf(resolved));
       for (const part of subPluginsOf(plugin.name)) await add(part, from);
     };
+
     const added = (source.added ?? []).map((text) => ({ text, at }));
     for (const { text, at } of [{ text: BASE_PLUGIN, at: root.at }, ...wanted, ...added]) {
       try {
@@ -347,6 +371,7 @@ export class ClusterLoader {
       }
     }
     if (!isValid) return undefined;
+
     try {
       const own = entryOf(root, 'programs')?.value;
       for (const { text, at } of claimedRoles(root)) {
@@ -357,10 +382,12 @@ export class ClusterLoader {
         if (plugin !== undefined) await add(plugin, at);
       }
       if (hasCommands(root)) await add(PROGRAMS_PLUGIN, at);
+
       const loaded = makeRegistry(plugins);
       const { problem } = collectInto(this.problems);
       const programs = readPrograms({ cluster: root, registry: loaded, sources, problem });
       if (!programs) return undefined;
+
       const listed = names.filter((name) => name !== BASE_PLUGIN);
       const registry = addProgramRoles(loaded, programs);
       return { registry, directories, named, programs, plugins: listed };

@@ -20,6 +20,7 @@ export async function documentChecker(
 ): Promise<DocumentChecker | undefined> {
   const files = [...configurationFiles].filter(([, { definition }]) => definition.schema);
   if (files.length === 0) return undefined;
+
   const validators = new Map<string, ValidateFunction>();
   for (const [name, { plugin, definition }] of files) {
     try {
@@ -30,6 +31,7 @@ export async function documentChecker(
       throw new QuorateError('plugin/bad-schema', { plugin, file: name, why });
     }
   }
+
   return (name, data) => {
     const validate = validators.get(name);
     return !validate || validate(data) ? [] : leafErrors(validate.errors ?? []);

@@ -46,6 +46,7 @@ export function drawStep(step: Step, seed: number, path: string): Step {
     return { ...step, ...title, until: { duration: drawnUs }, drawnUs };
   }
   if (step.verb !== 'fault' || !step.lastsRange) return step;
+
   const { lastsRange, ...fault } = step;
   const { drawnUs, text } = draw(lastsRange, seed, path);
   const { facts } = step.messages!.title!;

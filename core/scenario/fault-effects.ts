@@ -32,6 +32,7 @@ export interface SentCommand {
 export function effectsOf(sent: readonly SentCommand[]): FaultEffect[] {
   const wasSent = (host: string, verb: HostCommand['verb']) =>
     sent.some((other) => other.host === host && other.control.verb === verb);
+
   return sent.flatMap(({ host, control }): FaultEffect[] => {
     switch (control.verb) {
       case 'link': {

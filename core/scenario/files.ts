@@ -31,12 +31,14 @@ export function findFiles(
 ): { files: FoundFile[]; problems: Problem[] } {
   const files = new Map<string, FoundFile>();
   const problems: Problem[] = [];
+
   const add = (names: readonly string[], named: boolean) => {
     for (const path of names) {
       const name = sources.nameOf(path);
       if (named || !files.has(name)) files.set(name, { name, named });
     }
   };
+
   for (const path of paths.length === 0 ? ['.'] : paths.map((path) => toPosixPath(path))) {
     const isBuiltIn =
       isClusterName(sources.nameOf(path)) && !sources.files.kindOf(resolve(sources.cwd, path));
@@ -44,6 +46,7 @@ export function findFiles(
       add([path], true);
       continue;
     }
+
     const kind = sources.files.kindOf(resolve(sources.cwd, path));
     const packaged = findPackagedCluster(path, sources.cwd, sources.files);
     if (packaged) add([packaged], true);
@@ -57,6 +60,7 @@ export function findFiles(
       problems.push(problem('input/nothing-matched', { paths }, syntheticSpan(path)));
     } else problems.push(missingFileProblem(path, sources));
   }
+
   return { files: [...files.values()], problems };
 }
 
@@ -77,6 +81,7 @@ function missingFileProblem(path: string, sources: Sources): Problem {
   } catch {
     // The folder does not exist either, so there is no suggestion.
   }
+
   const file = path.slice(path.lastIndexOf('/') + 1);
   const directory = path.slice(0, path.length - file.length);
   // Exclude the path itself from the suggestions: a broken symlink still appears in the folder listing.

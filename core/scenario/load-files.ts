@@ -83,6 +83,7 @@ export async function loadFiles(
 ): Promise<LoadedFiles> {
   const { plugins, known = new ClusterCache(), software = {}, importSource } = options;
   const problems = [...searchProblems];
+
   const given = new Map(Object.entries(options.params ?? {}));
   const use = createStepsLoader(sources);
   const context: LoadContext = {
@@ -96,6 +97,7 @@ export async function loadFiles(
     params: given,
     importSource,
   };
+
   const params: DeclaredParam[] = [];
   const stepsFiles: string[] = [];
   const details: (LoadedScenario | LoadedCluster)[] = [];
@@ -105,17 +107,21 @@ export async function loadFiles(
       if (hasTimeline(file, sources)) unread.push(file.name);
       continue;
     }
+
     const loaded = await loadFile(file, context, options.checkSteps ?? false);
     problems.push(...loaded.problems);
     details.push(...loaded.scenarios, ...(loaded.cluster ? [loaded.cluster] : []));
     if (loaded.isSteps) stepsFiles.push(file.name);
+
     for (const { name, type, about, choices } of loaded.params) {
       params.push({ file: file.name, name, type, about, choices });
     }
   }
+
   const scenarios = details.flatMap((loaded) => ('cluster' in loaded ? loaded.model : []));
   const clusters = details.flatMap((loaded) => ('cluster' in loaded ? [] : loaded.model));
   const used = details.map((loaded) => ('cluster' in loaded ? loaded.cluster : loaded));
+
   const found = details.length + stepsFiles.length + problems.length;
   if (found + unread.length === 0) {
     const where =
@@ -126,8 +132,10 @@ export async function loadFiles(
       problem('input/nothing-matched', { paths: where }, syntheticSpan(paths[0] ?? '.')),
     );
   }
+
   const unknown = unread.length > 0 ? [] : unknownParams(given, params);
   problems.push(...unknown);
+
   return {
     // Run nothing after a misspelt `--param`, since the scenarios would silently use their defaults.
     scenarios: unknown.length > 0 ? [] : scenarios,
@@ -211,15 +219,18 @@ async function loadFile(
     const why = read?.why ?? msg`[gone] it no longer exists`;
     return failed(problem('input/unreadable', { path: name, why }, syntheticSpan(name)));
   }
+
   const { text } = read;
   // Skip YAML files of other tools in a folder. Quorate's files have at least one of these keys.
   const isProject = /(^|\/)cluster\.yaml$/.test(name) && /^source\s*:/m.test(text);
   const isOurs =
     named || isProject || /^["']?(timeline|hosts|cluster|extends|steps)["']?\s*:/m.test(text);
   if (!isOurs && !text.includes('timeline')) return failed();
+
   const yaml = readYaml(name, text);
   // A scenario may also be indented, or written as JSON.
   if (!isOurs && !(yaml.root?.kind === 'map' && entryOf(yaml.root, 'timeline'))) return failed();
+
   const problems = [...yaml.problems];
   const wanted = msg`[map-timeline-hosts] a map with \`timeline:\` or \`hosts:\``;
   const root =
@@ -230,6 +241,7 @@ async function loadFile(
     const scenarios = problems.length > 0 ? [] : loaded.scenarios;
     return { ...loaded, scenarios, problems: [...problems, ...loaded.problems] };
   }
+
   if (isStepsFile(root)) {
     if (checkSteps && (named || isQuorateStepsFile(root))) {
       const own = await checkStepsFile(name, root, context);
@@ -237,6 +249,7 @@ async function loadFile(
     }
     return named ? failed(problem('input/only-steps', { path: name }, root.at)) : failed();
   }
+
   const cluster = await new ClusterLoader(context, problems).loadCluster(name, root, [name]);
   return { params: [], scenarios: [], cluster, problems };
 }
@@ -253,6 +266,7 @@ function sortProblems(problems: readonly Problem[]): Problem[] {
     if (SINGLE_PLACE_CODES.has(code)) places.add(`${at.file}:${at.line}:${at.column}`);
     else lines.add(`${at.file}:${at.line}`);
   }
+
   const seen = new Set<string>();
   const kept = problems.filter(({ code, message, at }) => {
     if (at.told) return false;
@@ -264,6 +278,7 @@ function sortProblems(problems: readonly Problem[]): Problem[] {
     return code.startsWith('yaml/') || !(lines.has(line) || places.has(place));
   });
   const files = unique(kept.map((problem) => problem.at.file));
+
   return kept.sort(
     (a, b) =>
       files.indexOf(a.at.file) - files.indexOf(b.at.file) ||

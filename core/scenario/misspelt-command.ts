@@ -43,11 +43,13 @@ export function hintForNotFound(output = '', registry: Registry): Text | undefin
 function commandOfService(output: string, registry: Registry): string | undefined {
   const found = /Failed to (start|stop|restart) (\S+): Unit/.exec(output);
   if (!found) return undefined;
+
   const [, action = '', unit = ''] = found;
   const words = unit
     .replace(/\.service$/, '')
     .toLowerCase()
     .split(/[-_@]/);
+
   for (const [role, { definition }] of registry.roles) {
     const names = [role.toLowerCase(), ...(definition.aliases ?? [])];
     if (!names.some((name) => words.includes(name))) continue;

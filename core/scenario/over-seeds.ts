@@ -81,11 +81,13 @@ export function testLimit(
   const found = runs.map((run) => resultOf(measure, run));
   const lowest = found.map((one) => one?.value ?? 0);
   const highest = found.map((one) => (one && !one.isOpen ? one.value : Number.MAX_SAFE_INTEGER));
+
   const quantile = (values: number[]) =>
     nearestRank(
       values.toSorted((a, b) => a - b),
       STATISTICS[statistic],
     );
+
   return (
     found.some(Boolean) && [lowest, highest].every((values) => testMatcher(is, quantile(values)))
   );
@@ -111,12 +113,14 @@ function distribution(samples: readonly Sample[]): Distribution {
   const soFar = samples.toSorted((a, b) => a.value - b.value || a.seed - b.seed);
   const open = soFar.filter(({ isOpen }) => isOpen);
   const atWorst = [...soFar.filter(({ isOpen }) => !isOpen), ...open];
+
   return mapValues(STATISTICS, (share) => {
     const { value, unit } = nearestRank(soFar, share);
     const worst = nearestRank(atWorst, share);
     const isOpen = worst.isOpen === true || worst.value > value;
     const { seed, uptimeMs } = isOpen ? open.findLast((sample) => sample.value <= value)! : worst;
     const text = formatValueOrLowerBound(value, unit, isOpen);
+
     return render({
       value,
       seed,

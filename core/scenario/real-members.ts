@@ -95,6 +95,7 @@ export class RealMembers {
    */
   private judgeLinks(links: readonly LinkEffect[]): MissedEffect | undefined {
     if (this.cluster.network.isolated) return undefined;
+
     const serverPorts = this.serverPorts();
     const simulated = [...serverPorts, ...commandPrograms(this.cluster).map(({ http }) => http)];
     const hasRealTraffic = ({ ends, ports }: LinkEffect) =>
@@ -103,6 +104,7 @@ export class RealMembers {
     const hasSimulatedTraffic = ({ ends, ports }: LinkEffect) =>
       ends.some((end) => !this.hasOnlyMembers(end)) &&
       (ports.length === 0 || ports.some((port) => simulated.includes(port)));
+
     const [host] = links.find(hasRealTraffic)?.ends ?? [];
     if (host === undefined) return undefined;
     if (links.some(hasSimulatedTraffic)) return { kind: 'link', host };

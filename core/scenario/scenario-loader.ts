@@ -47,20 +47,24 @@ export async function loadScenarioFile(
     const parameters = { where: msg`[scenario] a scenario`, key, example };
     problems.push(problem('language/missing-key', parameters, first));
   }
+
   const params = readParams(root, reporter);
   const given = new Map<string, string>();
   for (const { name } of params) {
     if (context.params.has(name)) given.set(name, context.params.get(name)!);
   }
+
   const flag = (param: Param) => {
     const text = given.get(param.name);
     return text === undefined ? undefined : parseParamFlag(param, text);
   };
+
   const values = paramValues(params, flag, reporter);
   const matrix = entryOf(root, 'matrix');
   const filled = matrix && substitute(matrix.value, new Map([['params', values]]), reporter);
   const cells = readMatrix(filled && { ...matrix, value: filled }, root, reporter);
   if (!entryOf(root, 'cluster')) return { params, scenarios: [], problems };
+
   // `params` and `matrix` declare the values, so nothing is substituted in them.
   const entries = root.entries.filter(({ key }) => key !== 'params' && key !== 'matrix');
   const loadCluster = cachedClusterLoader(file, context);
@@ -75,6 +79,7 @@ export async function loadScenarioFile(
     uptime,
     given,
   };
+
   const scenarios: LoadedScenario[] = [];
   const results = cells.map((cell) => ({ cell, problems: [] as Problem[] }));
   for (const { cell, problems: own } of results) {
@@ -89,6 +94,7 @@ export async function loadScenarioFile(
     const model = readScenario({ ...shared, ...scenario, cell: cell.texts, title }, own);
     if (own.length === 0 && problems.length === 0) scenarios.push({ model, ...scenario });
   }
+
   return { params, scenarios, problems: [...problems, ...mergeProblems(results)] };
 }
 

@@ -60,6 +60,7 @@ export function findSinglePoints(
     ...masterRoleQuorums(registry.plugins),
     ...workers.map((role) => [role, 'one'] as const),
   ];
+
   return needed.flatMap(([role, needs]) => {
     const votes = hosts.flatMap((host) =>
       host.roles.flatMap((candidate) => {
@@ -68,6 +69,7 @@ export function findSinglePoints(
         return { ...vote, host: host.name, isLeft: !isLost(host.name, role) };
       }),
     );
+
     const all = votes.filter(({ weight }) => weight > 0);
     const lost = all.flatMap(({ host, isLeft }) => (isLeft ? [] : host));
     if (lost.length === 0) return [];
@@ -76,12 +78,14 @@ export function findSinglePoints(
       return [render({ role, advice })];
     }
     if (needs === 'one' ? lost.length < all.length : hasQuorum(all)) return [];
+
     const where = unique(lost);
     if (all.some(({ group }) => group !== undefined)) {
       const hosts = joinTexts(where, concat` ${term('and')} `);
       const advice = msg`[weights-leave-no-quorum] Without ${hosts}, the groups and weights of ${role} leave no quorum. Spread the weight across more hosts.`;
       return [render({ role, advice })];
     }
+
     const share =
       all.length === 1
         ? msg`[the-only] the only ${role}`
@@ -91,12 +95,14 @@ export function findSinglePoints(
       needs === 'one'
         ? msg`[add-second] Add a second ${role}`
         : msg`[run-three-since] Run three ${role}s, so that a majority survives`;
+
     // Several hosts are lost together only if they share a rack or a site.
     const spread =
       where.length > 1
         ? msg`[spread-over-racks] Spread them over more racks or sites`
         : msg`[place-them-apart] Put them on separate hosts`;
     const add = lost.length > 1 ? spread : more;
+
     return [
       render({ role, advice: msg`[so-no-key] ${what}, so no configuration change helps. ${add}.` }),
     ];

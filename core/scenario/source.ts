@@ -85,9 +85,11 @@ export function readCorrections(maps: readonly MapNode[], software: Versions): C
       const section = entryOf(map, key)?.value;
       return section?.kind === 'map' ? section.entries : [];
     });
+
   const releases = fieldsOf('software').flatMap(({ key, value }) =>
     value.kind === 'scalar' ? [[key, value.text]] : [],
   );
+
   return {
     hosts: maps.flatMap(hostCorrections),
     software: { ...Object.fromEntries(releases), ...software },

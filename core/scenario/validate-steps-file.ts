@@ -22,12 +22,14 @@ export async function checkStepsFile(
 ): Promise<readonly Problem[]> {
   const problems: Problem[] = [];
   checkStepsFileKeys(root, collectInto(problems));
+
   const params = readParams(root, collectInto(problems));
   const { at } = root;
   const dummyCluster = toSourceNode({ hosts: ['m1'] }, at) as MapNode;
   const cluster = await new ClusterLoader(context, []).loadCluster(file, dummyCluster, [file]);
   const body = entryOf(root, 'steps');
   if (!cluster || !body) return problems;
+
   const values = params.map((param) => ({ key: param.name, keyAt: at, value: sampleValue(param) }));
   const own: Problem[] = [];
   const scope = new Scope(cluster.model, cluster.registry, own, {

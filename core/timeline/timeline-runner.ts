@@ -159,6 +159,7 @@ export class TimelineRunner implements StepContext {
     this.clientEvidence = new ClientEvidence(timeline, view.tracker.part('clients'));
     this.notes = new CheckNotes(scenario);
     this.refusedHarm = new RefusedHarm(timeline, this.notes);
+
     this.jobs = new BackgroundJobs(
       timeline,
       () => this.currentAt,
@@ -167,6 +168,7 @@ export class TimelineRunner implements StepContext {
     this.jobHarm = new JobHarm(this, this.jobs);
     this.actions = new ActionLog(this);
     this.emptyChecks = new EmptyChecks(this, this.actions);
+
     const ofRoles = [...registry.roles.values()].flatMap(
       (role) => role.definition.quorum?.kinds ?? [],
     );
@@ -176,6 +178,7 @@ export class TimelineRunner implements StepContext {
       ([, { plugin }]) => !BUILT_IN_PLUGINS.includes(plugin),
     );
     const placed = scenario.cluster.hosts.flatMap((host) => host.roles);
+
     this.probes = new ProbeMonitor(timeline);
     this.viewSources = {
       recordedKinds,
@@ -194,6 +197,7 @@ export class TimelineRunner implements StepContext {
       holders: new HolderMonitor(timeline, view.tracker.part('holders'), this.probes),
       seed: options.seed,
     };
+
     this.commands = new Commands(timeline, view, options.update ? [] : undefined, mode.onScreen);
     this.terminals = new Terminals(this.commands);
     this.edits = new FileEdits(timeline);
@@ -204,6 +208,7 @@ export class TimelineRunner implements StepContext {
       scenario.watchRules && mode.findsEmptyChecks
         ? new RunWatch(this, scenario.watchRules)
         : undefined;
+
     // Record these event kinds from the start, since a later check may refer to earlier events.
     const kinds = eventKindsReadByChecks(registry, collectChecks(scenario));
     for (const kind of [...kinds, ...recordedKinds]) view.keep(timeline, kind);
@@ -220,13 +225,16 @@ export class TimelineRunner implements StepContext {
       await this.runSetup();
       this.startedAt = timeline.now;
       this.hooks.afterSetup?.();
+
       for (const binding of scenario.bindings) {
         at = binding.at;
         await this.bind([binding], names);
       }
+
       at = scenario.at;
       await this.workloads.start();
       this.hooks.afterWorkloadsStart?.();
+
       const monitor = new Monitor(this, scenario, names);
       this.monitors.push(monitor);
       await this.runSteps(scenario.timeline, { names, path: '', depth: 0, setup: false });
@@ -234,6 +242,7 @@ export class TimelineRunner implements StepContext {
     } catch (error) {
       this.failed(error, at, undefined);
     }
+
     if (this.replayWatch?.suspension) await this.replayWatch.suspension;
     timeline.end({ mayResume: !this.failure && this.runWatch?.needsOvertime === true });
   }
@@ -246,6 +255,7 @@ export class TimelineRunner implements StepContext {
     // with the supervisor on, so it is left out here.
     const endsWithUptime = this.uptimeUs > 0 && scenario.stepsUntilRunning === undefined;
     await this.runSteps(endsWithUptime ? scenario.setup : steps, scope);
+
     const { bindings, workloads, eventually } = scenario;
     const parts = [bindings, workloads, scenario.timeline, monitoredChecks(scenario), eventually];
     const asking = this.followHolders(parts);
@@ -266,16 +276,20 @@ export class TimelineRunner implements StepContext {
     if (endsWithTimeline) await monitor.close();
     failOnUntriggeredFault(this);
     if (this.failure) return;
+
     await this.workloads.stop(endsWithTimeline);
     if (endsWithTimeline) monitor.closeMeasures();
     this.effects.allEnded();
     if (this.failure) return;
+
     noteMissedStep(this);
     await checkEventually(this);
     if (endsWithTimeline) this.shutdowns.noteThoseToCome();
+
     if (this.scenario.awaitsJobs) await this.jobHarm.awaitJobs();
     else if (endsWithTimeline && (!this.scenario.fails || this.knownFailure))
       this.jobHarm.noteRunningJobs();
+
     this.notes.addUnknownSubjects();
     this.workloads.noteErrors();
     this.histories.noteUnreadServers();
@@ -304,6 +318,7 @@ export class TimelineRunner implements StepContext {
     const step = scope.byHand ? drawStep(given, this.options.seed, scope.path) : given;
     const { timeline } = this;
     if (step.skip !== undefined) return this.skip(step, step.skip, scope);
+
     // `runSetup` already follows the holders that the timeline's selectors need. Any other step must ask for its own.
     const asking = (scope.setup || scope.byHand || scope.outside) && this.followHolders(step);
     if (asking) await asking;
@@ -311,6 +326,7 @@ export class TimelineRunner implements StepContext {
     if (this.replayWatch?.suspension) await this.replayWatch.suspension;
     this.current = translatableTitle(step);
     if (!scope.setup) this.currentAt = step.at;
+
     const started = timeline.now;
     this.hooks.onStepBegin?.(step, scope);
     this.traceStep(step, scope);
@@ -322,9 +338,11 @@ export class TimelineRunner implements StepContext {
     this.replayWatch?.begins(step, scope);
     if (DISRUPTIVE_VERBS.includes(step.verb) && scope.path !== GOALS_PATH)
       this.supervisor.keepRunning(false);
+
     const isTyping = TYPING_VERBS.includes(step.verb);
     const endTyping = isTyping && !scope.setup ? this.refusedHarm.begins(step) : undefined;
     let outcome: StepOutcome = {};
+
     try {
       const dispatch = (step: Step) => dispatchStep({ context: this, step, scope });
       outcome = (await (this.replayWatch?.run(step, scope, dispatch) ?? dispatch(step))) ?? {};
@@ -341,9 +359,11 @@ export class TimelineRunner implements StepContext {
     } finally {
       endTyping?.();
     }
+
     if (step.as !== undefined && !scope.names.handle(step.as)) {
       scope.names.setHandle(step.as, { endedAt: timeline.now });
     }
+
     this.actions.ends(step, started);
     this.emptyChecks.ends(step);
     this.runWatch?.ends(step, scope, started, outcome);
@@ -420,15 +440,18 @@ export class TimelineRunner implements StepContext {
     if (this.replayWatch?.toleratesFailure()) return;
     if (this.runWatch?.isInOvertime) return this.runWatch.failedInOvertime(reason);
     if (this.failure) return this.timeline.end();
+
     const { kind, message, step, group } = reason;
     const during = step === undefined ? this.interruptedSteps() : [];
     this.failure = { exit: 1, time: this.timeline.now, during, ...reason };
+
     const owner = step ?? group;
     this.failedIn = {
       running: this.stepTracker.namesIn(step),
       own: owner === undefined ? [] : this.stepTracker.namesIn(owner),
       isStage: owner?.split('.')[0] === '0' && this.scenario.timeline.length > 0,
     };
+
     const facts = { kind, by: reason.by ?? '', step: step ?? '' };
     this.timeline.lane.emitWorded('timeline/failed', facts, { message: english(message) });
     // The remaining checks of `eventually` are still made; `run` ends the timeline after them.
@@ -471,6 +494,7 @@ export class TimelineRunner implements StepContext {
    */
   failed(error: unknown, at: Span, step: string | undefined, remark?: Text): void {
     if (this.failure) return;
+
     const isBound = error instanceof PlaceholderNumberError;
     if (error instanceof QuorateError) {
       const [message, hint] = [messageAt(error, 'message'), messageAt(error, 'hint')];
@@ -481,6 +505,7 @@ export class TimelineRunner implements StepContext {
       this.failOnException(error);
       return;
     }
+
     const draft =
       error instanceof StepFailure ? error.draft : { kind: isBound ? 'bound-number' : 'selector' };
     const message = messageAt(error, 'message');

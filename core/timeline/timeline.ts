@@ -66,6 +66,7 @@ export class TimelineHost implements Timeline {
       else if (body[0] === GAP_MESSAGE) this.onGap(source, body[1]);
       else this.onInput(body as unknown as TimelineInput);
     };
+
     // Makes `observes` true for this kind, even without a listener.
     this.listeners.set(FAILED_EVENT, []);
   }
@@ -159,17 +160,20 @@ export class TimelineHost implements Timeline {
   ): Promise<T | undefined> {
     const now = probe();
     if (now !== undefined) return Promise.resolve(now);
+
     return this.promise<T | undefined>((resolve) => {
       let over = false;
       const settle = (value: T | undefined) => {
         over = true;
         resolve(value);
       };
+
       const poll = () => {
         const value = over ? undefined : probe();
         if (value !== undefined) settle(value);
         return over;
       };
+
       this.waiters.push({ kinds, poll });
       if (deadline < Number.POSITIVE_INFINITY) {
         this.lane.at(deadline, () => {

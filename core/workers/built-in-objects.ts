@@ -37,6 +37,7 @@ function listBuiltIns(): BuiltIn[] {
     `${name}.prototype`,
     Reflect.get(holder, 'prototype'),
   ]);
+
   return [...NAMESPACES.split(' ').map(named), ...classes, ...prototypes].map(([name, holder]) => {
     const isOwn = (key: string | symbol) =>
       OF_NODE.includes(name) ||
@@ -44,6 +45,7 @@ function listBuiltIns(): BuiltIn[] {
       !Object.prototype.propertyIsEnumerable.call(holder, key) ||
       // Node loads some globals at their first use, and then replaces the getter.
       !hasPlainValue(holder, key);
+
     return {
       nameParts: name.split('.'),
       holder,

@@ -85,10 +85,12 @@ export class BytecodeCache {
   /** Saves the bytecode of scripts that compiled more functions since loading. Call it after the code has run. */
   keep(): void {
     if (this.growing.size === 0) return;
+
     bestEffort(() => {
       mkdirSync(this.directory, { recursive: true, mode: 0o755 });
       // Fail before serializing anything if the cache is read-only.
       accessSync(this.directory, constants.W_OK);
+
       try {
         for (const [name, script] of this.growing)
           write(bytecodeFile(this.directory, name), script);
@@ -111,10 +113,12 @@ function write(file: string, { script, known, sourceSum }: GrowingScript): void 
   const kept = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   // Keep the file if a concurrent thread has already written more bytecode to it.
   if (known > 0 && kept > bytecode.length + TRAILER_BYTES) return;
+
   const trailer = Buffer.alloc(TRAILER_BYTES);
   trailer.writeUInt32BE(crc32(bytecode, sourceSum));
   trailer[TRAILER_BYTES - 1] =
     bytecode.length > known * MIN_GROWTH_FACTOR ? STATE_GROWING : STATE_COMPLETE;
+
   const draft = draftFile(file);
   try {
     writeFileSync(draft, Buffer.concat([bytecode, trailer]), { mode: 0o644 });

@@ -39,6 +39,7 @@ export function findCallOrigin(hasLines: boolean): CallOrigin {
     // V8 calls a function after the property that it was assigned to, such as `socket.onData`.
     if (name) functions.push(name.slice(name.lastIndexOf('.') + 1));
   }
+
   if (!source) return { place: '', functions };
   return { place: `${basename(source.file)}:${source.line}`, functions, source };
 }

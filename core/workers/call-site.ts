@@ -52,6 +52,7 @@ export function captureFrames(
   const found: { stack?: NodeJS.CallSite[] } = {};
   Error.prepareStackTrace = (_, frames) => frames;
   Error.stackTraceLimit = maxFrames;
+
   try {
     // Only V8 provides frames. Other browsers give a string, or nothing.
     Error.captureStackTrace?.(found, called);

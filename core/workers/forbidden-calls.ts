@@ -46,6 +46,7 @@ const trapped = { usual: false, all: false };
 export function trapCommonNodeApis(active: ActiveMachine): void {
   setActiveMachineGetter(active);
   if (trapped.usual) return;
+
   trapped.usual = true;
   trap(globalThis, TIMERS, '', TIMER);
   trap(globalThis, ['fetch'], '', HTTP);
@@ -54,6 +55,7 @@ export function trapCommonNodeApis(active: ActiveMachine): void {
   trap(process, ['hrtime', 'uptime'], 'process.', MONOTONIC);
   trap(process, ['exit', 'kill', 'abort'], 'process.', EXIT);
   trap(nodeCrypto, listFunctionNames(nodeCrypto, /^random/), 'crypto.', RANDOM);
+
   // Reading `fs.promises` would load that module.
   trap(nodeFs, listFunctionNames(nodeFs, /^(?!promises$)[a-z]/), 'fs.', DISK);
   trapDate();
@@ -102,17 +104,21 @@ function trapTime(): void {
   trapModule('util', TIMER, ['debounce', 'throttle']);
   trapModule('timers', TIMER, [...TIMERS, 'active']);
   trapModule('timers/promises', TIMER, TIMERS);
+
   const { scheduler } = process.getBuiltinModule('timers/promises');
   trap(scheduler, ['wait', 'yield'], 'scheduler.', TIMER);
   trap(AbortSignal, ['timeout'], 'AbortSignal.', TIMER);
   trap(Atomics, ['wait', 'waitAsync'], 'Atomics.', TIMER);
+
   const measuring = ['mark', 'measure', 'timerify', 'eventLoopUtilization', 'toJSON'];
   trap(performance, measuring, 'performance.', MONOTONIC);
   trapProperties(performance, ['timeOrigin', 'nodeTiming'], 'performance.', WALL);
   trapProperties(Event.prototype, ['timeStamp'], 'Event.', MONOTONIC);
+
   const monitors = ['monitorEventLoopDelay', 'createSlidingWindowHistogram'];
   trap(globalThis, ['PerformanceMark'], '', MONOTONIC);
   trapModule('perf_hooks', MONOTONIC, [...measuring, ...monitors, 'PerformanceMark']);
+
   // Trap these methods only when called without a date, since they then read the clock.
   const { prototype } = Intl.DateTimeFormat;
   const dated = (real: Callable, name: string) =>
@@ -120,6 +126,7 @@ function trapTime(): void {
       if (date === undefined) throwForbiddenCall(`Intl.DateTimeFormat.${name}()`, WALL, format);
       return real.call(this, date);
     };
+
   wrapFunction(prototype, 'formatToParts', (real) => dated(real, 'formatToParts'));
   const { get: bound } = Object.getOwnPropertyDescriptor(prototype, 'format')!;
   Object.defineProperty(prototype, 'format', {
@@ -134,11 +141,13 @@ function trapRandomness(): void {
     nodeCrypto,
     /^(generate|create(DiffieHellman|ECDH)|getDiffie|Diffie|ECDH)/,
   );
+
   const others = ['pseudoRandomBytes', 'prng', 'rng', 'publicEncrypt', 'encapsulate'];
   trap(nodeCrypto, [...keys, ...others], 'crypto.', RANDOM);
   trap(globalThis.crypto, ['randomUUID', 'getRandomValues'], 'crypto.', RANDOM);
   trap(WeakRef.prototype, ['deref'], 'WeakRef.', COLLECTOR);
   trap(FinalizationRegistry.prototype, ['register'], 'FinalizationRegistry.', COLLECTOR);
+
   // Uninitialized memory differs between runs, so a simulated process gets zeroed buffers.
   for (const name of ['allocUnsafe', 'allocUnsafeSlow']) {
     wrapFunction(
@@ -152,19 +161,23 @@ function trapRandomness(): void {
 function trapIo(): void {
   const sockets = ['connect', 'createConnection', 'createServer', 'createSocket', 'BoundSocket'];
   for (const id of ['net', 'tls', 'dgram']) trapModule(id, NETWORK, sockets);
+
   const { Socket, Server } = process.getBuiltinModule('net');
   trap(Socket.prototype, ['connect'], 'net.Socket.', NETWORK);
   trap(Server.prototype, ['listen'], 'net.Server.', NETWORK);
+
   const requests = ['request', 'get', 'connect', 'createServer', 'createSecureServer'];
   for (const id of ['http', 'https', 'http2']) trapModule(id, HTTP, requests);
   trapOnFirstUse(globalThis, 'WebSocket', '', NETWORK);
   trapOnFirstUse(process.getBuiltinModule('http'), 'WebSocket', 'http.', NETWORK);
   trap(globalThis, ['BroadcastChannel'], '', NETWORK);
   trapModule('worker_threads', NETWORK, ['BroadcastChannel', 'postMessageToThread']);
+
   for (const id of ['dns', 'dns/promises']) {
     trapModule(id, NAMES);
     trapModule(id, NAMES, ['Resolver']);
   }
+
   trapModule('fs', DISK, ['Utf8Stream']);
   trapModule('zlib', DISK, ['zipFiles']);
   trap(process, ['loadEnvFile'], 'process.', DISK);
@@ -182,6 +195,7 @@ function trapMachine(): void {
     MACHINE,
     listFunctionNames(process.getBuiltinModule('v8'), /Heap|Profile|queryObjects/),
   );
+
   const use = ['cpuUsage', 'memoryUsage', 'resourceUsage', 'getActiveResourcesInfo'];
   trap(
     process,
@@ -189,25 +203,31 @@ function trapMachine(): void {
     'process.',
     MACHINE,
   );
+
   const ids = ['getuid', 'geteuid', 'getgid', 'getegid', 'getgroups'];
   const setters = [...ids.map((name) => name.replace('get', 'set')), 'initgroups'];
   trap(process, [...ids, ...setters, 'cwd', 'chdir', 'umask'], 'process.', PROCESS);
+
   const own = ['pid', 'ppid', 'argv', 'execArgv', 'execPath'];
   trapProperties(process, own, 'process.', { ...PROCESS, isCommon: true });
+
   const facts = ['platform', 'arch', 'version', 'versions', 'release'];
   const fact = { ...MACHINE, isCommon: true, isForLoading: true };
   trapProperties(process, facts, 'process.', fact);
   trapProperties(globalThis, ['navigator', 'localStorage', 'sessionStorage'], '', fact);
+
   // Allow reading an unset variable, so that checks such as `if (process.env.DEBUG)` work. Trap variables that are set.
   const get = (real: NodeJS.ProcessEnv, name: string): unknown => {
     if (Object.hasOwn(real, name) && !isOwnVariable(name))
       throwForbiddenCall(`process.env.${name}`, ENVIRONMENT, get);
     return real[name];
   };
+
   const ownKeys = (real: NodeJS.ProcessEnv) => {
     throwForbiddenCall('process.env', ENVIRONMENT, ownKeys);
     return Reflect.ownKeys(real);
   };
+
   process.env = new Proxy(process.env, {
     get,
     ownKeys,

@@ -48,6 +48,7 @@ export function useHostConsole(active: ActiveMachine): () => void {
     Reflect.set(methods, level, own);
     return { level, real, own };
   });
+
   return () => {
     for (const { level, real, own } of replaced)
       if (methods[level] === own) Reflect.set(methods, level, real);

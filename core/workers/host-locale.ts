@@ -15,14 +15,17 @@ const ISO_DAY = /^([+-]\d\d)?\d{4}(-\d\d){0,2}$/;
 
 export function useHostLocale(): void {
   useUtc();
+
   // All constructors of `Intl` except `Intl.Locale`.
   const formats = Object.getOwnPropertyNames(Intl).filter((name) => /^(?!Locale$)[A-Z]/.test(name));
   for (const name of formats) change(Intl, name, (all) => localized(all));
+
   for (const { prototype } of [Date, Number, BigInt, String]) {
     for (const name of Object.getOwnPropertyNames(prototype)) {
       if (name.startsWith('toLocale')) change(prototype, name, (all) => localized(all));
     }
   }
+
   change(String.prototype, 'localeCompare', ([to, locale = LOCALE, how]) => [to, locale, how]);
   localizeTemporal(globalThis, localized, change);
   const now = Reflect.get(globalThis, 'Temporal')?.Now ?? {};
@@ -36,17 +39,20 @@ function localized([locale = LOCALE, options]: unknown[]): unknown[] {
 
 function useUtc(): void {
   const { prototype, UTC } = Date;
+
   const instead = (name: string, utc: Callable) =>
     wrapFunction(prototype, name, (real) => {
       return function (this: Date, ...all: unknown[]) {
         return (isSimulated() ? utc : real).apply(this, all);
       };
     });
+
   for (const verb of ['get', 'set']) {
     for (const part of PARTS)
       instead(`${verb}${part}`, Reflect.get(prototype, `${verb}UTC${part}`));
   }
   instead('getTimezoneOffset', () => 0);
+
   // These reorder the parts of `toUTCString()`: `Wed, 01 May 2024` becomes `Wed May 01 2024`.
   const [day, time] = ['$1 $3 $2 $4', '$5 GMT+0000 (Coordinated Universal Time)'];
   const texts = { toString: `${day} ${time}`, toDateString: day, toTimeString: time };
@@ -55,6 +61,7 @@ function useUtc(): void {
       return this.toUTCString().replace(/^(\w+), (\d+) (\w+) (\S+) (\S+) GMT$/, form);
     });
   }
+
   change(Date, 'parse', ([text]) => [withZone(String(text))]);
   change(globalThis, 'Date', (all) => {
     if (all.length > 1) return [UTC(...(all as Parameters<typeof UTC>))];

@@ -43,8 +43,10 @@ export default async function hostThread(task: HostThreadTask): Promise<void> {
       const { code, parameters, detail } = error;
       throw { code, parameters, detail } satisfies ThreadRefusal;
     });
+
   const progressMemory = new ProgressBoard(task.progressMemory);
   for (const machine of machines) machine.progress = progressMemory;
+
   const executor = new InlineExecutor(machines);
   setCurrentExecutor(executor);
   await serve(new HostsMailbox(task.mailbox), executor);
@@ -59,15 +61,18 @@ export default async function hostThread(task: HostThreadTask): Promise<void> {
 async function serve(mailbox: HostsMailbox, executor: InlineExecutor): Promise<void> {
   const encoder = new TransportEncoder();
   const decoder = new TransportDecoder();
+
   let isClosed = false;
   const answerLater = async (results: Promise<readonly WindowResult[]>) =>
     mailbox.answer(encoder.results(await results));
+
   // Outside a microtask, a lane runs its programs' continuations without awaiting a promise for each event.
   const serveRequests = (): Promise<void> | undefined => {
     for (let left = REQUESTS_PER_TURN; left > 0; left--) {
       const message = mailbox.next();
       isClosed = !message;
       if (!message) break;
+
       const request = decoder.request(message);
       if (Array.isArray(request)) {
         const results = executor.window(request);
@@ -75,10 +80,13 @@ async function serve(mailbox: HostsMailbox, executor: InlineExecutor): Promise<v
         mailbox.answer(encoder.results(results));
       } else mailbox.answer(encoder.plain(executor.inspect(request.lane, request.question)));
       if (!canDrainNow()) break;
+
       drainNow();
     }
+
     return undefined;
   };
+
   await answerLater(executor.start());
   while (!isClosed) {
     // Node reports unhandled rejections only when the microtask queue is drained.

@@ -65,6 +65,7 @@ export class InlineExecutor implements Executor {
   ): Promise<readonly WindowResult[]> {
     await running;
     results.push(takeWindowResult(this.byLane.get(requests[from]!.lane)!.lane));
+
     for (let at = from + 1; at < requests.length; at++) {
       const machine = this.take(requests[at]!);
       const more = machine.lane.run(requests[at]!.end);

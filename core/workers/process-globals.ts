@@ -82,6 +82,7 @@ function sharedProperties(code: PluginCode, program: string): ProgramMistake[] {
 /** Turns a property into one of which each process has its own value. All other code shares `shared`. */
 export function separateProperty(holder: object, key: string | symbol, shared: unknown): void {
   if (holder === globalThis) return void globalsOfLoading.add(key);
+
   let value = shared;
   Reflect.defineProperty(holder, key, {
     configurable: true,
@@ -101,14 +102,17 @@ export function separateProperty(holder: object, key: string | symbol, shared: u
 /** Keeps a process's changes of `process.env` to itself. Call it before a user's module can keep a reference. */
 export function separateEnvironment(): void {
   if (isEnvironmentSeparate) return;
+
   isEnvironmentSeparate = true;
   const real = process.env;
+
   const visible = (): object => {
     const changes = ownMemory()?.environment;
     if (!changes?.size) return real;
     const all = Object.entries({ ...real, ...Object.fromEntries(changes) });
     return Object.fromEntries(all.filter(([, value]) => value !== undefined));
   };
+
   // Returns false if no process with its own memory is running. The change then goes to the real environment.
   const change = (name: string | symbol, value: string | undefined) =>
     ownMemory()?.environment.set(name, value) !== undefined;

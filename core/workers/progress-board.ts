@@ -42,6 +42,7 @@ export class ProgressBoard implements ProgressListener {
     this.inside = lane;
     // The slot still holds this process's title.
     if (this.words[at + 3] === pid) return;
+
     this.words[at + 3] = pid;
     const start = (at + WORDS) * 2;
     const length = Math.min(process.length, MAX_TITLE_LENGTH);
@@ -70,6 +71,7 @@ export class ProgressBoard implements ProgressListener {
         threadId: this.words[at + 4]!,
       });
     }
+
     return found;
   }
 }

@@ -16,15 +16,18 @@ export function readWithPrefixAndSuffix(file: string, head = '', tail = ''): Buf
   } catch {
     return undefined;
   }
+
   try {
     const { size } = fstatSync(descriptor);
     const length = head.length + size + tail.length;
+
     let bytes = reusedBuffer?.deref();
     if (!bytes || bytes.length < length) {
       bytes = Buffer.allocUnsafeSlow(Math.max(MIN_BYTES, length));
       reusedBuffer = new WeakRef(bytes);
     }
     bytes.write(head, 'latin1');
+
     const read = readSync(descriptor, bytes, head.length, size, 0);
     bytes.write(tail, head.length + read, 'latin1');
     return bytes.subarray(0, head.length + read + tail.length);

@@ -44,9 +44,11 @@ export function expectShortRuns(): void {
 export function load(name: string): Exports {
   const known = loaded.get(name);
   if (known) return known;
+
   const filename = join(SCRIPTS, name);
   // Use Node's own loader if source maps are enabled, since Node finds them only for modules that it loads.
   if (process.sourceMapsEnabled) return outside(filename) as Exports;
+
   // The build emits only ASCII, so decoding as Latin-1 is safe.
   const source = readWithPrefixAndSuffix(
     filename,
@@ -54,13 +56,16 @@ export function load(name: string): Exports {
     '\n})',
   );
   if (!source) throw new Error(`${filename} is missing: install quorate again`);
+
   const text = source.toString('latin1');
   const compile = (cachedData?: Buffer) =>
     new Script(text, { filename, ...(cachedData && { cachedData }) });
   if (cacheRoot) bytecode ??= new BytecodeCache(cacheRoot, SCRIPTS, kindOf(name));
+
   const script = bytecode ? bytecode.use(name, source, compile) : compile();
   const exports: Exports = Object.create(null);
   loaded.set(name, exports);
+
   const require = (id: string) => (id.startsWith('.') ? load(basename(id)) : outside(id));
   require.importModule = importModule;
   (script.runInThisContext() as Evaluate)(exports, require, filename);

@@ -33,6 +33,7 @@ function takeThreads(count: number, stateless: boolean): Piscina {
     idle = undefined;
     return pool;
   }
+
   return new Piscina({
     filename: compiledModule('core/workers/host-thread.cjs'),
     minThreads: 0,
@@ -83,6 +84,7 @@ export class ThreadsExecutor implements Executor {
   /** Returns a promise only if a thread is slow, since promises would cost more than most windows. */
   window(requests: readonly WindowRequest[]): WindowResult[] | Promise<WindowResult[]> {
     if (requests.length === 1) return this.threadOf.get(requests[0]!.lane)!.window(requests)();
+
     const byThread = new Map<HostThread, WindowRequest[]>();
     for (const request of requests) {
       const thread = this.threadOf.get(request.lane)!;
@@ -90,6 +92,7 @@ export class ThreadsExecutor implements Executor {
       if (mine) mine.push(request);
       else byThread.set(thread, [request]);
     }
+
     // All threads get their requests before the first answer is awaited.
     const receivers = [...byThread].map(([thread, mine]) => thread.window(mine));
     const answers = receivers.map((receive) => receive());

@@ -125,6 +125,7 @@ export class TransportDecoder {
   results(bytes: Uint8Array): WindowResult[] {
     const { decoder } = this;
     decoder.feed(bytes);
+
     const results: WindowResult[] = [];
     while (!decoder.done) {
       results.push({
@@ -135,6 +136,7 @@ export class TransportDecoder {
         detail: decoder.value() as string,
       });
     }
+
     return results;
   }
 
@@ -151,6 +153,7 @@ export class TransportDecoder {
         body: decoder.value(),
       });
     }
+
     return messages;
   }
 

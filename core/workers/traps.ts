@@ -73,14 +73,17 @@ export function trap(
       // Yarn's Plug'n'Play makes `fs.realpathSync.native` the function itself.
       if (real !== holder) trap(real, listFunctionNames(real), `${prefix}${name}.`, rule);
       const api = `${prefix}${name}()`;
+
       const apply = (_: unknown, self: unknown, parameters: unknown[]): unknown => {
         throwForbiddenCall(api, rule, apply);
         return Reflect.apply(real, self, parameters);
       };
+
       const construct = (_: unknown, parameters: unknown[], target: Callable): object => {
         throwForbiddenCall(`new ${api}`, rule, construct);
         return Reflect.construct(real, parameters, target);
       };
+
       return new Proxy(real, { apply, construct } as ProxyHandler<Callable>);
     });
   }
@@ -133,9 +136,11 @@ export function throwForbiddenCall(
   const isLoading = thread.doing === 'loading';
   if (!machine || (isLoading && rule.isForLoading)) return;
   if ((isLoading || rule.isCommon) && !isCalledByUser(called)) return;
+
   const process = machine.lane.current!.title;
   const host = machine.options.self.name;
   const error = new QuorateError('machine/trapped', { process, host, api, instead: rule.instead });
+
   // The place is a detail, since paths of the real machine must stay out of the trace.
   const place = withoutTraps(() => describeCallSites(callSitesOf(called, buildDirectory())));
   machine.lane.fail(error.code, error.parameters, place);
@@ -154,13 +159,16 @@ function isCalledByUser(called: (...all: never[]) => unknown): boolean {
     captureFrames(called, 1)[0]?.getFileName()?.endsWith('jiti.cjs')
   )
     return false;
+
   const found: { stack?: unknown } = {};
   // Restore the default stack format: a simulated Node program installs one that omits Node's frames.
   const { prepareStackTrace } = Error;
   Reflect.set(Error, 'prepareStackTrace', undefined);
   Error.captureStackTrace(found, called);
+
   const frames = withoutTraps(() => String(found.stack)).split('\n');
   Error.prepareStackTrace = prepareStackTrace;
+
   // Skip built-in frames, which have no line number, and jiti's frames, which only forward calls after loading.
   const isPassing = (frame: string) => thread.doing === 'program' && /\bjiti\.cjs/.test(frame);
   const caller = frames.find((frame) => /:\d+:\d+\)?$/.test(frame) && !isPassing(frame)) ?? '';

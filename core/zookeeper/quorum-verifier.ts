@@ -38,6 +38,7 @@ export function quorumVerifier(members: ConfiguredMembership): QuorumVerifier {
   const voting = new Set(voters);
   const bySid = new Map(servers.map((server) => [server.sid, server]));
   const hierarchy = groups && new Hierarchy(groups, weights ?? new Map());
+
   return {
     servers,
     version,

@@ -53,21 +53,25 @@ export function argumentError({ standalone, jvmProperties }: QuorumConfig): stri
 export function startupError(sys: System, config: QuorumConfig): string | undefined {
   const property = (name: string) => config.jvmProperties.get(`zookeeper.${name}`);
   noteUnmodelledProperties(sys, 'server', config.jvmProperties);
+
   for (const name of unmodelledProviders(config.jvmProperties))
     sys.caveat({
       notModelled: name,
       what: msg`[setting-ignored] the simulation ignores this setting, but the real software does not`,
     });
+
   if (config.hasOracle)
     sys.caveat({
       notModelled: 'oraclePath',
       what: msg`[one-two-servers] one of two servers never continues alone`,
     });
+
   if (!property('serverCnxnFactory')?.includes('Netty')) {
     if (config.sessionlessTimeoutMs === 0) return 'java.lang.ArithmeticException: / by zero';
     if (Number(property('nio.numSelectorThreads')) < 1)
       return 'java.io.IOException: numSelectorThreads must be at least 1';
   }
+
   const manager = property('watchManagerName');
   if (isMissingClass(sys, 'watchManagerName', manager)) {
     return `java.io.IOException: Couldn't instantiate ${manager}\nCaused by: java.lang.ClassNotFoundException: ${manager}`;
@@ -81,6 +85,7 @@ function quorumLoginProblem(sys: System, { jvmProperties }: QuorumConfig): strin
     quorumSection(jvmProperties, 'Server'),
     quorumSection(jvmProperties, 'Learner'),
   ];
+
   try {
     const jaas = path === undefined ? undefined : readJaas(sys, path, jvmProperties);
     const missing = jaas && sections.find((section) => !jaas.has(section));
@@ -92,6 +97,7 @@ function quorumLoginProblem(sys: System, { jvmProperties }: QuorumConfig): strin
     if (!(error instanceof JaasError)) throw error;
     return `java.lang.SecurityException: java.io.IOException: ${error.message}`;
   }
+
   const need = msg`[needs-jaas] the real ones need a JAAS file with matching sections ${sections.join(' and ')}`;
   sys.caveat({
     notModelled: 'quorum.auth.enableSasl',

@@ -27,9 +27,11 @@ export function startQuorumPeer(sys: System, config: QuorumConfig): Promise<neve
     logger.error('QuorumPeerMain', 'Invalid arguments, exiting abnormally', invalid);
     sys.exit(Exit.invalidInvocation);
   }
+
   const problem = factoryProblem(config) ?? startupError(sys, config);
   if (problem !== undefined) exitOnError(sys, logger, problem);
   logPauses(sys, config, logger);
+
   try {
     if (config.standalone || config.myid === undefined) startStandalone(sys, config);
     else new QuorumPeer(sys, config, config.myid).start();
@@ -78,21 +80,26 @@ function serveStandalone(sys: System, config: QuorumConfig, logger: Logger): voi
   const db = new Database(sys, config, metrics, logger);
   const clients = new ConnectedClients(sys, config, logger, metrics);
   schedulePurges(sys, db, config, logger);
+
   const replayed = db.load();
   const history = { zxid: db.lastZxid, tree: db.tree.digest };
   sys.observe('zookeeper/recovered', { server: 0, ...history, epoch: 0, replayed });
   exposeViews(sys, db, clients);
+
   const serve = (error?: SystemError): void => {
     if (error !== undefined) return exitOnError(sys, logger, error);
+
     const server = new StandaloneServer({ sys, config, db, clients, logger, metrics });
     clients.server = server;
     startAdmin(clients);
+
     try {
       new ClientPort(clients).start();
     } catch (failure) {
       if (!(failure instanceof SystemError)) throw failure;
       exitOnError(sys, logger, bindError(failure));
     }
+
     sys.onCommand('expire-session', (argument) => {
       if (typeof argument === 'bigint') server.expireNow(argument);
     });
@@ -100,6 +107,7 @@ function serveStandalone(sys: System, config: QuorumConfig, logger: Logger): voi
     sys.state('standalone');
     sys.observe('zookeeper/serving', { mode: 'standalone', epoch: 0, ...history });
   };
+
   try {
     db.takeSnapshot(serve);
   } catch (error) {

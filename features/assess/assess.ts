@@ -152,6 +152,7 @@ export async function assess(
   const results: Results = baseline
     ? await examineFailedRows(setup, baseline, table.trials, progress)
     : { rows: [], isAdviceComplete: false };
+
   const margins = baseline && (await findMargins(baseline, options, progress));
   const unknownWithoutFault = await findAssumptionBehindBaselineFailure(setup, start);
   const assessment = conclude(setup, { ...results, start, table, margins, unknownWithoutFault });
@@ -160,6 +161,7 @@ export async function assess(
     ...(baseline?.variant.files ?? []),
     ...(results.advice?.files ?? []),
   ]);
+
   return {
     assessment: withReleases(assessment, target.cluster),
     // Rows save their scenarios in completion order, so sort them to keep the HTML report deterministic.
@@ -172,11 +174,13 @@ function prepare(target: UserCluster, context: VariantContext, options: AssessOp
   const cluster = chooseSimulatedCluster(target, options);
   const possible = possibleFailures(cluster.layout);
   selectFailures(possible, options.only);
+
   const acceptedRisks = resolveRisks(
     options.acceptedRisks,
     possible.flatMap(namesOfFailure),
     deployedServices(target.cluster),
   );
+
   const baselineOptions: BaselineOptions = {
     ...options,
     client: cluster.layout.client,
@@ -229,6 +233,7 @@ async function runFailures(
         masters: [...masterRoleQuorums(working).keys()],
       })
     : [];
+
   // If only rows of a broken service are selected, the report says why it is broken.
   const failures = selectFailures(all, options.only, broken.length > 0);
   const trials = baseline
@@ -262,13 +267,16 @@ async function examineFailedRows(
   const adviser = options.givesAdvice
     ? new Adviser(trials, failing, baseline, { ...options, onPhase, onFixTested })
     : undefined;
+
   let newerDefaults: readonly NewerDefault[][] = [];
   let isAdviceComplete = false;
   try {
     if (options.isInterrupted()) throw new Interrupted();
+
     await progress.onCauses(table);
     if (adviser && failing.length > 0) progress.onSearch();
     await adviser?.findRemedies();
+
     if (!options.isQuick) {
       onPhase('looking for worst cases', FURTHER_RUNS_OF_FAILING_ROW * failing.length);
       await Promise.all(trials.map((trial) => trial.finish()));
@@ -279,6 +287,7 @@ async function examineFailedRows(
   } catch (error) {
     unlessInterrupted(error);
   }
+
   const rows = trials.map((trial, at) => ({
     ...applyAcceptedRisks(finalRow(trial, options), setup),
     ...(newerDefaults[at]?.length ? { newerDefaults: newerDefaults[at] } : {}),
@@ -316,6 +325,7 @@ async function findAssumptionBehindBaselineFailure(
 ): Promise<string | undefined> {
   const baselineFails = baseline?.outcome.holds === false;
   if (broken.length === 0 && !baselineFails) return undefined;
+
   const unverified = openAssumptions(target.assumed, BROKEN_WITHOUT_FAULT);
   const isSure =
     broken.some(({ isNotSimulated }) => !isNotSimulated) &&
@@ -323,6 +333,7 @@ async function findAssumptionBehindBaselineFailure(
       unlessInterrupted,
     ));
   if (isSure) return undefined;
+
   const assumed = unverified[0] ?? (baselineFails ? undefined : standInOfAll(broken));
   return assumed && draft.secrets.inMessage(describeOpenAssumption(assumed));
 }
@@ -332,6 +343,7 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
   const { target, context, options, draft } = setup;
   const { start, table, advice, margins, unknownWithoutFault } = measurements;
   const { baseline, broken, detected } = start;
+
   const {
     rows: advised = measurements.rows,
     changes = [],
@@ -344,6 +356,7 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
     baseline,
     options,
   );
+
   const interrupted = options.isInterrupted();
   const found = {
     ...detected,
@@ -357,10 +370,12 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
   const claims = claimsOf({ ...found, interrupted });
   const { status, otherHarms } =
     baseline?.variant.verdict(claims) ?? decideVerdict(context.record, claims);
+
   const withMasters = new Set(pluginsWithMasters(target.cluster).map(serviceNameOf));
   const notRun = [...withMasters].filter((name) => !services.includes(name));
   const unfinishedRuns = describeUnfinishedRuns(context.record);
   const risks = baseline ? listRisks(table.failures, baseline.config) : [];
+
   return {
     passed: status === 'pass',
     interrupted,
@@ -432,6 +447,7 @@ function selectFailures(
   mayBeEmpty = false,
 ): SingleFailure[] {
   if (!only || all.length === 0) return [...all];
+
   // Match equivalent hosts only if no row name matches, so that a short filter selects no unexpected rows.
   const named = all.filter(({ name }) => only.test(name));
   const selected =
@@ -439,6 +455,7 @@ function selectFailures(
       ? named
       : all.filter(({ otherNames }) => otherNames?.some((name) => only.test(name)));
   if (selected.length > 0 || mayBeEmpty) return selected;
+
   const names = formatList(all.map(({ name }) => name));
   throw new QuorateError('assess/no-such-failure', { text: only.text, names });
 }
@@ -466,12 +483,15 @@ async function runRows(
       begin: (at) => decides(open[at]!).catch(unlessInterrupted),
       isLast: (isDecided) => isDecided === undefined,
     });
+
     for (const [at, trial] of open.entries())
       if (await inFlight.take(at)?.report)
         progress.onRow(trial.reportedRow, done.add(trial).size, trials.length);
   };
+
   progress.onPhase('testing each failure', MIN_RUNS * trials.length);
   await decideWith((trial) => trial.screen());
+
   if (!options.isInterrupted()) {
     const failed = [...done].filter(({ row }) => risksOf(row, setup).length === 0);
     await progress.onCauses(
@@ -484,6 +504,7 @@ async function runRows(
     );
     await decideWith((trial) => trial.decide().then(() => true));
   }
+
   const decided = trials.filter((trial) => done.has(trial));
   // Only a failure is final. A pass, an unknown result and an accepted risk need all of their runs.
   const open = decided.filter(

@@ -40,6 +40,7 @@ export function chooseSimulatedCluster(
     startTimes,
     restartPolicies: model.restartPolicies,
   };
+
   const layout = {
     cluster: { name: model.name, hosts },
     everyHost,
@@ -66,6 +67,7 @@ function fewerHosts(
   const workers = cluster.model.hosts.filter(
     ({ roles }) => !keepsAll && roles.length > 0 && !roles.some((role) => masters.has(role)),
   );
+
   const leftOut = new Set<string>();
   const assumptions = groupBy(workers, (host) => equivalence.of(host)).flatMap((group) => {
     const few = pickRepresentativeHosts(group, rackOf);

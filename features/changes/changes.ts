@@ -59,10 +59,12 @@ export function listRolloutChanges(
     if (account.is !== 'fatal' && account.is !== 'must-agree')
       for (const name of all) unused.delete(name);
     if (account.is !== 'unknown') return account;
+
     unknownNames.push(...all);
     const reason = reasonFor(names, accepted);
     return reason === undefined ? account : { ...account, accepted: reason };
   };
+
   const ofRecovery = next ? ignoredKeys(next.cluster).ofRecovery.map(({ key }) => key) : [];
   const groups = groupBy(changesOnHosts(subject), ({ change }) => JSON.stringify(change));
   const settings = groups.map((group): ChangedSetting => {
@@ -77,16 +79,19 @@ export function listRolloutChanges(
             Boolean(roles.procedureOf(role)?.refreshedWith?.(change, host, target)),
         })),
     );
+
     const rolesThat = (refreshes: boolean) =>
       roles.order.filter((name) =>
         readers.some((reader) => reader.role === name && reader.refreshes === refreshes),
       );
+
     const unread = ofRecovery.includes(change.key ?? '') ? 'bears-on-recovery' : 'harmless';
     const account = worstJudgement(
       group.map(({ host }) => judgeSetting(change, host, subject, roles)),
     );
     const { readers: by, restart } = keyCatalogue(roles.registry).readers(change, target);
     const isUnread = account.is === 'simulated' && by === 'daemons' && restart?.length === 0;
+
     return {
       ...change,
       // A change without a key replaces the whole file. Omit the file's contents.
@@ -101,6 +106,7 @@ export function listRolloutChanges(
       account: withAcceptance({ name: change.key ?? change.file }, isUnread ? NO_READER : account),
     };
   });
+
   const { added, removed } = daemonChanges(subject);
   const others = [
     ...listOtherDifferences(subject, roles, settings),
@@ -109,6 +115,7 @@ export function listRolloutChanges(
     ...other,
     account: withAcceptance(other, other.account),
   }));
+
   throwAll(
     [...unused].map(
       (name) =>

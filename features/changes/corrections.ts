@@ -34,12 +34,15 @@ export function listCorrectionChanges(
 /** Lists the corrections that differ. Each side is simulated with its own, but no plan simulates the transition. */
 function changedCorrections(old: UserCluster, next: UserCluster): ConfigDifference[] {
   if (!old.project || !next.project) return [];
+
   const [was, is] = [correctionsOf(old), correctionsOf(next)];
   const stays = (host: string) =>
     [old, next].every(({ hosts }) => hosts.some(({ name }) => name === host));
+
   return unique([...was.keys(), ...is.keys()]).flatMap((path): ConfigDifference[] => {
     const [section, host = ''] = path.split(' ');
     if (was.get(path) === is.get(path) || (section === 'hosts' && !stays(host))) return [];
+
     const change = changeOf(was.get(path), is.get(path));
     const account = {
       is: 'unknown',
@@ -63,6 +66,7 @@ function hiddenChanges(old: UserCluster, next: UserCluster): ConfigDifference[] 
   const { uncorrected, project, cluster } = next;
   const before = old.uncorrected;
   if (!before || !uncorrected || !project) return [];
+
   const why = `\`${project}\` overrides it, so the new value of the source is not simulated`;
   const releases = ({ software = {} }: ClusterModel): Facts =>
     new Map(Object.entries(software).map(([product, release]) => [`software.${product}`, release]));
@@ -77,6 +81,7 @@ function hiddenChanges(old: UserCluster, next: UserCluster): ConfigDifference[] 
       ? [...daemons, ...hidden(settingsOf(was), settingsOf(is), settingsOf(host))]
       : daemons;
   });
+
   const names = [
     ...hidden(releases(before), releases(uncorrected), releases(cluster.model)),
     ...ofHosts,

@@ -92,6 +92,7 @@ export function listOtherDifferences(
   ];
   const groupingKey = ({ kind, name, change, values }: PlacedDifference) =>
     JSON.stringify([kind, name, change, values]);
+
   return groupBy(findings, groupingKey).map((group) => {
     const { place: _, paths: __, ...first } = group[0]!;
     const places = unique(group.flatMap(({ place }) => place || []));
@@ -131,6 +132,7 @@ class DifferenceJudge {
     const isApart = !this.subject.sourceChanges.values.some(
       (value) => change.scripts.includes(value.name) && this.scope.has(value),
     );
+
     return findings.map((finding) =>
       !change.daemons && isApart && finding.account.isOutOfScope ? asNote(finding) : finding,
     );
@@ -180,6 +182,7 @@ class DifferenceJudge {
     const place = [...within.filter(Boolean), kind === 'file' && name === file ? '' : file].join(
       ' in ',
     );
+
     const account = this.judge(value);
     if (!account) {
       const isOfContainer = path[0] === 'services' || path[2] === 'template';
@@ -191,10 +194,12 @@ class DifferenceJudge {
         java: this.javaOf(owner),
         judgeProperty: () => undefined,
       });
+
       return findings.map((finding) =>
         finding.kind === 'variable' ? { ...finding, kind } : finding,
       );
     }
+
     const isPublic =
       kind === 'field' && PUBLIC_VALUE.test(path.join(' ')) && !path[0]!.startsWith('Secret/');
     const hidden = (text: string | undefined) =>
@@ -222,6 +227,7 @@ class DifferenceJudge {
       this.moved.some((host) => pods.get(host)?.workload.name === owner)
     )
       return true;
+
     if (kind === 'file')
       return (
         script !== undefined || this.settings.some(({ file }) => posix.basename(file) === conf)
@@ -239,6 +245,7 @@ class DifferenceJudge {
     if (kind === 'field')
       return old.isClusterFile === true && /^(conf|name|extends)$/.test(path[0] ?? '');
     if (kind !== 'key') return false;
+
     // A key may only have moved to another file, or be written with its newer name.
     const [side, value] = after === undefined ? [next, before] : [old, after];
     const isUnchanged = side.cluster.model.hosts.some((host) =>
@@ -254,6 +261,7 @@ class DifferenceJudge {
   private judge(value: ValueChange): DifferenceJudgement | undefined {
     const { kind, name, path, before, after } = value;
     const fields = path.join(' ');
+
     if (kind === 'key')
       return outOfScope(
         'the simulated hosts do not get this value',
@@ -262,16 +270,21 @@ class DifferenceJudge {
     if (kind === 'file') return this.judgeFile(value);
     if (RESTART_POLICY.test(fields)) return judgeRestartPolicy(before, after);
     if (DEPLOY_POLICY.test(fields)) return judgeDeployPolicy(value, this.subject);
+
     const ofField = kind === 'field' ? this.judgeField(value) : undefined;
     if (ofField) return ofField;
+
     const ofScript = judgeStartCommand(value, this.subject);
     if (ofScript) return ofScript;
+
     const key = this.keySetBy(name) ?? this.keyListedIn(value);
     if (key !== undefined) return { is: 'simulated', why: `it sets \`${key}\`` };
+
     const isOfHost = this.subject.old.isClusterFile && path[0] === 'hosts';
     if (this.moved.length > 0 && !isOfHost && MEMBERS.test(kind === 'field' ? fields : name))
       return { is: 'simulated', why: 'it says where daemons run' };
     if (kind === 'field') return outOfScope();
+
     return this.isSameAsKey(value)
       ? { is: 'harmless', why: 'the property has this value on both sides' }
       : undefined;
@@ -311,6 +324,7 @@ class DifferenceJudge {
       );
       return isUpgrade ? { ...OTHER_IMAGE, isRisk: false, isOutOfScope: false } : OTHER_IMAGE;
     }
+
     const own = sourceChanges.next.filter((other) => ownerOf(other.path) === owner);
     return path[0] === 'services' && this.scope.isNamedBy(own) ? IMAGE_OF_CLIENT : OTHER_IMAGE;
   }
@@ -351,8 +365,10 @@ class DifferenceJudge {
     const isSimulated = this.settings.some(({ file }) => scripts.includes(file));
     if (isDnsProperty(name))
       return isSimulated ? { is: 'simulated', why: 'the simulated daemons read it' } : undefined;
+
     const setting = daemons?.launch.settingOfProperty?.(name);
     if (!setting) return undefined;
+
     const { hosts } = this.subject.old.cluster.model;
     const host = hosts.find((own) => daemons?.hosts.includes(own.name)) ?? hosts[0]!;
     const account = judgeValues({ ...setting, before, after }, host, this.roles);

@@ -68,10 +68,12 @@ export function listObjections(
       !isScript(file) &&
       sourceChanges.values.some(({ conf }) => conf === posix.basename(file));
     const isUnjudged = isEditedFile && account.is === 'unknown' && !isRiskyKeyChange(account);
+
     return isUnjudged
       ? weigh(file, outOfScope(account.why), true)
       : weighSetting(change, account, unmodelledKeys);
   });
+
   // If only one side is a cluster file, every value looks added or removed. Only options present in OLD are comparable.
   const isSameForm = old.isClusterFile === next?.isClusterFile;
   const ofOthers = others.flatMap(({ kind, name, paths, change, account }) =>
@@ -81,6 +83,7 @@ export function listObjections(
       account.isRisk === true && (isSameForm || (kind === 'option' && change !== 'added')),
     ).map((objection) => ({ ...objection, paths })),
   );
+
   const why = describeRenamedHosts(renamed);
   const ofNames: Objection[] = why ? [{ name: 'hosts', weight: 'note', isGeneral: true, why }] : [];
   const { model, registry } = (next ?? old).cluster;
@@ -166,6 +169,7 @@ export function listUntouched(
   { plugins, configurationFiles }: Registry,
 ): Untouched {
   if (added.length + removed.length > 0) return { failures: false, services: [] };
+
   const effective = settings.filter(
     ({ file, account }) => account.is !== 'harmless' && !isScript(file),
   );
@@ -176,6 +180,7 @@ export function listUntouched(
   const isTouched = (name: string): boolean =>
     owners.some((owner = name) => owner === name) ||
     Object.keys(plugins.find((plugin) => plugin.name === name)?.requires ?? {}).some(isTouched);
+
   return {
     failures: effective.every(({ notSimulated }) => notSimulated === 'harmless'),
     services: plugins.flatMap(({ name, service }) =>
@@ -222,11 +227,13 @@ export function listObjectionsToReport(
   roles: Roles,
 ): Objection[] {
   if (!changes) return [tooOld('its properties')];
+
   const refusals = [
     ...listUpgrades(old.software ?? next.software, next.software),
     ...refusalsOfRoles(rolesOf(old), rolesOf(next)),
     ...changes.flatMap((change) => refusalsOfSetting(change, rolesOf(next), roles)),
   ];
+
   const unmodelledKeys = [...old.unmodelledKeys, ...next.unmodelledKeys];
   const ofKeys = changes
     .filter(({ file }) => !isScript(file))
@@ -236,6 +243,7 @@ export function listObjectionsToReport(
       const account = judgeValues(change, withOldKeys(host, changes), roles, host);
       return weighSetting(change, account, unmodelledKeys);
     });
+
   const { model, registry } = subject.old.cluster;
   const objections = [
     ...refusals.map(objectionOf),
@@ -243,8 +251,10 @@ export function listObjectionsToReport(
     ...ofKeys,
     ...unseenSecrets(listSecretNames(subject.old, next.sources)),
   ];
+
   if (old.sources)
     return [...objections, ...objectionsToSources(old.sources, next.sources, subject, roles)];
+
   // Early reports have the text of a script, but not what an import adds to it for a container.
   const scripts = changes.filter((change) => subject.pods.size === 0 && isEditedScript(change));
   return [
@@ -305,6 +315,7 @@ function objectionsToSources(
   const sourceChanges = { ...subject.sourceChanges, launches, next: readSourceValues(subject.old) };
   const differences = listOtherDifferences({ ...subject, sourceChanges }, roles, []);
   const changed = listChangedNames(old.checksums, next.checksums);
+
   return [
     ...differences.flatMap(({ name, account }) => weigh(name, account, account.isRisk === true)),
     ...changed.map(notKept),

@@ -101,11 +101,13 @@ export function judgeHarmlessField(
     const drivers = [...old, ...next].filter((value) => value.path.join() === driver);
     return drivers.every(({ value }) => ROTATING_DRIVERS.includes(value)) ? LOGS : undefined;
   }
+
   // Compose creates such a volume once a service mounts it, which is a change of its own.
   if (path[0] === 'volumes' && path.length === 2 && after === '' && before === undefined)
     return UNUSED;
   if (path[0] === 'services' && path[2] === 'healthcheck')
     return next.some(actsOnHealth) ? undefined : UNUSED;
+
   const growth = GROWTHS.find((known) => known.fields.test(fields));
   return growth && isModestGrowth(change, growth, next) ? growth.account : undefined;
 }

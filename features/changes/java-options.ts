@@ -82,15 +82,18 @@ export function compareJavaOptions(
   const changed = unique([...was.keys(), ...is.keys()]).filter(
     (name) => was.get(name) !== is.get(name),
   );
+
   // An unchanged option can become uncertain too, with a different Java release or next to a new option.
   const uncertain = new Map(doubts.map(({ word, kind }) => [nameOf(word), UNCERTAIN_STARTS[kind]]));
   const culprits = (changed.length > 0 ? changed : [...is.keys()]).filter(
     (name) => refusal && starts(withoutOption(after, name)).refusal !== refusal,
   );
   const refused = culprits.length > 0 ? culprits : changed;
+
   return unique([...changed, ...uncertain.keys(), ...culprits]).map((name) => {
     const [from, to] = [was.get(name), is.get(name)];
     const isHeap = /^-Xm[sx]$/.test(name);
+
     const judge = (): DifferenceJudgement | undefined => {
       if (refusal && refused.includes(name))
         return { is: 'fatal', why: `Java does not start: ${refusal}` };
@@ -101,6 +104,7 @@ export function compareJavaOptions(
       if (name === '-Xms') return judgeFirstHeap(to, is.get('-Xmx'), context);
       if (YOUNG.test(name))
         return judgeYoung(javaBytes(to), javaBytes(from), javaBytes(is.get('-Xmx')));
+
       if (PROTECTION.test(name)) return judgeProtection(name, to !== undefined);
       if (CRASH_FILE.test(name) && to && !to.startsWith('/dev/')) return AFTER_CRASH;
       if (MEMORY_LIMIT.test(name) && javaBytes(to) < javaBytes(from)) return LOW_LIMIT;
@@ -109,6 +113,7 @@ export function compareJavaOptions(
       if (to === undefined && (name.startsWith('--add-') || isJavaProperty(`${name}=${from}`)))
         return MAY_BE_NEEDED;
       if (!name.startsWith('-D')) return judgeLogging(name, before, after, context);
+
       const property = [name.slice(2), from, to] as const;
       return (
         context.judgeProperty(...property) ??
@@ -116,6 +121,7 @@ export function compareJavaOptions(
         UNREAD_PROPERTY
       );
     };
+
     const values =
       (isHeap || YOUNG.test(name)) && [from, to].every((size) => /^\w{0,12}$/.test(size ?? ''))
         ? ([from, to] as const)
@@ -230,12 +236,14 @@ function judgeLogging(
     (word) => old.includes(word) !== next.includes(word) && nameOf(word) === name,
   );
   if (!changed.every((word) => GC_LOGGING.test(word))) return undefined;
+
   const ofCommands = logging
     .flatMap(({ commandOptions = [] }) => commandOptions)
     .flatMap((own) => wordsOf(variables[own] ?? ''))
     .filter((word) => next.includes(word));
   if (!ofCommands.some((word) => GC_LOGGING.test(word)) || ofCommands.some(logDirectoryOf))
     return { is: 'harmless', why: 'it changes only GC logging' };
+
   const why =
     'it also applies to commands, which then print the log into output that scripts parse';
   return { is: 'unknown', why, check: 'set it only for the daemons' };
@@ -263,10 +271,12 @@ export function judgeHeap(
       why: "the heap leaves too little of the container's memory limit, so the container may be killed",
       check: 'raise the limit as well',
     };
+
   // A script that appends the unit to a bare number breaks if the value has one.
   const isSameForm = bareUnit === '' || hasUnit(before) === hasUnit(after);
   if (is >= was && is <= MAX_FACTOR * was && isSameForm)
     return { is: 'harmless', why: 'the heap only grows; check that the hosts have the memory' };
+
   const isTuning = is >= was && is <= MAX_TUNING_FACTOR * was && isSameForm;
   return { ...UNKNOWN_HEAP, isRisk: !isTuning };
 }
@@ -283,9 +293,11 @@ function optionsIn(text: string): Map<string, string> {
       /^(-X(?:m[sxn]|ss))(.*)$/s.exec(word) ??
       /^(-XX:[+-]?\w+|-D[\w.-]+|--?[a-zA-Z][\w-]*)(?:[:=](.*))?$/s.exec(word) ??
       [];
+
     // Of `-XX:+A` and `-XX:-A`, the last counts.
     if (/^-XX:[+-]/.test(word))
       options.delete(`-XX:${word[4] === '+' ? '-' : '+'}${word.slice(5)}`);
+
     if (name !== undefined && !REPEATED.includes(name)) options.set(name, value);
     else
       options.set(
@@ -293,6 +305,7 @@ function optionsIn(text: string): Map<string, string> {
         `${options.get(name ?? OTHER_WORDS_NAME) ?? ''} ${word}`,
       );
   }
+
   return options;
 }
 

@@ -38,6 +38,7 @@ export function compareStarts(
   ];
   const start = (words: readonly string[], releases: readonly number[]) =>
     javaStart([...(isPartial ? UNLOCKS : []), ...withKnownHeap(words)], releases, directories);
+
   const startOn = (words: readonly string[], side: JavaOfSide) => {
     const isSameJava = likelyVersion(side) === likelyVersion(java.old);
     // The old options work today. So unless Java changes too, rule out the releases that would reject them.
@@ -48,10 +49,12 @@ export function compareStarts(
     // A release guessed from a path or image name can make the start uncertain, but cannot prove that it fails.
     return found.starts === false ? start(words, recordedJavas(side.named)) : found;
   };
+
   const [was, is] = [startOn(old, java.old), startOn(next, java.next)];
   // If even the old options are predicted to fail, the prediction says nothing about the change.
   if (was.starts === false || is.starts === true) return { doubts: [] };
   if (is.starts === false) return { refusal: firstLine(is.output), doubts: [] };
+
   const known = was.starts === true ? [] : was.doubts;
   return {
     doubts: is.doubts.filter(

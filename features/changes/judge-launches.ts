@@ -46,10 +46,12 @@ export function judgeLaunchChange(
     return [
       { kind: 'file', name, place: '', change: changeOf(before, after), account: OTHER_COMMANDS },
     ];
+
   const javaOf = (side: 'old' | 'next') => ({
     named: given.java[side].named,
     place: variant[side].JAVA_HOME ?? given.java[side].place,
   });
+
   const java = { old: javaOf('old'), next: javaOf('next') };
   const context = { ...given, java, variables: variant.next, isPartial: kind !== 'options' };
   const place = daemons?.role ?? scripts.at(-1) ?? '';
@@ -57,6 +59,7 @@ export function judgeLaunchChange(
     kind === 'options'
       ? judgeOptions(change, place, context)
       : judgeVariable(change, place, context);
+
   return findings.map((finding) => {
     const account =
       kind === 'overridden' ? worstJudgement([finding.account, OVERRIDDEN]) : finding.account;
@@ -75,6 +78,7 @@ export function judgeVariable(
     ? optionFindings(change, `${name} of ${place}`, context)
     : [];
   if (options.length > 0) return options;
+
   const account = isHeapVariable(name)
     ? judgeHeap(before, after, context.limitBytes, 'm')
     : judgeOtherVariable(change, context);
@@ -117,6 +121,7 @@ function optionFindings(
   const [was = '', is = ''] = [before, after].map((text) =>
     isKept ? text.replaceAll(own, '') : text,
   );
+
   return compareJavaOptions(was, is, context).map(({ before: from, after: to, ...option }) => ({
     ...option,
     kind: 'option',

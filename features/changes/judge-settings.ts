@@ -82,6 +82,7 @@ export function judgeSetting(
     sourceChanges.launches.some(({ scripts }) => scripts.includes(name));
   if (isScript(name) && isSplit())
     return { is: 'simulated', why: 'its parts are evaluated individually' };
+
   const [was, is] = [old, next].map(({ cluster }) =>
     hostNamed(withOldNames(cluster.model.hosts, renamed), host.name),
   );
@@ -120,6 +121,7 @@ export function judgeValues(
     (value) => value ?? catalogue.defaultOf(change, host),
   );
   const filled = { ...change, before, after };
+
   // For releases other than the modelled one, only some defaults are known.
   const isModelled = Object.keys(host.release?.versions ?? {}).every(
     (name) => name === JAVA_PRODUCT,
@@ -127,16 +129,19 @@ export function judgeValues(
   if (key !== undefined && before === after && (isModelled || catalogue.isSimulated(change)))
     return { is: 'harmless', why: 'it has the default value on both sides' };
   if (catalogue.isMissing(change, host)) return UNKNOWN.missing;
+
   const { ruled, ofAmount } =
     key === undefined ? {} : catalogue.judge({ ...filled, key }, host, next);
   if (ruled)
     return ruled.is === 'harmless' || ruled.is === 'simulated' ? (ofAmount ?? ruled) : ruled;
+
   // The key that names a new file may be new too.
   const owner = key === undefined && !host.conf[file] ? next : host;
   const [judged] = roles.order.flatMap(
     (role) => roles.procedureOf(role)?.judges?.(filled, owner) ?? [],
   );
   if (judged) return judged;
+
   const declared = roles.registry.configurationFiles.get(file);
   // For a user's plugin, the rule for changed amounts applies only to keys that declare `facts`.
   const isOfUser = declared !== undefined && !BUILT_IN_PLUGINS.includes(declared.plugin);

@@ -67,6 +67,7 @@ export function compareLaunches(
   const ofJava = new Set(pairs.flatMap(({ launch }) => javaVariablesOf(launch)));
   const counted = new Set(pairs.flatMap(countedVariables));
   const changes: LaunchChange[] = [];
+
   for (const pair of pairs) {
     changes.push(...optionChanges(pair));
     for (const change of compareEffects(pair.old, pair.next, pair.launch.ownVariables)) {
@@ -87,6 +88,7 @@ export function compareLaunches(
         changes.push({ ...change, before: inherited(name), after: '', daemons: pair });
     }
   }
+
   return changes;
 }
 
@@ -110,6 +112,7 @@ export function compareEffects(
         variant: { old: {}, next: {}, isForced: false },
       });
   }
+
   for (const variant of variantsOf(old, next)) {
     for (const name of Object.keys({ ...variant.old, ...variant.next })) {
       const [before, after] = [variant.old[name], variant.next[name]];
@@ -124,6 +127,7 @@ export function compareEffects(
       if (differs) changes.push({ kind: 'variable', name, before, after, scripts, variant });
     }
   }
+
   return changes;
 }
 
@@ -142,6 +146,7 @@ function pairsOf(
     peers.find(({ variants }) => isDeepStrictEqual(variants, next.variants)) ?? peers[0];
   const launch = launchOf(next, cluster);
   if (!nearest || !launch) return [];
+
   const oldOf = (name = '') => peers.find(({ hosts }) => hosts.includes(name)) ?? nearest;
   return groupBy(next.hosts, (name) => String(peers.indexOf(oldOf(name)))).map((hosts) => ({
     role,
@@ -172,10 +177,12 @@ function optionChanges(pair: Pair): LaunchChange[] {
     const [was, is] = [optionsOf(launch, variant.old), optionsOf(launch, variant.next)];
     const [before, after] = [was.words.join(' '), is.words.join(' ')];
     if (before === after && variant.old.JAVA_HOME === variant.next.JAVA_HOME) return [];
+
     const hasHeapOption = [was, is].some(
       ({ heapVariable, words }) => !heapVariable && words.some((word) => word.startsWith('-Xmx')),
     );
     const name = hasHeapOption ? '' : (is.heapVariable ?? was.heapVariable ?? '');
+
     return {
       kind: 'options',
       name,

@@ -51,10 +51,12 @@ export async function readLaunches(
   const procedures = proceduresOf(cluster.registry);
   const scripts = new UserScripts(values);
   const runs: { role: string; host: string; run: ScriptRun }[] = [];
+
   for (const host of cluster.model.hosts) {
     for (const role of host.roles) {
       const launch = procedures.get(role)?.launch?.(host);
       if (!launch) continue;
+
       const owner = pods.get(host.name)?.workload.name;
       const texts = Object.fromEntries(
         launch.scripts.map((name) => [name, scripts.onHost(name, host)]),
@@ -69,6 +71,7 @@ export async function readLaunches(
       runs.push({ role, host: host.name, run });
     }
   }
+
   const daemons: DaemonLaunch[] = [];
   for (const group of groupBy(runs, ({ role, run }) => JSON.stringify([role, run]))) {
     const { role, run } = group[0]!;

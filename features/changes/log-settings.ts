@@ -53,10 +53,12 @@ export function judgeLogSetting(
           'multiply the size of the files by their number',
         );
   }
+
   const [usualRoot] = logging.flatMap(({ rootLoggers = {} }) =>
     Object.hasOwn(rootLoggers, name) ? rootLoggers[name]! : [],
   );
   if (!usualRoot && !SETS_LEVEL.test(name)) return undefined;
+
   // A value is a level followed by appenders (`targets`). `was` and `is` index `LEVELS`: a lower number logs more, and
   // -1 is an unknown level.
   const [[old, ...oldTargets], [level, ...targets]] = [before ?? usualRoot, after].map(
@@ -67,6 +69,7 @@ export function judgeLogSetting(
     number,
   ];
   if (is < 0 || String(targets) !== String(oldTargets)) return OTHER;
+
   const isOneClass =
     CLASS.test(logger) && !logging.some(({ busyLoggers }) => busyLoggers?.test(logger));
   // A verbose level is a risk, unless the old level was at least as verbose.
@@ -75,9 +78,11 @@ export function judgeLogSetting(
       'a busy daemon may log so much that it slows down or fills its disk',
       'set the level in one running daemon for a minute, and watch its log grow',
     );
+
   const isSilenced = AUDIT.test(logger)
     ? is > LEVELS.indexOf('INFO')
     : (usualRoot || /root|threshold/i.test(logger)) && is > LEVELS.indexOf('ERROR');
+
   return isSilenced && is > was
     ? unknown(
         'the audit trail or all errors are no longer logged',
@@ -122,6 +127,7 @@ function logbackSettings(text: string): Settings {
     settings.set(key, value);
     return rest;
   };
+
   const rest = text
     .replace(/<!--.*?-->/gs, '')
     .replace(/<logger\s+name="([^"]+)"\s+level="(\w+)"\s*\/>/g, (_, name, level) =>

@@ -34,20 +34,24 @@ export function listOpaqueFiles(
   const changed = target.flatMap(({ name, conf }) =>
     changesBetween(model.hosts.find((host) => host.name === name)!.conf, conf, registry),
   );
+
   const isSeen = ({ conf, kind, name }: ValueChange) =>
     changed.some(({ file, key }) => {
       if (key === undefined || kind === 'file') return posix.basename(file) === conf;
       return kind === 'key' ? key === name : !isScript(conf ?? '') && namesKey(name, key);
     });
+
   const staying = target.filter(({ name }) =>
     model.hosts.some((host) => host.name === name && host.roles.length > 0),
   );
   const unseen = values.filter((value) => !isSeen(value));
+
   if (pods.size > 0) {
     // Always include the client host, so that a change is deployed even if it replaces no pod.
     const hosts = target.filter(({ name, roles }) =>
       unseen.some((value) => roles.length === 0 || reachesPod(value, pods.get(name))),
     );
+
     return [
       {
         name: '(NEW)/manifests',
@@ -57,11 +61,13 @@ export function listOpaqueFiles(
       },
     ];
   }
+
   // Whether a simulated host of OLD already has the new value, or one of NEW still has the removed value.
   const isLoaded = ({ name, before, after }: ValueChange) =>
     (after === undefined ? target : model.hosts).some(({ conf }) =>
       Object.values(conf).some(({ keys }) => keys[name] === (after ?? before)),
     );
+
   // The fields of an export or a cluster file need a restart of their own only if no key changes with them.
   const files = unseen.filter((value) =>
     value.conf === undefined ? changed.length === 0 : !isLoaded(value),
@@ -69,6 +75,7 @@ export function listOpaqueFiles(
   const commonFiles = [...proceduresOf(registry).values()].flatMap(
     ({ confFolder }) => confFolder?.(model.hosts[0]!).commonFile ?? [],
   );
+
   return groupBy(files, ({ conf, file }) => conf ?? file).map((group) => {
     const { conf, file } = group[0]!;
     // The file's readers are inferred from the simulated files in the same source directory (`names`). Prefer the file
@@ -84,6 +91,7 @@ export function listOpaqueFiles(
     const hosts = staying.filter((host) => !readLike || host.conf[readLike]);
     const directory = isCopied && posix.dirname(hosts[0]!.conf[readLike]!.path);
     const name = `(NEW)/${conf ?? posix.basename(file)}`;
+
     return {
       name,
       path: directory ? `${directory}/${conf}` : '',

@@ -72,6 +72,7 @@ function publicCommand(words: readonly string[], hasFlags: boolean): string {
   // one.
   if (program === 'echo' || program === 'printf')
     return [program, ...words.filter((_, at) => /^\d?>+$/.test(words[at - 1] ?? ''))].join(' ');
+
   const isPlain = PLAIN_PROGRAM.test(program) && !words.some(isSuspect);
   const hasShell = program.startsWith('-') || words.some((word) => SHELL.test(word));
   const kept = words.map((word, at) => {

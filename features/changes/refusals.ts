@@ -16,8 +16,10 @@ export function listRefusals(subject: RolloutClusters, roles: Roles): Refusal[] 
     const why = `it is set in ${included}, and the runbook edits no included file`;
     if (included) refusals.push({ ...namesOf(change), why, isLimitOfRunbook: true });
   }
+
   const before = subject.cluster.model.hosts.flatMap((host) => host.roles);
   const after = subject.target.hosts.flatMap((host) => host.roles);
+
   return uniqueBy(
     [...refusals, ...refusalsOfRoles(before, after)],
     ({ what, isLimitOfRunbook }) => `${what} ${isLimitOfRunbook}`,
@@ -32,6 +34,7 @@ export function refusalsOfSetting(
 ): Refusal[] {
   const { registry } = roles;
   const owner = registry.configurationFiles.get(change.file)?.plugin;
+
   return running.flatMap((role): Refusal[] => {
     const procedure = roles.procedureOf(role);
     if (!procedure && registry.roles.get(role)!.plugin === owner)
@@ -42,6 +45,7 @@ export function refusalsOfSetting(
           isLimitOfRunbook: true,
         },
       ];
+
     const why = procedure?.refuses?.(change);
     return why ? [{ ...namesOf(change), why }] : [];
   });

@@ -19,6 +19,7 @@ export function listRenamedHosts(
   const pairs = only(oldHosts, nextHosts).flatMap((old) =>
     added.flatMap((next) => (isShortFor(old, next) || isShortFor(next, old) ? { old, next } : [])),
   );
+
   // Drop ambiguous pairs, as when `m1` could have become either `m1.east` or `m1.west`.
   return pairs.filter(
     (pair) =>

@@ -43,6 +43,7 @@ export class DaemonScope {
     this.members = [...subject.pods.values()].map(
       ({ workload: { kind, name } }) => `${kind === 'service' ? 'services.' : `${kind}/`}${name}`,
     );
+
     let rest = groupBy([...old, ...next], unitOf);
     // Iterate to a fixed point, since an object in scope can refer to others, as a volume refers to a claim.
     for (let count = -1; count < this.units.size; ) {

@@ -64,6 +64,7 @@ function piecesOf(text: string): Piece[] {
   for (const token of shellTokens(`${text}\n`)) {
     const words = tokens.flatMap(({ kind, raw }) => (kind === 'blank' ? [] : raw));
     const mayBeKeyword = words.length === 0 || pieces.at(-1)?.words[0] === 'function';
+
     if (token.kind === 'heredoc') {
       pieces.push({ kind: 'command', tokens: [...tokens, token], words: [token.raw] });
       tokens = [];
@@ -77,6 +78,7 @@ function piecesOf(text: string): Piece[] {
       tokens = [];
     } else tokens.push(token);
   }
+
   // A quote that is not closed reaches to the end.
   const rest = tokens.map(({ raw }) => raw).join('');
   return rest.trim() ? [...pieces, { kind: 'command', tokens, words: [rest] }] : pieces;
@@ -98,9 +100,11 @@ function withSourced(
 ): Piece[] {
   return pieces.flatMap((piece, at) => {
     if (piece.kind !== 'source' || depth === MAX_SOURCE_DEPTH) return piece;
+
     const path = piece.words[1] ?? '';
     const text = read(posix.basename(path.replace(/["']/g, '')));
     if (text === undefined) return piece;
+
     // The path stays, as the argument of a command that does nothing, so that its change is seen.
     const body = ` ${text}\n: ${path}`;
     // After `&&` or `||`, braces keep the whole inlined script under that condition.
@@ -129,16 +133,20 @@ function statementsOf(pieces: readonly Piece[]): Statement[] {
   let statement: Statement[number][] = [];
   let branches = 0;
   let previous: Piece | undefined;
+
   for (const piece of pieces) {
     const word = piece.kind === 'syntax' ? piece.words.join() : '';
     const block = blocks.at(-1);
+
     if (OPENS.includes(word)) blocks.push({ opener: word, branch: ++branches });
     else if (CLOSES.includes(word) || (word === ')' && block?.opener === '(')) blocks.pop();
     else if (block && (CONTINUES.includes(word) || (word === ';' && previous?.words[0] === ';')))
       block.branch = ++branches;
+
     const branch = blocks.map((open) => open.branch);
     if (word === '' && isChain(previous)) branch.push(++branches);
     statement.push({ ...piece, branch });
+
     const lacksBody =
       definesFunction(statement) && !statement.some(({ words }) => words[0] === '{');
     if (
@@ -153,5 +161,6 @@ function statementsOf(pieces: readonly Piece[]): Statement[] {
     }
     if (word !== '\n') previous = piece;
   }
+
   return [...statements, statement];
 }

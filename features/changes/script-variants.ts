@@ -50,9 +50,11 @@ export class ScriptVariants {
       statement.map((piece) => this.textOf(piece)).join(''),
     );
     const texts = new Map([[AS_WRITTEN, written.join('')]]);
+
     for (const [number, statement] of this.statements.filter(hasBranches).entries()) {
       const effects = statement.filter(({ kind }) => kind === 'assignment' || kind === 'source');
       if (effects.length === 0 || definesFunction(statement)) continue;
+
       for (const branch of uniqueBy(
         statement.map((piece) => piece.branch),
         String,
@@ -66,6 +68,7 @@ export class ScriptVariants {
         );
       }
     }
+
     return texts;
   }
 

@@ -57,6 +57,7 @@ export async function runScripts(
     name,
     variants ? all.commandsOf(statements) : wholeText(statements),
   ]);
+
   return {
     variants: variants ?? {},
     commands: Object.fromEntries(commands),
@@ -83,12 +84,15 @@ async function runVariants(
   const texts = all.texts();
   const written = texts.get(AS_WRITTEN) ?? '';
   if (written.replaceAll('\n', '') === '') return { [AS_WRITTEN]: environment };
+
   const distinct = unique([...texts.values()]);
   // A shell keeps a carriage return as a part of the last word, which breaks paths and options.
   if (written.includes('\r') || TEMPLATE_LOGIC.test(written) || distinct.length > MAX_VARIANTS)
     return undefined;
+
   const names = unique([...all.assignedNames(), ...optionVariables, ...Object.keys(environment)]);
   const outputs = await runEach(distinct, callerOf(all, run, names), runner);
+
   const variants: Record<string, Variables> = {};
   for (const [id, text] of texts) {
     // Each variable prints `=VALUE`, or nothing if it is unset, and then a separator. So complete output splits into
@@ -99,6 +103,7 @@ async function runVariants(
     const set = values.filter(([name, value]) => value !== '' && value !== `=${inherited(name)}`);
     variants[id] = Object.fromEntries(set.map(([name, value]) => [name, value.slice(1)]));
   }
+
   return variants;
 }
 
@@ -142,10 +147,12 @@ async function runEach(
     scenarios: [scenario],
   } = await runner.load({ hosts: [host] }, { name: 'the variables of scripts', timeline });
   if (!scenario) return [];
+
   const { result } = await runner.run(scenario);
   const commands = result.steps
     .filter(({ name }) => name === CALL)
     .flatMap((step) => step.commands);
+
   return commands.map(({ output, notModelled = [] }) =>
     notModelled.length > 0
       ? ''

@@ -28,12 +28,14 @@ export function changesBetween(
 ): SettingChange[] {
   return Object.keys({ ...from, ...to }).flatMap((file) => {
     if (from[file] === to[file]) return [];
+
     const format = registry.configurationFiles.get(file)?.definition.format;
     // Other formats are compared as whole files, for which the key is undefined.
     const keys =
       format === 'properties' || format === 'hadoop-xml'
         ? Object.keys({ ...from[file]?.keys, ...to[file]?.keys })
         : [undefined];
+
     return keys.flatMap((key) => {
       const [before, after] = [from, to].map((files) => settingValue(files, { file, key }));
       return before === after ? [] : { file, key, before, after };

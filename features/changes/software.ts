@@ -16,6 +16,7 @@ export function listSoftwareChanges(from: LoadedCluster, to: LoadedCluster): Ref
       what: `the new plugin ${name}`,
       why: 'OLD does not have that system',
     }));
+
   const programs =
     JSON.stringify(from.model.programs) === JSON.stringify(to.model.programs)
       ? []

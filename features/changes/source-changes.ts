@@ -72,6 +72,7 @@ export async function compareSources(
       old: [],
       next: [],
     };
+
   const [was, is] = [readSide(old), readSide(next)];
   const values = uniqueBy([...is.values, ...was.values], ([id]) => id).flatMap(([id, found]) => {
     const [before, after] = [was, is].map((side) => side.values.get(id)?.value);
@@ -89,14 +90,17 @@ export async function compareSources(
     );
     return { oldName, newName, isManifest: isManifestPath(path) };
   });
+
   // A variable that Compose fills in counts where it is used, but `.env` is the file that has changed.
   const [oldEnv, newEnv] = [old, next].map((side) => side.sourceTexts().get(DOT_ENV));
   const nameIf = (text: string | undefined) => (text === undefined ? undefined : DOT_ENV);
   if (oldEnv !== newEnv && values.some(({ path }) => path[0] === 'services'))
     files.push({ oldName: nameIf(oldEnv), newName: nameIf(newEnv), isManifest: false });
+
   const templates = values.flatMap(({ path, owner }) =>
     isManifestPath(path) && path[2] === 'template' ? owner! : [],
   );
+
   return {
     values,
     ...(await compareScripts(was, is, values, runner)),
@@ -125,6 +129,7 @@ async function compareScripts(
   const old = await readLaunches(was.user, [...was.values.values()], runner);
   const next = await readLaunches(is.user, [...is.values.values()], runner);
   const launches = compareLaunches(old.daemons, next.daemons, is.user.cluster);
+
   const launchScripts = new Set(next.daemons.flatMap(({ commands }) => Object.keys(commands)));
   for (const { id, name, script, before, after } of changes) {
     const isLaunched = (!before || old.scripts.has(before)) && (!after || next.scripts.has(after));
@@ -134,6 +139,7 @@ async function compareScripts(
     launches.push(...compareEffects(await run(was), await run(is)));
     launchScripts.delete(name);
   }
+
   return { launches, launchScripts };
 }
 
@@ -162,6 +168,7 @@ function readSide(user: UserCluster): Side {
     [...sourceTexts()].filter(([name]) => !NOT_CONFIGURATION.test(name) && !OF_PROJECT.test(name)),
   );
   const named = posix.basename(toPosixPath(source));
+
   // Match files across sides even if the top-level files or configuration directories of OLD and NEW are named
   // differently.
   const fileIds = new Map([...texts.keys()].map((name) => [name, name === named ? '' : name]));
@@ -172,9 +179,11 @@ function readSide(user: UserCluster): Side {
         fileIds.set(name, names[at]!);
     }
   }
+
   const all = new SourceSplitter(texts, cluster.registry).values();
   const layers = isClusterFile ? layersOf(named, dirname(source), all) : [];
   for (const [at, name] of layers.entries()) fileIds.set(name, '+'.repeat(at));
+
   const values = all
     .filter((value) => !BOOKKEEPING.test(value.path.join(' ')) && !isReplaced(value, layers, all))
     .map((value) => {

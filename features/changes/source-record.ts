@@ -87,6 +87,7 @@ function riskyKeys({ cluster }: UserCluster): OwnedValue[] {
   const catalogue = keyCatalogue(cluster.registry);
   const ofRecovery = ignoredKeys(cluster).ofRecovery.map(({ key }) => key);
   const { hosts } = cluster.model;
+
   const found: OwnedValue[] = [];
   for (const file of unique(hosts.flatMap(({ conf }) => Object.values(conf)))) {
     const owners = hosts.filter(({ conf }) => Object.values(conf).includes(file));
@@ -97,6 +98,7 @@ function riskyKeys({ cluster }: UserCluster): OwnedValue[] {
       found.push(...owners.map((host) => ({ owner: host.name, name: key, value })));
     }
   }
+
   return found;
 }
 
@@ -112,6 +114,7 @@ function riskyValues(
   const keys = unique(files.flatMap((file) => Object.keys(file.keys)));
   const isSimulated = (flag: string) =>
     MEMBERS.test(flag) || keys.some((key) => namesKey(flag, key));
+
   // Returns the text for the value's checksum. Undefined if the value is no risk, or is recorded elsewhere: as a key,
   // or in a daemon's launch.
   const textOf = (own: SourceValue): string | undefined => {
@@ -124,11 +127,13 @@ function riskyValues(
     if (kind === 'key' || (launched.includes(name) && owners.includes(ownerOf(path) ?? '')))
       return undefined;
     if (isHeapVariable(name) || isRiskyVariable(name, value)) return publicValue(name, value);
+
     const isOwnFlag = isOfStart && !isSimulated(name);
     return isOwnFlag || hasJavaOptions(name)
       ? publicOptions(name, value.replace(/["';]+$/, ''))
       : undefined;
   };
+
   return values.flatMap((own) => {
     const text = textOf(own);
     if (text === undefined) return [];
@@ -185,6 +190,7 @@ function publicVariables(variables: Variables, launch: JavaLaunch): Variables {
   const kept: Record<string, string> = release ? { JAVA_HOME: `jdk-${release}` } : {};
   for (const [name, value] of Object.entries(variables))
     if (isRiskyVariable(name, value)) kept[name] = value && checksum(publicValue(name, value));
+
   for (const name of javaVariablesOf(launch)) {
     const value = variables[name];
     if (value === undefined) continue;
@@ -194,6 +200,7 @@ function publicVariables(variables: Variables, launch: JavaLaunch): Variables {
           .map((word) => publicOption(word, launch))
           .join(' ');
   }
+
   return kept;
 }
 

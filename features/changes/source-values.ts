@@ -94,6 +94,7 @@ export class SourceSplitter {
     const each = (kind: SourceValue['kind'], pairs: Iterable<readonly [string, string]>) =>
       [...new Map(pairs)].map(([name, value]) => ({ ...place, kind, name, value, conf }));
     const declared = this.registry.configurationFiles.get(conf)?.definition;
+
     if (isScript(conf)) {
       const value = normalizedScript(text);
       return value ? [{ ...place, kind: 'file', name: conf, value, conf, script: text }] : [];
@@ -103,6 +104,7 @@ export class SourceSplitter {
         'key',
         readProperties(text).map(({ key, value }) => [key, value]),
       );
+
     const xml = /^\s*<.*?configuration\b/s.test(text) ? readHadoopXml(text) : undefined;
     // Other programs, such as Logback, have the same root element.
     if (xml && 'properties' in xml && (declared || xml.properties.length > 0)) {
@@ -115,12 +117,14 @@ export class SourceSplitter {
       return [...each('key', pairs), ...each('field', finals)];
     }
     if (!declared && ENV_FILE.test(conf)) return each('variable', envLines(text));
+
     const documents =
       !declared && (/\.ya?ml$/.test(conf) || /^\s*\{/.test(text))
         ? parseDocuments(text)
         : undefined;
     if (documents && place.path.length === 0)
       return documents.flatMap((document) => this.ofDocument(document, place.file));
+
     const lines = text.split('\n').filter((line) => !/^\s*(#|$)/.test(line));
     return each('file', lines.length > 0 ? [[conf, lines.join('\n')]] : []);
   }
@@ -140,6 +144,7 @@ export class SourceSplitter {
       return this.ofNode(document, { file, path: [] });
     if (Array.isArray(document.items))
       return document.items.flatMap((item) => this.ofDocument(item, file));
+
     const { kind, metadata, data } = document;
     const path = [`${kind}/${isRecord(metadata) ? metadata.name : ''}`];
     const decoded =
@@ -149,6 +154,7 @@ export class SourceSplitter {
             Buffer.from(String(value), 'base64').toString(),
           ])
         : undefined;
+
     return this.ofNode(
       { ...document, ...(decoded && { data: Object.fromEntries(decoded) }) },
       { file, path },
@@ -166,19 +172,23 @@ export class SourceSplitter {
     const [parent = '', name = ''] = [path.at(-2), path.at(-1)];
     const below = (key: string, child: unknown) =>
       this.ofNode(child, { file, path: [...path, key] });
+
     // An empty selector or rule selects everything.
     if (isRecord(node) && Object.keys(node).length === 0 && /Selector$|^\d+$/.test(name))
       return [{ kind: 'field', name, value: '{}', file, path }];
     if (isRecord(node)) return Object.entries(node).flatMap(([key, child]) => below(key, child));
+
     const items: readonly unknown[] = Array.isArray(node) ? node : [node];
     if (items.some(isRecord)) return namedItems(items).flatMap(([key, item]) => below(key, item));
     const texts = items.map((item) => this.filled(String(item ?? ''), path));
+
     // Treat a list of `NAME=value` like a map. `below` interpolates the value again, so escape each `$` as `$$`, which
     // a replacement string spells `$$$$`.
     if (name === 'environment')
       return texts.flatMap((text) =>
         below(text.split('=')[0]!, text.replace(/^[^=]*=?/, '').replaceAll('$', '$$$$')),
       );
+
     const value = texts.join(' ');
     const isEntry = isManifestPath(path) && /^(data|stringData)$/.test(parent) && path.length === 3;
     if ((isEntry || parent === 'conf') && name.includes('.') && value.includes('\n'))
@@ -187,11 +197,13 @@ export class SourceSplitter {
       return [{ kind: 'variable', name, value, file, path }];
     if (!COMMAND_FIELDS.includes(name) || path.some((key) => key.endsWith('Probe')))
       return [{ kind: 'field', name: fieldName(path), value, file, path }];
+
     const flags: SourceValue[] = [];
     const rest = value.replace(/(?<!\S)(--[\w-]+|-D[\w.-]+)=(\S*)/g, (_, flag, given) => {
       flags.push({ kind: 'flag', name: flag, value: given, file, path });
       return '';
     });
+
     return [
       ...flags,
       { kind: 'field', name, value: rest.replace(/\s+/g, ' ').trim(), file, path, argv: texts },

@@ -28,6 +28,7 @@ export function judgeStartCommand(
   { old, next = old }: RolloutClusters,
 ): DifferenceJudgement | undefined {
   if (!commands) return undefined;
+
   const isSame = (inOld: HasLine, inNew: HasLine) =>
     withoutKnownOutput(commands.before, inOld) === withoutKnownOutput(commands.after, inNew);
   const never = () => false;
@@ -120,12 +121,14 @@ function echoedLine(piece: Piece): string | undefined {
 function targetOf(statement: Statement, at: number): string {
   const piece = statement[at]!;
   if (definesFunction(statement) || piece.words[0] === ')') return NOT_KNOWN;
+
   const [following, second] = statement.slice(at + 1);
   // The redirection of a block is the piece after its last word.
   const isOfBlock = piece.kind === 'syntax' && following?.kind === 'command';
   const redirection = redirectionOf(isOfBlock ? following : piece).join(' ');
   if (redirection !== '') return /^>>? ([\w./-]+)$/.exec(redirection)?.[1] ?? NOT_KNOWN;
   if (following?.words[0] === '|' && second?.words[0] !== '|') return NOT_KNOWN;
+
   let depth = 0;
   for (let end = at + 1; end < statement.length; end++) {
     depth += depthChangeOf(statement[end]!);

@@ -76,12 +76,14 @@ export async function loadRolloutClusters(
   requireDaemons(old);
   requireDaemons(next ?? old);
   if (!allowsOtherSoftware) throwUnsupported(listSoftwareChanges(from, to));
+
   const renamed = listRenamedHosts(from.model.hosts, to.model.hosts);
   const { client, before, after } = withClients(
     withOldNames(from.model.hosts, renamed),
     withOldNames(to.model.hosts, renamed),
   );
   const leftOut = allHosts ? [] : workersToOmit(before, after, old);
+
   const skipped = new Set(leftOut.flatMap(({ hosts }) => hosts));
   const isRun = ({ name }: HostPlan) => !skipped.has(name);
   const added = after.filter((host) => host.roles.length > 0 && !hostNamed(before, host.name));
@@ -92,11 +94,13 @@ export async function loadRolloutClusters(
   const draft = { ...shared, original: from, hosts: hosts.filter(isRun) };
   const variant = new ClusterVariant(context, draft, '');
   const cluster = await variant.cluster();
+
   const nextDraft = { ...shared, original: to, hosts: after.filter(isRun) };
   const redacted = next ? await new ClusterVariant(context, nextDraft, 'new/').cluster() : cluster;
   const targetHosts = cluster.model.hosts.flatMap((host) => {
     const wanted = hostNamed(redacted.model.hosts, host.name);
     if (!wanted) return [];
+
     const [was, is] = [hosts, after].map((all) => hostNamed(all, host.name)!.conf);
     // Redaction gives an unread key the same placeholder on both sides, which would hide its change. So give the new
     // side a different placeholder.
@@ -106,6 +110,7 @@ export async function loadRolloutClusters(
     const roles = rolesAfter(host, wanted, old, next);
     return { ...host, roles, conf: withEdits(wanted.conf, unread) };
   });
+
   const pods = new Map([...old.pods, ...(next?.pods ?? [])]);
   // The user's own scripts may have secrets, so their runs stay out of the record and the store.
   const runner = new TrialRunner(context.pool, '', context.root);
@@ -116,6 +121,7 @@ export async function loadRolloutClusters(
     const files = own.map(({ name, path }) => [name, { name, path, text: 'changed', keys: {} }]);
     return { ...host, conf: { ...host.conf, ...Object.fromEntries(files) } };
   });
+
   return {
     ...{
       old,
@@ -204,6 +210,7 @@ function workersToOmit(
 ): RolloutClusters['leftOut'] {
   // User-defined stages may refer to any host, so keep all hosts.
   if ([...cluster.stages.values()].some(({ at }) => at)) return [];
+
   const masters = masterRoleQuorums(cluster.registry.plugins);
   const sides = [before, after].map((all) => ({
     byName: new Map(all.map((host) => [host.name, host])),
@@ -215,10 +222,12 @@ function workersToOmit(
     const roles = sides.flatMap(({ byName }) => byName.get(name)?.roles ?? []);
     return roles.length > 0 && !roles.some((role) => masters.has(role));
   });
+
   const kindOf = ({ name }: HostPlan) =>
     sides
       .map(({ byName, equivalence }) => byName.has(name) && equivalence.of(byName.get(name)!))
       .join();
+
   const racks = new Map(hosts.map(({ name, rack }) => [name, rack]));
   return groupBy(workers, kindOf).flatMap((group) => {
     const few = pickRepresentativeHosts(group, (name) => racks.get(name));

@@ -29,6 +29,7 @@ export function listLowerTolerances(
       const voters = votes.filter(({ weight }) => weight > 0);
       return (needs === 'one' ? voters.length : failuresToEndQuorum(voters)) - 1;
     };
+
     const groups = groupsOf(role, next, registry);
     return groupsOf(role, old, registry).flatMap((was) => {
       // Compare each old group with the new group that shares the most hosts with it.
@@ -36,6 +37,7 @@ export function listLowerTolerances(
       return is ? { role, before: toleranceOf(was), after: toleranceOf(is) } : [];
     });
   });
+
   const ofWorkers = registry.plugins.flatMap(({ service }) =>
     (service?.workers ?? []).map((role) => {
       // A lower number of replicas is judged as a key.
@@ -60,8 +62,10 @@ export function dropsRunningMaster(
   { plugins }: Registry,
 ): boolean {
   if (key === undefined) return false;
+
   const [was, is] = [hostsIn(before, old), hostsIn(after, next)];
   if (is.length === 0 || is.length >= was.length) return false;
+
   const listed = [...masterRoleQuorums(plugins).keys()].filter((role) =>
     was.every(({ roles }) => roles.includes(role)),
   );

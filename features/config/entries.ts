@@ -37,6 +37,7 @@ export function readStrings(
   const texts = nodes.flatMap((node) => (node.kind === 'scalar' ? [node.text] : []));
   const isFlag = texts[0] === 'true' || texts[0] === 'false';
   if (texts.length === nodes.length && (shape !== 'flag' || isFlag)) return texts;
+
   const wrong = nodes.find((node) => node.kind !== 'scalar') ?? value;
   const got = wrong.kind === 'scalar' ? `\`${wrong.text}\`` : describeNodeKind(wrong);
   const parameters = { key, file: value.at.file, wanted: SHAPE_DESCRIPTIONS[shape], got };
@@ -52,6 +53,7 @@ export function readValue(
   problems: Problem[],
 ): unknown {
   if (shape === 'flag') return texts[0] === 'true';
+
   try {
     return texts.reduce<unknown>((before, text) => read?.(text, before) ?? text, undefined);
   } catch (error) {

@@ -39,10 +39,12 @@ export async function loadConfig(
   const result =
     named === undefined ? await explorer.search(directory) : await load(explorer, named, directory);
   if (!result || result.isEmpty) return undefined;
+
   const { config, filepath: file } = result;
   const root = config as SourceNode;
   const sources = reader.texts;
   if (root.kind === 'map') return { file, root, sources };
+
   const wanted = 'a map, such as `seed: 7`';
   const got = root.kind === 'list' ? 'a list' : 'a string';
   const parameters = { what: 'a configuration', wanted, got };
@@ -90,6 +92,7 @@ class ConfigReader {
     const data: Loader = (file) => this.data(file, readText(file));
     const script: Loader = (file) => this.code(file, importPlain);
     const typed: Loader = (file) => this.code(file, importTyped);
+
     return {
       noExt: data,
       '.yaml': data,

@@ -38,6 +38,7 @@ export async function loadSettingsForPlay(
 ): Promise<{ readonly settings: DecidingSettings; readonly ignored?: string }> {
   const settings = NO_SETTINGS;
   if (!hasConfig(directory)) return { settings };
+
   const [{ loadConfig }, { readSettings }] = await Promise.all([
     import('./load.ts'),
     import('./settings.ts'),
@@ -45,10 +46,12 @@ export async function loadSettingsForPlay(
   const config = await loadConfig(undefined, directory).catch(() => null);
   if (config === null) return { settings, ignored: 'the configuration file, which cannot be read' };
   if (!config) return { settings };
+
   const { entries } = config.root;
   const asked = entries.find(({ key }) => key === 'applyToPlay')?.value;
   if (asked?.kind === 'scalar' && asked.text === 'false') return { settings };
   if (asked) return { settings: readSettings(config) };
+
   const decides = entries.some(({ key }) => CONFIG_KEYS[key as DecidingKey]?.decides);
   return decides ? { settings, ignored: config.file } : { settings };
 }

@@ -52,6 +52,7 @@ export function readSeeds(text: string): readonly number[] {
       throwInvalidValue('command-line/too-many-seeds', { text, most: SIZE_LIMITS.seeds.most });
     for (let seed = from; seed <= to; seed++) seeds.add(seed);
   }
+
   return [...seeds].sort((a, b) => a - b);
 }
 

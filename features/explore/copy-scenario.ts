@@ -62,6 +62,7 @@ export function timelineToActions(
       const inner = step.steps.filter((candidate) => chosen.includes(candidate));
       return timelineToActions(inner, { written, directory }, random);
     }
+
     const plain = copyScenarioSection(directory, written.get(step)!, 'timeline') as Plain;
     return {
       step: { ...plain, ...(random && drawnDuration(step, random)) },

@@ -31,6 +31,7 @@ export function emptyCoverage({ cluster, registry, kinds }: ScenarioUnderTest): 
       );
     return [role, zeros([`${STARTING_STATE} → ${ENDED_STATE}`, ...states.flatMap(from)])];
   });
+
   return {
     states: Object.fromEntries(
       roles.map(([role, { definition }]) => [role, zeros(definition.states)]),
@@ -50,18 +51,21 @@ export function stormCoverage(
   const { actions, combination, opening } = storm;
   const ones = (names: readonly string[]): Counts =>
     Object.fromEntries(names.map((name) => [name, 1]));
+
   const byRole = (rows: readonly (readonly string[])[]) => {
     const all: Record<string, Counts> = {};
     for (const [role = '', ...states] of rows)
       all[role] = { ...all[role], [states.join(' → ')]: 1 };
     return all;
   };
+
   // The faults that struck, and the other actions that were not skipped. Action `at` has the step path `at + 1`.
   const done = actions.filter(({ step }, at) =>
     step.fault
       ? coverage.struck.includes(`${at + 1}`)
       : !result.steps.some(({ path, skipped }) => path === `${at + 1}` && skipped),
   );
+
   // A point is hit only if each step of its link did its part: the point came, and the fault struck.
   const links = unique(actions.flatMap(({ link }) => link ?? []));
   const hit = links.filter((link) =>
@@ -72,6 +76,7 @@ export function stormCoverage(
   const isTried = hit.at(-1) === links.at(-1) && done.includes(stormFaults(storm).at(-1)!);
   const hasStruck =
     hit.length === links.length && drawnFaults(storm).some((fault) => done.includes(fault));
+
   return {
     states: byRole(coverage.states),
     transitions: byRole(coverage.transitions),

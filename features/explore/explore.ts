@@ -154,6 +154,7 @@ class Explorer {
         throw new QuorateError('explore/nothing-to-strike', { path });
       calmTrials.push(trial);
     }
+
     return calmTrials;
   }
 
@@ -183,6 +184,7 @@ class Explorer {
     const coverage = { ...this.coverage, combinations, opening };
     const notes = noteFields([...this.notes, ...this.misspeltCauses()]);
     const { runs, shard } = this.options;
+
     // With more shards than storms, some shards are empty. Do not report those as untested.
     const isEmptyShard = shard !== undefined && shard.index > runs;
     const untested = isEmptyShard
@@ -193,10 +195,12 @@ class Explorer {
       { holds: (untested === undefined && inconclusive === 0) || 'unknown' },
       ...this.findings.claims,
     ]);
+
     // With an open finding, `otherHarms` would depend on which storms were still running, and would add little.
     const isListed =
       otherHarms.length > 0 && findings.every(({ accepted }) => accepted !== undefined);
     const totals = { storms, failed, findings, coverage, ...notes, untested };
+
     return {
       passed: status === 'pass',
       ...totals,
@@ -249,6 +253,7 @@ class Explorer {
     const hasOwnService = this.trials.subjects.some(({ own }) => own);
     const { guides, opening } = this;
     const queue = new StormQueue(guides, { ...this.options, hasOwnService, opening, earlier });
+
     let running = 0;
     let unjudgedFailures = 0;
     const hasThread = () => unjudgedFailures === 0 || running < jobs - 1;
@@ -267,6 +272,7 @@ class Explorer {
         return outcome;
       },
     });
+
     for (let index = 0; !this.hasBailed; index++) {
       const outcome = await scheduler.take(index)?.report;
       if (!outcome) break;
@@ -290,14 +296,17 @@ class Explorer {
     const { trial } = outcome;
     const { result, doubt } = trial;
     if (result.interrupted) return;
+
     if (doubt) {
       this.inconclusive++;
       const logs = saveLogs(trial, this.trials.runner.directory, `storm-${number}`);
       this.notes.push(noteOnDoubt(doubt, { number, result, logs }));
     } else await this.record(number, outcome);
+
     removeLogs(trial.logs);
     const { storms, failed, coverage } = this;
     this.listener.onStorm({ storms, failed, coverage }, number, trial);
+
     const rest = this.withoutAcceptedCheck(outcome);
     if (rest) await this.judge(number, await this.diagnose(await this.trials.run(rest)));
   }
@@ -324,15 +333,18 @@ class Explorer {
     if (coverage)
       this.coverage = addCoverage(this.coverage, stormCoverage(storm, result, coverage));
     this.longestFaultMs = Math.max(this.longestFaultMs, coverage?.longestFaultMs ?? 0);
+
     const teaches = number === 0 || this.options.isGuided;
     if (coverage && result.passed)
       guide.learn(storm, teaches ? coverage : { ...coverage, points: [] });
+
     for (const caveat of result.caveats ?? []) {
       if (this.caveats.has(caveat.name)) continue;
       this.caveats.add(caveat.name);
       this.notes.push(diagnosticOfCaveat(caveat, `${caveat.text} (first in storm ${number}).`));
     }
     if (result.passed) this.notes.push(...notesOnExits(result));
+
     if (trial.symptom && diagnoses.length === 0)
       this.notes.push(
         diagnostic(
@@ -341,6 +353,7 @@ class Explorer {
           `Storm ${number} failed, but its cause has not been analysed yet: ${trial.symptom.title}.`,
         ),
       );
+
     for (const diagnosis of diagnoses) {
       const group = await this.findings.add(diagnosis, number);
       // Apply a fix that worked to later storms. An accepted cause gets none, since the user runs the cluster unfixed.

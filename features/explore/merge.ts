@@ -9,6 +9,7 @@ import type { Exploration, StormFinding } from './exploration.ts';
 export function combineShardExplorations(shards: readonly Exploration[]): Exploration {
   const sum = (value: (exploration: Exploration) => number) =>
     shards.reduce((all, shard) => all + value(shard), 0);
+
   // For each cause, keep the finding with the fewest steps, or the earliest on a tie, and add up the storms.
   const byCause = new Map<string, StormFinding>();
   const found = shards.flatMap(({ findings }) => findings);
@@ -18,6 +19,7 @@ export function combineShardExplorations(shards: readonly Exploration[]): Explor
     const storms = finding.storms + (known?.storms ?? 0);
     byCause.set(finding.cause, { ...(known && !isSmaller ? known : finding), storms });
   }
+
   const listed = shards.flatMap(({ otherHarms = [] }) => otherHarms);
   const otherHarms = groupBy(listed, harmId).map((group) => ({
     ...group.reduce((most, harm) => (harm.amount > most.amount ? harm : most)),
@@ -26,6 +28,7 @@ export function combineShardExplorations(shards: readonly Exploration[]): Explor
   const coverage = shards.map((shard) => shard.coverage).reduce(addCoverage);
   const unreached = untestedScenario(coverage);
   const inconclusive = sum((shard) => shard.inconclusive ?? 0);
+
   return {
     ...shards[0]!,
     shard: undefined,

@@ -70,6 +70,7 @@ async function observeSubject(
   const runWithoutStorm = async (addsWorkloads: boolean) => {
     const subject = await buildSubject(loaded, index, runner, { vary, addsWorkloads });
     const base = subject.baseStorm(new RandomStream(0, 'calm'));
+
     // With real processes this run is judged too, so the faults of the user's timeline must end.
     const isHealed = subject.isReal && loaded.model.timeline.length > 0;
     const healing = isHealed ? [HEAL_EVERYTHING_ACTION] : [];
@@ -84,20 +85,24 @@ async function observeSubject(
     );
     const { result, coverage } = output;
     if (subject.isReal) requireRunningCluster(output);
+
     const built = await buildSubject(loaded, index, runner, { vary, addsWorkloads, coverage });
     return { subject: { ...built, firstRuns: [{ storm, output }] }, result, coverage };
   };
+
   const hasOwn = loaded.model.workloads.length > 0;
   const first = await runWithoutStorm(!hasOwn);
   // With real processes, a second run could pass by chance, and would not show that the clients are the cause.
   if (first.result.passed || hasOwn || first.subject.isReal || loaded.model.timeline.length === 0)
     return withOwnService(withPassingChecks(first), first, runner);
+
   const second = await runWithoutStorm(false);
   const note = diagnostic(
     'explore/clients-disabled',
     {},
     'The timeline fails when the default clients are running, so they were disabled. Add `workloads:`.',
   );
+
   if (!second.result.passed) return withPassingChecks(first);
   return withOwnService(withPassingChecks(second, note), second, runner);
 }
@@ -112,6 +117,7 @@ function withPassingChecks(
     const { measures: ownMeasures, countsLosses = true } =
       registry.workloads.get(workload)!.definition;
     const all = measuresThatMustBeZero(ownMeasures);
+
     if (result.passed && countsLosses && !measures.lost)
       notes.push(
         diagnostic(
@@ -120,11 +126,14 @@ function withPassingChecks(
           `The workload \`${name}\` does not verify its results, so data loss cannot be detected.`,
         ),
       );
+
     return all.flatMap((harm) => (harm in measures ? `${name}.${harm}` : []));
   });
+
   for (const [name, { definition }] of registry.measures) {
     if (definition.isHarm && name in result.measures) harms.push(name);
   }
+
   const [whole] = result.sightings;
   const isWhole = whole?.seenMs !== undefined;
   if (result.passed && !isWhole)
@@ -135,6 +144,7 @@ function withPassingChecks(
         `Daemons are not checked after a storm, because even without a fault ${whole?.saw}.`,
       ),
     );
+
   if (Object.keys(subject.workloads).length === 0)
     notes.push(
       diagnostic(
@@ -143,6 +153,7 @@ function withPassingChecks(
         'No workload is running, so nothing checks that clients are served or that data is preserved.',
       ),
     );
+
   const startMs = result.steps.findLast(({ setup }) => setup)?.endMs ?? 0;
   // If no workload waits for the daemons, delay the first fault until they are up.
   const isEarly = result.workloads.length === 0 && (whole?.seenMs ?? 0) > startMs;
@@ -178,10 +189,12 @@ async function buildSubject(
   const { registry } = own;
   const isReal = commandPrograms(own.model).length > 0;
   const nemesis = model.nemesis ?? DEFAULT_NEMESIS;
+
   const plain = (key: string) => {
     const node = entryOf(root, key)?.value;
     return node && copyScenarioSection(directory, node, key);
   };
+
   const { tested, idle } = addsWorkloads ? chooseServices(own) : { tested: [], idle: [] };
   const usersNames = [
     ...namesOfCluster(own.model, registry.plugins),
@@ -191,6 +204,7 @@ async function buildSubject(
   const namesInUse = [...usersNames, ...Object.keys(usual)];
   const client = clientOf(own.model, Object.keys(usual).length > 0, namesInUse);
   const isNew = !own.model.hosts.some(({ name }) => name === client);
+
   // Write `--software` and the write-back into the cluster, so that saved findings reproduce as they are.
   const { software } = own.model;
   const written = applyClusterLayers(plain('cluster'), [
@@ -204,6 +218,7 @@ async function buildSubject(
   const workloads = { ...(plain('workloads') as Record<string, Plain>) };
   for (const [key, workload] of Object.entries(usual))
     workloads[key] = { ...workload, host: client };
+
   const clients = Object.values(workloads).flatMap(({ host }) => host as string | string[]);
   const plugins = registry.plugins.flatMap(({ name, storms }) =>
     storms ? { name, ...storms } : [],
@@ -215,18 +230,22 @@ async function buildSubject(
       plugin: plugin.name,
     })),
   );
+
   const isValid = async (actions: readonly StormAction[]) => {
     const script = { workloads, let: plain('let'), timeline: actions.map(({ step }) => step) };
     return (await runner.load(written, script)).problems.length === 0;
   };
+
   const adapt = (fault: StormAction) =>
     isReal ? forRealProcesses(fault, cluster, registry) : fault;
   // Draw one fault of each kind, and exclude the kinds whose step is invalid in this cluster.
   const whole = new FaultGenerator(registry, targets, commands, nemesis, adapt);
+
   const invalid: string[] = [];
   for (const kind of whole.kinds) {
     if (!(await isValid([whole.fault(kind, new RandomStream(0, kind))!]))) invalid.push(kind);
   }
+
   const generator = new FaultGenerator(
     registry,
     targets,
@@ -237,17 +256,20 @@ async function buildSubject(
     },
     adapt,
   );
+
   const ofCalls = [...registry.faults].flatMap(([kind, { definition }]) =>
     definition.isAtCall && isAllowed(kind, nemesis) ? kind : [],
   );
   if (targets.roles.length === 0)
     throw new QuorateError('explore/nothing-to-strike', { path: model.file });
+
   const ownActions = (random?: RandomStream) =>
     timelineToActions(model.timeline, { written: steps, directory }, random);
   const unrolls = await isValid(ownActions(new RandomStream(0, 'calm')));
   const prepares = addsWorkloads && model.start === defaultStage(own.stages.values());
   const withClients = plugins.filter(({ name }) => idle.length === 0 || isUsersPlugin(name));
   const prepared = withClients.flatMap((plugin) => (prepares && plugin.prepare?.(cluster)) || []);
+
   // This step has only a name here. `stormToScenario` adds the check that the clients are served.
   const works = Object.keys(workloads).length > 0 ? [{ name: CHECK_NAMES['before-faults'] }] : [];
   const hasHistory = Object.values(workloads).some(

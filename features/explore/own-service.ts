@@ -33,6 +33,7 @@ export async function withOwnService(
   );
   const main = ofUser.find(({ leads }) => leads) ?? ofUser[0];
   if (!main || !calm.result.passed || !calm.coverage) return subject;
+
   const failover = await runFailover(subject, main, runner);
   const runs = { calm: calm.coverage, failover: failover?.output.coverage };
   const roles = ofUser.map((target) => {
@@ -43,6 +44,7 @@ export async function withOwnService(
       use.usesDisk || subject.isReal || (subject.nemesis.kinds?.includes('disk') ?? false);
     return { ...target, use: { ...use, usesDisk } };
   });
+
   const pace = readPace(main, calm.result, failover && { ...failover.output, step: failover.step });
   const firstRuns = compact([...subject.firstRuns, failover]);
   const observed = { ...withoutUnused(subject, roles, runs), own: { roles, pace }, firstRuns };
@@ -57,6 +59,7 @@ async function runFailover(
   const losses = subject.lasting.filter((loss) => obeysRules({ actions: [loss] }, subject));
   const actions = failoverActions(role, losses);
   if (actions.length === 0) return undefined;
+
   const base = withoutLongWait(subject.baseStorm(new RandomStream(0, 'calm')));
   const storm = { ...base, actions: [...base.actions, ...actions], skipsWaits: true };
   const written = buildStormCluster(storm, subject, true);
@@ -88,6 +91,7 @@ function withoutUnused(
     targets,
     (name) => !unused.includes(rootPluginOf(name)),
   );
+
   const isOfCall = (kind: string) => registry.faults.get(kind)?.definition.isAtCall;
   const notes = unused.map((system) =>
     diagnostic(
@@ -96,6 +100,7 @@ function withoutUnused(
       `No faults target \`${system}\`, because your service did not connect to it. Use \`nemesis.targets\` to override this.`,
     ),
   );
+
   return {
     ...subject,
     targets,

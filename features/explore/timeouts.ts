@@ -55,15 +55,18 @@ function fileSettings({ own, cluster, registry, nemesis }: ScenarioUnderTest): S
   const servers = cluster.hosts.filter(({ roles }) => roles.length > 0);
   return [...registry.configurationFiles].flatMap(([name, { plugin, definition }]) => {
     if (isUsersPlugin(plugin) !== (own !== undefined)) return [];
+
     const files = servers.map(({ conf }) => conf[name]);
     if (definition.format === 'document')
       return files.flatMap((file) =>
         documentSettings(file ? parse(file.text, { logLevel: 'silent' }) : definition.contents),
       );
+
     // The built-in plugins declare hundreds of defaults, most of which no outage touches.
     const declared = own ? Object.entries(definition.keys) : [];
     const defaults = Object.fromEntries(declared.map(([key, type]) => [key, type.default]));
     const varied = Object.entries(nemesis.keys?.[name] ?? {});
+
     return [
       ...files.flatMap((file) => Object.entries({ ...defaults, ...file?.keys })),
       ...varied.flatMap(([key, values]) => values.map((value) => [key, value] as const)),

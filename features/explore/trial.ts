@@ -74,17 +74,20 @@ export class StormRunner {
     const scenario = requireFirstScenario(await this.load(storm));
     const trial = await this.runScenario(storm, scenario);
     const { result } = trial;
+
     // A real storm has seen a write and a read before its first fault, and a second run could pass by chance.
     if (this.subjects[storm.subject]!.isReal) return trial;
     // A short storm can end before slow clients have written and read. That is no failure of the service.
     if (storm.paced && storm.paced.repair !== LONG_TAIL && hasEmptyHistory(result))
       return this.run({ ...storm, paced: { ...storm.paced, repair: LONG_TAIL } }, verifies);
     if (!verifies || !result.passed) return trial;
+
     const { result: other } = await this.runner.run(scenario, { executor: 'threads' });
     if (other.interrupted || other.traceHash === result.traceHash) return trial;
     // A terminated thread leaves a shorter trace, so report its failure instead of comparing the traces.
     if (other.failure?.exit === 3)
       return { ...trial, result: other, symptom: classifyFailure(other) };
+
     const parameters = { seed: storm.seed, first: '`inline`', second: '`threads`' };
     const { code, message, hint } = new QuorateError('executor/not-deterministic', parameters);
     const failure = blankFailure({ kind: code, by: code, message, at: scenario.at });

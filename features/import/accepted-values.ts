@@ -23,6 +23,7 @@ export function withAcceptedValues(
       const statement = assume('not-a-boolean', { key, usual });
       assumptions.push(stated(statement));
     }
+
     return withText(input, copy, text);
   });
   return { ...reading, copies, assumptions };

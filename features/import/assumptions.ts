@@ -119,6 +119,7 @@ function isAffected(affects: AffectedVerdicts, finding: ServiceFinding): boolean
   const isHit = (roles: readonly string[]) =>
     roles.some((role) => hit.includes(role) && dependsOn(role));
   const isNarrowPass = holds && GUESS_FACTOR * finding.shareOfLimit > 1;
+
   switch (affects.verdicts) {
     case 'none':
     case 'machine':

@@ -60,6 +60,7 @@ export function formatProjectFile(imported: ImportedCluster): string {
     const remark = guessed.length > 0 ? `guessed: ${guessed.join(', ')}` : undefined;
     return hostText({ name, words: {}, conf: [], remark });
   });
+
   return [
     SCHEMA_LINES,
     commentLine(
@@ -118,6 +119,7 @@ function unknownText({ assumed = [] }: ClusterEntries): string {
     ...one.affects,
   }));
   if (unknown.length === 0) return '';
+
   return (
     comment(
       'Verdicts that depend on these are unknown. Correct this file, then delete the entry.',
@@ -157,6 +159,7 @@ function confText(all: readonly ConfLayer[]): string {
   if (first === undefined) return '';
   if (more.length === 0 && typeof first === 'string')
     return stringify({ conf: first }, NO_WRAPPING);
+
   const items = layers.map((layer) =>
     typeof layer === 'string'
       ? stringify([layer], NO_WRAPPING)

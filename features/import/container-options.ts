@@ -35,9 +35,11 @@ export function addContainerOptions(
       all.push(options);
     }
   }
+
   const incomplete = all.filter(({ words }) => words.some((word) => REFERENCE.test(word)));
   const names = (some: readonly Options[], part: 'variable' | 'script') =>
     unique(some.map((options) => options[part]));
+
   return compact<Assumption>([
     all.length > 0 &&
       stated(
@@ -58,6 +60,7 @@ export function addContainerOptions(
 function optionsOf({ machine }: DiscoveredHost, plugins: readonly PluginDefinition[]): Options[] {
   const containers = machine?.start?.containers.filter(({ isInit }) => !isInit) ?? [];
   const withDaemons = containers.filter(({ roles }) => roles.length > 0);
+
   const found: Options[] = [];
   for (const { image, variables } of withDaemons.length > 0 ? withDaemons : containers) {
     for (const variable of [...variables.keys()].sort()) {
@@ -68,5 +71,6 @@ function optionsOf({ machine }: DiscoveredHost, plugins: readonly PluginDefiniti
       if (place && words) found.push({ variable, name: variable, ...place, words });
     }
   }
+
   return found;
 }

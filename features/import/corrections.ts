@@ -66,12 +66,14 @@ export function withoutCorrected(
   const known = guesses.filter(
     ({ kind, hosts }) => kind !== 'keys' && hosts.every((name) => placed.has(name)),
   );
+
   // An assumption that the user's restart settings or placement replace is dropped. A settled one stays listed.
   const isReplaced = ({ affects, places }: Assumption) =>
     affects?.verdicts === 'restarts'
       ? corrections.hasRestarts
       : affects?.verdicts === 'none' &&
         known.some(({ kind, roles }) => kind === 'place' && roles.some((role) => role === places));
+
   const kept = assumptions
     .filter((assumption) => !isReplaced(assumption))
     .map((one) =>
@@ -82,6 +84,7 @@ export function withoutCorrected(
   const unused = corrections.settled
     .filter((entry) => !assumptions.some((assumption) => settles(entry, assumption)))
     .map((entry) => outside(describeUnused(entry, assumptions)));
+
   return {
     assumed: [...kept, ...unused],
     guesses: guesses.filter((guess) => !known.includes(guess)),

@@ -21,8 +21,10 @@ export function assumedDisk(
   );
   const [largest] = reserves.filter(({ bytes }) => bytes > 0).sort((a, b) => b.bytes - a.bytes);
   if (!largest) return undefined;
+
   const capacityGb = Math.max(DEFAULT_DISK_GB, Math.ceil((DISK_PER_RESERVE * largest.bytes) / GB));
   const statement = assume('disk-size', { capacityGb, key: largest.key });
+
   return {
     capacityGb,
     assumption: { ...weighedAsGuess(statement), summary: `${capacityGb} GB disks` },

@@ -120,12 +120,14 @@ export class DocumentNode {
   withScalar(text: string, change: (old: string) => string): string {
     const node = this.findIn(text).node;
     if (!isScalar(node)) return text;
+
     const [start, end] = node.range!;
     if (!isBlock(node)) {
       const value = change(node.value === null ? '' : (node.source ?? ''));
       const written = node.type === Scalar.PLAIN ? this.#format(value) : JSON.stringify(value);
       return replaceRange(text, start, end, start === end ? ` ${written}` : written);
     }
+
     const body = text.indexOf('\n', start) + 1;
     // Edit the raw lines, since the parsed value of a folded block has some of them joined.
     const indent = blockIndent(text, node);
@@ -157,11 +159,13 @@ export class DocumentNode {
   #withFirst(text: string, written: string): string {
     const { node } = this.findIn(text);
     if (!isMap(node) && !isSeq(node)) return text;
+
     const [start] = node.range!;
     if (node.flow) {
       const gap = /^\s*/.exec(text.slice(start + 1, start + 200))![0];
       return insertAt(text, start + 1, node.items.length === 0 ? written : `${gap}${written},`);
     }
+
     const indent = ' '.repeat(start - text.lastIndexOf('\n', start - 1) - 1);
     return insertAt(
       text,

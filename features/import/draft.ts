@@ -53,12 +53,14 @@ export class DraftLoader {
       words: {},
       conf: layers.ofHost(name),
     }));
+
     // Load in batches: the loader treats hosts without roles as one ZooKeeper ensemble, whose size is limited.
     const loaded: HostPlan[] = [];
     for (let at = 0; at < hosts.length; at += SIZE_LIMITS.ensemble.most) {
       const { plan } = await this.load({ hosts: hosts.slice(at, at + SIZE_LIMITS.ensemble.most) });
       loaded.push(...plan.hosts);
     }
+
     // Leaves out the files that plugins generate from roles, and the addresses that the loader assigns.
     const sourceFiles = layers.files;
     const plans = loaded.map((host): HostPlan => {
@@ -66,6 +68,7 @@ export class DraftLoader {
       return { ...host, address: '', conf: Object.fromEntries(files) };
     });
     const anywhere = plans[0]!;
+
     const byName = new Map(plans.map((host) => [host.name, host]));
     return {
       anywhere,
@@ -95,11 +98,13 @@ export class DraftLoader {
       [CLUSTER_FILE, formatClusterFile({ ...entries, plugins, conf: layers.ofCluster() })],
     ]);
     for (const [path, { text }] of layers.derived) files.set(path, text);
+
     const { clusters, problems, sources } = await loadScenarios([CLUSTER_FILE], {
       cwd: this.into,
       texts: new Map([...this.input.edited, ...files]),
     });
     if (clusters[0] && problems.length === 0) return { plan: clusters[0], files, loaded: sources };
+
     // Remove duplicates, since problems in several extracted files can map to the same line of the user's files.
     const located = problems.map((problem) => layers.locateInSource(problem));
     return {

@@ -42,6 +42,7 @@ export function accountForFiles(
     if (usedNames.has(basename(path))) return 'other-version';
     return confFiles.has(path) ? 'left-out' : 'unread';
   };
+
   // If the user named a single file, omit its unused neighbours unless they are configuration files.
   const all = unique([...(input.file ? [input.file, ...confFiles] : input.paths), ...usedPaths]);
   const files: SourceFile[] = [

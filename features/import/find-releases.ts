@@ -55,11 +55,13 @@ export function findReleases(
     .map(([name, text]) => ({ name, text: text.replace(COMMENT, '') }));
   const inFiles = (find: (place: Required<Place>) => Evidence[]): Evidence[] =>
     files.flatMap((place) => find(place).map((found) => ({ ...found, file: place.name })));
+
   // Resolve symlinks, since `/opt/hadoop` often points to a folder that has the version in its name.
   const directories = [...new Set(copies.flatMap(({ path }) => path ?? []))].map((path) => ({
     // Keep the path of a file that does not exist yet because a patch would create it.
     text: toPosixPath(existsSync(path) ? realpathSync(path) : path),
   }));
+
   return declaredProducts(plugins).flatMap((product) => {
     // Strongest evidence first. Paths in files come last, since data folders keep their names after an upgrade.
     const kinds = [
@@ -83,6 +85,7 @@ export function findReleases(
     const found = plausible.find((kind) => kind.length > 0) ?? [];
     const [oldest, ...others] = found.toSorted((a, b) => compareVersions(a.version, b.version));
     if (!oldest) return [];
+
     const lines = new Map(others.map((other) => [releaseLine(other.version), other]));
     lines.delete(releaseLine(oldest.version));
     const version = fullVersion(product, oldest.version);
@@ -107,6 +110,7 @@ export function unknownReleases(
   // The first versions of Cloudera Manager's API give only the major version.
   const sign = exact ?? software.find((name) => /^CDH\d+$/.test(name));
   if (sign === undefined) return [];
+
   return products
     .filter((product) => !found.some((release) => release.product === product))
     .map(({ name, title, modelled }) => ({
@@ -187,6 +191,7 @@ function inPaths(product: Product, { text, name: file }: Place): Evidence[] {
     file === undefined
       ? assume('by-own-path', { sign })
       : assume('by-path-in-file', { sign, file });
+
   // Skip matches after `//`, which are host names such as `hadoop3.10.example.com`.
   const pattern = new RegExp(`(?<=(?<!/)/)(?:apache-)?${product.name}[-_/]?${VERSION}`, 'g');
   // The name of a download, as in `COPY zookeeper-3.4.14.tar.gz` or `DISTRO_NAME=zookeeper-3.4.10`.

@@ -36,6 +36,7 @@ function guessedPlaces(
   scripts: () => readonly string[],
 ): Guess[] {
   if (placement.hosts.length === 1) return [];
+
   const daemons = plugins.flatMap(({ importing }) => Object.entries(importing?.daemons ?? {}));
   return daemons.flatMap(([role, { namedIn, isCounted }]): Guess[] => {
     const hosts = placement.hosts

@@ -22,6 +22,7 @@ export function formatHostTable({
     };
   });
   const kinds = groupBy(all, ({ rack, roles }) => `${rack} ${roles}`);
+
   const kindOf = new Map(kinds.flatMap((alike) => alike.map((row) => [row, alike] as const)));
   const rows = all.flatMap((row) => {
     const alike = kindOf.get(row)!;
@@ -29,6 +30,7 @@ export function formatHostTable({
     return alike[0] === row ? [{ ...row, host: `${row.host} and ${alike.length - 1} more` }] : [];
   });
   const table = [{ host: 'host', rack: 'rack', roles: 'daemons' }, ...rows];
+
   const columns = rows.some(({ rack }) => rack !== '')
     ? (['host', 'rack'] as const)
     : (['host'] as const);

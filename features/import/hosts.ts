@@ -63,6 +63,7 @@ export function hostsOfGroup(group: string, size = '1', roles: readonly string[]
     ? Number(min)
     : Math.min(Math.max(Number(min), DEFAULT_GROUP_SIZE), Number(max ?? Infinity));
   const name = validHostName(group).replace(/[._]/g, '-').toLowerCase();
+
   return (count === 1 ? [name] : replicaNames(name, count, 1)).map((replica) => ({
     name: replica,
     roles,
@@ -94,11 +95,13 @@ export class HostRegistry {
   /** Finds a host by any of its names. `m1` matches `m1.example.com`, but `m1.a.com` does not match `m1.b.com`. */
   find(name: string): DiscoveredHost | undefined {
     if (name === LOCALHOST) return this.local;
+
     // Every name gets a trailing dot, so that `startsWith` compares whole labels: `m1.a.` is no prefix of `m1.ab.`.
     const wanted = `${name.toLowerCase().replace(/\.$/, '')}.`;
     const candidates = [...(this.#index.get(shortName(name)) ?? [])];
     const namesOf = (host: DiscoveredHost) =>
       [host.name, host.address ?? '', ...host.aliases].map((alias) => `${alias.toLowerCase()}.`);
+
     return (
       candidates.find((host) => namesOf(host).includes(wanted)) ??
       candidates.find((host) => {
@@ -145,6 +148,7 @@ export class HostRegistry {
       roles: [...roles, ...machine.roles],
       isExact: isExact && machine.isExact === true,
     };
+
     host.rack ??= machine.rack;
     for (const name of [machine.name, ...(machine.aliases ?? []), machine.address ?? ''])
       this.addAlias(host, name);

@@ -92,6 +92,7 @@ export async function importCluster(
     if (error instanceof ImportAborted) return error.found;
     reportTooManyHosts(error, input);
   }
+
   return { problems: input.problems, sources: input.sources.texts };
 }
 
@@ -119,6 +120,7 @@ async function clusterOf(
   const { placed, guesses } = collectAssumptions(context, files, layout);
   const cluster = await writeCluster(context, files, placed);
   const sourceFiles = listSourceFiles(context, layout, cluster);
+
   return {
     plan: cluster.plan,
     files: cluster.files,
@@ -167,6 +169,7 @@ function collectAssumptions(
   const { running, releases } = runningSoftware(context, layout);
   const drafted = placement.cluster.hosts;
   const restarts = restartPoliciesOf(drafted, podsOf(placement, drafted, systems));
+
   const disk = corrections.hasDiskSize ? undefined : assumedDisk(loaded, drafted);
   const own: Assumption[] = [
     ...releases.map(describeRelease).map(stated),
@@ -191,6 +194,7 @@ function collectAssumptions(
     collectGuesses(loaded, placement, open, () => startCommands(input, reading)),
     corrections,
   );
+
   const placed = {
     placement,
     client,
@@ -256,15 +260,18 @@ function describeHosts(
     ...(reading.directories ?? []),
     ...standIns,
   ];
+
   const named = new Set(names.map((name) => hosts.find(name)));
   const confirmed = placedHosts(corrections);
   const isGuessed = (host: DiscoveredHost) =>
     !confirmed.has(host.name) &&
     (host.machine ? host.machine.isGuessed === true : !named.has(host) && !isInTexts(host, source));
+
   return cluster.plan.hosts.map(({ name, roles }, at) => {
     // The cluster file keeps the order of `placement.hosts`. The host that was added for clients comes after them.
     const host = placement.hosts[at];
     if (!host) return { name, isGuessed: false, daemons: [] };
+
     const daemons = roles.map((role) => ({
       role,
       isGuessed: placement.rolesOf(host).get(role)! && !confirmed.has(name),
@@ -301,6 +308,7 @@ function podsOf(
   return new Map(
     hosts.flatMap(({ name, machine }) => {
       if (!machine?.pod) return [];
+
       const host = byName.get(name)!;
       const directories = host.roles.flatMap((role) =>
         systems.hints.flatMap(({ daemons }) => daemons?.[role]?.dataFolders?.(host) ?? []),

@@ -56,14 +56,17 @@ export class ImportInput {
     if (!kind && isMistypedUrl(path))
       throw new QuorateError('import/bad-url', { url: withoutCredentials(path) });
     if (!kind) throw new QuorateError('import/no-such-path', { path });
+
     this.file = kind === 'file' ? full : undefined;
     this.directory = this.file ? dirname(full) : full;
+
     const { files, aliases, skipped, unreadable, isPlain } = isUrl(path)
       ? { files: [], aliases: [], skipped: [], unreadable: [], isPlain: false }
       : this.#list(this.directory);
     const added = [...edited.keys()].filter((file) => !DISK_FILES.kindOf(file));
     this.paths = [...files, ...added];
     this.aliases = this.file ? [] : aliases;
+
     const closed = unreadable
       .map((entry) => entry.path)
       .filter((other) => !this.#brokenLinks.has(other));
@@ -127,6 +130,7 @@ export class ImportInput {
         return `${size} bytes that cannot be read`;
       }
     };
+
     return new Map(
       [...this.directoryFiles, ...this.readPaths, ...this.mounted].map((path) => [
         this.nameOf(path),

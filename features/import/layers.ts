@@ -43,9 +43,11 @@ export class ConfLayers {
   ) {
     const weight = (copy: ConfFile) =>
       copy.hosts ? systems.keysIn(copy.name, copy.text).length : Number.MAX_SAFE_INTEGER;
+
     const shares = new Map<string, number>();
     for (const { text, hosts: own = [] } of copies)
       shares.set(text, (shares.get(text) ?? 0) + own.length);
+
     // Choose the shared version, which goes to hosts that lack the file, such as the client host. A version that is
     // tied to no host wins. Next comes the one with the most keys, then the one on the most hosts, then the longest.
     const ranked = copies.map((copy) => ({
@@ -58,6 +60,7 @@ export class ConfLayers {
     );
     for (const { copy } of ranked)
       if (!this.#shared.has(copy.name)) this.#shared.set(copy.name, copy);
+
     for (const copy of copies) {
       for (const name of (copy.hosts ?? []).flatMap((host) => hosts.find(host)?.name ?? []))
         this.add(copy, name);

@@ -79,6 +79,7 @@ export function beginImport(request: ImportRequest): ImportContext {
     if (hosts.all.length >= MANY_HOSTS) onProgress?.(`${step} ${hosts.all.length} hosts`);
   };
   announce('comparing the files of');
+
   const copies = reading.copies.filter(({ name }) => choice.files.has(name));
   const layers = new ConfLayers(input, systems, into, copies, hosts);
   const draft = new DraftLoader(input, choice, layers, into);
@@ -96,6 +97,7 @@ export async function completeFiles(context: ImportContext): Promise<ImportedFil
   const ofContainers = addContainerOptions(hosts.all, loaded, layers);
   const namedFiles = new NamedFiles(input, reading, hosts, loaded, systems);
   const written = await namedFiles.addTo(draft, context.source);
+
   let completed = written;
   for (const plugin of loaded) {
     const source = { ...context.source, named: completed.named };
@@ -154,6 +156,7 @@ function findHosts(
 ): Assumption[] {
   const joined = addNamedHosts(hosts, completed.named, racked);
   correctHosts(hosts, corrections, 'address');
+
   // Skip hosts that a plugin invented, since no IP address in the user's files can refer to them.
   const writtenNames = new Set(written.named.map(({ name }) => name));
   const isWritten = (name: string) => writtenNames.has(name) || isInTexts({ name }, source);
@@ -176,6 +179,7 @@ function sourceOf(texts: ImportSource['texts'], reading: SourceContents): Import
       variables: start?.variables,
     }),
   );
+
   return {
     texts,
     software,

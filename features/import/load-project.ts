@@ -33,6 +33,7 @@ export function loadProject(
 export function sourceForLoader(imported: ImportedCluster, cwd: string): ImportedSource {
   const { into, files, usedPaths, assumed } = imported;
   const inImport = (at: Span) => ({ ...at, file: displayPath(into, resolve(cwd, at.file)) });
+
   return {
     files: new Map([...files].map(([name, text]) => [displayPath(cwd, resolve(into, name)), text])),
     usedPaths,

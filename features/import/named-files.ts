@@ -38,6 +38,7 @@ export class NamedFiles {
     const files = await draft.files();
     const own = draft.layers.hostsWithOwn.flatMap((name) => this.hosts.find(name) ?? []);
     const before = this.#placed.size;
+
     for (const plan of [files.anywhere, ...own.map(files.of)]) {
       for (const plugin of this.plugins) {
         for (const { path, isNeeded } of plugin.importing?.namedFiles?.(plan, source) ?? []) {
@@ -48,6 +49,7 @@ export class NamedFiles {
         }
       }
     }
+
     return this.#placed.size > before ? this.addTo(draft, source) : files;
   }
 
@@ -58,11 +60,13 @@ export class NamedFiles {
       supply: `\`${posix.basename(path)}\`, next to the other files`,
       touches: servicesOf([plugin], this.plugins),
     }));
+
     const ambiguous = [...this.#ambiguous].map(([path, [chosen, ...others]]) => ({
       ...assume('ambiguous-file', { path, chosen: chosen! }),
       supply: `the directory without ${formatList(others)}, or with a directory for each host`,
     }));
     const unmounted = [...this.#placed].flatMap((path) => this.#unmounted(path) ?? []);
+
     return [
       ...(this.#placed.size > 0 ? [stated(placed)] : []),
       ...missing,
@@ -104,17 +108,20 @@ export class NamedFiles {
       const found = mountedAt(path, host) ?? this.#bestFor(path, ownedBy(host));
       return found ? { ...found, host: host.name } : [];
     });
+
     const inline = this.reading.texts?.get(name);
     const everyHostHasFile = hostFiles.length > 0 && hostFiles.length === this.hosts.all.length;
     // If the source lists the hosts and each has its own file, files that belong to no host are ignored.
     const unowned = this.#bestFor(path, everyHostHasFile && this.reading.machines ? [] : ownedBy());
     const shared = unowned ?? hostFiles[0] ?? (inline === undefined ? undefined : { text: inline });
     if (!shared) return false;
+
     const copyOf = (found: Found) => ({
       ...found,
       name: path,
       edit: () => 'It contains no properties.',
     });
+
     layers.add(copyOf(shared));
     for (const found of hostFiles) layers.add(copyOf(found), found.host);
     return true;
@@ -140,6 +147,7 @@ export class NamedFiles {
     });
     const [best] = ranked.sort((a, b) => b.rank - a.rank);
     if (!best) return undefined;
+
     const rivals = ranked.filter(({ rank, text }) => rank === best.rank && text !== best.text);
     const names = [best, ...rivals].map(({ path }) => input.nameOf(path));
     if (rivals.length > 0) this.#ambiguous.set(named, names);

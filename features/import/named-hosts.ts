@@ -24,6 +24,7 @@ export function addNamedHosts(
 ): Assumption[] {
   const names = [...new Set(named.map(({ name }) => name))];
   const assumptions = joinAddresses(hosts, named, names);
+
   // Reversed, so that the first entry for an address wins.
   const byAddress = new Map(racked.toReversed().map(({ address, name }) => [address, name]));
   const alike = new Map(groupBy(names, shortName).map((group) => [shortName(group[0]!), group]));
@@ -32,11 +33,13 @@ export function addNamedHosts(
     hosts.addAlias(hosts.add(fullyQualifiedName(own, alike.get(shortName(own)) ?? [])), name);
     hosts.addSharedAlias(name);
   }
+
   for (const { name, rack, address } of racked) {
     const host = hosts.find(name);
     if (host) host.rack = rack;
     if (host && address) hosts.addAlias(host, address);
   }
+
   if (new Set(hosts.all.flatMap(({ rack }) => rack ?? [])).size < 2) {
     for (const host of hosts.all) host.rack = undefined;
   }
@@ -51,13 +54,16 @@ export function addNamedHosts(
 /** Notes if the files have bare addresses, and names without an address. Each could be the same host as another. */
 export function unmatchedAddresses(hosts: HostRegistry, names: readonly string[]): Assumption[] {
   const unlisted = names.filter((name) => name !== LOCALHOST && !hosts.find(name)?.machine);
+
   const isBare = (name: string) =>
     isIPv4(name) &&
     hosts.find(name)?.name === validHostName(name) &&
     hosts.find(name)?.aliases.size === 0;
+
   const address = unlisted.find(isBare);
   const name = unlisted.find((other) => !isIPv4(other) && !hosts.find(other)?.address);
   if (address === undefined || name === undefined) return [];
+
   const statement = assume('unmatched-address', { address, name });
   return [
     {
@@ -81,6 +87,7 @@ function joinAddresses(
     if (!beside || hosts.find(name) || shortName(name) === shortName(beside)) return [];
     if (hosts.isInHostsFile(name) && hosts.isInHostsFile(beside)) return [];
     if (mains.has(name) && isIPv4(name) === isIPv4(beside)) return [];
+
     // A new host is named after `first`, so prefer a name to an IP address.
     const [first, second] = isIPv4(beside) ? [name, beside] : [beside, name];
     const host = hosts.find(second) ?? hosts.add(fullyQualifiedName(first, names));

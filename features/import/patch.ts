@@ -26,6 +26,7 @@ export function buildSourcePatch(
     const [why] = editors.flatMap((editor) => editor(files, key, value) ?? []);
     return why === undefined ? [] : [{ edit, why }];
   });
+
   const changed = [...texts].flatMap(([path, after]) => {
     const before = input.text(path) ?? '';
     return before === after ? [] : { path, before, after };

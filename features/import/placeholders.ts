@@ -70,12 +70,14 @@ export function fillInPlaceholders(
   const { machines = [] } = reading;
   const scripts = scriptsOf(input, reading);
   const templates = templatesOf(input, systems, reading, scripts);
+
   // A `${name}` is not a placeholder if it refers to another configuration key.
   const texts = new Map(reading.copies.map(({ name, text }) => [text, name]));
   const isReference = (word: string) =>
     [...texts].some(([text, name]) =>
       systems.keysIn(name, text).some(({ key }) => word === `\${${key}}`),
     );
+
   const context = {
     // A placeholder for the name of a host serves as that name.
     replacements: scripts
@@ -84,34 +86,42 @@ export function fillInPlaceholders(
     defaults: defaultsIn(scripts),
     isReference,
   };
+
   const filledIn = new Set<string>();
   const copies = [...reading.copies, ...templates].flatMap((copy) => {
     if (/\.(sh|env)$/.test(copy.name)) return [copy];
+
     const filler = new PlaceholderFiller(systems, copy, context, templates.includes(copy));
     const own = machines.filter(({ name, start }) => start && (copy.hosts?.includes(name) ?? true));
+
     const hostsByText = new Map<string, string[]>();
     for (const machine of own) {
       const text = filler.textFor(machine);
       hostsByText.set(text, [...(hostsByText.get(text) ?? []), machine.name]);
     }
     if (own.length === 0) hostsByText.set(filler.textFor(undefined), []);
+
     // Prefer the fully substituted variants: all containers have the file, but only some set its variables.
     const variants = [...hostsByText.keys()];
     const complete = variants.filter((text) => filler.leftIn(text).length === 0);
     for (const word of filler.filledIn) filledIn.add(word);
+
     const [left = []] = variants
       .map((text) => filler.leftIn(text))
       .sort((a, b) => a.length - b.length);
+
     for (const { placeholder, line } of left) {
       const at = placeOf(input, copy, line, placeholder);
       input.report('import/placeholder', { placeholder, file: copy.name }, at);
     }
     if (complete.length === 1) return [withText(input, copy, complete[0]!)];
+
     return complete.map((text) => ({
       ...withText(input, copy, text),
       hosts: hostsByText.get(text),
     }));
   });
+
   const remarks = compact([
     templates.length > 0 &&
       stated(assume('templates-used', { files: templates.map(({ name }) => name) })),
@@ -121,6 +131,7 @@ export function fillInPlaceholders(
     isScriptName(basename(path)) &&
     [...filledIn].some((word) => input.text(path)?.includes(word.replace(/[${}]/g, '')));
   const documents = [...(reading.documents ?? []), ...input.directoryFiles.filter(fillsIn)];
+
   return {
     ...reading,
     copies,
@@ -207,12 +218,14 @@ function templatesOf(
       ? readConfFile(input, systems, path, name).map((copy) => ({ template: basename(path), copy }))
       : [];
   });
+
   const inline = [...(reading.texts ?? [])].flatMap(([template, text]) => {
     const name = fileGeneratedFromTemplate(systems, template);
     return name
       ? { template, copy: { name, text, edit: () => `Set the property in \`${template}\`.` } }
       : [];
   });
+
   const variables = new Set(
     reading.machines?.flatMap(({ start }) => [...(start?.variables.keys() ?? [])]),
   );
@@ -255,18 +268,21 @@ class PlaceholderFiller {
    */
   textFor(machine: SourceHost | undefined): string {
     const isXml = this.systems.files.get(this.copy.name)?.format === 'hadoop-xml';
+
     const variable = (name: string) => {
       const value =
         machine?.start?.variables.get(name) ??
         (name === 'HOSTNAME' ? machine?.name : machine && this.context.defaults.get(name));
       return isXml ? value?.replaceAll('&', '&amp;').replaceAll('<', '&lt;') : value;
     };
+
     const fill = (all: string, braced?: string, fallback?: string, bare?: string, go?: string) =>
       variable(braced ?? bare ?? go ?? '') ?? fallback ?? all;
     let text = this.copy.text.replace(HADOOP_VARIABLE, (all, name, colon) => {
       const value = isXml ? variable(name) : undefined;
       return value === undefined || (colon && value === '') ? all : value;
     });
+
     for (const { word, by } of this.#replacements) {
       // Skip a word with conflicting replacements, since it is unknown which branch of the script runs.
       if (this.#replacements.some((other) => other.word === word && other.by !== by)) continue;
@@ -275,6 +291,7 @@ class PlaceholderFiller {
         .replace(VARIABLE, fill);
       if (!/[$`&]/.test(value)) text = text.replaceAll(word, () => this.#filled(word, value));
     }
+
     // Fill in only required variables. Job scripts expand the others later, as in a class path.
     for (const { placeholder } of this.leftIn(text)) {
       const name = /^\W*([A-Z][A-Z\d_]*?)(__|\W*)$/.exec(placeholder.replace(/^__/, ''))?.[1] ?? '';
@@ -283,6 +300,7 @@ class PlaceholderFiller {
         text = text.replaceAll(placeholder, () => this.#filled(placeholder, value));
     }
     if (!this.isTemplate) return text;
+
     return text.replace(/(?<![$\w{])[A-Z][A-Z\d_]+\b/g, (word) => {
       const value = variable(word);
       return value === undefined ? word : this.#filled(word, value);
@@ -304,12 +322,14 @@ class PlaceholderFiller {
     const words = this.#replacements.map(({ word }) => word);
     const body = withoutComments(text);
     if (!ANY_PLACEHOLDER.test(body) && !words.some((word) => body.includes(word))) return [];
+
     const found = this.#placesToCheck(text, body).flatMap(({ value, line }) => {
       const general: string[] = value.match(new RegExp(ANY_PLACEHOLDER, 'g')) ?? [];
       const others = words.filter(
         (word) =>
           value.includes(word) && !general.some((placeholder) => placeholder.includes(word)),
       );
+
       return [...general, ...others]
         .filter((word) => !this.context.isReference(word))
         .map((placeholder) => ({ placeholder, line }));

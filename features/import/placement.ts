@@ -52,6 +52,7 @@ export class RolePlacer {
     for (const [role] of hinted) {
       const read = new Set(this.#implied(role, written));
       const implied = this.#implied(role, completed);
+
       const shown = new Set(known.all.filter(({ machine }) => machine?.roles.includes(role)));
       const likely = known.all.filter(({ machine }) => machine?.likely?.includes(role));
       const open = implied.filter(({ machine }) => machine && !machine.isExact);
@@ -63,6 +64,7 @@ export class RolePlacer {
           .get(host)!
           .set(role, !read.has(host) && !shown.has(host) && !standIns.includes(host.name));
     }
+
     for (const [role, { place }] of hinted) if (place) this.#correct(role, place(this.cluster));
     if (source.listsHosts)
       this.#describeUnusualHosts([...written.named.map(({ name }) => name), ...standIns]);
@@ -118,6 +120,7 @@ export class RolePlacer {
    */
   #correct(role: string, placed: Placement | undefined): void {
     if (!placed) return;
+
     const names = new Set(placed.hosts.map(({ name }) => name));
     let isNew = false;
     for (const [host, roles] of this.#roles) {
@@ -128,6 +131,7 @@ export class RolePlacer {
       }
     }
     if (!isNew || placed.why === undefined) return;
+
     const owners = this.plugins.filter(({ roles = {} }) => role in roles);
     const supply = owners[0]?.importing?.daemons?.[role]?.namedIn;
     const touches = servicesOf(owners, this.plugins);
@@ -144,6 +148,7 @@ export class RolePlacer {
     const written = new Set(writtenNames.map((name) => this.known.find(name)));
     const isInvented = (host: DiscoveredHost) =>
       !host.machine && !written.has(host) && !isInTexts(host, this.source);
+
     const describe = (
       assumptionAbout: (hosts: string[], detail: string) => Assumption,
       matches: (host: DiscoveredHost) => boolean,
@@ -155,6 +160,7 @@ export class RolePlacer {
       const detail = invented.length > 0 ? ` Quorate made up ${formatList(invented)}.` : '';
       if (names.length > 0) this.assumptions.push(assumptionAbout(names, detail));
     };
+
     const isIdle = (host: DiscoveredHost) => this.rolesOf(host).size === 0;
     describe(
       (hosts) => outside(assume('idle-hosts', { hosts })),
@@ -164,6 +170,7 @@ export class RolePlacer {
       (hosts, detail) => weighedAsGuess(assume('hosts-elsewhere', { hosts, detail })),
       (host) => !host.machine && !isIdle(host),
     );
+
     describe(
       (hosts, detail) => ({
         ...assume('absent-hosts', { hosts, detail }),

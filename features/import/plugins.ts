@@ -27,6 +27,7 @@ export function choosePlugins(
   const partsOf = (plugin: PluginDefinition) => withSubPlugins(plugin, systems.plugins);
   const filesOf = (plugin: PluginDefinition) =>
     partsOf(plugin).flatMap(({ configuration = {} }) => Object.keys(configuration));
+
   const shown = new Set(machines.flatMap(({ roles }) => roles));
   const hasDaemon = (plugin: PluginDefinition) =>
     partsOf(plugin).some(({ roles = {} }) => Object.keys(roles).some((role) => shown.has(role)));
@@ -37,15 +38,18 @@ export function choosePlugins(
   );
   const [refusal] = found.flatMap(({ importing }) => importing?.refusal?.(source) ?? []);
   if (refusal) throw new QuorateError('import/nothing-to-play', { path, why: refusal });
+
   // One imaginary host with all the files. Of several files with one name, the longest comes last and wins.
   const sketch = systems.parseUnchecked(copies.toSorted((a, b) => a.text.length - b.text.length));
   // Trust a complete list of daemons over the files, which may include some for systems that are not run.
   const isExact =
     machines.length > 0 && machines.every((machine) => machine.isExact) && source.isManaged;
+
   const isBroken = (definition: PluginDefinition) =>
     copies.some(
       ({ name, text }) => filesOf(definition).includes(name) && !systems.isReadable(name, text),
     );
+
   /** Returns why a plugin is left out. Undefined if it is used, and '' if the reason is not worth reporting. */
   const whyLeftOut = (definition: PluginDefinition) => {
     // An unreadable file cannot show that its system is unused, so keep the plugin.
@@ -53,13 +57,16 @@ export function choosePlugins(
     if (isExact && !hasDaemon(definition)) return '';
     return definition.importing?.leftOut?.({ ...sketch, roles: [...shown] }, source);
   };
+
   const reasons = new Map(found.map((definition) => [definition, whyLeftOut(definition)]));
   const listed = found.filter((definition) => reasons.get(definition) === undefined);
+
   const statementsOn = (definition: PluginDefinition): Statement[] => {
     const reason = reasons.get(definition);
     if (!reason) return [];
     return [typeof reason === 'string' ? statementOf({ why: reason }) : reason];
   };
+
   if (listed.length === 0) {
     const why =
       found
@@ -69,16 +76,19 @@ export function choosePlugins(
       'It contains no daemon that Quorate simulates, and no configuration file for one.';
     throw new QuorateError('import/nothing-to-play', { path, why });
   }
+
   // The plugins are in dependency order, so one backward pass also finds the indirect requirements.
   const needed = new Set(listed.map(({ name }) => name));
   for (const { name, requires = {} } of systems.plugins.toReversed()) {
     if (needed.has(name)) for (const other of Object.keys(requires)) needed.add(other);
   }
+
   const loaded = systems.plugins.filter(({ name }) => needed.has(rootPluginOf(name)));
   // Also list a system that has no files in the source, if a listed system stores its data in it.
   const running = loaded.filter(
     (definition) => listed.includes(definition) || (definition.workloads && definition.formatted),
   );
+
   return {
     listed: running,
     loaded,

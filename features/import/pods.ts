@@ -81,6 +81,7 @@ export function withLostDirectories(
     const above = mounts.filter(({ target }) => `${path}/`.startsWith(`${target}/`));
     return above.toSorted((a, b) => b.target.length - a.target.length)[0]?.isPersistent;
   };
+
   const lostFolders = [
     ...new Set(directories.filter((directory) => !isKept(directory)).map(({ path }) => path)),
   ];

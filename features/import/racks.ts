@@ -226,8 +226,10 @@ function scriptFiles(
   const path = posix.resolve('/', script);
   const text = read(posix.basename(path));
   if (text === undefined) return new Map();
+
   const files = new Map([[path, text]]);
   if (!isShellScript(path, text)) return files;
+
   const code = text.replace(/^\s*#.*/gm, '');
   for (const name of new Set(code.match(/\w[\w.-]*/g))) {
     const named = read(name);
@@ -248,6 +250,7 @@ export async function racksOfScript(
   const none = (statement: Statement) => ({ racks: new Map(), assumptions: [outside(statement)] });
   if (hosts.length > MAX_HOSTS)
     return none(assume('topology-too-many-hosts', { script, limit: MAX_HOSTS }));
+
   const lines = hosts.flatMap(({ name, address }) => (address ? `${address} ${name}\n` : []));
   const runnable = {
     path: posix.resolve('/', script),
@@ -256,6 +259,7 @@ export async function racksOfScript(
   };
   const questions = [hosts.map(({ name, address = name }) => address)];
   if (lines.length > 0) questions.push(hosts.map(({ name }) => name));
+
   for (const args of questions) {
     const answers = await runTopologyScript(runnable, [...args, STRANGER]);
     if ('obstacle' in answers)
@@ -265,6 +269,7 @@ export async function racksOfScript(
     const isByName = hosts.some(({ address }, at) => address !== args[at]);
     return { racks, hasRun: true, assumptions: isByName ? [askedByName(script)] : [] };
   }
+
   const code = lines.length < hosts.length ? 'topology-needs-addresses' : 'topology-one-rack';
   return { ...none(assume(code, { script })), hasRun: true };
 }

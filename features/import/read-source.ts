@@ -41,6 +41,7 @@ export function readSource(input: ImportInput, systems: PluginCatalog): SourceCo
   const [chart] = findHelmCharts(input).filter(
     (candidate) => !input.file || input.file.startsWith(candidate + sep),
   );
+
   for (const source of SOURCES) {
     // Refuse an unrendered Helm chart: its files are templates, even where they look complete.
     const readsPlainFiles = SOURCES.indexOf(source) > SOURCES.indexOf(readKubernetes);
@@ -49,6 +50,7 @@ export function readSource(input: ImportInput, systems: PluginCatalog): SourceCo
     if (input.problems.length > 0) return undefined;
     if (reading) return reading;
   }
+
   // No reader has accepted the input. The rest only chooses the most specific error.
   const manifest = input
     .candidates(/\.ya?ml$/)
@@ -59,8 +61,10 @@ export function readSource(input: ImportInput, systems: PluginCatalog): SourceCo
     const directory = chart === process.cwd() ? '.' : near || '<chart>';
     throw new QuorateError('import/chart-not-rendered', { path: input.path, chart: directory });
   }
+
   const kind = findCustomResourceKind(input, systems);
   if (kind !== undefined) throw new QuorateError('import/operator', { kind });
+
   const template =
     manifest ??
     input.candidates(/./).find((path) => fileGeneratedFromTemplate(systems, basename(path)));
@@ -69,12 +73,15 @@ export function readSource(input: ImportInput, systems: PluginCatalog): SourceCo
       path: input.path,
       template: input.nameOf(template),
     });
+
   const [archive] = input.candidates(/./).filter((path) => /\.(zip|tar|tgz|gz)$/i.test(path));
   if (archive !== undefined)
     throw new QuorateError('import/archive', { path: input.sources.nameOf(archive) });
+
   const files = systems.withWorkloads.flatMap(({ configuration = {} }) =>
     Object.keys(configuration).slice(0, 1),
   );
+
   throw new QuorateError('command-line/no-conf-files', {
     folder: input.path,
     kind: input.file ? 'file' : 'directory',

@@ -236,6 +236,7 @@ export function listSmallFiles(
     (path) =>
       (usable.test(basename(path)) || isDockerfile(path)) && !foreign.includes(dirname(path)),
   );
+
   return paths
     .map((path) => [path, input.text(path) ?? ''] as const)
     .filter(([, text]) => text !== '' && text.length < MAX_TEXT_LENGTH);

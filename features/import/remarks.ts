@@ -26,8 +26,10 @@ export function remarksOnEntrypoints(context: ImportContext, placement: RolePlac
       .map(([role]) => ({ name, role }));
   });
   if (implied.length === 0) return [];
+
   const hosts = unique(implied.map(({ name }) => name));
   const roles = unstartedRoles(context, unique(implied.map(({ role }) => role)));
+
   return [
     assume('roles-from-configuration', { hosts }),
     ...(roles.length > 0 ? [assume('no-start-command', { roles })] : []),

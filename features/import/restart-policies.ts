@@ -16,11 +16,13 @@ export function restartPoliciesOf(
   for (const { name, roles: all } of hosts) {
     const { restart, kind, lostFolders } = pods.get(name) ?? {};
     if (!restart || all.length === 0) continue;
+
     // Kubernetes makes a new container, which may lack the data that no persistent volume has.
     const mayLoseData = kind === 'pod' && lostFolders !== undefined;
     const roles = all.filter((role) => !mayLoseData && restart.roles.includes(role));
     const runtime = kind === 'pod' ? 'kubernetes' : 'docker';
     if (roles.length < all.length) doubted.push(name);
+
     if (roles.length > 0)
       known.push({
         hosts: [name],
@@ -30,6 +32,7 @@ export function restartPoliciesOf(
         retries: restart.retries,
       });
   }
+
   const policies = groupBy(known, (policy) => JSON.stringify({ ...policy, hosts: [] })).map(
     (alike) => ({ ...alike[0]!, hosts: hostsOf(alike) }),
   );

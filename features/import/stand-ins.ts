@@ -29,6 +29,7 @@ export function withTouched(
   return missing.map((entry) => {
     const files = Object.keys(entry.conf);
     if (files.length === 0 || !isStandIn(entry)) return entry;
+
     const owners = plugins.filter(({ configuration = {} }) =>
       files.some((file) => file in configuration),
     );
@@ -85,6 +86,7 @@ export function standInsOf(
     touches?.some((name) => name === (service ?? name)),
   );
   if (touching.length === 0) return undefined;
+
   const supplies = unique(touching.map(({ supply = OWN_VALUES }) => supply));
   return {
     why: uniqueBy(touching, idOf)

@@ -131,6 +131,7 @@ export class PluginCatalog {
       (/^\d+\.\d+\.\d+(-hadoop3)?$/.test(version) && simulatedVersion(product, version) === version)
     )
       return false;
+
     // The defaults of a bundled client, such as HBase's for HDFS, are not those of the cluster.
     const file = from.replace('-default', '-site');
     const isOwn = this.plugins.some(
@@ -138,6 +139,7 @@ export class PluginCatalog {
     );
     const [type] = isOwn ? this.#declared(file, key) : [];
     if (!type || type.inert || type.kind === 'text' || value.includes('${')) return false;
+
     const usual =
       releaseDifferencesFor(this.plugins, { [product.name]: version }).defaults[key] ??
       type.default;

@@ -47,6 +47,7 @@ function listAssumptions(
 ): RunAssumption[] {
   const open = uniqueBy(assumed.filter(isStandIn), idOf);
   const placement = describePlacement(guesses.filter(({ kind }) => kind !== 'keys'));
+
   const ofKind = (kind: ReturnType<typeof kindOf>) =>
     open
       .filter((one) => kindOf(one) === kind)
@@ -54,6 +55,7 @@ function listAssumptions(
         // Guesses that only place daemons share one summary.
         describe(one, one.places && !('conf' in one) ? placement[0]?.summary : undefined),
       );
+
   return [...ofKind('doubt'), ...ofKind('guess'), ...placement, ...ofKind('equivalent')];
 }
 

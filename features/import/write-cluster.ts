@@ -45,17 +45,20 @@ export async function loadWithImpliedRoles(
   const { hosts } = placed.placement;
   const isImplied = (role: string, host: DiscoveredHost) =>
     loaded.some(({ roles }) => roles?.[role]?.runsOn?.(files.of(host)));
+
   // Each host's `roles:` entry. The added client host is looked up as `undefined`, and has none.
   const claims = new Map<DiscoveredHost | undefined, string[]>();
   for (const host of hosts) {
     const own = rolesOf(placed, host).filter((role) => !isImplied(role, host));
     if (own.length > 0) claims.set(host, own);
   }
+
   // Set `roles:` on at least one host, or a plugin with no configuration files would put its role on every host.
   const needsClaim = loaded.some(
     (definition) => definition.conf && definition.roles && !listed.includes(definition),
   );
   if (claims.size === 0 && needsClaim) claims.set(hosts[0], rolesOf(placed, hosts[0]).slice(0, 1));
+
   const result = await draft.tryLoad(
     entriesOf(draft, placed, (host) => ({ roles: claims.get(host) })),
   );
@@ -79,6 +82,7 @@ function entriesOf(
       isGuessed ? role : [],
     );
     const aliases = host.aliases.size > 0 ? [...host.aliases] : undefined;
+
     return {
       name: host.name,
       words: { ip: host.address, aliases, rack: host.rack, ...wordsOf(host) },
@@ -89,12 +93,14 @@ function entriesOf(
   if (!hosts.some(({ name }) => name === client)) {
     hosts.push({ name: client, words: wordsOf(), conf: [], remark: 'has no daemons' });
   }
+
   const bare = layers.assumed.filter(({ conf }) => Object.keys(conf).length === 0);
   const without = layers.assumed.flatMap((assumption) =>
     (assumption.without ?? [])
       .flatMap((name) => warningCodes(name, choice))
       .map((warning) => ({ warning, because: `${statementOf(assumption).lead}.` })),
   );
+
   return {
     hosts,
     ...sections,

@@ -45,25 +45,30 @@ export async function loadServedScenario(
       cure: 'Leave `--start` out, or write `start:` in the timeline.',
     });
   }
+
   // Do not pass `--param` values to the cluster if they belong to a separate timeline file.
   const clusterParams = timeline && timeline.name !== file.name ? {} : params;
   const baseOptions = { ...options, flag: '`quorate serve`', params: clusterParams };
   const base = await loadBaseScenario(file.name, { ...baseOptions, text: file.text });
   if (!base.scenario) return base.files;
+
   rejectCommands(base.scenario.cluster, '`quorate serve`');
   if (!timeline) {
     const name = base.scenario.cluster.name;
     return toServedScenario({ ...base.scenario, name, file: base.file }, base.files, seed);
   }
+
   const texts = new Map([file, timeline].flatMap(({ name, text }) => (text ? [[name, text]] : [])));
   const files = await loadProject([timeline.name], { params, cwd, texts, software });
   if (files.problems.length > 0) return files;
+
   const [scenario, another] = files.scenarios;
   if (!scenario) throw new QuorateError('serve/no-timeline', { file: timeline.name });
   if (another) {
     const count = files.scenarios.length;
     throw new QuorateError('shell/one-scenario', { flag: '`--timeline`', count });
   }
+
   const [own, expected] = [scenario.cluster, base.scenario.cluster].map(withoutNameAndFile);
   if (!isDeepStrictEqual(own, expected))
     throw new QuorateError('serve/other-cluster', { timeline: timeline.name, file: base.file });

@@ -24,16 +24,20 @@ export async function findLackingCommands(
   const plugins = await loadRealPluginsFor(registry);
   const checker = new SupportChecker(registry, plugins);
   const filesOf = unchangedFiles(scenario, registry);
+
   const lackingIn = ({ host, program, args }: StartedProcess) => {
     if (checker.isRefused(program)) return `the command \`${program}\``;
+
     const support = plugins.map(({ accepts }) => accepts?.[program]).find(Boolean);
     if (!support) return undefined;
+
     const operands = afterOptions(args, support);
     const [first] = operands;
     if (first !== undefined && !acceptsOperand(first, support))
       return `the command \`${program} ${first}\``;
     return support.lacks?.({ args, operands, ...filesOf(host) });
   };
+
   const own = processes.filter((process) => isStartedByScenario(process, registry));
   return unique(compact(own.map(lackingIn)));
 }
@@ -65,6 +69,7 @@ function unchangedFiles(scenario: ScenarioModel, registry: Registry) {
   const steps = JSON.stringify([scenario.setup, scenario.timeline, scenario.eventually]);
   const isUnchanged = (path: string) => !steps.includes(posix.basename(path));
   const spec = createRunSpecification(scenario, scenario.seed);
+
   return (name: string): Pick<LauncherCall, 'conf' | 'read'> => {
     const host = scenario.cluster.hosts.find((plan) => plan.name === name)!;
     return {

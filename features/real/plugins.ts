@@ -38,5 +38,6 @@ export async function loadRealPlugins(
     const [launchers, workloads] = [namesIn('bin'), namesIn('workloads')];
     realPlugins.push({ ...real, plugin, directory, launchers, workloads });
   }
+
   return realPlugins;
 }

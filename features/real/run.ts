@@ -35,6 +35,7 @@ export default async function runReal(
   const clock = new WallClock(scenario.cluster.hosts.length + 1);
   const relaxed = withSlack(scenario, slackMs, registry);
   const logs = keepLogs === undefined ? undefined : createLogDirectory(keepLogs, scenario.file);
+
   let executor: RealExecutor | undefined;
   const {
     result,
@@ -60,6 +61,7 @@ export default async function runReal(
       return executor;
     },
   });
+
   const products = [...plugins.flatMap((real) => Object.keys(real.versions ?? {})), 'java'];
   const real = {
     slackMs,

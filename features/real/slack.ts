@@ -26,6 +26,7 @@ export function withSlack(
   );
   const slack = new Slack(slackMs * 1_000, new Set(faults), isDuration);
   const ofStage = new Slack(slackMs * 1_000 * STAGE_SLACK_FACTOR, new Set(), isDuration);
+
   return {
     ...scenario,
     setup: scenario.setup.map((step) => ofStage.step(step)),

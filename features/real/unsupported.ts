@@ -63,6 +63,7 @@ export function findUnsupportedFeatures(
         checker.ofCheck(check).map((what) => ({ what, at: check.at, isCheck: true })),
       ),
   ];
+
   const by = scenario.fails?.by;
   if (by !== undefined && registry.invariants.has(by)) {
     found.push(at(scenario.at)(`the invariant \`${by}\``));
@@ -101,10 +102,12 @@ export class SupportChecker {
       .filter(({ name }) => !areBuiltIn([name]) || placed.includes(name))
       .filter(({ name }) => !this.realPlugins.some(({ plugin }) => plugin === name))
       .map(({ name }) => `the plugin \`${name}\``);
+
     const misplaced = paths
       .filter(isReadOnly)
       .map((path) => `the file ${path}, whose folder is read-only`);
     const accounts = hosts.some((host) => host.hasServiceAccounts) ? ['`service-accounts`'] : [];
+
     return [
       ...unknown,
       ...misplaced,
@@ -139,6 +142,7 @@ export class SupportChecker {
     const lacking = this.ofTreatment('expectations', expectation, options);
     if (lacking.length > 0) return lacking;
     if (expectation === 'event') return this.ofEvent(String(options.event), options.fields ?? {});
+
     const measure = this.registry.measures.get(String(options.measure));
     const { definition } = this.registry.expectations.get(expectation)!;
     const kinds = measure
@@ -166,13 +170,16 @@ export class SupportChecker {
     if (!treatment || 'whyNot' in treatment) return [whole];
     if (this.namesClient((options.process ?? options.count) as Selector | undefined))
       return [`${whole} on a command-line client`];
+
     const refused = treatment.without?.find((option) => options[option] !== undefined);
     if (refused) return [`\`${refused}\` of ${whole}`];
+
     for (const [option, { kind: supported, text }] of Object.entries(treatment.onlyKind ?? {})) {
       const value = options[option] as { readonly kind: string } | undefined;
       if (value && value.kind !== supported)
         return [`\`${option}\` of ${whole}, unless it is ${text}`];
     }
+
     return Object.entries(treatment.only ?? {}).flatMap(([option, values]) => {
       const value = options[option] as string | boolean | undefined;
       return value === undefined || values.includes(value)

@@ -42,10 +42,12 @@ export function listRehearsalAssumptions(
   const imported = [...old.assumptions, ...(next?.assumptions ?? [])].map((text) =>
     secrets.inMessage(text),
   );
+
   const guessed = new Set(guessedDaemons([...old.hosts, ...(next?.hosts ?? [])]));
   const added = cluster.model.hosts
     .map(({ name }) => name)
     .filter((name) => name !== subject.client && !hostNamed(old.cluster.model.hosts, name));
+
   const unplanned = [...new Set(listDaemons(cluster.model.hosts).map(({ role }) => role))].filter(
     (role) => !roles.procedureOf(role),
   );
@@ -54,6 +56,7 @@ export function listRehearsalAssumptions(
   );
   const isGenerated = plan.path === undefined;
   const renamed = describeRenamedHosts(subject.renamed);
+
   return compact([
     ...new Set(imported),
     guessed.size > 0 && `Guessed: ${joinNames([...guessed], MAX_NAMES)}.`,
@@ -86,6 +89,7 @@ export function listRehearsalWarnings(
   const caveats = (trial.result.caveats ?? []).filter(
     ({ kind, isCertain }) => kind === 'known-bug' && !isCertain,
   );
+
   return [
     ...listImportantWarnings(nextDraft, variant.draft),
     ...lower.map((one) =>
@@ -121,6 +125,7 @@ function earlyProbes({ steps }: Plan, trial: RehearsalTrial): Diagnostic[] {
     ),
   );
   if (early.length === 0) return [];
+
   const names = early.map(({ role, host, state }) => `${role} on ${host} is ${state}`);
   return [
     diagnostic(
@@ -139,6 +144,7 @@ function leftOutdated(
 ): Diagnostic[] {
   const [first] = stepTimes(trial);
   if (plan.path === undefined || !first || !trial.result.passed) return [];
+
   const restarted = processEvents(trial).filter(
     ({ isStart, atMs }) => isStart && atMs >= first.fromMs,
   );
@@ -155,6 +161,7 @@ function leftOutdated(
   );
   const names = outdated.map(({ host, role }) => `${role} on ${host}`);
   const warning = `The plan does not restart ${joinNames(names, MAX_NAMES)}, which still run with values of OLD.`;
+
   return names.length > 0
     ? [diagnostic('rehearse/not-restarted', daemonFacts(outdated), warning)]
     : [];
@@ -198,6 +205,7 @@ export function listUncertainties(
   const refused = result.steps.flatMap(({ commands }) =>
     commands.flatMap(({ notModelled = [] }) => notModelled),
   );
+
   // The role of the step with the first problem, or '' if there is none. Step numbers start at 1.
   const role = plan.steps[(problems[0]?.step ?? 0) - 1]?.role ?? '';
   const guess =
@@ -214,11 +222,13 @@ export function listUncertainties(
     guess &&
       `The outage depends on the number of ${role}s, which is a guess. Provide ${guess.supply}.`,
   ]);
+
   const unsimulated = listJudgements(changes).filter(({ account }) =>
     account.is === 'unknown'
       ? !account.accepted
       : account.is === 'must-agree' && problems.length === 0,
   );
+
   const changesClients = changes.settings.some(({ file }) => file.endsWith('.xml'));
   const reachedEnd = result.failure?.step === 'end' || result.passed || isUndecided(result.failure);
   const unverified = services.filter((service) => reachedEnd && !countLosses(service, result));

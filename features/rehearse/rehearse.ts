@@ -77,6 +77,7 @@ const SEED_OFFSETS = [0, 1_000];
 export function generateRolloutPlan({ subject, roles }: RehearsalContext): GeneratedPlan {
   const { next, old, cluster } = subject;
   throwUnsupported(listRefusals(subject, roles));
+
   const plan = makePlan(subject, roles, next ? [] : listDaemons(cluster.model.hosts));
   if (plan.steps.length > 0) return plan;
   if (next)
@@ -84,6 +85,7 @@ export function generateRolloutPlan({ subject, roles }: RehearsalContext): Gener
       old: old.path,
       new: next.patchFile ?? next.path,
     });
+
   throw new QuorateError('rehearse/unsupported', {
     what: `a rolling restart of ${old.path}`,
     why: 'no plugin has a procedure for its daemons',
@@ -143,6 +145,7 @@ export async function rehearse(
     ),
   };
   progress.onPlan(plan.steps.length);
+
   const claims: ReportClaim[] = [];
   try {
     for await (const { claim, ...found } of findings(context, plan, rehearsal, options, progress)) {
@@ -154,6 +157,7 @@ export async function rehearse(
     rehearsal = { ...rehearsal, interrupted: true };
     claims.push({ holds: 'unknown' }, claimOf(rehearsal.problems, false));
   }
+
   if (rehearsal.unknowns.length > 0) claims.push({ holds: 'unknown' });
   const { unfinishedRuns, ...verdict } = subject.variant.verdict(claims);
   return { ...rehearsal, ...verdict, unknowns: [...unfinishedRuns, ...rehearsal.unknowns] };
@@ -192,6 +196,7 @@ async function* findings(
     const open =
       describeAssumedPart(context, [], false) ?? (standIn && describeOpenAssumption(standIn));
     const isUnknown = open || broken.every(({ isNotSimulated }) => isNotSimulated);
+
     return yield {
       broken,
       unknowns: open ? [open] : [],
@@ -233,6 +238,7 @@ async function* findings(
       injections ? 'injecting failures' : 'failing over',
       (injections?.length ?? 0) + 1,
     );
+
     try {
       [after] = await Promise.all([
         failOverMasters(context, plan),
@@ -243,6 +249,7 @@ async function* findings(
         yield { faults: injected, problems: harmsOf(injected) };
       throw error;
     }
+
     const faults = injections && injected;
     problems = [...after.problems, ...harmsOf(injected)];
     yield {
@@ -257,19 +264,24 @@ async function* findings(
     const failedRoles = after?.failovers
       .flatMap(({ role, problem, failsBefore }) => (problem && !failsBefore ? role : []))
       .slice(0, 1);
+
     const failsUnderLoad: PlanTest = async (other, partial) => {
       const runs = await Promise.all(seeds.map((seed) => runPlan(other, partial, seed)));
       return runs.some((run) => findTrialProblems(run, limitMs).length > 0);
     };
+
     const failsOver = async (other: RehearsalContext, partial: Plan, only?: readonly string[]) =>
       (await failOverMasters(other, partial, only)).problems.length === 0;
+
     const fails: PlanTest = async (other, partial) =>
       failedRoles
         ? !(await failsOver(other, partial, failedRoles))
         : failsUnderLoad(other, partial);
+
     const passes: PlanTest = async (other, partial) =>
       !(await failsUnderLoad(other, partial)) && failsOver(other, partial);
     progress.onPhase('looking for the cause');
+
     const [culprit, wayBack] = await Promise.all([
       known.length > 0
         ? undefined
@@ -358,6 +370,7 @@ async function injectFaults(
     begin: (at) => trials.run(injections[at]!).catch((error: Error) => error),
     isLast: (result) => result instanceof Error,
   });
+
   for (const at of injections.keys()) {
     const result = await scheduler.take(at)!.report;
     if (result instanceof Error) throw result;

@@ -39,11 +39,13 @@ export function parseForwarding(
   const unknown = Object.keys(doors).find((host) => !names.includes(host));
   if (unknown !== undefined)
     throw new QuorateError('serve/no-such-door', { host: unknown, hosts: formatList(names) });
+
   for (const name of Object.keys(neighbours)) {
     const isReserved = name === LOOPBACK || names.includes(name);
     if (isReserved || !/^[\w.-]+$/.test(name))
       throw new QuorateError('serve/bad-neighbour', { name });
   }
+
   return {
     doors: Object.entries(doors).flatMap(([host, ports]) =>
       portPairs(ports, 0).map(([port, at]) => ({ host, port, at })),

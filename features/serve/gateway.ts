@@ -200,15 +200,18 @@ class LaneGateway implements OutsideGateway {
       if (first) this.push({ kind: 'data', connection, bytes: first });
       return connection;
     };
+
     const accept = (socket: Socket, first?: Uint8Array) => {
       this.register(open(socket.remotePort, first), socket, this.linksOf(host, port));
     };
     const secured = this.gateway.tls.find((tlsPort) => isSamePort(tlsPort, { host, port }));
     if (!secured) return accept;
+
     const fail = (from: number, why: Uint8Array) => {
       this.failedHandshakes.add(open(from, why));
     };
     const terminator = new TlsTerminator(secured, { open: accept, fail });
+
     return (socket) => {
       this.pending.add(socket);
       socket.once('close', () => this.pending.delete(socket));
@@ -224,8 +227,10 @@ class LaneGateway implements OutsideGateway {
   dial(connection: number, port: number): void {
     if (this.connector)
       return void this.connector().then((socket) => this.onDialled(connection, socket));
+
     const route = this.routes.find((known) => known.port === port);
     if (!route) return this.push({ kind: 'refused', connection });
+
     const socket = connect({
       host: route.address,
       port: route.at,
@@ -233,10 +238,12 @@ class LaneGateway implements OutsideGateway {
       noDelay: true,
     });
     this.pending.add(socket);
+
     const refused = () => {
       this.pending.delete(socket);
       this.push({ kind: 'refused', connection });
     };
+
     socket.once('error', refused);
     socket.once('connect', () => {
       socket.off('error', refused);
@@ -312,10 +319,12 @@ class LaneGateway implements OutsideGateway {
         return;
       }
       if (bytes.length === 0) return;
+
       links?.onRequest(bytes);
       this.push({ kind: 'data', connection, bytes });
     });
     socket.on('end', () => this.push({ kind: 'end', connection }));
+
     let closeKind: 'close' | 'reset' = 'close';
     socket.on('error', () => {
       closeKind = 'reset';

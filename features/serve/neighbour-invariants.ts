@@ -28,6 +28,7 @@ export function findUncheckableInvariants(
       ...pluginsThatSharePorts(neighbour, doors, host, registry),
     ]),
   }));
+
   return [...registry.invariants].flatMap(([invariant, { plugin, definition }]) => {
     if (without.some((known) => known.invariant === invariant)) return [];
     const events = Object.keys({ ...definition.background, ...definition.on });
@@ -57,6 +58,7 @@ function pluginsThatName(
       .filter((named) => named.name === name)
       .map(({ role = '' }) => roles.get(role)?.plugin ?? rootPluginOf(plugin.name)),
   );
+
   // `namedHosts` omits loopback addresses.
   const hasAddress = (text = '') =>
     isLoopback(name) && routes.some(({ port }) => text.includes(`${name}:${port}`));

@@ -49,9 +49,11 @@ export function planPorts(
   const forwarding = parseForwarding(cluster, options);
   const servers = cluster.hosts.filter(({ name }) => name in ports);
   const role = registry.roles.get(servedRole(registry) ?? '')?.definition;
+
   const clientHosts = checkClientHosts(cluster, options.clients ?? []);
   if (clientHosts.length > 0 && servers.length === 0)
     throw new QuorateError('serve/no-client-port', { file: cluster.file });
+
   const tls = planTlsPorts(servers, role, options);
   return { ports, ...forwarding, clientHosts, web: options.web, tls };
 }
@@ -75,9 +77,11 @@ function assignClientPorts(
   );
   const hasWeb = web && [...registry.roles.values()].some(({ definition }) => definition.webPort);
   if (names.length === 0 && !hasWeb) throw new QuorateError('serve/no-client-port', { file });
+
   const host = Object.keys(byHost).find((name) => !names.includes(name));
   if (host !== undefined)
     throw new QuorateError('serve/no-such-host', { host, hosts: formatList(names) });
+
   return Object.fromEntries(
     names.map((name, at) => [name, checkPort(byHost[name] ?? (first ? first + at : 0), 0)]),
   );

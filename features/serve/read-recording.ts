@@ -52,6 +52,7 @@ export function readRecording(path: string): ServedRecording {
     path,
   );
   const isInput = inputValidator(scenario.cluster.hosts.length, neighbours.length);
+
   const recorded: RecordedInput[] = [];
   let end: RecordingEnd | undefined;
   for (const [at, line] of lines.entries()) {
@@ -59,6 +60,7 @@ export function readRecording(path: string): ServedRecording {
     else if (isInput(line)) recorded.push(line);
     else throw noRecording(path, `line ${at + 2} is damaged`);
   }
+
   const isOwnBuild = build === buildFingerprint();
   const inputs = withStop(recorded, end?.ended, isOwnBuild).map(({ time, lane, input }, sequence) =>
     inputToMessage({ to: lane, body: input }, time, inputSourceId(scenario, neighbours), sequence),
@@ -89,6 +91,7 @@ function readLines(path: string): Line[] {
   } catch (error) {
     throw noRecording(path, describeFileError(error));
   }
+
   // Drop the text after the last line end: it is an incomplete line if the process was killed.
   const lines = text.split('\n').slice(0, -1);
   return lines.map((line, at) => {
@@ -134,6 +137,7 @@ function inputValidator(
     const isExternal = (isOutside || isOfStandIn) && kind === 'input';
     const fits = lane === 0 ? kind === 'step' || kind === 'stop' : isExternal;
     if (!fits || !Number.isSafeInteger(time) || time < latest) return false;
+
     latest = time;
     return true;
   };

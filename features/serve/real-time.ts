@@ -103,12 +103,14 @@ export class RealTimeClock implements Pacer {
       this.horizon = next + MAX_AHEAD_MICROS;
       return wall;
     }
+
     const micros = Math.floor((wall - this.origin) * 1_000);
     const excessLag = micros - next - MAX_LAG_MICROS;
     if (excessLag > 0) {
       this.origin += excessLag / 1_000;
       this.lagUs += excessLag;
     }
+
     this.horizon = excessLag > 0 ? next + MAX_LAG_MICROS : micros;
     return wall;
   }
@@ -117,16 +119,19 @@ export class RealTimeClock implements Pacer {
   private pause(micros: number): Promise<void> {
     this.onPause();
     if (this.arrived.length > 0) return Promise.resolve();
+
     return new Promise((resolve) => {
       const resume = () => {
         this.wake = undefined;
         this.lastYieldAt = now();
         resolve();
       };
+
       if (micros < POLLED_MICROS) {
         realSetImmediate(resume);
         return;
       }
+
       const ms = Math.min((micros - TIMER_SLACK_MICROS) / 1_000, MAX_WAIT_MS);
       const timer = realSetTimeout(resume, ms);
       // Resume via `setImmediate`, so that inputs arriving together are handled as one batch.

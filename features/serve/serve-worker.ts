@@ -114,8 +114,10 @@ class ServedWorker {
       ports: routes.map(({ port }) => port),
     }));
     this.time = new RealTimeClock(inputSourceId(scenario, this.neighbours));
+
     const { hosts } = scenario.cluster;
     this.gateway = new Gateway((input) => this.time.push(input), hosts, tls?.ports);
+
     const origin = {
       recording: RECORDING_FORMAT,
       version: packageVersion(),
@@ -129,6 +131,7 @@ class ServedWorker {
       listsDisabledInvariants: true,
       scenario,
     };
+
     this.recorder = recording === undefined ? undefined : new Recorder(recording, header);
     this.time.onInputs = (arrivals, at) => this.recorder?.append(arrivals, at);
     this.time.onPause = () => {
@@ -140,6 +143,7 @@ class ServedWorker {
   async run(): Promise<ScenarioResult> {
     const { scenario, seed, executor, progressMemory, port, clientHosts } = this.task;
     port.on('message', (message: MainMessage) => this.onMessage(message));
+
     let end: RecordingEnd | undefined;
     try {
       const { result } = await runScenario(scenario, {
@@ -201,6 +205,7 @@ class ServedWorker {
       gate.listen(doors),
     ]);
     const ofHosts = await Promise.all(clientHosts.map((host) => this.listenFor(host, plaintext)));
+
     if (web) {
       this.gateway.onListening = () => void this.openWeb().catch(this.fail);
       await this.openWeb();

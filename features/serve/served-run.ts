@@ -61,6 +61,7 @@ export class ServedRun {
     });
     // Avoid an unhandled rejection if the caller only awaits `ended`.
     this.ready.catch(() => {});
+
     const { port1, port2 } = new MessageChannel();
     this.port = port1;
     port1.on('message', (message: ServeMessage) => this.onMessage(message));
@@ -99,6 +100,7 @@ export class ServedRun {
     const { scenario } = request;
     const watchdog = new Watchdog(scenario, this.thread.limits.watchdogSeconds);
     const task: ServeTask = { ...request, port, progressMemory: watchdog.board.shared };
+
     let error: QuorateError;
     try {
       const end = await this.thread.run(task, watchdog.abort.signal);
@@ -110,6 +112,7 @@ export class ServedRun {
       watchdog.stop();
       await this.close();
     }
+
     const wallTimeMs = performance.now() - startedAt;
     const { steps } = this;
     const timeMs = steps.at(-1)?.endMs ?? 0;
@@ -143,6 +146,7 @@ export class ServedRun {
       this.request.onStep(message.step);
       return;
     }
+
     const pending = this.pendingCalls.get(message.id);
     this.pendingCalls.delete(message.id);
     pending?.resolve(message.answer as never);

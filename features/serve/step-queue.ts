@@ -22,10 +22,12 @@ export class StepQueue {
   async submit(read: (context: StandaloneStepContext) => Promise<Step>): Promise<StepAnswer> {
     const { served, cluster, registry } = this.target;
     const before = this.#last;
+
     let release = () => {};
     this.#last = new Promise((resolve) => {
       release = resolve;
     });
+
     let result: Promise<StepAnswer>;
     try {
       await before;
@@ -35,6 +37,7 @@ export class StepQueue {
     } finally {
       release();
     }
+
     return result;
   }
 }

@@ -44,8 +44,10 @@ export class LinkRewriter {
   rewriteResponse(bytes: Uint8Array): Uint8Array {
     const isHead = this.held.length > 0 || startsWith(bytes, 'HTTP/1.');
     if (!this.awaitsHead || !isHead) return bytes;
+
     const all = Buffer.concat([this.held, bytes]);
     this.held = EMPTY;
+
     const end = all.indexOf('\r\n\r\n') + 4;
     const head = all.toString('latin1', 0, end);
     const body = all.subarray(end);
@@ -58,6 +60,7 @@ export class LinkRewriter {
     if (INTERIM.test(head)) {
       return body.length === 0 ? all : Buffer.concat([latin1(head), this.rewriteResponse(body)]);
     }
+
     this.awaitsHead = false;
     return this.rewrite(head, body);
   }
@@ -79,6 +82,7 @@ export class LinkRewriter {
       (JSON_TYPE.test(head) && JSON_LINK.exec(body.toString('latin1', 0, 1_024))) || [];
     const local = link === undefined ? undefined : this.localOf(authority);
     if (link === undefined || local === undefined) return Buffer.concat([latin1(newHead), body]);
+
     const lengthChange = local.length - authority.length;
     const chunk =
       size === undefined ? '' : `${(Number.parseInt(size, 16) + lengthChange).toString(16)}\r\n`;
@@ -86,6 +90,7 @@ export class LinkRewriter {
       LENGTH,
       (_, name, length) => `${name}${Number(length) + lengthChange}`,
     );
+
     return Buffer.concat([
       latin1(`${resizedHead}${chunk}${JSON_START}${local}`),
       body.subarray(link.length),

@@ -32,10 +32,12 @@ export function noteUnusableClients({ timeline, scenario, view, notes }: Timelin
   timeline.on(EVENT_KIND.exited, (record) => {
     const status = Number(record.data.code);
     if (exitedMembers.delete(processOf(record)) || !CANNOT_RUN.includes(status)) return;
+
     const program = commandPrograms(scenario.cluster).find(
       ({ name }) => name === record.data.program,
     );
     if (!program) return;
+
     const wording = {
       message: msg`[client-cannot-run] ${program.name} on ${view.hostOf(record.lane)} exited with status ${String(status)}, which means that the shell could not find or execute a command`,
       hint: msg`[install-client] Install it, or correct \`command\`. If the status is intended, turn off \`check/script-incomplete\` in the cluster's \`without\`.`,
@@ -97,6 +99,7 @@ export function failOnExitAtStart(
       about,
       hint,
     };
+
     const hasRun = !CANNOT_RUN.includes(Number(about.data.status ?? about.data.code));
     if (mayBeExpected && hasRun && !states) postponed.push({ exit: about, reason });
     else runner.fail(reason);
@@ -124,11 +127,13 @@ export function failOnExitAtStart(
   timeline.on('node/crashed', (record) => {
     const endUs = probationEndsUs.get(processOf(record));
     if (endUs === undefined || startingStep !== undefined) return;
+
     const { role, status } = record.data;
     // After a step has acted, an exit may be the very reaction that the scenario tests.
     const isFailedStart =
       CANNOT_RUN.includes(Number(status)) || (!hasActed && record.time <= endUs);
     if (!isFailedStart) return;
+
     const message = msg`[member-did-not-start] ${String(role)} on ${view.hostOf(record.lane)} exited with status ${String(status)} instead of starting`;
     fail(programOf(role)!, record, message);
   });

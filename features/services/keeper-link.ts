@@ -58,6 +58,7 @@ export class KeeperLink {
       else if (message.kind === 'network') this.settle(message.call, { ...message, handle });
       else onEvent(message);
     });
+
     this.ended = new Promise((resolve) => {
       this.keeper.once('exit', () => resolve()).on('error', () => resolve());
     });

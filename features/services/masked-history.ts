@@ -18,15 +18,18 @@ export function maskedHistory(
   );
   const [texts, numbers] = [new Map<string, string>(), new Map<string, number>()];
   const inText = (text: string) => getOrCreate(texts, text, () => maskSecrets(mask.inData(text)));
+
   // Different secrets look the same once masked, so each distinct original gets a suffix: `#1`, `#2` and so on.
   const inString = (text: string) =>
     inText(text) === text
       ? text
       : `${inText(text)}#${getOrCreate(numbers, text, () => numbers.size + 1)}`;
+
   const inValue = (value: unknown): unknown => {
     if (typeof value === 'string') return inString(value);
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map(inValue);
+
     return Object.fromEntries(
       Object.entries(value).map(([name, field]) => [
         INPUT_FIELDS.includes(name) ? name : inString(name),
@@ -34,10 +37,12 @@ export function maskedHistory(
       ]),
     );
   };
+
   const inInput = (input: unknown): unknown => {
     const { op, ...fields } = Object(input);
     return op === undefined ? inValue(input) : { op, ...(inValue(fields) as object) };
   };
+
   return operations.map(({ client, input, output, startMs, server, isFinal, end, outcome }) => ({
     client,
     input: inInput(input),

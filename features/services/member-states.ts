@@ -37,6 +37,7 @@ export class MemberStates {
         if (member && !runner.failure)
           this.members.set(processOf(record), { ...member, ...update(record.data, member) });
       });
+
     runner.timeline.on(EVENT_KIND.started, (record) => this.onStart(record, runner));
     on('node/printed', ({ text }, { output }) =>
       text === '' ? {} : { output: [...output.slice(1 - KEPT_LINES), shorten(String(text))] },
@@ -46,6 +47,7 @@ export class MemberStates {
       state: String(state),
       evidence: evidenceOfNewState(member),
     }));
+
     on(EVENT_KIND.stopped, () => ({ isPaused: true }));
     on(EVENT_KIND.continued, () => ({ isPaused: false }));
     on(EVENT_KIND.exited, ({ code, signal }) => ({
@@ -64,6 +66,7 @@ export class MemberStates {
   ): void {
     const [role, host] = [String(record.data.program), view.hostOf(record.lane)];
     if (failure || !commandPrograms(cluster).some(({ name }) => name === role)) return;
+
     const { roles } = cluster.hosts.find(({ name }) => name === host)!;
     const known = [...this.members].filter(([, one]) => one.host === host && one.role === role);
     const [exited] = known.find(([, { exit }]) => exit) ?? [];

@@ -39,10 +39,12 @@ export function launchOf(program: ProgramPlan, member: Member, request: StartReq
     data: dataDirectory,
     zookeeper: connectString,
   };
+
   const fill = (text: string) =>
     expandPlaceholders(text, (name, field = '') =>
       name === 'port' ? String(ports.get(field)) : values[name]!,
     );
+
   const { line, cwd, files, writeFiles, stop, poll } = program.command!;
   const { args, env } = startSettings(program, host, request.change);
   const declared = {
@@ -50,6 +52,7 @@ export function launchOf(program: ProgramPlan, member: Member, request: StartReq
     ...process.env,
     ...mapValues(env, (value) => value && fill(value)),
   };
+
   return {
     command: fill(line),
     args: [...args.map(fill), ...request.args],
@@ -118,6 +121,7 @@ export async function choosePorts(
   ]
     .flatMap((text) => findPlaceholders(text ?? ''))
     .filter(({ name }) => name === 'port');
+
   const ports = new Map(earlier);
   for (const { field = '' } of used) if (!ports.has(field)) ports.set(field, await freePort(taken));
   return ports;

@@ -79,9 +79,11 @@ export class RealOutput {
     }));
     volume.lines += lines.length;
     for (const line of lines) volume.characters += line.length;
+
     for (const unit of ['lines', 'characters'] as const) {
       if (volume[unit] > LIMITS[unit] * NOISY_SHARE) this.noisySource = source;
       if (volume[unit] <= LIMITS[unit]) continue;
+
       const limit = `${LIMITS[unit] / 1e6} million ${unit}`;
       this.hasAborted = true;
       this.abort(

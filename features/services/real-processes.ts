@@ -122,11 +122,13 @@ export class RealProcesses {
     this.pace.holdFor(async () => {
       const member = this.members.get(name) ?? (await this.createMember(request));
       await this.assignPorts(request, program, member);
+
       const starting = this.tellKeeper({
         kind: 'start',
         id,
         launch: launchOf(program, member, request),
       });
+
       // Virtual time waits for the start of a member, and of the run's first process. It does not wait for other
       // clients, whose start is part of their response time. Later signals still find them, since the keeper works in
       // order.

@@ -45,22 +45,26 @@ export async function runWithCommands(
   kept?: KeptOutput,
 ): Promise<RunReport> {
   if (process.platform === 'win32') throw new QuorateError('services/windows', {});
+
   const processes = new RealProcesses(scenario.cluster, inputSourceId(scenario, []));
   processes.output.onLines = (source, lines) => kept?.add(source, lines);
   const members = new MemberStates();
   await processes.open();
+
   try {
     // Real processes cannot skip ahead, so an uptime would take as long as it says.
     const { result, ...collected } = await runScenario(
       { ...scenario, uptime: undefined },
       { ...options, executor: 'inline', mode: servicesMode(processes, members, kept) },
     );
+
     const { lagMs } = processes;
     const vacuous = [
       ...result.vacuous,
       ...notesOnLag(scenario, processes),
       ...notesOnDrops(scenario, processes),
     ];
+
     // The members' states are for the report of a failure. Notes and strict rules can still fail a run that passed.
     const mayFail = !result.passed || vacuous.length > 0 || scenario.watchRules !== undefined;
     const realProcesses = { lagMs, ...(mayFail && { members: members.results }) };

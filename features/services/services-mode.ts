@@ -38,9 +38,11 @@ export function servicesMode(
       processes.servers = clientPorts(runner);
       gateway.serving = servingDeclaration(runner.registry);
       members.attach(runner);
+
       const exits = new MemberExits(runner, members);
       noteUnusableClients(runner);
       const starts = failOnExitAtStart(runner, exits);
+
       let setupEndUs = 0;
       return {
         ...starts,

@@ -64,6 +64,7 @@ export class GivenPlugins {
     } catch (cause) {
       throw Object.assign(wrong(`threw ${String(cause)}`), { cause });
     }
+
     if (types.isPromise(value)) {
       // A rejection would end the process, and hide the error below.
       value.catch(() => {});
@@ -71,6 +72,7 @@ export class GivenPlugins {
     }
     if (typeof value !== 'object' || value === null)
       throw wrong('returned no plugin; return the result of `definePlugin({ … })`');
+
     const plugin = validated(value, `plugins[${at}]()`);
     if (this.created.has(plugin))
       throw wrong(
@@ -78,6 +80,7 @@ export class GivenPlugins {
       );
     if (name !== undefined && plugin.name !== name)
       throw wrong(`returned \`${name}\` and then \`${plugin.name}\`; use the same name each time`);
+
     this.created.add(plugin);
     return plugin;
   }

@@ -24,6 +24,7 @@ export function checkOptions(options: SharedOptions, known: Readonly<Record<stri
     const hint = didYouMean(unknown, names) ?? `there are ${formatList(names)}`;
     throw new RangeError(`unknown option \`${unknown}\`; ${hint}`);
   }
+
   const { seed, executor } = options;
   if (seed !== undefined && !(Number.isSafeInteger(seed) && seed >= 0)) {
     throw new RangeError(`\`${seed}\` is not a valid seed; use an integer from 0`);

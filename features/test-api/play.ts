@@ -141,6 +141,7 @@ async function runAll<P extends readonly GivenPlugin[]>(
 ): Promise<PlayedRun<P>[]> {
   const suite = new SuiteJudge();
   const planned = withSeeds(scenarios, loaded.settings.seeds);
+
   const chosen = new Map<ScenarioModel, PlayedRun<P>>();
   for (const [at, { scenario, seed }] of planned.entries()) {
     const place = placeOfRun(planned, at, loaded.settings);
@@ -150,6 +151,7 @@ async function runAll<P extends readonly GivenPlugin[]>(
     const earlier = chosen.get(scenario);
     if (!earlier || (earlier.passed && !run.passed)) chosen.set(scenario, run);
   }
+
   return [...chosen.values()];
 }
 
@@ -167,23 +169,27 @@ async function load(
   if (typeof timeoutMs !== 'number' || !(timeoutMs > 0)) {
     throw new RangeError(`\`${timeoutMs}\` is not a valid timeoutMs; use a number above 0`);
   }
+
   const { strictLevel = 1 } = options;
   if (!STRICT_LEVELS.includes(strictLevel)) {
     throw new RangeError(
       `\`${strictLevel}\` is not a valid strictLevel; use the number ${STRICT_LEVEL_CHOICES}`,
     );
   }
+
   if (executor === 'threads' && given.length > 0) {
     const why = 'plugin objects cannot be sent to other threads';
     throw new WrongScenario(
       `${why}; add the plugins to the cluster file, or use the executor \`inline\``,
     );
   }
+
   const { name, text } = await readSource(source, options.cluster, folder);
   const plugins = new GivenPlugins(given);
   const isAsOnCommandLine = text === undefined && given.length === 0;
   const config = options.config ?? (isAsOnCommandLine ? undefined : false);
   const settings = await resolveSettings(options, config, folder);
+
   const texts = text === undefined ? undefined : new Map([[name, text]]);
   const { scenarios, problems, sources, registries, clusters, warnings } = await loadProject(
     [name],
@@ -199,11 +205,13 @@ async function load(
   if (scenarios.length === 0 && clusters.length > 0) {
     throw new WrongScenario(`\`${name}\` is a cluster, not a scenario: it has no \`timeline:\``);
   }
+
   const selected = scenarios.filter(
     (scenario) => options.name === undefined || scenario.name === options.name,
   );
   if (selected.length > 0)
     return { scenarios: selected, sources, registries, warnings, plugins, settings };
+
   const names = formatList(scenarios.map((scenario) => scenario.name));
   throw new WrongScenario(`there is no scenario \`${options.name}\`; the scenarios are ${names}`);
 }
@@ -223,14 +231,17 @@ async function runOne<P extends readonly GivenPlugin[]>(
     const result = judge(skippedResult(scenario, { seed, executor: chosen }));
     return new PlayedRun<P>({ result, trace: [], kinds: [], readFile: () => undefined });
   }
+
   const [real] = commandPrograms(scenario.cluster);
   if (real && options.allowCommands !== true)
     throw new QuorateError('services/not-allowed', { name: real.name });
+
   const executor = real ? 'inline' : chosen;
   const registry = registries.get(scenario.cluster);
   const hasUserClient = (registry?.plugins ?? []).some(
     ({ name, writes }) => writes?.attempt && !areBuiltIn([name]),
   );
+
   const start = () =>
     runAndSettle({
       scenario,
@@ -242,15 +253,19 @@ async function runOne<P extends readonly GivenPlugin[]>(
       run: (model, variant) =>
         runWithTimeout(model, { ...variant, seed, executor }, options.timeoutMs),
     });
+
   const running = executor === 'inline' ? lastInlineRun.then(start) : start();
   if (executor === 'inline') lastInlineRun = running.catch(() => {});
+
   const { result: settled, trace, calls } = await running;
   const { seedLimits } = scenario;
   const result = judge({ ...settled, ...(isSweep(settings) && { seedLimits }) });
   await prepareWidths(JSON.stringify(result), ...sources.values());
+
   const events = registry?.events.keys() ?? [];
   const replay = result.failureOfSeeds ? 'play(…)' : `play(…, { seed: ${seed} })`;
   const failure = result.failure && { ...result.failure, replay };
+
   return new PlayedRun<P>({
     result: { ...result, failure },
     trace: toTraceEvents(trace, scenario),
@@ -271,11 +286,13 @@ async function runWithTimeout(
   const startedAt = performance.now();
   const steps: StepResult[] = [];
   const watchdog = new Watchdog(scenario, watchdogSeconds());
+
   // The watchdog can terminate only host threads, and must not mistake a breakpoint in the test's thread for a loop.
   if (options.executor !== 'threads') watchdog.stop();
   const { abort } = watchdog;
   // Lift the listener limit, because every host thread adds a listener to the signal.
   setMaxListeners(0, abort.signal);
+
   const deadline = new RunDeadline(timeoutMs, () => abort.abort());
   try {
     const run = commandPrograms(scenario.cluster).length > 0 ? runWithCommands : runScenario;
@@ -306,6 +323,7 @@ function toTraceEvents(trace: readonly TraceRecord[], { cluster }: ScenarioModel
   return trace.map(({ time, lane, sequence, pid, kind, data, cause }) => {
     const process = `${lane}/${pid}`;
     if (kind === 'process/started') programs.set(process, String(data.program));
+
     return {
       time,
       hostIndex: lane,

@@ -58,9 +58,11 @@ export async function settleVerified(
     first ??= { request, replayed };
     return replayed;
   });
+
   if (!first) return settled;
   if (!areSame(first.replayed, await simulations.replay(first.request, plugins)))
     throw notRepeatable();
+
   await reproduce(simulations, report, plugins);
   return settled;
 }

@@ -131,6 +131,7 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
     const result = this.#mask().inData(this.result);
     const ran = result.passed ? style.green('passed') : style.red('failed');
     const verdict = result.skipped === undefined ? ran : style.yellow(`skipped: ${result.skipped}`);
+
     // The warnings about checks are among the notes of the run.
     const warnings = this.#mask()
       .inData(this.warnings)
@@ -172,6 +173,7 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
         `${this.name} should have failed${wanted}, but passed\n${this.report()}`,
       );
     }
+
     if (by === undefined && (failure.exit !== 1 || failure.by === NOT_MODELLED_FAILURE)) {
       const message = `${this.name} should have failed, but ended without a verdict, by \`${failure.by}\``;
       throw this.#unexpected(`${message}\n\n${this.#failureText()}\n`);

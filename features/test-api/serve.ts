@@ -73,21 +73,25 @@ export async function serve(
     options.timeline === undefined
       ? undefined
       : await readSource(options.timeline, undefined, folder);
+
   const file = await readSource(source, undefined, folder);
   if (timeline?.name === INLINE_NAME && file.name === INLINE_NAME) {
     throw new WrongScenario(
       'cluster and timeline cannot both be strings; use a file for one of them',
     );
   }
+
   const params = stringifyParams(options.params);
   const loaded = await keepingEnvironment(() =>
     loadServedScenario(file, { timeline, start, seed, params, cwd: folder }),
   );
   if ('problems' in loaded) throw await invalidScenarioError(loaded.problems, loaded.sources);
+
   const { scenario, registry, sources } = loaded;
   const { cluster } = scenario;
   const inDirectory = (path: string | undefined) => path && resolve(folder, path);
   const [keyStore, trustStore] = [options.keyStore, options.trustStore].map(inDirectory);
+
   const chosen =
     typeof options.ports === 'number' ? { first: options.ports } : { byHost: options.ports ?? {} };
   const portOptions = { ...options, ...chosen, keyStore, trustStore };
@@ -102,8 +106,10 @@ export async function serve(
     onStep: () => {},
   });
   const parts = { served, cluster, registry, sources, seed: loaded.seed, disabledInvariants };
+
   const endpoints = await served.waitUntilReady();
   if (endpoints) return new ServedCluster({ ...parts, endpoints });
+
   // The run ended before it was ready. If it failed, `close` throws its report, which says more than the error below.
   await new ServedCluster({
     ...parts,

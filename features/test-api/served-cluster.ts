@@ -120,6 +120,7 @@ export class ServedCluster implements AsyncDisposable {
     this.#stepQueue = new StepQueue(parts);
     this.seed = parts.seed;
     this.disabledInvariants = parts.disabledInvariants;
+
     this.connectString = connectString(clients);
     this.secureConnectString = connectString(secure);
     this.clients = connectStringsByHost(parts.endpoints, 'clients');

@@ -28,12 +28,14 @@ export async function resolveSettings(
 ): Promise<DecidingSettings> {
   if (config !== undefined && typeof config !== 'string' && typeof config !== 'boolean')
     throw new RangeError(`\`${config}\` is not a valid config; use a path, \`true\` or \`false\``);
+
   const settings = await projectSettings(config, resolve(directory)).catch(
     async (error: unknown) => {
       if (!(error instanceof ConfigProblems)) throw error;
       throw await invalidScenarioError(error.problems, error.sources, 'the configuration file');
     },
   );
+
   return {
     ...settings,
     ...(seed !== undefined && { seeds: [seed] }),

@@ -50,6 +50,7 @@ export async function runAndSettle(plan: RunPlan): Promise<RunReport> {
     given.definitions.length > 0 &&
     (hasClients || settings.strictLevel !== undefined) &&
     commandPrograms(scenario.cluster).length === 0;
+
   try {
     if (needsVerifying && given.objects.length > 0) {
       if (!allowsCopies(settings.strictLevel))
@@ -57,10 +58,12 @@ export async function runAndSettle(plan: RunPlan): Promise<RunReport> {
       const { runBareObjects } = await import('./bare-objects/stand-ins.ts');
       return await runBareObjects(simulations, given, { hasClients, hasUserClient });
     }
+
     const plugins = given.source();
     const report = await simulations.run({ plugins, collect: COLLECTED });
     if (!needsVerifying)
       return await simulations.settle(report, (request) => simulations.replay(request, plugins));
+
     // Client probes run in replays, so the plugins must be repeatable for them too.
     if (finished(report).clientFindings) await reproduce(simulations, report, plugins);
     return await settleVerified(simulations, report, plugins);

@@ -26,9 +26,11 @@ export async function readSource(
       : { name: source };
     return withCluster(file, cluster, directory);
   }
+
   const { stringify } = await import('yaml');
   const whole = cluster === undefined ? source : { ...source, cluster };
   rejectUnsafeIntegers(whole, '');
+
   const text = stringify(whole, { lineWidth: 0, aliasDuplicateObjects: false });
   return { name: INLINE_NAME, text };
 }

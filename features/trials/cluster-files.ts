@@ -71,6 +71,7 @@ export function clusterFiles(draft: ClusterDraft, directory: string): ReadonlyMa
     return isPath ? from(resolve(dirname(at.file), text)) : draft.secrets.inStep(text);
   }) as { readonly stages?: object };
   const redacted = new ConfFileRedactor([original], draft.secrets, JSON.stringify(sections));
+
   const files = new Map<string, string>();
   const shared: Record<string, string> = {};
   const own = new Map(hosts.map(({ name }) => [name, {} as Record<string, string>]));
@@ -78,6 +79,7 @@ export function clusterFiles(draft: ClusterDraft, directory: string): ReadonlyMa
     ...hosts.flatMap(({ conf }) => Object.keys(conf)),
     ...draft.edits.map(({ file }) => file),
   ]);
+
   for (const name of names) {
     const file = original.registry.configurationFiles.get(name)?.definition;
     const edits = draft.edits.filter((edit) => edit.file === name);
@@ -85,6 +87,7 @@ export function clusterFiles(draft: ClusterDraft, directory: string): ReadonlyMa
     const versions = groupBy(having, ({ conf }) =>
       JSON.stringify([conf[name]?.text, conf[name]?.keys]),
     );
+
     for (const [at, group] of versions.toSorted((a, b) => b.length - a.length).entries()) {
       const isShared = at === 0 && having.length === hosts.length;
       const path = `./${posix.join('conf', isShared ? '' : group[0]!.name, name)}`;
@@ -95,6 +98,7 @@ export function clusterFiles(draft: ClusterDraft, directory: string): ReadonlyMa
         conf[name] = path;
     }
   }
+
   const hasIdlePlugin = original.registry.plugins.some(
     (plugin) => placesDaemons(plugin) && !runsAnyRole({ hosts }, plugin),
   );
@@ -148,6 +152,7 @@ function hostEntry(host: HostPlan, conf: object, { original, unlistedHosts = [] 
   const below = (node: SourceNode | undefined, key: string) =>
     node?.kind === 'map' ? entryOf(node, key)?.value : undefined;
   const claimed = roles.filter((role) => claims.has(`${name} ${role}`));
+
   // Files generated from `roles:` can imply extra daemons, for example because HDFS and YARN share `workers`.
   const impliesMore = [...registry.roles].some(
     ([role, { definition }]) => !roles.includes(role) && definition.runsOn?.(host),
@@ -157,6 +162,7 @@ function hostEntry(host: HostPlan, conf: object, { original, unlistedHosts = [] 
     impliesMore ||
     unlistedHosts.includes(name) ||
     below(below(below(root, 'hosts'), name), 'daemons');
+
   return {
     ip: address,
     ...(aliases && { aliases }),

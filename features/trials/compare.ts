@@ -81,10 +81,12 @@ export function compareMeasurements(
       (it) => ({ ...it, trend: 'better', isAcceptable: true }) as const,
     ),
   ];
+
   if (old.isUnfinished || now.isUnfinished) {
     const isAcceptable = !now.isUnfinished || 'unknown';
     differences.push({ kind: 'run', of: '', trend: 'unknown', isAcceptable });
   }
+
   const trends = ['worse', 'unknown', 'better'] as const;
   return {
     trend: trends.find((trend) => differences.some((it) => it.trend === trend)) ?? 'same',
@@ -121,6 +123,7 @@ function outageDifference(
   ];
   if (!after) return now.isUnfinished ? found('unknown', 'unknown') : found('worse', false);
   if (!isKnown(after)) return found('unknown', 'unknown');
+
   const holds = !isOverLimit(after);
   if (!before) return holds ? [] : found('worse', false);
   if (!isKnown(before) || old.isUnfinished) return found('unknown', holds || 'unknown');

@@ -30,6 +30,7 @@ export function extractFailureFacts(
   );
   const harm = noRecovery ? undefined : findOnlyDataViolation(violations)?.measure;
   const ofOutages = outageFacts(outages);
+
   return {
     service: undefined,
     noRecovery,

@@ -53,6 +53,7 @@ export function listFailureModes(registry: Registry, cluster: ClusterPlan): Reso
       needs,
     };
   });
+
   const adapted = registry.plugins.flatMap(({ name, service, storms }) => [
     ...(service?.cures?.(cluster) ?? []).map((hint) => fromLegacyFix(hint, name)),
     ...(storms?.causes?.(cluster) ?? []).map((cause) => fromCause(cause, name)),

@@ -66,6 +66,7 @@ export function findHarms(
       lossOf(`${name}.${measure}`, specs[measure]!.about, measures[measure]?.value),
     );
   });
+
   const ofPlugins = [...registry.measures].flatMap(([name, { definition }]) =>
     definition.isHarm ? lossOf(name, definition.about, result.measures[name]?.value) : [],
   );

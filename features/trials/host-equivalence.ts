@@ -34,11 +34,13 @@ export class HostEquivalence {
   ) {
     const known = new Set(hosts.flatMap(lowerCaseNames));
     this.settings = new Map(hosts.map((host) => [host, settingsOf(host)]));
+
     const all = [...this.settings.values()];
     const names = new Set(all.flatMap((settings) => [...settings.keys()]));
     this.varying = [...names].filter((name) =>
       all.some((other) => other.get(name) !== all[0]!.get(name)),
     );
+
     for (const name of names) {
       // Files without keys, such as `workers`, are already reflected in the roles.
       if (!name.includes(' ') || this.varying.includes(name)) continue;

@@ -25,6 +25,7 @@ export function patchCluster(
       if (own?.kind === 'written' && !isClusterName(own.at.file)) return own.at.file;
       return whole?.kind === 'written' ? whole.placeAt!(1).file : model.file;
     });
+
     for (const place of new Set(places)) {
       if (isClusterName(place)) {
         rejected.push({
@@ -33,6 +34,7 @@ export function patchCluster(
         });
         continue;
       }
+
       const text = texts.get(place) ?? sources.get(place)!;
       const why = `${place} does not have \`${edit.file}\` as a map of properties under \`conf\`.`;
       const { definition } = registry.configurationFiles.get(edit.file)!;
@@ -43,6 +45,7 @@ export function patchCluster(
       else rejected.push({ edit, why });
     }
   }
+
   const files = [...texts].map(([name, after]) => ({
     path: resolve(name),
     before: sources.get(name)!,
@@ -60,6 +63,7 @@ function inYaml(text: string, { file, key, value }: ConfEdit): string | undefine
     !document.hasIn(path) || isMap(document.getIn(path));
   if (document.has('cluster') || !isMapOrNothing('conf') || !isMapOrNothing('conf', file))
     return undefined;
+
   // Edit the text in place: reformatting the document would add unrelated lines to the patch.
   const keys = ['conf', file, key];
   const written = /^\d+$/.test(value) ? value : JSON.stringify(value);
@@ -69,10 +73,12 @@ function inYaml(text: string, { file, key, value }: ConfEdit): string | undefine
     const lineEnd = old.type?.startsWith('BLOCK') ? detectLineEnding(text) : '';
     return replaceRange(text, start, end, written + lineEnd);
   }
+
   // Add the path from its first missing key on. If only `conf` exists, it gains `zoo.cfg: { tickTime: 500 }`.
   const depth = keys.findIndex((_, at) => !document.hasIn(keys.slice(0, at + 1)));
   const parent = depth === 0 ? document.contents : document.getIn(keys.slice(0, depth));
   if (!isMap(parent)) return undefined;
+
   const nested = keys
     .slice(depth + 1)
     .reduceRight((inner, name) => `{ ${name}: ${inner} }`, written);
@@ -80,6 +86,7 @@ function inYaml(text: string, { file, key, value }: ConfEdit): string | undefine
   const [start, end] = parent.range!;
   if (parent.flow)
     return insertAt(text, start + 1, ` ${entry}${parent.items.length > 0 ? ',' : ' '}`);
+
   const indent = ' '.repeat(start - text.lastIndexOf('\n', start - 1) - 1);
   const line = `${indent}${entry}${detectLineEnding(text)}`;
   // Append the line to the map. If the map does not end with a line break, put the line first instead.

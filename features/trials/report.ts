@@ -73,6 +73,7 @@ export function describeBrokenService(broken: BrokenService): Block[] {
         'No known behaviour of the real software explains this, so your cluster may well work.',
     blockingKeys.length > 0 && 'If it does, assess a copy of your files without that property.',
   ]);
+
   return [
     { text: `${capitalized(why)}.` },
     ...(log.length > 0 ? [{ quote: log }] : []),

@@ -108,6 +108,7 @@ export class TrialRunner {
       : getOrCreate(runsOf(this.pool), key, () => storedOrNew(store, key, run)));
     const unfinished = unfinishedReason(output.result);
     const harms = findHarms(output.result, this.registries.get(scenario)!);
+
     const isRecorded = (other: RecordedRun) => other.key === key && other.subject === subject;
     if (key === undefined || !this.record.some(isRecorded))
       this.record.push({
@@ -119,6 +120,7 @@ export class TrialRunner {
         key,
         ...(harms.length > 0 && { source }),
       });
+
     return { ...output, harms };
   }
 }

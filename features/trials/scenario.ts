@@ -66,6 +66,7 @@ export function trialScenario(
     slowsClients && limits && services.length > 1
       ? { 'slow-after': durationOf(highestLimitOf(limits, services)) }
       : {};
+
   const checks = [
     ...nothingLostChecks(services),
     ...(limits

@@ -44,14 +44,17 @@ export function listServices(
   return sortByDependencies(plugins).flatMap((plugin) => {
     const { service } = plugin;
     if (!isPluginDeployed(plugin, cluster)) return [];
+
     const entry = service?.workload ? service.workload(cluster) : firstExample(plugin);
     if (!entry) return [];
+
     const { host: _, ...workload } = entry;
     const [owner, kind = ''] = String(workload.workload).split('/');
     const owners = plugins.filter(({ name }) => rootPluginOf(name) === owner);
     const own = owners.flatMap((definition) => definition.workloads?.[kind] ?? [])[0]?.measures;
     const handle = taken.includes(kind) ? unusedName(`${plugin.name}-${kind}`, taken) : kind;
     taken.push(handle);
+
     return {
       name: serviceNameOf(plugin),
       plugin,

@@ -47,6 +47,7 @@ export function sessionWorkloads(
     ({ plugin, workload }) => plugin.service?.idleSessions?.(workload) ?? [],
   );
   if (!entry) return {};
+
   const entries = sessionsMs.map((ms) => [
     handleOf(ms),
     { ...entry, timeout: formatDuration(Math.round(ms * 1_000)), host },
@@ -79,6 +80,7 @@ export function readSessions(
   return sessionsMs.flatMap((requestedMs) => {
     const measures = workloadOfSession(result, requestedMs)?.measures;
     if (!measures) return [];
+
     const { granted, expired } = measures;
     return {
       requestedMs,

@@ -54,6 +54,7 @@ export function starterScenarios(
 ): Map<string, string> {
   const services = listServices(imported.plugins, imported.plan);
   if (!ruledOut) return new Map([[STARTER_SCENARIO_FILE, rebootScenario(imported, { services })]]);
+
   const clients = describeClients(ruledOut);
   const cause = ruledOut.warning ? ` (warning ${ruledOut.warning.code})` : '';
   const why = `${clients} failed even without a fault${cause}.`;
@@ -62,11 +63,13 @@ export function starterScenarios(
     scope: `; ${clients} are NOT tested`,
     note: `${why}\n${RESTORE_CLIENTS}`,
   });
+
   const all = rebootScenario(imported, {
     services,
     scope: `, with ${clients}`,
     skip: `${why} ${RESTORE_CLIENTS}`,
   });
+
   return new Map([
     [STARTER_SCENARIO_FILE, working],
     [ALL_CLIENTS_FILE, all],
@@ -87,6 +90,7 @@ function rebootScenario(
   const taken = namesOfCluster(plan, plugins);
   const [variable, back] = [unusedName('target', taken), unusedName('back', taken)];
   const target = `\${{ ${variable} }}`;
+
   // Rebooting the only host would also end the clients.
   const { verb, targets, fault } =
     plan.hosts.length === 1
@@ -101,6 +105,7 @@ function rebootScenario(
           fault: { fault: 'reboot', host: target },
         };
   const nothingLost = nothingLostChecks(services);
+
   return formatYaml(COMMENT, {
     name: `the masters ${verb} in turn${scope} (for hard failures, run \`quorate assess .\`)`,
     ...(skip && { skip }),
@@ -132,6 +137,7 @@ function recoveryStep(plugins: ImportedCluster['plugins'], plan: ImportedCluster
     plan.hosts.filter(
       (host) => host.roles.includes(role) && voteOf(host, role, plugins).weight > 0,
     );
+
   const ofPairs = [...masterRoleQuorums(plugins)]
     .filter(([role, needed]) => needed === 'majority' && votersOf(role).length === 2)
     .map(
@@ -139,6 +145,7 @@ function recoveryStep(plugins: ImportedCluster['plugins'], plan: ImportedCluster
         `${role} has only two voters, so it loses its quorum while one is down. Add a third, then expect \`redundant\` here.`,
     );
   const note = compact([manualFailoverNote(plugins, plan), ...ofPairs]).join(' ');
+
   return {
     ...(note && { note }),
     expect: { cluster: ofPairs.length > 0 ? 'whole' : 'redundant' },

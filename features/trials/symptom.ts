@@ -55,6 +55,7 @@ export function classifyFailure(
   phase?: Phase,
 ): FailureSignature | undefined {
   if (!failure || interrupted) return undefined;
+
   const { kind, by, expected = '', violations = [] } = failure;
   const message = messageAt(failure, 'message');
   if (kind === 'invariant')
@@ -71,8 +72,10 @@ export function classifyFailure(
   }
   // For a monitor, `expected` is the user's own check.
   if (isMonitorKeyword(kind)) return exact(slugify(expected), message);
+
   const step = steps.find(({ path, passed }) => path === failure.step && !passed);
   if (step && phase) return ofService(violations, phase);
+
   return (
     ofData(violations) ?? ofStep(step?.name ?? step?.title ?? message, messageAt(failure, 'actual'))
   );

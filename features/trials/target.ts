@@ -107,9 +107,11 @@ export async function readUserCluster(
     return { ...(await readSource(own, software, options)), isFallback: true };
   });
   if ('problems' in read) return read;
+
   const { registry, model } = read.cluster;
   const deployed = registry.plugins.filter((plugin) => isPluginDeployed(plugin, model));
   const more = [...unrackedDaemons(read.hosts), ...releaseAssumptions(deployed, model.software)];
+
   return {
     ...read,
     assumed: [...read.assumed, ...more],
@@ -135,6 +137,7 @@ async function readSource(
       throw error;
     }
   };
+
   const read = options.project || isOurs(path) ? readClusterFile : readPlainSource;
   const found = await read(path, software, options);
   return 'problems' in found ? found : { ...found, reread };
@@ -150,10 +153,12 @@ async function readPlainSource(
   const corrections = { ...NO_CORRECTIONS, software };
   const imported = await importCluster(path, { ...options, corrections });
   if ('problems' in imported) return imported;
+
   const texts = new Map([...(options.edited ?? []), ...imported.files]);
   const loaded = await loadScenarios([CLUSTER_FILE], { cwd: imported.into, texts, software });
   const found = firstValidCluster(loaded);
   if (!found) return loaded;
+
   const warnings = found.warnings.filter(({ at }) => !imported.isAtStandIn(at));
   return { ...imported, cluster: { ...found, warnings, imported } };
 }
@@ -176,9 +181,11 @@ async function readClusterFile(
     imported = found;
     return { ...sourceForLoader(found, resolve()), isOtherVersion: resolve(source) !== named };
   };
+
   const loaded = await loadScenarios([project ?? path], { software, texts: edited, importSource });
   const cluster = firstValidCluster(loaded);
   if (!cluster) return loaded;
+
   return imported
     ? withCorrections(imported, cluster, project ?? path)
     : describeClusterFile(path, cluster, loaded.sources);
@@ -196,11 +203,13 @@ function withCorrections(
     const own = host.daemons.map((one) => daemons.find(({ role }) => role === one.role) ?? one);
     return { ...host, isGuessed, daemons: own };
   });
+
   const known = new Set(imported.assumed.map(idOf));
   const added = (cluster.model.assumed ?? []).filter((one) => !known.has(idOf(one)));
   // A guess is settled once the user's files set all of its keys.
   const isOpen = ({ keys }: Guess) =>
     keys.length === 0 || keys.some(({ file, key }) => !placeOfKey(file, key, cluster));
+
   return {
     ...imported,
     project,
@@ -232,6 +241,7 @@ async function describeClusterFile(
 ): ReadResult {
   const { racks, assumptions: ofRacks } = await racksOf(cluster);
   const assumed = [...(cluster.model.assumed ?? []), ...ofRacks];
+
   const sourceTexts = () =>
     new Map(
       [...sources].map(([name, text]) => [
@@ -239,6 +249,7 @@ async function describeClusterFile(
         text,
       ]),
     );
+
   return {
     path,
     source: 'a cluster file',
@@ -287,6 +298,7 @@ function filesOfCluster(path: string, read: readonly string[]): SourceFile[] {
     .flatMap(
       (directory) => listFilesBelow(directory, { skips: (_, kind) => kind === 'directory' }).files,
     );
+
   return unique([...used, ...beside])
     .sort()
     .map((file) => ({
@@ -307,6 +319,7 @@ async function racksOf({ model, registry }: LoadedCluster): Promise<ScriptRacks>
     const servers = model.hosts.filter(({ roles }) => roles.length > 0);
     return racksOfScript(topology, new Map(files.map(({ path, text }) => [path, text])), servers);
   }
+
   // Reversed, so that the first entry for a host wins.
   const racks = new Map(
     racked.toReversed().map(({ name, rack }) => [findNamed(model.hosts, name)?.name ?? name, rack]),

@@ -63,6 +63,7 @@ export function listImportantWarnings(
   const fresh = original.warnings.filter(
     (warning) => isImportant(warning) && !known.has(idOf(warning)),
   );
+
   // The loader repeats a warning for each per-host file.
   return groupBy(fresh, sentenceOf).map((group) => {
     const [first, ...others] = unique(group.map(({ at }) => placeOf(at, original)));
@@ -141,6 +142,7 @@ export function findKeysInLog(log: readonly string[], { original }: ClusterDraft
       }
     }
   }
+
   for (const [name, { definition }] of original.registry.configurationFiles) {
     const unset = Object.keys(definition.keys).filter(
       (key) => key.includes('.') && words.has(key) && !found.has(key),
@@ -166,10 +168,12 @@ export function warningsInLog(
     userPlace(warning.at, original) !== undefined &&
     !original.imported?.isComposed(warning.at) &&
     namesInAdvice(warning).some((name) => words.has(name));
+
   const sentences = (some: readonly Problem[]) =>
     uniqueBy(some, sentenceOf).map(
       (warning) => `${placeOf(warning.at, original)}: ${secrets.inMessage(sentenceOf(warning))}`,
     );
+
   return {
     proven: sentences(warnings.filter(isProven)),
     others: sentences(warnings.filter((warning) => !isProven(warning))),
@@ -210,6 +214,7 @@ export function linesAboutUsersText(
         }),
       ),
     );
+
   return log.filter((line) => !quotesImport(line));
 }
 
@@ -224,6 +229,7 @@ export function stoppingWarnings(
       definition.name === plugin?.name ||
       (!definition.service && plugin?.requires?.[definition.name]),
   );
+
   return original.warnings.filter(
     ({ code }) =>
       original.registry.advice.get(code)?.definition.stopsService &&

@@ -82,6 +82,7 @@ export function decideVerdict(
     run.harms.flatMap((harm) => (isShown(harm, claims) ? [] : { run, harm })),
   );
   const fails = ({ run, harm }: Occurrence) => run.subject === 'judged' && isSevere(harm);
+
   // Threads finish in any order, so sort to keep the report deterministic.
   const sorted = unshown.toSorted(
     (a, b) =>
@@ -96,6 +97,7 @@ export function decideVerdict(
     const where = { run: name, seed, subject, ...(source && { source }) };
     return { ...harm, ...where, runs: group.length, fails: fails(group[0]!) };
   });
+
   const holds = every([
     claims.length > 0 || 'unknown',
     ...claims.map((claim) => claim.holds),

@@ -97,33 +97,40 @@ export async function findWorkingServices(
   const idle = new Set(without);
   const unstarted = new Set<string>();
   let whole: LoadedCluster | undefined;
+
   for (let draft = first; ; ) {
     const variant = new ClusterVariant(context, draft, directory);
     const cluster = await variant.cluster();
     whole ??= cluster;
+
     const { model, registry } = cluster;
     const services = listServices(registry.plugins, model).filter(
       ({ plugin }) => !idle.has(plugin.name),
     );
     const config = { ...options, services, cluster: model, registry };
     if (services.length === 0 && broken.length > 0) return { working: undefined, broken, files };
+
     const run = await variant.run(faultFreeScenario(config));
     const { failure, steps } = run.result;
     // If only a final check (step `end`) failed, the services did start and serve their clients.
     if (!failure || isUndecided(failure) || (failure.step === 'end' && failure.exit === 1))
       return { working: { variant, cluster, services, run }, broken, files };
+
     // Find the failed setup step by position: it follows those that passed. There is none if setup has finished.
     const done = steps.filter(({ setup, depth, passed }) => setup && depth === 0 && passed);
     const stuckAt = setupSteps(whole, unstarted)[done.length];
     const inStage = stuckAt && ownerOf(stuckAt, whole);
+
     // Blame the first service whose clients fail. Later services may fail only because they depend on it.
     const [unserved] = servicesWithFailedClients(services, failure);
     const plugin = registry.plugins.find(({ name }) => name === inStage) ?? unserved?.plugin;
     const keptDirectory = `${directory}broken-${plugin?.name ?? 'cluster'}`;
     for (const [path, text] of new ClusterVariant(context, draft, keptDirectory).files)
       files.set(path, text);
+
     const scenario = `${keptDirectory}/without-a-fault.yaml`;
     files.set(scenario, faultFreeScenario(config).text);
+
     const service = plugin ? nameOf(plugin, registry) : 'The cluster';
     // Search for causes only in the user's own cluster, not in the variants that are tried in subdirectories.
     const findCauses = async () =>
@@ -137,9 +144,11 @@ export async function findWorkingServices(
       unserved,
       findCauses,
     };
+
     if (!broken.some((other) => other.service === service))
       broken.push(await explainFailure(failed, cluster, broken, first));
     if (!plugin || unstarted.has(plugin.name)) return { working: undefined, broken, files };
+
     idle.add(plugin.name);
     if (inStage) draft = { ...draft, stages: stagesWithout(unstarted.add(inStage), whole) };
   }
@@ -185,6 +194,7 @@ async function explainFailure(
     (role) => !model.hosts.some(({ roles }) => roles.includes(role)),
   );
   const { proven, others } = warningsInLog(log, plugin, draft);
+
   // If the daemons run and the clients have logged an error, a warning counts only if that error confirms it.
   const needsProof = !isAtStart && log.length > 0;
   const hints = proven.length > 0 || needsProof ? proven : others;
@@ -197,6 +207,7 @@ async function explainFailure(
     isKnownViolation(run, registry, model) ||
     (!needsProof && hasFatalMistake(plugin, draft.original)) ||
     needed.some(({ isNotSimulated }) => !isNotSimulated);
+
   const blocking =
     hasRule || needed.length > 0 ? [] : blockingKeys(await failed.findCauses(), draft);
   const isInUsersFiles = proven.length > 0 || blocking.some(({ place }) => place);
@@ -204,6 +215,7 @@ async function explainFailure(
   const standIn = isInUsersFiles
     ? undefined
     : standInFor({ service, error, hasRule }, needed, draft);
+
   return {
     service,
     why: describeFailure(failed, missing),
@@ -293,17 +305,20 @@ export function logOf(
   const { log, outages, childLog } = failure!;
   const outage = outages?.find(({ workload }) => workload === unserved?.handle);
   const pluginOf = (quote: LogQuote) => rootPluginOf(roles.get(quote.process)?.plugin ?? '');
+
   if (outage?.said) {
     const error = [outage.said, ...(outage.saidFurther ?? [])].filter((line) => line.trim());
     const isOfJob = childLog && pluginOf(childLog) === unserved?.plugin.name;
     return [...error.slice(0, MAX_ERROR_LINES), ...(isOfJob ? linesOf(childLog) : [])];
   }
+
   // Ignore warnings from other services' daemons, since they do not explain why these clients fail.
   const isOwn =
     !unserved ||
     log?.process === unserved.workload.workload ||
     roles.get(log?.process ?? '')?.plugin === unserved.plugin.name;
   if (log && isOwn) return linesOf(log);
+
   const lines = outputLines(steps.find(({ passed }) => !passed)?.commands.at(-1));
   // Drop INFO lines and Hadoop's banners: `STARTUP_MSG`, `SHUTDOWN_MSG` and the asterisks around them.
   return lines.filter((line) => !/\bINFO\b|^[/*]+|^[A-Z]+_MSG/.test(line)).slice(-MAX_LOG_LINES);

@@ -55,15 +55,18 @@ export class ClusterKeys {
   candidates(): KeyCandidate[] {
     const { root, registry } = this.cluster;
     const context = { registry, sources: this.sources, reporter: SILENT };
+
     const found: KeyCandidate[] = [];
     for (const owner of [root, ...hostEntries(root).map(({ value }) => value)]) {
       if (owner.kind !== 'map') continue;
       for (const [conf, { layers }] of readConf(entryOf(owner, 'conf'), context))
         found.push(...layers.flatMap((layer) => this.keysOfLayer(conf, layer)));
     }
+
     for (const { key, value } of root.entries.filter(({ key }) => TIMINGS.includes(key)))
       if (value.kind === 'map') found.push(...keysOfMap(undefined, value, `${key}.`));
     const own = found.filter(({ places }) => !places.some(({ at }) => isClusterName(at.file)));
+
     return groupBy(own, identityOf).map((same) => ({
       ...same[0]!,
       places: same.flatMap(({ places }) => places),
@@ -88,6 +91,7 @@ export class ClusterKeys {
     const { root, model } = this.cluster;
     const sources = new Sources(this.sources.files, this.sources.cwd);
     for (const [file, text] of this.sources.texts) sources.texts.set(file, removal.fromText(text));
+
     const context = {
       sources,
       plugins: this.plugins,
@@ -96,9 +100,11 @@ export class ClusterKeys {
       software: {},
       params: new Map(),
     };
+
     // The root already has what it extends or imports, and the releases of `--software`.
     const entries = root.entries.filter(({ key }) => key !== 'extends' && key !== 'source');
     const merged = { ...root, entries };
+
     const problems: Problem[] = [];
     const loader = new ClusterLoader(context, problems);
     const cluster = await loader.loadCluster(model.file, removal.fromMap(merged), [model.file]);

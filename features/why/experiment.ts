@@ -111,6 +111,7 @@ class Experiment {
     });
     const quote = (candidates: readonly Candidate[]) =>
       mostPrecise(candidates.filter(isRemovable)).flatMap((one) => this.quoter.linesOf(one));
+
     return {
       passesWithout: quote(confirmed),
       passesWith: confirmed.filter(isLimit).map(quoteLimit),
@@ -134,10 +135,12 @@ class Experiment {
     const steps = stepCandidates(this.scenario, this.source.written, control.steps);
     const keys = this.keys.candidates();
     const spent = this.options.keepsLimits ? [] : control.limits;
+
     const has =
       (...verbs: string[]) =>
       ({ ran }: StepCandidate) =>
         verbs.includes(ran[0]!.verb);
+
     const [isEdit, isPause] = [has('configure', 'write'), has('wait')];
     return [
       steps.filter(isEdit),
@@ -158,6 +161,7 @@ class Experiment {
       begin: (index) => this.run(attempts[index]!),
       isLast: (outcome) => outcome === undefined,
     });
+
     const outcomes: ExperimentOutcome[] = [];
     for (const index of attempts.keys()) {
       const outcome = await scheduler.take(index)?.report;
@@ -176,8 +180,10 @@ class Experiment {
     // False if there are no changes, so the control is the run. Undefined if the changes make the scenario invalid.
     const scenario = changes.length > 0 && (await this.changed(changes, control));
     if (scenario === undefined) return 'no-evidence';
+
     const { result } = scenario ? await this.play(scenario, seed) : control;
     if (result.interrupted) return undefined;
+
     const outcome = this.check.outcomeIn(result);
     // A run that was aborted has no trace to compare.
     const isSameRun = result.traceEvents > 0 && result.traceHash === control.result.traceHash;

@@ -29,6 +29,7 @@ export class FailedCheck {
     const { step, failure } = this;
     const whole = { ...scenario, fails: undefined };
     if (!step || step.path.startsWith('end')) return whole;
+
     // The path `3.2` keeps three top-level steps. The path of a setup step begins with 0, and so keeps none.
     const timeline = scenario.timeline.slice(0, Number.parseInt(step.path, 10));
     const watchedUs = allSteps(timeline).reduce(
@@ -36,6 +37,7 @@ export class FailedCheck {
       0,
     );
     const { cluster } = scenario;
+
     // The factor doubles the time, and converts it to microseconds.
     const enoughUs = Math.round(2_000 * failure.atMs) + watchedUs + SPARE_TIME_US;
     const limits = { ...cluster.limits, time: Math.min(cluster.limits.time, enoughUs) };

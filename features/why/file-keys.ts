@@ -73,6 +73,7 @@ function documentKeys(text: string): FileKey[] {
       });
     }
   };
+
   visit(parseDocument(text, { lineCounter }).contents, []);
   return keys;
 }
@@ -98,5 +99,6 @@ function variables(text: string): FileKey[] {
     const removeFrom = (rest: string) => rest.split('\n').with(at, '').join('\n');
     keys.push({ key, value: undefined, line: at + 1, removeFrom });
   }
+
   return keys;
 }

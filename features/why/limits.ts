@@ -39,6 +39,7 @@ export class Limits {
       const limit = same[0]!.key;
       const file = fileOfKey(this.registry, limit);
       if (file === undefined) return [];
+
       const values = same.map(({ lane, amount }) => {
         const host = hosts.find(({ index }) => index === lane);
         const written = this.configured(limit, steps) ?? (host && this.planned(limit, file, host));

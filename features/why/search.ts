@@ -99,6 +99,7 @@ class Search<T> {
     await this.repeatFailure();
     for (const kind of kinds)
       await this.narrow(kind.length > FEW_CANDIDATES ? halves(kind) : oneByOne(kind));
+
     // Removing a group can hide the cause, if the group also contains something that the check needs. So try candidates
     // singly.
     for (const kind of kinds) {
@@ -106,9 +107,11 @@ class Search<T> {
       await this.narrow(oneByOne(kind.filter((candidate) => !this.outcomes.has(candidate))));
     }
     await this.narrow(oneByOne(kinds.flat().flatMap((candidate) => this.openParts(candidate))));
+
     const holding = kinds.flat().flatMap((candidate) => this.smallestHolding(candidate));
     const having = (outcome: ExperimentOutcome | undefined) =>
       kinds.flat().filter((candidate) => this.outcomes.get(candidate) === outcome);
+
     return {
       confirmed: holding.filter((candidate) => this.confirmed.has(candidate)),
       unconfirmed: holding.filter((candidate) => !this.confirmed.has(candidate)),

@@ -50,9 +50,11 @@ export function stepCandidates(
   const byLine = new Map(
     groupBy(allSteps(timeline), placeOf).map((all) => [placeOf(all[0]!), all]),
   );
+
   return groupBy(actions, placeOf).flatMap((begun) => {
     const ran = begun.filter((step) => chosen.has(step));
     if (ran.length === 0) return [];
+
     // Remove all iterations of the line, since another run may reach different ones. If an iteration must stay, such as
     // the one that failed, remove only the chosen ones.
     const steps = ran.length < begun.length ? ran : byLine.get(placeOf(ran[0]!))!;
@@ -112,8 +114,10 @@ export function withoutSteps(
 ): ScenarioModel | undefined {
   const whole = candidates.filter(({ key }) => key === undefined).flatMap(({ steps }) => steps);
   if (whole.some((step) => isOutputUsed(step, scenario))) return undefined;
+
   const leftOut = new Set(whole);
   const lacksFault = whole.some(({ verb }) => verb === 'fault');
+
   /** A name can be bound again, so this follows the steps in their order. */
   const lostHandles = new Set<string | undefined>();
   const rewrite = (step: Step): Step => {
@@ -123,10 +127,12 @@ export function withoutSteps(
       return pauseFor(step, step.verb === 'wait' ? undefined : run.get(step));
     }
     if (lostHandles.has(awaitedHandle(step))) return pauseFor(step, run.get(step));
+
     lostHandles.delete(step.as);
     if (step.verb === 'heal' && lacksFault) return { ...step, orSkip: true };
     return step.verb === 'configure' ? withoutKeys(step, candidates) : step;
   };
+
   return { ...scenario, timeline: scenario.timeline.map(rewrite) };
 }
 

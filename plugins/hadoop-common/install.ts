@@ -84,10 +84,12 @@ function serviceFolders(host: HostPlan, installations: readonly string[]): FileT
   const namesOnlyRoot = serviceUsersInScripts(host).every((user) => user === 'root');
   if (namesOnlyRoot && !host.hasServiceAccounts) return {};
   const sites = Object.values(host.conf).flatMap(({ keys }) => Object.entries(keys));
+
   const foldersOf = (keys: RegExp) =>
     sites
       .flatMap(([key, value]) => (keys.test(key) ? readList(value) : []))
       .map((dir) => dir.replace(/^(\[\w+\])?(file:(\/\/)?)?/, ''));
+
   // A DataNode sets the mode of its folders. So it must own them, and others can create nothing in them.
   const volumes = foldersOf(/^dfs\.datanode\.data\.dir$/);
   const owner = daemonUserOf(host, 'HDFS_DATANODE_USER');
@@ -98,6 +100,7 @@ function serviceFolders(host: HostPlan, installations: readonly string[]): FileT
       if (parent === '/') return [path];
       return volumes.includes(parent) ? [parent, path] : [parent];
     });
+
   // The daemons of all users keep their default folders here, unless the path has the user's name.
   const temporary = foldersOf(/^hadoop\.tmp\.dir$/).filter(isPlainPath);
   const shared = { directory: true, shared: true } as const;
@@ -110,6 +113,7 @@ function serviceFolders(host: HostPlan, installations: readonly string[]): FileT
     const home = installations.find((folder) => `${path}/`.startsWith(`${folder}/`));
     return home === undefined ? path : HADOOP_HOME + path.slice(home.length);
   });
+
   return Object.fromEntries(
     paths.map((path) => [path, volumes.includes(path) ? { ...shared, owner } : shared]),
   );
@@ -145,15 +149,19 @@ function fencingKeys(host: HostPlan): FileTree {
     .filter(isPlainPath)
     .map((path) => resolvePath('/', path));
   if (paths.length === 0) return {};
+
   const existing = baseImage(host, [], [], users);
   const missing = paths.filter((path) => !(path in existing));
+
   return Object.fromEntries(
     missing.map((path) => {
       if (PUBLIC_KEY_FILE.test(path)) return [path, formatPublicKey(INSTALLED_KEY)];
+
       // A key in a home directory belongs to that user. Elsewhere the owner is unknown, so all may read it.
       const user = /^\/(?:home\/([^/]+)|root)\//.exec(path);
       const owner = user?.[1] ?? 'root';
       const isSecret = user && (owner === 'root' || users.includes(owner));
+
       return [
         path,
         { text: formatPrivateKey(INSTALLED_KEY), ...(isSecret && { owner, mode: 0o600 }) },

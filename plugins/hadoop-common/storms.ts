@@ -21,6 +21,7 @@ export function decommissionCommands(exclusion: DecommissionOptions): OperatorCo
   const onMasters = (run: string) => ({ host: masters, 'at once': true, run, exit: 'any' });
   const exclude = (text: string) => `echo ${text} > ${path}; sleep 1; ${refresh}`;
   const undo = onMasters(exclude("'#'"));
+
   return (workers.length > 1 ? workers : []).map((worker) => {
     // Audit only workers that the master listed before their exclusion. A marker file records that.
     const [isListed, marker] = [`${list} | grep -qw ${worker}`, `${path}.${worker}`];
@@ -31,6 +32,7 @@ export function decommissionCommands(exclusion: DecommissionOptions): OperatorCo
       run: `test ! -e ${marker} || ${isListed}`,
       every: '30s',
     };
+
     return {
       kind,
       undo,

@@ -51,10 +51,12 @@ const rootOnNameNode: AdviceDefinition = {
     const master = hosts.find(({ roles }) => roles.includes('HMaster'));
     const keys = master && plannedKeys(master, HBASE_FILES);
     if (!keys) return;
+
     const nameservices = commaSeparatedItems(keys.get('dfs.nameservices'));
     const name = hostOf(keys.get('hbase.rootdir') ?? '');
     // Clients look for a nameservice first, even if a host or a Kubernetes Service has the same name.
     if (nameservices.includes(name)) return;
+
     const hostAt = (address = '') => hostNamed({ name: '', hosts }, hostOf(address));
     const nameNode = hostAt(name);
     const nameservice = nameservices.find((id) => {
@@ -64,6 +66,7 @@ const rootOnNameNode: AdviceDefinition = {
       return members.length > 1 && members.includes(nameNode);
     });
     if (!nameNode || nameservice === undefined) return;
+
     yield {
       reason: `\`hbase.rootdir\` points to the NameNode on \`${name}\`, so HBase works only while that NameNode is active`,
       facts: { name },
@@ -84,6 +87,7 @@ const notDistributed: AdviceDefinition = {
         plannedKeys(plan, HBASE_FILES).get(key)?.trim().toLowerCase() !== 'true',
     );
     if (host === undefined) return;
+
     yield {
       reason: `\`${key}\` is not true on \`${host.name}\`, so no HBase server starts there`,
       facts: { key, host: host.name },

@@ -86,6 +86,7 @@ export const importing: ImportHints = {
   complete(cluster) {
     const [first] = hostsRunning(cluster, 'HMaster');
     if (!first || !isWrittenElsewhere(cluster.source, SITE, 'HMaster')) return [];
+
     const keys = writtenKeys(first);
     const isFilled = (key: string) =>
       cluster.hosts.length === 1 ? keys.get(key) : !isLocal(hostOf(keys.get(key) ?? 'localhost'));
@@ -93,12 +94,15 @@ export const importing: ImportHints = {
     const address = standby
       ? (keys.get('dfs.nameservices')?.split(',')[0] ?? 'nameservice1')
       : `${nameNode?.name}:8020`;
+
     const isSet = (key: string) => {
       if (key === ROOT) return keys.get(ROOT)?.startsWith('hdfs://') && isFilled(ROOT);
       return key === QUORUM ? isFilled(QUORUM) : keys.get(key) !== undefined;
     };
+
     const all = Object.entries(clusterKeys(cluster, `hdfs://${address}`));
     const site = Object.fromEntries(all.filter(([key]) => !isSet(key)));
+
     return assumedConf(stated(assume('hbase-addresses')), {
       [SITE]: site,
     });
@@ -140,6 +144,7 @@ function rootDir(host: HostPlan): MissingConf[] {
   const root = keys.get(ROOT)?.trim();
   const fileSystem = keys.get('fs.defaultFS')?.trim().replace(/\/$/, '');
   if (/^hdfs:\/\/[^/]/.test(root ?? '') || !fileSystem?.startsWith('hdfs:')) return [];
+
   const view = replacedView(keys);
   const path = root?.replace(view?.uri.trim().replace(/\/?$/, '/') ?? /^hdfs:\/*/, '/') ?? '';
   const uri = view ? view.resolve(path) : fileSystem + path;
@@ -160,6 +165,7 @@ function ownZooKeeper(host: HostPlan, { texts, listsHosts }: ImportSource): Miss
     host.conf['hbase-env.sh']?.text.includes('HBASE_MANAGES_ZK') &&
     new Map(assignmentsOf(host)).get('HBASE_MANAGES_ZK') !== 'false';
   if (!isManaging || texts.has('zoo.cfg') || listsHosts) return [];
+
   const keys = plannedKeys(host, HBASE_FILES);
   const own = ['tickTime', 'initLimit', 'syncLimit'].flatMap((key) => {
     const value = keys.get(PROPERTY + key)?.match(/\d+/)?.[0];
@@ -193,8 +199,10 @@ function masters(cluster: DraftCluster): Placement | undefined {
   );
   if (hbaseOnly.length > 0 && hbaseOnly.length < shown.length) return { hosts: hbaseOnly };
   if (shown.length > 0) return { hosts: [...known, ...shown] };
+
   const backups = hostsIn(known[0]?.conf['backup-masters']?.text ?? '');
   if (known.length > backups.length) return undefined;
+
   const first = firstMasterHost(cluster.hosts);
   return (
     first && {

@@ -84,10 +84,12 @@ function createRootDirSteps(cluster: ClusterPlan, master: HostPlan): readonly un
   const folder = keys.get('hbase.rootdir') ?? '';
   if (!folder.startsWith('hdfs:')) return [];
   const principal = keys.get('hbase.master.kerberos.principal');
+
   const commands = (user: string) => [
     `hdfs dfs -mkdir -p ${folder}`,
     `hdfs dfs -chown ${user} ${folder}`,
   ];
+
   if (principal !== undefined && isSecured(cluster)) {
     return [
       {
@@ -96,9 +98,11 @@ function createRootDirSteps(cluster: ClusterPlan, master: HostPlan): readonly un
       },
     ];
   }
+
   const superuser = superuserOf(cluster);
   const owner = master.hasServiceAccounts ? 'hbase' : 'root';
   if (superuser === owner) return [];
+
   const made = commands(owner).map((command) => `HADOOP_USER_NAME=${superuser} ${command}`);
   return [{ host: master.name, run: made.join(' && ') }];
 }
@@ -110,6 +114,7 @@ function createRootDirSteps(cluster: ClusterPlan, master: HostPlan): readonly un
 export function running(cluster: ClusterPlan): readonly unknown[] {
   const masters = hostsWith('HMaster', cluster);
   if (masters.length === 0) return [];
+
   const parentOf = (host: HostPlan) => plannedKeys(host, HBASE_FILES).get('zookeeper.znode.parent');
   const isFirst = (host: HostPlan) =>
     masters.find((master) => parentOf(master) === parentOf(host)) === host;
@@ -117,6 +122,7 @@ export function running(cluster: ClusterPlan): readonly unknown[] {
   const backups = hostsOf(cluster, 'HMaster').filter((name) => !first.includes(name));
   const servers = hostsOf(cluster, 'HRegionServer');
   const start = (daemon: string) => asAccount(cluster, 'hbase', `hbase-daemon.sh start ${daemon}`);
+
   return [
     ...homeDirectorySteps(cluster, 'hbase'),
     ...createRootDirSteps(cluster, masters[0]!),

@@ -131,6 +131,7 @@ function aroundStop(host: HostPlan, rollout: Rollout) {
   const { cluster } = rollout;
   const move = (operation: string) =>
     sh`hbase org.apache.hadoop.hbase.util.RegionMover -f /tmp/${name} -o ${operation} -r ${REGISTERED_NAME}`;
+
   return {
     // The balancer would give regions back to the server that is being emptied.
     before: [

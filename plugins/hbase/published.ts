@@ -32,12 +32,14 @@ export const masterPages: PublishedHints = {
   beans: [`Hadoop:service=HBase,${MASTER}`],
   async read(daemon) {
     const server = daemon.bean(MASTER);
+
     const workers = (list: string, state: Member['state']) =>
       [...textOf(server, list).matchAll(SERVER_NAME)].map(([, host = '', port]): Member => {
         // A master overwrites `hbase.regionserver.info.port` with its own port.
         const at = { scheme: daemon.address.scheme, port: Number(port) + INFO_OFFSET };
         return { role: 'HRegionServer', host, state, at };
       });
+
     const { members, assumptions } = await masters(daemon);
     const all = [
       ...workers('tag.liveRegionServers', 'alive'),
@@ -77,15 +79,18 @@ async function masters({
   const port = Number(
     keys.get('hbase.master.info.port.orig') ?? keys.get('hbase.master.info.port') ?? 16_010,
   );
+
   for (const { host, at } of zooKeeperMembers(plan)) {
     const server = { ...at!, host: host === 'localhost' ? address.host : host };
     const backups = await ask(server, { kind: 'children', text: `${parent}/backup-masters` });
     if (typeof backups !== 'string') continue;
+
     const active = await ask(server, { kind: 'data', text: `${parent}/master` });
     const names = [
       ...activeMaster(typeof active === 'string' ? active : ''),
       ...[...backups.matchAll(SERVER_NAME)].map(([, name = '']) => name),
     ];
+
     return {
       members: names.map((name) => ({
         role: 'HMaster',
@@ -95,6 +100,7 @@ async function masters({
       assumptions: [],
     };
   }
+
   const statement = assume('unknown-backup-masters', { parent });
   return {
     members: [],

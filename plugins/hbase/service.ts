@@ -41,6 +41,7 @@ export const service: ServiceDefinition = {
 function moveMeta({ name, roles }: HostPlan, cluster: ClusterPlan): readonly unknown[] {
   const others = hostsOf(cluster, SERVER).filter((host) => host !== name);
   if (!roles.includes(SERVER) || others.length === 0) return [];
+
   return [
     { fault: 'stop', process: `each ${SERVER}`, host: others },
     {
@@ -69,6 +70,7 @@ function untilFlush(
 ): readonly unknown[] {
   const others = hostsOf(cluster, SERVER).filter((host) => host !== name);
   if (!leads.includes('NameNode') || others.length === 0) return [];
+
   const write = { wait: { event: 'workload/begun', what: 'put bulk' }, within: '10s' };
   return [
     { wait: { event: 'hbase/flushed', host: others }, within: '20s' },

@@ -9,11 +9,13 @@ export const storms: StormsDefinition = {
   workloads: (cluster) => ({ rows: { ...service.workload!(cluster), table: 'rows', every: '2s' } }),
   commands(cluster, client, workloads) {
     if (hostsOf(cluster, 'HMaster').length === 0) return [];
+
     const { table = 'rows' } = workloads.find(({ workload }) => workload === 'hbase/rows') ?? {};
     const inShell = (kind: string, line: string) => ({
       kind,
       step: { host: client, run: `echo "${line}" | hbase shell -n &` },
     });
+
     return [
       ...['r00-5', 'r01-5'].map((row) => inShell('hbase-split', `split '${table}', '${row}'`)),
       inShell('hbase-flush', `flush '${table}'`),

@@ -26,6 +26,7 @@ export function wiring(cluster: ClusterPlan): Wiring | undefined {
   const servers = hostsRunning(cluster, 'HRegionServer');
   const [first] = servers;
   if (!first) return undefined;
+
   const keys = plannedKeys(first, HBASE_FILES);
   const site = clusterKeys(cluster, keys.get('fs.defaultFS')?.trim().replace(/\/$/, '') ?? '');
   const isSet = (key: string) => keys.get(key) !== undefined;
@@ -34,11 +35,13 @@ export function wiring(cluster: ClusterPlan): Wiring | undefined {
   const masters = hostsRunning(cluster, 'HMaster');
   const backups = masters.slice(1);
   const shared = { 'hbase-site.xml': agreedKey(masters, 'hbase.rootdir', HBASE_FILES) };
+
   const conf = {
     'hbase-site.xml': site,
     regionservers: hostList(servers),
     ...(backups.length > 0 && { 'backup-masters': hostList(backups) }),
   };
+
   const needed = {
     HMaster: msg`[needs-master] HBase cannot run without one`,
     QuorumPeerMain: msg`[needs-hbase-zookeeper] HBase servers discover each other through ZooKeeper`,

@@ -105,6 +105,7 @@ function bootstrapSteps(first: string, standbys: readonly string[]): Steps {
 export function running(cluster: ClusterPlan): Steps {
   const services = nameservicesToStart(cluster);
   if (services.length === 0) return [];
+
   const observers = observersOf(cluster);
   const nameNodes = services
     .flatMap(({ nameNodes: members }) => members.map(({ host }) => host))
@@ -112,6 +113,7 @@ export function running(cluster: ClusterPlan): Steps {
   const dataNodes = hostsOf(cluster, 'DataNode');
   const isOnlyNameservice = services.length === 1;
   const inEachPool = isOnlyNameservice ? {} : { ready: true };
+
   return [
     ...runOnEach(dataNodes, 'hdfs --daemon start datanode'),
     ...runOnEach(nameNodes, 'hdfs --daemon start namenode'),
@@ -148,11 +150,13 @@ function activationSteps(
 ): Steps {
   const [first, second] = nameNodes;
   if (!first || !second || isAutomatic) return [];
+
   const where = isOnlyNameservice ? '' : ` -ns ${id}`;
   const command = `hdfs haadmin${where} -transitionToActive ${first.id}`;
   const plan = cluster.hosts.find(({ name }) => name === first.host)!;
   const user = superuserOf(cluster);
   const named = user === 'root' ? command : `HADOOP_USER_NAME=${user} ${command}`;
+
   return [
     ...nameNodes.map(({ host }) => ({
       expect: {

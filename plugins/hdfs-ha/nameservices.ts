@@ -246,6 +246,7 @@ function matchingNameNode(
 ): NameNodeIds | undefined {
   const narrowed = (all: readonly string[], wanted: string | undefined) =>
     orUnsuffixed(all).filter((id) => id === (wanted ?? id));
+
   const found: NameNodeIds[] = [];
   for (const nameserviceId of narrowed(nameserviceIds(conf), known.nameserviceId)) {
     for (const nameNodeId of narrowed(nameNodeIds(conf, nameserviceId), known.nameNodeId)) {
@@ -254,6 +255,7 @@ function matchingNameNode(
     }
   }
   if (found.length <= 1) return found[0];
+
   throw hadoopIllegalArgument(
     `Configuration has multiple addresses that match local node's address. Please configure the system with dfs.nameservice.id and dfs.ha.namenode.id`,
   );

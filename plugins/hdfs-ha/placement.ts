@@ -67,6 +67,7 @@ export interface PlannedNameservice {
 export function plannedNameservices({ hosts }: ClusterPlan): readonly PlannedNameservice[] {
   const first = hosts.find(runsNameNode);
   if (!first) return [];
+
   const conf = plannedKeys(first, HDFS_FILES);
   return orUnsuffixed(ownNameserviceIds(conf)).map((id) => ({
     id,

@@ -99,23 +99,29 @@ function applyChanges({ sys, log, conf, keys }: ReconfigurableDaemon): KeyChange
   const [current, next] = [conf(), Configuration.load(sys, HDFS_SITE)];
   const written = new Map([...current.written(), ...next.written()]);
   const changes: KeyChange[] = [];
+
   for (const key of written.keys()) {
     const [from, to] = [current.get(key), next.get(key)];
     if (from === to) continue;
+
     const shown = (value: string | undefined, absent: string) =>
       value !== undefined && SENSITIVE_KEY.test(key) ? '<redacted>' : (value ?? absent);
+
     if (!Object.hasOwn(keys, key)) {
       const values = `old value: ${shown(from, 'null')}, new value: ${shown(to, 'null')}`;
       log.info(LOGGER, `Property ${key} is not configurable: ${values}`);
       continue;
     }
+
     const values = `from "${shown(from, '<default>')}" to "${shown(to, '<default>')}"`;
     log.info(LOGGER, `Change property: ${key} ${values}.`);
+
     const error = applyKey(sys, key, keys[key]!, next);
     if (error === null && to === undefined) current.unset(key);
     else if (error === null) current.set(key, to!);
     changes.push({ key, from: from ?? '', to: to ?? '', error });
   }
+
   return changes;
 }
 

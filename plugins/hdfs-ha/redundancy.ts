@@ -22,6 +22,7 @@ export const redundancy: RedundancyDefinition = {
         const saw = msg`[hdfs-no-answer] the NameNode on ${nameNode.host} has not responded`;
         return render({ holds: 'unknown' as const, saw });
       }
+
       const missing =
         journalProblem(nameNode, view, world) ??
         tailingProblem(nameNode, view, world) ??
@@ -29,6 +30,7 @@ export const redundancy: RedundancyDefinition = {
       if (missing)
         return withEvidence(redundantUnless(missing), () => lostJournals(nameNode, world));
     }
+
     return redundantUnless(standbyProblem(world));
   },
 };
@@ -54,11 +56,14 @@ function journalProblem(
   world: CheckWorld,
 ): Text | undefined {
   if (nameNode.state !== 'active') return undefined;
+
   const stale = nameNode.published.peers?.find((peer) => !acceptsEdits(peer, nameNode, world));
   if (stale)
     return msg`[hdfs-journal-out-of-sync] the JournalNode on ${stale.host} accepts no edits until the next edit log roll`;
+
   const [lagging] = view.laggingJournals ?? [];
   if (!lagging) return indispensableMember('JournalNode', nameNode.published.peers);
+
   const [address = '', port] = lagging.split(':');
   const peer = `${hostAt(address, world)}:${port}`;
   return msg`[hdfs-journal-lags] the JournalNode at ${peer} lags behind the NameNode`;
@@ -71,6 +76,7 @@ function tailingProblem(
 ): Text | undefined {
   const { host, state, published } = standby;
   if (state !== 'standby') return undefined;
+
   const peers = view.sharedEdits ? journalPeers(view.sharedEdits) : (published.peers ?? []);
   const isFound = (peer: Peer) => hasJournal(peer, standby, world);
   if (peers.length > 0 && !isMajority(peers, isFound)) {
@@ -79,6 +85,7 @@ function tailingProblem(
       .map((peer) => `${peer.host}:${peer.port}`);
     return msg`[hdfs-standby-finds-no-journal] the standby NameNode on ${host} is not reading edits: it cannot find its journal at ${missing.join(', ')}`;
   }
+
   return (
     view.readsNoEdits &&
     msg`[hdfs-standby-reads-no-edits] the standby NameNode on ${host} is not reading edits; see its log`
@@ -92,6 +99,7 @@ function blockProblem(
 ): Text | undefined {
   const { host } = nameNode;
   if (view.isInSafeMode) return msg`[hdfs-in-safe-mode] the NameNode on ${host} is in safe mode`;
+
   const reported = new Set(view.reported);
   const silent = dataNodesOf(nameNode, world).find(
     (node) => !reported.has(world.addressOf(node.host)),

@@ -98,6 +98,7 @@ function worstCaseWorkload(lost: HostPlan, cluster: ClusterPlan, isAtWorstMoment
     return { ...appendIn(cluster), pipelines: [[lost.name, ...peers]], every: '8s' };
   if (!lost.roles.includes('DataNode') || spares.length === 0 || spares.length >= replicas)
     return undefined;
+
   const pipelines = [
     [lost.name, ...peers],
     [...spares, lost.name],
@@ -131,16 +132,19 @@ function handOver(
 ): readonly unknown[] | undefined {
   // A ZKFC needs no steps, because the active ZKFC follows the active NameNode.
   if (role !== 'NameNode') return [];
+
   const nameservice = plannedNameservices(cluster).find(({ nameNodes }) =>
     nameNodes.some(({ host }) => host === to.name),
   );
   if (!nameservice || nameservice.isAutomatic) return handOverPastObservers(to, cluster);
+
   const command = (verb: string, name: string) =>
     `hdfs haadmin -ns ${nameservice.id} ${verb} ${nameservice.nameNodes.find(({ host }) => host === name)?.id}`;
   const commands = [
     command('-transitionToStandby', from.name),
     command('-transitionToActive', to.name),
   ];
+
   return [
     {
       host: to.name,

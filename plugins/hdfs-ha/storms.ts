@@ -45,6 +45,7 @@ export const storms: StormsDefinition = {
       kind,
       step: { host: client, run: `${asHdfs(cluster, line)} &` },
     });
+
     const failovers = plannedNameservices(cluster).flatMap(({ id, nameNodes }) =>
       nameNodes.flatMap((from) =>
         nameNodes
@@ -54,6 +55,7 @@ export const storms: StormsDefinition = {
           ),
       ),
     );
+
     const masters = hostsOf(cluster, 'NameNode');
     const keys = new KeyChanges(cluster, HDFS_FILES);
     const own =
@@ -68,6 +70,7 @@ export const storms: StormsDefinition = {
       path: EXCLUDED,
       conf: { 'hdfs-site.xml': { 'dfs.hosts.exclude': EXCLUDED } },
     });
+
     const roll =
       masters.length > 0 ? [inBackground('hdfs-roll-edits', 'hdfs dfsadmin -rollEdits')] : [];
     return [...failovers, ...excluding, ...roll];

@@ -32,10 +32,12 @@ export function missingScripts(
   const methods = Object.keys(site).filter((key) => key.startsWith(FENCING));
   const fencing = methods.flatMap((key) => fencingScripts(site[key]));
   const racks = plannedKeys(host, HDFS_FILES).get(RACKS) ?? '';
+
   return [...new Set([...fencing, racks])].flatMap((path) => {
     const text = texts.get(path.split('/').at(-1)!);
     const runs = text !== undefined && /^#!.*sh\b/.test(text);
     if (hasFile(host, path) || (!runs && path === racks)) return [];
+
     const assumption: Assumption = runs
       ? stated(assume('script-copied', { path }))
       : {
@@ -54,6 +56,7 @@ export const fencingScript: AdviceDefinition = {
   *check(cluster): Iterable<Advice> {
     for (const { planned, nameservice } of nameservicesByHost(cluster)) {
       if (!planned.host.roles.includes('DFSZKFailoverController')) continue;
+
       const methods = planned.get(hdfsKeys[FENCING], nameservice);
       for (const path of fencingScripts(methods)) {
         if (hasFile(planned.host, path)) continue;

@@ -35,6 +35,7 @@ export function wiredNameservices(cluster: ClusterPlan, first: HostPlan) {
     const suffixes = mastersOf(name, ids).map(({ id }) => id);
     return { name, ids, nameNodes: [...hostOf].filter(([suffix]) => suffixes.includes(suffix)) };
   });
+
   const lacksStandby =
     hostsRunning(cluster, 'JournalNode').length > 0 &&
     nameservices.every(({ ids }) => ids.length === 0);
@@ -82,6 +83,7 @@ function idsByNameservice(names: readonly string[], host: HostPlan, nameNodes: n
     if (ids.length > 1) idsOf.set(name, ids);
     left -= ids.length;
   }
+
   return idsOf;
 }
 

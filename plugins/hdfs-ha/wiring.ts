@@ -75,12 +75,14 @@ function keysOfNameservices(
   const isAutomatic = hostsOf(cluster, CONTROLLER).length > 0;
   const own = nameservices.filter(({ nameNodes }) => nameNodes.length > 0);
   const keys: Keys = { 'dfs.nameservices': nameservices.map(({ name }) => name).join() };
+
   for (const { name, ids, nameNodes } of own) {
     if (ids.length > 0) keys[`dfs.ha.namenodes.${name}`] = ids.join();
     for (const [suffix, host] of nameNodes) keys[`${RPC_ADDRESS}.${suffix}`] = addressOf(host);
     if (isAutomatic && !nameNodes.some(([, host]) => host.roles.includes(CONTROLLER)))
       keys[`${AUTOMATIC}.${name}`] = 'false';
     if (ids.length === 0) continue;
+
     // A key with a suffix would override the user's key without one.
     const isSet = nameNodes.some(
       ([, host]) => plannedKeys(host, HDFS_FILES).get(SHARED_EDITS) !== undefined,
@@ -89,6 +91,7 @@ function keysOfNameservices(
     if (own.length === 1 || !isSet) keys[edits] = `qjournal://${journals.join(';')}/${name}`;
     keys[`${PROVIDER_KEY}.${name}`] = PROVIDER;
   }
+
   if (own.every(({ ids }) => ids.length === 0)) return keys;
   return { ...keys, [AUTOMATIC]: String(isAutomatic), [FENCING]: 'shell(/bin/true)' };
 }
@@ -99,6 +102,7 @@ export function wiring(cluster: ClusterPlan): Wiring {
   const placedIn = cluster.hosts.some(isPlaced) ? ['core-site.xml', 'hdfs-site.xml'] : [];
   const [first, standby] = hostsRunning(cluster, 'NameNode');
   if (!first) return { placedIn, missing: [...missingRoles(cluster, [])] };
+
   const { core, site, shared, nameservices, conflicts } = (standby ? several : single)(
     cluster,
     first,
@@ -107,6 +111,7 @@ export function wiring(cluster: ClusterPlan): Wiring {
   const isForFailover = (key: string) =>
     [SHARED_EDITS, PROVIDER_KEY, FENCING].some((start) => key.startsWith(start));
   const hasOwnFencing = plannedKeys(first, HDFS_FILES).get(FENCING) !== undefined;
+
   return {
     confOf: (host) => ({
       'core-site.xml': core,
@@ -149,6 +154,7 @@ function single(cluster: ClusterPlan, host: HostPlan) {
     [HTTP_ADDRESS]: `${host.name}:9870`,
     ...(secondary && { [SECONDARY_ADDRESS]: `${secondary.name}:${SECONDARY_PORT}` }),
   };
+
   const core: Keys = { [FILE_SYSTEM]: `hdfs://${address}` };
   const conflicts = addressConflicts(cluster, 'SecondaryNameNode', SECONDARY_ADDRESS, HDFS_FILES);
   const ownPort = expectedAddress(host)?.port ?? NAMENODE_RPC_PORT;
@@ -230,6 +236,7 @@ function* missingRoles(
     yield { role: 'NameNode', neededBy, why: msg`[needs-namenode] HDFS cannot run without one` };
     return;
   }
+
   if (!has('DataNode')) {
     const why = msg`[needs-datanode] without one, HDFS can store only empty files`;
     yield { role: 'DataNode', neededBy: 'NameNode', why, isOptional: true };
@@ -240,6 +247,7 @@ function* missingRoles(
     if (neededBy) yield { role: 'NameNode', neededBy, why };
     return;
   }
+
   if (!has('JournalNode')) {
     const why = msg`[needs-journal] NameNodes share their edit log through them; most clusters have three`;
     yield { role: 'JournalNode', neededBy: 'NameNode', why };
@@ -259,10 +267,12 @@ function* missingForFailover(
     const why = msg`[needs-election] ZooKeeper is needed to elect the active one`;
     yield { role: 'QuorumPeerMain', neededBy: CONTROLLER, why };
   }
+
   const manual = nameservices
     .map(({ nameNodes }) => nameNodes.map(([, host]) => host))
     .filter((hosts) => hostsOf({ hosts }, CONTROLLER).length === 0)
     .flat();
+
   for (const { name: host, roles } of cluster.hosts.filter((one) => !manual.includes(one))) {
     if (roles.includes('NameNode') === roles.includes(CONTROLLER)) continue;
     const neededBy = roles.includes('NameNode') ? 'NameNode' : CONTROLLER;

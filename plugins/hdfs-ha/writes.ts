@@ -39,10 +39,12 @@ function checkNameNode({ host }: ProcessView, view: WritesView, client: string, 
     );
   if (view.isInSafeMode)
     return cannotWrite(msg`[hdfs-in-safe-mode] the NameNode on ${host} is in safe mode`);
+
   // A DataNode takes blocks once it has registered, even before a heartbeat tells it which NameNode is active.
   const started = world
     .processes('DataNode')
     .filter(({ state, stopped }) => state !== undefined && !stopped);
+
   const hostAt = new Map(started.map((node) => [world.addressOf(node.host), node.host]));
   const working = view.targets.filter(({ address, port }) => {
     const node = hostAt.get(address);

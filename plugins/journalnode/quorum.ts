@@ -43,6 +43,7 @@ export const journalsInReach: Quorum = {
     const isUp = (peer: Peer) => serversInReach(world, host, 'JournalNode', peer).length > 0;
     if (stopped || !isMajority(peers, isUp) || journalsInReach.isInReach(nameNode, world))
       return undefined;
+
     const lost = peers
       .filter((peer) => !acceptsEdits(peer, nameNode, world))
       .map((peer) =>
@@ -51,6 +52,7 @@ export const journalsInReach: Quorum = {
           : msg`[peer-unreachable] ${peer.host} is unreachable`,
       );
     const needed = Math.floor(peers.length / 2) + 1;
+
     return withRemark(
       msg`[journals-out-of-sync] the NameNode on ${host} has no quorum of JournalNodes: ${joinTexts(lost, ', ')}`,
       msg`[journals-needed]  (it needs ${needed} of ${peers.length})`,

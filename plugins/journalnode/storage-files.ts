@@ -44,6 +44,7 @@ export async function lockDirectory(
     log.error(STORAGE_LOGGER, text);
     throw ioError(`Cannot lock storage ${dir}. The directory is already locked`);
   }
+
   const name = `${sys.pid}@${sys.host.name}`;
   disk.write(path, name);
   disk.markDisposable?.(path);

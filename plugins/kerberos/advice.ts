@@ -12,6 +12,7 @@ export const kdcHost: AdviceDefinition = {
   *check({ hosts }) {
     const kdc = hosts.find(({ roles }) => roles.includes('krb5kdc'));
     if (!kdc) return;
+
     for (const host of hosts) {
       for (const { name: named, line } of namedKdcs(host)) {
         if (findNamed(hosts, named)) continue;

@@ -17,6 +17,7 @@ export function answerTicketRequest(
   const { ticket: granting, server: name } = request;
   const client = granting ? granting.client : (request.client ?? '');
   const user = database.get(client);
+
   if (!granting) {
     if (!user) return { error: 'CLIENT_NOT_FOUND' };
     if (user.expiresMs !== undefined && user.expiresMs <= nowMs) return { error: 'CLIENT_EXPIRED' };
@@ -26,13 +27,16 @@ export function answerTicketRequest(
     if (granting.key !== krbtgt?.key) return { error: 'WRONG_KEY' };
     if (granting.endsMs + MAX_SKEW_MS < nowMs) return { error: 'TICKET_EXPIRED' };
   }
+
   const server = database.get(name);
   if (!server) return { error: 'SERVER_NOT_FOUND' };
   if (Math.abs((request.nowMs ?? nowMs) - nowMs) > MAX_SKEW_MS) return { error: 'CLOCK_SKEW' };
+
   if (request.renews) {
     if (granting?.renewUntilMs === undefined) return { error: 'CANNOT_RENEW' };
     if (granting.renewUntilMs <= nowMs) return { error: 'TICKET_EXPIRED' };
   }
+
   const times = timesOf(request, [user, server], limits, nowMs);
   const { kvno, key } = server;
   const ticket = { client, server: name, startsMs: nowMs, ...times, kvno, key };
@@ -50,16 +54,19 @@ function timesOf(
   const minLimit = (key: keyof Limits) =>
     Math.min(...all.map((limits) => limits?.[key] ?? Infinity));
   const maxLifeMs = minLimit('maxLifeMs');
+
   if (old && renews) {
     const renewUntilMs = old.renewUntilMs ?? nowMs;
     const endsMs = Math.min(nowMs + Math.min(old.endsMs - old.startsMs, maxLifeMs), renewUntilMs);
     return { endsMs, renewUntilMs };
   }
+
   const endsMs = Math.min(
     nowMs + Math.min(lifetimeMs ?? maxLifeMs, maxLifeMs),
     old?.endsMs ?? Infinity,
   );
   if (old) return { endsMs, ...(old.renewUntilMs && { renewUntilMs: old.renewUntilMs }) };
+
   // A request for a longer life than allowed gets a ticket that can be renewed for that long.
   const wanted = renewableMs ?? (nowMs + (lifetimeMs ?? 0) > endsMs ? lifetimeMs : undefined);
   const renewable = Math.min(wanted ?? 0, minLimit('maxRenewableMs'));

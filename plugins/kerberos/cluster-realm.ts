@@ -23,11 +23,13 @@ const KVNO = 2;
 export function realmFiles(host: HostPlan, cluster: ClusterPlan): FileTree {
   const kdcs = cluster.hosts.filter(({ roles }) => roles.includes('krb5kdc'));
   if (kdcs.length === 0) return {};
+
   const realm = realmOf(cluster);
   const keytabs = [...keytabsOf(host, realm)].map(([path, names]) => [
     path,
     formatKeytab([...names].map(entryOf)),
   ]);
+
   return {
     [KRB5_CONF]: krb5Conf(realm),
     [REALM_FILE]: realmConf(realm, kdcs),
@@ -75,6 +77,7 @@ function findRealm({ hosts }: ClusterPlan): string {
     const own = /^\s*default_realm\s*=\s*(\S+)/m.exec(conf['krb5.conf']?.text ?? '')?.[1];
     if (own !== undefined) return own;
   }
+
   const counts = new Map<string, number>();
   for (const host of hosts) {
     for (const { principal } of namedKeytabs(host)) {
@@ -82,6 +85,7 @@ function findRealm({ hosts }: ClusterPlan): string {
       if (realm !== undefined) counts.set(realm, (counts.get(realm) ?? 0) + 1);
     }
   }
+
   const [mostFrequent] = [...counts].sort(([, count], [, other]) => other - count);
   return mostFrequent?.[0] ?? DEFAULT_REALM;
 }
@@ -129,10 +133,12 @@ function namedKeytabs({ conf }: HostPlan): NamedKeytab[] {
   const named = [...keys].flatMap(([key, path]) => {
     const owner = /^(.*\.)(?:kerberos\.)?keytab(?:\.file)?$/.exec(key)?.[1];
     if (owner === undefined) return [];
+
     const principals = [...keys].filter(
       ([other]) => other.startsWith(owner) && /\bprincipal$/.test(other),
     );
     const file = expanded(path);
+
     // Resolves a relative path against the configuration directory, where Cloudera Manager starts daemons.
     const source = files.findLast(({ keys }) => Object.hasOwn(keys, key))!.path;
     const full = file.startsWith('/')
@@ -140,6 +146,7 @@ function namedKeytabs({ conf }: HostPlan): NamedKeytab[] {
       : `${source.slice(0, source.lastIndexOf('/'))}/${file}`;
     return principals.map(([, value]) => ({ path: full, principal: expanded(value) }));
   });
+
   const modules = files.flatMap(({ text }) =>
     text.includes('Krb5LoginModule') ? text.split(';') : [],
   );
@@ -149,6 +156,7 @@ function namedKeytabs({ conf }: HostPlan): NamedKeytab[] {
     path: option(module, 'keyTab'),
     principal: option(module, 'principal'),
   }));
+
   return [...named, ...inJaas].filter(
     ({ path, principal }) => /^\//.test(path) && principal !== '',
   );

@@ -89,6 +89,7 @@ export const startKdc: CommandDefinition = {
   startup: { minMs: 5, maxMs: 20 },
   async main(sys, args) {
     if (args.some((arg) => arg !== '-n')) return sys.usage() - 1;
+
     const realm = Krb5Conf.load(sys.disk).defaultRealm ?? '';
     try {
       readDatabase(sys);
@@ -96,15 +97,18 @@ export const startKdc: CommandDefinition = {
       if (!(error instanceof SystemError)) throw error;
       return sys.fail(1, `krb5kdc: cannot initialize realm ${realm} - see log file for details`);
     }
+
     // The real KDC reports a port in use only in its log.
     if (sys.net.holders(KDC_PORT).length > 0) {
       log(sys, 'Address already in use - Error setting up network');
       return 1;
     }
+
     const isForeground = args.length > 0;
     if (isForeground) sys.stderr.write('krb5kdc: starting...\n');
     const child = sys.spawnProgram('krb5kdc', ['krb5kdc'], { detached: !isForeground });
     if (isForeground) return (await child.exited).code;
+
     // The command returns once the KDC listens.
     const isRunning = () => sys.processes().some(({ pid }) => pid === child.pid);
     while (isRunning() && sys.net.holders(KDC_PORT).length === 0) await sys.sleep(1, child.exited);

@@ -72,15 +72,18 @@ export function baseImage(
     [SSHD_CONFIG_PATH]: SSHD_CONFIG,
     ...installedKeys('root', '/root'),
   };
+
   const directories = ['/etc/profile.d', '/var/log', '/var/lib', '/var/run', '/opt', '/home'];
   for (const path of [...directories, '/usr/local/bin', '/usr/local/sbin', ARCHIVE_ROOT]) {
     tree[path] = { directory: true };
   }
   for (const path of ['/tmp', '/var/tmp']) tree[path] = { directory: true, shared: true };
+
   for (const name of accounts) {
     tree[`/home/${name}`] = { directory: true, owner: name };
     Object.assign(tree, installedKeys(name, `/home/${name}`));
   }
+
   for (const program of programs) {
     const { name } = program;
     const mark = REPLACEABLE in program ? OPTIONAL_FILE_MARK : '';

@@ -46,9 +46,11 @@ export function timeWithoutLeader(role: string, about: string, leader: string) {
       // With several groups, their leaders hold the role together.
       const holders = groups.length > 1 ? [hosts.join(', ')] : hosts;
       state.absence.heldBy(isLed ? holders : [], time);
+
       const from = state.vacantSince;
       state.vacantSince = isLed ? undefined : (from ?? time);
       if (!isLed) return;
+
       // A leader that is only in reach again has no event of its own for that.
       const changes = leaders.map(({ changed }) => changed);
       const endedBy = changes.filter((change) => !state.known.some((old) => isSame(old, change)));

@@ -12,9 +12,11 @@ export function defectOf(process: ProcessView, world: CheckWorld): string | unde
   if (state === undefined && states.length > 0) return 'starting';
   if (state !== undefined && standing[state] === 'seeks' && state !== idleStateOf(process, world))
     return state;
+
   const missed = published.waitsFor?.find(({ role, group }) =>
     world.groupsOf(role).some(({ name }) => name === group),
   );
+
   return (
     published.defect ??
     (missed && `waiting for ${missed.group}`) ??

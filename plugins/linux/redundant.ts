@@ -39,6 +39,7 @@ export function lastWorker(role: string, world: CheckWorld): Text | undefined {
 
 export function checkRedundant(world: CheckWorld, answerOf: AnswerOf): Verdict<Truth> {
   if (world.systems.length === 0) return unknown(msg`[no-system] no host runs a daemon`);
+
   const servers = new Set(
     world.cluster.hosts.filter((host) => world.daemonsOn(host).length > 0).map(({ name }) => name),
   );
@@ -47,6 +48,7 @@ export function checkRedundant(world: CheckWorld, answerOf: AnswerOf): Verdict<T
     ...faultyLinks(servers, world),
     ...faultyHosts(servers, world),
   ];
+
   return (
     verdicts.find(({ holds }) => holds === false) ??
     verdicts.find(({ holds }) => holds !== true) ??

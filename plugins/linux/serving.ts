@@ -55,6 +55,7 @@ function checkSystem({ name, writes }: RunningSystem, world: CheckWorld, answerO
     return mayNotWrite(
       msg`[plugin-cannot-tell-writes] the plugin \`${name}\` cannot tell whether its clients could write`,
     );
+
   const ofBestClient = (seen: CheckWorld): Verdict<Truth> => {
     let best: Verdict<Truth> | undefined;
     for (const client of clientsOf(world)) {
@@ -64,8 +65,10 @@ function checkSystem({ name, writes }: RunningSystem, world: CheckWorld, answerO
     }
     return best!;
   };
+
   const verdict = ofBestClient(world);
   if (verdict.holds !== true || ofBestClient(withoutDoubtful(world)).holds === true) return verdict;
+
   return mayNotWrite(
     msg`[writes-need-faulty-part] writes to \`${name}\` depend on a disk or link that has a fault`,
   );
@@ -100,10 +103,12 @@ function clientsOf(world: CheckWorld): string[] {
 /** The world at its worst: a faulty disk stops the daemons of its host, and a bad link is cut. */
 function withoutDoubtful(world: CheckWorld): CheckWorld {
   const rules = world.linkRules();
+
   const isBad = (from: string, to: string, port: number) =>
     blocksNewConnections(rules, from, to, port) ||
     isHeavyLoss(rules, from, to, port) ||
     isHeavyLoss(rules, to, from, port);
+
   const reaches: CheckWorld['reaches'] = (from, to, port = 0) =>
     from === to || (world.reaches(from, to, port) && !isBad(from, to, port));
   const isStuck = (host: string) => world.diskFaults(host).some(({ kind }) => kind !== 'slow');
@@ -111,6 +116,7 @@ function withoutDoubtful(world: CheckWorld): CheckWorld {
   const processes: CheckWorld['processes'] = (role) => world.processes(role).map(atWorst);
   const processesOn: CheckWorld['processesOn'] = (host, role) =>
     world.processesOn(host, role).map(atWorst);
+
   return Object.create(world, {
     reaches: { value: reaches },
     processes: { value: processes },

@@ -43,6 +43,7 @@ export const submitReplication: AdviceDefinition = {
   symptoms: ['Requested replication factor'],
   *check(cluster): Iterable<Advice> {
     if (!cluster.hosts.some(({ roles }) => roles.includes('ResourceManager'))) return;
+
     const submit = mapredKeys['mapreduce.client.submit.file.replication'];
     const limit = hdfsKeys['dfs.replication.max'];
     const requests = plannedHosts(cluster, JOB_CLIENT_FILES).map((planned) =>
@@ -50,6 +51,7 @@ export const submitReplication: AdviceDefinition = {
     );
     // The user may have lowered it only on the hosts that submit jobs.
     const requested = Math.min(...requests);
+
     for (const planned of plannedHosts(narrowedToRole(cluster, 'NameNode'), HDFS_FILES)) {
       const max = Number(planned.get(limit) ?? limit.default);
       if (requested > max)
@@ -73,6 +75,7 @@ export const mapredHome: AdviceDefinition = {
     const whitelist = yarnKeys['yarn.nodemanager.env-whitelist'];
     const nodes = plannedHosts(narrowedToRole(cluster, 'NodeManager'), JOB_CLIENT_FILES);
     if (nodes.every((node) => node.get(whitelist)?.includes(HOME))) return;
+
     for (const planned of plannedHosts(cluster, JOB_CLIENT_FILES)) {
       const path = planned.get(CLASS_PATH) ?? CLASS_PATH.default ?? '';
       if (planned.get(FRAMEWORK) !== 'yarn' || !path.includes(`$${HOME}`)) continue;
@@ -104,12 +107,14 @@ export const noWebAddress: AdviceDefinition = {
     const ids = yarnKeys['yarn.resourcemanager.ha.rm-ids'];
     for (const planned of plannedHosts(cluster, JOB_CLIENT_FILES)) {
       if (planned.get(FRAMEWORK) !== 'yarn') continue;
+
       const keys = plannedKeys(planned.host, JOB_CLIENT_FILES);
       const kind = keys.get('yarn.http.policy') === 'HTTPS_ONLY' ? 'webapp.https' : 'webapp';
       const lacking = commaSeparatedItems(planned.get(ids))
         .map((id) => `yarn.resourcemanager.${kind}.address.${id}`)
         .find((key) => keys.get(key) === undefined);
       if (lacking === undefined) continue;
+
       yield {
         reason: `\`${lacking}\` is not set, so every job's ApplicationMaster fails with a NullPointerException in \`AmFilterInitializer\``,
         facts: { key: lacking, thrownBy: 'AmFilterInitializer' },

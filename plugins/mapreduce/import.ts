@@ -85,6 +85,7 @@ function classPath(host: HostPlan, source: ImportSource): MissingConf[] {
   const keys = writtenKeys(host);
   const hasArchive = keys.get('mapreduce.application.framework.path') !== undefined;
   if (!keys.get(FRAMEWORK)?.startsWith('yarn') || hasArchive) return [];
+
   const paths = `${keys.get(CLASS_PATH) ?? ''},${keys.get('yarn.application.classpath') ?? ''}`;
   const homes = [
     'yarn.app.mapreduce.am.env',
@@ -95,6 +96,7 @@ function classPath(host: HostPlan, source: ImportSource): MissingConf[] {
   const isUsual =
     /HADOOP_MAPRED_HOME=\$\{?HADOOP_(COMMON_)?HOME\b/.test(homes[0]!) &&
     keys.get(CLASS_PATH) === undefined;
+
   const isConfigured =
     // Any folder of the real hosts may have the jars of MapReduce.
     /(^|[,:\s])\//.test(keys.get(CLASS_PATH) ?? '') ||
@@ -103,6 +105,7 @@ function classPath(host: HostPlan, source: ImportSource): MissingConf[] {
   const release = releaseOf(host, source);
   const isSetElsewhere = source.isManaged && !showsAllKeys(source, 'NodeManager');
   if (isUsual || (!isConfigured && release?.major === 3 && !isSetElsewhere)) return [];
+
   const usual = isConfigured || release ? SAME_JARS : UNKNOWN_JARS;
   return assumedConf(/HADOOP_MAPRED_HOME=\s*(,|$)/.test(homes[0]!) ? EMPTY_HOME : usual, {
     'mapred-site.xml': { [CLASS_PATH]: `${HADOOP_HOME}/share/hadoop/mapreduce/*` },

@@ -62,19 +62,23 @@ function historyFolders(cluster: ClusterPlan): Steps {
     cluster.hosts.find((host) => host.hasServiceAccounts && host.roles.includes('NameNode'));
   const superuser = superuserOf(cluster);
   if (!server) return [];
+
   const dfs = `HADOOP_USER_NAME=${superuser} hdfs dfs`;
   const keys = plannedKeys(server, HISTORY_SERVER_FILES);
   const principal = keys.get('mapreduce.jobhistory.principal');
   const user = daemonUserOf(server, USER_VARIABLE);
   if (isSecured(cluster) ? !principal : user === superuser) return [];
+
   const property = (name: string) =>
     keys.get(name) ?? mapredKeys[name as keyof typeof mapredKeys]?.default;
+
   return ['done-dir', 'intermediate-done-dir'].flatMap((key) => {
     const folder = expandVariables(`\${mapreduce.jobhistory.${key}}`, {
       property,
       env: () => undefined,
     }).trim();
     if (!/^[\w:/.-]+$/.test(folder)) return [];
+
     // The jobs of all users write to the intermediate folder.
     const shared = key === 'done-dir' ? [] : ['-chmod 1777'];
     if (principal && isSecured(cluster)) {
@@ -83,6 +87,7 @@ function historyFolders(cluster: ClusterPlan): Steps {
         `-chown ${userOfPrincipal(server, principal, HISTORY_SERVER_FILES)}`,
         ...shared,
       ];
+
       return {
         host: server.name,
         run: asSuperuser(
@@ -91,6 +96,7 @@ function historyFolders(cluster: ClusterPlan): Steps {
         ),
       };
     }
+
     // The files of a job inherit the group of the folder, through which the server reads them.
     const handOver = [user === 'root' ? '-chown root' : `-chown ${user}:${user}`, ...shared];
     const lines = ['-mkdir -p', ...handOver].map((verb) => `${dfs} ${verb} ${folder}`);

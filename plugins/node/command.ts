@@ -16,6 +16,7 @@ export function startCommand(sys: System, program: ProgramPlan, typed: readonly 
     hasStarted = true;
   };
   const readLine = lineReader(sys, program, onState);
+
   const lastLines: string[] = [];
   standIn.start(typed, {
     onLine(text) {
@@ -40,6 +41,7 @@ function reportExit(
 ): void {
   sys.observe('quit', { role, status });
   if (status === 0) return;
+
   const error = lastErrorLine(lastLines) ?? lastLines.at(-1) ?? '';
   sys.observe('crashed', {
     role,

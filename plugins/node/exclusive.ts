@@ -78,6 +78,7 @@ function noteOn({ role, state, hasRun, last, doubtful }: ExclusiveState) {
     } as const;
   }
   if (last || !hasRun) return undefined;
+
   return {
     code: 'check/nothing-to-check',
     why: `no line of ${role} matched the pattern for \`${state}\` under \`exclusive\``,

@@ -21,6 +21,7 @@ export function programRole(program: ProgramPlan): RoleDefinition {
   const { script, http, readyWithinUs } = program;
   const unknownState = program.command?.poll && UNKNOWN_STATE;
   const states = Object.keys(program.states ?? {}).concat(unknownState ?? []);
+
   return {
     summary: script === undefined ? 'A real process' : 'A Node program',
     states: states.length > 0 ? states : [STARTED],
@@ -36,6 +37,7 @@ export function programRole(program: ProgramPlan): RoleDefinition {
         if (states.length === 0) sys.state(STARTED);
         else if (unknownState) sys.state(unknownState);
       };
+
       if (script === undefined) {
         startCommand(sys, program, typed);
         onStarted();
@@ -97,6 +99,7 @@ function environmentOf(
   const typed = [...sys.env].filter(
     ([name, value]) => variables.has(name) || login.get(name) !== value,
   );
+
   return withoutRemovedVariables({
     ...Object.fromEntries(sys.env),
     ...declared,

@@ -18,6 +18,7 @@ export function lineReader(
 ): (text: string) => void {
   const { name: role, exclusive = {} } = program;
   const states = program.command?.poll ? {} : (program.states ?? {});
+
   let current: string | undefined;
   return (text) => {
     const state = stateOf(text, states);

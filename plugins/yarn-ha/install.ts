@@ -91,6 +91,7 @@ export function running(cluster: ClusterPlan): Steps {
   const managers = hostsOf(cluster, 'ResourceManager');
   const nodes = hostsOf(cluster, 'NodeManager');
   if (managers.length === 0) return [];
+
   return [
     ...runOnEach(managers, 'yarn --daemon start resourcemanager'),
     ...activationSteps(cluster, managers),
@@ -117,10 +118,12 @@ function activationSteps(cluster: ClusterPlan, managers: readonly string[]): Ste
     planned?.get(yarnKeys['yarn.resourcemanager.ha.automatic-failover.enabled']) !== 'false';
   const [id] = (planned?.get(yarnKeys['yarn.resourcemanager.ha.rm-ids']) ?? '').split(',');
   if (isAutomatic || managers.length === 1 || !planned) return [];
+
   const command = sh`yarn rmadmin -transitionToActive ${id!.trim()}`;
   const run = isSecured(cluster)
     ? `${withTicket(planned.host, RESOURCEMANAGER_FILES, MANAGER_LOGIN, command)} && kdestroy`
     : String(command);
+
   return [
     { expect: { role: 'ResourceManager', host: managers, is: 'standby' }, within: '60s' },
     { host: planned.host.name, run },

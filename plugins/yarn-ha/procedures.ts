@@ -247,17 +247,20 @@ function removeNode(host: HostPlan, rollout: Rollout): void {
     plannedKeys(other, RESOURCEMANAGER_FILES).get(EXCLUDE)?.trim();
   const [admin] = hostsWith(MANAGER, rollout.cluster).filter(pathOn);
   const stop = rollout.stop(host.name, NODE);
+
   if (!admin) {
     const why = `Its containers run again elsewhere. With \`${EXCLUDE}\` they could finish first.`;
     rollout.step(`Stop ${NODE} on ${host.name}`, [stop], why);
     return;
   }
+
   rollout.edit(`Exclude ${host.name} from YARN`, (other) =>
     other.roles.includes(MANAGER)
       ? excludeWorker(plannedHostList(other, EXCLUDE, RESOURCEMANAGER_FILES), host, rollout)
       : [],
   );
   rollout.update(MANAGER);
+
   const run = asAdmin(isListed(host, sh` -states DECOMMISSIONED`), admin, rollout.cluster);
   rollout.step(`Stop ${NODE} on ${host.name}`, [
     {

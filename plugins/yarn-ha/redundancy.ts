@@ -12,6 +12,7 @@ export const redundancy: RedundancyDefinition = {
       .processes('ResourceManager')
       .filter((manager) => world.leads(manager))
       .flatMap((manager) => (answerOf(manager) ?? []) as readonly string[]);
+
     const usable = new Set(names.map((name) => findNamed(cluster.hosts, name)?.name));
     const missing = world
       .processes('NodeManager')
@@ -19,6 +20,7 @@ export const redundancy: RedundancyDefinition = {
         ({ host, program }) =>
           !usable.has(host) && world.daemonsOn(hostPlan(cluster, host)).includes(program),
       );
+
     return redundantUnless(
       missing
         ? msg`[yarn-node-not-running] the active ResourceManager does not list ${missing.host} as RUNNING`

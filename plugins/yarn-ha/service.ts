@@ -72,6 +72,7 @@ function untilTask(
 ): readonly unknown[] {
   const others = hostsOf(cluster, 'NodeManager').filter((host) => host !== name);
   if (!roles.includes('NodeManager') || others.length === 0) return [];
+
   return [
     ...keepApplicationMasterOff([name]),
     { wait: { event: 'yarn-ha/application', state: 'RUNNING' }, within: '1m' },

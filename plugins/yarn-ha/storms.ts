@@ -18,6 +18,7 @@ export const storms: StormsDefinition = {
         run: `echo Y | yarn rmadmin -transitionToStandby --forcemanual ${resourceManager.id?.(host)} &`,
       },
     }));
+
     const hasOwnList = Boolean(
       new KeyChanges(cluster, RESOURCEMANAGER_FILES).valueOf(EXCLUDE_PATH),
     );

@@ -52,6 +52,7 @@ export function managerKeys(cluster: Placed) {
 function keysOfManagers<Id>(ids: readonly Id[], hosts: readonly (readonly [Id, HostPlan])[]) {
   const ofEach = (key: string, value: (host: HostPlan) => string) =>
     Object.fromEntries(hosts.map(([id, host]) => [`${key}.${id}`, value(host)]));
+
   return {
     placing: {
       [`${KEY}.ha.enabled`]: 'true',
@@ -72,15 +73,18 @@ export function wiring(cluster: ClusterPlan): Wiring {
   const missing = [...missingRoles(cluster)];
   const [first, standby] = hostsRunning(cluster, 'ResourceManager');
   if (!first) return { placedIn, missing };
+
   const { site, ports, conflicts } = standby
     ? several(cluster, first)
     : { site: { [`${KEY}.hostname`]: first.name }, ports: ownPorts(first), conflicts: [] };
   const [history] = hostsRunning(cluster, 'JobHistoryServer');
   const jobs = jobKeys(cluster);
+
   // Without these keys, jobs would run in their client, and succeed whatever happens to YARN.
   const pages = Object.keys(site).filter((key) => key.startsWith(WEB_ADDRESS));
   const forJobs = [SHUFFLE, ...pages, ...Object.keys(jobs)];
   const needsJobKeys = plannedKeys(first, MAPREDUCE_FILES).get(FRAMEWORK) === undefined;
+
   return {
     conf: {
       'yarn-site.xml': { ...site, [SHUFFLE]: 'mapreduce_shuffle' },
@@ -110,6 +114,7 @@ function several(cluster: ClusterPlan, first: HostPlan) {
     listed.length > 0
       ? listed
       : completeIds(suffixesOf(first, ADDRESSES, RESOURCEMANAGER_FILES), 'rm', hosts.length);
+
   const masters = ids.map((id) => ({
     id,
     addressKeys: ADDRESSES.map((key) => `${key}.${id}`),
@@ -119,6 +124,7 @@ function several(cluster: ClusterPlan, first: HostPlan) {
   const { hostOf, misfit } = assignHosts(masters, hosts, RESOURCEMANAGER_FILES);
   const { placing, usual } = keysOfManagers(ids, [...hostOf]);
   const quorum = quorumOf(cluster);
+
   return {
     site: { ...placing, ...usual, ...(quorum && { [QUORUM]: quorum }) },
     ports: Object.assign({}, ...[...hostOf].map(([id, host]) => ownPorts(host, `.${id}`))),
@@ -151,10 +157,12 @@ function* missingRoles(cluster: ClusterPlan): Iterable<MissingRole> {
     yield { role: 'ResourceManager', neededBy: 'NodeManager', why };
     return;
   }
+
   if (count(neededBy) > 1 && count('QuorumPeerMain') === 0) {
     const why = msg`[needs-election] ZooKeeper is needed to elect the active one`;
     yield { role: 'QuorumPeerMain', neededBy, why };
   }
+
   if (count('NodeManager') === 0) {
     const why = msg`[needs-nodemanager] without one, no application can start`;
     yield { role: 'NodeManager', neededBy, why, isOptional: true };

@@ -24,6 +24,7 @@ export function attempt(sys: System): Promise<Verdict<Truth>> {
       queue,
       memoryMb,
     });
+
     while (!(await yarn.attempts(applicationId)).some(({ state }) => state === 'LAUNCHED')) {
       const report = await yarn.status(applicationId);
       if (report && hasEnded(report)) throw ioError(report.diagnostics);

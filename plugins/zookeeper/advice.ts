@@ -44,8 +44,10 @@ const serverRefuses: AdviceDefinition = {
     for (const host of serverHosts(cluster)) {
       const conf = host.conf['zoo.cfg'];
       if (!conf) continue;
+
       const files = new Map(Object.values(host.conf).map(({ path, text }) => [path, text]));
       for (const [path, text] of Object.entries(zooCfg.beside?.(host) ?? {})) files.set(path, text);
+
       const { path, text } = conf;
       const scripts = `${environmentScripts(host)} ${optionsScript(host) ?? ''}`;
       const jvmProperties = javaProperties(scripts.split(/[\s"']+|=(?=-D)/));
@@ -55,6 +57,7 @@ const serverRefuses: AdviceDefinition = {
         jvmProperties,
         release: host.release,
       });
+
       const problem = read.ok ? factoryProblem(read.config) : undefined;
       if (problem !== undefined) {
         yield {
@@ -65,6 +68,7 @@ const serverRefuses: AdviceDefinition = {
         };
       }
       if (read.ok) continue;
+
       const { message, cause, key, line } = read.error;
       const hasBlanks = /\s$/.test(conf.keys[key ?? ''] ?? '');
       const fix = hasBlanks ? 'Remove the trailing whitespace.' : 'Correct the file.';
@@ -141,6 +145,7 @@ const addressTwice: AdviceDefinition = {
       for (const [key, value] of Object.entries(conf['zoo.cfg']?.keys ?? {})) {
         const [, name = '', ...ports] = /^\s*(\[.*?\]|[^:]*):(\d+):(\d+)/.exec(value) ?? [];
         if (!/^server\.\d+$/.test(key)) continue;
+
         const machine = findNamed(hosts, name)?.name ?? name;
         const addresses = ports.map((port) => `${machine}:${port}`);
         const taken = addresses.find((address) => owners.has(address));
@@ -186,6 +191,7 @@ const noClientPort: AdviceDefinition = {
       return port === undefined && !ownServerLine(plan).includes(';');
     });
     if (!host) return;
+
     yield {
       reason:
         "`zoo.cfg` sets no client port, either in `clientPort` or in the server's line, so no client can connect",

@@ -36,10 +36,12 @@ export function firstEnsemble(cluster: Hosts): HostPlan[] {
 /** Servers belong together if the file of one names the other, as that of a joining server does. */
 const ensemblesByHost = memoize((hosts: readonly HostPlan[]) => {
   const [firstMember] = ensembleMembers({ hosts });
+
   const namedBy = (host: HostPlan): string[] =>
     firstMember && hasDynamicFile(host)
       ? [firstMember.name]
       : namedServers(host).flatMap(([, name]) => findNamed(hosts, name)?.name ?? []);
+
   const ensembles = new Map<string, string | undefined>();
   for (const server of serverHosts({ hosts })) {
     if (isStandalone(server) && namedBy(server).length === 0) continue;
@@ -48,6 +50,7 @@ const ensemblesByHost = memoize((hosts: readonly HostPlan[]) => {
     for (const [name, ensemble] of ensembles) if (joined.includes(ensemble)) members.push(name);
     for (const name of members) ensembles.set(name, server.name);
   }
+
   for (const host of hosts.filter(({ name }) => !ensembles.has(name)))
     ensembles.set(host.name, ensembles.get(namedBy(host)[0] ?? ''));
   return ensembles;

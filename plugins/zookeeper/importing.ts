@@ -288,6 +288,7 @@ function flagsOf({ command }: Container): Map<string, string> {
 function imageKeys(container: Container): ImageKey[] {
   const image = imageOf(container);
   if (!image) return [];
+
   const flags = flagsOf(container);
   const { variables } = container;
   const keys = Object.entries(image.keys).flatMap(([key, [variable, usual]]): ImageKey[] => {
@@ -299,21 +300,25 @@ function imageKeys(container: Container): ImageKey[] {
     if (value) return [{ file: FILE, key, value, variable }];
     return usual ? [{ file: FILE, key, value: usual }] : [];
   });
+
   const listed = Object.entries(image.lists ?? {}).flatMap(([stem, variable]) => {
     const values = variables.get(variable)?.match(/[^;]+/g) ?? [];
     return values.map((value, at) => ({ file: FILE, key: `${stem}.${at + 1}`, value, variable }));
   });
+
   const lines = serversIn(container, image);
   const servers = lines.map((line, at) => {
     const [, id = `${at + 1}`] = /^server\.(\d+)=/.exec(line) ?? /::(\d+)$/.exec(line) ?? [];
     const value = line.replace(/^server\.\d+=|::\d+$/g, '');
     return { file: FILE, key: `server.${id}`, value, variable: image.servers };
   });
+
   // The script counts the pods of its StatefulSet from 0.
   const count =
     image === KUBERNETES_EXAMPLE && servers.length === 0
       ? Number(flags.get('ZK_SERVERS') ?? variables.get('ZK_REPLICAS'))
       : 0;
+
   const [election = '3888', peer = '2888'] = ['ZK_ELECTION_PORT', 'ZK_SERVER_PORT'].map(
     (name) => flags.get(name) ?? variables.get(name),
   );
@@ -322,6 +327,7 @@ function imageKeys(container: Container): ImageKey[] {
     key: `server.${at + 1}`,
     value: `${container.names[0]}-${at}:${peer}:${election}`,
   }));
+
   const extra = [...variables].flatMap(([variable, value]): ImageKey[] => {
     const name = /^ZOO_CFG_(.+)/.exec(variable)?.[1];
     if (name !== 'EXTRA')
@@ -329,12 +335,14 @@ function imageKeys(container: Container): ImageKey[] {
     const pairs = [...value.matchAll(/([^\s=]+)=(\S*)/g)];
     return pairs.map(([, key = '', own = '']) => ({ file: FILE, key, value: own }));
   });
+
   // Since 3.5, the official image sets the client port only in the server lines.
   const isRecent = /^(docker\.io\/)?(library\/)?zookeeper(:(?!3\.[34]\b).*)?$/.test(
     container.image,
   );
   const isInLines =
     servers.length > 0 && (isRecent || servers.some(({ value }) => value.includes(';')));
+
   return [
     ...keys.filter(({ key }) => key !== 'clientPort' || !isInLines),
     ...servers,
@@ -364,11 +372,14 @@ export function missingConf(
 ): MissingConf[] {
   const keys = host.conf[FILE]?.keys;
   const servers = source.named.filter(({ role }) => role === ROLE);
+
   if (!keys) {
     if (servers.length === 0 || source.isManaged) return [];
+
     const { port = 2181 } = servers.find((server) => server.port !== undefined) ?? {};
     const statement = assume('sample-zoo-cfg');
     const guess = { roles: [ROLE], supply: 'the `zoo.cfg` of a server' };
+
     return [
       {
         ...weighedAsGuess(statement),
@@ -380,6 +391,7 @@ export function missingConf(
       },
     ];
   }
+
   const dynamic = keys.dynamicConfigFile?.trim();
   const text = dynamic && texts.get(dynamic.split('/').at(-1)!);
   if (text) {
@@ -391,6 +403,7 @@ export function missingConf(
       },
     ];
   }
+
   if (dynamic) {
     const statement = assume('missing-dynamic-config', { path: dynamic });
     return [
@@ -402,6 +415,7 @@ export function missingConf(
       },
     ];
   }
+
   const moved = onOwnHosts(host, source);
   return moved.length > 0 || source.listsHosts ? moved : ownAddress(host, servers);
 }
@@ -417,6 +431,7 @@ function onOwnHosts(host: HostPlan, { listed }: ImportSource): MissingConf[] {
     listedNames.some((own) => own === name || name.startsWith(`${own}.`));
   const isPublished =
     lines.length > 1 && containers.length === lines.length && !names.some(isListed);
+
   const isShared = names.some((name) => isSharedMachine(name, names));
   if (!isPublished && !isShared) return [];
   if (!isPublished && Object.keys(conf).some((name) => name.endsWith('.xml'))) {
@@ -426,6 +441,7 @@ function onOwnHosts(host: HostPlan, { listed }: ImportSource): MissingConf[] {
     const affects = { verdicts: isAlone ? 'losses' : 'services', roles: [ROLE] } as const;
     return [{ ...statement, affects, supply: OWN_HOSTS, conf: isAlone ? alone : {} }];
   }
+
   const hosts = lines.map(([key], at) => {
     if (!isPublished && !isSharedMachine(names[at]!, names)) return names[at]!;
     const container = containers.find((other) => key === `server.${idOf(other)}`) ?? containers[at];
@@ -433,6 +449,7 @@ function onOwnHosts(host: HostPlan, { listed }: ImportSource): MissingConf[] {
   });
   const own = lines.map(([key, value], at) => [key, value.replace(/^[^:]*/, hosts[at]!)]);
   const statement = assume('servers-in-order');
+
   return (isShared ? sharedMachines(names, hosts) : [stated(statement)]).map((assumption) => ({
     ...assumption,
     conf: { [FILE]: Object.fromEntries(own) },
@@ -499,6 +516,7 @@ function serverLines({ hosts, source }: DraftCluster): MissingConf[] {
   );
   if (!(source.isManaged || isScripted) || servers.length < 2) return [];
   if (keys.length === 0 || keys.some((key) => key.startsWith('server.'))) return [];
+
   const lines = servers.map(({ name }, at) => [`server.${at + 1}`, `${name}:2888:3888`]);
   const usual = Object.entries({
     tickTime: '2000',
@@ -508,6 +526,7 @@ function serverLines({ hosts, source }: DraftCluster): MissingConf[] {
     clientPort: '2181',
   }).filter(([key]) => !keys.includes(key));
   const statement = assume('generated-server-lines');
+
   // A cluster manager writes plain lines. A script or an image may write weights, observers, or no lines at all.
   const isByManager = source.isManaged && source.listed.every(({ image }) => image === undefined);
   const assumption = isByManager

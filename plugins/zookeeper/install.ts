@@ -44,8 +44,10 @@ export function installedFiles(host: HostPlan): FileTree {
     '/etc/profile.d/zookeeper.sh': PROFILE,
   };
   if (!conf) return tree;
+
   tree[conf.path] = conf.text;
   tree[dataDirOf(host)] = { directory: true };
+
   return {
     ...tree,
     ...(host.hasServiceAccounts && accountDirectories(host)),
@@ -70,6 +72,7 @@ function accountDirectories(host: HostPlan): FileTree {
 export function startEnsembleSteps(cluster: ClusterPlan): readonly unknown[] {
   const hosts = serverHosts(cluster);
   if (hosts.length === 0) return [];
+
   const names = hosts.map(({ name }) => name);
   const members = ensembleMembers(cluster);
   const voters = members.filter((host) => !isObserver(host));
@@ -83,6 +86,7 @@ export function startEnsembleSteps(cluster: ClusterPlan): readonly unknown[] {
   const checks = counts.flatMap(([state, is]) =>
     is > 0 ? [{ count: `${state} QuorumPeerMain`, is }] : [],
   );
+
   return [
     { host: names, run: asAccount(cluster, 'zookeeper', 'zkServer.sh start') },
     { expect: checks, within: '60s' },

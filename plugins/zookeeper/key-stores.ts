@@ -40,6 +40,7 @@ export function keyStores(host: HostPlan): FileTree {
   const texts = [...files.map(({ text }) => text), ...Object.values(scripts)];
   const settings = texts.filter((text) => text.includes('Store.location')).flatMap(settingsIn);
   if (settings.length === 0) return scripts;
+
   const provided = new Map(files.map(({ path, text }) => [path, text]));
   const isMissing = ({ value }: Setting) => !value.includes('$') && !provided.has(value);
   const secrets = settings.filter(({ what }) => what === 'passwordPath');
@@ -50,6 +51,7 @@ export function keyStores(host: HostPlan): FileTree {
     ...settings.flatMap(({ what, value, line }) => (what === 'password' ? [value, line] : [])),
     ...secrets.map(({ value }) => provided.get(value)?.trim() ?? PASSWORD),
   ];
+
   const missing = settings.filter((setting) => setting.what === 'location' && isMissing(setting));
   const entries = entriesFor(host);
   const made = [...new Set(missing.map(({ value }) => value))].map((path) => {
@@ -84,6 +86,7 @@ function entriesFor(host: HostPlan): { readonly key: Entry[]; readonly trust: En
     isAuthority: false,
   });
   const madeMs = VALID.fromMs;
+
   return {
     key: [{ alias: host.name.toLowerCase(), key, chain: [certificate, issuer], madeMs }],
     trust: [{ alias: 'ca', chain: [issuer], madeMs }],

@@ -29,9 +29,11 @@ export function filesNamedInScripts(
       .filter(isPlainPath)
       .map((path) => resolvePath('/', path));
   };
+
   const isRunnable = (path: string) =>
     !OF_INSTALLATION.test(path) &&
     !findUnmodelledConstruct(texts.get(path.replace(/.*\//, '')) ?? '');
+
   const named: NamedFile[] = [];
   const read = new Set(scripts);
   for (const script of read) {
@@ -43,5 +45,6 @@ export function filesNamedInScripts(
       read.add(path);
     }
   }
+
   return named;
 }

@@ -88,6 +88,7 @@ function checksBeforeStop(host: HostPlan, cluster: ClusterPlan): ShellCommand[] 
   return namedServers(host).flatMap(([, name]) => {
     const peer = serverHosts(cluster).find((other) => isNamed(other, name));
     if (!peer || peer.name === host.name) return [];
+
     const keys = zooCfgKeys(peer);
     const isReachable = serverPorts(peer)[0] !== 0 && keys.clientPortAddress === undefined;
     const asked = isReachable
@@ -116,6 +117,7 @@ function readBack(values: readonly SettingEdit[], host: HostPlan, on: HostPlan) 
     minSessionTimeout: 2 * tickMs,
     maxSessionTimeout: 20 * tickMs,
   };
+
   const own = values.flatMap(({ file, key = '', after }) => {
     const value = after === undefined || Number(after) < 0 ? usual[key] : Number(after);
     const isLimit = key.endsWith('Limit') && key in PUBLISHED && !isStandalone(host);
@@ -123,6 +125,7 @@ function readBack(values: readonly SettingEdit[], host: HostPlan, on: HostPlan) 
     return file === FILE && isPublished && Number.isInteger(value) ? { key, value } : [];
   });
   if (own.length === 0) return undefined;
+
   const bound = keys[hasWord ? 'clientPortAddress' : 'admin.serverAddress']?.trim();
   const isBound = bound !== undefined && bound !== '0.0.0.0';
   const name = isBound ? bound : host.name;
@@ -139,10 +142,12 @@ function needs(old: ClusterPlan, next: ClusterPlan): Prerequisite[] {
   const [before, after] = [serverHosts(old), serverHosts(next)];
   const names = (hosts: readonly HostPlan[]) => String(hosts.map(({ name }) => name).sort());
   if (!before.some(isDynamic) || names(before) === names(after) || skipsAcls(before[0]!)) return [];
+
   const isKnown = Object.values(before[0]!.conf).some(({ text }) => text.includes(SUPER_DIGEST));
   const login =
     'Set `ZOOKEEPER_LOGIN` to `user:password` of the super user of ZooKeeper, for `reconfig`.';
   const doubt = `The files name none: roll out \`${SUPER_DIGEST}\` first, unless another user may write \`/zookeeper/config\`.`;
+
   return [
     {
       text: isKnown ? login : `${login} ${doubt}`,
@@ -161,12 +166,14 @@ function skipsAcls(host: HostPlan): boolean {
 function add(host: HostPlan, rollout: Rollout): void {
   const peers = peersOf(host, rollout);
   const edits = listing(host, peers);
+
   const startNew = (why: string) =>
     rollout.step(
       `Start ${ROLE} on ${host.name}`,
       [...launch(host, rollout), ...rollout.checks(host.name, ROLE)],
       why,
     );
+
   if (isDynamic(peers[0]!)) {
     rollout.edit(`List the ensemble on ${host.name}`, (other, wanted) =>
       other.name === host.name ? edits(other, wanted) : [],
@@ -178,6 +185,7 @@ function add(host: HostPlan, rollout: Rollout): void {
     rollout.edited(edits, [reconfig(`-remove ${serverId(host)}`, peers[0]!)]);
     return;
   }
+
   rollout.edit(`List ${host.name} in ${FILE}`, edits);
   startNew('It must have all data before any old server counts its vote.');
   rollout.update(ROLE);
@@ -186,10 +194,12 @@ function add(host: HostPlan, rollout: Rollout): void {
 /** Stops the server before editing `zoo.cfg`: if it stayed leader, peers that no longer list it could not follow. */
 function remove(host: HostPlan, rollout: Rollout): void {
   const peers = peersOf(host, rollout);
+
   const edits = (other: HostPlan) =>
     peers.some(({ name }) => name === other.name)
       ? [{ file: FILE, key: keyOf(host), after: undefined }]
       : [];
+
   if (isDynamic(host)) {
     const commands = [
       ...checksBeforeStop(host, rollout.cluster).map((check) => ({ ...check, isRepeated: true })),
@@ -198,6 +208,7 @@ function remove(host: HostPlan, rollout: Rollout): void {
     rollout.step(`Take the vote from ${host.name}`, commands, RECONFIG_WHY);
     rollout.edited(edits);
   }
+
   retire(host, peers, rollout);
   rollout.edit(`Take ${host.name} out of ${FILE}`, edits);
   rollout.update(ROLE);

@@ -46,6 +46,7 @@ export async function readServer(
   // A server without a quorum says only that. One with a list of words that lacks `srvr` refuses it.
   if (!/Zookeeper version|not in the whitelist/.test(status))
     return { failure: status.includes('not currently serving') ? 'no-quorum' : 'invalid' };
+
   const conf = textOr(await ask(address, { kind: 'word', text: 'conf' }));
   const settings = conf.includes('tickTime=')
     ? settingsIn(conf)
@@ -54,6 +55,7 @@ export async function readServer(
   const listed = isStandalone ? new Map<string, string>() : await membershipOf(address, ask);
   const id = settings.get('serverId');
   settings.delete('serverId');
+
   const port = Number(settings.get('clientPort') ?? address.port);
   const lines = await withNamesFromPeers(listed, port, ask);
   const { members, servers, assumptions } = ensembleOf(lines, address, port);
@@ -61,6 +63,7 @@ export async function readServer(
   const assumed = Object.entries({ ...SAMPLE, clientPort: `${port}` }).filter(
     ([key]) => !settings.has(key) && !(isStandalone && key.endsWith('Limit')),
   );
+
   return {
     role: ROLE,
     host: own?.host,
@@ -114,6 +117,7 @@ async function withNamesFromPeers(
     for (const [key, value] of nameless.filter(([other]) => !isNameless(theirs.get(other))))
       named.set(key, hostIn(theirs.get(key)!) + value.replace(HOST, ''));
   }
+
   return named;
 }
 
@@ -153,6 +157,7 @@ async function adminSettings(
       `${name.replace(/_(.)/g, (_, letter) => letter.toUpperCase())}=${value}`,
   );
   const settings = settingsIn(lines.join('\n'));
+
   // A host may have servers of several ensembles, and only one of them has this port.
   return settings.get('clientPort') === `${port}` ? settings : new Map();
 }
@@ -175,6 +180,7 @@ function ensembleOf(lines: ReadonlyMap<string, string>, asked: DaemonAddress, po
   const names = entries.map(([, value]) =>
     withoutBrackets(hostIn(value)).replace(/^(0\.0\.0\.0|[0:]+)$/, asked.host),
   );
+
   const clientPorts = new Set(entries.map(([, value]) => value.split(':').at(-1)));
   const members = entries.map(([key, value], at): Member & { id: string; isShared: boolean } => {
     const id = key.slice('server.'.length);
@@ -183,17 +189,20 @@ function ensembleOf(lines: ReadonlyMap<string, string>, asked: DaemonAddress, po
     const isOwnHost = /^(localhost|127\.0\.0\.1)$/.test(listensOn) && clientPorts.size === 1;
     const via = listensOn === '' || listensOn === '0.0.0.0' || isOwnHost ? names[at] : listensOn;
     const isShared = isSharedMachine(names[at]!, names);
+
     // Simulated hosts have only IPv4, so an address of IPv6 becomes a name.
     const name = names[at]!.includes(':') ? `ip6-${names[at]!.replace(/\W/g, '-')}` : names[at]!;
     const host = isShared ? `zookeeper${id}` : name;
     return { id, isShared, role: ROLE, host, via, at: { scheme: 'zk', port: own } };
   });
+
   const servers = new Map(lines);
   for (const [at, [key, value]] of entries.entries())
     servers.set(
       key,
       value.replace(HOST, members[at]!.host).replace(':participant', '').replace(/;.*/, ''),
     );
+
   const assumptions = sharedMachines(
     names,
     members.map(({ host }) => host),
@@ -211,6 +220,7 @@ function unpublished(keys: readonly string[], hasMembers: boolean): Assumption[]
       supply: 'the `zoo.cfg` of a server: alone, or next to the saved pages of the other daemons',
     });
   }
+
   if (keys.includes('syncLimit')) {
     const statement = assume('unpublished-limits');
     found.push({
@@ -219,6 +229,7 @@ function unpublished(keys: readonly string[], hasMembers: boolean): Assumption[]
       supply: ALLOW_CONF,
     });
   }
+
   if (keys.includes('tickTime')) {
     const statement = assume('unpublished-tick-time');
     found.push({ ...statement, affects: { verdicts: 'defaults' }, supply: ALLOW_CONF });

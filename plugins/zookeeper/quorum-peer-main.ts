@@ -44,10 +44,12 @@ export const quorumPeerMain: Command = {
     const javaOptions = `-Xmx${sys.env.get('ZK_SERVER_HEAP') || 1000}m ${flags.join(' ')}`;
     const refusal = javaStartError(javaOptions, sys.release.versions.java, sys.release.minimumJava);
     if (refusal !== undefined) return sys.fail(EXIT_UNCAUGHT, refusal);
+
     reportSmallHeap(sys, javaOptions);
     const args = sys.argv.slice(1);
     const config = args.length === 1 ? fromFile(sys, args[0] as string) : fromArguments(sys, args);
     if (config === undefined) return EXIT_INVALID_INVOCATION;
+
     const unusable = directoryProblem(sys, config);
     if (unusable !== undefined) {
       const text = 'Unable to access datadir, exiting abnormally';
@@ -55,6 +57,7 @@ export const quorumPeerMain: Command = {
       new Logger(sys).error(PEER_MAIN, text, cause);
       return sys.fail(EXIT_UNABLE_TO_ACCESS_DATADIR, text);
     }
+
     if (config.standalone) {
       const text = 'Either no config or no quorum defined in config, running in standalone mode';
       new Logger(sys).warn(PEER_MAIN, text);
@@ -62,6 +65,7 @@ export const quorumPeerMain: Command = {
       const text = `Starting quorum peer, myid=${config.myid}`;
       new Logger(sys, config.myid).info(PEER_MAIN, text);
     }
+
     const { unknownHash } = config.auth;
     return unknownHash === undefined ? startQuorumPeer(sys, config) : refuseHash(sys, unknownHash);
   },
@@ -75,10 +79,12 @@ function fromFile(sys: System, path: string): QuorumConfig | undefined {
     const cause = `${path} file is missing`;
     return refuse(sys, { message: `Error processing ${path}`, cause });
   }
+
   const jvmProperties = jvmFlags(sys, 'SERVER_JVMFLAGS', 'JVMFLAGS');
   const result = parseZooCfg(text, { path, readFile, jvmProperties, release: sys.release });
   for (const { level, text } of result.log) new Logger(sys).log(level, PEER_CONFIG, text);
   if (!result.ok) return refuse(sys, result.error);
+
   const unknown = unknownName(sys, result.config);
   return unknown
     ? refuse(sys, { message: `Error processing ${path}`, ...unknown })
@@ -94,6 +100,7 @@ function unknownName(
   const isOfServerLine = servers.some(
     ({ sid, clientAddress }) => sid === myid && clientAddress !== undefined,
   );
+
   for (const name of [isOfServerLine ? undefined : clientPortAddress, secureClientPortAddress]) {
     try {
       if (name !== undefined && !name.includes(':')) sys.net.resolve(name);
@@ -104,6 +111,7 @@ function unknownName(
     }
   }
   if (!isMissingClass(sys, 'metricsProvider.className', metricsProvider)) return undefined;
+
   return {
     cause: `metrics provider class was not found\nCaused by: java.lang.ClassNotFoundException: ${metricsProvider}`,
   };
@@ -138,6 +146,7 @@ function fromArguments(sys: System, args: readonly string[]): QuorumConfig | und
     sys.stderr.write(`${STANDALONE_USAGE}\n`);
     return undefined;
   }
+
   const keys = { clientPort, dataDir, tickTime, maxClientCnxns };
   const text = Object.entries(keys).map(([key, value]) => `${key}=${value}`);
   const result = parseZooCfg(text.join('\n'), {
@@ -171,21 +180,25 @@ function directoryProblem(sys: System, config: QuorumConfig): string | undefined
   const mayCreate =
     !sys.env.get('ZOO_DATADIR_AUTOCREATE_DISABLE') &&
     javaBoolean(config.jvmProperties.get('zookeeper.datadir.autocreate') ?? 'true');
+
   for (const [kind, path] of Object.entries({ data: logs, snap: snapshots })) {
     if (!disk.exists(path) && !mayCreate) {
       const why =
         'automatic data directory creation is disabled (zookeeper.datadir.autocreate is false).';
       return `DatadirException: Missing ${kind} directory ${path}, ${why} Please create this directory manually.`;
     }
+
     try {
       disk.mkdir(path, { parents: true });
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
       return `DatadirException: Unable to create ${kind} directory ${path}`;
     }
+
     if (!hasPermission(sys, path, 'write'))
       return `DatadirException: Cannot write to ${kind} directory ${path}`;
   }
+
   const has = (path: string, prefix: string) =>
     logs !== snapshots && disk.list(path).some((name) => name.startsWith(prefix));
   const advice = 'Check if dataLogDir and dataDir configuration is correct.';

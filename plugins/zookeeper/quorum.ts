@@ -52,15 +52,18 @@ export function describeShortfall(
 ): Text | undefined {
   const running = ensemble.filter(({ stopped }) => !stopped);
   if (running.length === 0) return msg`[zookeeper-all-down] every server is down or paused`;
+
   const leader = running.find(({ state }) => state === 'leader');
   const candidates = leader ? [leader] : running;
   if (candidates.some((server) => votersInReach.isInReach(server, world))) return undefined;
+
   const counts = candidates.flatMap((server) => {
     const { peers } = server.published;
     return peers ? countVotes(peers, isVoterInReachOf(server, world)) : [];
   });
   const [best] = counts.toSorted((a, b) => b.facts.present - a.facts.present);
   if (!best) return undefined;
+
   return leader
     ? msg`[zookeeper-leader-votes-in-reach] ${leader.host} needs ${best.needs}, but can get only ${best.has}`
     : msg`[zookeeper-votes-in-reach] a leader needs ${best.needs}, but can get at most ${best.has}`;

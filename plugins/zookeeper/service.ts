@@ -63,6 +63,7 @@ function handOver(wanted: HandOver, cluster: ClusterPlan): readonly unknown[] {
   const split = isObserver(to) ? undefined : splitRivals(wanted, voters);
   if (!split) return [];
   const { behind, fresh } = split;
+
   const zkServer = (hosts: readonly HostPlan[], verb: string) =>
     hosts.length === 0
       ? []
@@ -71,6 +72,7 @@ function handOver(wanted: HandOver, cluster: ClusterPlan): readonly unknown[] {
           'at once': true,
           run: asAccount(cluster, 'zookeeper', `zkServer.sh ${verb}`),
         };
+
   const waitFor = (check: object) => ({ expect: check, within: '1m' });
   return [
     zkServer(behind, 'stop'),
@@ -96,6 +98,7 @@ function splitRivals({ from, to }: HandOver, voters: readonly HostPlan[]): Split
       place(rest, { behind, fresh: [...fresh, next] })
     );
   };
+
   const others = voters.filter((host) => host !== from && host !== to);
   // A server with a lower id loses a tie, so it may keep running if the quorum needs it.
   const higher = others.filter((host) => (serverId(host) ?? 0) > (serverId(to) ?? 0));

@@ -42,9 +42,11 @@ function rewriteClientAddresses(bytes: Uint8Array, endpoints: Endpoints): Uint8A
 function rewriteFrame(frame: Buffer, endpoints: Endpoints): Buffer {
   const from = frame.indexOf(MARK);
   if (from < 4) return frame;
+
   const length = frame.readInt32BE(from - 4);
   const text = frame.subarray(from, from + length).toString();
   if (length <= 0 || from + length > frame.length || !MEMBERSHIP.test(text)) return frame;
+
   const changed = Buffer.from(
     text.replace(SERVER, (line, members, host, port) => {
       const ofHost = endpoints.filter((local) => local.host === host);
@@ -52,6 +54,7 @@ function rewriteFrame(frame: Buffer, endpoints: Endpoints): Buffer {
       return match ? `${members};${match.address}` : line;
     }),
   );
+
   const stat = Buffer.from(frame.subarray(from + length));
   if (stat.length >= DATA_LENGTH_AT + 4) stat.writeInt32BE(changed.length, DATA_LENGTH_AT);
   return Buffer.concat([frame.subarray(0, from - 4), int(changed.length), changed, stat]);

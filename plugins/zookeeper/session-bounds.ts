@@ -17,6 +17,7 @@ const DEFAULT_TICK_MS = 3_000;
 export function capOfSession(askedMs: number, cluster: ClusterPlan): Cap | undefined {
   const servers = serverHosts(cluster).map(boundsOf);
   if (servers.length === 0) return undefined;
+
   const leastMs = Math.min(...servers.map((bounds) => bounds.leastMs));
   const mostMs = Math.max(...servers.map((bounds) => bounds.mostMs));
   if (askedMs > mostMs) {
@@ -26,6 +27,7 @@ export function capOfSession(askedMs: number, cluster: ClusterPlan): Cap | undef
       fix: `Request ${mostMs} ms or less, or raise \`maxSessionTimeout\` in \`zoo.cfg\`. That also delays the failover of every other client that requests more.`,
     };
   }
+
   if (askedMs < leastMs) {
     return {
       grantedMs: leastMs,

@@ -7,14 +7,17 @@ export function tlsSettings({ conf }: HostPlan): RoleTls {
   const keys = conf['zoo.cfg']?.keys ?? {};
   // Each key can also be a system property in one of these scripts.
   const scripts = ['java.env', 'zookeeper-env.sh'].map((name) => conf[name]?.text ?? '');
+
   const setting = (key: string) => {
     const property = new RegExp(`-Dzookeeper\\.${key.replaceAll('.', '\\.')}=([^\\s"']+)`);
     return keys[key]?.trim() ?? scripts.map((text) => property.exec(text)?.[1]).find(Boolean);
   };
+
   const store = (name: string) => ({
     path: setting(`ssl.${name}.location`),
     password: setting(`ssl.${name}.password`),
   });
+
   const securePort = Number(setting('secureClientPort'));
   const isUnified = javaBoolean(setting('client.portUnification'));
   const hasPlainPort = Object.entries(keys).some(([key, value]) =>
@@ -23,6 +26,7 @@ export function tlsSettings({ conf }: HostPlan): RoleTls {
   const auth = setting('ssl.clientAuth')?.toLowerCase();
   // ZooKeeper 3.8 enables only TLS 1.2 by default.
   const protocols = setting('ssl.enabledProtocols') ?? setting('ssl.protocol') ?? 'TLSv1.2';
+
   return {
     ports: [
       { port: securePort, isShared: false },

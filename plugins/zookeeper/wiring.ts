@@ -39,14 +39,17 @@ export function defaultZooCfg(
 export function wiring(cluster: ClusterPlan): Wiring | undefined {
   const servers = serverHosts(cluster);
   if (servers.some((host) => zooCfgKeys(host).dynamicConfigFile !== undefined)) return undefined;
+
   // The servers that lack lines form one ensemble. The others have their own.
   const incomplete = new Set(servers.filter(lacksLines).map(linesOf));
   const open = servers.filter((host) => incomplete.has(linesOf(host)));
   const isUnlisted = (host: HostPlan) => !servers.includes(host) && serverId(host) !== undefined;
   if (open.length === 0 && cluster.hosts.some(isUnlisted)) return undefined;
+
   const added = serverLines(open, cluster);
   const linesFor = (host: HostPlan) =>
     incomplete.has(linesOf(host)) ? added : usualLines(host, servers);
+
   return {
     confOf: (host) => ({ 'zoo.cfg': { dataDir: DATA_DIR, ...linesFor(host) } }),
     placedIn: ['zoo.cfg'],

@@ -43,6 +43,7 @@ export async function attempt(sys: System, ensembles: TraceValue): Promise<Verdi
   const key = javaBoolean(properties.get('zookeeper.client.secure'))
     ? 'secureClientPort'
     : 'clientPort';
+
   // A client learns of a moved port from the file on its own host.
   const ownFile =
     typeof found === 'number' ? '' : (readTextIfExists(sys, `${found.cfgDir}/zoo.cfg`) ?? '');
@@ -51,6 +52,7 @@ export async function attempt(sys: System, ensembles: TraceValue): Promise<Verdi
     .findLast((line) => line.startsWith(`${key}=`))
     ?.split('=')[1]
     ?.trim();
+
   for (const servers of ensembles as Server[][]) {
     const addresses = servers.flatMap((server) =>
       [server[key], ownPort].flatMap((port) => (port ? `${server.host}:${port}` : [])),
@@ -60,6 +62,7 @@ export async function attempt(sys: System, ensembles: TraceValue): Promise<Verdi
     const error = await createZnode(sys, [...new Set(addresses)], properties);
     if (error) return isOutage(error) ? cannotWrite(error.message) : mayNotWrite(error.message);
   }
+
   return CAN_WRITE;
 }
 

@@ -41,6 +41,7 @@ function typeOf(key: ZooKey): Type<unknown> {
     ...(key.default !== undefined && { default: key.default }),
     ...(unit !== undefined && unit !== 'port' && { unit }),
   } as const;
+
   const words = switchWords(key);
   if (words) {
     const isRefused = (text: string) => key.source === 'file' && strictBoolean(text) === undefined;
@@ -49,6 +50,7 @@ function typeOf(key: ZooKey): Type<unknown> {
   // Whether the release takes a unit is left to the advice `server-refuses`, and to the server.
   if (key === ZOO_KEYS['autopurge.purgeInterval'])
     return alsoAccepting(t.int(spec), (text) => hoursOfInterval(text) !== undefined);
+
   switch (key.type) {
     case 'int':
       return t.int(spec);
@@ -217,6 +219,7 @@ const membersOf = memoize((keys: Readonly<Record<string, string>>): Members => {
     if (!byName.has(withoutDot)) byName.set(withoutDot, member);
     if (['127.0.0.1', '0.0.0.0', 'localhost'].includes(name)) onAnyHost.push(member);
   }
+
   return { entries, byName, onAnyHost };
 });
 

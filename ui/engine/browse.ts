@@ -23,9 +23,11 @@ export async function browse(
     const host = hosts.find((plan) => [plan.name, plan.address].includes(url.hostname));
     if (host && dark.includes(host.name))
       throw new TranslatableError(msg`[no-power] ${host.name} is powered off`);
+
     // Request from the daemon's own host, so that its page also opens during a partition.
     const from = host ?? hosts.find(({ name }) => !dark.includes(name));
     if (!from) throw new TranslatableError(msg`[no-host-power] all hosts are powered off`);
+
     // Percent-encode `'` and `$`, since the URL becomes part of a shell command.
     const quoted = url.href.replace(/['$]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
     const command = await type(from.name, `curl -sSi -m ${TIMEOUT_SECONDS} '${quoted}'`);
@@ -33,6 +35,7 @@ export async function browse(
     const text = parts.map((part) => part.text).join('');
     if (command?.exit !== 0)
       throw new TranslatableError(text.trim() || msg`[engine-no-answer] there was no response`);
+
     const [, head = '', body = ''] = /^(.*?)\r?\n\r?\n(.*)$/s.exec(text) ?? [];
     const header = (name: string) => new RegExp(`^${name}: *(.*?)\r?$`, 'im').exec(head)?.[1];
     const status = Number(head.split(' ')[1]);
@@ -40,8 +43,10 @@ export async function browse(
     const isRedirect = status >= 300 && status < 400;
     const next = isRedirect ? header('location') : isHtml ? REFRESH.exec(body)?.[1] : undefined;
     if (next === undefined) return { url: url.href, status, isHtml, body, timeMs };
+
     url = urlOf(next, url);
   }
+
   throw new TranslatableError(msg`[page-redirects-too] the page redirects too often`);
 }
 

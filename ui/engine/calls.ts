@@ -18,10 +18,12 @@ export function withEvents(log: CallLog, explainer: Explainer | undefined): RunC
 /** Masks the input's secrets. A value that contains one is hidden entirely, however short the secret is. */
 export function maskCalls(log: CallLog, mask: SecretMask): CallLog {
   const secrets = [...mask.spellings.keys()];
+
   const maskValue = ({ name, text }: CallValue): CallValue => ({
     name: mask.secrets.has(name) ? SECRET_MASK : name,
     text: secrets.some((secret) => text.includes(secret)) ? SECRET_MASK : text,
   });
+
   const calls = log.calls.map((call: CallWithValues) => ({
     ...call,
     paths: mask.inData(call.paths),

@@ -80,10 +80,12 @@ export function describeModel(
   const common = { index, name, file, hosts, sites, seeds };
   if (!isScenario(model))
     return { ...common, line: 1, cell: {}, isCluster: true, exercise: undefined };
+
   const { at, cell, exercise, eventually } = model;
   const scenario = { ...common, line: at.line, cell, isCluster: false };
   const lessonStart = lessonSections(model.timeline)[0]?.path;
   if (!exercise) return { ...scenario, exercise: undefined, lessonStart };
+
   const { message, zh, ...en } = exercise;
   return {
     ...scenario,

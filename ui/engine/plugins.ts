@@ -35,6 +35,7 @@ export function createPluginSource(folder: string): PluginSource {
       if (specifier === NODE_ONLY_PLUGIN) {
         throw new QuorateError('plugin/not-in-browser', { name: specifier });
       }
+
       const path = resolve(baseDir, specifier);
       const names = [specifier, `quorate-plugin-${specifier}`];
       const own = Object.keys(USER_PLUGINS).find(
@@ -43,6 +44,7 @@ export function createPluginSource(folder: string): PluginSource {
           names.some((name) => file.includes(`node_modules/${name}/`)),
       );
       if (own !== undefined) return own;
+
       const builtIn = BUILT_IN_PLUGINS.map((plugin) => `\`${plugin}\``).join(', ');
       const hint = didYouMean(specifier, BUILT_IN_PLUGINS);
       const detail = hint ?? msg`[page-made-without] this page was built without it`;

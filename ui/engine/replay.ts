@@ -105,6 +105,7 @@ class PausedRun implements InteractiveClient {
   ) {
     this.stops = base.stops;
     const replays = waitLonger(longerMs);
+
     if (timeMs !== undefined)
       replays.push({ until: { timeUs: Math.round(timeMs * 1_000) }, next: 'pause' });
     this.earlier = [...(earlier as readonly TypedStepData[])];

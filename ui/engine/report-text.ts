@@ -31,11 +31,13 @@ export async function renderRunReport(
   const range = settings.uptime && scenario.uptime;
   const flags = [...settingFlags(settings), ...uptimeFlags(range)];
   const play = { scenario, seed, cut, nameFlag, flags };
+
   // The failure of a sweep brings its own command.
   const replay = failure && (failure.replay ?? commandForFailure(play, failure));
   const result = replay
     ? { ...runResult, failure: { ...failure, replay, ...whyOffer(play, failure) } }
     : runResult;
+
   let text = '';
   const reporter = prettyReporter({
     write: (more) => {
@@ -46,6 +48,7 @@ export async function renderRunReport(
     verbose: false,
     readFile: (file) => sources.get(file),
   });
+
   const plays = [scenarioRef(play)];
   const info = { mode: 'run', version: '', seed, executor: 'inline', scenarios: plays } as const;
   await reporter.onRunStart?.(info);

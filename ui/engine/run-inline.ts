@@ -16,6 +16,7 @@ export function runInline(
 ): Promise<SimulationResult> {
   let hosts: InlineExecutor | undefined;
   const restoreConsole = useHostConsole(() => hosts?.active);
+
   return simulateConfirmed(scenario, {
     executor: 'inline',
     windows: 'reach',

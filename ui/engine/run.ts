@@ -58,6 +58,7 @@ export async function runAndCollect(
       msg`[no-scenario-to-run] there is no scenario ${request.scenario} to run`,
     );
   }
+
   const { seed = plannedSeeds(files, model)[0]!, longerMs = 0, needsVerdict = true } = request;
   const suite = new Suite(files, model, seed);
   const { run, settings } = suite;
@@ -75,6 +76,7 @@ export async function runAndCollect(
       aborts: Object.keys(model.cell).length > 0,
     },
   });
+
   const judged = needsVerdict
     ? await suite.judge(await runner.settle(run, result), (other) => runner.reportOf(other))
     : result;
@@ -104,10 +106,12 @@ class SuiteRunner {
     const { scenario, seed, cut } = run;
     const { settings, watcher } = this;
     if (result.skipped !== undefined) return result;
+
     const replay: Replayer = async (request) => {
       const options = { ...this.hooksFor(scenario), ...replayOptions(seed, request) };
       return (await runInline(scenario, options)).result;
     };
+
     const settled = await settleNotes(result, scenario, {
       strictLevel: settings.strictLevel,
       isSweep: isSweep(settings),
@@ -115,6 +119,7 @@ class SuiteRunner {
       isExplained: isExplainedSeed(seed, settings.seeds),
       replay,
     });
+
     // A replay that was stopped has confirmed nothing.
     if (watcher.current.stopped) return conclude(settled, { interrupted: true });
     const report = { ...settled, cut, seedLimits: scenario.seedLimits };
@@ -133,6 +138,7 @@ class SuiteRunner {
   ): Pick<SimulationOptions, 'interrupted' | 'onStep' | 'onProgress'> {
     const { current, progress } = this.watcher;
     const all = scenario.setup.length + scenario.timeline.length;
+
     let done = 0;
     let reportedAt = performance.now();
     return {

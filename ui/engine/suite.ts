@@ -30,6 +30,7 @@ export class Suite {
       const reported = reportedRuns(files, whole);
       // In a report, omit the matrix cells that it did not run, except the requested one.
       if (files.reported && reported.length === 0 && whole !== scenario) return [];
+
       const line = reported[0]?.line;
       const part =
         line === undefined ? { scenario: whole, cut: undefined } : truncateAtLine(whole, line);

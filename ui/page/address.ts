@@ -37,13 +37,17 @@ export function toFragment(address: Address): string {
 /** Returns undefined for a fragment that names no screen. */
 export function fromFragment(fragment: string): Address | undefined {
   if (fragment === '#/all') return { screen: 'all' };
+
   const [, chapter, number] = /^#\/lesson\/(\d+)\.(\d+)$/.exec(fragment) ?? [];
   if (chapter) return { screen: 'lesson', chapter: Number(chapter), number: Number(number) };
+
   const match = /^#\/(?:(run|lab|carried)\/([^?]+)(?:\?(.*))?)?$/.exec(fragment);
   if (!match) return undefined;
+
   const [, screen, path = '', search] = match;
   if (screen === undefined) return { screen: 'overview' };
   if (screen === 'carried') return { screen, packed: path };
+
   const query = new URLSearchParams(search);
   const seed = integerParam(query, 'seed');
   const before = query.get('before');
@@ -53,6 +57,7 @@ export function fromFragment(fragment: string): Address | undefined {
     ...(seed !== undefined && { seed }),
   };
   if (screen === 'run') return { screen, ...place };
+
   const answer = integerParam(query, 'answer');
   return {
     screen: 'lab',

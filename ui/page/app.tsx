@@ -34,11 +34,13 @@ function Screen({ workspace, address: asked }: { workspace: Workspace; address: 
   );
   const address = lesson ? lessonAddress(lesson) : asked;
   const key = toFragment(address);
+
   if (address.screen === 'lab')
     return <LabScreen key={key} workspace={workspace} address={address} />;
   if (address.screen === 'carried')
     return <SharedLinkScreen workspace={workspace} packed={address.packed} />;
   if (address.screen === 'run') return <RunScreen workspace={workspace} address={address} />;
+
   const { grades } = workspace.embedded;
   if (grades) return <GradesScreen workspace={workspace} grades={grades} />;
   if (course && address.screen !== 'all')

@@ -69,6 +69,7 @@ export function collectReferencedFiles(
         waiting.push(...Object.keys(files).filter((other) => other.startsWith(`${path}/`)));
     }
   }
+
   return found;
 }
 

@@ -171,10 +171,12 @@ export class Workspace {
   ): Promise<Run> {
     const info = await this.infoOf({ file, index });
     const request = { ...options, scenario: info.index };
+
     let isFinished = false;
     // Progress updates use a separate message port, and can arrive after the result.
     const onEvent = (progress: RunProgress) => isFinished || this.progress.set(progress);
     onEvent({ timeMs: 0, step: '', share: 0 });
+
     try {
       const { run, result, chart } = await this.main.engine.run(request, proxy(onEvent));
       return { file, index, seed: result.seed, result, chart, engineId: run };

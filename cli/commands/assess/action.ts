@@ -91,6 +91,7 @@ export async function assessCommand(
   const target = await readSourceArgument([path, ...urls], flags, flags.against);
   if ('problems' in target)
     return new CommandOutput(flags.color).rejectFiles(target, { hidesValues: true });
+
   requireSessions(target.cluster, flags.session);
   const oldReport = flags.against === undefined ? undefined : readOldReport(flags.against);
   const oldFiles =
@@ -101,17 +102,20 @@ export async function assessCommand(
     return new CommandOutput(flags.color).rejectFiles(oldFiles, { hidesValues: true });
   if (target.isFallback && oldFiles && !oldFiles.isFallback)
     throw new QuorateError('assess/only-a-copy', { path, old: flags.against!, copy: target.path });
+
   const startTimes = resolveStartTimes(target.cluster.model, flags.startup ?? {});
   const given = [...(flags.limits ?? []), ...(flags.limit ?? [])];
   const limits = resolveLimits(given, deployedServices(target.cluster));
   const defaultWaitMs = DEFAULT_WAIT_MS + Math.max(0, ...Object.values(startTimes));
   if (flags.out !== undefined) checkOutputDirectory(flags.out);
+
   const root = resolve(flags.out ?? 'assessment');
   const output = ignoreConfiguredReporters(command, flags);
   const hasJson = output.reporter?.some(({ name }) => name === 'json') ?? false;
   const sizes = compact([target, oldFiles]).map(({ cluster }) => inlineSize(cluster.model));
   const jobs = flags.jobs ?? defaultJobs({ sizes, maxJobs: MAX_JOBS });
   const waitMs = waitBeyond(limits, flags.wait === undefined ? defaultWaitMs : flags.wait / 1_000);
+
   // Both sides must use the same wait, and an old report may predate an accepted risk that would extend it.
   const keepsWait = oldReport && waitBeyond(oldReport, oldReport.waitMs) === waitMs;
   const options = {
@@ -134,10 +138,12 @@ export async function assessCommand(
     isInterrupted: (): boolean => interruption.signal !== undefined,
   };
   const notes = oldReport ? checkComparable(flags.against!, oldReport, options) : [];
+
   if (oldReport)
     notes.push(
       'A report stores only part of its source files. Pass the old files to evaluate all differences and simulate the rollout.',
     );
+
   const report = openDocument(output);
   const writePatch = flags.patch === undefined ? undefined : openOutput(flags.patch);
   const pool = new RunPool(jobs, 'inline');
@@ -148,6 +154,7 @@ export async function assessCommand(
       return pool.finishedRuns + (store?.hits ?? 0);
     },
   });
+
   const run = (user: UserCluster, acceptedRisks: readonly AcceptedRisk[] = []) =>
     assess(
       user,
@@ -155,9 +162,11 @@ export async function assessCommand(
       { ...options, acceptedRisks },
       showProgress(bar, user.cluster, flags.color),
     );
+
   const runBoth = async () => {
     const ofOldFiles = oldFiles && (await run(oldFiles));
     const found = await run(target, flags.acceptedRisks);
+
     // The user's own scripts may have secrets, so their runs stay out of the record and the store.
     const sources =
       (hasJson || oldReport) && (await recordSources(target, new TrialRunner(pool, '', root)));
@@ -172,6 +181,7 @@ export async function assessCommand(
       accepted: flags.accept ?? {},
       outOfScope: flags.outOfScope,
     };
+
     const stored =
       oldReport && withCodes(withCurrentPlaceholders(oldReport, assessment), assessment);
     const judged = ofOldFiles
@@ -183,6 +193,7 @@ export async function assessCommand(
       : stored && sources && (await findObjectionsToReport(stored, next, sources, context));
     return { old: stored ?? ofOldFiles?.assessment, assessed: { ...found, assessment }, judged };
   };
+
   const { old, assessed, judged } = await runBoth().finally(() => {
     if (store?.hits)
       bar.print(
@@ -201,17 +212,20 @@ export async function assessCommand(
       ...judged,
       accepted: flags.accept,
     });
+
   const whole = assessmentDocument(assessed, target, root);
   const document = comparison ? comparisonDocument(comparison, assessment, whole) : whole;
   const mask = new SecretMask(writtenStages(target.cluster));
   await report(maskedDocument(document, mask));
   if (flags.out !== undefined)
     writeOutputDirectory(flags.out, mask.inReplayedFiles(assessed.files));
+
   if (interruption.signal) {
     if (writePatch)
       process.stderr.write('No patch was written, because the run was interrupted.\n');
     return SIGNAL_EXIT[interruption.signal];
   }
+
   const edits = assessment.changes.flatMap(({ set }) => set);
   writePatch?.(await buildPatchFile(target, edits));
   return document.status === 'pass' ? 0 : 1;

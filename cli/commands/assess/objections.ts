@@ -78,12 +78,14 @@ export async function findObjectionsToFiles(
     const why = `the files cannot be compared (${rehearsal.message})`;
     return { objections: [{ name: 'files', weight: 'risk', isGeneral: true, why }] };
   }
+
   const { subject, roles } = rehearsal;
   const changes = listRolloutChanges(subject, roles, {});
   const refusals = [
     ...listSoftwareChanges(old.files.cluster, next.files.cluster),
     ...listRefusals(subject, roles),
   ];
+
   const unmodelledKeys = [old, next].flatMap(
     ({ assessment }) => reportedCluster(assessment).unmodelledKeys,
   );
@@ -94,6 +96,7 @@ export async function findObjectionsToFiles(
   const isDecided = objections.some(
     (one) => one.weight !== 'note' && reasonFor(one, context.accepted) === undefined,
   );
+
   const moved = [...changes.added, ...changes.removed];
   const isPlannable = refusals.length === 0 && moved.every(({ role }) => roles.procedureOf(role));
   const isSimulated =
@@ -102,11 +105,13 @@ export async function findObjectionsToFiles(
     changes.others.some(({ account }) => account.is === 'simulated');
   const untouched = listUntouched(changes, roles.registry);
   if (isDecided) return { objections, untouched };
+
   const restart = () => rehearsalOf(old.files, undefined, next.assessment, context);
   if (isPlannable && isSimulated)
     objections.push(...(await objectionsToRollout(rehearsal, restart)));
   if (!isPlannable && needsRollout(changes, context.accepted)) objections.push(UNTRIED_ROLLOUT);
   const assumed = [...old.files.assumed, ...next.files.assumed];
+
   return {
     objections,
     untouched,
@@ -126,6 +131,7 @@ export async function findObjectionsToReport(
     const [file = '', key] = setting.split(' ');
     return { file, key, before, after };
   });
+
   // If NEW does not start, it has no settings, and its rows decide.
   const all = assessment.settings ? changes : [];
   const unrecorded =
@@ -138,9 +144,11 @@ export async function findObjectionsToReport(
     subject,
     roles,
   ).map((one) => asConfigured(one, context));
+
   if (unrecorded.length > 0) objections.push(notRecorded(unrecorded));
   const isSame = (known ?? []).every(({ file }) => isScript(file));
   if (!isSame || objections.some(({ isGeneral }) => !isGeneral)) return { objections };
+
   const services = assessment.broken.map(({ service }) => service);
   return { objections, untouched: { failures: true, services }, isClearOfAssumptions: true };
 }
@@ -164,11 +172,13 @@ async function objectionsToRollout(
     const rollout = await measurePlan(rehearsal);
     const [first] = rollout.problems;
     if (!first) return [];
+
     const regression = findRegression(
       rollout,
       await measurePlan(await restart()),
       rehearsal.limitMs,
     );
+
     return regression
       ? [
           {
@@ -208,6 +218,7 @@ async function rehearsalOf(
     allowsOtherSoftware: true,
   };
   const subject = await loadRolloutClusters(old, next, context, options);
+
   return {
     subject,
     roles: new RoleCatalog(subject),
@@ -226,6 +237,7 @@ function reportedCluster({
   const named = releases
     ?.filter(({ isAssumed }) => !isAssumed)
     .map(({ product, version }) => [product, version]);
+
   return {
     hosts,
     software: named && Object.fromEntries(named),

@@ -24,21 +24,27 @@ export interface OldReport extends Assessment {
 /** Returns undefined if the path is no report of Quorate, such as a blueprint. @throws QuorateError assess/bad-old-report */
 export function readOldReport(path: string): OldReport | undefined {
   if (!statSync(path, { throwIfNoEntry: false })?.isFile()) return undefined;
+
   const text = readText(path);
   const refusal = (why: string) => new QuorateError('assess/bad-old-report', { path, why });
+
   // Detect a report by pattern, since a tool may have sorted its keys or truncated it.
   const isOurs = /^\s*\{/.test(text) && /"(schema":\s*"quorate-|withoutFault":)/.test(text);
   if (!isOurs) return undefined;
+
   let stored: { readonly schema?: string };
   try {
     stored = JSON.parse(text);
   } catch {
     throw refusal('it is not valid JSON');
   }
+
   const { schema = ASSESSMENT_SCHEMA } = stored;
   if (schema !== ASSESSMENT_SCHEMA) throw refusal('it is not an `assess` report');
+
   const damage = describeDamage('assessment', stored);
   if (damage) throw refusal(`it is damaged: ${damage}`);
+
   // Parse again to drop the fields that are `null`, so that they read as unset.
   const report: OldReport = JSON.parse(text, (_, value) => value ?? undefined);
   if (report.interrupted) throw refusal('its run was interrupted');
@@ -60,6 +66,7 @@ export function checkComparable(
   const services = Object.keys({ ...old.serviceLimitsMs, ...now.serviceLimitsMs });
   const oldSessionsMs = old.withoutFault?.sessions?.map(({ requestedMs }) => requestedMs) ?? [];
   const isOtherSessions = !isDeepStrictEqual(new Set(oldSessionsMs), new Set(now.sessionsMs));
+
   // The old report's flags that differ from the current ones. Any difference rules out a comparison.
   const others = compact([
     old.seed !== now.seed && `--seed ${old.seed}`,
@@ -79,6 +86,7 @@ export function checkComparable(
     const why = `it was generated with \`${others.join('` and `')}\``;
     throw new QuorateError('assess/bad-old-report', { path, why });
   }
+
   return compact([
     !old.uptime &&
       'The old report did not vary the uptime, so these runs do not either. Generate a new one without `--against`.',

@@ -16,6 +16,7 @@ export async function buildPatchFile(
     ({ edit, why }) => `The patch does not include \`${edit.key}\` = \`${edit.value}\`: ${why}`,
   );
   if (folder !== followLinks(process.cwd())) notes.push(`Apply the patch in ${folder}`);
+
   if (lacksContext)
     notes.push(
       'The patch omits context lines that may contain secrets. Apply it with `patch -p1` or `git apply --unidiff-zero`.',
@@ -24,6 +25,7 @@ export async function buildPatchFile(
     notes.push(
       `To plan its rollout and rollback, run \`quorate rehearse ${target.path} PATCH\` before you apply it.`,
     );
+
   for (const note of notes) process.stderr.write(`${note}\n`);
   return bytes;
 }

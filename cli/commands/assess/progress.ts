@@ -18,6 +18,7 @@ export function showProgress(
 ): AssessProgress {
   const { isTTY, columns } = process.stderr;
   const display = { colour: wantsColour(color, process.env, isTTY), columns: columns || undefined };
+
   /** The names of the rows whose cause has been printed, so that a later `onCauses` does not repeat it. */
   const explained = new Set<string>();
   return {

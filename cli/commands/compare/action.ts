@@ -49,6 +49,7 @@ export async function compareCommand(
     throwConflict('--save', '--saved', 'saving needs the real software');
   if (flags.keepLogs !== undefined && flags.saved)
     throwConflict('--keep-logs', '--saved', 'a saved outcome has no logs');
+
   const page = new CommandOutput(flags.color);
   const targets = readTargets(words);
   const { param: params, software } = flags;
@@ -58,6 +59,7 @@ export async function compareCommand(
   await page.problems({ ...loaded, problems });
   page.errors(errors);
   if (problems.length + errors.length > 0) return USAGE_EXIT;
+
   const scenarios = runs.map(({ scenario }) => scenario);
   const loadOnFormerClusters = lazy(async () => {
     const former = await loadProject(targets.paths, {
@@ -68,10 +70,12 @@ export async function compareCommand(
     // The scenarios are paired by position, so none may be missing.
     return selected.length === runs.length ? selected.map(({ scenario }) => scenario) : [];
   });
+
   const pool = new RunPool(1, 'inline');
   const mask = maskOfFiles(loaded);
   const options = realOptionsFromFlags(flags);
   const onProgress = (line: string) => options.onProgress(mask.inData(line));
+
   const comparisons: ScenarioComparison[] = [];
   try {
     const ahead = flags.saved ? undefined : await planRealRuns(scenarios, pool, options);
@@ -84,8 +88,10 @@ export async function compareCommand(
         isPlan(planned) ? await compareScenario(planned, context) : planned,
       );
       if (interruption.signal) return SIGNAL_EXIT[interruption.signal];
+
       comparisons.push(comparison);
       if (flags.json) continue;
+
       await prepareWidths(JSON.stringify(comparison));
       const steps = flags.verbose ? 'all' : scenarios.length === 1 || !agrees(comparison);
       page.print(formatComparison(comparison, steps, page.style));
@@ -93,6 +99,7 @@ export async function compareCommand(
   } finally {
     await pool.close();
   }
+
   if (flags.json) page.json(comparisons);
   else page.print(formatComparisonTotals(comparisons));
   return exitCodeOf(comparisons);

@@ -139,10 +139,13 @@ export async function compareScenario(
 ): Promise<ScenarioComparison> {
   const { scenario, part, uptimeMs, first, saved } = plan;
   if (saved) return compareWith(saved, plan, context);
+
   const { result: second, load } = await measureLoad(() => runOnRealHosts(plan, context));
   if (isBrokenRun(second)) return brokenComparison(scenario, second);
+
   const unsupported = unsupportedIn(second);
   if (unsupported) return inconclusive(scenario, unsupported);
+
   const { versions, slackMs, logs } = second.real!;
   const real = {
     versions,
@@ -194,12 +197,14 @@ async function compareWith(
     atRealUptime.differences.length > 0 && hasStarted
       ? { ...atRealUptime, ...(await compareAtOtherUptimes(played, real, context.pool)) }
       : atRealUptime;
+
   // If no check is left out now, report those that the real run left out.
   const { leftOut } = { ...real, ...leftOutOf(part) };
   const unconfirmed = [
     ...(saved ? unconfirmedChecks(saved, scenario, played) : []),
     ...checksWithUnknownMoment(played, found.simulated, real.outcome),
   ];
+
   const weakened = real.hasExactCounts ? [] : weakenedCounts(played, real.outcome);
   const compared = {
     name: scenario.name,
@@ -217,6 +222,7 @@ async function compareWith(
     const why = `both sides failed during start-up, so nothing was compared: ${real.outcome.failure?.said[0]}`;
     return { ...compared, ...inconclusive(scenario, why) };
   }
+
   const late = lateOnBusyMachine(compared.differences, real) ?? endedBySlowClients(found);
   // If the machine was too busy or too slow for a conclusive run, keep any outcome that was saved on an idle machine.
   const isSaved = context.save && !(late && hasOutcomeOfIdleMachine(scenario));
@@ -270,11 +276,13 @@ async function compareOutcomes(
     const plain = seed === scenario.seed ? first : await runOnce(scenario, pool, seed);
     return { seed, ...(await retryWithSlack(scenario, plain, slackMs, pool)) };
   };
+
   const own = await simulate(scenario.seed);
   const resultSeeds =
     haveSameResult(own.outcome, real) || choosesSteps(scenario)
       ? undefined
       : await findSeedsWithResult(real, own.seed, async (seed) => (await simulate(seed)).outcome);
+
   const [agreeing] = resultSeeds?.agreeing ?? [];
   const { seed, outcome, model, needsSlack } =
     agreeing === undefined ? own : await simulate(agreeing);
@@ -282,6 +290,7 @@ async function compareOutcomes(
   const sides = { simulated: outcome, real, slackMs, rerun, simulate: simulatorOf(pool, slackMs) };
   const found = await compareRuns({ ...scenario, seed }, sides);
   const hasNoResult = found.slowClients?.reached !== undefined;
+
   return {
     ...found,
     resultSeeds: hasNoResult ? undefined : resultSeeds,
@@ -302,6 +311,7 @@ async function compareAtOtherUptimes(
     const older = withFixedUptime(scenario, uptimeMs);
     const plain = await runOnce(older, pool, scenario.seed);
     if (isBrokenRun(plain)) continue;
+
     const { outcome: simulated, needsSlack } = await retryWithSlack(older, plain, slackMs, pool);
     const found = await compareRuns(older, {
       simulated,
@@ -310,9 +320,11 @@ async function compareAtOtherUptimes(
       simulate: simulatorOf(pool, slackMs),
     });
     if (found.differences.length > 0) continue;
+
     const otherUptimes = { triedMs, agreeingMs: uptimeMs };
     return { ...found, simulated, needsSlack, resultSeeds: undefined, otherUptimes };
   }
+
   return { otherUptimes: { triedMs } };
 }
 

@@ -15,9 +15,11 @@ export function describeDelays({
     ({ step, simulatedMs, realMs }) =>
       `step ${step} ended after ${humanDuration(realMs)} instead of ${humanDuration(simulatedMs)}, which JVM start-up can explain`,
   );
+
   if (slowClients) lines.push(describeSlowClients(slowClients));
   for (const { measure } of differences.filter(({ isSlowStart }) => isSlowStart))
     lines.push(`JVM start-up can explain the difference in ${measure}`);
+
   if (real?.ownLoad && differences.some(isExplainedBySlowMachine)) {
     const { load, cores } = real.ownLoad;
     lines.push(

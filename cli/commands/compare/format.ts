@@ -47,6 +47,7 @@ export function formatComparison(
   };
   const head = `${style.inverse(badges[verdict])} ${style.bold(name)}   ${style.dim(file)}`;
   if (!simulated || !real) return [head, `        ${why}`];
+
   const { outcome, simulationMs, versions } = real;
   const behavesAlike = agrees(comparison) || (verdict === 'differs' && isOnlyOutput);
   const facts = [
@@ -57,11 +58,13 @@ export function formatComparison(
     ...(savedAs ? [`saved as ${savedAs}`] : []),
     ...(logs ? [`logs in ${logs}`] : []),
   ];
+
   const table = steps
     ? ['', ...formatSteps(comparison, simulated, outcome, steps === 'all', style), '']
     : [];
   const errors = behavesAlike ? [] : formatErrors(simulated, outcome, steps === 'all', style);
   const seeds = comparison.resultSeeds && describeResultSeeds(comparison.resultSeeds);
+
   const leftOut = (comparison.leftOut ?? []).map(
     ({ check, line, needs }) =>
       `left out, line ${line}: ${check}   (real hosts lack ${needs.join(', ')})`,
@@ -79,10 +82,12 @@ export function formatComparison(
     ...formatUnconfirmed(unconfirmed),
     ...formatWeakenedCounts(comparison),
   ].flatMap((line) => (line ? `        ${line}` : []));
+
   const durations = ranges.map(
     (range) =>
       `        ${range.measure}: simulated ${describeRange(range)}; real ${outcome.measures[range.measure]}`,
   );
+
   return [
     ...table,
     ...errors,
@@ -164,6 +169,7 @@ function formatErrors(
 ): string[] {
   const daemons = errorsByConcern(simulated, real);
   if (daemons.length === 0) return [];
+
   const shown = isAll ? daemons : daemons.slice(0, MAX_DAEMONS);
   const lines = shown.flatMap(({ host, program, entries }) => [
     `     ${host} ${program}`,
@@ -172,6 +178,7 @@ function formatErrors(
         `     ${(atMs / 1_000).toFixed(1).padStart(7)} s │ ${level} ${text}`,
     ),
   ]);
+
   const more = daemons.length - shown.length;
   const rest =
     more > 0 ? [style.dim(`     -v shows ${more} more, and --keep-logs keeps all logs`)] : [];
@@ -224,14 +231,17 @@ function formatSteps(
         : left && left.passed === right?.passed
           ? style.green('=')
           : ' ';
+
     const notes = (side: ComparedOutcome, step: ComparedStep | undefined) =>
       step ? [...(withOutput ? outputOf(step) : []), ...changesIn(side, step)] : [];
+
     return [
       row(mark, title, formatResult(simulated, path), formatResult(real, path)),
       ...bothSides(notes(simulated, left), notes(real, right), Infinity).map(style.dim),
       ...stepDifferences.flatMap((difference) => formatDifference(difference, style)),
     ];
   });
+
   const measures = Object.entries(simulated.measures).flatMap(([name, text]) => {
     const difference = differences.find(({ measure }) => measure === name);
     const line = row(difference ? style.red('≠') : ' ', name, text, real.measures[name] ?? '');

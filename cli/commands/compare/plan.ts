@@ -32,9 +32,11 @@ export async function planComparison(
 ): Promise<ComparisonPlan | ScenarioComparison> {
   const { name, file, skip, seed } = scenario;
   if (skip !== undefined) return inconclusive(scenario, `it is skipped: ${skip}`);
+
   const playable = await findPlayablePart(scenario);
   if (playable.refusals.length > 0)
     return unsupported(scenario, playable.refusals.map(describeRefusal));
+
   const saved = against === 'saved' ? findSavedOutcome(scenario) : undefined;
   if (saved === 'none')
     return { ...inconclusive(scenario, 'it has no saved outcome'), ...leftOutOf(playable) };
@@ -42,6 +44,7 @@ export async function planComparison(
     const why = `${savedOutcomePath(scenario)} has the outcome of other steps or settings; save it again`;
     return { name, file, verdict: 'differs', why };
   }
+
   const part = saved?.leftOut ? await findPlayablePart(scenario, saved.leftOut) : playable;
   const uptimeMs = saved ? (saved.uptimeMs ?? 0) : pickUptimeUs(scenario.uptime, seed) / 1_000;
   // The simulation may try other seeds, which must keep the real run's durations.
@@ -49,8 +52,10 @@ export async function planComparison(
   const options = { ...SIMULATION, seed, collect: { ...SIMULATION.collect, processes: !saved } };
   const { result: first, processes = [] } = await pool.run({ scenario: played, options });
   if (isBrokenRun(first)) return brokenComparison(scenario, first);
+
   const lacking = saved ? [] : await findLackingCommands(played, processes);
   if (lacking.length > 0) return unsupported(scenario, lacking);
+
   const estimateMs = estimateRealMs(first.virtualTimeMs, processes);
   return { scenario, part, played, uptimeMs, first, estimateMs, saved };
 }

@@ -27,6 +27,7 @@ export function splitBashLine(line: string): BashLine {
       word = undefined;
     } else word = (word ?? '') + letter;
   }
+
   return { words: [...words, word ?? ''], quote };
 }
 

@@ -18,9 +18,11 @@ export async function completionCandidates(
     if (typed.length > 0) return [];
     return withPrefix(current, [...subcommands(program), ...flagsOf(program)]);
   }
+
   const line = readLine(command, typed.slice(1));
   const sources = new NameCompleter(line.values);
   if (line.open) return withPrefix(current, await valuesOf(line.open, current, sources));
+
   const [, flag, rest = ''] = /^(--[\w-]+)=(.*)$/s.exec(current) ?? [];
   if (flag !== undefined) {
     const option = optionOf(command, flag);
@@ -93,6 +95,7 @@ async function valuesOf(
   names: NameCompleter,
 ): Promise<CompletionCandidate[]> {
   if (option.argChoices) return option.argChoices.map(plain);
+
   switch (option.attributeName()) {
     case 'name':
       return names.scenarios();
@@ -109,6 +112,7 @@ async function valuesOf(
     case 'start':
       return ['bare', 'configured', 'formatted', 'running'].map(plain);
   }
+
   const [, placeholder = ''] = /<(.*)>/.exec(option.flags) ?? [];
   if (placeholder === 'host') return names.hosts();
   // `(?!)` matches no file name, which leaves only directories.
@@ -132,8 +136,10 @@ async function argumentsOf(
   if (!argument) return [];
   if (argument.argChoices) return argument.argChoices.map(plain);
   if (argument.name() === 'directory') return completeFiles(current, /(?!)/);
+
   const [, file] = /^(.+\.ya?ml):\d*$/i.exec(current) ?? [];
   if (file !== undefined) return names.lines(file);
+
   const files = completeFiles(current, /\.ya?ml$/i);
   return argument.name().includes('names') ? [...(await names.plugins()), ...files] : files;
 }

@@ -21,6 +21,7 @@ export function addCompletion(program: Command): void {
     .addArgument(new Argument('<shell>', 'the shell').choices(SHELLS))
     .addHelpText('after', INSTALL)
     .action((shell: string) => void process.stdout.write(COMPLETION_SCRIPTS[shell] ?? ''));
+
   // Called by the completion scripts, not by users.
   program
     .command('complete', { hidden: true })

@@ -24,8 +24,10 @@ export async function confExportCommand(
   const loaded = await loadProject([path]);
   const page = new CommandOutput(flags.color);
   if (loaded.problems.length > 0) return page.rejectFiles(loaded);
+
   const cluster = singleCluster(path, loaded);
   const registry = loaded.registries.get(cluster)!;
+
   const files = new Map<string, string>();
   for (const host of cluster.hosts) {
     for (const [name, text] of filesOf(host, cluster, registry)) {
@@ -33,8 +35,10 @@ export async function confExportCommand(
     }
   }
   if (files.size === 0) throw new QuorateError('command-line/no-conf', { path });
+
   const cure = 'Name another directory, or overwrite the files with `--force`.';
   writeScaffold(resolve(directory), files, { force: flags.force, cure });
+
   const paths = [...files.keys()].map((file) => relativeToCwd(join(directory, file)));
   page.print(paths.map((written) => `${page.style.green(' wrote ')} ${written}`));
   return 0;
@@ -62,6 +66,7 @@ function filesOf(host: HostPlan, cluster: ClusterModel, registry: Registry): Map
       files.set(path, text);
     }
   }
+
   for (const { path, text, includes = {} } of Object.values(host.conf)) {
     for (const [included, content] of Object.entries(includes)) files.set(included, content);
     files.set(path, text);

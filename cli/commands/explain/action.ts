@@ -28,12 +28,14 @@ export async function explainCommand(
   const loaded = await loadProject(paths, { params: flags.param, software: flags.software });
   const page = new CommandOutput(flags.color);
   await page.problems(loaded);
+
   const all = loaded.loaded.map((item) =>
     'cluster' in item ? explainScenario(item) : explainCluster(item),
   );
   const selected = flags.name ? all.filter(({ name }) => flags.name!.test(name)) : all;
   const error = selectionError(all, selected, flags);
   if (error) page.errors([toReportedError(error)]);
+
   const mask = maskOfFiles(loaded);
   const shown = error
     ? []
@@ -53,8 +55,10 @@ function selectionError(
     const names = formatList(all.map((explanation) => explanation.name));
     return new QuorateError('command-line/no-such-name', { name: `\`${name.text}\``, names });
   }
+
   const hosts = [...new Set(selected.flatMap(hostNames))];
   if (host === undefined || findHostByName(host, hosts) !== undefined) return undefined;
+
   const hint = didYouMean(host, hosts);
   return new QuorateError('command-line/no-such-host', { host, hosts: formatList(hosts) }, hint);
 }

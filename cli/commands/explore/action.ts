@@ -65,12 +65,14 @@ export async function exploreCommand(
   const begun = performance.now();
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory())
     throw new QuorateError('explore/not-one-file', { path });
+
   const load = (texts?: ReadonlyMap<string, string>) =>
     loadProject([path], { params: flags.param, software: flags.software, texts });
   const loaded = await load();
   const problems = loaded.problems.length > 0 ? loaded.problems : refusedCommands(loaded, flags);
   if (problems.length > 0)
     return new CommandOutput(flags.color).rejectFiles({ ...loaded, problems });
+
   const isReal = commandsOf(loaded).length > 0;
   const folder = displayPath(process.cwd(), flags.out ?? 'findings');
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
@@ -78,6 +80,7 @@ export async function exploreCommand(
       path: folder,
       why: 'it is not a directory',
     });
+
   const report = openDocument(ignoreConfiguredReporters(command, flags));
   const {
     seed = 1,
@@ -85,6 +88,7 @@ export async function exploreCommand(
     runs = flags.for === undefined ? defaultRuns(loaded) : Infinity,
   } = flags;
   const sizes = [...loaded.registries.keys()].map(inlineSize);
+
   // Real clusters would compete for the processors.
   const maxJobs = isReal ? 1 : MAX_STORMS_IN_FLIGHT;
   const jobs = Math.min(maxJobs, flags.jobs ?? defaultJobs({ sizes, maxJobs }));
@@ -106,12 +110,14 @@ export async function exploreCommand(
       interruption.signal !== undefined ||
       performance.now() - begun > (flags.for ?? Infinity) / 1_000,
   };
+
   const { isGuided, hasOpening, vary } = options;
   const settings = [seed, runs, isGuided, vary, flags.param, flags.software];
   const id = new InputFingerprints().ofShards(
     loaded,
     hasOpening ? [...settings, 'opening'] : settings,
   );
+
   const progress = new Progress(shard || runs === Infinity ? undefined : runs);
   const runner = isReal ? new RealTrialRunner(pool, folder) : new TrialRunner(pool, folder);
   try {
@@ -129,6 +135,7 @@ export async function exploreCommand(
         progress.onFailure(number, title, isReal ? draft : undefined),
       onFile: saveFinding,
     }).finally(() => progress.end());
+
     const { signal } = interruption;
     const hasFound = explored.findings.some(({ accepted }) => accepted === undefined);
     const exploration = {
@@ -186,10 +193,12 @@ async function scenariosOf(
   const [cluster] = loaded.clusters;
   if (loaded.clusters.length + new Set(loaded.scenarios.map(({ file }) => file)).size !== 1)
     throw new QuorateError('explore/not-one-file', { path });
+
   const text =
     cluster &&
     JSON.stringify({ cluster: portablePath(runner.directory, cluster.file), timeline: [] });
   const all = text ? await runner.read([['(cluster).yaml', text]], cluster.software) : loaded;
+
   return all.loaded.flatMap((item) =>
     'cluster' in item ? [{ ...item, model: { ...item.model, file: path } }] : [],
   );
@@ -198,9 +207,11 @@ async function scenariosOf(
 /** Redacts secrets from the findings, since log lines can quote the user's files. */
 function redacted({ findings, otherHarms }: ExploreResult, loaded: LoadedFiles) {
   if (findings.length === 0 && !otherHarms) return {};
+
   const mask = maskOfFiles(loaded);
   const { redact } = redactSources(loaded, { mask });
   const clean = <H extends Harm>(harm: H): H => ({ ...harm, text: redact([harm.text]).join(' ') });
+
   return {
     findings: mask.inData(findings).map((finding, at) => ({
       ...finding,

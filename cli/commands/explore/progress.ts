@@ -43,6 +43,7 @@ export class Progress {
         ? []
         : `${isSkipped(at) ? '-' : ' '} ${formatAction(action)}${action === lasting ? ', lasting' : ''}`,
     );
+
     const times = `${humanDuration(result.virtualTimeMs)} in ${humanDuration(result.wallTimeMs)}`;
     const name = storm.opening ? ` (${storm.opening})` : '';
     const mark = doubt ? '?' : symptom ? '✗' : '✓';

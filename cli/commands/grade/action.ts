@@ -52,11 +52,13 @@ export async function gradeCommand(
   const page = new CommandOutput(flags.color);
   const opened = await openExercises(findExerciseFile(name), page);
   if (!opened) return USAGE_EXIT;
+
   const { exercises, course } = opened;
   // Earlier CSV and HTML results may be in the answers' folder, and must not be graded.
   const outputs = [flags.csv ?? '', flags.html ?? ''].filter(isResult);
   const files = answersIn(target, [...outputs, ...exercises[0].loaded.sources.keys()]);
   for (const { path } of files) registerInputFile(path);
+
   const writeCsv = flags.csv === undefined ? undefined : openOutput(flags.csv);
   const writePage = flags.html === undefined ? undefined : openOutput(flags.html);
   const sizes = exercises.map(({ scenario }) => inlineSize(scenario.cluster));
@@ -64,6 +66,7 @@ export async function gradeCommand(
   const jobs = Math.min(maxJobs, flags.jobs ?? defaultJobs({ sizes, maxJobs }));
   const timeoutMs = flags.timeout === undefined ? GRADING_CPU_LIMIT_MS : flags.timeout / 1_000;
   const pool = new RunPool(jobs, 'inline');
+
   const graded: GradedAnswer[] = [];
   const begin = (at: number) => gradeAnswer(files[at]!, { exercises, pool, timeoutMs });
   const scheduler = new OrderedScheduler({ count: files.length, jobs, begin });
@@ -74,6 +77,7 @@ export async function gradeCommand(
       graded.push({ name, ...mask.inData(grade), steps });
       page.print([formatGrade(graded[at]!, opened, page.style)]);
     }
+
     for (const exercise of new Set(
       graded.flatMap((answer) => exerciseOfAnswer(answer, exercises) ?? []),
     )) {
@@ -83,8 +87,10 @@ export async function gradeCommand(
   } finally {
     await pool.close();
   }
+
   writeCsv?.(gradesCsv(opened, graded));
   writePage?.(await gradesPage(opened, graded));
+
   const solved = graded.filter((answer) => answer.solved).length;
   const toReview = graded.filter(({ review }) => review !== '').length;
   const totals = (course ? studentTotals(opened, graded) : []).map(

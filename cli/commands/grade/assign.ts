@@ -13,6 +13,7 @@ export function matchExercise(
   exercises: readonly LoadedExercise[],
 ): LoadedExercise | undefined {
   if (exercises.length === 1) return exercises[0];
+
   const nameOf = ({ scenario }: LoadedExercise) => exerciseName(scenario.file);
   const matching = exercises.filter((exercise) =>
     savedFor ? nameOf(exercise) === savedFor : asWord(nameOf(exercise)).test(path),

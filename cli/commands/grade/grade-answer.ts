@@ -72,6 +72,7 @@ export async function gradeAnswer(
   grading: GradingContext,
 ): Promise<GradedAnswer> {
   const limit = new CpuLimit(grading.timeoutMs);
+
   // Match by name first, so that even an unreadable answer is listed under its exercise.
   let exercise = matchExercise(name, undefined, grading.exercises);
   try {
@@ -147,9 +148,11 @@ async function runSubmission(
     save: silent,
     exercise: { task: silent, hint: silent, check: async () => [] },
   });
+
   const run = createPoolRunner(pool, scenario, seed, {
     timeoutMs: WALL_TIMEOUT_FACTOR * timeoutMs,
   });
+
   // `live.run` starts over after an undo. Each attempt gets a new client, and the last one is graded.
   let client!: GradingClient;
   const { result } = await live.run(() => {
@@ -157,12 +160,14 @@ async function runSubmission(
     return run(client, AbortSignal.any([client.checker.over.signal, limit.signal]));
   });
   if (client.error) throw client.error;
+
   const verdict = client.checker.verdict(result);
   const { solved, hold, points } = verdict;
   const problem = messageAt(verdict, 'problem');
   const isLate = limit.signal.aborted || result.failure?.kind === 'executor/timed-out';
   const last = client.isTyping ? live.plainSteps.at(-1) : undefined;
   const where = last ? `${quoted(String(last.run ?? last.type ?? io.history.at(-1)))}: ` : '';
+
   const why = isLate
     ? msg`[does-not-end] it does not end within ${humanDuration(timeoutMs)}`
     : problem;
@@ -178,6 +183,7 @@ async function runSubmission(
       : []),
     ...(seed === scenario.seed ? [] : [msg`[seed] its seed is ${seed}`]),
   ];
+
   // Drop the step that ended the run, so that the report can open the state before it.
   const steps = last ? live.plainSteps.slice(0, -1) : live.plainSteps;
   const unmodelled = solved ? [] : unmodelledFeatures(result, client, live);

@@ -108,6 +108,7 @@ export function gradesPage(graded: ExerciseSet, typed: readonly GradedAnswer[]):
   );
   const answers = typed.map((answer) => ({ ...answer, steps: mask.inReplayedSteps(answer.steps) }));
   const title = msg`[grades] Grades: ${course?.en.title ?? scenario.name}`;
+
   const table = tableOf(graded, answers);
   const sums = studentTotals(graded, answers).map(({ student, points, possible }) =>
     [student, points, possible].map(String),
@@ -118,6 +119,7 @@ export function gradesPage(graded: ExerciseSet, typed: readonly GradedAnswer[]):
   const folder = process.cwd();
   const tables = [table, ...(grades.totals ? [grades.totals] : [])].map(tableElement);
   const { files, isChanged: isReduced } = redactForPage(loaded, mask);
+
   return buildWebPage({
     embedded: {
       mode: 'site',

@@ -32,6 +32,7 @@ export async function printSelection(
   const page = new CommandOutput(flags.color);
   await page.problems({ problems, sources: loaded.sources });
   page.errors(errors);
+
   if (flags.json) page.json(maskOfFiles(loaded).inData(runs.map(toJson)));
   else {
     await prepareWidths(...runs.map(({ scenario }) => scenario.name));
@@ -43,6 +44,7 @@ export async function printSelection(
 
 function lines(runs: readonly PlannedRun[], { style }: CommandOutput): string[] {
   if (runs.length === 0) return [];
+
   const rows = runs.map((run) => {
     const { name, tags, start, skip } = run.scenario;
     const facts = [
@@ -53,6 +55,7 @@ function lines(runs: readonly PlannedRun[], { style }: CommandOutput): string[] 
     ];
     return [location(run), style.bold(name), style.dim(facts.join('   '))];
   });
+
   const files = new Set(runs.map(({ scenario }) => scenario.file)).size;
   const what = `${pluralize(runs.length, 'scenario')} in ${pluralize(files, 'file')}`;
   return [...formatTable(rows), '', what];
@@ -66,6 +69,7 @@ function location({ scenario, cut }: PlannedRun): string {
 function toJson({ scenario, seed }: PlannedRun) {
   const { name, file, at, note, tags, cell, params, start, skip, cluster, timelineLines } =
     scenario;
+
   return {
     name,
     file,

@@ -17,11 +17,13 @@ export async function mergeCommand(paths: string[], flags: DocumentFlags): Promi
   const all = readReports(paths);
   const reports = all.filter((report) => 'scenarios' in report);
   if (reports.length < all.length) return mergeExplorations(all, flags);
+
   // A sweep is the runs of one scenario with all its seeds, gathered from the shards.
   const sweeps = groupIntoSweeps(reports);
   const runs = sweeps.flat();
   const seeds = [...new Set(runs.map(({ seed }) => seed))].sort((a, b) => a - b);
   const fingerprints = reports.flatMap((report) => Object.entries(report.fingerprints ?? {}));
+
   // Each shard has masked its own results.
   const reporter = await openReporters(flags, new SecretMask());
   const problems = unique(reports.flatMap((report) => report.problems));
@@ -35,6 +37,7 @@ export async function mergeCommand(paths: string[], flags: DocumentFlags): Promi
     executor: reports[0]?.executor ?? 'inline',
     scenarios: scenarioRefs(sweeps),
   });
+
   const scenarios: ScenarioReport[] = [];
   const judge = new SuiteJudge();
   for (const [at, sweep] of sweeps.entries()) {
@@ -50,6 +53,7 @@ export async function mergeCommand(paths: string[], flags: DocumentFlags): Promi
       scenarios.push(checked);
     }
   }
+
   return reporter.finish({
     scenarios,
     notRun: reports.flatMap((report) => report.notRun),

@@ -17,6 +17,7 @@ export async function mergeExplorations(
 ): Promise<number> {
   const explorations = reports.filter((report) => 'findings' in report);
   checkSameSweep(explorations[0]!, reports, difference);
+
   // If a shard was retried and has two reports, keep the report with more storms.
   const longestLast = explorations.toSorted((a, b) => a.storms - b.storms);
   const shards = [
@@ -26,6 +27,7 @@ export async function mergeExplorations(
   const combined = combineShardExplorations(inOrder) as ExplorationReportFile;
   const { file: _file, quorate: _version, ...whole } = combined;
   const missing = missingShards(explorations);
+
   // Reports are untrusted input, so findings are only written below the current folder.
   const isBelow = !isAbsolute(whole.folder) && !whole.folder.split(/[\\/]/).includes('..');
   for (const { scenario } of isBelow ? whole.findings : []) {
@@ -36,6 +38,7 @@ export async function mergeExplorations(
     else if (!existsSync(path))
       saveFinding(path, `${scenario.text}# Replace each \`masked-N\` above with its password.\n`);
   }
+
   const passed = whole.passed && missing.length === 0;
   await openDocument(flags)(explorationDocument({ ...whole, passed }));
   throwAll(missing);

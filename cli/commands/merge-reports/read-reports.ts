@@ -34,11 +34,13 @@ export function readReports(paths: readonly string[]): readonly ReportFile[] {
       errors.push(new QuorateError('command-line/bad-report', { file, why }));
     }
   };
+
   for (const path of expandGlobs(paths)) {
     attempt(path, () => {
       for (const file of filesOf(path)) attempt(file, () => void reports.push(readReport(file)));
     });
   }
+
   throwAll(errors);
   return reports;
 }
@@ -60,15 +62,18 @@ function filesOf(path: string): readonly string[] {
 function readReport(file: string): ReportFile {
   registerInputFile(file);
   const text = readText(file);
+
   let report: Readonly<Record<string, unknown>> | null;
   try {
     report = JSON.parse(text);
   } catch {
     throw new InvalidReport(text.trim() === '' ? 'it is empty' : 'it is not JSON, or not complete');
   }
+
   if (report?.blob !== undefined) report = unpacked(report);
   const { schema, schemaVersion = JSON_SCHEMA_VERSION, mode, scenarios } = report ?? {};
   const isExploration = schema === EXPLORATION_SCHEMA;
+
   // A run report without a valid `mode` is recognised by its other fields, and so reaches the checks below.
   const isRun = typeof mode === 'string' ? mode === 'run' : scenarios && 'exitCode' in report!;
   if (!isExploration && !isRun)
@@ -78,6 +83,7 @@ function readReport(file: string): ReportFile {
       `it has version ${schemaVersion}, but this is version ${JSON_SCHEMA_VERSION}`,
     );
   }
+
   const read = { ...report, file } as ReportFile;
   const damage =
     describeDamage(isExploration ? 'exploration' : 'run-report', report) ??

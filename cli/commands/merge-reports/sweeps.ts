@@ -26,6 +26,7 @@ export function groupIntoSweeps(
   const [first, ...others] = reports.filter(({ shard }) => shard);
   checkSameSweep(first!, others, difference);
   checkSameInputs(reports);
+
   const sharded = reports.flatMap((report, number) =>
     report.scenarios.map((run, at): ShardedRun => {
       const { shard } = report;
@@ -33,6 +34,7 @@ export function groupIntoSweeps(
     }),
   );
   const inOrder = sharded.toSorted((a, b) => a.place - b.place);
+
   return groupBy(inOrder, ({ run }) => keyOf(run)).map((sweep) =>
     groupBy(sweep, ({ run }) => String(run.seed))
       .map((duplicates) => duplicates.reduce(resolveDuplicate).run)

@@ -40,10 +40,12 @@ export async function pluginsCommand(
   const loaded = areBuiltIn && paths.length === 0 ? undefined : await loadProject(paths);
   const known = await knownPlugins(loaded?.registries ?? new Map());
   const page = new CommandOutput(flags.color);
+
   // Report problems only for explicit paths, not for files that happen to be in the current folder.
   const problems = (paths.length > 0 && loaded?.problems) || [];
   await page.problems({ problems, sources: loaded?.sources ?? new Map() });
   const shown = names.length === 0 ? known : names.map((name) => findPlugin(name, known));
+
   if (flags.json) page.json(shown.map(toJson));
   else if (names.length > 0) page.print(shown.flatMap((plugin) => detailLines(plugin, page)));
   else page.print(shown.flatMap((plugin) => summaryLines(plugin, page)));
@@ -56,6 +58,7 @@ async function knownPlugins(registries: LoadedFiles['registries']): Promise<Know
   for (const name of BUILT_IN_PLUGINS) {
     known.set(name, { plugin: await importPlugin(name), from: 'built in' });
   }
+
   for (const [cluster, { plugins }] of registries) {
     // Specifiers and plugins are paired by position. `linux` is loaded first, without being listed.
     const specifiers = ['linux', ...cluster.plugins];
@@ -64,6 +67,7 @@ async function knownPlugins(registries: LoadedFiles['registries']): Promise<Know
       if (!known.has(plugin.name)) known.set(plugin.name, { plugin, from: relativeToCwd(from) });
     }
   }
+
   return [...known.values()];
 }
 

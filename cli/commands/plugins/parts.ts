@@ -38,10 +38,12 @@ export function listDefinitions(plugin: PluginDefinition): DefinitionGroup[] {
     });
     return { kind, pieces };
   });
+
   const files = Object.entries(configuration).map(([file, spec]): DefinitionSummary => {
     const { path, keys } = expandConfigurationSpec(name, file, spec);
     return { name: file, summary: `is written to ${path}`, facts: {}, fields: fieldsOf(keys) };
   });
+
   return [...parts, { kind: 'configuration', pieces: files }].filter(
     ({ pieces }) => pieces.length > 0,
   );

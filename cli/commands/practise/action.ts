@@ -38,12 +38,14 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
   const opened = await openExercises(findExerciseFile(name), page);
   if (!opened) return USAGE_EXIT;
   if (opened.course) throw new QuorateError('exercise/none', { file: name }, COURSE_HINT);
+
   const [exercise] = opened.exercises;
   const { scenario } = exercise;
   const { style } = page;
   const { LC_ALL, LC_MESSAGES, LANG } = process.env;
   const language = flags.lang ?? languageForLocale(LC_ALL || LC_MESSAGES || LANG);
   const seed = flags.seed ?? scenario.seed;
+
   // One thread runs the student's cluster, and the other grades in the background.
   const pool = new RunPool(2);
   const run = createPoolRunner(pool, scenario, seed);
@@ -54,12 +56,14 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
     ? new TerminalIO(() => live)
     : pipedSubmissionIO(seed, exercise.registry);
   const limit = new CpuLimit(isTerminal ? Number.POSITIVE_INFINITY : GRADING_CPU_LIMIT_MS);
+
   let startedAt = performance.now();
   const solved = () => {
     const took = humanDuration(performance.now() - startedAt);
     const text = texts.solved(took, live.steps.length, tutor.hintsUsed);
     return `${style.green('✓')} ${style.bold(text)}`;
   };
+
   let isExplained = false;
   const explanation = () => {
     if (isExplained) return [];
@@ -68,6 +72,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
     const source = { ...createStepLineContext(scenario, exercise.loaded), values };
     return tutor.explain(collectSolutions(scenario, live.plainSteps, source));
   };
+
   const monitor = new SolutionMonitor(tutor, () =>
     io.printAbovePrompt(...explanation(), '', solved(), style.dim(texts.howToSubmit)),
   );
@@ -88,6 +93,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
     },
     ...(io.isTerminal && { onSteps: (steps) => monitor.follow(steps) }),
   });
+
   try {
     const runLive = createPoolRunner(pool, scenario, seed, {
       onStep: (step) => tutor.onStep(step),
@@ -96,6 +102,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
       runLive(client, AbortSignal.any([signal, limit.signal])),
     );
     monitor.stop();
+
     const isEndless = limit.signal.aborted;
     // Skip grading if the run failed, since the grading run would hit the same invariant or limit.
     const problem = result.interrupted ? undefined : result.failure?.message;
@@ -103,6 +110,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
       io.print('', style.red(problem ?? texts.commandNeverEnds), style.bold(texts.notSolved));
       return 1;
     }
+
     const isSolved = (await tutor.verdict(live.plainSteps)).solved;
     const goals = await tutor.check(live.plainSteps);
     if (isSolved) io.print(...explanation());

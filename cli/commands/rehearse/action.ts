@@ -94,9 +94,11 @@ export async function rehearseCommand(
     const problems = invalid.flatMap((side) => side.problems);
     return page.rejectFiles({ problems, sources }, { hidesValues: true });
   }
+
   requireSessions(old.cluster, flags.session);
   const startTimes = resolveStartTimes(old.cluster.model, flags.startup ?? {});
   if (flags.out !== undefined) checkOutputDirectory(flags.out);
+
   const root = resolve(flags.out ?? 'rehearsal');
   const sizes = compact([old, next]).map(({ cluster }) => inlineSize(cluster.model));
   const jobs = flags.jobs ?? defaultJobs({ sizes, maxJobs: MAX_JOBS });
@@ -110,6 +112,7 @@ export async function rehearseCommand(
       { pool, root, record: [] },
       { startTimes, allHosts, isPlanned: flags.plan === undefined },
     );
+
     const roles = new RoleCatalog(subject);
     const limitMs = flags.limit === undefined ? DEFAULT_OUTAGE_LIMIT_MS : flags.limit / 1_000;
     const context = { subject, roles, limitMs, seed: flags.seed ?? 1, sessionsMs: flags.session };
@@ -118,6 +121,7 @@ export async function rehearseCommand(
         ? generateRolloutPlan(context)
         : await readUserPlan(flags.plan, subject, roles);
     if ('problems' in plan) return await page.rejectFiles(plan);
+
     const changes = listRolloutChanges(subject, roles, flags.accept ?? {});
     const report = openDocument(ignoreConfiguredReporters(command, flags));
     const options = { injectsFaults: flags.faults, jobs, changes };
@@ -125,12 +129,14 @@ export async function rehearseCommand(
       writtenStages(old.cluster),
       flags.plan && [plan.steps, plan.params],
     );
+
     const bar = new ProgressBar(pool);
     const rehearsal = await rehearse(context, plan, options, showProgress(bar)).finally(() =>
       bar.close(),
     );
     const document = rehearsalDocument(rehearsal, subject);
     await report(maskedDocument(document, mask));
+
     if (flags.out !== undefined) {
       const runbook = withShortLines(
         renderMarkdown(mask.inData(runbookDocument(rehearsal, subject, document))),
@@ -142,6 +148,7 @@ export async function rehearseCommand(
       if (rehearsal.helpers) files.set(HELPERS_FILE, helperFile(rehearsal.helpers));
       writeOutputDirectory(flags.out, files);
     }
+
     if (interruption.signal) return SIGNAL_EXIT[interruption.signal];
     return rehearsal.status === 'pass' ? 0 : 1;
   } finally {

@@ -36,14 +36,17 @@ export async function readPatchedSource(
   if (isUrl(old.path) || !existsSync(old.path)) refuse(patch, 'OLD is not a file or a folder');
   const directory = resolve(statSync(old.path).isDirectory() ? old.path : dirname(old.path));
   const sources = [...old.sourceTexts().keys()].map((name) => resolve(directory, name));
+
   const edited = new Map<string, string>();
   for (const diff of readDiffs(patch)) {
     // The patch was read as Latin-1, so decode the name as UTF-8. Git prefixes the new name with `b/`.
     const name = Buffer.from(diff.newFileName!, 'latin1').toString().replace(/^b\//, '');
     if (name === NO_FILE) refuse(patch, 'it deletes a file');
+
     const isNew = diff.oldFileName === NO_FILE;
     const paths = isNew ? placeNewFile(name, directory) : findSources(name, directory, sources);
     if (paths.length === 0) refuse(patch, `${name} is not among the files of ${old.path}`);
+
     for (const path of paths) {
       if (edited.has(path)) refuse(patch, `it changes ${name} twice`);
       if (isNew && existsSync(path)) refuse(patch, `${name} exists already`);
@@ -54,6 +57,7 @@ export async function readPatchedSource(
       edited.set(path, decoded.text);
     }
   }
+
   const next = await readUserCluster(old.path, software, { edited, project: old.project });
   return 'problems' in next ? next : { ...next, patchFile: patch };
 }
@@ -67,6 +71,7 @@ function readDiffs(patch: string): StructuredPatch[] {
     // The parser's message quotes a line, which may be secret.
     refuse(patch, 'it is not a valid unified diff');
   }
+
   if (
     diffs.length === 0 ||
     diffs.some(({ newFileName, hunks }) => !newFileName || hunks.length === 0)

@@ -34,6 +34,7 @@ export async function runCommand(
   if (flags.printConfig) return printConfig(words, flags, settings, command, config);
   if (flags.watch)
     return (await import('./watch/loop.ts')).watchCommand(words, flags, config?.file);
+
   const typed = typedOptions(flags, settings, command);
   const given = { targets, flags, settings, config, typed, uptime: uptimeSetting(command) };
   return flags.list ? listRuns(given) : runFiles(given);
@@ -62,6 +63,7 @@ async function executePlan(
     ? interactive?.openInteractiveRun(runs, loaded, pool, flags)
     : undefined;
   const progress = interactiveRun ? undefined : openProgress();
+
   const why = info.findsCauses ? await import('./why.ts') : undefined;
   const experiments = why && new why.Experiments(loaded, flags, settings.timeoutMs);
   const session = { settings, real, reporter, progress, pool, interruption, interactiveRun };
@@ -79,6 +81,7 @@ async function finish(
 ): Promise<number> {
   new LastFailedStore().record(selection.runs, scenarios, { settings, typed, mask });
   if (affected) sendToWatch({ verdicts: affected.verdictsAfter(scenarios) });
+
   const unread = loaded.unread.map((file) => ({ name: file, file, seed }));
   const exitCode = await reporter.finish({
     scenarios,
@@ -90,6 +93,7 @@ async function finish(
     errors: selection.errors,
   });
   await pool.close();
+
   const slow = slowRunNote(scenarios, flags);
   if (slow)
     process.stderr.write(`${formatNote(slow, styleForStream(flags.color, process.stderr))}\n`);

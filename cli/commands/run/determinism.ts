@@ -61,6 +61,7 @@ export async function verifyDeterminism(
   pool: RunPool,
 ): Promise<ScenarioReport> {
   if (first.traceHash === '' || first.interrupted) return first;
+
   const { traceHash } = first;
   const hashes = [{ name: 'threads', traceHash }];
   for (const variant of variants(run.scenario, run.seed)) {
@@ -74,6 +75,7 @@ export async function verifyDeterminism(
     const detail = await firstDifference(run, variant, pool);
     return nondeterminismReport(first, determinism, variant.name, detail);
   }
+
   return { ...first, determinism: { variants: hashes, same: true } };
 }
 
@@ -126,6 +128,7 @@ async function firstDifference(
   const longer = left.length > right.length ? left : right;
   const at = longer.findIndex((_, index) => left[index] !== right[index]);
   if (at < 0) return 'The traces did not differ when both runs were repeated.';
+
   const programs = await ownersOf(run.scenario);
   const origin = originOfEvent(left, at, programs) ?? originOfEvent(right, at, programs);
   const from = origin === undefined ? '' : ` It comes from ${origin}.`;
@@ -149,6 +152,7 @@ function originOfEvent(
       : undefined;
   }
   if (!event) return undefined;
+
   const plugin = programs.get(event.process);
   const of = plugin === undefined ? '' : `, a program of the plugin \`${plugin}\`,`;
   return `\`${event.process}\`${of} on ${event.host}`;

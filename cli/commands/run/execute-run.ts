@@ -102,6 +102,7 @@ function requestFor(
   const { scenario, seed, recording, sweep = settings.sweep } = planned;
   const ref = scenarioRef(planned);
   const isCell = Object.keys(scenario.cell).length > 0;
+
   return {
     scenario: preparedForLevel(scenario, settings.strictLevel),
     options: {

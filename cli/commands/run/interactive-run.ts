@@ -42,6 +42,7 @@ export function openInteractiveRun(
   if (!run || another) {
     throw new QuorateError('shell/one-scenario', { flag: flagOf(flags), count: runs.length });
   }
+
   const { scenario } = run;
   const steps = new FileSteps(scenario, sources.get(scenario.file) ?? '');
   const style = styleForStream(flags.color, process.stdout);
@@ -51,6 +52,7 @@ export function openInteractiveRun(
     failure: stop === 'failure',
     every: flags.pause ?? false,
   };
+
   const help =
     'The run is paused. :next runs the step, :continue runs the rest, :help lists all commands.';
   const io = openShellIO(() => live);
@@ -78,6 +80,7 @@ export function openInteractiveRun(
       return [style.dim(`${scenario.file} and ${pluralize(typed.length, 'step')} in ${path}`)];
     },
   });
+
   return {
     leave: () => live.leave(),
     // The wall-clock limit does not apply to interactive runs.

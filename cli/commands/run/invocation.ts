@@ -39,6 +39,7 @@ export async function openInvocation(asked: RunArguments): Promise<Invocation> {
   const isInteractive = flags.break !== undefined || flags.pause;
   const interactive = isInteractive ? await import('./interactive-run.ts') : undefined;
   interactive?.assertTerminal(flags);
+
   // The threads start first, so that they load their code while the files are read.
   const pool = new RunPool(settings.jobs ?? 1, settings.executor);
   const interruption = new SignalHandler(() => pool.stopAll());
@@ -46,6 +47,7 @@ export async function openInvocation(asked: RunArguments): Promise<Invocation> {
   const stopped = () => interruption.isSignalled();
   const { given, loaded, selection } = await loadRuns(asked, { plugins, stopped });
   const options = { ...loadOptionsOf(given), plugins };
+
   // An invalid scenario has no model to take its parameters from, so pass the `--param` values to the mask too.
   const mask =
     loaded.problems.length > 0
@@ -57,6 +59,7 @@ export async function openInvocation(asked: RunArguments): Promise<Invocation> {
       (await import('./shared-sources.ts')).sharedSources(loaded, mask, options),
   });
   const rewrite = flags.update ? await import('./rewrite.ts') : undefined;
+
   return {
     ...given,
     startedAtMs,

@@ -65,10 +65,12 @@ export class LastFailedStore {
   ): void {
     const before = this.read();
     const { strictLevel, verifyDeterminism } = context.settings;
+
     const stored = new Map<PlannedRun['scenario'], StoredOptions>();
     for (const { scenario, options = context.typed } of runs)
       if (!stored.has(scenario))
         stored.set(scenario, optionsToStore(options, scenario, context.mask));
+
     const failed = new Map(before.map((entry) => [keyOf(entry), entry]));
     const ofSweeps = reports.flatMap(({ failureOfSeeds }, at) =>
       failureOfSeeds ? runs[at]!.scenario : [],
@@ -76,6 +78,7 @@ export class LastFailedStore {
     const ofFiles = reports.flatMap(({ failure, file }) =>
       isAboutAllRuns(failure?.by) ? file : [],
     );
+
     for (const [at, { passed, interrupted, seed }] of reports.entries()) {
       const run = runs[at]!;
       const { file, name } = run.scenario;
@@ -88,11 +91,13 @@ export class LastFailedStore {
       if (known && isLessStrict(options, known.options)) continue;
       // None of these shows that the scenario passes: an interrupted run, a truncated one, and one seed of a sweep.
       if (interrupted || (passed && run.cut) || (known?.isOfSweep && !isSweep)) continue;
+
       const isOfAll = ofSweeps.includes(run.scenario) || ofFiles.includes(file);
       failed.delete(keyOf(known ?? entry));
       if (!passed || isOfAll)
         failed.set(keyOf(entry), { ...entry, ...(isOfAll && isSweep && { isOfSweep: true }) });
     }
+
     const after = [...failed.values()];
     if (JSON.stringify(after) !== JSON.stringify(before)) this.write(after);
   }

@@ -37,8 +37,10 @@ export async function withLaterOutcome(
   const { scenario } = request;
   const patient = failure?.kind === 'expectation' && withMoreTime(scenario, result, 'usually');
   if (!patient || isPastWaiting(failure, scenario, result.steps)) return result;
+
   onRepeat();
   const beganMs = performance.now();
+
   let later = await repeat(failure, patient, request, pool);
   const wasInVain = later && later.heldAfterMs === undefined && !later.wasStopped;
   const longer = wasInVain && withMoreTime(scenario, result, 'rarely');
@@ -47,6 +49,7 @@ export async function withLaterOutcome(
     // Infrequent retries can miss a short period in which the check holds, so use this result only if it passed.
     if (muchLater?.heldAfterMs !== undefined) later = muchLater;
   }
+
   const wallTimeMs = result.wallTimeMs + performance.now() - beganMs;
   return { ...result, wallTimeMs, failure: { ...failure, ...(later && { later }) } };
 }
@@ -87,13 +90,16 @@ function laterOutcome(
     if (!hasGoneOn) return undefined;
     return { limitMs: again.virtualTimeMs - earliestEndMs, hadLimit, wasStopped: true };
   }
+
   // The replay is inconclusive if it failed at another step, or no later than the original run.
   const hasWaited = step.endMs > failure.atMs && again.failure?.step === failure.step;
   if (!step.passed && !hasWaited) return undefined;
+
   const heldAfterMs = step.heldAfterMs ?? step.endMs - step.startMs - (step.heldForMs ?? 0);
   const timeOuts = runningTimeouts(failure, again);
   // `attempts` counts only the earlier attempts, so add the last one.
   const timesTyped = Math.max(0, ...step.commands.map(({ attempts }) => attempts)) + 1;
+
   return {
     limitMs,
     hadLimit,
@@ -111,10 +117,12 @@ function withMoreTime(
 ): PatientRun | undefined {
   const failed = steps.find(({ path, setup }) => path === failure?.step && !setup);
   if (!failed) return undefined;
+
   const step = stepOfResult(scenario, failed);
   if (step?.verb !== 'expect' && step?.verb !== 'run' && step?.verb !== 'wait') return undefined;
   // Repeating a slow command until it is quick would only hide the delay.
   if (step.verb === 'run' && step.result.took) return undefined;
+
   const hadLimit = step.within !== undefined;
   // A command that hung has already waited longer than the replay would.
   if (
@@ -123,10 +131,12 @@ function withMoreTime(
     failed.commands.some(({ exit, endMs }) => exit === undefined && endMs === 0)
   )
     return undefined;
+
   // Without `within`, retry a command only if a fault preceded it, and a check only if some action did.
   const actions = step.verb === 'run' ? ['fault', 'heal'] : ['fault', 'heal', 'run', 'type'];
   if (!hadLimit && !steps.some(({ verb, setup }) => !setup && actions.includes(verb)))
     return undefined;
+
   const isFrequent = step.verb === 'run' && typed === 'usually';
   const extraUs = isFrequent ? USUAL_EXTRA_US : timeToOutlastUs(failure?.pendingTimeouts);
   const usual = step.within ?? { min: 0, max: 0, every: SECOND_US, since: undefined, at: step.at };

@@ -66,12 +66,15 @@ function needsGoneDaemon(
 ): boolean {
   if (violations.some((one) => one.kind === 'daemon' && one.state === 'gone' && staysDown(one)))
     return true;
+
   const gone = daemons?.broken
     .filter(({ role, state }) => role === first?.process && state === 'gone')
     .filter(staysDown);
   if (!gone?.some(({ host }) => host === first?.host)) return false;
+
   const hosts = cluster.hosts.filter(({ roles }) => roles.includes(first!.process));
   if (gone.length === hosts.length && gone.every(({ error }) => error)) return true;
+
   const checks = allSteps(timeline).filter(
     ({ verb, at }) => verb === 'expect' && at.file === failed?.file && at.line === failed.line,
   );

@@ -26,14 +26,17 @@ export async function planRuns(invocation: Invocation): Promise<RunPlan> {
   const { loaded, flags, settings, config } = invocation;
   const watch = stateOfWatch();
   if (watch) sendToWatch({ list: watchList(loaded, config) });
+
   const chosen = narrowSelection(invocation.selection, loaded, flags);
   checkKeepLogs(invocation.selection, flags);
+
   const affected = watch && new AffectedRuns(chosen, watch);
   const selected = checkCommands(affected?.selection ?? chosen, flags);
   const prepared =
     settings.executor === 'real'
       ? await (await import('./real.ts')).prepareRealSelection(selected, flags)
       : { selection: selected };
+
   if (flags.trace !== undefined) openTraces(flags.trace, prepared.selection);
   return { ...prepared, affected };
 }

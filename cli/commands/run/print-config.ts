@@ -28,6 +28,7 @@ export function printConfig(
       const from = config?.places.get('paths') ?? (words.length > 0 ? 'the arguments' : 'default');
       return [key, words.join(', ') || '.', page.style.dim(from)];
     }
+
     const flag = option as keyof RunFlags;
     // A level implies `strict`.
     const setBy = flag === 'strict' && flags.strict === undefined ? 'strictLevel' : flag;

@@ -24,6 +24,7 @@ export async function prepareRealSelection(
   const problems = [...selection.problems, ...refused];
   if (refused.length > 0) return { selection: { ...selection, runs: [], problems } };
   if (scenarios.length === 0) return { selection };
+
   const settings = await prepareRealRuns(scenarios, realOptionsFromFlags(flags));
   return { selection, real: realRunner(settings) };
 }

@@ -31,12 +31,14 @@ export async function repeatFailed(typed: LoadedRuns, load: Load): Promise<Loade
   const store = new LastFailedStore();
   const groups = await loadGroups(store, typed, load);
   const runs = groups.flatMap((group) => group.runs);
+
   // Some reports, such as the HTML page, hold only one set of options. Give them the latest failure's.
   const latest = groups.findLast((group) => group.runs.length > 0);
   if (!latest) {
     const note = 'none of these scenarios failed last time, so running all of them';
     return { ...typed, selection: { ...typed.selection, notes: [...typed.selection.notes, note] } };
   }
+
   const { selection } = latest;
   const countOf = (some: readonly PlannedRun[]) =>
     unique(some.map(({ scenario, cut }) => [scenario.file, scenario.name, cut?.line].join('\n')))
@@ -47,6 +49,7 @@ export async function repeatFailed(typed: LoadedRuns, load: Load): Promise<Loade
     failed.filter((one) => runs.some((run) => store.matches(one, run))),
   );
   const missing = missingOptions(repeated, typed.given);
+
   return {
     given: withStrictestChecks(latest.given, repeated),
     loaded: {
@@ -70,6 +73,7 @@ async function loadGroups(
 ): Promise<FailureGroup[]> {
   const { given, loaded } = typed;
   const files = new Set([...loaded.sources.keys()].map((file) => store.nameOf(file)));
+
   const optionsOf = (failed: FailedRun) => {
     // A parameter that the file no longer declares would be an error.
     const declared = loaded.params.filter(({ file }) => store.nameOf(file) === failed.file);
@@ -78,6 +82,7 @@ async function loadGroups(
     );
     return overriddenBy(given.typed, { ...failed.options, param: Object.fromEntries(param) });
   };
+
   const stored = store.read().filter(({ file }) => files.has(file));
   const groups: FailureGroup[] = [];
   for (const failed of groupBy(stored, (one) => identityOf(optionsOf(one)))) {
@@ -104,9 +109,11 @@ function runsOf(
     const own = failed.filter((one) => store.matches(one, run));
     const repeated = { ...run, options: given.typed };
     if (given.settings.seeds) return own.length > 0 ? [repeated] : [];
+
     const sweep = own.some(({ isOfSweep }) => isOfSweep)
       ? unique(own.map(({ seed }) => seed))
       : undefined;
+
     return uniqueBy(own, ({ seed }) => String(seed)).map((one) => ({
       ...repeated,
       seed: one.seed,
@@ -137,6 +144,7 @@ function withStrictestChecks(given: RunArguments, failed: readonly FailedRun[]):
     .filter((level): level is StrictLevel => level !== undefined)
     .sort()
     .at(-1);
+
   const strictLevel = 'strictLevel' in typed ? settings.strictLevel : highest;
   const isRepeatable = flags.break === undefined && !flags.pause && !flags.update && !typed.isReal;
   const verifyDeterminism =

@@ -28,6 +28,7 @@ export async function replayCommand(
     const parameters = { first: '`--replay`', second: 'a path', why, cure: 'Omit the path.' };
     throw new QuorateError('command-line/together', parameters);
   }
+
   const { scenario, seed, stepCount, isOwnBuild, traceHash, ...peers } = readRecording(file);
   const run: PlannedRun = {
     scenario,
@@ -40,6 +41,7 @@ export async function replayCommand(
   const interruption = new SignalHandler();
   const pool = new RunPool(1);
   if (flags.trace !== undefined) openOutput(flags.trace.replaceAll('{seed}', String(seed)));
+
   const reporter = await openReporters(flags, new SecretMask(scenario, peers.inputs));
   const executor = executorOf(run.scenario, settings);
   const version = packageVersion();
@@ -52,12 +54,14 @@ export async function replayCommand(
     pool,
     interruption,
   });
+
   const exitCode = await reporter.finish({
     ...results,
     interrupted: interruption.signal,
     wallTimeMs: performance.now() - startedAt,
   });
   await pool.close();
+
   const hash = results.scenarios[0]?.traceHash ?? '';
   process.stderr.write(`${verdict(hash, traceHash, isOwnBuild)}\n`);
   if (hash !== traceHash && stepCount > 0)

@@ -30,9 +30,11 @@ export class TranscriptUpdates {
   take(report: ScenarioReport): ScenarioReport {
     const { rewrites = [], realProcesses } = report;
     if (rewrites.length === 0) return report;
+
     // The reporters' mask knows neither what real processes inherit nor what they print.
     const inherited = realProcesses ? inheritedSecrets() : new SecretMask();
     const printed = new SecretMask(inherited, realProcesses && rewrites);
+
     // Output that only looks like a secret, as `fencing_token=…` does, must not prevent an update.
     const secrets = [...inherited.secrets].filter(
       (secret) => isDistinctive(secret) && !this.mask.secrets.has(secret),
@@ -41,6 +43,7 @@ export class TranscriptUpdates {
     const accepted = rewrites.filter((rewrite) => !declined.includes(rewrite));
     this.accepted.push(...accepted);
     this.declined.push(...declined);
+
     const shown = { ...report, rewrites: printed.inData(accepted) };
     const [first] = declined;
     return first && report.passed ? conclude(shown, { failure: failureOf(first, report) }) : shown;
@@ -102,8 +105,10 @@ function rewriteFile(
     }
     places.set(rewrite.line, rewrite);
   }
+
   const text = sources.get(file);
   if (text === undefined) return 'it is not a separate file';
+
   try {
     if (readFileSync(file, 'utf8') !== text) return 'it changed during the run';
     const fresh = rewriteText(text, [...places.values()]);
@@ -113,6 +118,7 @@ function rewriteFile(
   } catch (error) {
     return describeFileError(error);
   }
+
   return [...places.keys()].sort((a, b) => a - b);
 }
 
@@ -120,6 +126,7 @@ function rewriteFile(
 export function rewriteText(text: string, rewrites: readonly Rewrite[]): string | undefined {
   const lines = text.split('\n');
   const ending = text.includes('\r\n') ? '\r' : '';
+
   // Edit from the bottom up, so that earlier line numbers stay valid.
   for (const { line, indent, before, after } of [...rewrites].sort((a, b) => b.line - a.line)) {
     // `line` is the command's line, counted from 1. As an index, it therefore points at the first line of output.
@@ -133,5 +140,6 @@ export function rewriteText(text: string, rewrites: readonly Rewrite[]): string 
     const kept = fresh.map((row) => old.find((was) => was.trimEnd() === row.trimEnd()) ?? row);
     lines.splice(line, before.length, ...kept);
   }
+
   return lines.join('\n');
 }

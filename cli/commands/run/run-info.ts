@@ -21,6 +21,7 @@ export function describeRuns(invocation: Invocation, { runs, notes, sweepId }: S
   const { flags, settings, uptime, loaded, reporter } = invocation;
   const warnings = unnotedWarnings(loaded.warnings, runs);
   const warned = warningNotes(warnings, loaded.loaded, flags.verbose);
+
   return {
     mode: 'run',
     version: packageVersion(),

@@ -44,6 +44,7 @@ export function optionsToStore(
     withParams.inTitle(value, [value]) !== value || withParams.secrets.has(value);
   const plain = given.filter(([, value]) => !isSecret(value));
   const secretParams = given.filter(([, value]) => isSecret(value)).map(([name]) => name);
+
   return {
     ...options,
     uptime: uptime && options.uptime,

@@ -21,6 +21,7 @@ export async function executeRuns(
   pool.growTo(jobs);
   await progress?.expect(runs);
   await reporter.emit('onRunStart', info);
+
   const failures = new EarlyFailures();
   const scheduler = new OrderedScheduler<ExecutedRun>({
     count: interruption.signal ? 0 : runs.length,
@@ -35,18 +36,22 @@ export async function executeRuns(
     experiments?.stop();
     pool.stopAll();
   };
+
   const reports: ScenarioReport[] = [];
   const judge = new SuiteJudge(info.shard !== undefined);
   for (const [at, planned] of runs.entries()) {
     const task = scheduler.take(at);
     if (!task) break;
+
     const ref = scenarioRef(planned);
     await reporter.emit('onScenarioStart', ref);
     task.follow((step) => reporter.notify('onStep', step, ref));
+
     // If a replay delays the report of a failed run, tell the reporters about the failure now. `failed` is undefined if
     // the final report comes first.
     const failed = await Promise.race([failures.of(at), task.report.then(() => undefined)]);
     if (failed) await reporter.emit('onScenarioRepeat', failed);
+
     const executed = await task.report;
     const rules = { strictLevel: settings.strictLevel, seeds: planned.sweep ?? settings.sweep };
     const unjudged = updates?.take(executed.report) ?? executed.report;
@@ -56,10 +61,12 @@ export async function executeRuns(
       if (!failed) await reporter.emit('onScenarioRepeat', report);
       report = await experiments.explain(planned, report, jobs);
     }
+
     reports.push(report);
     await reporter.emit('onScenarioEnd', report, executed.chart);
     if (shouldBail(report)) break;
   }
+
   // `--bail` may have stopped at a failure that only the judge sees, such as a strict one.
   scheduler.close();
   progress?.close();

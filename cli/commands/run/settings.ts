@@ -46,6 +46,7 @@ const SOURCES: readonly unknown[] = ['config', 'env', 'cli'];
 export function resolveRunSettings(flags: RunFlags, command: Command): RunSettings {
   checkConflicts(flags, command);
   const { seed, trace, timeout } = flags;
+
   // Between rival flags, the stronger source wins: `--seed` on the command line overrides configured `seeds`.
   const precedence = (flag: keyof RunFlags) => SOURCES.indexOf(command.getOptionValueSource(flag));
   const sweep = precedence('seed') > precedence('seeds') ? [] : (flags.seeds ?? []);
@@ -54,6 +55,7 @@ export function resolveRunSettings(flags: RunFlags, command: Command): RunSettin
   const isSerial = isReal || flags.break !== undefined || flags.pause;
   const strictLevel =
     precedence('strictLevel') > precedence('strict') ? flags.strictLevel : selectedLevel(flags);
+
   return {
     seed,
     seeds: sweep.length > 0 ? sweep : single,
@@ -104,10 +106,12 @@ export function jobsFor(runs: readonly PlannedRun[], settings: RunSettings): num
 function checkConflicts(flags: RunFlags, command: Command): void {
   const typed = (flag: keyof RunFlags) => command.getOptionValueSource(flag) === 'cli';
   const { seeds = [], jobs = 1, trace, update, verifyDeterminism } = flags;
+
   const rejectAny = (first: string, others: readonly (keyof RunFlags)[], why: string) => {
     const other = others.find((flag) => flags[flag]);
     if (other) throwConflict(first, toFlagName(other), why);
   };
+
   const interactive = flags.break !== undefined ? '--break' : flags.pause && '--pause';
   if (interactive) {
     rejectAny(interactive, REPEATING, 'an interactive run cannot be repeated');
@@ -116,6 +120,7 @@ function checkConflicts(flags: RunFlags, command: Command): void {
   if (flags.executor === 'real') {
     rejectAny('--executor real', NOT_REAL, 'real software cannot be paused or repeated exactly');
   }
+
   const notReplayed = flags.replay === undefined ? undefined : NOT_REPLAYED.find(typed);
   if (notReplayed) {
     throwConflict('--replay', toFlagName(notReplayed), 'the recording determines what runs');
@@ -126,11 +131,13 @@ function checkConflicts(flags: RunFlags, command: Command): void {
   }
   if (update)
     rejectAny('--update', ['why', 'whyRuns'], 'transcripts are updated from a single run');
+
   if (update && verifyDeterminism) {
     const why = 'transcripts are updated from a single run';
     throwConflict('--update', '--verify-determinism', why, 'Run them one after the other.');
   }
   if (typed('seed') && typed('seeds')) throwConflict('--seed', '--seeds', 'both choose the seeds');
+
   if (trace !== undefined && typed('jobs') && jobs > 1) {
     const why = 'a trace is written one run at a time';
     throwConflict('--trace', '--jobs', why, 'Omit `--jobs`.');
@@ -140,6 +147,7 @@ function checkConflicts(flags: RunFlags, command: Command): void {
     throwConflict('--trace', '--seeds', why, 'Use one file per seed: `--trace lab-{seed}.jsonl`.');
   }
   if (flags.watch) rejectAny('--watch', ['list', 'printConfig'], 'nothing would run');
+
   if (verifyDeterminism && typed('executor')) {
     const why = 'every kind of executor is tried';
     throwConflict('--verify-determinism', '--executor', why, 'Omit `--executor`.');

@@ -10,6 +10,7 @@ export function slowRunNote(
   flags: Pick<RunFlags, 'executor' | 'verifyDeterminism' | 'break' | 'pause'>,
 ): string | undefined {
   if (flags.executor || flags.verifyDeterminism || flags.break || flags.pause) return undefined;
+
   // A run that was stopped, or hung in a plugin, would not have been faster.
   const threadedMs = reports
     .filter(

@@ -45,13 +45,16 @@ export class Experiments {
   ): Promise<ScenarioReport> {
     const { failure } = result;
     if (!failure || this.isStopped) return result;
+
     this.explained.add(scenario);
     const demand = { sizes: [inlineSize(scenario.cluster)], maxJobs: MAX_DEFAULT_JOBS, otherJobs };
     const jobs = this.flags.jobs ?? defaultJobs(demand);
     this.pool ??= new RunPool(jobs, 'inline');
+
     const { pool, loaded, timeoutMs } = this;
     const progress = new ProgressBar(pool);
     progress.begin('looking for the cause');
+
     try {
       const limits = { jobs, timeoutMs, maxRuns: this.flags.whyRuns };
       const findings = await runExperiment({ scenario, result, loaded, pool, ...limits });

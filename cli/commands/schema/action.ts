@@ -38,17 +38,20 @@ export async function schemaCommand(
   if (kind === undefined && (out === undefined || (first !== undefined && !isPath))) {
     throw noKind(isPath ? undefined : first);
   }
+
   const registry = await loadRegistry(isPath ? [first, ...others] : others, flags);
   if (!registry) return USAGE_EXIT;
   if (out === undefined) {
     process.stdout.write(text(kind ?? 'scenario', registry));
     return 0;
   }
+
   for (const name of kind ? [kind] : SCHEMA_KINDS) {
     const file = join(out, `${name}.json`);
     writeOutput(file, text(name, registry));
     process.stdout.write(`wrote ${file}\n`);
   }
+
   // Tell the user to reference the new schema, since the installed one lacks the keywords of custom plugins.
   if (pluginNames([registry]).some((name) => !BUILT_IN_PLUGINS.includes(name))) {
     const path = relativeReference(process.cwd(), resolve(out, `${kind ?? 'scenario'}.json`));

@@ -67,11 +67,13 @@ export async function serveCommand(file: string, flags: ServeFlags): Promise<num
     const options = { timeline: timelineFile, start, seed, params, software, cwd: process.cwd() };
     const loaded = await loadServedScenario({ name: file }, options);
     if ('problems' in loaded) return await new CommandOutput(flags.color).rejectFiles(loaded);
+
     if (record !== undefined) checkOutput(record);
     if (timeline !== undefined && strictLevel !== undefined) {
       const style = styleForStream(flags.color, process.stderr);
       process.stderr.write(`${formatNote(NOT_STRICT, style)}\n`);
     }
+
     const wanted = {
       ...flags,
       ...flags.port,
@@ -114,6 +116,7 @@ class Service {
     this.printed = new Promise((resolve) => {
       this.unblockOutput = resolve;
     });
+
     const request = {
       scenario: withoutInvariants(loaded.scenario, this.disabledInvariants),
       seed: loaded.seed,
@@ -136,6 +139,7 @@ class Service {
     void served.ended.then(() => {
       this.hasEnded = true;
     });
+
     try {
       const endpoints = await served.waitUntilReady();
       if (endpoints && !this.hasEnded) await this.onReady(endpoints);
@@ -150,6 +154,7 @@ class Service {
   private async onReady(endpoints: Endpoints): Promise<void> {
     const { loaded, flags, served } = this;
     const { scenario, registry, seed } = loaded;
+
     if (flags.control !== false) {
       this.control = await startControlServer({
         served,
@@ -161,6 +166,7 @@ class Service {
         hasEnded: () => this.hasEnded,
       });
     }
+
     const { web, certificates } = served;
     const { token, record: recording } = flags;
     const control = this.control?.url;
@@ -176,6 +182,7 @@ class Service {
       recording,
       disabledInvariants,
     };
+
     const { style } = this.page;
     const notes = warningNotes(loaded.warnings, loaded.loaded).notes.map((note) =>
       formatNote(note, style),

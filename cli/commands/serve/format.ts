@@ -84,6 +84,7 @@ export function formatServeInfo(info: ServeInfo, style: Style): string[] {
     ['control', control === undefined ? style.dim('none') : control + tokenNote],
     ['recording', recording ?? style.dim('none; --record <file> keeps what clients send')],
   ];
+
   return [
     `${style.bold(scenario.cluster.name)}   ${style.dim(facts)}`,
     ...formatTable(rows).map((row) => `  ${row}`),

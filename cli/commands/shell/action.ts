@@ -52,12 +52,14 @@ export async function shellCommand(path: string, flags: ShellFlags): Promise<num
     const options = { ...choices, flag: '`quorate shell`', params, software, uptime };
     const { scenario, files, file, source } = await loadBaseScenario(path, options);
     if (!scenario) return await page.rejectFiles(files);
+
     const registry = files.registries.get(scenario.cluster)!;
     const session = new Session(scenario, registry, { file, source, choices }, page.style);
     interruption.onSignal = () => {
       session.live.leave();
       pool.stopAll();
     };
+
     const code = await session.run(pool, flags.executor ?? defaultExecutor(scenario.cluster));
     return interruption.signal ? SIGNAL_EXIT[interruption.signal] : code;
   } catch (error) {
@@ -115,6 +117,7 @@ class Session {
           io.print('', ...drawFailure(new SecretMask(scenario).inData(result), format));
           if (io.isTerminal && (await promptAfterFailure(live, style)) === 'undo') continue;
         }
+
         if (!result.interrupted) io.print(...this.summary(result));
         return Math.max(live.exitCode, result.failure?.exit ?? 0);
       }

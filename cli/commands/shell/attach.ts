@@ -20,9 +20,11 @@ export async function attachCommand(url: string, flags: ShellFlags): Promise<num
   const io = openShellIO(() => session);
   const session: AttachedSession = new AttachedSession({ io, style, control, state });
   if (io.isTerminal) io.print(...greeting(url, state, style));
+
   const interrupted = new Promise<void>((resolve) => {
     interruption.onSignal = resolve;
   });
+
   try {
     await Promise.race([session.run(), interrupted]);
   } finally {

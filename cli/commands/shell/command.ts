@@ -32,6 +32,7 @@ async function shell(
     command.error('error: `--attach` cannot be used with a file');
   }
   if (attach !== undefined) return (await import('./attach.ts')).attachCommand(attach, flags);
+
   if (file === undefined)
     command.error(
       'error: name a cluster, such as `quorate/zookeeper` or a file, or use `--attach`',

@@ -124,6 +124,7 @@ function explain(answer: TroubleAnswer, page: CommandOutput, shown: Set<string>)
   const unknown = unknownError ? [`  inner ${quoted(unknownError)}`, `        ${UNKNOWN}`] : [];
   // The advice for a general message would only say to read the error inside it.
   if (general && unknownError) return [`  why   ${reason}`, ...unknown, ''];
+
   const more = pointers(answer).map((line) => page.style.dim(line));
   const advice = causes?.flatMap((cause, at) =>
     shown.has(cause.id) && !cause.hasExercise
@@ -131,6 +132,7 @@ function explain(answer: TroubleAnswer, page: CommandOutput, shown: Set<string>)
       : formatCause(cause, at + 1, more),
   );
   for (const { id } of causes ?? []) shown.add(id);
+
   return [
     ...(isCandidate ? [`  only if ${when}:`] : []),
     `  why   ${reason}${causes ? ' Possible causes:' : ''}`,

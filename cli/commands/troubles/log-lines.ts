@@ -45,6 +45,7 @@ export function troublesWithExercises(): readonly Trouble[] {
 function troublesIn(table: string, exercises: readonly Trouble[]): Trouble[] {
   const known = readTable<Omit<TroubleCause, 'id'>>('causes');
   const file = relativeToCwd(pathOf(table));
+
   return Object.entries(readTable<Row>(table)).map(
     ([id, { causes: ids, exerciseShows, ...row }]) => {
       const exercise = exercises.find(({ name }) => name === `troubles/${id}`);
@@ -55,8 +56,10 @@ function troublesIn(table: string, exercises: readonly Trouble[]): Trouble[] {
       }));
       const own = { ...row, ...(causes && { causes, cure: causes.map(asAdvice).join('\n') }) };
       if (exercise) return { ...exercise, ...own, ...(causes && asOneOfSeveral(exercise)) };
+
       const texts = { reason: own.reason ?? '', cure: own.cure ?? '' };
       const title = row.message.split('\n')[0]!;
+
       return {
         name: `${table}/${id}`,
         file,

@@ -48,6 +48,7 @@ const ROUTINE = /^.{0,120}?\b(?:TRACE|DEBUG|INFO)\b/;
 export async function scanLogs(logs: readonly Log[], troubles: readonly Trouble[]): Promise<Scan> {
   const matcher = new TroubleMatcher(troubles);
   const signs = new Signs(troubles, matcher);
+
   const found = new Map<string, FoundTrouble>();
   const unknown = new Map<string, LogOccurrence>();
   const recordUnknown = (log: string, entry: LogEntry) => {
@@ -58,15 +59,18 @@ export async function scanLogs(logs: readonly Log[], troubles: readonly Trouble[
     const text = textOfError(error);
     getOrCreate(unknown, kindOf(text), () => ({ log, line: number, time, text }));
   };
+
   const record = (log: string, entry: LogEntry) => {
     const matches = signs.complete(entry.lines, matcher.inEntry(entry));
     if (matches.length === 0) recordUnknown(log, entry);
+
     for (const match of matches) {
       const { trouble, line, isCandidate, unknownError = '' } = match;
       const key = `${trouble.name} ${kindOf(unknownError)}`;
       const known = found.get(key);
       // Skip an ambiguous match if the same trouble already has a confirmed match.
       if (isCandidate && known?.isCandidate === false) continue;
+
       const here = { log, line: line.number, time: line.time, text: line.text.trim() };
       // Only equally certain matches are counted together, so the first confirmed match restarts the count. The
       // occurrence with the earliest timestamp is kept, even if it is in a later log.
@@ -76,6 +80,7 @@ export async function scanLogs(logs: readonly Log[], troubles: readonly Trouble[
       found.set(key, { ...earliest, count: (same?.count ?? 0) + 1 });
     }
   };
+
   let lineCount = 0;
   for (const { name, lines } of logs) {
     const reader = new LogEntryReader();
@@ -87,6 +92,7 @@ export async function scanLogs(logs: readonly Log[], troubles: readonly Trouble[
     record(name, reader.end());
     lineCount += reader.lineCount;
   }
+
   const all = signs.addToAll([...found.values()]);
   const timeOf = ({ first }: FoundTrouble) => Date.parse(`${first.time?.replace(' ', 'T')}Z`);
   if (all.every(({ first }) => first.time !== undefined)) all.sort((a, b) => timeOf(a) - timeOf(b));

@@ -31,17 +31,20 @@ export function searchTroubles(text: string, troubles = allTroubles()): readonly
   const signs = new Signs(troubles, matcher);
   const numbered = lines.map((line, at) => ({ number: at + 1, text: line, time: undefined }));
   const matches = signs.complete(numbered, matcher.inText(text));
+
   const answers = new Map(matches.map((match) => [match.trouble.name, answerTo(match)]));
   // Text with the start of a log entry was pasted, not paraphrased, so it never falls back to similar words.
   if (answers.size > 0 || lines.some(startsLogEntry)) {
     for (const line of lines) signs.read(line);
     return signs.addToAll([...answers.values()]);
   }
+
   // Exclude troubles whose message matches but whose context (port or logger) does not.
   const isRuledOut = ({ context, ...trouble }: Trouble) =>
     context !== undefined && new TroubleMatcher([trouble]).inText(text).length > 0;
   const possible = troubles.filter((trouble) => !trouble.onlyInside && !isRuledOut(trouble));
   const similar = similarTo(text, possible);
+
   return similar.map((trouble) => ({
     ...trouble,
     isCandidate: similar.length > 1 || trouble.context !== undefined,
@@ -60,19 +63,23 @@ function similarTo(text: string, troubles: readonly Trouble[]): readonly Trouble
       title: wordsOf(trouble.title),
     })),
   );
+
   // Rare words weigh more than common ones, and ports weigh little.
   const weight = (word: string) =>
     /\d/.test(word) ? PORT_WEIGHT : 1 / (1 + entries.filter(({ words }) => words.has(word)).length);
   const sum = (words: Iterable<string>) => [...words].reduce((all, word) => all + weight(word), 0);
+
   /** The weighted share of the first set's words that the second set contains. */
   const share = (words: ReadonlySet<string>, other: ReadonlySet<string>): number => {
     const common = intersection(words, other);
     return common.length === 0 ? 0 : sum(common) / sum(words);
   };
+
   const part = text.trim().toLowerCase();
   const found = entries.flatMap(({ trouble, message, words, fixed, title }) => {
     // A message that contains the query verbatim scores infinity, which drops all inexact results from `best`.
     if (part !== '' && message.toLowerCase().includes(part)) return [{ trouble, score: Infinity }];
+
     // The query may be a part of the message, or a longer text that quotes it.
     const isPart = Math.max(share(query, words), share(query, title)) >= MIN_SHARED;
     const isQuoted = fixed.size >= MIN_WORDS && share(fixed, query) >= MIN_QUOTED;
@@ -82,6 +89,7 @@ function similarTo(text: string, troubles: readonly Trouble[]): readonly Trouble
   });
   found.sort((a, b) => b.score - a.score);
   const best = found.filter(({ score }) => score >= MIN_RELATIVE_SCORE * found[0]!.score);
+
   // Keep every trouble that shares an ambiguous message, even beyond MAX_FOUND.
   return [...new Set(best.map(({ trouble }) => trouble))].filter(
     ({ context }, at) => at < MAX_FOUND || context !== undefined,

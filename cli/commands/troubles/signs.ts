@@ -45,6 +45,7 @@ export class Signs {
     const decisive = lines.flatMap((line) => {
       const found = this.index.matching(line.text);
       if (found.length === 0 || this.matcher.inText(line.text).length > 0) return [];
+
       const message = line.text.trim();
       return found.map((at) => ({
         trouble: { ...this.answers[at]!, message },
@@ -52,6 +53,7 @@ export class Signs {
         isCandidate: false,
       }));
     });
+
     // An inner error that is itself a sign is explained by its cause, so it no longer counts as unknown.
     const updated = known.map((match) => {
       const { unknownError = '', ...explained } = match;

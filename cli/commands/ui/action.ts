@@ -59,6 +59,7 @@ async function exportSite(
   const head = readFileHead(file);
   if (head !== '' && !hasOutputMark(head))
     throw new QuorateError('command-line/not-our-file', { path: file });
+
   const { mask, keepsPasswords } = maskOfSite(original);
   // Trim the sources first. Once the solutions are removed, values that only they read would look unused.
   const reduced = redactForPage(original.loaded, mask, directory.directory);
@@ -66,14 +67,17 @@ async function exportSite(
   if (homework)
     for (const [name, text] of removeSolutions({ ...original.loaded, sources: texts }))
       texts.set(name, text);
+
   const found = homework ? await directory.read(original.settings, texts) : original;
   if (found.loaded.problems.length > 0) return page.rejectFiles(found.loaded);
+
   const files = Object.fromEntries([...texts].filter(([name]) => Object.hasOwn(found.files, name)));
   const options = { mode: 'site', isHomework: homework, isReduced: reduced.isChanged } as const;
   const scenarios = found.loaded.scenarios.map((scenario) => ({
     ...scenario,
     name: mask.inTitle(scenario.name, Object.values(scenario.cell)),
   }));
+
   const shown = { ...found, files, loaded: { ...found.loaded, scenarios } };
   writeOutput(file, await buildWebPage({ ...buildPlaygroundPage(shown, options), mask }));
   if (keepsPasswords)
@@ -115,6 +119,7 @@ async function serve(
   );
   const link = await server.open(port);
   let reading = Promise.resolve();
+
   const read = async () => {
     const errors: string[] = [];
     try {
@@ -123,14 +128,17 @@ async function serve(
       if (!(error instanceof ConfigProblems || error instanceof QuorateError)) throw error;
       errors.push(`${error.message}; the earlier settings still apply`);
     }
+
     found = await directory.read(project.settings);
     follow();
     const { files, settings, course, problems } = found;
     server.broadcast({ files, settings, course, problems: [...errors, ...problems] });
   };
+
   const monitored = new WatchedFiles([directory.target], () => {
     reading = reading.then(read);
   });
+
   const follow = () =>
     monitored.setFiles({
       files: compact([...found.loaded.sources.keys(), project.file]).map((file) =>
@@ -139,6 +147,7 @@ async function serve(
       code: [],
       codeDirectories: [],
     });
+
   follow();
   await monitored.ready();
   page.print([
@@ -146,9 +155,11 @@ async function serve(
     page.style.bold(link),
     page.style.dim('Open this link in a browser. Changed files are loaded again. Ctrl-C ends it.'),
   ]);
+
   if (open && !(await openBrowser(link))) {
     page.print([formatNote('no browser could be started', page.style)]);
   }
+
   return new Promise((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve(0));
   });

@@ -26,6 +26,7 @@ function withoutSolution(scenario: ScenarioModel, text: string): string {
   if (solutionIndex < 0 || !isMap(document.get('exercise'))) {
     throw new QuorateError('exercise/no-homework', { file: scenario.file });
   }
+
   // This placeholder never runs. It marks where students take over, and whether they may use faults.
   const verb = allowsFaults(scenario) ? { heal: 'all' } : { wait: '0s' };
   const mark = { as: handles[solutionIndex], ...verb, note: HIDDEN_SOLUTION_NOTE };
@@ -35,6 +36,7 @@ function withoutSolution(scenario: ScenarioModel, text: string): string {
     last === undefined
       ? []
       : [{ wait: last.range ? formatDurationRange(last.range) : `${last.duration}us` }];
+
   // Replace the solution and all later steps. Only the final wait survives, and only if it waits for a duration.
   steps.splice(solutionIndex, steps.length, mark, ...waits);
   for (const key of ['reason', 'fix', 'cure']) {
@@ -42,6 +44,7 @@ function withoutSolution(scenario: ScenarioModel, text: string): string {
     if (document.hasIn(['exercise', 'zh', key])) document.deleteIn(['exercise', 'zh', key]);
   }
   document.delete('note');
+
   // Rename the scenario after its error message or task, since the original name would usually reveal the answer.
   const { message, task } = scenario.exercise!;
   document.set('name', message?.split('\n')[0] ?? task);

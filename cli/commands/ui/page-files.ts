@@ -53,6 +53,7 @@ export class PageDirectory {
     const options = { ...loadSettingsOf(settings), cwd: this.directory, texts };
     const found = await loadCourse([resolve(this.target)], options);
     const { loaded, course, courseFiles } = found;
+
     const files: Record<string, string> = {};
     const problems: string[] = [];
     for (const [name, text] of loaded.sources) {
@@ -61,10 +62,12 @@ export class PageDirectory {
       else
         problems.push(`${name} is not shown, because it is outside of ${this.directory} or hidden`);
     }
+
     // Report load problems of a course here, since its web page would silently omit a broken lesson.
     for (const { message, at } of courseFiles.length > 0 ? loaded.problems : []) {
       problems.push(`${at.file}:${at.line}:${at.column}: ${message}`);
     }
+
     const { directory: folder, target } = this;
     const opened =
       this.isFile && courseFiles.length === 0 ? displayPath(folder, resolve(target)) : undefined;

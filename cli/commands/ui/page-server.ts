@@ -62,6 +62,7 @@ export class PageServer {
       return this.listen(response, Number(headers['last-event-id'] ?? searchParams.get('seen')));
     }
     if (pathname !== '/') return end(response, 404, 'text/plain', 'There is no such page.\n');
+
     const changes = `changes?token=${this.token}&seen=${this.version}`;
     end(response, 200, 'text/html', await this.buildPage(changes));
   }

@@ -24,10 +24,12 @@ export function buildPlaygroundPage(
   const subject = opened === undefined ? only : (scenarios[0] ?? only);
   const heading = title ?? course?.en.title ?? subject?.name ?? targetName;
   const lessonStart = lessonSections(scenarios[0]?.timeline ?? [])[0]?.path;
+
   // Exercises are listed by task, since their names would reveal the answer.
   const items = scenarios.map(({ name, file, exercise }) =>
     element('li', {}, exercise ? exercise.task : `${name} (${file})`),
   );
+
   return {
     embedded: {
       title: heading,

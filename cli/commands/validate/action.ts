@@ -27,6 +27,7 @@ export async function validateCommand(
     ...schemaWarnings(course, config?.file),
   ];
   const accepted = acceptedKeys(warnings, course.loaded.loaded, flags.verbose);
+
   const mask = new SecretMask(sources, scenarios, clusters, flags.param);
   const reporter = await openReporters(flags, mask, sources);
   await reporter.reportProblems(problems);

@@ -45,6 +45,7 @@ export function schemaWarnings(course: LoadedCourse, configFile?: string): reado
     return { file, text, data, ...rest };
   });
   const keys = keysIn(files.map(({ data }) => data));
+
   const checks = new Map<string, SchemaCheck | undefined>();
   const checkOf = (key: string, read: () => JsonSchema | undefined) => {
     if (!checks.has(key)) {
@@ -53,9 +54,11 @@ export function schemaWarnings(course: LoadedCourse, configFile?: string): reado
     }
     return checks.get(key);
   };
+
   // Plugins of the same name can differ: they may come from different files, or include a cluster's programs.
   let pluginCount = 0;
   const idOf = memoize((_: PluginDefinition) => pluginCount++);
+
   const usualCheckOf = ({ kind, registry }: Pick<CheckedFile, 'kind' | 'registry'>) => {
     // A file of steps names no cluster, so its plugins are unknown.
     if (kind === 'steps') return undefined;
@@ -65,6 +68,7 @@ export function schemaWarnings(course: LoadedCourse, configFile?: string): reado
         : readSchemaFile(schemaPath(kind)),
     );
   };
+
   return files.flatMap(({ file, text, data, ...about }) => {
     const [, named] = SCHEMA_LINE.exec(text) ?? [];
     const path = named && resolve(dirname(file), decodePath(named));
@@ -72,6 +76,7 @@ export function schemaWarnings(course: LoadedCourse, configFile?: string): reado
     const mismatches = check?.(data) ?? [];
     const root = mismatches.length > 0 ? readYaml(file, text).root : undefined;
     if (!root) return [];
+
     return mismatches.map(({ path, why, advice }) =>
       warning('schema/mismatch', { field: formatPath(path), why }, spanOf(root, path), advice),
     );
@@ -83,14 +88,17 @@ function filesOf({ loaded, courseFiles }: LoadedCourse, configFile: string | und
   const add = (file: string, kind: CheckedFile['kind'], registry?: Registry) => {
     if (!files.has(file)) files.set(file, { kind, registry, text: loaded.sources.get(file) });
   };
+
   for (const one of loaded.loaded) {
     const { model, registry } = 'cluster' in one ? one.cluster : one;
     if ('cluster' in one) add(one.model.file, 'scenario', registry);
     // No editor opens a built-in cluster.
     if (!isClusterName(model.file)) add(model.file, 'cluster', registry);
   }
+
   for (const file of loaded.stepsFiles) add(file, 'steps');
   for (const file of courseFiles) add(file, 'course');
+
   if (configFile && /(rc|\.ya?ml|(?<!package)\.json)$/.test(configFile)) {
     const text = readText(configFile);
     files.set(toPosixPath(relative('', configFile)), { kind: 'config', text });

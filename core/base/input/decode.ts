@@ -25,15 +25,18 @@ export function decodeText(name: string, bytes: Uint8Array): DecodeResult {
     if (text !== undefined) return { text: asUtf8(text) };
     return { why: msg`[damaged-utf] it starts as UTF-16, but is damaged or truncated` };
   }
+
   const head = new TextDecoder('latin1').decode(bytes.subarray(0, 200));
   const encoding = XML_ENCODING.exec(head)?.[3];
   const why = encoding
     ? msg`[not-first-line] it is not ${encoding}, although its first line says so`
     : msg`[not-utf] it is not UTF-8`;
+
   if (encoding !== undefined && !UTF_8.test(encoding)) {
     const text = decode(encoding, bytes);
     return text === undefined ? { why } : { text: asUtf8(text) };
   }
+
   const text = decode('utf-8', bytes);
   if (text !== undefined) return { text };
   return LATIN1_EXTENSIONS.test(name) ? { text: decode('latin1', bytes) ?? '' } : { why };
@@ -51,12 +54,14 @@ export function encodeLikeOriginal(
   const original = decodeText(name, bytes);
   // A zero byte indicates UTF-16.
   if (bytes.includes(0) || 'why' in original) return undefined;
+
   const head = new TextDecoder('latin1').decode(bytes.subarray(0, 200));
   const named = XML_ENCODING.exec(head)?.[3];
   const isNamed = named !== undefined && !UTF_8.test(named);
   // `head` was decoded as Latin-1, in which the UTF-8 byte order mark reads as `ï»¿`.
   if (!isNamed && decode('utf-8', bytes) !== undefined)
     return new TextEncoder().encode(head.startsWith('ï»¿') ? `\uFEFF${text}` : text);
+
   // TextEncoder supports only UTF-8, so build a character-to-bytes table from the original file.
   const decoder = new TextDecoder(isNamed ? named : 'latin1');
   const codes = new Map<string, number[]>();
@@ -68,6 +73,7 @@ export function encodeLikeOriginal(
     codes.set(character, pending);
     pending = [];
   }
+
   const encoded = [...(isNamed ? text.replace(XML_ENCODING, `$1$2${named}$2`) : text)].map(
     (character) => (character < '\x80' ? character.charCodeAt(0) : codes.get(character)),
   );

@@ -73,6 +73,7 @@ class Walk {
       this.aliases.push(directory);
       return;
     }
+
     this.#realFolders.add(real);
     const entries = readdirSync(directory, { withFileTypes: true });
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {

@@ -107,9 +107,11 @@ export function commitOutputs(isInterrupted: boolean): QuorateError[] {
     if ((error as NodeJS.ErrnoException | undefined)?.code === 'EPIPE') return [];
     if (error !== undefined) return [unwritableError(path, error)];
     if (isStream) return [];
+
     const content = Buffer.concat(chunks);
     const isEmpty = draft === undefined ? content.length === 0 : readFileHead(draft) === '';
     if (isInterrupted && isEmpty) return [];
+
     try {
       if (draft === undefined) replaceFile(path, content);
       else withWriteErrors(path, () => commitTempFile(draft, path));

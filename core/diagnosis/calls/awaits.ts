@@ -20,8 +20,10 @@ export async function findAwaits(
   for (const { host, role, createdMs } of subjects.filter(({ isStuck }) => isStuck)) {
     const lane = sources.history.sources.cluster.hosts.find(({ name }) => name === host)?.index;
     if (lane === undefined) continue;
+
     const change = sources.history.changesOf({ lane, program: role }).at(-1);
     if (!change) continue;
+
     const pending = ((await inspect(lane, { kind: 'awaits', pid: change.pid })) ??
       []) as PendingAwait[];
     const located = pending.flatMap(({ sinceUs, stack }) => {
@@ -29,6 +31,7 @@ export async function findAwaits(
       const [place, ...callers] = uniqueBy(frames, ({ file, line }) => `${file}:${line}`);
       return place ? { sinceUs, place, callers: callers.slice(0, MAX_CALLERS) } : [];
     });
+
     // Prefer the task that created the lost znode, if there is one. Next comes a wait that began after the role's last
     // state change, since older waits belong to its background tasks.
     const wait =
@@ -36,6 +39,7 @@ export async function findAwaits(
       located.find(({ sinceUs }) => sinceUs >= change.time) ??
       maxBy(located, ({ sinceUs }) => sinceUs);
     if (!wait) continue;
+
     const { place, callers } = wait;
     const sinceMs = Math.min(wait.sinceUs, sources.end) / 1_000;
     found.push({
@@ -47,6 +51,7 @@ export async function findAwaits(
       ...(callers.length > 0 && { callers }),
     });
   }
+
   return uniqueBy(found, ({ role, place }) => `${role} ${place.file}:${place.line}`).slice(
     0,
     MAX_ROLES,

@@ -104,6 +104,7 @@ function unnoticedExits(
   const failed = steps.filter(({ commands }) =>
     commands.some(({ exit, attempts }) => exit || attempts),
   );
+
   return history.sources.trace.filter(({ kind, data, time }) => {
     if (kind !== EVENT_KIND.exited || time < startedAt || data.code === 0 || data.signal)
       return false;
@@ -142,6 +143,7 @@ function factsOfRun(
       pid,
       timeMs: time / 1_000,
     }));
+
   return {
     down: daemons?.broken.filter(isDown) ?? [],
     hits,
@@ -159,8 +161,10 @@ function factsOfRun(
  */
 function withEventLines(failure: Failure, { events }: CallLog, explainer: Explainer): Failure {
   const { origins, sources } = explainer.history;
+
   const locate = <Link extends CauseLink>(link: Link): Link => {
     if (link.place) return link;
+
     const lane = sources.cluster.hosts.find(({ name }) => name === link.host)?.index ?? 0;
     const event = events.find(({ host, timeMs, sequence }) => {
       const record =
@@ -169,6 +173,7 @@ function withEventLines(failure: Failure, { events }: CallLog, explainer: Explai
     });
     return event ? { ...link, place: event.place } : link;
   };
+
   const { causes, evidence, ownEvents, lastEvents } = failure;
   return {
     ...failure,

@@ -44,6 +44,7 @@ export function groupRepeats<Call extends LoggedCall>(
       open.set(request, groups.at(-1)!);
     }
   }
+
   return groups;
 }
 

@@ -80,6 +80,7 @@ export function rankCalls(calls: readonly LoggedCall[], sources: RankSources): F
     })),
     ...sources.subjects.flatMap((subject) => lastAnswered(subject, calls, sources)),
   ].filter(({ score }) => score >= MIN_SCORE);
+
   const lastOf = ({ calls }: Candidate) => calls.at(-1)!;
   const ranked = groupBy(candidates, (candidate) => kindKey(lastOf(candidate)))
     .map((alike) => ({ alike, best: maxBy(alike, ({ score }) => score)! }))
@@ -89,6 +90,7 @@ export function rankCalls(calls: readonly LoggedCall[], sources: RankSources): F
   // Show one entry for all methods that fail for the same reason, and one for all the ways in which the same request
   // goes unanswered.
   const byReason = uniqueBy(ranked, ({ best }) => reasonKey(lastOf(best)));
+
   return uniqueBy(byReason, ({ best }) => attemptKey(lastOf(best)))
     .slice(0, MAX_CALLS)
     .map(({ alike, best }) => toFailingCall(alike, best));
@@ -111,6 +113,7 @@ function scoreOf(streak: Streak, sources: RankSources): number {
     (subject) => isSame(subject, last.from) && (last.endMs ?? Infinity) >= (subject.sinceMs ?? 0),
   );
   const link = linkOf(streak, caller, sources);
+
   if (streak.isRoutine) {
     // The cluster had this error from the start, so it is usually noise. It matters if a stuck role keeps repeating the
     // call, or if no fault was injected, in which case the cluster may never have worked.
@@ -121,6 +124,7 @@ function scoreOf(streak: Streak, sources: RankSources): number {
       ? WEIGHT.hindered * link
       : 0;
   }
+
   const ofFault = isHit(last, sources) ? WEIGHT.trigger * Math.max(link, LINK.affected) : 0;
   const share = last.method === 'connect' && last.outcome !== 'error' ? HANDSHAKE_SHARE : 1;
   return share * Math.max(ofFault, weightOf(streak, caller, sources) * link);
@@ -139,11 +143,13 @@ function weightOf(streak: Streak, caller: Subject | undefined, sources: RankSour
   const goesOn = isOngoing(streak, actedMs ?? sources.endMs);
   const wasLate = waitedMs !== undefined || last.outcome === 'timed-out';
   const isLast = actedMs !== undefined && ledTo(last, actedMs);
+
   if (isToDown(last, sources) && !(wasLate && isOpen)) {
     const insists = isOpen && goesOn && link >= LINK.needed;
     return insists || isLast ? WEIGHT.hindered : WEIGHT.none;
   }
   if (isOpen && goesOn) return last.outcome === 'error' ? WEIGHT.keepsErring : WEIGHT.keepsFailing;
+
   // It is a client's job to retry and to fail over.
   if (!isOpen && !wasLate && !sources.isDaemon(last.from.role!)) return WEIGHT.none;
   if (isLast) return WEIGHT.lastFailure;
@@ -213,6 +219,7 @@ function lastAnswered(
 ): Candidate[] {
   const { actedMs, isStuck, link, role } = subject;
   if (!sources.isDaemon(role) || (actedMs === undefined && !isStuck)) return [];
+
   const own = all.filter(
     ({ from, place, endMs = Infinity }) =>
       place && isSame(from, subject) && endMs <= (actedMs ?? sources.endMs),
@@ -223,8 +230,10 @@ function lastAnswered(
     const weight = last.endMs === actedMs ? WEIGHT.trigger : WEIGHT.idle;
     return ledTo(last, actedMs) ? [{ calls: [last], score: weight * link }] : [];
   }
+
   const isPolling = last.endMs! >= sources.endMs - MAX_PAUSE_MS;
   if (!isPolling && sources.waiting.some((daemon) => isSame(daemon, subject))) return [];
+
   // A call that began later may have ended earlier, and in another way.
   const same = own
     .slice(0, own.indexOf(last) + 1)

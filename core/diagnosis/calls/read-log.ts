@@ -64,15 +64,18 @@ export function joinRecords(
       return { timeMs: timeUs / 1_000, host, role: program, pid, level, text, ...place };
     }),
   );
+
   const events = all.flatMap(({ host, events }) =>
     events.filter(isInTime).map(({ timeUs, pid, sequence, kind, source }) => {
       return { timeMs: timeUs / 1_000, host, pid, sequence, kind, place: placeOf(source) };
     }),
   );
+
   const dropped = {
     calls: all.reduce((sum, { droppedCalls }) => sum + droppedCalls, 0),
     untilMs: all.reduce((last, { droppedUntilUs }) => Math.max(last, droppedUntilUs / 1_000), 0),
   };
+
   return {
     calls: joinCalls(all, endUs, placeOf, options),
     console: prints.sort((a, b) => a.timeMs - b.timeMs),
@@ -107,6 +110,7 @@ function joinCalls(
     for (const listener of ofHost.filter(({ sinceUs }) => sinceUs < endUs))
       getOrCreate(listeners, `${host}:${listener.port}`, () => []).push(listener);
   }
+
   const calls = all.flatMap(({ host, calls }) =>
     calls
       .filter(({ startUs }) => startUs < endUs)
@@ -118,6 +122,7 @@ function joinCalls(
         if (withRpcArguments && call.protocol === 'rpc' && call.args?.length)
           return { ...logged, args: call.args };
         if (!withValues) return logged;
+
         const result = call.outcome === 'answered' ? call.result : undefined;
         return { ...logged, args: call.args, result };
       }),
@@ -157,6 +162,7 @@ function toLoggedCall(
 ): LoggedCall {
   const { protocol, method, paths, isNotification, sentUs, endUs, outcome, error, source } = call;
   const client = { host, role: call.program, pid: call.pid };
+
   return {
     protocol,
     method,

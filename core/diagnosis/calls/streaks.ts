@@ -83,6 +83,7 @@ function failedStreaks(same: readonly LoggedCall[], routine: ReadonlySet<string>
     failed,
     (call) => `${serverKey(call)} ${resultKey(call)} ${call.place?.line}`,
   );
+
   return groups.map((group) => {
     const last = group.at(-1)!;
     const own = answered.filter((call) => serverKey(call) === serverKey(last));
@@ -95,6 +96,7 @@ function failedStreaks(same: readonly LoggedCall[], routine: ReadonlySet<string>
     const isOther = (answered.at(-1)?.startMs ?? -1) >= lateMs;
     const answeredBy = isOwn ? 'this server' : isOther ? 'another server' : 'nobody';
     const isRoutine = routine.has(errorKey(last.place ? last : { ...last, paths: [] }));
+
     const attempts = failed.filter(
       (call) =>
         serverKey(call) === serverKey(last) &&
@@ -121,12 +123,15 @@ function serverKey({ protocol, to }: LoggedCall): string {
 function longWaits(calls: readonly LoggedCall[], { endMs }: RunPeriods): Streak[] {
   const lengthMs = (call: LoggedCall) => (call.endMs ?? endMs) - call.startMs;
   const waits = calls.filter((call) => !isFailed(call) || call.hasCallerEnded);
+
   return groupBy(waits, ({ protocol, method }) => `${protocol}/${method}`).flatMap((same) => {
     const long = same.filter((call) => lengthMs(call) >= MIN_LONG_WAIT_MS);
     if (long.length === 0) return [];
+
     const usualMs = upperQuartile(
       same.filter(({ outcome }) => outcome === 'answered').map(lengthMs),
     );
+
     return long
       .filter((call) => lengthMs(call) > LONG_WAIT_FACTOR * usualMs)
       .map((call): Streak => {

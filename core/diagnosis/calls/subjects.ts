@@ -64,10 +64,12 @@ const MAX_NOTICE_US = 2_000;
 
 export function findSubjects(sources: SubjectSources, calls: readonly LoggedCall[]): Subject[] {
   const { history, evidence, chain, erring, broken, command, isTimeout, failedUs } = sources;
+
   const nameOf = ({ lane, program }: HostProgram) => ({
     host: history.sources.cluster.hosts[lane - 1]?.name ?? '',
     role: program,
   });
+
   const brokenAs = (name: CallParty) => broken.find((daemon) => isSame(daemon, name));
   const latest = uniqueBy(
     evidence.filter(({ pid }) => pid !== 0).toSorted((a, b) => b.time - a.time),
@@ -77,12 +79,15 @@ export function findSubjects(sources: SubjectSources, calls: readonly LoggedCall
     const name = nameOf(history.actorOf(record));
     const daemon = brokenAs(name);
     if (!daemon && latest.length > MAX_NAMED) return [];
+
     const hasActed =
       !isTimeout || record.kind === EVENT_KIND.exited || record.time > failedUs - MAX_NOTICE_US;
     if (hasActed) return [{ ...name, link: LINK.named, actedMs: record.time / 1_000 }];
+
     const isStuck = !isOfWorkload(record) && !(daemon && isDown(daemon));
     return [{ ...name, link: LINK.named, isStuck }];
   });
+
   const typed = (command?.programs ?? []).map((program) => {
     return { ...nameOf(program), link: LINK.named, sinceMs: command!.sinceMs };
   });
@@ -93,6 +98,7 @@ export function findSubjects(sources: SubjectSources, calls: readonly LoggedCall
       link: LINK.needed,
       actedMs: exit.time / 1_000,
     }));
+
   // Unless the check points to a stuck daemon, the broken daemons are the best lead, so they get more weight.
   const link = named.some(({ isStuck }) => isStuck) ? LINK.affected : LINK.needed;
   const waiting = broken
@@ -102,11 +108,13 @@ export function findSubjects(sources: SubjectSources, calls: readonly LoggedCall
     ...nameOf(history.actorOf(record)),
     link: LINK.affected,
   }));
+
   const unnoticed = sources.unnoticed.toReversed().map((exit) => ({
     ...nameOf(history.actorOf(exit)),
     link: LINK.affected,
     sinceMs: history.startOf(exit.lane, exit.pid)!.time / 1_000,
   }));
+
   const direct = [...named, ...typed];
   const blamed = erring.map((name) => ({ ...name, link: LINK.named }));
   const all = [
@@ -135,8 +143,10 @@ function serversOf(subjects: readonly Subject[], calls: readonly LoggedCall[]): 
     const answer = own.find(({ endMs, outcome }) => endMs === actedMs && outcome === 'answered');
     const last = answer ?? own.findLast(({ startMs }) => startMs <= actedMs);
     if (!last?.to.role) return [];
+
     const server = { host: last.to.host, role: last.to.role };
     if (answer) return { ...server, link: LINK.named, actedMs };
+
     const isSilent =
       last.outcome === 'timed-out' || (last.outcome === 'pending' && !subject.isStuck);
     return { ...server, link: LINK.needed, ...(isSilent && { isStuck: true }) };

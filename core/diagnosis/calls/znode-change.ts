@@ -34,6 +34,7 @@ export function lastChangeOf(
       outcome === 'answered' &&
       paths.some(isAffected),
   );
+
   const write = maxBy(writes, ({ endMs = 0 }) => endMs);
   const closed = history.sources.trace.findLast(
     (record) => record.time < endUs && deletedBy(record).some(isAffected),
@@ -74,8 +75,10 @@ function endOfSession(
     ? msg`[expiry-deleted] its session expired, which deleted ${path}`
     : msg`[close-deleted] its session was closed, which deleted ${path}`;
   const link = { timeMs: closed.time / 1_000, ...render({ sentence }), key: undefined };
+
   const held = history.disturbances.holderOf(hexId(session as bigint));
   if (!held) return { link: { ...link, host: '', process: 'a client' } };
+
   const [host, role] = [cluster.hosts[held.lane - 1]?.name ?? '', history.programOf(held)];
   // The path of a sequential znode begins with the one in its request.
   const create = writes.findLast(
@@ -88,6 +91,7 @@ function endOfSession(
   const isRunning = !trace.some(
     ({ kind, lane, pid }) => kind === EVENT_KIND.exited && lane === held.lane && pid === held.pid,
   );
+
   return {
     link: { ...link, host, process: role, place: create?.place },
     ...(isRunning && {

@@ -32,6 +32,7 @@ export function buildMessagesAndLocks(
 ): Pick<RunChart, 'flights' | 'holds'> {
   const ends = endTimes(trace, registry);
   const travelMs = cluster.network.latency / 1_000;
+
   const flights: Flight[] = [];
   const holds: Hold[] = [];
   /** Lock name -> the last period in which it was held, and the holder as `lane/pid`. */
@@ -40,15 +41,19 @@ export function buildMessagesAndLocks(
     const { hold } = held.get(lock) ?? {};
     if (hold) hold.toMs = Math.min(hold.toMs, timeMs);
   };
+
   for (const { time, lane, words } of annotations()) {
     if (words[0] !== DIAGRAM_TAG) continue;
+
     const [, verb, peerOrLock, textOrSession, role, pid] = words as DiagramAnnotation;
     const timeMs = time / 1_000;
     const host = cluster.hosts[lane - 1]!.name;
     const processKey = `${lane}/${pid}`;
+
     if (verb === 'to' || verb === 'from') {
       const peer = resolveHostName(peerOrLock, cluster, host);
       if (peer === undefined) continue;
+
       const [from, to] = verb === 'to' ? [host, peer] : [peer, host];
       const fromMs = verb === 'to' ? timeMs : timeMs - travelMs;
       flights.push(
@@ -67,6 +72,7 @@ export function buildMessagesAndLocks(
       const lock = peerOrLock;
       const sessionId = textOrSession;
       end(lock, timeMs);
+
       // Pids are reused after a reboot, so ignore exits that precede this event.
       const releasedAt = sessionId
         ? ends.get(sessionId)?.[0]
@@ -77,6 +83,7 @@ export function buildMessagesAndLocks(
       held.set(lock, { hold, holder: processKey });
     } else if (held.get(peerOrLock)?.holder === processKey) end(peerOrLock, timeMs);
   }
+
   return { flights: flights.sort((a, b) => a.fromMs - b.fromMs), holds };
 }
 

@@ -43,11 +43,13 @@ export function buildChart(trace: readonly TraceRecord[], sources: ChartSources)
   const hosts = new Map(
     sources.cluster.hosts.map(({ index }) => [index, new HostHistory(sources)]),
   );
+
   const faults = new Map<string, { event: EventRef; fromMs: number; toMs: number | undefined }>();
   const screens: TimedScreen[] = [];
   for (const record of trace) {
     const { kind, data, lane } = record;
     const timeMs = record.time / 1_000;
+
     if (kind === FAULT.began || kind === EVENT_KIND.fired) {
       // An instantaneous fault has zero length. A fault with a trigger begins at its `fired` event.
       const toMs = data.lasts === false ? timeMs : undefined;
@@ -60,6 +62,7 @@ export function buildChart(trace: readonly TraceRecord[], sources: ChartSources)
       appendScreen(screens, name, timeMs, data as unknown as { terminal: string } & ScreenPart);
     } else hosts.get(lane)?.apply(record);
   }
+
   return {
     endMs: sources.endMs,
     hosts: sources.cluster.hosts.map(({ index, name }) => hosts.get(index)!.chart(name)),
@@ -67,11 +70,13 @@ export function buildChart(trace: readonly TraceRecord[], sources: ChartSources)
       const injected = sources.faultState.injected.get(id);
       // Omit a fault that found no target.
       if (!injected) return [];
+
       const { title, hosts } = injected;
       const isAll = hosts.length === sources.cluster.hosts.length;
       const links = sources.faultState.linksOf
         .get(id)
         ?.map(({ from, to, ports, cut }) => ({ from, to, ports, isCut: cut === true }));
+
       return [
         render({ title, hosts: isAll ? [] : hosts, fromMs, toMs, event, ...(links && { links }) }),
       ];
@@ -91,6 +96,7 @@ function appendScreen(
 ): void {
   const last = screens.at(-1);
   const isSame = last?.host === host && last.terminal === terminal && last.timeMs === timeMs;
+
   if (data.stream === 'typed') {
     const { stream, prompt, text } = data;
     screens.push({ timeMs, host, terminal, part: { stream, prompt, text } });
@@ -124,12 +130,14 @@ class HostHistory {
   apply(record: TraceRecord): void {
     const { kind, data, pid } = record;
     const timeMs = record.time / 1_000;
+
     if (kind === EVENT_KIND.poweredOff) this.offSince = timeMs;
     else if (kind === EVENT_KIND.booted) this.endPowerOff(timeMs);
     else if (kind === EVENT_KIND.started) this.start(record, timeMs);
     else {
       const process = this.processes.get(pid);
       if (!process) return;
+
       if (kind === EVENT_KIND.exited) {
         this.end(process, timeMs);
         this.processes.delete(pid);
@@ -146,11 +154,13 @@ class HostHistory {
     const { endMs, cluster } = this.sources;
     this.endPowerOff(endMs);
     for (const process of this.processes.values()) this.end(process, endMs);
+
     const { roles, site, rack } = cluster.hosts.find((host) => host.name === name)!;
     const rank = (role: string) => (roles.includes(role) ? roles.indexOf(role) : roles.length);
     const bands = this.bands
       .filter(({ spans }) => spans.length > 0)
       .map(({ defects, ...band }) => ({ ...band, ...(defects.length > 0 && { defects }) }));
+
     return {
       name,
       ...(site !== undefined && { site }),
@@ -186,12 +196,14 @@ class HostHistory {
     const role = String(record.data.program);
     const definition = this.sources.registry.roles.get(role)?.definition;
     if (!definition || !isDaemonRole(this.sources.registry, role)) return;
+
     const busy = new Set([...this.processes.values()].map(({ spans }) => spans));
     const free = this.bands.find(
       (candidate) => candidate.role === role && !busy.has(candidate.spans),
     );
     const band = free ?? { role, spans: [], defects: [] };
     if (!free) this.bands.push(band);
+
     const { states, standing = {} } = definition;
     const hasStates = states.length > 0;
     const now = {

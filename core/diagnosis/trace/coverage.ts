@@ -95,6 +95,7 @@ export class CoverageReader {
     const led = [...this.daemons.values()].flatMap(({ role, state }) =>
       roles.get(role)!.definition.standing?.[state] === 'leads' ? role : [],
     );
+
     return {
       sharedRoles: [...new Set(led.filter((role, at) => led.indexOf(role) < at))],
       transitions: [...this.transitions.values()],
@@ -140,18 +141,22 @@ export class CoverageReader {
     const { host, role, state: before } = daemon;
     const state = kind === EVENT_KIND.state ? String(data.state) : undefined;
     const next = kind === EVENT_KIND.exited ? ENDED_STATE : state;
+
     // Record the state even if unchanged: a role may itself report a state named `starting` or `ended`.
     if (state !== undefined) this.states.set(`${role} ${state}`, [role, state]);
     if (kind === EVENT_KIND.exited) this.daemons.delete(`${lane}/${pid}`);
     if (next === before) return;
+
     if (next !== undefined) {
       daemon.state = next;
       if (this.step) this.transitions.set(`${role} ${before} ${next}`, [role, before, next]);
     }
     if (!this.step || kind.startsWith('process/')) return;
+
     const { path: step } = this.step;
     const key = `${step} ${role} ${state ?? kind}`;
     if (this.moments.has(key)) return;
+
     const delayMs = (time - this.step.time) / 1_000;
     this.moments.set(key, { step, delayMs, host, role, event: kind, state, from: before });
   }
@@ -165,6 +170,7 @@ export class CoverageReader {
     const { faultState, registry } = this.sources;
     const fault = faultState.injected.get(id);
     if (!fault) return;
+
     this.injected.push(fault.path);
     for (const { host, role, state } of this.daemons.values()) {
       const hits = ({ hosts, programs }: FaultRecord) =>

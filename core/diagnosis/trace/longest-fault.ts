@@ -13,6 +13,7 @@ export function longestFaultMs(trace: readonly TraceRecord[], { hosts }: Cluster
     longestUs = Math.max(longestUs, timeUs - (beganUs.get(key) ?? timeUs));
     beganUs.delete(key);
   };
+
   // Nothing restarts a killed command or container.
   const isDaemon = (lane: number, program: unknown) =>
     hosts[lane - 1]!.roles.includes(String(program));

@@ -66,10 +66,12 @@ class PointReader {
     private readonly sources: PointSources,
   ) {
     const { steps, lookaheadUs } = sources;
+
     const startUs = (path: string) => {
       const step = steps.find((one) => one.path === path);
       return Math.round((step?.startMs ?? steps.at(-1)?.endMs ?? 0) * 1_000);
     };
+
     this.windows = request.windows.map(({ step, until }) => ({
       step,
       fromUs: startUs(step) + lookaheadUs,
@@ -101,8 +103,10 @@ class PointReader {
       const fresh = { state: STARTING_STATE, isPaused: false, previous: '' };
       this.daemons.set(key, { host, role, startedUs: time, ...fresh });
     }
+
     const daemon = this.daemons.get(key);
     if (!daemon) return;
+
     const place = { time, host, pid, paths: [], origin: null, to: null };
     if (kind === EVENT_KIND.exited) this.daemons.delete(key);
     else if (kind === EVENT_KIND.stopped) daemon.isPaused = true;
@@ -149,8 +153,10 @@ class PointReader {
     const place = origin?.place ?? '';
     const key = [host, role, state, previous, kind, name, path, place].join(' ');
     if (window.points.has(key)) return;
+
     const hasPath = ({ paths }: Pick<HostCall, 'paths'>) =>
       path === '' || paths.some((one) => matchesPath(path, one));
+
     // Other lines may send the same method to the same path. To tell this call apart, pick the first function on its
     // stack that one such rival does not pass through. '' means that no function narrows it down.
     const rivals = this.requests.get(name) ?? [];
@@ -163,6 +169,7 @@ class PointReader {
     const counted = alike.filter(
       (other) => hasPath(other) && (caller === '' || isMadeIn(caller, other)),
     );
+
     // The step can name the process only if it was already running. `fromUs` is one lookahead after the step's start,
     // so this asks for a process that started more than one lookahead before the step.
     const isOlder = daemon.startedUs < window.fromUs - 2 * this.sources.lookaheadUs;
@@ -193,6 +200,7 @@ class PointReader {
       const [, role = ''] = listeners.find(([open]) => open === port) ?? [];
       return registry.roles.has(role) ? { host, role } : undefined;
     }
+
     const { standing } = registry.roles.get(daemon.role)!.definition;
     const leader = [...this.daemons.values()].findLast(
       (other) =>

@@ -149,6 +149,7 @@ export function releaseDifferencesFor(
   const renamed = differences.filter((difference) => 'renamedKey' in difference);
   const keys = differences.filter((difference) => 'key' in difference);
   const minimumJava = own && minimumJavaOf(own, named[own.name] ?? own.modelled);
+
   return {
     versions,
     ...(minimumJava && { minimumJava }),
@@ -169,6 +170,7 @@ export function releaseAssumptions(plugins: Plugins, named: Versions = {}): Assu
   return plugins.flatMap(({ releases }) =>
     differencesIn(releases, named).flatMap((difference) => {
       if (!('notModelled' in difference)) return [];
+
       const { name, title, modelled } = releases!.product;
       const { since = '', before = '', affects, notModelled: detail } = difference;
       // A difference has no name, so its releases and its effect identify it.

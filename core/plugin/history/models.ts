@@ -117,24 +117,30 @@ function queueOfUniqueValues(
       dequeues.set(key, [...(dequeues.get(key) ?? []), operation]);
     }
   }
+
   const enqueueOf = (value: unknown) => enqueues.get(valueKey(value))!;
   const endOf = (value: unknown) => enqueueOf(value).endMs ?? Number.POSITIVE_INFINITY;
+
   /** Whether a timed-out enqueue can be placed just before the value's only dequeue, or dropped. */
   const skipsQueue = (value: unknown) => {
     const [first, second] = dequeues.get(valueKey(value)) ?? [];
     const enqueue = enqueueOf(value);
     return !isComplete(enqueue) && !second && (!first || enqueue.startMs < first.startMs);
   };
+
   const dequeue = (state: readonly unknown[], value: unknown) => {
     if (!enqueues.has(valueKey(value))) return undefined;
+
     const position = state.findIndex((other) => isEqual(other, value));
     if (position === -1 && !skipsQueue(value)) return undefined;
+
     const { startMs, client } = enqueueOf(value);
     const earlier = position === -1 ? state : state.slice(0, position);
     const isAhead = (other: unknown) =>
       endOf(other) < startMs || (endOf(other) === startMs && enqueueOf(other).client === client);
     return earlier.some(isAhead) ? undefined : state.filter((_, i) => i !== position);
   };
+
   return {
     init: () => [],
     step(state, input, output) {
@@ -143,6 +149,7 @@ function queueOfUniqueValues(
         return skipsQueue(value) ? state : [...state, value].sort((a, b) => endOf(a) - endOf(b));
       }
       if (op !== 'dequeue' || output === null) return queue.step(state, input, output);
+
       // A timed-out dequeue matters only for a value that no completed dequeue returned.
       const taken = output ?? state.find((other) => !dequeues.has(valueKey(other)));
       return dequeue(state, taken);

@@ -103,6 +103,7 @@ export class Search {
   run(budget: number): LinearizationResult {
     const state = this.model.init();
     if (state === undefined) throw new TypeError('`init` of the model returns no state');
+
     this.hasCompoundState = typeof state === 'object' && state !== null;
     const first = { ...this.advance(0, []), state, stateKey: valueKey(state), used: 0n };
     let furthest: Configuration = first;
@@ -113,6 +114,7 @@ export class Search {
         stack.push({ from, tries: 'timed out' });
       for (const from of found) stack.push({ from, tries: 'completed' });
     };
+
     push([first]);
     for (let task = stack.pop(); task; task = stack.pop()) {
       const { from, tries } = task;
@@ -121,6 +123,7 @@ export class Search {
       if (isFurther(from, furthest)) furthest = from;
       push(tries === 'completed' ? this.applyCompleted(from) : this.applyTimedOut(from));
     }
+
     const stuckAt = furthest.open[0]!.operation;
     const order = orderOf(furthest, this.model);
     return { linearizable: false, steps: this.steps, order, stuckAt };
@@ -155,8 +158,10 @@ export class Search {
   private step({ open, state, stateKey }: Configuration, entry: Entry, input: unknown): unknown {
     const { operation, previous } = entry;
     if (previous && open.includes(previous)) return undefined;
+
     this.steps += 1 + Math.floor(stateKey.length / WORK_PER_STEP);
     const after = this.model.step(state, input, outputOf(operation));
+
     if (typeof state === 'object' && valueKey(state) !== stateKey) {
       throw new TypeError('`step` of the model has changed its state; it must return a new one');
     }

@@ -9,12 +9,14 @@ export function valueKey(value: unknown): string {
   if (typeof value === 'bigint') return `${value}n`;
   if (Object(value) !== value) return String(value);
   if (Array.isArray(value)) return `[${Array.from(value, valueKey)}]`;
+
   const type = Object.prototype.toString.call(value).slice('[object '.length, -1);
   if (type === 'Map' || type === 'Set') {
     return `${type}(${Array.from(value as Iterable<unknown>, valueKey).sort()})`;
   }
   if (type === 'Date') return `Date(${Number(value)})`;
   if (type.endsWith('Array')) return `${type}(${Array.from(value as Iterable<unknown>)})`;
+
   const entries = Object.entries(value as object);
   const className = Object.getPrototypeOf(value)?.constructor.name ?? 'Object';
   // Reject promises and objects with only private fields: with no readable content, they would all compare equal.

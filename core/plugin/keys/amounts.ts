@@ -57,6 +57,7 @@ export function judgeAmount(move: Move): ChangeJudgement | undefined {
   const { was, is, usual, kind, what, safe, floor } = move;
   const unknown = (why: string, check = `check the unit, then ${TRY_UNDER_LOAD}`) =>
     ({ is: 'unknown', why, check }) as const;
+
   if (is === was || (safe && is >= safe[0] && is <= safe[1])) return undefined;
   if (Number.isNaN(is)) return unknown(`${what} is unknown, so it may be far from the old one`);
   if (is <= 0) {
@@ -64,6 +65,7 @@ export function judgeAmount(move: Move): ChangeJudgement | undefined {
     return unknown(why, `find out why it was enabled, then ${TRY_UNDER_LOAD}`);
   }
   if (kind === 'switch') return undefined;
+
   // An old value of zero or less means unlimited, so any new limit counts as lower.
   const isLower = !(was > 0 && was < is);
   // `slice` drops the full stop of the floor's reason, since `why` is a clause.
@@ -73,16 +75,19 @@ export function judgeAmount(move: Move): ChangeJudgement | undefined {
     return unknown(
       `a garbage collection pause can exceed a timeout of ${is} ms, and such pauses are not simulated`,
     );
+
   const isNear = (known: number) => is <= known * MAX_FACTOR && known <= is * MAX_FACTOR;
   // Accept a limit that is lowered as far as its floor, since `assess` itself proposes such changes.
   const isProposed =
     floor && isLower && (was > 0 || is <= FIRST_LIMIT_FACTOR * Math.max(floor.value, usual || 0));
   if (isProposed || isNear(was) || isNear(usual)) return undefined;
+
   const known = [was, usual].find((amount) => amount > 0);
   if (known === undefined)
     return unknown(
       `${what} enables a limit or a feature, and there is no earlier value to compare it with`,
     );
+
   const side = is < known ? 'below' : 'above';
   const harm = FAR[kind === 'number' ? kind : 'time'][side];
   const far = unknown(

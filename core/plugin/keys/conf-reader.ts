@@ -31,12 +31,14 @@ export function createConfReader(registry: Registry, plugin: string, hosts: read
 function readKeys(file: ConfigurationFile, text: string | undefined, hosts: readonly string[]) {
   const { path } = file;
   const given = lastOfEach(readProperties(text ?? ''));
+
   const values: Record<string, unknown> = {};
   const plain = Object.keys(file.keys).filter((key) => !key.includes('*'));
   const patterned = [...given.keys()].filter((key) => !Object.hasOwn(file.keys, key));
   for (const key of [...plain, ...patterned]) {
     const type = typeOfKey(file, key);
     if (!type) continue;
+
     const written = given.get(key)?.value ?? type.default;
     if (written !== undefined) {
       const problems: Problem[] = [];
@@ -49,6 +51,7 @@ function readKeys(file: ConfigurationFile, text: string | undefined, hosts: read
       throw new ProgramError(`${path}: ${why}`);
     }
   }
+
   return values;
 }
 

@@ -48,6 +48,7 @@ export function readDocument(
     if (contents) return contents;
     throw new ProgramError(`${path}: No such file or directory`);
   }
+
   const isJson = /\.json$/i.test(name);
   try {
     return isJson ? JSON.parse(text) : (parseYaml?.(text) ?? {});

@@ -82,6 +82,7 @@ class KeyCatalogue {
   readers(setting: Setting, { hosts }: ClusterPlan): Pick<KeyChange, 'readers' | 'restart'> {
     const { type, readBy } = this.about(setting);
     if (!type?.facts) return {};
+
     const restart = this.registry.plugins
       .flatMap(({ procedures = {} }) => Object.entries(procedures))
       .filter(([role, { reads }]) =>
@@ -91,6 +92,7 @@ class KeyCatalogue {
         ),
       )
       .map(([role]) => role);
+
     if (readBy && !this.isReadByClients(setting)) return { readers: 'daemons', restart };
     return { readers: readBy?.length === 1 ? 'clients' : 'both', restart };
   }
@@ -113,6 +115,7 @@ class KeyCatalogue {
     const update: KeyUpdate = { key, before, after, was, is, host, next, amounts };
     const [ruled] = [onChange].flat().flatMap((rule) => rule(update) ?? []);
     if ([was, is].every(Number.isNaN)) return { ruled, ofAmount: undefined };
+
     const isSwitch = Object.hasOwn(SWITCHES, after?.trim().toLowerCase() ?? '');
     const isTime = type?.kind === 'duration' || TIME_UNIT.test(type?.unit ?? '');
     const ofNumber = !isTime ? 'number' : TIMEOUT.test(key) ? 'time-out' : 'time';
@@ -154,6 +157,7 @@ class KeyCatalogue {
       Object.hasOwn(renamed, written) ? renamed[written]! : [],
     );
     const own = files.get(file);
+
     // Hadoop's programs merge their files, so a property may be set in a file other than the one that declares it.
     const merged = [...files].filter(
       ([name, { definition }]) =>
@@ -164,10 +168,12 @@ class KeyCatalogue {
       pieces
         .map(({ definition, plugin }) => ({ type: typeOfKey(definition, key), plugin }))
         .find(({ type }) => type) ?? {};
+
     const [usual] = [...files.values()].flatMap(
       ({ definition }) =>
         definition.keys[key]?.default?.toString() ?? definition.defaultOf?.(key) ?? [],
     );
+
     // A built-in plugin's `reads` does not prove that a property is simulated: it also lists properties that are only
     // validated or reported.
     const isListed = !BUILT_IN_PLUGINS.includes(plugin ?? '') && own?.definition.reads?.(key);

@@ -30,6 +30,7 @@ export function fileThatSets(
     if (found !== undefined && isFinal(conf[found]!, key)) break;
     found = isSet ? name : undefined;
   }
+
   return found;
 }
 

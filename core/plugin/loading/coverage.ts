@@ -48,11 +48,13 @@ export function registerSourceMaps(jiti: Jiti, files: readonly string[], async: 
     const translated = jiti.transform({ source: readText(filename), filename, ts, async });
     const commentAt = translated.lastIndexOf(MAP_COMMENT);
     if (commentAt < 0) continue;
+
     const [encoded = ''] = translated.slice(commentAt + MAP_COMMENT.length).split(/\s/);
     const map = JSON.parse(Buffer.from(encoded, 'base64').toString());
     const prefix = wrapperOf(async);
     map.sources = [pathToFileURL(filename).href];
     map.mappings = shiftFirstLine(map.mappings, prefix.length);
+
     const comment = MAP_COMMENT + Buffer.from(JSON.stringify(map)).toString('base64');
     const module = new Module(filename) as Module & { _compile(text: string, file: string): void };
     module._compile(`${prefix}${translated}\n});\n${comment}`, filename);

@@ -50,5 +50,6 @@ export function freshDefinitionFactory<D>(
       return () => Reflect.get((evaluate().default as PluginDefinition)[kind]!, key) as D;
     }
   }
+
   return () => definition;
 }

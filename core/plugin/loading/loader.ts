@@ -58,9 +58,11 @@ export async function importPlugin(
     const module = await wrapLoadError(resolved, importFromPackage(`plugins/${resolved}/index`));
     return freezeBuiltIn(module.default as PluginDefinition);
   }
+
   checkModule(resolved);
   separateEnvironment();
   trapAllNodeApis();
+
   const before = allAdditions();
   const { exports, reload, files, filesOfNode } = await wrapLoadError(
     resolved,
@@ -68,6 +70,7 @@ export async function importPlugin(
   );
   const plugin = validatePlugin(exports.default, resolved);
   const code = readPluginCode(resolved, unique([resolved, ...files, ...filesOfNode]));
+
   if (reload) {
     separateAdditions(code, before);
     return registerReloader(plugin, () => {
@@ -75,6 +78,7 @@ export async function importPlugin(
       return whileLoading(reload);
     });
   }
+
   // The plugin cannot be reloaded, so its processes share every module. None of the modules may hold state.
   for (const file of files) checkModule(file);
   return registerStart(plugin, () => separateRunningProcess(code));
@@ -120,12 +124,14 @@ function placesInUserFiles(stack: string, plugin: string): string[] {
 /** Rejects a module that has module-level state. Skips `node_modules`, where packages may bundle third-party code. */
 function checkModule(path: string): void {
   if (toPosixPath(path).includes('/node_modules/')) return;
+
   let source: string;
   try {
     source = readText(path);
   } catch {
     return;
   }
+
   throwAll(
     findModuleState(source).map(({ line, column, what }) => {
       const place = `${path}:${line}:${column}`;

@@ -15,16 +15,19 @@ export interface ModuleState {
 export function findModuleState(source: string): readonly ModuleState[] {
   const code = blankNonCode(source);
   const depths = depthsOf(code);
+
   const place = (offset: number, what: string): ModuleState => {
     const before = code.slice(0, offset).split('\n');
     return { line: before.length, column: (before.at(-1) ?? '').length + 1, what };
   };
+
   const found: { readonly offset: number; readonly what: string }[] = [];
   for (const match of code.matchAll(/(?<![\w$.])(let|var)\s+([\w$]+)/g)) {
     const declared = /\bdeclare\s+$/.test(code.slice(0, match.index));
     if (depths[match.index] !== 0 || declared) continue;
     found.push({ offset: match.index, what: `\`${match[1]} ${match[2]}\`` });
   }
+
   // `const NAME`, an optional type, and a value that starts with `[`, `{`, `new Map` or the like.
   const containers =
     /(?<![\w$.])const\s+([\w$]+)\s*(?::[^=;]*)?=\s*(new\s+(Map|Set|WeakMap|WeakSet|Array)\b|\[|\{)/g;
@@ -74,6 +77,7 @@ function blankNonCode(source: string): string {
   // In order: a line comment, a block comment, '…', "…", a template literal, and a regular expression.
   const tokens =
     /\/\/[^\n]*|\/\*[\s\S]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|\$\{(?:[^{}]|\{[^{}]*\})*\}|[^`\\])*`|\/(?![*/])(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/\\[\n])+\/[a-z]*/g;
+
   let code = '';
   let last = 0;
   for (let match = tokens.exec(source); match; match = tokens.exec(source)) {
@@ -88,5 +92,6 @@ function blankNonCode(source: string): string {
     code = before + token.replace(/[^\n]/g, ' ');
     last = match.index + token.length;
   }
+
   return code + source.slice(last);
 }

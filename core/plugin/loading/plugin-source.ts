@@ -34,6 +34,7 @@ export async function loadPluginsFrom(
   const plugins: PluginDefinition[] = [];
   const isMissing = (name: string) =>
     !wanted.includes(name) && !plugins.some((plugin) => plugin.name === name);
+
   const load = async (specifier: string) => {
     const plugin = await source.load(source.resolve(specifier, baseDir));
     for (const needed of requiredBuiltIns(plugin)) if (isMissing(needed)) await load(needed);
@@ -41,6 +42,7 @@ export async function loadPluginsFrom(
     if (!plugins.includes(plugin)) plugins.push(plugin);
     for (const part of subPluginsOf(plugin.name)) if (isMissing(part)) await load(part);
   };
+
   for (const specifier of wanted) await load(specifier);
   await prepareDocuments(plugins);
   return plugins;

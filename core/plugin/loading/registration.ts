@@ -28,6 +28,7 @@ export function registrationErrors(
       Object.keys(events ?? {}).map((key) => eventKind(name, key)),
     ),
   );
+
   return [
     ...duplicates.map((name) => new QuorateError('plugin/same-name', { name })),
     ...checked.flatMap((plugin) => [
@@ -58,6 +59,7 @@ function checkRequirements(
   return Object.entries(plugin.requires ?? {}).flatMap(([needed, range]) => {
     const parameters = { plugin: plugin.name, needed, range };
     if (validRange(range) === null) return [new QuorateError('plugin/bad-range', parameters)];
+
     const found =
       needed === 'quorate'
         ? { version: PLUGIN_API_VERSION }
@@ -69,6 +71,7 @@ function checkRequirements(
         meant !== undefined && meant !== needed ? `did you mean \`${meant}\`?` : undefined;
       return [new QuorateError('plugin/missing', parameters, other)];
     }
+
     const version = found.version ?? '1.0.0';
     // `1.2` and `1.2.0-beta` count as 1.2.0.
     if (satisfies(coerce(version) ?? version, range)) return [];
@@ -78,16 +81,20 @@ function checkRequirements(
 
 function* checkOptionNames(definition: PluginDefinition): Errors {
   const { name: plugin, faults = {}, expectations = {}, workloads = {} } = definition;
+
   const reserved = (owner: string, options: Options, words: readonly string[]) =>
     Object.keys(options)
       .filter((option) => words.includes(option))
       .map((option) => new QuorateError('plugin/reserved', { plugin, owner, option }));
+
   for (const [name, { options }] of Object.entries(faults)) {
     yield* reserved(`fault \`${name}\``, options, STEP_KEYS);
   }
+
   for (const [name, { options }] of Object.entries(workloads)) {
     yield* reserved(`workload \`${name}\``, options, ['workload', 'host']);
   }
+
   for (const [key, { options }] of Object.entries(expectations)) {
     const name = key.slice(key.lastIndexOf('/') + 1);
     if (!Object.hasOwn(options, name))
@@ -125,9 +132,11 @@ function* checkExamples({
     }
     yield* checkDefaults(plugin, what, options);
   }
+
   for (const [name, { options, example }] of Object.entries(faults)) {
     yield* check(`fault \`${name}\``, options, example, STEP_KEYS);
   }
+
   for (const [name, { options, example }] of Object.entries(expectations)) {
     yield* check(`expectation \`${name}\``, options, example, [name, `${plugin}/${name}`]);
   }

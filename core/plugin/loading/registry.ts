@@ -116,6 +116,7 @@ function fileDeclarationsOf(
       }
     }
   }
+
   return files;
 }
 
@@ -172,6 +173,7 @@ function collectEntries(
       const other = pieces.get(name);
       // A plugin that is loaded twice is reported as `plugin/same-name`, and not again for each definition.
       if (other?.plugin === plugin.name) continue;
+
       // A user's command wins over a built-in one, so that adding a built-in command never breaks a plugin.
       const isOverride =
         kind === 'commands' && other && isBuiltIn(other.plugin) !== isBuiltIn(plugin.name);
@@ -181,9 +183,11 @@ function collectEntries(
         errors.push(new QuorateError('plugin/clash', parameters));
         continue;
       }
+
       pieces.set(name, { plugin: rootPluginOf(plugin.name), definition });
     }
   }
+
   return pieces;
 }
 
@@ -239,6 +243,7 @@ export function clientIndex(commands: Registry['commands']): ReadonlyMap<string,
 export function clusterView(cluster: ClusterPlan, registry: Registry): ClusterView {
   const { name, hosts } = cluster;
   const running = (role: string) => hosts.filter(({ roles }) => roles.includes(role));
+
   return {
     name,
     hosts,

@@ -301,6 +301,7 @@ export function validatePluginShape(value: object, plugin: string): readonly Quo
     errors.push(...checkShape(redundancy, HEALTH_CHECK, plugin, 'its `redundancy`'));
   if (isRecord(storms)) errors.push(...checkShape(storms, STORMS, plugin, 'its `storms`'));
   if (isRecord(service)) errors.push(...checkShape(service, SERVICE, plugin, 'its `service`'));
+
   for (const [key, { noun, shape }] of Object.entries(SECTIONS)) {
     const definitions = (value as Record<string, unknown>)[key];
     if (!isRecord(definitions)) continue;
@@ -313,6 +314,7 @@ export function validatePluginShape(value: object, plugin: string): readonly Quo
         errors.push(...checkShape(holders, HOLDERS, plugin, `\`holders\` of ${where}`));
     }
   }
+
   return errors;
 }
 
@@ -321,6 +323,7 @@ function checkShape(value: object, shape: Shape, plugin: string, where = 'it'): 
   const errors: QuorateError[] = [];
   const keys = Object.keys(shape);
   const kindOf = (key: string) => KINDS[shape[key]!.replace('!', '') as Kind];
+
   const missing = new Set(keys.filter((key) => shape[key]!.endsWith('!')));
   for (const [key, field] of Object.entries(value)) {
     if (field === undefined) continue;
@@ -332,11 +335,13 @@ function checkShape(value: object, shape: Shape, plugin: string, where = 'it'): 
       errors.push(new QuorateError('plugin/unknown-key', { plugin, key, where }, hint));
       continue;
     }
+
     missing.delete(key);
     const [wanted, fits] = kindOf(key);
     const what = where === 'it' ? `\`${key}\`` : `\`${key}\` of ${where}`;
     if (!fits(field)) errors.push(wrongShape(plugin, what, wanted, field));
   }
+
   for (const key of missing) {
     const [wanted] = kindOf(key);
     errors.push(new QuorateError('plugin/missing-key', { plugin, where, key, wanted }));

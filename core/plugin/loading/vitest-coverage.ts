@@ -44,6 +44,7 @@ export async function createVitestTransform(
   const worker = vitest.__vitest_worker__!;
   // If the module throws, jiti meets the same error, and reports it.
   await vitest.__vitest_mocker__?.importActual?.(path, worker.filepath).catch(() => {});
+
   return (options) => {
     const file = toPosixPath(options.filename ?? '');
     const code = worker.evaluatedModules?.getModuleById(file)?.meta?.code;
@@ -52,6 +53,7 @@ export async function createVitestTransform(
     // `offset` is where the code starts in Vitest's wrapper. `HEAD` is padded so that it starts there in jiti's too.
     const room = offset - wrapperOf(isAsync).length;
     if (code === undefined || room < HEAD.length) return otherwise(options);
+
     // A synchronous module cannot await its imports. Spaces replace the keyword, so that no offset moves.
     const body = isAsync ? code : code.replace(IMPORT, (call) => call.replace('await', '     '));
     const imports = importsOf(code, worker.config!.root);

@@ -46,6 +46,7 @@ export function readRoleGroup(
   const { cluster } = context;
   const groupOf = context.roles.get(role.toLowerCase())?.groupOf;
   if (!cluster || !groupOf) return undefined;
+
   const members = cluster.hosts.filter(({ roles }) => roles.includes(role));
   const groups = unique(members.flatMap((host) => groupOf(host, cluster) ?? []));
   if (groups.length < 2) return undefined;

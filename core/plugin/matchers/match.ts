@@ -87,10 +87,13 @@ function matchSet(
 ): Captures | undefined {
   const wanted = [...(matcher.all ?? []), ...matcher.some];
   if (matcher.all && matcher.all.length !== lines.length) return undefined;
+
   const isForbidden = (line: string) => matcher.none.some((none) => matchLine(none, line, value));
   if (lines.some(isForbidden)) return undefined;
+
   const owner = assign(wanted, lines, value);
   if (!owner) return undefined;
+
   return Object.assign(
     {},
     ...wanted.map((expected, i) => matchLine(expected, lines[owner.indexOf(i)] ?? '', value)),
@@ -109,6 +112,7 @@ function assign(wanted: readonly string[], lines: readonly string[], value: Name
     lines.map((line) => matchLine(expected, line, value) !== undefined),
   );
   const owner: number[] = lines.map(() => -1);
+
   const place = (want: number, tried: boolean[]): boolean =>
     lines.some((_, line) => {
       if (!fits[want]?.[line] || tried[line]) return false;
@@ -118,6 +122,7 @@ function assign(wanted: readonly string[], lines: readonly string[], value: Name
       owner[line] = want;
       return true;
     });
+
   return wanted.every((_, want) => place(want, [])) ? owner : undefined;
 }
 
@@ -149,6 +154,7 @@ export function describeMatcher(matcher: Matcher): string {
 export function matcherToMessage(matcher: Matcher): Text {
   const and = msg`[saw-and] , and `;
   const quoted = (texts: readonly string[]) => texts.map((text) => JSON.stringify(text)).join(', ');
+
   switch (matcher.kind) {
     case 'text':
       return matcher.text.trimEnd();

@@ -21,6 +21,7 @@ function search(matcher: Matcher, text: string, holds: MatchTest): string[] {
     const start = lines.findIndex((_, at) => holds(part, lines.slice(at, at + length).join('\n')));
     return start < 0 ? [] : lines.slice(start, start + length);
   };
+
   switch (matcher.kind) {
     case 'not':
       return search(matcher.matcher, text, holds);

@@ -99,6 +99,7 @@ export class MatcherReader {
       report(context, 'language/unknown-wildcard', { word, name: capture }, at, hint);
       isValid = false;
     }
+
     for (const { start, end, word, capture } of findWildcards(node.text)) {
       if (capture === undefined) continue;
       const at = substringSpan(node, start, end - start);
@@ -109,6 +110,7 @@ export class MatcherReader {
       report(context, 'language/no-capture', { name: capture }, at);
       isValid = false;
     }
+
     return isValid;
   }
 
@@ -117,15 +119,18 @@ export class MatcherReader {
     const { context } = this;
     const { text, at } = node;
     const unit = this.inner!;
+
     // `dataVersion: <int as v>` matches any number and captures it.
     if (findWildcards(text).length > 0) return this.text(node);
     if (!checkPlaceholders(node, context)) return undefined;
+
     const split = splitComparison(text);
     if ('wrong' in split) {
       return report(context, 'language/bad-quantity', { text, why: split.wrong }, at, split.hint);
     }
     if (text.includes('${{'))
       return { kind: 'comparison', comparison: split, unit: unit.kind, text };
+
     const numbers = split.operands.map((part) => unit.read(createScalarNode(part, at), context));
     const [first, second = first] = numbers;
     if (typeof first !== 'number' || typeof second !== 'number') return undefined;
@@ -167,6 +172,7 @@ export class MatcherReader {
     }
     if (key === 'matches') return this.regularExpression(value);
     if (key === 'lines') return this.lines(value);
+
     const parts = this.texts(value, 'contains');
     return parts && { kind: 'contains', parts };
   }
@@ -199,6 +205,7 @@ export class MatcherReader {
       const all = texts && isBlock ? node.text.trimEnd().split('\n') : texts;
       return all && { kind: 'lines', all, some: [], none: [] };
     }
+
     const found: { some: readonly string[]; none: readonly string[] } = { some: [], none: [] };
     let isValid = true;
     for (const { key, keyAt, value } of node.entries) {
@@ -210,10 +217,12 @@ export class MatcherReader {
         isValid = false;
         continue;
       }
+
       const texts = (key === 'none' ? this.withoutCaptures() : this).texts(value, key);
       if (texts) found[key] = texts;
       else isValid = false;
     }
+
     return isValid ? { kind: 'lines', all: undefined, ...found } : undefined;
   }
 }

@@ -20,19 +20,23 @@ export function readProcessSelector(node: SourceNode, context: ReadContext): Sel
     return items.every((item) => item !== undefined) ? { kind: 'list', items } : undefined;
   }
   if (node.kind !== 'scalar') return readSelector(node, context);
+
   const text = node.text.trim();
   const { quantifier, rest } = takeQuantifier(text.split(/\s+/));
   const name = rest.join(' ');
   if (namesHosts(name, context)) return readSelector(node, context);
+
   const value = context.loopValue?.(text, node);
   if (value) return readProcessSelector(value, context);
   if (context.boundKind?.(text) === 'terminal')
     return { kind: 'bound', name: text, isTerminal: true };
   if (context.bound.has(name) || context.roles.has(name.toLowerCase()))
     return readSelector(node, context);
+
   const client = findClient(name, context);
   if (client !== undefined)
     return { kind: 'role', quantifier, state: undefined, role: client, group: undefined };
+
   const isWord = /^[\w.-]+$/.test(text);
   if (!isWord) return readSelector(node, context);
   return report(context, 'language/unknown-host', { text }, node.at, processHint(text, context));
@@ -56,6 +60,7 @@ function processHint(word: string, context: ReadContext): Text {
     nearestStrictly(word, [...roleWords(context), ...context.bound, ...clients]);
   const roles = msg`[roles] available roles: ${formatList(roleNames(context), 'and', 20)}`;
   const ofClients = msg`[select-a-client] for a client, write the name that \`jps\` prints, or that of its terminal or workload`;
+
   return (
     context.absent?.(word) ??
     roleHint(word, context) ??

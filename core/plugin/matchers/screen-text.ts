@@ -62,8 +62,10 @@ export function updateExpectedScreen(
     const shown = fresh[to];
     // The best alignment of what remains after consuming `moved` old lines and `taken` fresh ones.
     const plan = (moved: number, taken: number) => plans.get((at + moved) * width + to + taken)!;
+
     const options: Alignment[] = [];
     if (line === undefined && shown === undefined) return { score: 0, lines: undefined };
+
     if (line !== undefined) {
       const isAny = line.trim() === '...';
       // Advance in the old text only: an ordinary line is dropped, and `...` is kept but matches no more lines.
@@ -76,6 +78,7 @@ export function updateExpectedScreen(
         else options.push(add(shown, plan(1, 1), REPLACE_SCORE));
       }
     }
+
     if (shown !== undefined) options.push(add(shown, plan(0, 1), INSERT_SCORE));
     return maxBy(options, ({ score }) => score)!;
   }

@@ -19,6 +19,7 @@ export function roleHint(word: string, context: ReadContext): Text | undefined {
     return msg`[role-of-plugin] it is a role of the plugin \`${plugin}\`; load it, as in \`cluster: quorate/${plugin}\``;
   if (context.clients?.has(word))
     return msg`[client-under-process] \`${word}\` is a client; write \`process: ${word}\`, and its host under \`host\``;
+
   const letters = word.toUpperCase();
   const hasInitials = (role: string) => role.replace(/[a-z]/g, '').endsWith(letters);
   const inState = [...context.roles.values()].flatMap(({ role, states }) =>
@@ -66,12 +67,14 @@ export function misplacedRoleHint(text: string, context: ReadContext): Text | un
   const entry = words.map((word) => context.roles.get(word.toLowerCase())).findLast(Boolean);
   const client = words.find((word) => context.clients?.has(word));
   if (!entry) return client && roleHint(client, context);
+
   const { role, states } = entry;
   const host = words.find(
     (word) => context.hosts.includes(word) || context.boundKind?.(word) === 'selector',
   );
   if (host !== undefined)
     return msg`[host-beside-role] write \`${role}\` alone, and add \`host: ${host}\``;
+
   const state = words.find((word) => states.includes(word));
   const meant = formatSuggestion(state === undefined ? role : `${state} ${role}`)!;
   return concat`${meant} ${formsHint(entry)}`;

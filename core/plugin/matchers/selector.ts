@@ -112,6 +112,7 @@ function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | 
     if (!checkPlaceholders(node, context)) return undefined;
     return { kind: 'bound', name, isText: true, ...(field !== undefined && { field }) };
   }
+
   if (text.includes('${{')) {
     const [, name = ''] = /^\$\{\{\s*([\w-]+)(?:\.host)?\s*\}\}$/.exec(text) ?? [];
     const hint = context.bound.has(name)
@@ -120,6 +121,7 @@ function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | 
         msg`[not-defined-parameter] \`${name}\` is not defined; a parameter is written \`\${{ params.${name} }}\``;
     return reportBadSelector(context, `\`${text}\``, node.at, hint || undefined);
   }
+
   const [bare] = findBarePlaceholders(text);
   if (bare)
     return reportBadSelector(context, `\`${text}\``, node.at, bracesHint(text, bare, context));
@@ -127,6 +129,7 @@ function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | 
     const hint = msg`[use-list-several] use a list for several hosts: \`[${text.split(/\s*,\s*/).join(', ')}]\``;
     return reportBadSelector(context, `\`${text}\``, node.at, hint);
   }
+
   const words = text.split(/\s+/);
   if (isLocation(words)) {
     const group = readLocation(words, node.at, context);
@@ -139,14 +142,18 @@ function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | 
   }
   if (context.hosts.includes(text)) return { kind: 'host', name: text };
   if (text === 'all' || text === 'rest') return { kind: text };
+
   const value = context.loopValue?.(text, node);
   if (value) return readSelector(value, context);
   if (context.bound.has(text)) return readBound(text, node, context);
+
   const role = context.roles.get(text.toLowerCase());
   if (role)
     return { kind: 'role', quantifier: 'one', state: undefined, role: role.role, group: undefined };
+
   const host = findHostByName(text, context.hosts);
   if (host !== undefined) return { kind: 'host', name: host };
+
   const hint =
     context.absent?.(text) ??
     roleHint(text, context) ??
@@ -203,8 +210,10 @@ function readLocatedRole(
   const selector = written?.kind === 'role' ? withSubject(written, node.at, context) : undefined;
   const among = location && readLocation(location, node.at, context);
   if (!selector || (location && !among)) return undefined;
+
   const members = selector.group && readRoleGroup(selector.role, selector.group, node.at, context);
   if (!members) return among ? { ...selector, among } : selector;
+
   const hosts = members.filter((host) => among?.hosts.includes(host) ?? true);
   return { ...selector, among: { name: among?.name ?? '', hosts } };
 }
@@ -217,10 +226,12 @@ function withSubject(
 ): RoleSelector | undefined {
   const { role, group } = selector;
   if (group === undefined) return selector;
+
   const holdersOf = (name: string) => context.roles.get(name.toLowerCase())?.holders;
   if (holdersOf(role)?.accepts(group)) return { ...selector, group: undefined, holds: group };
   // A word with `/` or `:` cannot be a group name. Reject it, since a role with one group would silently ignore it.
   if (!/[/:]/.test(group)) return selector;
+
   const meant = roleNames(context).find((name) => holdersOf(name)?.accepts(group));
   const text = msg`[role-holds-no] \`${role} of ${group}\`, since a ${role} holds no such thing,`;
   const hint =
@@ -265,6 +276,7 @@ function readRole(words: string[], node: ScalarNode, context: ReadContext): Sele
   const { quantifier, named, group } = splitRoleSelector(words, context);
   const roleWord = named.at(-1) ?? '';
   const state = named.length > 1 ? named.slice(0, -1).join(' ') : undefined;
+
   const role = context.roles.get(roleWord.toLowerCase());
   if (!role || group === '') {
     const meant =
@@ -276,9 +288,11 @@ function readRole(words: string[], node: ScalarNode, context: ReadContext): Sele
     return report(context, 'language/unknown-role', { role: roleWord }, node.at, hint);
   }
   if (state === undefined) return { kind: 'role', quantifier, state, role: role.role, group };
+
   const known = role.states.find((candidate) => candidate.toLowerCase() === state.toLowerCase());
   const selector = { kind: 'role', quantifier, state: known, role: role.role, group } as const;
   if (known !== undefined) return selector;
+
   const eachWords = quantifier === 'each' ? ['member', 'running'] : [];
   if (eachWords.includes(state)) return { ...selector, includesDead: state === 'member' };
   return reportUnknownState(context, role, state, node.at, eachWords, formsHint(role));
@@ -332,12 +346,15 @@ export function looksLikeSelector(text: string, context: ReadContext): boolean {
     const word = only === 'all' || only === 'rest';
     return context.hosts.includes(only) || word || bound || context.roles.has(only.toLowerCase());
   }
+
   const { quantifier, named } = splitRoleSelector(words, context);
   const role = named.at(-1) ?? '';
   if (context.roles.has(role.toLowerCase())) return true;
   if (named.length > 2) return false;
+
   const meant = nearest(role, roleWords(context));
   if (meant === undefined) return false;
+
   const states = context.roles.get(meant.toLowerCase())?.states ?? [];
   return quantifier !== 'one' || (named.length === 2 && states.includes(named[0] ?? ''));
 }

@@ -31,6 +31,7 @@ export function combineVerdicts<H extends Truth>(
   const truths = verdicts.map(({ holds }) => (holds === 'unknown' ? holds : Boolean(holds)));
   const failing = verdicts.filter((_, at) => truths[at] !== true);
   const shown = failing.length > 0 ? failing : verdicts;
+
   return {
     holds: every(truths) as H | boolean,
     about: shown.find((verdict) => verdict.about)?.about,

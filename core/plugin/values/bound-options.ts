@@ -33,6 +33,7 @@ export function resolveComparison(matcher: ComparisonMatcher, value: NameResolve
       `\`${text}\` is ${filled.join('..')}, which ends before it starts`,
     );
   }
+
   const shown = filled.reduce(
     (shown, operand, at) => shown.replace(comparison.operands[at]!, operand),
     text,

@@ -52,6 +52,7 @@ export function parseDuration(text: string, signed = false): Parsed<number> {
     const wrong = msg`[range-not-allowed] is a range, but only a single duration is allowed here`;
     return { wrong, hint: EXAMPLES };
   }
+
   const [, number, word] = /^(\d+(?:\.\d+)?)\s+([a-zµ]+)$/.exec(body) ?? [];
   if (number !== undefined && word !== undefined) {
     const unit = UNITS.has(word) ? word : UNIT_MISSPELLINGS.get(word);
@@ -60,6 +61,7 @@ export function parseDuration(text: string, signed = false): Parsed<number> {
   }
   if (!/^(\d+(\.\d+)?[a-zµ]+)+$/.test(body))
     return { wrong: msg`[not-valid-duration] is not a valid duration`, hint: EXAMPLES };
+
   let total = 0;
   let smallest = Number.POSITIVE_INFINITY;
   for (const [, digits = '', unit = ''] of body.matchAll(/(\d+(?:\.\d+)?)([a-zµ]+)/g)) {
@@ -72,6 +74,7 @@ export function parseDuration(text: string, signed = false): Parsed<number> {
     smallest = micros;
     total += Number(digits) * micros;
   }
+
   const rounded = Math.round(total);
   if (!Number.isSafeInteger(rounded))
     return { wrong: msg`[too-long] is too long`, hint: undefined };
@@ -106,8 +109,10 @@ export function parseDurationRange(
       wrong: msg`[not-valid-range] is not a valid range`,
       hint: msg`[use-range-such] use a range such as \`1s..6s\``,
     };
+
   const read = parts.map((part) => parseDuration(part));
   for (const part of read) if ('wrong' in part) return part;
+
   const [first = 0, second] = read.map((part) => ('value' in part ? part.value : 0));
   if (second === undefined) return { value: { min: single === 'zero' ? 0 : first, max: first } };
   if (second < first) {

@@ -27,12 +27,14 @@ export function expandRanges(text: string, at: Span, to: ProblemSink): string[] 
     .map((piece, index) => (index % 2 === 0 ? fixedPart(piece) : rangePart(piece)));
   if (!parts.every((part) => part !== undefined))
     return report(to, 'cluster/bad-range', { text }, at);
+
   const count = parts.reduce((product, part) => product * part.count, 1);
   const limit = SIZE_LIMITS.hostRange.most;
   if (count > limit) {
     const facts = { what: `\`${text}\``, count, things: 'hosts', limit };
     return report(to, 'language/too-many', facts, at, msg`[shorten-range] Shorten the range.`);
   }
+
   let names = [''];
   for (const { count: length, textAt } of parts)
     names = names.flatMap((start) => Array.from({ length }, (_, index) => start + textAt(index)));

@@ -111,6 +111,7 @@ export function choiceSchema(
   if (choices.length === 2 && choices.every((choice) => choice === 'true' || choice === 'false'))
     return BOOL_SCHEMA;
   if (choices.length === 0) return { ...PLACEHOLDER_TEXT, errorMessage: 'There are none.' };
+
   const native = choices.map(toYamlScalar);
   const hasDescriptions = descriptions.some((about) => about !== undefined);
   const words = {
@@ -120,6 +121,7 @@ export function choiceSchema(
       markdownEnumDescriptions: choices.map((_, at) => descriptions[at] ?? ''),
     }),
   };
+
   const changed = choices.filter((choice, at) => choice !== native[at]);
   const quoted = changed.length > 0 ? [{ description: 'Quoted.', enum: changed }] : [];
   return { anyOf: [words, ...quoted, PLACEHOLDER_TEXT] };
@@ -138,6 +140,7 @@ export function quantitySchema(unit: JsonSchema): JsonSchema {
   // `unit` must come from `patternSchema`: this strips the anchors and the placeholder alternative that it adds.
   const operand = pattern.slice(1, pattern.lastIndexOf('$|'));
   const word = '(at least|at most|more than|less than|exactly)\\s';
+
   return {
     type: [...new Set(['string', ...types, 'object'])],
     pattern: `^\\s*(${word})?${operand}(\\.\\.${operand})?$|${PLACEHOLDER_PATTERN}`,

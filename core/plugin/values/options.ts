@@ -41,25 +41,30 @@ export function readOptions<O extends Options>(
     values[name] = options[name]!.read(node, context);
     if (values[name] === undefined) isValid = false;
   };
+
   const unset = names.filter((name) => !entries.some((entry) => entry.key === name));
   for (const { key, keyAt, value } of entries) {
     if (Object.hasOwn(options, key)) {
       read(key, value);
       continue;
     }
+
     const optionList =
       names.length === 0
         ? msg`[no-options] it takes no options`
         : msg`[options] valid options: ${formatList(names, 'and', names.length)}`;
+
     const meant =
       [...unset, ...beside].find((name) => name === SYNONYMS.get(key)) ??
       nearestStrictly(key, [...unset, ...beside]) ??
       guessOptionByValue(options, unset, value, context);
     if (meant !== undefined) misspelt.add(meant);
+
     const hint = placeOf?.(key) ?? formatSuggestion(meant) ?? optionList;
     report(context, 'language/unknown-option', { option: key, owner }, keyAt, hint);
     isValid = false;
   }
+
   for (const name of unset) {
     const type = options[name]!;
     if (type.default !== undefined) read(name, createScalarNode(type.default, at));
@@ -69,6 +74,7 @@ export function readOptions<O extends Options>(
       isValid = false;
     }
   }
+
   return isValid ? (values as Values<O>) : undefined;
 }
 
@@ -96,6 +102,7 @@ function guessOptionByValue(
     const silent: ReadContext = { hosts, bound, roles, ...collectInto(problems) };
     return options[name]?.read(value, silent) !== undefined && problems.length === 0;
   };
+
   // Try the required options first. The others are candidates only if the value is a list or a map.
   const needed = names.filter((name) => !options[name]?.optional && !options[name]?.default);
   return needed.find(reads) ?? (value.kind === 'scalar' ? undefined : names.find(reads));

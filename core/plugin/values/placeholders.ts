@@ -99,6 +99,7 @@ export function checkPlaceholders(node: ScalarNode, context: ReadContext): boole
     report(context, 'language/bad-placeholder', {}, at);
     isValid = false;
   }
+
   for (const placeholder of found)
     isValid = checkPlaceholder(node, placeholder, context) && isValid;
   for (const bare of findMissingDollars(node.text, context))
@@ -119,18 +120,23 @@ function checkPlaceholder(
     report(context, 'language/unknown-value', { written }, at, hint);
     return false;
   }
+
   if (!context.bound.has(name)) {
     const hint = context.absent?.(name) ?? didYouMean(name, context.bound) ?? boundHint(context);
     report(context, 'language/unbound-name', { name }, at, hint);
     return false;
   }
+
   const kind = context.boundKind?.(name);
   if (kind === undefined) return true;
+
   const fields = PLACEHOLDER_FIELDS[kind];
   if (field === undefined ? kind === 'text' : fields.includes(field)) return true;
+
   const { where, field: last } = splitResultField(field ?? '');
   if (kind === 'run' && where !== undefined && fields.includes(last))
     return checkResultHost(where, at, context);
+
   const written = `${name}${field === undefined ? '' : `.${field}`}`;
   report(context, 'language/bad-field', { written }, at, fieldHint(name, kind));
   return false;

@@ -32,12 +32,14 @@ export function parseBytes(text: string): Parsed<number> {
       wrong: msg`[not-valid-size] is not a valid size`,
       hint: msg`[use-size-such] use a size such as \`10MB\` or \`64KiB\``,
     };
+
   if (unit === '') {
     return {
       wrong: msg`[no-unit] has no unit`,
       hint: msg`[add-unit-mb] add a unit: \`${digits}MB\`, \`${digits}KB\``,
     };
   }
+
   const size = BYTES.get(unit);
   if (size === undefined) {
     return {
@@ -45,10 +47,12 @@ export function parseBytes(text: string): Parsed<number> {
       hint: msg`[units] valid units: ${[...BYTES.keys()].map((name) => `\`${name}\``).join(', ')}`,
     };
   }
+
   // Use exact arithmetic, since `4.1 * 1e6` is not a whole number in floating point.
   const [whole, fraction = ''] = digits.split('.');
   const [scaled, scale] = [BigInt(whole + fraction) * BigInt(size), 10n ** BigInt(fraction.length)];
   const value = scaled % scale === 0n ? Number(scaled / scale) : Number(digits) * size;
+
   return Number.isSafeInteger(value)
     ? { value }
     : { wrong: msg`[not-whole-number] is not a whole number of bytes`, hint: undefined };
@@ -81,6 +85,7 @@ export function parsePercent(text: string): Parsed<number> {
           hint: msg`[use-percentage-such] use a percentage such as \`1%\` or \`0.5%\``,
         };
   }
+
   const ppm = Math.round(Number(digits) * 10_000);
   return ppm <= 1_000_000
     ? { value: ppm }
@@ -114,11 +119,13 @@ export function splitComparison(text: string): QuantityComparison | { wrong: Tex
       '!=': 'not:',
     };
     const suggestion = `${words[symbol[1] ?? ''] ?? ''} ${symbol[2]}`.trim();
+
     return {
       wrong: msg`[uses-symbol-comparison] uses a symbol for a comparison`,
       hint: msg`[use] use \`${suggestion}\``,
     };
   }
+
   const [first = '', ...operand] = trimmed.split(' ');
   const meant = COMPARISON_SYNONYMS.get(first);
   if (meant !== undefined && operand.length > 0) {
@@ -127,11 +134,13 @@ export function splitComparison(text: string): QuantityComparison | { wrong: Tex
       hint: msg`[use] use \`${[meant, ...operand].join(' ')}\``,
     };
   }
+
   const worded = /^(at least|at most|more than|less than|exactly)\s+(.+)$/.exec(trimmed);
   if (worded) {
     const word = worded[1] as QuantityComparison['word'];
     return { word, operands: [worded[2] ?? ''] };
   }
+
   const ends = trimmed.split('..');
   if (ends.length === 2) return { word: 'range', operands: ends.map((end) => end.trim()) };
   return { word: 'exactly', operands: [trimmed] };

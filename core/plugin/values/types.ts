@@ -94,14 +94,17 @@ function readHostMatcher(node: SourceNode, context: ReadContext): Matcher | unde
     const hint = msg`[write-host-list] write a host, a list of hosts, or \`{ not: m1 }\``;
     return reportBadMatcher(context, msg`[this-map] this map`, node.at, hint);
   }
+
   const selected = readSelector(node, context);
   if (!selected) return undefined;
+
   const items = selected.kind === 'list' ? selected.items : [selected];
   const hosts = items.map(hostOrPlaceholder);
   if (hosts.every((host) => host !== undefined)) {
     const isBound = items.some(({ kind }) => kind === 'bound');
     return isBound ? { kind: 'text', text: hosts.join(', '), listsHosts: true } : anyHostOf(hosts);
   }
+
   const hint = msg`[bind-first-let] bind it first: \`let: { name: leader Role }\`, then use the name here`;
   return reportBadMatcher(context, msg`[selector] a selector`, node.at, hint);
 }
@@ -142,11 +145,13 @@ export function readHandle(node: SourceNode, context: ReadContext): string | und
   const scalar = scalars.scalarOf(node, context, msg`[handle-step] the handle of a step`);
   if (!scalar) return undefined;
   const name = scalar.text;
+
   const isHandle = (candidate: string) => {
     const kind = context.boundKind?.(candidate);
     const isStep = kind !== 'selector' && kind !== 'text' && kind !== 'terminal';
     return context.bound.has(candidate) && isStep;
   };
+
   if (isHandle(name)) return name;
   const handles = [...context.bound].filter(isHandle);
   const known =

@@ -32,6 +32,7 @@ async function runClient(
 ): Promise<void> {
   const { service, everyMs } = requests.settings;
   const random = requests.sys.random(`client ${client.number}`);
+
   let answerLength = 0;
   while (await requests.operations.pause(everyMs)) {
     const operation = drawOperation(service.operations, answerLength, random);

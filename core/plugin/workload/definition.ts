@@ -57,6 +57,7 @@ export function sharedWorkload(service: SharedWorkload): WorkloadDefinition {
     ...clientOptions(defaults),
     ...((isCollectionName(model) ? COLLECTION_OPTIONS : {}) as typeof COLLECTION_OPTIONS),
   };
+
   const definition: WorkloadDefinition<typeof options> = {
     summary: `Sends random operations to ${role}, and checks their history`,
     options,
@@ -72,6 +73,7 @@ export function sharedWorkload(service: SharedWorkload): WorkloadDefinition {
       const { clients, keys, every: everyMs, timeout: timeoutMs, servers = [] } = given;
       if (servers.length === 0) return sys.fail(1, `no host has the role ${role}`);
       if (!hasKeys && operations.keySuffix !== '') return sys.fail(1, SHARED_OBJECT);
+
       const catchUpMs = given['catch-up'] ?? (defaults['catch-up'] ?? CATCH_UP_US) / 1_000;
       const settings = { service, servers, keys, everyMs, timeoutMs, catchUpMs };
       const pins = given.staying ?? (pinsByDefault && servers.length > 1);

@@ -32,10 +32,12 @@ export async function readBack(requests: Requests, client: Client): Promise<void
     .flatMap((operation) => requests.keysOf(operation).map((key) => ({ operation, key })))
     .map((task): FinalRead => ({ ...task, isFinal: true, answeredBy: new Set() }));
   if (isCollectionName(settings.service.model)) return readCollections(requests, reads);
+
   const deadlineMs = sys.clock.monotonic() + LIMIT_MS;
   for (const read of reads) await askAnyServer(requests, client, read);
   // The final operations of a custom model may write, and must not be repeated.
   if (settings.servers.length === 1 || !(settings.service.model in MODEL_OPERATIONS)) return;
+
   requests.operations.beginVerification?.();
   const leftMs = Math.max(0, deadlineMs - sys.clock.monotonic());
   const asked = settings.servers.map((server) => askBriefly(requests, server, reads));
@@ -58,6 +60,7 @@ async function askBriefly(
   const mayRetry = (outcome: Exclude<Outcome, { end: 'acknowledged' }>) =>
     outcome.isUnsent || (outcome.end === 'unknown' && settings.service.model !== 'queue');
   const open = reads.filter(({ answeredBy }) => !answeredBy.has(server));
+
   let wastedMs = 0;
   while (open.length > 0 && wastedMs < settings.timeoutMs) {
     const read = open.shift()!;
@@ -81,6 +84,7 @@ async function readCollections(requests: Requests, reads: readonly FinalRead[]):
   const { sys, settings } = requests;
   requests.operations.beginVerification?.();
   await sys.sleep(settings.catchUpMs);
+
   const deadlineMs = sys.clock.monotonic() + PATIENCE_MS;
   let isLate = await askEveryServer(requests, reads);
   while (reads.some(({ answeredBy }) => answeredBy.size === 0)) {
@@ -89,6 +93,7 @@ async function readCollections(requests: Requests, reads: readonly FinalRead[]):
     await askEveryServer(requests, reads);
   }
   if (!isLate) return;
+
   await sys.sleep(settings.catchUpMs);
   for (const { answeredBy } of reads) answeredBy.clear();
   await askEveryServer(requests, reads);
@@ -131,12 +136,14 @@ async function askServer(
   const { sys } = requests;
   const client = requests.addClient({ isPinned: true });
   const open = () => reads.filter(({ answeredBy }) => !answeredBy.has(server));
+
   let answeredMs = sys.clock.monotonic();
   let isLate = false;
   let hasUnknown = false;
   for (let round = 0; (round < ATTEMPTS || hasUnknown) && open().length > 0; round++) {
     hasUnknown = false;
     if (round > 0) await sys.sleep(RETRY_MS);
+
     for (const read of open()) {
       const { end } = await requests.attempt(client, read, server);
       hasUnknown ||= end === 'unknown';
@@ -147,5 +154,6 @@ async function askServer(
       } else if (sys.clock.monotonic() - answeredMs > SILENCE_MS) return isLate;
     }
   }
+
   return isLate;
 }

@@ -44,6 +44,7 @@ export function modelWorkload(workload: ModelWorkload): WorkloadDefinition {
   checkChoices('allow', allow, isCollectionName(model) ? ALLOWANCES : []);
   if (typeof role !== 'string' || typeof workload.perform !== 'function')
     throw new TypeError('modelWorkload needs the name of a `role` and the function `perform`');
+
   return sharedWorkload({
     model,
     role,

@@ -76,6 +76,7 @@ export class Requests {
     // Counters add 1. With distinct amounts, the checker would have to try every sum of timed-out additions.
     const isUnique = fields.includes('value') && service.model !== 'counter';
     const value = isUnique ? operations.uniqueValue() : 1;
+
     // The expected value is never 0, which is the initial value in some services.
     const expected = fields.includes('expected')
       ? (this.lastSeen.get(key) ?? operations.uniqueValue())
@@ -85,12 +86,14 @@ export class Requests {
       Object.entries(all).filter(([field]) => fields.includes(field)),
     );
     const what = [op, ...Object.values(input), 'at', server].join(' ');
+
     const subject = key === undefined || keys > MAX_WATCHED_KEYS ? op : `${op} ${key}`;
     const call = { client: client.number, input: { op, ...input }, server, isFinal };
     const recorded = client.isPinned
       ? operations.beginForHistory(what, call)
       : operations.begin(what, subject, call);
     this.sent++;
+
     const outcome = await service.perform(sys, { ...all, op, server, timeoutMs });
     if (outcome.end !== 'acknowledged') {
       // Record a final read that never reached the server as unknown, because `failed` would mean that it was rejected.
@@ -100,6 +103,7 @@ export class Requests {
       return { ...outcome, end };
     }
     recorded.acknowledged(outcome.output);
+
     // After a write, the key holds the written value, unless the write was a `cas` that returned false.
     const seen = isUnique && outcome.output !== false ? value : outcome.output;
     if (typeof seen === 'number') this.lastSeen.set(key, seen);

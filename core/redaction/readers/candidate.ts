@@ -60,6 +60,7 @@ export function editsFor(
       return { candidate, ranges, start: ranges[0]!.start, end: ranges.at(-1)!.end };
     })
     .sort((a, b) => a.start - b.start || b.end - a.end);
+
   let replacedUntil = 0;
   return located.flatMap(({ candidate, ranges, start, end }) => {
     if (start < replacedUntil) return [];

@@ -94,12 +94,14 @@ export class DataReader {
     this.addNames(record);
     this.visitProgram(record);
     if (parent === 'files') this.visitServiceFiles(record);
+
     const done = [...this.visitStep(record), ...this.visitHostFile(record)];
     const [key, given] = [toMappedText(record.name ?? record.key), toMappedText(record.value)];
     // Kubernetes variables and daemon properties are listed as records with a `name` or `key`, and a `value`.
     if (key && given) this.candidates.push(inSetting(key.text, given));
     // For a parameter with a secret name, the value to mask is its `default`.
     if (this.isSuspect(parent)) this.visit(parent, record.default);
+
     const hasSettings = !NAMING_FIELDS.includes(parent);
     for (const name in record) {
       if (done.includes(name)) continue;

@@ -27,16 +27,19 @@ export function jaasOptions(text: string): JaasOption[] {
   for (let at = 0; at < tokens.length; at++) {
     const [first, second, third] = [tokens[at]!, tokens[at + 1], tokens[at + 2]];
     if (first.kind !== 'word' || !second) continue;
+
     if (FLAG.test(text.slice(second.start, second.end))) module = first.text ?? '';
     const hasSign = second.kind === 'sign' && second.text === '=';
     const isQuoted = /["']/.test(text[second.start]!) && !FLAG.test(first.text ?? '');
     const value = hasSign ? third : isQuoted ? second : undefined;
     if (value?.kind !== 'word') continue;
+
     const option = { module, name: first.text ?? '', ...valueAt(value, text) };
     options.push(option);
     // Skip the value's tokens, so that none is taken for the next name.
     while (tokens[at + 1] && tokens[at + 1]!.start < option.range.end) at++;
   }
+
   return options;
 }
 

@@ -159,6 +159,7 @@ function align(written: string, value: string, escapes: RegExp): TextRange[] {
     if (isMatch) origins.push({ start, end });
     start = end;
   }
+
   const last = origins.at(-1) ?? { start: 0, end: written.length };
   while (origins.length < value.length) origins.push(last);
   return origins;

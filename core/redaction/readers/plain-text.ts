@@ -143,6 +143,7 @@ function inDigests(text: MappedText, isOneValue: boolean): SecretCandidate[] {
       (candidate): SecretCandidate => ({ ...candidate, login: { user, part: 'password' } }),
     );
   });
+
   const hashes = [...text.text.matchAll(DIGEST_HASH)].map(
     ({ 1: user = '', index, indices }): SecretCandidate => {
       const isNamed = /digest\W+$/i.test(text.text.slice(Math.max(0, index - MAX_CONTEXT), index));

@@ -78,6 +78,7 @@ function valuesOf(
 ): MappedText[] {
   const start = program ? words.findIndex(({ text }) => program.test(posix.basename(text))) : 0;
   if (start < 0) return [];
+
   const end = words.findIndex(({ text }, at) => at > start && until?.test(posix.basename(text)));
   return words.slice(start, end < 0 ? undefined : end).flatMap((word, at, own) => {
     const [flag] = option.exec(word.text) ?? [];

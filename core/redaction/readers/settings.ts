@@ -149,6 +149,7 @@ export function asSecret(written: MappedText, evidence: SecretEvidence): SecretC
   const value = withoutQuotes(written.trim());
   if (value.text === '') return [];
   if (!value.text.includes('$')) return [{ value, evidence }];
+
   const parts = locateParts(value, shellParts(value.text));
   const isReference = ({ kind, written: { text } }: (typeof parts)[number]) =>
     (kind === 'braces' && text.endsWith('}')) || (kind === 'command' && /^\$.*\)$/s.test(text));
@@ -156,12 +157,14 @@ export function asSecret(written: MappedText, evidence: SecretEvidence): SecretC
     const fallback = part.kind === 'braces' && defaultOf(part.written);
     return fallback ? asSecret(fallback.value, evidence) : [];
   });
+
   const literals = parts
     .filter(({ kind }) => kind === 'text' && parts.length > 1)
     // The scanner leaves the second brace of `${{ name }}` to the text that follows.
     .flatMap((part) => part.written.matches(/[^}].*/dgs))
     .map((literal): SecretCandidate => ({ value: literal, evidence: 'suspect' }));
   if (value.text.includes('${{') || parts.every(isReference)) return [...defaults, ...literals];
+
   return [
     { value, evidence: isReference(parts[0]!) ? 'opaque' : evidence },
     ...defaults,

@@ -43,14 +43,17 @@ export function splitScript(script: MappedText): {
   const heredocs: { command: ParsedCommand; isLiteral: boolean }[] = [];
   let end = 0;
   let previous = '';
+
   for (const token of shellTokens(script.text)) {
     // The tokens cover everything but the comments.
     const start = script.text.indexOf(token.raw, end);
     if (start > end) comments.push(script.slice(end, start));
     end = start + token.raw.length;
     if (token.kind === 'blank') continue;
+
     const written = script.slice(start, end);
     const command = commands.at(-1)!;
+
     if (token.kind === 'heredoc') {
       const heredoc = heredocs.shift();
       heredoc?.command.inputs.push(readHeredoc(written, heredoc.isLiteral));
@@ -65,6 +68,7 @@ export function splitScript(script: MappedText): {
       commands.push(createCommand(token.raw === '|' ? command : undefined));
     previous = token.raw;
   }
+
   if (end < script.text.length) comments.push(script.slice(end));
   return { commands, comments };
 }
@@ -111,6 +115,7 @@ function readWord(written: MappedText, parts: readonly ShellWordPart[]): Decoded
     }
     offset += raw.length;
   }
+
   return { written, value: written.edited(edits), parts: locateParts(written, parts) };
 }
 

@@ -89,6 +89,7 @@ function inCommand(command: ParsedCommand, read: FormatReaders): SecretCandidate
     printed: new Set(printingWords(command)),
   };
   const answers = [...inputs.map(({ value }) => value), ...(piped ? printedBy(piped) : [])];
+
   return [
     ...inArguments(words.map(({ value }) => value)),
     ...inArray(words),
@@ -120,12 +121,14 @@ function inWord(word: DecodedWord, usage: Usage, read: FormatReaders): SecretCan
   const sides = usage.isSed ? sidesOfSubstitution(value) : [];
   if (sides.length > 0) return sides.flatMap((side) => inEditedText(side, read));
   if (isQuotedText(word)) return inQuotedText(word, usage, read);
+
   // The fields of a form, and the lines of `printf`, share a word.
   const isList =
     (usage.isCurl && /&\w+=/.test(value.text)) ||
     (usage.printed.has(word) && value.text.includes('\\n'));
   const own = isList ? [] : inAssignment(value);
   const isWhole = own.some(({ evidence }) => evidence === 'named');
+
   return [
     ...own,
     ...(isWhole ? [] : inPlainText(value, { isOneValue: true })),

@@ -49,13 +49,16 @@ function passwordOf(url: MappedText, scheme: string): MappedText | undefined {
   // Up to the first colon outside `${…}`. There is no user if a path, a query or an IPv6 address starts before it.
   const [user] = /^(?:\$\{[^}]*\}|[^:/?[])*:/.exec(url.text) ?? [];
   if (user === undefined) return undefined;
+
   const rest = url.slice(user.length);
   const firstAt = rest.text.indexOf('@');
   if (firstAt < 0) return undefined;
+
   const candidate = rest.text.slice(0, firstAt);
   // A path or an option can have an `@` too, as in `http://m1:9870/?user=ann@LAB`.
   const isPort = PORT.test(candidate) && /[/="'<]/.test(candidate) && !WITHOUT_PORT.test(scheme);
   if (isPort || candidate.includes('://')) return undefined;
+
   // The host ends at a path, at an option such as `;name=`, or at the end of a quoted list item.
   const [authority = ''] = rest.text.slice(firstAt).split(/\/|[?;&][\w.-]+=|["'],/, 1);
   return rest.slice(0, firstAt + authority.lastIndexOf('@'));

@@ -26,15 +26,18 @@ function inElement(element: XmlElement, file: MappedText, read: FormatReaders): 
   const children = childElements(element);
   const values = new Map(attributesOf(element, file));
   if (children.length === 0) values.set(element.name, textOf(element, file));
+
   const name =
     (childNamed(element, 'name') ?? childNamed(element, 'key'))?.text ??
     element.attributes.name ??
     element.attributes.key;
+
   const valueElements = children.filter((child) => child.name === 'value');
   const named = [
     ...valueElements.map((child) => textOf(child, file)),
     values.get('value') ?? values.get(element.name),
   ];
+
   return [
     ...named.flatMap((value) => (name && value ? inSetting(name.trim(), value) : [])),
     ...[...values].flatMap(([key, value]) => [...inSetting(key, value), ...read.text(value)]),

@@ -29,6 +29,7 @@ export function readMappedYaml(file: MappedText): MappedYaml {
   const converter = new MappedYamlConverter(file);
   const documents = parsed.map(({ contents }) => converter.convert(contents));
   const hasErrors = parsed.some(({ errors }) => errors.length > 0);
+
   return {
     documents,
     comments: converter.comments(),
@@ -61,6 +62,7 @@ class MappedYamlConverter {
     if (isScalar(node)) return this.scalar(node);
     if (isSeq(node)) return node.items.map((item) => this.convert(item));
     if (!isMap(node)) return undefined;
+
     const entries = node.items.map(({ key, value }) => {
       // Called for its side effects: it records the key's anchor, and keeps the key out of `gaps`.
       this.convert(key);

@@ -38,6 +38,7 @@ export function timeScale(
   const perMs = (right - left) / total;
   const positions = [left];
   for (const gap of gaps) positions.push(positions.at(-1)! + Math.min(gap, maxGap) * perMs);
+
   const at = (ms: number): number => {
     if (ms <= fromMs) return left;
     if (ms >= toMs) return right;
@@ -46,6 +47,7 @@ export function timeScale(
     const share = (ms - start) / (edges[next]! - start);
     return positions[next - 1]! + share * (positions[next]! - positions[next - 1]!);
   };
+
   const folds = gaps.flatMap((gap, n) =>
     gap > maxGap
       ? [{ fromMs: edges[n]!, toMs: edges[n + 1]!, left: positions[n]!, right: positions[n + 1]! }]
@@ -88,6 +90,7 @@ function ticksOf(
     if (last === undefined || at(ms) - at(last) >= MIN_TICK_DISTANCE) ticks.push(ms);
     ms += step;
   }
+
   return ticks;
 }
 

@@ -87,6 +87,7 @@ class ChartBuilder {
     this.period = periodOf(this.steps, chart.endMs);
     this.names = hostNames(chart.hosts.map(({ name }) => name));
     this.groups = groupByHistory(chart, setupEndOf(options.steps));
+
     const titles = this.groups.flatMap(({ folds }) => folds.map((fold) => this.titleOf(fold)));
     const roles = MARGIN + 10 + widest(titles) * (CHAR_WIDTH + 0.8);
     const names = [
@@ -94,6 +95,7 @@ class ChartBuilder {
       ...(chart.outages ?? []).map(({ workload }) => workload),
     ];
     this.columns = { roles, time: roles + 20 + widest([...names, 'faults']) * CHAR_WIDTH };
+
     const room = chart.failedAtMs === undefined ? 0 : FAILURE_WIDTH;
     const ends = { left: this.columns.time, right: WIDTH - MARGIN - room };
     this.scale = timeScale(this.period, momentsOf(chart, this.steps), ends);
@@ -107,6 +109,7 @@ class ChartBuilder {
     this.row('steps', this.steps.map(stepBar));
     for (const outage of this.chart.outages ?? []) this.row(outage.workload, [outageBar(outage)]);
     this.faultRows();
+
     const top = this.y;
     const extents = this.hostRows();
     const shades = this.chart.faults.flatMap((fault) => this.shade(fault, extents));
@@ -114,6 +117,7 @@ class ChartBuilder {
       box({ x: left, y: top, width: right - left, height: this.y - top }, 'fold'),
     );
     this.legend();
+
     const height = Math.ceil(this.y + MARGIN - 4);
     const attributes = {
       xmlns: 'http://www.w3.org/2000/svg',
@@ -125,6 +129,7 @@ class ChartBuilder {
       'font-family': FONT,
       'font-size': 11.5,
     };
+
     return element(
       'svg',
       attributes,
@@ -189,6 +194,7 @@ class ChartBuilder {
         extents.set(host.name, this.hostRow(fold));
       }
     }
+
     return extents;
   }
 
@@ -279,6 +285,7 @@ class ChartBuilder {
     const shape = box({ x, y: this.y, width: Math.max(width - 1, 1), height: BAR_HEIGHT }, colour);
     const tooltip = about ?? text;
     this.shapes.push(tooltip ? { ...shape, children: [element('title', {}, tooltip)] } : shape);
+
     const letters = Math.floor((width - 7) / CHAR_WIDTH);
     // A fault's label that does not fit inside its bar goes beside it.
     if (colour === 'fault' && letters < displayWidth(text)) {
@@ -290,6 +297,7 @@ class ChartBuilder {
         return this.text({ ...place, y: this.y + 12 }, truncate(text, lettersBefore), 'ink');
     }
     if (text === '' || letters < Math.min(MIN_LETTERS, displayWidth(text))) return;
+
     this.text({ x: x + 4, y: this.y + 12 }, truncate(text, letters), COLOURS[colour].text ?? 'ink');
   }
 
@@ -299,6 +307,7 @@ class ChartBuilder {
     look: ColourName,
   ): void {
     if (text === '') return;
+
     const attributes = {
       x: round(x),
       y: round(y),

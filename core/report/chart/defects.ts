@@ -13,6 +13,7 @@ export const DEFECT_MARK = '✗';
 /** The spans of a band, split wherever a defect begins or ends. */
 export const shownSpans = memoize(({ spans, defects }: Band): readonly ShownSpan[] => {
   if (!defects) return spans;
+
   return spans.flatMap((span) => {
     const parts: ShownSpan[] = [];
     let restMs = span.fromMs;
@@ -24,6 +25,7 @@ export const shownSpans = memoize(({ spans, defects }: Band): readonly ShownSpan
       parts.push({ ...span, fromMs, toMs, defect: reason, ...(fromMs > span.fromMs && { event }) });
       restMs = toMs;
     }
+
     return [...parts, { ...span, fromMs: restMs }].filter(({ fromMs, toMs }) => fromMs < toMs);
   });
 });

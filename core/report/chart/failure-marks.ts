@@ -9,6 +9,7 @@ export function withFailureMarks(
   { failure, steps }: Pick<ScenarioResult, 'failure' | 'steps'>,
 ): RunChart {
   if (!failure) return chart;
+
   const { conditions = [], daemons } = failure;
   const broken = daemons?.broken ?? [];
   // The conditions that keep a daemon itself from working, rather than degrade it or concern a job or region.
@@ -18,6 +19,7 @@ export function withFailureMarks(
     steps.flatMap(({ hit = [] }) => hit),
     [...broken, ...blocking].map(({ host }) => host),
   ];
+
   const hosts = chart.hosts.map((host) => {
     const bands = host.bands.map((band): Band => {
       const isOwn = (daemon: { host: string; role: string }) =>
@@ -28,6 +30,7 @@ export function withFailureMarks(
       const reasons = own.length > 0 ? own : lastingDefect(band, chart);
       return { ...band, atFailure: { isRunning, conditions: reasons } };
     });
+
     // 3 for a broken or blocked daemon, 2 if a fault hit the host, 1 for any other condition, and otherwise 0.
     const relevance = leastRelevantFirst.findLastIndex((names) => names.includes(host.name)) + 1;
     return { ...host, bands, relevance };

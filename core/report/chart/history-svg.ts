@@ -49,28 +49,33 @@ export function drawHistorySvg(operations: readonly ShownOperation[], words = EN
       element('text', label, formatPreciseSeconds(timeMs)),
     ];
   });
+
   let width = xOf(undefined);
   const rows = operations.flatMap((operation, index) => {
     const { client, startMs, endMs, state } = operation;
     const x = xOf(startMs);
     const y = ROW_HEIGHT * (index + 0.5);
+
     // Only the operation that cannot be ordered has no resulting state.
     const fill = state === undefined ? COLOURS.impossible : COLOURS.ordered;
     const call = `${client}: ${formatOperation(operation)}${endMs === undefined ? ` (${words.noAnswer})` : ''}`;
     const result = state === undefined ? words.impossible : `${words.state} ${state}`;
     const length = Math.max(xOf(endMs) - x, 2);
+
     // Put the result left of the bar if there is room, so that the picture fits a narrow panel.
     const leftOfBar = x - MARGIN - widthOf(result);
     const resultX = state === undefined && leftOfBar >= 0 ? leftOfBar : x + length + MARGIN;
     const callX = Math.max(0, Math.min(x, xOf(undefined) - widthOf(call)));
     width = Math.max(width, callX + widthOf(call), resultX + widthOf(result));
     const opacity = endMs === undefined ? 0.4 : 1;
+
     return [
       element('text', { x: callX, y: y - 6 }, call),
       element('rect', { x, y, width: length, height: BAR_HEIGHT, rx: 3, fill, opacity }),
       element('text', { x: resultX, y: y + BAR_HEIGHT - 2, fill, 'font-weight': 'bold' }, result),
     ];
   });
+
   const size = { width: Math.ceil(width + MARGIN), height: bottom + 36 };
   const attributes = {
     xmlns: 'http://www.w3.org/2000/svg',

@@ -30,6 +30,7 @@ export function groupHosts<Host extends Located>(
   const mayFold = (a: Host, b: Host) => hosts.length > MAX_UNFOLDED_HOSTS && areAlike(a, b);
   const isUniform = (rack: readonly Host[]) =>
     rack[0]!.rack !== undefined && rack.every((host) => mayFold(rack[0]!, host));
+
   return groupBy(hosts, ({ site = '' }) => site).flatMap((ofSite) => {
     const racks = groupBy(ofSite, ({ rack = '' }) => rack);
     const likeRacks = fold(racks, (a, b) => mayFold(a[0]!, b[0]!) && isUniform(a) && isUniform(b));
@@ -100,6 +101,7 @@ function historyOf(
   ]);
   const periods = recent([...dark, ...bands.flatMap((band) => shownSpans(band))]);
   const isHit = faults.map(({ hosts }) => hosts.includes(name));
+
   return {
     course: JSON.stringify([states, recent(dark).length, isHit, relevance]),
     timesMs: periods.flatMap((period) => [Math.max(fromMs, period.fromMs), period.toMs]),

@@ -42,6 +42,7 @@ export async function renderHtml(
   ];
   const still = [tag('article', 'report', ...body)];
   if (!replays) return renderHtmlPage(title, { still, assets: HTML_ASSETS });
+
   const { isReduced } = replays;
   const files = Object.fromEntries(replays.files);
   const embedded = { mode: 'site', title, files, isReduced, runs: [], hasFrontPage: true } as const;
@@ -137,6 +138,7 @@ function stackedBar({ parts }: TimeBreakdown): XmlElement {
       tag('span', '', key),
     ),
   );
+
   const legend = parts.flatMap(({ ms, text }, at) => [
     tag('dt', colour(at), humanDuration(ms)),
     tag('dd', '', ...inline(text)),

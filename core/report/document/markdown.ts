@@ -38,6 +38,7 @@ function markdownOf(block: Block): string {
     return [`#### ${inline(heading)}`, ...block.blocks.map(markdownOf)].join('\n\n');
   }
   if (!('rows' in block)) return markdownOf(toTextBlock(block));
+
   const rule = block.head.map((_, at) => (at > 0 ? '--:' : '---'));
   return [block.head.map(inline), rule, ...block.rows.map((row) => row.map(cellOf))]
     .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)

@@ -34,6 +34,7 @@ export async function renderTerminal(
   const style = styleFor(colour);
   const details = verbose ? sections : brief.details;
   await prepareWidths(JSON.stringify([name, verdict, details, brief.summary]));
+
   const layout = { style, width: Math.max(MIN_COLUMNS, columns), maxItems: Infinity };
   const badge = ` ${status.toUpperCase()} `;
   const paint = { pass: style.green, fail: style.red, unknown: style.yellow }[status];
@@ -42,10 +43,12 @@ export async function renderTerminal(
     ...wrapText(`${name}: ${verdict}`, room).map(style.bold),
     ...wrapText(scope, room).map(style.dim),
   ]);
+
   let summary = drawSections(brief.summary, layout);
   const isTooLong = () => summary.length + banner.length >= MAX_LINES;
   for (let maxItems = MAX_LINES; maxItems > 0 && isTooLong(); maxItems--)
     summary = drawSections(brief.summary, { ...layout, maxItems });
+
   const body = [...drawSections(details, layout), ...summary];
   const lines = brief.isVerdictFirst ? ['', ...banner, ...body] : [...body, '', ...banner];
   return `${lines.join('\n')}\n`;
@@ -103,6 +106,7 @@ function drawBlock(block: Block, layout: Layout): string[] {
       return hangingIndent(prefix, wrapText(text, width - labelWidth));
     });
   }
+
   if ('heading' in block) {
     const heading = block.figure ? `${block.heading}: ${block.figure.text}` : block.heading;
     const inside = drawBlocks(block.blocks, { ...layout, width: width - 2 });
@@ -119,9 +123,11 @@ function drawTable({ head, rows }: Table, layout: Layout): string[] {
   const fits = widths.reduce((sum, column) => sum + column + 2, -2) <= width;
   const aligned = (text: string, at: number) =>
     (at === 0 ? padEnd : padStart)(sanitizeLine(text), widths[at]!);
+
   const drawRow = (row: readonly Field[]) => {
     if (fits)
       return [row.map((field, at) => painted(aligned(field.text, at), field, style)).join('  ')];
+
     // The table is too wide, so write the row as a sentence and omit unremarkable cells.
     const fields = row.flatMap(({ text, tone }, at) =>
       at === 0 || !text || tone === 'quiet' || tone === 'good' ? [] : `${head[at]} ${text}`,
@@ -130,11 +136,13 @@ function drawTable({ head, rows }: Table, layout: Layout): string[] {
     const [first = '', ...rest] = wrapText(sentence, width - 4);
     return [first, ...hangingIndent('    ', rest)].map((line) => painted(line, row[0]!, style));
   };
+
   const drawNotes = (row: readonly Field[]) => {
     const shown = row.filter(({ isNoteNeeded }) => isNoteNeeded || layout.maxItems === Infinity);
     const notes = shown.flatMap(({ note }) => note ?? []).join('; ');
     return notes ? hangingIndent('    ', wrapText(notes, width - 4).map(style.dim)) : [];
   };
+
   const body = rows.map((row) => [...drawRow(row), ...drawNotes(row)]);
   const titles = fits ? [style.dim(head.map(aligned).join('  '))] : [];
   return [...titles, ...truncateItems(body, layout)];

@@ -18,6 +18,7 @@ export function formatCauses(
   const origin = ({ host, process }: CauseLink) => [host, process].filter(Boolean).join(' ');
   const width = Math.max(...links.map((link) => displayWidth(origin(link))));
   const digits = Math.max(...links.map(({ timeMs }) => displayWidth(formatTimestamp(timeMs))));
+
   return links.map((link, at) => {
     const isLinked = layout === 'chain' && at > 0;
     const arrow = isLinked ? '<- ' : '   ';

@@ -36,12 +36,15 @@ function formatLines(lines: readonly ExperimentLine[], style: Style, isVerbose: 
   const fits = (width: number, place: string) => width + GAP.length + displayWidth(place) <= ROOM;
   const short = plain.filter(({ text, place }) => fits(displayWidth(text), place));
   const aligned = Math.max(0, ...short.map(({ text }) => displayWidth(text)));
+
   return plain.flatMap(({ text, place }) => {
     if (fits(aligned, place) && displayWidth(text) <= aligned)
       return style.bold(padEnd(text, aligned)) + GAP + style.dim(place);
+
     const rows = packLines(text.split(' '), ' ', ROOM - CONTINUED.length).map(
       (row, at) => (at === 0 ? '' : CONTINUED) + style.bold(row),
     );
+
     return fits(displayWidth(rows.at(-1)!), place)
       ? rows.with(-1, rows.at(-1) + GAP + style.dim(place))
       : [...rows, CONTINUED + style.dim(place)];

@@ -35,6 +35,7 @@ const MAX_BRIEF_DOUBTS = 2;
 export function experimentParts(failure: Failure, isBrief = false): ExperimentPart[] {
   const { experiment, passesWithout = [], passesWith = [] } = failure;
   if (!experiment) return [];
+
   const hasFound = passesWithout.length + passesWith.length > 0;
   const most = isBrief ? MAX_BRIEF_FINDINGS : Number.POSITIVE_INFINITY;
   const findings = compact([
@@ -43,6 +44,7 @@ export function experimentParts(failure: Failure, isBrief = false): ExperimentPa
   ]);
   const doubts = doubtParts(experiment, hasFound, isBrief);
   const notes = summary(experiment, hasFound, isBrief);
+
   return [
     ...findings,
     ...(isBrief ? doubts.slice(0, hasFound ? 0 : 1) : doubts),
@@ -56,6 +58,7 @@ function doubtParts(experiment: ExperimentResult, hasFound: boolean, isBrief: bo
   const most = isBrief ? MAX_BRIEF_DOUBTS : Number.POSITIVE_INFINITY;
   const hasKey = ({ key }: LeftOut) => key !== undefined;
   const stepsFirst = withoutEvidence.toSorted((a, b) => Number(hasKey(a)) - Number(hasKey(b)));
+
   return compact([
     listPart(
       msg`[why-unconfirmed] not confirmed`,
@@ -107,6 +110,7 @@ function summary(experiment: ExperimentResult, hasFound: boolean, isBrief: boole
   const { end, runs, candidates, untried, unconfirmed, ranOut = [] } = experiment;
   if (end === 'not-repeated')
     return [msg`[why-not-repeated] the failure did not reproduce, so nothing was removed`];
+
   const isInVain = end === 'done' && !hasFound && unconfirmed.length === 0;
   const counts = compact([
     untried > 0
@@ -116,6 +120,7 @@ function summary(experiment: ExperimentResult, hasFound: boolean, isBrief: boole
       ranOut.length > 0 &&
       msg`[why-ran-out] limits that were reached: ${ranOut.join(', ')}`,
   ]);
+
   return compact([
     isInVain && describeNoFinding(experiment),
     end === 'interrupted' && msg`[why-interrupted] the search was interrupted`,

@@ -32,18 +32,22 @@ export function labelOf(section: Section): string {
 export function factLines(fact: ReportFact, format: FactFormat): string[] {
   const { style, height } = format;
   const [head, end] = [headOf(fact, format), endOf(fact, format)];
+
   const linesOf = (text: string) =>
     text
       .trimEnd()
       .split('\n')
       .map((line, at) => (at === 0 ? head : '') + paint(sanitizeLine(line), at, fact.kind, style));
+
   const withEnd = (lines: readonly string[]) => lines.with(0, lines[0] + end);
   const whole = linesOf(english(fact.text));
   // Show the actual output in full if it fits. For other kinds of facts, the short report prefers the gist.
   if (height === undefined || (fact.kind === 'actual' && fits(whole, height)))
     return withEnd(whole);
+
   const lines = fact.gist === undefined ? whole : linesOf(fact.gist);
   if (fits(withEnd(lines), height)) return withEnd(lines);
+
   // Shorten long paths first, so that truncation is less likely to cut off the end of the sentence.
   const tight = lines.map((line) => line.replace(LONG_PATH, '$1…$2'));
   return lines.length === 1 || end ? [clip(tight[0]!, height, end)] : firstLines(tight, height);

@@ -49,11 +49,13 @@ export function drawFailureStart(scenario: ScenarioReport, options: FailureOptio
 export function drawFailureEnd(scenario: ScenarioReport, options: FailureOptions): string[] {
   const { failure } = scenario;
   if (!failure) return [];
+
   const { style } = options;
   const next = [
     ...failureReport(failure).next.flatMap((fact) => linesOf(fact, style)),
     ...compact([failure.whyCommand]),
   ];
+
   return [
     ...formatExperiment(failure, style, true).map((line) => INDENT + line),
     ...labelled(
@@ -141,11 +143,13 @@ function replayLines(
 ): string[] {
   const { replay, at, step } = failure;
   if (replay === undefined) return [];
+
   // `end` is the path of the checks under `eventually`, which are not steps of the timeline.
   const isStep = step !== undefined && step !== 'end' && at.file === file;
   // `--break` does not work for recordings or real runs.
   const supportsBreak = replay.startsWith('npx ') && !/ --(replay|executor real)\b/.test(replay);
   if (!isStep || !supportsBreak || realProcesses) return [replay];
+
   const room = (columns ?? Number.POSITIVE_INFINITY) - INDENT.length - LABEL_WIDTH;
   return packLines([replay, `${style.dim('debug with')}   --break ${at.line}`], '   ', room);
 }

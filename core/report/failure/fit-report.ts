@@ -70,6 +70,7 @@ export function fitReport(
   const screen = new Screen(format);
   const essential = inTurns(report, 'essential');
   for (const { fact } of essential) screen.force(fact);
+
   const important = inTurns(report, 'high', 'medium');
   const first = important.filter(({ turn }) => turn < FIRST_TURNS);
   for (const candidate of first) screen.offer(candidate);
@@ -90,6 +91,7 @@ function inTurns(
     const effects = facts.flatMap(
       (parent) => parent.effects?.map((fact) => ({ fact, parent })) ?? [],
     );
+
     return [...facts.map((fact) => ({ fact })), ...effects]
       .filter(({ fact }) => priorities.includes(fact.priority))
       .sort((a, b) => byPriority(a.fact, b.fact))
@@ -120,6 +122,7 @@ class Screen {
   offer(candidate: Candidate): void {
     const { fact, parent } = candidate;
     if (this.shown.has(fact) || this.room <= 0) return;
+
     const step = parent && !this.shown.has(parent) ? parent : undefined;
     const ofStep = step ? this.linesOf({ fact: step }, this.heightOf(step)) : [];
     const room = this.room - heightOf(ofStep);
@@ -129,6 +132,7 @@ class Screen {
       fact.priority === 'low' ? usual : Math.max(MIN_CUT_HEIGHT, Math.min(usual, room));
     const lines = this.linesOf(candidate, height);
     if (heightOf(lines) > room) return;
+
     if (step) this.show(step, ofStep);
     this.show(fact, lines);
   }

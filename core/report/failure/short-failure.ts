@@ -37,11 +37,13 @@ export function drawShortFailure(
 ): string[] {
   const { failure } = scenario;
   if (!failure) return [];
+
   const { style, columns = SCREEN_COLUMNS } = options;
   const { at, remark } = markedPlace(failure);
   const source = options.readFile(at.file);
   const format = { style, columns: columns - INDENT.length, remark, linesBefore: 0 };
   const excerpt = source === undefined ? [] : formatExcerpt(source, at, format);
+
   // A check's own description may end with advice, so it gets more rows before it is cut.
   const mayAdvise = isInOwnWords(scenario, failure);
   const isWhole = mayAdvise && fits([failure.message], MAX_SENTENCE_HEIGHT);
@@ -52,6 +54,7 @@ export function drawShortFailure(
   ];
   const whole = failureReport(failure, scenario);
   const report = { ...withoutMarked(whole, failure, excerpt[0] ?? ''), next: [] };
+
   // `drawShortEnd` prints the advice. Here it is only measured, to reserve its rows.
   const advice = adviceLines(
     whole.next.filter(({ kind }) => kind !== 'later'),
@@ -61,6 +64,7 @@ export function drawShortFailure(
     (options.awaitsExperiment ? HEIGHT_BEFORE_EXPERIMENT : HEIGHT) -
     fitLines(head, SCREEN_COLUMNS).length -
     heightOf(advice);
+
   const shown = fitReport(report, { height, style, file: at.file, mayAdvise });
   const rows = SECTIONS.map(
     (section): LabelledRow => [

@@ -34,6 +34,7 @@ export async function importReporter(
   const module = await importModule(name, await resolveModule(name, known));
   const why = whyNoFactory(module.default);
   if (why !== undefined) throw noReporter(name, why);
+
   const make = module.default as ReporterFactory;
   let reporter: unknown;
   try {
@@ -41,6 +42,7 @@ export async function importReporter(
   } catch (error) {
     throw reporterError(name, 'its factory', error);
   }
+
   const invalid = whyNoReporter(reporter);
   if (invalid !== undefined) throw noReporter(name, invalid);
   return withUnmeasuredLost(reporter as Reporter);

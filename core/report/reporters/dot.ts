@@ -51,6 +51,7 @@ class DotReporter extends TextReporter {
   async onRunEnd(summary: RunSummary): Promise<void> {
     const { style, options } = this;
     if (this.written % (options.columns ?? DEFAULT_COLUMNS) !== 0) options.write('\n');
+
     for (const scenario of summary.scenarios.filter(({ failure }) => failure)) {
       await prepareReportWidths(scenario, options.readFile);
       const shown = this.shown(scenario);
@@ -62,11 +63,14 @@ class DotReporter extends TextReporter {
         ]);
       else this.print(['', ...this.failureStart(shown), ...this.failureEnd(shown)]);
     }
+
     this.printCaveats(summary.scenarios);
     this.printDecisiveSyncs(summary.scenarios);
+
     const notes = summary.scenarios.flatMap(checkNotes);
     const distinct = uniqueBy(notes, ({ at }) => `${at.file}:${at.line}:${at.column}`);
     this.print(distinct.map((note) => formatNote(placedText(note), style)));
+
     const assumed = formatAssumptions(summary.scenarios, this.options.verbose);
     this.print(assumed.map((line) => formatNote(line, style)));
     this.printEnd(summary);

@@ -56,6 +56,7 @@ class GitHubActionsReporter extends TextReporter {
     const { failure, name } = scenario;
     await prepareWidths(JSON.stringify(scenario));
     if (!this.isSecondary) this.session(scenario);
+
     if (failure) {
       const title = `${name} (${describeSeed(scenario)})`;
       const replay = failure.replay && `replay: ${failure.replay}`;
@@ -63,6 +64,7 @@ class GitHubActionsReporter extends TextReporter {
       this.annotate('error', markedPlace(failure).at, title, message);
       this.print(['', ...drawFailure(scenario, { ...options, style }), '']);
     }
+
     for (const { text } of scenario.caveats ?? [])
       this.annotate('warning', { file: scenario.file, line: 1, column: 1, length: 0 }, name, text);
     // Annotate only notes that have a location. The others would repeat under every scenario.
@@ -78,6 +80,7 @@ class GitHubActionsReporter extends TextReporter {
       this.print(formatError(error, style));
       this.annotate('error', undefined, code, `${message}\n${cure}`);
     }
+
     // GitHub shows only the first ten warnings of a step, so single warnings go before groups.
     const groups = [...groupWarnings(summary.warnings)];
     for (const group of groups.sort((a, b) => Math.min(a.length, 2) - Math.min(b.length, 2))) {
@@ -86,10 +89,12 @@ class GitHubActionsReporter extends TextReporter {
       this.annotate('warning', at, code, texts.join('\n'));
     }
     if (!info) return;
+
     const format = info.mode === 'run' ? formatTotals : formatValidationSummary;
     this.print(format(summary, info, style));
     const page = this.environment.GITHUB_STEP_SUMMARY;
     if (!page) return;
+
     const markdown = summaryMarkdown(summary, info, options);
     try {
       appendFileSync(page, markdown);

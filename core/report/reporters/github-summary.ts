@@ -28,12 +28,15 @@ export function summaryMarkdown(
   const parts = [head, ''];
   if (scenarios.length > 0) parts.push(table(scenarios).join('\n'), '');
   for (const scenario of scenarios) if (scenario.failure) parts.push(details(scenario, readFile));
+
   for (const { at, message, code } of problems) {
     parts.push(`- \`${at.file}:${at.line}:${at.column}\` ${inline(message)} (\`${code}\`)`);
   }
+
   for (const { message, cure } of errors) parts.push(`- ${inline(message)}. ${inline(cure)}`);
   const page = `${parts.join('\n').trimEnd()}\n\n`;
   if (page.length <= MAX_CHARACTERS) return page;
+
   const cut = page.slice(0, MAX_CHARACTERS);
   // An odd number of fences means that the cut fell inside a code block, which must be closed.
   const open = (cut.match(/^````$/gm) ?? []).length % 2 === 0 ? '' : '\n````\n';
@@ -56,6 +59,7 @@ function table(scenarios: readonly ScenarioReport[]): string[] {
       !scenario.substitutedReleases &&
       checkNotes(scenario).length === 0,
   );
+
   const hidden = new Set(passed.slice(MAX_PASSED_ROWS));
   const shown = scenarios.filter((scenario) => !hidden.has(scenario));
   const rows = shown.map((scenario) => {
@@ -78,6 +82,7 @@ function table(scenarios: readonly ScenarioReport[]): string[] {
     ];
     return `| ${cells.join(' | ')} |`;
   });
+
   const more = hidden.size > 0 ? ['', `And ${hidden.size} more that passed.`] : [];
   const head = ['| | scenario | file | seed | virtual | real |', '|---|---|---|--:|--:|--:|'];
   return [...head, ...rows, ...more];

@@ -52,6 +52,7 @@ class HtmlReporter implements Reporter {
   async onRunEnd(summary: RunSummary): Promise<void> {
     const { info, kept, shown, options } = this;
     if (!info) return;
+
     // Secrets are already masked. The page also omits the unread values that the runs may have printed.
     const reduced = await options.reduceSources?.();
     const redact = reduced?.redact ?? (<T>(result: T) => result);
@@ -59,6 +60,7 @@ class HtmlReporter implements Reporter {
     const { omitted } = kept;
     const runs = redact(kept.runs);
     const [only] = runs;
+
     // The view of a single run lacks the headline, so open it directly only if there is nothing else to report.
     const isComplete =
       summary.problems.length + summary.errors.length + summary.notRun.length === 0;
@@ -66,6 +68,7 @@ class HtmlReporter implements Reporter {
     const readFile = (file: string) => files.get(file) ?? options.readFile(file);
     const still = await staticReport({ info, summary, shown, readFile, redact });
     if (!only) return options.write(renderHtmlPage(english(title), { still }));
+
     const page = await buildWebPage({
       embedded: {
         mode: 'report',

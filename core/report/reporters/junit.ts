@@ -59,6 +59,7 @@ function listCases(
   const checkedOnly = info?.mode === 'validate' ? info.scenarios : [];
   const message = summary.interrupted ? `not run: ${summary.interrupted}` : 'not run';
   const notRun = { kind: 'skipped', message } as const;
+
   return [
     ...groupBy(summary.problems, ({ at }) => at.file).map((group) => problemCase(group, format)),
     ...checkedOnly.map(({ name, file }) => ({ file, name })),

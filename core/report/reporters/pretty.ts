@@ -76,16 +76,20 @@ class PrettyReporter extends TextReporter {
     const isOnlyCounted =
       report.passed && !report.caveats && !options.verbose && report.vacuous.every(({ at }) => !at);
     if (this.sweep && isOnlyCounted) return this.print(this.sweepLines(report));
+
     await prepareReportWidths(report, options.readFile);
     const scenario = this.shown(report);
     if (this.info?.seeds) return this.print(this.sweepLines(scenario));
+
     this.printedNotes = undefined;
     const repeated = this.repeatedStart(scenario);
     if (repeated) return this.print([this.verdict(scenario), repeated]);
+
     const { lines, isBrief } = printedNotes
       ? { lines: [], isBrief: false }
       : this.details(scenario);
     const notes = this.notes(scenario).filter((note) => !printedNotes?.includes(note));
+
     if (printedNotes) lines.push(...this.failureEnd(scenario), '', ...notes);
     else if (scenario.failure)
       lines.push(
@@ -95,6 +99,7 @@ class PrettyReporter extends TextReporter {
         '',
       );
     else lines.push(...notes);
+
     const assumed = options.verbose ? [] : formatAssumptions([scenario]);
     lines.push(...assumed.map((line) => formatNote(line, style)), this.verdict(scenario));
     if (this.isAlone && scenario.passed && isBrief) lines.push(...formatNextSteps(scenario, style));
@@ -135,8 +140,10 @@ class PrettyReporter extends TextReporter {
       ? whole
       : transcript(scenario, { style, columns, brief, cutsOutput: true });
     const isBrief = brief && shown.length < whole.length;
+
     const after = scenario.passed ? formatTakeovers(scenario) : [];
     if (after.length > 0) after.unshift('');
+
     const heading = `   ${style.bold(scenario.name)}   ${style.dim(scenario.file)}`;
     const roles = formatRoles(this.info?.hostsOf?.(scenario) ?? [], style, columns);
     return { lines: ['', heading, ...roles, ...shown, ...after, ''], isBrief };

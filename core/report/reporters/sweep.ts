@@ -47,6 +47,7 @@ export class SweepSummary {
     const { reports, failing } = this;
     const [scenarioReport] = reports;
     if (!scenarioReport) return [];
+
     const stopped = reports.filter((report) => report.interrupted).length;
     // These failures are reported with the last seed, but concern all seeds.
     const whole = failing.find(({ failureOfSeeds }) => failureOfSeeds !== undefined);
@@ -60,6 +61,7 @@ export class SweepSummary {
         : whole
           ? describeSweepFailure(whole.failure!.kind, seedCount)
           : `passes with ${seedCount}`;
+
     const left = this.size - reports.length + stopped;
     const rest = left > 0 ? `, ${left} not finished` : '';
     const result = [outcome + rest, ...formatSubstitutions(reports)].join('   ');
@@ -67,6 +69,7 @@ export class SweepSummary {
     const { uptimeRange } = scenarioReport;
     const uptime = uptimeRange === undefined ? '' : `   uptime ${uptimeRange}`;
     const facts = style.dim(`${uptime}   ${humanDuration(virtual)} of virtual time`);
+
     return [
       ...this.caveats(style),
       ...this.cappedTimes(style),
@@ -84,12 +87,15 @@ export class SweepSummary {
       report.vacuous.filter(({ at }) => at).map((entry) => ({ report, entry })),
     );
     const byCheck = groupBy(all, ({ entry }) => noteKey(entry));
+
     return byCheck.flatMap((group) => {
       const { entry } = group[0]!;
       const affected = unique(group.map(({ report }) => report));
       if (!entry.code && affected.length < reports.length) return [];
+
       const some = `${affected.length > 1 ? 'seeds' : 'seed'} ${listSeeds(affected)}`;
       const seeds = isAboutAllRuns(entry.code) ? 'all seeds' : some;
+
       return checkNotes({ vacuous: [entry] }).map((note) =>
         formatNote(`${placedText(note)}   ${style.dim(`with ${seeds}`)}`, style),
       );

@@ -84,6 +84,7 @@ class TapReporter implements Reporter {
     const escaped = joinLines(description).replace(/[\\#]/g, '\\$&');
     this.line(`${passed ? 'ok' : 'not ok'} ${this.number} - ${escaped}${directive}`);
     if (!diagnostic) return;
+
     const { stringify } = await import('yaml');
     const block = stringify(diagnostic, printable, { lineWidth: 0, aliasDuplicateObjects: false });
     this.line('  ---');
@@ -106,11 +107,13 @@ function diagnosis(scenario: ScenarioReport): Readonly<Record<string, unknown>> 
   const { failure } = scenario;
   if (!failure)
     return scenario.interrupted ? { severity: 'fail', message: 'interrupted' } : undefined;
+
   const { message, kind, at, step, expected, actual, attempts, causes, state, cure } = failure;
   const why = causes.map(formatCause);
   const first = causes[0] && eventKey(causes[0]);
   const said = (failure.said ?? []).filter((link) => eventKey(link) !== first).map(formatCause);
   const also = (failure.faults ?? []).map(formatCause);
+
   return {
     message,
     severity: failure.exit > 1 ? 'error' : 'fail',

@@ -9,6 +9,7 @@ export function describeHistory(history: HistoryResult | undefined): Text[] {
   if (history?.linearizable)
     return [msg`[operations-linearizable] ${history.operations} operations are linearizable`];
   if (!history?.collection?.valid) return [];
+
   const { acknowledgedWrites, lastWriteMs = 0, keys, finalReads } = history.collection;
   const answering = finalReads
     .filter(({ answeredKeys }) => answeredKeys > 0)
@@ -17,11 +18,13 @@ export function describeHistory(history: HistoryResult | undefined): Text[] {
         ? msg`[answered-some-keys] ${server} (${answeredKeys} of ${keys} keys)`
         : server,
     );
+
   const silent = finalReads.flatMap(({ server, answeredKeys }) => (answeredKeys > 0 ? [] : server));
   const readBack =
     acknowledgedWrites === 1
       ? msg`[read-back-write] read back 1 acknowledged write`
       : msg`[read-back-writes] read back ${acknowledgedWrites} acknowledged writes`;
+
   return compact([
     // A service that stopped taking writes before the fault had little to lose.
     msg`[last-write-at] the last write was acknowledged at ${formatTimestamp(lastWriteMs)} s`,

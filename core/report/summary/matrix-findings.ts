@@ -69,6 +69,7 @@ function compareRanges(
   const higher = known.filter(({ least }) => lowest && least.value > lowest.most.value);
   if (lowest && higher.length > 0)
     return { is: 'lower', lowest: lowest.value, higher: higher.map(({ value }) => value) };
+
   const reachesAll = ({ least }: CellMeasureRange) =>
     !least.isOpen && known.every(({ most }) => least.value <= most.value);
   return { is: known.length === cells.length && known.every(reachesAll) ? 'none' : 'unknown' };
@@ -80,17 +81,20 @@ export function describeFindings(
   measures: readonly string[],
 ): Text[] {
   if (measures.length === 0) return [];
+
   const seeds = Math.min(...cells.map((cell) => cell.seeds));
   if (seeds === 1)
     return [
       msg`[matrix-one-seed] With only one seed, a difference may be due to chance. Compare ranges with \`--seeds 1..10\`.`,
     ];
+
   const findings = measures.flatMap((measure) => findDifferences(cells, measure));
   const alike = groupBy(findings, ({ measure: _, ...finding }) => JSON.stringify(finding));
   // Every pair of cells and every metric is another opportunity for a chance result, so add up their probabilities.
   const mayBeChance =
     chanceOfSeparation(seeds) * pairsIn(cells) * measures.length > MAX_CHANCE &&
     findings.some(({ difference }) => difference.is === 'lower');
+
   return [
     ...alike.map(describeFinding),
     ...(mayBeChance
@@ -121,15 +125,18 @@ function describeFinding(alike: readonly MatrixFinding[]): Text {
     alike.map(({ measure }) => measure),
     ', ',
   );
+
   const others = Object.entries(where).map((pair) => pair.join(': '));
   const subject = joinTexts(
     [measures, ...(others.length > 0 ? [`[${others.join(', ')}]`] : [])],
     ' ',
   );
+
   if (difference.is === 'lower') {
     const { lowest, higher } = difference;
     return msg`[matrix-lower] ${subject}: lower with ${variable} ${lowest} than with ${higher.join(', ')}.`;
   }
+
   return difference.is === 'none'
     ? msg`[matrix-same] ${subject}: ${variable} makes no clear difference; the ranges overlap.`
     : msg`[matrix-unknown] ${subject}: the effect of ${variable} is unknown, because some runs have no final value.`;

@@ -19,6 +19,7 @@ export function formatMatrixTable(
   const texts = new Map(columnsOf(table));
   const values = rows.map(({ run }) => variables.map((name) => sanitizeLine(run.cell[name] ?? '')));
   const [heading = '', ...labels] = formatTable([variables, ...values]);
+
   const tableOf = (names: readonly string[]) => {
     const body = rows.map((row, at) => [
       labels[at] ?? '',
@@ -28,6 +29,7 @@ export function formatMatrixTable(
     const marks = rows.map(({ run }) => (run.passed ? style.green('✓') : style.red('✗')));
     return [`     ${style.dim(head)}`, ...lines.map((line, at) => `   ${marks[at]} ${line}`)];
   };
+
   return [
     '',
     ` ${english(title)}:`,

@@ -77,6 +77,7 @@ function tableOf(cells: readonly (readonly ScenarioResult[])[], isVerbose: boole
   const workloads = cells.flat().flatMap((run) => run.workloads);
   const telling = names.filter((name) => isTelling(name, rows) && !repeatsErrors(name, workloads));
   const compared = checked.length > 0 ? checked : telling;
+
   return {
     file,
     title: titleOf(file, rows),

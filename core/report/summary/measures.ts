@@ -25,15 +25,18 @@ export function formatMeasureTable(
   { verbose, columns }: Pick<ReporterOptions, 'verbose' | 'columns'>,
 ): string[] {
   if (workloads.length === 0) return [];
+
   const failed = (failure?.violations ?? []).flatMap((found) =>
     found.kind === 'measure' ? found.measure : [],
   );
+
   const matters = (fullName: string, { value }: MeasureResult, isDetail = false) => {
     if (verbose || failed.includes(fullName)) return true;
     if (repeatsErrors(fullName, workloads))
       return checkedMeasures.some(({ measure }) => measure === fullName);
     return !isDetail && value !== 0;
   };
+
   const names = unique(
     workloads.flatMap((workload) =>
       Object.entries(workload.measures).flatMap(([name, result]) =>
@@ -44,6 +47,7 @@ export function formatMeasureTable(
       ),
     ),
   );
+
   const tableOf = (some: readonly string[]) => {
     const rows = workloads.map(({ name, measures }) => [
       name,
@@ -53,12 +57,14 @@ export function formatMeasureTable(
       (line, at) => INDENT + (at === 0 ? style.dim(line) : line),
     );
   };
+
   const pluginLines = Object.entries(measures).flatMap(([name, result]) =>
     matters(name, result) ? `${INDENT}${name}  ${result.text}` : [],
   );
   const histories = workloads.flatMap(({ name, history }) =>
     describeHistory(history).map((line) => `${INDENT}${name}  ${line}`),
   );
+
   // A failure lists its own outages.
   const explained = verbose && !failure?.outages ? outages.flatMap(formatOutage) : [];
   const waits = explained.map((line) => INDENT + line);

@@ -21,6 +21,7 @@ export function formatTakeovers(scenario: ScenarioReport): string[] {
 export function formatNextSteps(scenario: ScenarioReport, style: Style): string[] {
   const hints = [['-v', 'show every command and its full output']];
   if (scenario.real || scenario.realProcesses) return [];
+
   const step = breakpointStep(scenario);
   const command = step?.commands[0]?.text.split('\n')[0];
   if (step && command !== undefined) {
@@ -28,6 +29,7 @@ export function formatNextSteps(scenario: ScenarioReport, style: Style): string[
     hints.push([`--break ${step.line}`, what]);
   }
   hints.push([`--seed ${scenario.seed + 1}`, 'rerun with different random delays']);
+
   const width = Math.max(...hints.map(([flag = '']) => flag.length));
   const lines = hints.map(
     ([flag = '', what = '']) => `   ${flag.padEnd(width)}  ${style.dim(what)}`,

@@ -28,11 +28,13 @@ export function formatRoles(
     role,
     where: hostsOf(({ roles }) => roles.includes(role)),
   }));
+
   const idle = hostsOf(({ roles }) => roles.length === 0);
   const items = groupBy(
     idle === '' ? places : [...places, { role: 'no daemon', where: idle }],
     ({ where }) => where,
   ).map((group) => `${group[0]!.where}: ${group.map(({ role }) => role).join(', ')}`);
+
   if (domain !== '') items.push(`(in ${domain})`);
   return packLines(items, '   ', columns - INDENT.length).map((line) => INDENT + style.dim(line));
 }

@@ -29,10 +29,12 @@ function distributionsByScenario(
 export function formatSeedTable(reports: readonly ScenarioReport[], style: Style): string[] {
   const measured = distributionsByScenario(reports);
   if (measured.length === 0) return [];
+
   const groups = measured.map(([{ name }, measures]) => ({
     name,
     rows: [...measures].flatMap(rowsOf),
   }));
+
   const titles = ['', ...COLUMNS.map((statistic) => HEADS[statistic]), 'of'];
   const [head = '', ...lines] = formatTable([titles, ...groups.flatMap(({ rows }) => rows)], true);
   const parts = groups.flatMap(({ name, rows }) => {

@@ -11,14 +11,17 @@ export function formatTotals(summary: RunSummary, info: RunInfo, style: Style): 
   const parts = formatOutcomeCounts(summary, style);
   if (scenarios.length + summary.notRun.length === 0)
     return parts.map((errors) => ` ${errors}; nothing was run`);
+
   const what = info.seeds ? '      runs' : ' scenarios';
   const lines = parts.length > 0 ? [`${what}  ${parts.join(', ')}`] : [];
   if (scenarios.length === 0) return lines;
+
   lines.push(...formatSubstitutions(scenarios).map((phrase) => `  releases  ${phrase}`));
   const { total, skipped } = countSteps(scenarios);
   const virtual = scenarios.reduce((sum, { virtualTimeMs }) => sum + virtualTimeMs, 0);
   lines.push(`     steps  ${total}${skipped > 0 ? `, ${skipped} skipped` : ''}`);
   if (interrupted) lines.push(`   stopped  by ${interrupted}; the results above are partial`);
+
   const time = `${humanDuration(virtual)} of virtual time in ${humanDuration(summary.wallTimeMs)}`;
   return [...formatFailures(summary, style), '', ...lines, `      time  ${time}`];
 }
@@ -56,6 +59,7 @@ export function formatOutcomeCounts(summary: RunSummary, style: Style): string[]
   const passed = number((scenario) => scenario.passed) - skipped;
   const stopped = number((scenario) => scenario.interrupted);
   const failed = scenarios.length - passed - skipped - stopped;
+
   return [
     failed > 0 ? style.red(`${failed} failed`) : '',
     passed > 0 ? style.green(`${passed} passed`) : '',

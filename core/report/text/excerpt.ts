@@ -23,22 +23,27 @@ export function formatExcerpt(text: string, at: Span, options: ExcerptOptions): 
   // A carriage return would move the cursor of a terminal back over the line.
   const lines = text.split('\n').map((line) => line.split('\r')[0]!);
   if (at.line < 1 || at.line > lines.length) return [];
+
   const numbers = String(at.line).length;
   const room = (options.columns ?? Number.POSITIVE_INFINITY) - numbers - 6;
+
   const numbered = (line: number, content: string) => {
     const mark = line === at.line ? style.red('>') : ' ';
     const number = style.dim(`${padStart(String(line), numbers)} |`);
     return `${mark} ${number} ${truncate(content, room)}`.trimEnd();
   };
+
   const shown: string[] = [];
   for (let line = Math.max(1, at.line - linesBefore); line < at.line; line++)
     shown.push(numbered(line, shortenMasks(expandTabs(lines[line - 1]!))));
+
   const { line, before, length } = markedLine(expandTabs(lines[at.line - 1]!), at, room);
   const caret = '^'.repeat(Math.max(1, Math.min(length, room - before)));
   const below = (indent: number, content: string) =>
     `  ${style.dim(`${' '.repeat(numbers)} |`)} ${' '.repeat(indent)}${style.red(content)}`;
   shown.push(numbered(at.line, line));
   if (remark === undefined) return [...shown, below(before, caret)];
+
   // Shorten the marker to make room for the remark, because a wrapped marker would point at other text.
   const caretRoom = room - before - displayWidth(remark) - 1;
   if (caretRoom < 1) return [...shown, below(before, caret), below(0, remark)];

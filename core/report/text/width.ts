@@ -82,6 +82,7 @@ function pieces(line: string, width: number): string[] {
     piece += letter;
     columns += wide;
   }
+
   return [...found, piece];
 }
 

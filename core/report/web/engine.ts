@@ -62,11 +62,14 @@ export async function buildEngineScript(
     scripts.set(name, text);
     for (const [, isLater, needed] of text.matchAll(REQUIRED)) if (!isLater) await add(needed!);
   };
+
   const worker = await scriptOf('ui/engine/worker.js');
   await add(worker);
+
   for (const name of BUILT_IN_PLUGINS.filter((plugin) => plugin !== NODE_ONLY_PLUGIN)) {
     if (plugins.includes(name)) await add(await scriptOf(`plugins/${name}/index.js`));
   }
+
   const entries: Record<string, string> = {};
   const ownTexts = [...(compiled ?? (await compileUserPlugins(own)))];
   for (const [id, file] of Object.entries(PUBLIC_MODULES)) {
@@ -75,6 +78,7 @@ export async function buildEngineScript(
     entries[id] = await scriptOf(`${file}.js`);
     await add(entries[id]);
   }
+
   const functions = [...scripts].map(([name, text]) => `"${name}"(exports,require){${text}\n}`);
   return [
     bundleUserFiles(ownTexts),

@@ -38,12 +38,16 @@ export async function compileUserPlugins(
 ): Promise<ReadonlyMap<string, UserScript>> {
   const scripts = new Map<string, UserScript>();
   if (plugins.size === 0) return scripts;
+
   const { createJiti } = await import('jiti');
   const jiti = createJiti(import.meta.url);
+
   const add = async (path: string, name: string): Promise<void> => {
     if (scripts.has(path)) return;
+
     const source = await readFile(path, 'utf8');
     const text = jiti.transform({ source, filename: path, ts: /ts$/.test(path) });
+
     const needed: string[] = [];
     const code = text.replace(IMPORTS, (_, id: string) => {
       const file = fileOf(resolve(dirname(path), id));
@@ -54,6 +58,7 @@ export async function compileUserPlugins(
     for (const file of needed.filter(existsSync))
       await add(file, posix.join(name, toPosixPath(relative(path, file))));
   };
+
   for (const [name, path] of plugins) await add(path, name);
   return scripts;
 }

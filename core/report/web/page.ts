@@ -66,6 +66,7 @@ function policyFor(scripts: readonly string[]): string {
   const hashes = scripts.map(
     (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`,
   );
+
   return [
     "default-src 'none'",
     `script-src ${hashes.join(' ')} blob:`,
@@ -97,6 +98,7 @@ export async function buildWebPage(page: WebPage): Promise<string> {
       ? buildEngineScript(plugins, ownPlugins, userScripts).then(pack)
       : packedOnce(`engine ${plugins}`, () => buildEngineScript(plugins)),
   ]);
+
   // Paths can be private, so embed the folder's path only if a file refers to it.
   const texts = Object.values(embedded.files);
   const named = texts.some((text) => folder && text.includes(folder)) ? folder : undefined;
@@ -128,6 +130,7 @@ export function renderHtmlPage(
 ): string {
   const inline = [...(assets ? [assets.script] : []), ...(scripts.length > 0 ? [START] : [])];
   const policy = { 'http-equiv': 'Content-Security-Policy', content: policyFor(inline) };
+
   return [
     '<!doctype html>',
     `<html lang="${language}">`,

@@ -45,17 +45,22 @@ export async function staticReport(content: StaticReport): Promise<XmlElement[]>
   const { scenarios, problems, notRun } = summary;
   const parts = [element('h1', {}, english(headline(summary, info.mode)))];
   parts.push(...formatSubstitutions(scenarios).map((phrase) => element('p', {}, `${phrase}.`)));
+
   const isSimulated = info.executor !== 'real' && !scenarios.some((run) => run.realProcesses);
   if (shown.some(({ chart }) => chart) && isSimulated) parts.push(element('p', {}, ABOUT));
+
   if (problems.length > 0) {
     await prepareWidths(...problems.map(({ at }) => readFile(at.file) ?? ''));
     parts.push(text(formatProblems(problems, { ...plainFormat(readFile), hidesValues: true })));
   }
+
   for (const { message, cure } of summary.errors)
     parts.push(element('p', {}, `${message}. ${cure}`));
   for (const run of shown) parts.push(...(await section(redact(run), info, readFile)));
+
   const others = scenarios.filter((report) => !shown.some((run) => run.report === report));
   if (others.length > 0) parts.push(element('h2', {}, 'Other runs'), text(listed(others)));
+
   const table = info.seeds ? formatSeedTable(scenarios, PLAIN) : [];
   const matrices = matrixTables(scenarios).flatMap((matrix) => formatMatrixTable(matrix, PLAIN));
   const end = [...table, ...matrices, ...formatTotals(summary, info, PLAIN)];
@@ -72,6 +77,7 @@ export function headline(summary: RunSummary, mode: RunInfo['mode']): Text {
     return mode === 'validate' && exitCode === 0
       ? 'The files have no problems'
       : 'No scenario was run';
+
   const count = (...outcomes: RunStatus[]) =>
     scenarios.filter((report) => outcomes.includes(outcomeOf(report))).length;
   const [all, failed, skipped] = [scenarios.length, count('failed', 'broken'), count('skipped')];
@@ -102,6 +108,7 @@ async function section(
   const parts = isOnly ? [] : [element('h2', {}, testCaseName(report))];
   const { history } = report.failure ?? report.expectedFailure ?? report.brokeAsTold ?? {};
   if (history) parts.push(element('figure', {}, drawHistorySvg(history)));
+
   if (chart) {
     const marked = withFailureMarks(chart, report);
     await prepareWidths(JSON.stringify(marked.hosts), JSON.stringify(steps));

@@ -28,6 +28,7 @@ export function collectCappedTimes(
       program,
       time: withKey(time, program, registry, configured),
     }));
+
   const capped = groupBy(reports, ({ time }) => JSON.stringify(time)).map((same) => ({
     ...same[0]!.time,
     programs: unique(same.map(({ program }) => program)),
@@ -43,11 +44,13 @@ function withKey(
   configured: readonly string[],
 ) {
   if (time.what !== SESSION_TIMEOUT) return time;
+
   const { roles, workloads, commands, plugins, configurationFiles } = registry;
   const { plugin } = roles.get(program) ?? workloads.get(program) ?? commands.get(program) ?? {};
   const key = plugins.find(({ name }) => name === plugin)?.service?.sessionKey;
   if (key === undefined)
     return { ...time, isDefault: commands.has(program) && time.askedMs === DEFAULT_TIMEOUT_MS };
+
   const files = [...configurationFiles.values()];
   const [usual] = files.flatMap(({ definition }) => definition.keys[key]?.default ?? []);
   return { ...time, key, isDefault: Number(usual) === time.askedMs && !configured.includes(key) };

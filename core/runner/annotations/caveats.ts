@@ -55,6 +55,7 @@ function merge(same: readonly Annotation[], lanes: readonly string[]): CaveatRes
     hosts: hostsOf(some),
   }));
   const message = withExtent(messageFromNotes(words, text));
+
   return {
     ...render({ kind, name, text: message, program, atMs: time / 1_000, hosts: hostsOf(same) }),
     ...(same.some((one) => one.words[4] === CERTAIN_BUG) && { isCertain: true }),

@@ -80,6 +80,7 @@ export class ClientProbe {
       // The heal or fault that is under way first finishes its own bookkeeping.
       timeline.lane.at(atUs, () => this.begin());
     };
+
     timeline.onAction(suspendIfDue);
     timeline.lane.at(atUs, () => {
       isDue = true;
@@ -99,6 +100,7 @@ export class ClientProbe {
     const { timeline } = runner;
     const world = runner.stepView(runner, 'clients');
     this.hosts = clientHosts(world);
+
     for (const { name, writes } of world.systems) {
       if (!writes?.attempt) continue;
       const target = JSON.stringify(writes.target?.(world) ?? null);
@@ -106,6 +108,7 @@ export class ClientProbe {
       this.start(name, 1);
       timeline.lane.at(timeline.now + HEAD_START_US, () => this.start(name));
     }
+
     timeline.lane.at(timeline.now + PATIENCE_MINUTES * 60 * SECOND, () => this.finish());
     if (this.systems.size === 0) this.finish();
   }

@@ -25,6 +25,7 @@ export function clientProgram(
     async main(sys) {
       const [, target, firstServer] = sys.argv;
       steerServerChoice(sys, system, firstServer === undefined ? undefined : Number(firstServer));
+
       try {
         const verdict = await attempt()(sys, JSON.parse(target!));
         const { holds, saw = '' } = properVerdict('writes.attempt', verdict);

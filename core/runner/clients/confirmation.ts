@@ -77,6 +77,7 @@ export class Confirmation {
       this.changes.push({ ...(await outcomeAt(changedUs)), atUs: changedUs });
       return false;
     }
+
     return true;
   }
 

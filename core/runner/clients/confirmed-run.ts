@@ -58,12 +58,14 @@ export async function simulateConfirmed(
 ): Promise<ConfirmedResult> {
   if (!selectMode(options).isReplayable) return simulateLive(scenario, options);
   if (options.clientFindings) return simulateWith(options.clientFindings, scenario, options);
+
   const startedAt = performance.now();
   const confirmation: Confirmation = new Confirmation((until) =>
     tryEachServerFirst((firstServer) =>
       tryClients(scenario, options, confirmation.changes, { until, firstServer }),
     ),
   );
+
   let reportedSteps = 0;
   // A client that contradicts the run adds a change, and the whole run is repeated with it.
   for (;;) {
@@ -84,18 +86,21 @@ export async function simulateConfirmed(
       },
     });
     if (!evidence.isNeeded) return run;
+
     const { result } = run;
     const { claims } = evidence;
     const maxMoments = scenario.triesAllMoments ? claims.length : momentBudget(result.traceEvents);
     const isFinal = result.interrupted || (await confirmation.confirms(claims, maxMoments));
     const isInterrupted = options.interrupted();
     if (!isFinal && !isInterrupted) continue;
+
     for (const step of result.steps.slice(reportedSteps)) options.onStep(step);
     const notes = notesOn(scenario, confirmation.unconfirmed);
     const ended = isInterrupted
       ? conclude(result, { interrupted: true })
       : { ...result, vacuous: [...result.vacuous, ...notes] };
     const clientFindings = { changes: confirmation.changes, notes };
+
     return {
       ...run,
       clientFindings,

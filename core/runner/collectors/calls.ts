@@ -33,6 +33,7 @@ export function callsCollector({
 function lazily(build: () => CallLog): CallLog {
   let log: CallLog | undefined;
   const built = () => (log ??= build());
+
   return {
     get calls() {
       return built().calls;

@@ -77,6 +77,7 @@ function limitsOfTimeout(
   const keys = String(record.data.key).split(' ');
   if (!keys.includes(SESSION_TIMEOUT))
     return keys.map((key) => ({ key, lane: record.lane, amount }));
+
   // A session expires on the server, but its timeout is set by the client. So report the host of the process that held
   // the session, and the property that its plugin declares for the timeout.
   const client = history.disturbances.holderOf(record.awaits[0] ?? '') ?? record;

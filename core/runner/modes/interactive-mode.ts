@@ -13,6 +13,7 @@ export function interactiveMode(base: RunMode, client: InteractiveClient): RunMo
       const { runner, coordinator, executor } = run;
       const readTrace = () => run.readTrace((wants) => coordinator.visibleRecords(wants));
       const session = new InteractiveSession(runner, client, readTrace, executor);
+
       return {
         ...base.attach(run),
         beforeStep: (step, scope, nextPath, path) => session.before(step, scope, nextPath, path),

@@ -122,6 +122,7 @@ export class InteractiveSession {
     for (;;) {
       // Never resume if a monitor or invariant has already ended the run at this event.
       if (timeline.endedAt !== undefined) return new Promise(() => {});
+
       const seen = { ...this.inspector.place(scope.names), values: this.namesIn(scope).values() };
       const state = { ...seen, why, step: step && refOf(step, scope), failure };
       const request = await timeline.lane.hold(this.client.ask(state));
@@ -132,6 +133,7 @@ export class InteractiveSession {
       }
       // The run is stopped before the next look-ahead window, so return a promise that never settles.
       if (request.kind === 'leave') return new Promise(() => {});
+
       if (request.kind === 'step')
         await this.runTyped(request.step, { ...scope, path: nextPath() });
       else if (request.kind === 'goals') await this.checkGoals(step, arrivedAt);
@@ -177,11 +179,13 @@ export class InteractiveSession {
   private holds(check: Check, scope: StepScope): Promise<boolean> {
     const { registry, view, notes, clientEvidence, startedAt } = this.context;
     const world = this.context.stepView({ names: this.namesIn(scope) }, scope.path, startedAt);
+
     const asked: MonitoredProbe[] = [];
     const ask = ({ host, ...probe }: Probe) => {
       asked.push({ id: asked.length, host, probe, answered: false, answer: null });
       return asked.at(-1)!;
     };
+
     return passes(async () => {
       const run = new CheckRun(
         { registry, view, notes, clientEvidence, probes: { ask, forget() {} } },
@@ -189,12 +193,14 @@ export class InteractiveSession {
         world,
         { onQuietAnswer() {} },
       );
+
       for (const probe of asked) {
         probe.answer = (await this.read(probe.host, probe.probe)) as TraceValue;
         probe.answered = true;
         // This can add to `asked`.
         run.askFurther();
       }
+
       const { holds } = run.evaluate();
       run.close();
       if (holds !== true) throw new StepFailure(check.title);

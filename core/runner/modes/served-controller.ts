@@ -171,15 +171,18 @@ export class ServedRunController {
       byHand: true,
       outside: true,
     };
+
     let error: Error | undefined;
     let outcome: StepOutcome = {};
     this.runningSteps++;
+
     try {
       outcome = await context.runStep(step, scope);
     } catch (thrown) {
       if (!isStepError(thrown)) throw thrown;
       error = thrown;
     }
+
     if (--this.runningSteps === 0 && this.isStopping) this.endAfter(0);
     this.live?.onAnswer(asked, {
       passed: error === undefined,

@@ -42,6 +42,7 @@ export function withOutsideLanes(
   gateOf: LiveConnection['gateOf'] | undefined,
 ): Executor {
   if (spec.outside.length === 0) return hosts;
+
   const { portObservers: _, ...network } = networkOptionsFor(spec);
   const { lookahead } = spec;
   const isLocal = spec.outside.some(({ ports }) => ports.length > 0);
@@ -75,6 +76,7 @@ function serve(
     }),
     tail: () => coordinator.tail(),
   });
+
   return {
     afterSetup: () => live?.onReady(runner.timeline.now),
     async afterFinalChecks() {

@@ -24,6 +24,7 @@ export async function collect(
     annotations,
     failure,
   };
+
   let gathered = { result: judged, reader };
   for (const collector of collectors) {
     const { result } = gathered;

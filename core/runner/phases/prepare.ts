@@ -101,6 +101,7 @@ function createBlueprint(
 ): Blueprint {
   const mode = selectMode(options);
   if (!mode.runsCommands) rejectCommands(scenario.cluster, 'this kind of run');
+
   const collectors = createCollectors(options.collect);
   const spec = {
     ...createRunSpecification(scenario, options.seed, mode.neighbours),
@@ -175,6 +176,7 @@ function createCoordinator(
 ): Coordinator {
   const isOverBudget = budgetGuard(executor, options);
   const keepsAll = collectors.some(({ keepsWholeTrace }) => keepsWholeTrace);
+
   return new Coordinator(executor, runner.timeline, {
     lanes: names.length,
     lookahead: spec.lookahead,

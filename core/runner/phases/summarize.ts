@@ -28,6 +28,7 @@ export function summarize(
   const checkedMeasures = measures.checked;
   const hasOtherRuns = evidence.isSweep || Object.keys(scenario.cell).length > 0;
   const unvariedRestarts = evidence.isSweep ? findUnvariedRestarts(scenario, runner) : [];
+
   return {
     ...blankResult(scenario, options),
     interrupted: evidence.wasInterrupted,

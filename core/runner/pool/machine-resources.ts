@@ -37,6 +37,7 @@ export function cgroupLimits(read: FileReader): MachineResources {
       quotaInCores(read(`${group}/cpu.cfs_quota_us`), read(`${group}/cpu.cfs_period_us`)),
     ),
   ];
+
   const bytes = [
     ...inV2.flatMap((group) => [`${group}/memory.max`, `${group}/memory.high`]),
     ...inV1('memory').map((group) => `${group}/memory.limit_in_bytes`),

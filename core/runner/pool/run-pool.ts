@@ -125,6 +125,7 @@ export class RunPool {
   async run(request: RunRequest): Promise<RunOutput> {
     const startedAt = performance.now();
     const { scenario, options, client } = request;
+
     const steps: StepResult[] = [];
     const reached = new SharedArrayBuffer(8);
     const watchdog = new Watchdog(scenario, watchdogSeconds(), () => this.stopped);
@@ -132,14 +133,17 @@ export class RunPool {
     const flag = this.createStopFlag(request);
     const stop = () => Atomics.store(flag, 0, 1);
     request.signal?.addEventListener('abort', stop);
+
     const deadline = new RunDeadline(request.timeoutMs, () => abort.abort(), stop);
     const { port1, port2 } = new MessageChannel();
     port1.on('message', (message: RunMessage) => {
       if (message.kind === 'step') steps.push(message.step);
       forward(message, request, port1);
     });
+
     const group = this.groupFor(request);
     group.runs++;
+
     let error: QuorateError | undefined;
     try {
       const task: RunTask = {
@@ -153,6 +157,7 @@ export class RunPool {
         stops: client?.stops,
         reportsProgress: request.onProgress !== undefined,
       };
+
       const answer = (await group.threads.run(task, {
         transferList: [port2],
         signal: abort.signal,
@@ -162,6 +167,7 @@ export class RunPool {
         if (traceLost !== undefined) failOutput(request.traceFile!, traceLost);
         return { ...output, result: deadline.applyTo(scenario, output.result) };
       }
+
       error = fromPlainError(answer.error);
     } catch (reason) {
       if (!watchdog.hasForcedStop)
@@ -175,6 +181,7 @@ export class RunPool {
       request.signal?.removeEventListener('abort', stop);
       this.stopFlags.delete(flag);
     }
+
     const wallTimeMs = performance.now() - startedAt;
     const reachedMs = new Float64Array(reached)[0]!;
     const timeMs = steps.reduce((ms, { endMs }) => Math.max(ms, endMs), reachedMs);
@@ -233,6 +240,7 @@ function startThreads(count: number, executor?: string, youngGenerationMb?: numb
       ...(youngGenerationMb && { maxYoungGenerationSizeMb: youngGenerationMb }),
     },
   });
+
   // Ignore pool errors: each run reports the failure of its own thread.
   threads.on('error', () => {});
   return { threads, size: count, runs: 0 };

@@ -83,6 +83,7 @@ export default async function runWorker(
     for (const name of task.plugins) await importPlugin(name);
     return undefined;
   }
+
   const { scenario, port, traceFile } = task;
   const flag = new Int32Array(task.interrupt);
   const post = (message: RunMessage) => port.postMessage(message);
@@ -124,11 +125,14 @@ function progressReporter(
   let dueAt = 0;
   return (time, title) => {
     if (windows++ % PROGRESS_WINDOWS !== 0) return;
+
     const timeMs = time / 1_000;
     reached[0] = timeMs;
     if (!task.reportsProgress) return;
+
     const now = performance.now();
     if (now < dueAt) return;
+
     dueAt = now + PROGRESS_MS;
     post({ kind: 'progress', timeMs, title: english(title) });
   };

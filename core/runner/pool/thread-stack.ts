@@ -32,6 +32,7 @@ async function stackOf(threadId: number): Promise<string> {
   const inspector = await import('node:inspector');
   const session = new inspector.Session();
   session.connect();
+
   let timer: NodeJS.Timeout | undefined;
   try {
     return await new Promise((resolve) => {

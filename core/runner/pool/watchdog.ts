@@ -42,6 +42,7 @@ export class Watchdog {
     for (const lane of this.since.keys()) {
       if (!inside.some((position) => position.lane === lane)) this.since.delete(lane);
     }
+
     for (const position of inside) {
       const known = this.since.get(position.lane);
       if (known?.event !== position.event) {

@@ -25,5 +25,6 @@ export function scheduleReplays(
       clients.schedule(replay.until);
     }
   }
+
   return clients;
 }

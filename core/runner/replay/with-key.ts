@@ -62,6 +62,7 @@ function onHost(host: HostPlan, registry: Registry, { file, key, value }: KeyVal
       includes: Object.fromEntries(includes),
     };
   }
+
   return { ...host, conf };
 }
 

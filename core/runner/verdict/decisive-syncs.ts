@@ -19,10 +19,12 @@ export async function findDecisiveSyncs(
   replay: Replayer,
 ): Promise<DecisiveSync[]> {
   if (fails || result.interrupted || !(result.passed || hasFailedCheck(result))) return [];
+
   // A pass may be due to syncs that protected data, and a failure to skipped syncs that lost some.
   const suspected = result.passed ? 'protected' : 'lost';
   const { syncEffects = [] } = result;
   const keys = unique(syncEffects.flatMap(({ key, effect }) => (effect === suspected ? key : [])));
+
   const found: DecisiveSync[] = [];
   for (const key of keys) {
     const hosts = await hostsOfDecisiveLoss(key, result.passed, replay);
@@ -44,6 +46,7 @@ async function hostsOfDecisiveLoss(
     replay({ until: 'start', next: 'switch-sync', key, isSynced, losesNothing });
   // `passesIfSynced` is true if the original run has already shown that. Otherwise, a replay must show it.
   if (!passesIfSynced && !(await vary(true)).passed) return [];
+
   const unsynced = await vary(false);
   const hosts = (unsynced.syncEffects ?? []).flatMap((one) =>
     one.key === key && one.effect === 'lost' ? one.host : [],

@@ -14,9 +14,11 @@ export class NotesOfFile {
     runs.push(result);
     if (isLastOfFile) this.runs = [];
     if (isLastOfFile && runs.length === 1) return result;
+
     const own = result.vacuous.filter(({ code }) => !isAboutAllRuns(code));
     // Report the file-wide notes only if all runs were complete, since a run that ended early might have refuted them.
     if (!isLastOfFile || runs.some(endedEarly)) return { ...result, vacuous: own };
+
     const exercised = new Set(runs.flatMap((run) => run.exercised ?? []));
     const empty = runs
       .flatMap(({ vacuous }) => vacuous)

@@ -19,9 +19,11 @@ export async function withPendingJobsVerified(
   const jobs = result.vacuous.filter(({ code }) => code === JOB_RUNNING);
   if (!result.passed || jobs.length === 0 || scenario.silencedNotes?.includes(HARM_PENDING))
     return result;
+
   const { passed, failure } = await replay({ until: 'end', next: 'await-jobs' });
   const others = result.vacuous.filter((note) => !jobs.includes(note));
   if (!failure) return passed ? { ...result, vacuous: others } : result;
+
   const blamed = noteKey({ code: JOB_RUNNING, at: failure.at });
   const { check, at } = jobs.find((job) => noteKey(job) === blamed) ?? jobs.at(-1)!;
   const harm = messageAt(failure, 'message');

@@ -47,8 +47,10 @@ export class SweepChecker {
       ),
     );
     if (!missed) return undefined;
+
     const { check, at, saw } = missed;
     const message = `this check never passed in ${this.seeds.length} seeds: ${check}`;
+
     return {
       ...blankFailure({ kind: 'sometimes', by: 'sometimes', message, at }),
       expected: `once: ${check}`,
@@ -80,11 +82,13 @@ function violatedLimit(runs: readonly ScenarioReport[], last: ScenarioReport): F
   const measured = distributions(runs);
   for (const limit of last.seedLimits ?? []) {
     if (testLimit(limit, runs)) continue;
+
     const { measure, statistic, is, at } = limit;
     const found = measured.get(measure)?.[statistic];
     const missing = seedsWithoutValue(measure, runs);
     const rest = missing.length > 0 ? `; no value for seeds ${missing.join(', ')}` : '';
     const message = `the ${STATISTIC_NAMES[statistic]} of ${measure} across ${runs.length} seeds is out of range`;
+
     return {
       ...blankFailure({ kind: 'over-seeds', by: 'over-seeds', message, at }),
       expected: `${statistic}: ${describeMatcher(is)}`,
@@ -93,5 +97,6 @@ function violatedLimit(runs: readonly ScenarioReport[], last: ScenarioReport): F
       replay: `npx quorate run ${last.file} --seed ${missing[0] ?? found?.seed}${uptimeFlag(last)}`,
     };
   }
+
   return undefined;
 }

@@ -143,6 +143,7 @@ export async function settleNotes(
 ): Promise<ScenarioResult> {
   const isStrict = strictLevel !== undefined;
   const applies = (rule: StrictRule) => isStrict && failingLevel({ rule }) <= strictLevel;
+
   let { watchRecord: _record, syncEffects: _effects, unvariedRestarts = [], ...result } = executed;
   let { wallTimeMs } = result;
   const timedReplay: Replayer | undefined =
@@ -153,17 +154,20 @@ export async function settleNotes(
           return replayed;
         }
       : undefined;
+
   if (isStrict && result.passed) {
     const { notes, watches } = await watchChecks(executed, scenario, strictLevel, timedReplay);
     result = { ...result, vacuous: notes, ...(listsWatches && { watches }) };
     if (timedReplay && applies(HARM_PENDING))
       result = await withPendingJobsVerified(result, scenario, timedReplay);
   }
+
   const decisiveSyncs =
     isExplained && timedReplay ? await findDecisiveSyncs(executed, scenario, timedReplay) : [];
   result = { ...result, wallTimeMs, ...(decisiveSyncs.length > 0 && { decisiveSyncs }) };
   // Below that strict level, the run's caveat already reports the known bug.
   if (applies(KNOWN_BUG)) result = withKnownBugsNoted(result, scenario);
+
   return withNotesOfInvocation(result, scenario, {
     isSweep,
     isStrict: isStrict && !isPartial,

@@ -24,6 +24,7 @@ export async function watchChecks(
   replay: Replayer | undefined,
 ): Promise<{ notes: ScenarioResult['vacuous']; watches: readonly CheckWatch[] }> {
   if (!record) return { notes: vacuous, watches: [] };
+
   const unreplayable = realProcesses ? 'real-processes' : 'unavailable';
   const run: RecordedRun = {
     record,
@@ -33,6 +34,7 @@ export async function watchChecks(
     expectsFailure: fails !== undefined,
     replays: replay ? 'possible' : unreplayable,
   };
+
   const made: MadeExperiment[] = [];
   for (;;) {
     const judgement = judgeWatches(run, made);

@@ -24,6 +24,7 @@ export function combinations(
   const count = axes.reduce((product, { values }) => product * values.length, 1);
   if (count > max)
     return report(reporter, 'language/too-many', { what, count, things, limit: max }, keyAt);
+
   let found: AxisValue[][] = [[]];
   for (const { name, at, values } of axes) {
     const texts = uniqueValueNames(values);

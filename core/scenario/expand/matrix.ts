@@ -42,6 +42,7 @@ export function readMatrix(
       texts: Object.fromEntries(entries.map(({ key, text }) => [key, text])),
     }));
   }
+
   // The matrix is invalid. Return only its first combination, so that the rest of the scenario is still validated.
   const entries = axes.map(({ name, at, values }) => ({ key: name, keyAt: at, value: values[0]! }));
   return [{ values: { kind: 'map', entries, at: root.at }, texts: {} }];
@@ -59,8 +60,10 @@ export function readAxis(
   reporter: ProblemSink,
 ): Axis | undefined {
   if (!checkName(key, keyAt, reporter)) return undefined;
+
   const what = `\`${word}.${key}\``;
   const wanted = msg`[list-values] a list of values`;
+
   if (value.kind !== 'list') {
     const hint = value.kind === 'scalar' ? listHint(key, value.text) : undefined;
     return reportWrongShape(reporter, value, what, wanted, hint);
@@ -88,6 +91,7 @@ export function mergeProblems(
 ): Problem[] {
   const identity = ({ code, message, at }: Problem) =>
     `${at.file}:${at.line}:${at.column} ${code} ${message} ${at.via ?? ''}`;
+
   const owners = new Map<string, { problem: Problem; cells: MatrixCell[] }>();
   for (const { cell, problems } of cells) {
     for (const problem of problems) {
@@ -96,6 +100,7 @@ export function mergeProblems(
       else if (!found.cells.includes(cell)) found.cells.push(cell);
     }
   }
+
   return [...owners.values()].map((owner) => {
     if (owner.cells.length === cells.length) return owner.problem;
     const message = messageAt(owner.problem, 'message');

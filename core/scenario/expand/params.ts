@@ -52,12 +52,15 @@ export function readParams(root: MapNode, reporter: ProblemSink): Param[] {
 function readParam(entry: MapEntry, reporter: ProblemSink): Param | undefined {
   const { key: name, keyAt, value } = entry;
   if (!checkName(name, keyAt, reporter)) return undefined;
+
   const bare = { name, about: undefined, choices: undefined, at: keyAt };
   if (value.kind === 'scalar')
     return validateDefault({ ...bare, type: 'text', default: value }, reporter);
+
   const wanted = msg`[default-map-type] a default, or a map with \`type\` and \`default\``;
   const map = expectMap(value, msg`[parameter] the parameter \`${name}\``, reporter, wanted);
   if (!map) return undefined;
+
   checkKeys(map, KEYS, msg`[a-parameter] a parameter`, reporter);
   const type = readType(scalarsAt(map, 'type', reporter)[0], reporter);
   const about = scalarsAt(map, 'about', reporter)[0]?.text;
@@ -103,6 +106,7 @@ export function checkParamValue(
     reportInvalidChoice(reporter, value, choices);
     return false;
   }
+
   const reader = TYPES[type];
   return reader === undefined || reader.read(value, context) !== undefined;
 }

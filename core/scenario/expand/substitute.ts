@@ -59,6 +59,7 @@ export function substituteInMap(
 ): MapNode {
   const entries = node.entries.map((entry) => substituteInEntry(entry, values, reporter));
   if (entries.every((entry, at) => entry === node.entries[at])) return node;
+
   const kept = entries.filter(({ key, keyAt }, at) => {
     const first = entries.findIndex((other) => other.key === key);
     if (first === at) return true;
@@ -95,28 +96,34 @@ function substituteInScalar(
 ): SourceNode {
   const found = [...node.text.matchAll(PLACEHOLDER)].filter(([, name = '']) => values.has(name));
   if (found.length === 0) return node;
+
   const notes: string[] = [];
   let text = '';
   let from = 0;
   let hasError = false;
+
   for (const match of found) {
     const [written] = match;
     const place = substringSpan(node, match.index, written.length);
     const value = valueAt(values, match, place, reporter);
     if (value && written === node.text.trim()) return relocate(value, written, node.at);
+
     text += node.text.slice(from, match.index);
     from = match.index + written.length;
+
     if (value?.kind === 'scalar') {
       hasError ||= value.at.told === true;
       text += value.text;
       notes.push(describeSubstitution(written, value, node.at));
       continue;
     }
+
     if (value) reporter.problem(notAStringProblem(written, value, place));
     hasError = true;
     text += written;
   }
   text += node.text.slice(from);
+
   const via = notes.length > 0 ? notes.join(', ') : undefined;
   const at = {
     ...node.at,
@@ -159,6 +166,7 @@ function valueAt(
   reporter: ProblemSink,
 ): SourceNode | undefined {
   if (path !== '' && values.has(name + path)) return values.get(name + path);
+
   let value = values.get(name);
   let known = name;
   for (const field of path.split('.').slice(1)) {
@@ -173,6 +181,7 @@ function valueAt(
     known = `${known}.${field}`;
   }
   if (path !== '' || !isNamespace(name)) return value;
+
   const hint = msg`[write-one] specify which one: \`\${{ ${name}.… }}\``;
   return report(reporter, 'language/unknown-value', { written }, at, hint);
 }

@@ -49,6 +49,7 @@ export function explainCluster(cluster: LoadedCluster): Explanation {
 export function explainScenario(loaded: LoadedScenario): Explanation {
   const { model, cluster, written } = loaded;
   const stages = stagePath(model.start, cluster.stages) ?? [];
+
   return {
     ...sharedParts(cluster),
     kind: 'scenario',
@@ -123,6 +124,7 @@ function checksOf(model: ScenarioModel): ExplainedCheck[] {
     .flatMap(({ steps }) => allSteps(steps))
     .filter(({ verb }) => verb !== 'steps')
     .map((step) => ({ title: entryTitle(step), at: step.at }));
+
   const whenever = (model.whenever ?? []).map(({ when, answer, within, at }) => {
     const [first, second] = [when, answer].map((checks) =>
       checks.map(({ title }) => title).join('; '),
@@ -130,6 +132,7 @@ function checksOf(model: ScenarioModel): ExplainedCheck[] {
     return { title: `${first}, then within ${formatDuration(within.max)}: ${second}`, at };
   });
   const all = { ...model, eventually, whenever };
+
   return [...MONITOR_KEYWORDS, 'eventually' as const].flatMap((when) =>
     all[when].map(({ title, at }) => ({ when, check: title, file: at.file, line: at.line })),
   );

@@ -65,6 +65,7 @@ function explainPlacement(role: string, host: HostPlan, cluster: LoadedCluster):
   const claim = claims.get(`${host.name} ${role}`);
   const claimed = claim ? `claimed in ${formatLocation(claim)}` : undefined;
   if (!definition?.runsOn?.(host)) return claimed ?? 'a service of every host';
+
   const keys = Object.values(host.conf).flatMap((file) =>
     decidingKeys(file, host, definition.runsOn!),
   );
@@ -86,6 +87,7 @@ function decidingKeys(
   const names = Object.keys(file.keys);
   // A host list such as `workers` has no keys to omit, so test with a dummy content instead.
   if (names.length === 0) return runsWith({ text: '-' }) ? [] : [file.name];
+
   return names.filter((key) => {
     const { [key]: _, ...keys } = file.keys;
     return !runsWith({ keys });

@@ -68,9 +68,11 @@ function roleMeaning(
   const being = state === undefined ? having : `whose ${role} is ${state}`;
   const inGroup = (group ? ` of ${group}` : '') + (holds ? ` that holds ${holds}` : '');
   const at = `${being}${inGroup} when the step begins: ${who}`;
+
   if (quantifier === 'one') return `the one host ${at}`;
   if (quantifier === 'each') return `every host ${at.replace(' or ', ' and ')}`;
   if (quantifier === 'any') return `one host ${at}, chosen by the seed`;
+
   const many = typeof quantifier === 'object' ? `${quantifier.count} hosts` : `a ${quantifier}`;
   const of = typeof quantifier === 'object' ? '' : ' of the hosts';
   return `${many}${of} ${at}, chosen by the seed`;

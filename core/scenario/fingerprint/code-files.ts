@@ -45,6 +45,7 @@ export class CodeFiles {
       contents.set(file, bytes?.toString('latin1') ?? '');
       return bytes && (file === main || CODE_FILE.test(file)) ? bytes.toString() : '';
     };
+
     // `named` has the files that are imported or mentioned by name, and `possible` those that a computed import might
     // load. Each set is also a work list: a loop over a `Set` visits the items that are added during the loop.
     const named = new Set([main, ...this.namedIn(settings, main)]);
@@ -54,6 +55,7 @@ export class CodeFiles {
       addAll(named, this.referencesOf(source, file));
       addAll(possible, this.computedImportsOf(source, file));
     }
+
     // The files in `possible` include the project's tests and tools, whose dependencies would take minutes to read. For
     // those dependencies, read only the package manifests, which have the versions.
     const manifests = new Set<string>();
@@ -67,6 +69,7 @@ export class CodeFiles {
         else possible.add(found);
       }
     }
+
     for (const manifest of manifests) {
       sourceOf(manifest);
       addAll(manifests, dependencyManifests(manifest));

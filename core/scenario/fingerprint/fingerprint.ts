@@ -16,17 +16,20 @@ export function fingerprint(data: unknown, replace: Replacer = (value) => value)
     if (object instanceof RegExp) return digest(String(object));
     if (Symbol.iterator in object)
       return digest(`[${Array.from(object as Iterable<unknown>, encode)}]`);
+
     const fields = Object.entries(object).flatMap(([key, value]) => {
       const encoded = encode(value);
       return encoded === 'undefined' ? [] : `${JSON.stringify(key)}:${encoded}`;
     });
     return digest(`{${fields.sort()}}`);
   });
+
   function encode(original: unknown): string {
     const value = replace(original);
     if (typeof value === 'object' && value !== null) return hashObject(value);
     return typeof value === 'string' ? JSON.stringify(value) : String(value);
   }
+
   return digest(encode(data));
 }
 

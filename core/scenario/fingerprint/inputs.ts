@@ -113,12 +113,15 @@ export class InputFingerprints {
       script,
       workload?.model ?? '',
     ]);
+
     const paths = new Set([...plugins, ...scripts].filter(isAbsolute));
     const settings = JSON.stringify(programs.map(({ args, env, hosts }) => [args, env, hosts]));
+
     const codeOf = (path: string) =>
       getOrCreate(this.code, path + settings, () =>
         fingerprint(this.files.read(path, settings), portable),
       );
+
     return fingerprint(model, (value) =>
       typeof value === 'string' && paths.has(value)
         ? codeOf(value)

@@ -35,15 +35,18 @@ export function checkOptionHint(
   return asList(checks).flatMap((check) => {
     const subject = check.kind === 'map' ? check.entries[0] : undefined;
     if (!subject || subject.key === key) return [];
+
     const { key: name, value } = subject;
     if (Object.hasOwn(COMBINATOR_KEYWORDS, name))
       return checkOptionHint(key, value, registry) ?? [];
+
     const event =
       name === 'event' && value.kind === 'scalar' ? registry.events.get(value.text) : undefined;
     const options = {
       ...registry.expectations.get(name)?.definition.options,
       ...event?.definition.fields,
     };
+
     return Object.hasOwn(options, key)
       ? msg`[belongs-in-check] it belongs inside the check: \`{ ${name}: …, ${key}: … }\``
       : [];

@@ -44,6 +44,7 @@ export function findWrongIndent(
   const error = firstOf(errors);
   if (!error || text.length > MAX_CHARACTERS || /^Flow |quote/.test(error.message))
     return undefined;
+
   const lines = readLines(text);
   const errorIndex = lineIndexAt(text, error);
   const at = lines.findLastIndex(({ index }) => index <= errorIndex);
@@ -53,6 +54,7 @@ export function findWrongIndent(
     .filter(({ line, nextErrorIndex }) => nextErrorIndex > Math.max(errorIndex, line.index))
     .sort(byLikelihood);
   if (!best) return undefined;
+
   const equal = others.find(
     (move) =>
       move.line === best.line && move.indent !== best.indent && byLikelihood(move, best) === 0,
@@ -103,9 +105,11 @@ function movesOf(line: Line, lines: readonly Line[], text: string): Move[] {
   const end = after.findIndex(({ indent }) => indent <= line.indent);
   const inner = line.hasTab ? [] : after.slice(0, end < 0 ? undefined : end);
   const groups = inner.length > 0 ? [[line], [line, ...inner]] : [[line]];
+
   return [...placesFor(line, lines)].flatMap(([indent, like]) => {
     const shift = indent - line.indent;
     if (line.hasTab ? indent === 0 : shift === 0 || Math.abs(shift) > MAX_SHIFT) return [];
+
     return groups.map((group) => {
       const moved = shifted(text, group, shift);
       const error = firstOf(errorsIn(moved));
@@ -134,6 +138,7 @@ function placesFor(line: Line, lines: readonly Line[]): Map<number, Line | undef
       if (indent !== undefined && !places.has(indent)) places.set(indent, other);
     }
   }
+
   const parent = lines[at - 1];
   const below =
     parent && opensBlock(parent)

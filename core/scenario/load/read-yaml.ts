@@ -56,15 +56,18 @@ function readAfterCorrections(file: string, source: string, corrections: number)
   const text = source.replace(/^\uFEFF/, '');
   const lines = new LineCounter();
   const places = new SpanFinder(file, text, lines);
+
   let documents = parse(text, lines);
   const pasted = pastedTextProblems(places, documents);
   if (pasted.length > 0) return { root: undefined, problems: pasted };
+
   const indent =
     corrections < MAX_WRONG_INDENTS && findWrongIndent(file, text, documents[0]?.errors ?? []);
   if (indent) {
     const { problems } = readAfterCorrections(file, indent.corrected, corrections + 1);
     return { root: undefined, problems: [indent.problem, ...problems] };
   }
+
   const first = syntaxProblems(documents[0]?.errors ?? [], places);
   let { problems, trustworthy } = first;
   if (first.repaired !== text) {
@@ -78,13 +81,16 @@ function readAfterCorrections(file: string, source: string, corrections: number)
     ];
     trustworthy = second.trustworthy;
   }
+
   const [document, another] = documents;
   if (another) problems.push(problem('yaml/documents', {}, places.span(another.range[0], 3)));
+
   if (!document?.contents) {
     if (problems.length === 0) problems.push(problem('yaml/empty', {}, places.span(0, 1)));
     return { root: undefined, problems };
   }
   if (!trustworthy) return { root: undefined, problems };
+
   const converter = new NodeConverter(document, places, problems);
   return { root: converter.node(document.contents, [], []), problems };
 }
@@ -188,18 +194,21 @@ class NodeConverter {
         merged.push(...this.#merge(pair, path, aliases));
         continue;
       }
+
       const first = entries.get(key.name);
       if (first) {
         const parameters = { key: key.name, line: first.keyAt.line };
         this.problems.push(problem('yaml/duplicate-key', parameters, key.at));
         continue;
       }
+
       const inner = [...path, key.name];
       const value = pair.value
         ? this.node(pair.value, inner, aliases)
         : this.#missing(key.at, inner, entries.size > 0);
       entries.set(key.name, { key: key.name, keyAt: key.at, value });
     }
+
     // Explicit keys override keys merged with `<<`. Among merged keys, the first wins.
     for (const entry of merged) if (!entries.has(entry.key)) entries.set(entry.key, entry);
     return { kind: 'map', entries: [...entries.values()], at: this.places.ofNode(node) };

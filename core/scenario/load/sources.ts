@@ -49,6 +49,7 @@ export class Sources {
   read(name: string): DecodeResult | undefined {
     const known = this.texts.get(name);
     if (known !== undefined) return { text: known };
+
     const path = resolve(this.cwd, name);
     const kind = this.files.kindOf(path);
     if (kind !== 'file' && isClusterName(name)) {
@@ -57,6 +58,7 @@ export class Sources {
     }
     if (kind === undefined) return undefined;
     if (kind === 'directory') return { why: msg`[it-is-a-folder] it is a directory` };
+
     try {
       const decoded = decodeText(name, this.files.read(path));
       if ('text' in decoded) this.texts.set(name, decoded.text);

@@ -40,6 +40,7 @@ export function createStepsLoader(sources: Sources): ScopeContext['use'] {
       const cycle = [...chain.slice(chain.indexOf(file)), file].join(' → ');
       return report(reporter, 'language/cyclic-use', { chain: cycle }, at);
     }
+
     const read = sources.read(file);
     if (!read) {
       const hint = path.startsWith('/')
@@ -48,8 +49,10 @@ export function createStepsLoader(sources: Sources): ScopeContext['use'] {
       return report(reporter, 'input/no-such-file', { path }, at, hint);
     }
     if ('why' in read) return report(reporter, 'input/unreadable', { path, why: read.why }, at);
+
     const yaml = getOrCreate(parsed, file, () => readYaml(file, read.text));
     for (const found of yaml.problems) reporter.problem(found);
+
     const what = msg`[file-steps] a steps file`;
     const wanted = msg`[map-steps] a map with \`steps:\``;
     const root = yaml.root && expectMap(yaml.root, what, reporter, wanted);
@@ -57,6 +60,7 @@ export function createStepsLoader(sources: Sources): ScopeContext['use'] {
     if (!isStepsFile(root)) {
       return report(reporter, 'language/no-steps-file', { path, got: describeFile(root) }, at);
     }
+
     checkStepsFileKeys(root, reporter);
     return { file, root };
   };

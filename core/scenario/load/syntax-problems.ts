@@ -44,22 +44,27 @@ export function syntaxProblems(
   let repaired = places.text;
   let trustworthy = true;
   const seen = new Set<number>();
+
   for (const error of [...errors].sort((a, b) => a.pos[0] - b.pos[0])) {
     if (error.code === 'MULTIPLE_DOCS') continue;
+
     const diagnosis = diagnose(error, places);
     const { line } = diagnosis.problem.at;
     const follows = !trustworthy && /token in YAML stream/.test(error.message);
     if (seen.has(line) || follows) continue;
+
     seen.add(line);
     problems.push(diagnosis.problem);
     if (!diagnosis.harmless) trustworthy = false;
     if (diagnosis.isUnclosed) break;
     if (!diagnosis.repair) continue;
+
     const { from, to } = diagnosis.repair;
     const filler = `'${'x'.repeat(Math.max(to - from - 2, 0))}'`;
     repaired = repaired.slice(0, from) + filler + repaired.slice(to);
     repairedLines.push(line);
   }
+
   return { problems, trustworthy, repaired, repairedLines };
 }
 
@@ -70,8 +75,10 @@ function diagnose(error: YAMLParseError, places: SpanFinder): Diagnosis {
   const line = places.text.slice(lineStart, lineEnd < 0 ? undefined : lineEnd);
   const found = diagnoseByLine(error, line, lineStart, places);
   if (found) return found;
+
   const neverClosed = diagnoseUnclosed(error, places);
   if (neverClosed) return { problem: neverClosed, harmless: false, isUnclosed: true };
+
   return {
     problem:
       diagnoseByCode(error, places) ??
@@ -94,6 +101,7 @@ function diagnoseByLine(
   if (error.code === 'UNEXPECTED_TOKEN' && line.includes('{{')) {
     return diagnoseBraces(line, lineStart, places);
   }
+
   const range = UNQUOTED_RANGE.exec(line);
   if (range && error.pos[0] === lineStart + line.indexOf('[', range.index)) {
     const why = msg`[range-needs-quotes] inside brackets or braces, a range needs quotes`;
@@ -101,27 +109,33 @@ function diagnoseByLine(
     const at = places.span(lineStart + range.index, range[0].length);
     return { problem: problem('yaml/syntax', { why }, at, hint), harmless: false };
   }
+
   // Splits `  - key: value` into the value and everything before it.
   const [, before = '', value = ''] = /^(\s*(?:- +)*[\w./-]+:\s+)(\S.*?)\s*$/.exec(line) ?? [];
   if (value === '') return undefined;
+
   const from = lineStart + before.length;
   const to = from + value.length;
+
   const diagnosis = (code: ErrorCode, parameters: Record<string, Text>, hint: Text): Diagnosis => ({
     problem: problem(code, parameters, places.span(from, value.length), hint),
     harmless: false,
     repair: { from, to },
   });
+
   if (/^>=?\s*\d/.test(value)) {
     const word = value.startsWith('>=') ? 'at least' : 'more than';
     const number = value.replace(/^>=?\s*/, '').replace(/\s+#.*$/, '');
     return diagnosis('yaml/comparison', {}, msg`[write-comparison] write \`${word} ${number}\``);
   }
+
   if (error.code === 'BLOCK_AS_IMPLICIT_KEY' && /^[^'"[{|>].*:(\s|$)/.test(value)) {
     const key = before.replace(/^\s*(?:- +)*/, '').trimEnd();
     const text = value.replace(/\s+#.*$/, '').replaceAll(`'`, `''`);
     const hint = msg`[write-quoted] write \`${key} '${quotable(key.slice(0, -1), text)}'\``;
     return diagnosis('yaml/colon-in-text', {}, hint);
   }
+
   if (error.code === 'UNEXPECTED_TOKEN' && /^\[.*\]\s*\S/.test(value)) {
     const hint = value.startsWith('[..]')
       ? msg`[wildcard-any-part] the wildcard for any part of a line is \`<...>\``
@@ -140,9 +154,11 @@ function diagnoseBraces(line: string, lineStart: number, places: SpanFinder): Di
   const hint = bracesHint(line);
   const from = lineStart + first;
   const at = places.span(from, length);
+
   // Repair only a placeholder that is a whole value, since a quoted filler cannot stand for a part of one.
   const whole =
     /[:,[{]\s*$/.test(line.slice(0, first)) && /^\s*([,}\]]|$)/.test(line.slice(first + length));
+
   return {
     problem: problem('yaml/braces', {}, at, hint),
     harmless: false,
@@ -165,6 +181,7 @@ export function bracesHint(line: string): Text | undefined {
 function diagnoseByCode(error: YAMLParseError, places: SpanFinder): Problem | undefined {
   const [start, end] = error.pos;
   const at = places.span(start, end - start);
+
   switch (error.code) {
     case 'TAB_AS_INDENT':
       return problem('yaml/tab', {}, at);
@@ -199,6 +216,7 @@ function diagnoseUnclosed(error: YAMLParseError, places: SpanFinder): Problem | 
       return problem('yaml/syntax', { why }, places.span(opened, 1), hint);
     }
   }
+
   if (error.code === 'MISSING_CHAR' && /quote/.test(error.message)) {
     const quote = error.message.includes('"') ? '"' : `'`;
     const why = msg`[text-never-closed] a string opened with ${quote} is never closed`;

@@ -36,15 +36,19 @@ export function findTruncatedText(
   path: readonly string[],
 ): { readonly rest: string; readonly hint: Text } | undefined {
   if (node.type !== 'PLAIN' || !path.some((key) => TEXT_KEYS.has(key))) return undefined;
+
   const text = node.source ?? '';
   const quote = [`'`, '"'].find((mark) => text.split(mark).length % 2 === 0);
   if (quote === undefined) return undefined;
+
   const token = node.srcToken;
   const after = token && 'end' in token ? (token.end ?? []) : [];
   const comment = after.find((sourceToken) => sourceToken.type === 'comment');
   if (!comment) return undefined;
+
   const whole = `${text} ${comment.source}`;
   if (whole.split(quote).length % 2 === 0) return undefined;
+
   const quoted =
     quote === `'` && !whole.includes('\\') ? JSON.stringify(whole) : singleQuoted(whole);
   return { rest: text, hint: msg`[write-block-below] write ${quoted}, or a block after \`|\`` };

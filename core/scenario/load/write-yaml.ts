@@ -40,8 +40,10 @@ export function formatMapEntry({ key, value }: MapEntry, width: number): string[
     const mark = value.text.endsWith('\n') ? '|' : '|-';
     return [`${name}: ${mark}`, ...lines.map((line) => (line === '' ? '' : indent(line)))];
   }
+
   const flow = formatFlow(value);
   if (flow !== undefined && name.length + 2 + flow.length <= width) return [`${name}: ${flow}`];
+
   const below =
     value.kind === 'map'
       ? blockLines(value, width - 2)

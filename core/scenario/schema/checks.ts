@@ -71,20 +71,24 @@ export function checkDefinitions(registry: Registry): Record<string, JsonSchema>
     ),
     'check-without-subject': missingSubjectSchema(registry),
   };
+
   for (const [name, { definition }] of registry.expectations) {
     definitions[checkName(name)] =
       unqualifiedName(name) === 'event'
         ? eventCheck(registry, name, definition)
         : subjectCheck(name, definition);
   }
+
   for (const word of COMBINATORS) {
     const properties = { [word]: keywordSchema(word, COMBINATOR_KEYWORDS[word]), ...EXCUSES };
     const message = `\`${word}\` takes checks, and no options.`;
     definitions[checkName(word)] = closedObject(properties, message);
   }
+
   for (const [kind, { definition }] of registry.events) {
     definitions[eventName(kind)] = fieldsSchema(registry, kind, definition.fields);
   }
+
   for (const subject of checkSubjects(registry))
     definitions[namedCheckName(subject)] = withLabels(subject, definitions[checkName(subject)]!);
   return definitions;
@@ -169,6 +173,7 @@ function subjectCheck(name: string, definition: ExpectationDefinition): JsonSche
       is: { ...optionSchema('is', options.is!), ...measureSchema() },
     }),
   };
+
   const beside = Object.keys(others);
   const message =
     beside.length === 0
@@ -198,12 +203,14 @@ function eventCheck({ events }: Registry, name: string, definition: ExpectationD
     ...subjectSchema(name, definition),
     ...choiceSchema(kinds, abouts, 'No such event of the loaded plugins.'),
   };
+
   const cases = kinds.map((kind) =>
     ifThenElse(
       { properties: { [name]: { const: kind } }, required: [name] },
       schemaRef(eventName(kind)),
     ),
   );
+
   return {
     type: 'object',
     properties: { [name]: subject, ...EXCUSES, ...optionsSchema(others) },

@@ -94,6 +94,7 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
     stage: STAGE,
     'meant-warning': warningSchema(registry),
   };
+
   for (const [name, { definition }] of registry.configurationFiles) {
     if (definition.format !== 'text') definitions[keysName(name)] = keysSchema(definition);
     definitions[fileName(name)] = fileSchema(name, definition);
@@ -196,10 +197,12 @@ function keysName(name: string): string {
 function keysSchema(file: ConfigurationFile): JsonSchema {
   // Accept anything here: a file with its own JSON Schema is validated only after all its layers are merged.
   if (file.schema !== undefined) return {};
+
   const keys = Object.entries(file.keys);
   const plain = keys.filter(([key]) => !key.includes('*'));
   const patterns = keys.filter(([key]) => key.includes('*'));
   const names = plain.map(([key]) => key);
+
   return {
     properties: Object.fromEntries(plain.map(([key, type]) => [key, optionSchema(key, type)])),
     patternProperties: Object.fromEntries(

@@ -87,6 +87,7 @@ function definitionsOf(registry: Registry): Readonly<Record<string, JsonSchema>>
 /** Returns the definitions that a schema refers to, directly or indirectly. */
 function reachable(roots: readonly JsonSchema[], all: Readonly<Record<string, JsonSchema>>) {
   const found = new Set<string>();
+
   const walk = (value: unknown): void => {
     if (typeof value !== 'object' || value === null) return;
     for (const [key, inner] of Object.entries(value)) {
@@ -94,11 +95,13 @@ function reachable(roots: readonly JsonSchema[], all: Readonly<Record<string, Js
       else follow(String(inner).replace('#/definitions/', ''));
     }
   };
+
   const follow = (name: string): void => {
     if (found.has(name)) return;
     found.add(name);
     walk(all[name]);
   };
+
   walk(roots);
   const names = [...found].sort();
   return Object.fromEntries(names.map((name) => [name, all[name]!]));

@@ -64,11 +64,13 @@ export function compileSchema(
     validateSchema: false,
     code: { optimize: false },
   });
+
   // Each `$ref` becomes the custom keyword `use`, so that Ajv does not follow it. `use` compiles its target on demand.
   const compile = (schema: unknown): ValidateFunction => {
     const text = JSON.stringify(keys ? pruneSchema(schema as JsonSchema, keys) : schema);
     return ajv.compile(JSON.parse(text.replaceAll('"$ref":"#/definitions/', '"use":"')));
   };
+
   const compiled = new Map<string, ValidateFunction>();
   function use(name: string, value: unknown, _: unknown, at?: { instancePath: string }): boolean {
     if (!compiled.has(name)) compiled.set(name, compile((definitions as JsonSchema)[name]));
@@ -82,6 +84,7 @@ export function compileSchema(
     }));
     return isValid;
   }
+
   use.errors = [] as ErrorObject[];
   ajv.addKeyword({ keyword: 'use', schemaType: 'string', validate: use });
   const validate = compile(root);
@@ -116,6 +119,7 @@ function toMismatch(error: ErrorObject): SchemaMismatch {
     .slice(1)
     .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
   const advice = parentSchema?.errorMessage ?? parentSchema?.patternErrorMessage;
+
   switch (keyword) {
     case 'required':
       return { path: [...path, params.missingProperty], why: 'is missing' };

@@ -73,6 +73,7 @@ function paramsSchema(): JsonSchema {
     about: withDescription(TEXT_SCHEMA, 'What the parameter is for'),
     choices: withDescription(schemaRef('texts'), 'The allowed values'),
   };
+
   return {
     type: 'object',
     propertyNames: NAME_KEYS,
@@ -131,6 +132,7 @@ function failsSchema({ invariants }: Registry): JsonSchema {
     ),
     when: withDescription({ type: 'object' }, when),
   };
+
   return closedObject(properties, '`fails` has `by`, `at` and `when`.', {
     by: 'Name what makes it fail: `by: plugin/invariant`.',
   });

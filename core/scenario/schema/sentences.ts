@@ -22,6 +22,7 @@ function renderWithNumbers({ fields, sentence }: EventDefinition): string | unde
     if (kind === 'int') return numberFor(name);
     return kind === 'bool' ? true : named(name);
   });
+
   let text = render(sentence, data);
   for (const name of names) {
     text = text?.replaceAll(`0x${numberFor(name).toString(16)}`, named(name));

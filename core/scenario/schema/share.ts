@@ -33,6 +33,7 @@ export function shareRepeatedRules(definitions: Definitions): Definitions {
     if (uses.get(key) === 1 || key.length < MIN_SHARED_LENGTH || needsName) {
       return mapChildren(schema, share);
     }
+
     // Name the definition by a hash of its content, so that the name stays stable when other rules change.
     const name = `shared-${createHash('sha256').update(key).digest('hex').slice(0, 8)}`;
     shared[name] ??= mapChildren(rule, share);

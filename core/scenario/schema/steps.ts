@@ -60,6 +60,7 @@ export function stepDefinitions(registry: Registry): Record<string, JsonSchema> 
     fault: choiceSchema([...registry.faults.keys()], summarySentences(registry.faults)),
   };
   for (const verb of VERB_NAMES) definitions[`step-${verb}`] = verbSchema(verb, registry);
+
   for (const [name, { definition }] of registry.faults) {
     definitions[definitionName('fault', name)] = faultSchema(name, definition);
   }
@@ -92,6 +93,7 @@ function noVerb(): JsonSchema {
   const verbs = quotedList(VERB_NAMES, 'or');
   const message = `Unknown word. A step has one verb: ${verbs}.`;
   const known = { propertyNames: { enum: Object.keys(properties) } };
+
   return {
     ...closedObject(properties, message),
     allOf: [
@@ -123,11 +125,13 @@ function verbSchema(verb: Verb, registry: Registry, instead: JsonSchema = {}): J
     ),
     ...dependencyRules(definition),
   ];
+
   const properties = {
     [verb]: keywordSchema(verb, definition),
     ...keywordsSchema(words),
     ...instead,
   };
+
   if (verb === 'fault') {
     const kinds = [...registry.faults.keys()].map((name) =>
       ifThenElse(
@@ -137,6 +141,7 @@ function verbSchema(verb: Verb, registry: Registry, instead: JsonSchema = {}): J
     );
     return { type: 'object', properties, allOf: [...all, ...kinds] };
   }
+
   const message = `\`${verb}\` takes ${quotedList(own)}.`;
   return {
     ...closedObject({ ...properties, ...allowKeys(checkedElsewhere) }, message),
@@ -173,6 +178,7 @@ function dependencyRules({ beside, choice }: VerbDefinition): JsonSchema[] {
       forbiddenKeys(of.slice(at + 1), `It cannot be used with \`${key}\`.`),
     ),
   );
+
   return [
     ...('host' in beside ? [oneOf(places, 'Say where: `host: m1`.')] : []),
     ...(choice?.needed === undefined ? [] : [oneOf(choice.of, asSentence(choice.needed))]),
@@ -206,9 +212,11 @@ function faultSchema(name: string, fault: FaultDefinition): JsonSchema {
   const rules = requiredOptionNames(options).map((key) =>
     requiredKeys([key], `The fault \`${name}\` needs \`${key}\`: ${options[key]!.about}.`),
   );
+
   if (!faultLasts(fault)) {
     rules.unshift(forbiddenKeys(['for'], 'This fault does not last. Undo it with another step.'));
   }
+
   const properties = { ...optionsSchema(options), ...allowKeys(known) };
   return { ...closedObject(properties, message), ...allOfRules(rules) };
 }

@@ -183,6 +183,7 @@ function triggerSchema({ events }: Registry): JsonSchema {
     event: { ...event, ...choiceSchema([...events.keys()]) },
     nth,
   };
+
   return {
     ...closedObject(properties, 'A map with `call` or `event`, and `nth`.'),
     oneOf: [requiredKeySchema('call'), requiredKeySchema('event')],

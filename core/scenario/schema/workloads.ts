@@ -43,6 +43,7 @@ export function workloadDefinitions({ workloads }: Registry): Record<string, Jso
       schemaRef(definitionName('workload', kind)),
     ),
   );
+
   const workload = {
     properties,
     allOf: [
@@ -62,6 +63,7 @@ export function workloadDefinitions({ workloads }: Registry): Record<string, Jso
       ),
     },
   };
+
   for (const [kind, { definition }] of workloads) {
     definitions[definitionName('workload', kind)] = kindSchema(kind, definition);
   }

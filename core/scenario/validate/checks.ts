@@ -75,32 +75,40 @@ function readCheck(map: MapNode, scope: Scope): Check | undefined {
     const wanted = msg`[map-subject] a map with a subject`;
     return reportEmpty(scope, map.at, msg`[check] a check`, wanted);
   }
+
   const { key, keyAt } = subject;
   const combinator = COMBINATORS.find((candidate) => candidate === key);
   if (combinator) return combine(combinator, subject, others, scope);
+
   const registered = scope.registry.expectations.get(key);
   if (!registered) {
     const hint = unknownHint(key, others, scope);
     return scope.report('language/unknown-expectation', { name: key }, keyAt, hint);
   }
+
   const option = unqualifiedName(key);
   const fields = option === 'event' ? readEvent(subject.value, scope)?.fields : {};
   if (fields === undefined) return undefined;
+
   const { options: plain } = registered.definition;
   const beside = Object.keys(fields).filter((name) => !(name in plain));
   const declared = option === 'measure' ? measureOptions(subject, others, plain, scope) : plain;
   if (!declared) return undefined;
+
   const isField = (entry: MapEntry) => beside.includes(entry.key);
   const entries = [{ ...subject, key: option }, ...others.filter((entry) => !isField(entry))];
+
   const placeOf = (name: string) =>
     declared.is?.kind === 'matcher' && MATCHER_KEYS.includes(name)
       ? belongsUnder('is', name)
       : tooDeepHint(name, scope.enclosing);
+
   const values = readOptions(
     declared,
     { owner: `\`${key}\``, entries, at: keyAt, beside, placeOf },
     scope,
   );
+
   const role = entryOf(map, 'role')?.value;
   const matchers = others.filter(isField).map((entry) => {
     const field = fields[entry.key]!;
@@ -109,13 +117,16 @@ function readCheck(map: MapNode, scope: Scope): Check | undefined {
     return [entry.key, matcher];
   });
   if (!values || matchers.some(([, matcher]) => !matcher)) return undefined;
+
   const why = registered.definition.conflict?.(values) ?? ambiguousCount(subject, scope);
   if (why) return scope.report('language/bad-options', { owner: `\`${key}\``, why }, map.at);
+
   if (entryOf(map, 'contains') && [values.contains].flat().every(isBlank))
     scope.note('check/matches-everything', {}, map);
   if (key === 'cluster' && values.cluster === 'redundant') noteNeverRedundant(map, scope);
   if (key === 'role' && !stateIsKnown(values.role as Selector | string, map, scope))
     return undefined;
+
   const options = option === 'event' ? { ...values, fields: Object.fromEntries(matchers) } : values;
   return {
     kind: 'check',
@@ -172,10 +183,12 @@ function combine(
       msg`[takes-checks-nothing] \`${kind}\` takes checks: \`{ ${kind}: { … } }\`, and no other keys`;
     scope.report('language/unknown-key', { key, where: `\`${kind}\`` }, keyAt, hint);
   }
+
   const read = () => readChecks(subject.value, scope);
   // Allow captures only under `all`: the other combinators do not guarantee that every nested check held.
   const checks = kind === 'all' ? read() : scope.withoutCaptures(read);
   if (checks.length === 0 || others.length > 0) return undefined;
+
   const titled = scope.titled((format) => `${kind}: ${format(subject.value)}`);
   return { kind, checks, ...titled, at: subject.keyAt };
 }

@@ -37,12 +37,14 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
       otherLevelHint(key, 'cluster') ??
       (registry.configurationFiles.has(key) ? belongsUnder('conf', key) : sectionHint(key)),
   );
+
   const readContext = plainContext(reporter);
   const network = readSection('network', NETWORK_OPTIONS, root, readContext);
   const disk = readSection('disk', DISK_OPTIONS, root, readContext);
   const limits = readSection('limits', LIMITS_OPTIONS, root, readContext);
   const startup = readStartup('startup', root, readContext);
   const restartTimes = readStartup('restart-times', root, readContext);
+
   const uptimeNode = entryOf(root, 'uptime')?.value;
   const uptime = uptimeNode && CLUSTER_KEYWORDS.uptime.takes.read(uptimeNode, readContext);
   const assumed = readUnknowns(root, readContext);
@@ -51,6 +53,7 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   const software = readProductVersions(root, registry, reporter);
   const release = software && { release: releaseDifferencesFor(registry.plugins, software) };
   const { plans, essentialKeys } = planHosts(hosts, { ...source, ...release });
+
   const accounts = readServiceAccounts(root, readContext);
   const absent = readAbsentPrograms(root, readContext);
   const planned = plans.map((host) => ({ ...host, ...release, ...accounts, ...absent }));
@@ -59,9 +62,11 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   const nameEntry = entryOf(root, 'name');
   const name = nameEntry?.value.kind === 'scalar' ? nameEntry.value.text : source.fallbackName;
   if (hosts.length === 0 || !network || !disk || !limits) return undefined;
+
   if (network.isolated) rejectSimulatedLinkOptions(root, reporter);
   const siteLatencies = readSiteLatencies(root, network, planned, reporter);
   const tunedBy = filesWithKeys(source.origins).find(isClusterName);
+
   return {
     name,
     file: source.file,

@@ -43,6 +43,7 @@ export function buildDocumentFile(
 ): ConfPlan {
   const { reporter } = context;
   const start = layers.findLastIndex((layer) => 'text' in layer);
+
   const finders: Finder[] = [];
   let data: unknown = file.contents ?? {};
   for (const layer of layers.slice(Math.max(start, 0))) {
@@ -57,12 +58,14 @@ export function buildDocumentFile(
       finders.unshift((path, key) => findNode(map, path, key));
     }
   }
+
   const locate: Finder = (path, key) => finders.map((find) => find(path, key)).find(Boolean);
   for (const error of context.checkDocument?.(name, data) ?? []) {
     const { path, key, why, hint } = describeSchemaError(error);
     const place = locate(path, key) ?? locate(path.slice(0, -1)) ?? at;
     report(reporter, 'cluster/conf-value', { name, why }, place, hint);
   }
+
   const last = layers.at(-1);
   const isAsWritten = last !== undefined && 'text' in last;
   const text = /\.json$/i.test(name) ? `${JSON.stringify(data, undefined, 2)}\n` : stringify(data);
@@ -83,6 +86,7 @@ function describeSchemaError(error: ErrorObject): SchemaError {
     .slice(1)
     .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
   const what = path.length === 0 ? msg`[file] the file` : `\`${path.join('.')}\``;
+
   if (keyword === 'additionalProperties') {
     const key = String(params.additionalProperty);
     const known = Object.keys((parentSchema?.properties as object) ?? {});
@@ -96,6 +100,7 @@ function describeSchemaError(error: ErrorObject): SchemaError {
     const why = msg`[must-one] ${what} must be one of ${allowed.map((value) => `\`${value}\``).join(', ')}`;
     return { path, why, hint: didYouMean(String(data), allowed) };
   }
+
   const got = typeof data === 'object' ? '' : msg`[got-instead] , not \`${data}\``;
   return { path, why: concat`${what} ${message ?? msg`[wrong] is invalid`}${got}` };
 }
@@ -109,22 +114,26 @@ function readText({ text, placeAt }: TextLayer): ParsedText {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines });
   const [error] = document.errors;
+
   const spanOf = (range: readonly number[] | null | undefined): Span | undefined => {
     if (!range) return undefined;
     const { line, col } = lines.linePos(range[0] ?? 0);
     const [first = ''] = text.slice(range[0], range[1]).split('\n');
     return placeAt(line, col, Math.max(1, first.length));
   };
+
   if (error) {
     const why = describeYamlError(error.message);
     return { why, at: spanOf(error.pos) ?? placeAt(1) };
   }
+
   const alias = findUnresolvedAlias(document);
   if (alias)
     return {
       why: msg`[alias-without-anchor] this alias has no earlier anchor`,
       at: spanOf(alias.range) ?? placeAt(1),
     };
+
   const find: Finder = (path, key) => {
     const node = path.length === 0 ? document.contents : document.getIn(path, true);
     if (key === undefined) return spanOf((node as { range?: number[] } | undefined)?.range);
@@ -133,6 +142,7 @@ function readText({ text, placeAt }: TextLayer): ParsedText {
       : undefined;
     return spanOf((pair?.key as { range?: number[] } | undefined)?.range);
   };
+
   return { data: document.toJS() ?? {}, find };
 }
 

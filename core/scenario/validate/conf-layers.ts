@@ -83,6 +83,7 @@ export function readConf(
       files.set(name, { layers: [...(below?.layers ?? []), ...layers], at: below?.at ?? at });
     }
   }
+
   return files;
 }
 
@@ -100,12 +101,14 @@ function readFiles(map: MapNode, context: ConfContext, host: string | undefined)
       report(context.reporter, 'cluster/unknown-conf', { name: key }, keyAt, hint);
       continue;
     }
+
     const layers = asList(value).flatMap((node): Layer[] => {
       const layer = readLayer(key, node, context);
       return layer ? [{ ...layer, host }] : [];
     });
     files.set(key, { layers, at: keyAt });
   }
+
   return files;
 }
 
@@ -118,10 +121,12 @@ function readDirectory(node: SourceNode, context: ConfContext, host: string | un
     reportWrongShape(reporter, node, '`conf`', wanted);
     return files;
   }
+
   const directory = sources.resolveFrom(node.at.file, node.text);
   const found = sources.filesIn(directory);
   for (const entry of found.unreadable) reportUnreadable(entry, node, context);
   const names = [...registry.configurationFiles.keys()];
+
   // A folder often has one copy of a file per product. Track the first copy, since all copies must be identical.
   const firsts = new Map<string, { path: string; text: string }>();
   for (const path of found.files) {
@@ -132,8 +137,10 @@ function readDirectory(node: SourceNode, context: ConfContext, host: string | un
       if (hint) reporter.warning(warning('conf/unknown-file', { name }, node.at, hint));
       continue;
     }
+
     const layer = readPath(name, path, node, context);
     if (!layer || !('text' in layer)) continue;
+
     const first = firsts.get(name);
     if (!first) {
       firsts.set(name, { path, text: layer.text });
@@ -143,6 +150,7 @@ function readDirectory(node: SourceNode, context: ConfContext, host: string | un
       report(reporter, 'cluster/conf-twice', parameters, node.at);
     }
   }
+
   if (files.size === 0) report(reporter, 'cluster/conf-folder', { path: node.text }, node.at);
   return files;
 }
@@ -173,12 +181,14 @@ function readLayer(name: string, node: SourceNode, context: ConfContext): Layer 
       return textLayer(node.text, node.at, node.origin);
     return readPath(name, context.sources.resolveFrom(node.at.file, node.text), node, context);
   }
+
   const wanted = msg`[path-text-file] a path, or the text of the file as a block after \`|\``;
   if (node.kind === 'list' || format === 'text') {
     const parameters = { name, got: describeNodeKind(node), wanted };
     return report(context.reporter, 'cluster/conf-shape', parameters, node.at);
   }
   if (format === 'document') return { keys: [], map: node };
+
   const keys = node.entries.flatMap(({ key, value }): [string, string][] => {
     if (value.kind === 'scalar') return [[key, value.text]];
     const hint =

@@ -34,8 +34,10 @@ export function buildXmlFile(
     const from = layer && 'text' in layer ? layer.placeAt(1).file : '';
     return includesBeside(sources, from, declared.path, includes);
   };
+
   const written = layers.flatMap((layer) => propertiesIn(name, layer, includeFor(layer), reporter));
   checkXmlKeys(name, declared, written, context);
+
   const top = flattenLayers(layers, declared.base);
   const text =
     top.text === undefined ? writeHadoopXml(top.keys) : addToHadoopXml(top.text, top.keys);
@@ -55,13 +57,16 @@ function includesBeside(
 ): IncludeReader {
   return (href) => {
     if (href.includes('..')) return undefined;
+
     const named = href.replace(/^file:(\/\/)?/, '');
     // An absolute path refers to the real host, not to this machine, so look for the file next to `from`.
     const isAbsolute = named.startsWith('/');
     const file = sources.resolveFrom(from, isAbsolute ? named.replace(/.*[/\\]/, '') : named);
     if (isAbsolute && file === from) return undefined;
+
     const read = sources.read(file);
     if (!read || 'why' in read) return undefined;
+
     const target = isAbsolute ? named : `${path.slice(0, path.lastIndexOf('/'))}/${named}`;
     placed[target] = read.text;
     return { text: read.text, include: includesBeside(sources, file, target, placed) };
@@ -122,6 +127,7 @@ function propertiesIn(
         : [],
     );
   }
+
   const read = readHadoopXml(layer.text, include);
   if ('failure' in read) {
     const { line, column, why, missing } = read.failure;
@@ -130,6 +136,7 @@ function propertiesIn(
     else report(reporter, 'cluster/xml-include', { name, path: missing }, at);
     return [];
   }
+
   return read.properties.map(({ name, value, final, nameAt, valueAt }) => {
     const keyAt = layer.placeAt(nameAt.line, nameAt.column, name.length);
     const [first = ''] = (value ?? '').trim().split('\n');
@@ -174,20 +181,24 @@ export function checkXmlKeys(
   const ofRelease = new KeysOfRelease(name, registry, release);
   const { file, names } = indexOfKeys(name, declared, registry, ofRelease.added);
   const { renamed = {} } = file;
+
   const finals = new Map<string, string | undefined>();
   for (const { name: old, value, final, keyAt, at } of written) {
     const isRenamed = Object.hasOwn(renamed, old);
     const key = isRenamed ? renamed[old]! : old;
     if (isRenamed && !ofRelease.lacks(key))
       reporter.warning(warning('conf/deprecated', { old, current: key }, keyAt));
+
     if (finals.has(key) && finals.get(key) !== value) {
       reporter.warning(warning('conf/final', { name, key }, keyAt));
     }
     if (final && !finals.has(key)) finals.set(key, value);
     if (placeholders?.has(old)) continue;
+
     const type = names.typeOf(key) ?? typeInLaterFile(name, key, registry);
     const missing = ofRelease.warnIfMissing(old, value, keyAt);
     const unread = readersThatSkipFile(name, key, registry);
+
     if (missing) reporter.warning(missing);
     else if (unread) {
       const facts = { key: old, name, readers: formatList(unread.readers), own: unread.ownFile };

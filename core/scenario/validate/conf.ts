@@ -20,6 +20,7 @@ export function buildConfFile(
 ): ConfPlan {
   const definition = context.registry.configurationFiles.get(name)?.definition;
   const path = definition?.path ?? name;
+
   if (definition?.format === 'hadoop-xml') {
     return buildXmlFile(name, definition, layers, context);
   }
@@ -28,11 +29,14 @@ export function buildConfFile(
   if (definition?.format !== 'properties') {
     return { name, path, text: flattenLayers(layers).text ?? '', keys: {} };
   }
+
   const text = propertiesText(definition, layers);
   checkValues(name, definition, layers, context);
+
   const table = new Map(
     [...lastOfEach(readProperties(text))].map(([key, property]) => [key, property.value]),
   );
+
   for (const why of definition.check?.(table) ?? []) {
     report(context.reporter, 'cluster/conf-value', { name, why }, at);
   }
@@ -93,6 +97,7 @@ export function checkChangedKeys(
   const file = registry.configurationFiles.get(name)!.definition;
   // Skip keys with placeholders, since those are filled in only during the run.
   const literal = changes.filter(({ key }) => !key.text.includes('${{'));
+
   if (file.format === 'hadoop-xml') {
     const written = literal.map(({ key, value }) => {
       const { at } = value ?? key;
@@ -101,6 +106,7 @@ export function checkChangedKeys(
     checkXmlKeys(name, file, written, { registry, reporter, release });
     return;
   }
+
   for (const { key, value } of literal) {
     const known = value?.text.includes('${{') ? undefined : value;
     checkProperty(name, file, key.text, key.at, known, { reporter, release });
@@ -122,14 +128,17 @@ function checkProperty(
 ): void {
   const type = typeOfKey(file, key);
   if (value) type?.read(value, plainContext(reporter));
+
   const text = value?.text.trim() ?? '';
   const meaning = value && file.misread?.(key, text, release);
   if (meaning) reporter.warning(warning('conf/misread-value', { key, text, meaning }, value.at));
+
   if (!type && file.closed) {
     const keys = Object.keys(file.keys);
     const hint = didYouMean(key, keys) ?? msg`[keys] valid keys: ${formatList(keys)}`;
     report(reporter, 'language/unknown-key', { key, where: `\`${name}\`` }, keyAt, hint);
   }
+
   if (type ? type.inert : file.bearsOnRecovery?.(key)) {
     reporter.warning(notModelledWarning(file, key, keyAt));
   } else if (!type && !file.closed && !file.reads?.(key)) {

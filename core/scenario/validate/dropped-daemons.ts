@@ -23,6 +23,7 @@ export function droppedDaemons(
       .filter((role) => plan && !plan.roles.includes(role));
     return dropped.length > 0 ? { host, roles: unique(dropped), at } : [];
   });
+
   return groupBy(losses, ({ roles, at }) => JSON.stringify([roles, at])).map((group) => {
     const { roles, at } = group[0]!;
     const facts = {
@@ -43,6 +44,7 @@ export function droppedDefaults(
   source: Omit<ClusterSource, 'origins' | 'claims'>,
 ): Problem[] {
   if (!layers.firstRoles) return [];
+
   const { at, hosts: entries } = layers.firstRoles;
   const before = readCluster({
     ...source,
@@ -52,6 +54,7 @@ export function droppedDefaults(
     claims: new Map(),
   });
   const withDefaults = source.registry.plugins.filter(({ conf }) => conf);
+
   return withDefaults
     .flatMap(({ roles = {} }) => Object.keys(roles))
     .flatMap((role) => {

@@ -21,10 +21,12 @@ export function checkFilter(
 ): void {
   const text = formatOneLine(value);
   if (!among || text.includes('${{')) return;
+
   const values = typeof among === 'string' ? namesOf(among, role, scope) : among;
   // `not: SIGKILL` excludes nothing, for the same reason.
   const positive = matcher.kind === 'not' ? matcher.matcher : matcher;
   if (values.some((candidate) => testMatcher(positive, candidate))) return;
+
   const named = values.filter((candidate) => candidate !== '');
   const alias = scope.roles.get(text.toLowerCase())?.role;
   const hint =

@@ -43,6 +43,7 @@ export const exerciseType: ValueType<Exercise> = {
       fix: text('What to do, in words.'),
       cure: text('The former name of `fix`.'),
     };
+
     return {
       type: 'object',
       properties: {
@@ -103,10 +104,12 @@ function readChinese(exercise: MapNode, texts: ExerciseTexts, scope: Scope) {
 export function checkExercise(root: MapNode, timeline: readonly Step[], scope: Scope): void {
   const entry = entryOf(root, 'exercise');
   if (!entry) return;
+
   const missing = (where: Text, key: string, example: string) => {
     const hint = msg`[add] Add \`${example}\`.`;
     scope.report('language/missing-key', { where, key, example }, entry.keyAt, hint);
   };
+
   if (findFixStep(timeline.map(({ as }) => as)) < 0) {
     const where = msg`[timeline-exercise] the timeline of an exercise`;
     missing(where, 'as: fix', '{ as: fix, host: m3, run: jps }');
@@ -116,6 +119,7 @@ export function checkExercise(root: MapNode, timeline: readonly Step[], scope: S
     const hint = msg`[lesson-shows-commands] a lesson shows its commands; an exercise has \`task\` and \`hints\``;
     scope.report('language/both', { keys }, entry.keyAt, hint);
   }
+
   if (!entryOf(root, 'eventually')) {
     const example = 'eventually: { role: DataNode, host: m3, is: serving }';
     missing(msg`[exercise] an exercise`, 'eventually', example);

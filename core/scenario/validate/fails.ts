@@ -30,12 +30,15 @@ export function readFails(source: FailsSource, scope: Scope): ExpectedFailure | 
   const wanted = msg`[map-plugin-invariant] a map, such as \`{ by: plugin/invariant }\``;
   const map = mapAt(source.root, 'fails', scope, wanted);
   if (!entry || !map) return undefined;
+
   checkKeys(map, ['by', 'at', 'when'], '`fails`', scope);
   const applies = readWhen(map, source, scope);
+
   if (!entryOf(map, 'by')) {
     const parameters = { where: '`fails`', key: 'by', example: 'zookeeper/agreement' };
     return scope.report('language/missing-key', parameters, entry.keyAt);
   }
+
   const cause = scope.scalarAt(map, 'by');
   const isValid = cause && isValidCause(cause, source, scope);
   const step = readStepName(map, source, scope);
@@ -72,6 +75,7 @@ function readStepName(map: MapNode, source: FailsSource, scope: Scope): string |
 function readWhen(map: MapNode, source: FailsSource, scope: Scope): boolean {
   const entry = entryOf(map, 'when');
   if (!entry) return true;
+
   const wanted = msg`[map-matrix-values] a map of matrix values, such as \`{ hit: pause }\``;
   const cells = expectMap(entry.value, '`when`', scope, wanted);
   const { axes, cell } = source;
@@ -80,6 +84,7 @@ function readWhen(map: MapNode, source: FailsSource, scope: Scope): boolean {
     scope.report('language/needs', { key: 'when', other: '`matrix`' }, entry.keyAt);
   }
   if (!cells || names.length === 0) return false;
+
   const held = cells.entries.map(({ key, keyAt, value }) => {
     const values = axes[key];
     if (!values) {
@@ -87,6 +92,7 @@ function readWhen(map: MapNode, source: FailsSource, scope: Scope): boolean {
       scope.report('language/unknown-key', { key, where: '`when`' }, keyAt, hint);
       return false;
     }
+
     const texts = asList(value).flatMap((item) => cellValue(item, values, scope) ?? []);
     return texts.includes(cell[key]!);
   });

@@ -22,12 +22,14 @@ export const LABEL_KEYS: readonly string[] = ['name', 'as'];
  */
 export function readFinalSteps(node: SourceNode, scope: Scope): Step[] {
   if (node.kind !== 'map') return readCheckSteps(node, scope);
+
   const subject = node.entries.find(({ key }) => !LABEL_KEYS.includes(key));
   const isCheck = scope.registry.expectations.has(subject?.key ?? '');
   if (!isCheck && node.entries.some(({ key }) => isVerb(key))) {
     const step = readStep(node, scope);
     return step ? [asFinal(step, scope)] : [];
   }
+
   const isLabel = ({ key }: MapEntry) =>
     LABEL_KEYS.includes(key) && !(subject && isOptionOf(subject, key, scope));
   const labels: MapNode = { ...node, entries: node.entries.filter(isLabel) };
@@ -64,6 +66,7 @@ function asFinal(step: Step, scope: Scope): Step {
       step.at,
     );
   if (step.verb !== 'steps' || key !== undefined) return { ...step, ...finalTitle(step.title) };
+
   // These groups have no line in the report, so their first step shows their heading.
   const steps = step.steps.map((inner, at) =>
     at === 0 ? { ...inner, name: inner.name ?? step.name } : inner,

@@ -33,16 +33,19 @@ export const goalsType: ValueType<readonly Goal[]> = {
         description: 'Checks and commands, which must all hold.',
       },
     };
+
     const named = (key: string, own: JsonSchema): JsonSchema => ({
       properties: { ...own, ...both },
       required: [key, 'holds'],
       additionalProperties: false,
     });
+
     const goal = named('goal', {
       goal: text('What a learner has to reach.'),
       points: { ...POINTS.schema(), description: 'The points for reaching it. Default: 1.' },
     });
     const keep = named('keep', { keep: text('What a learner must not break.') });
+
     return oneOrMore(
       ifThenElse(has('goal'), goal, ifThenElse(has('keep'), keep, CHECK_OR_COMMAND)),
     );
@@ -78,13 +81,16 @@ function readGoal(node: SourceNode, scope: Scope): Goal {
   const map = isMapWith(node, ['goal', 'keep'], scope) ? node : undefined;
   if (!map)
     return { name: undefined, zh: undefined, points: 1, steps: readFinalSteps(node, scope) };
+
   const word = entryOf(map, 'goal') ? 'goal' : 'keep';
   checkKeys(map, word === 'goal' ? GOAL_KEYS : KEEP_KEYS, `\`${word}\``, scope);
+
   const [holds, points] = [entryOf(map, 'holds')?.value, entryOf(map, 'points')?.value];
   if (!holds) {
     const parameters = { where: `\`${word}\``, key: 'holds', example: '{ znode: /a, is: alice }' };
     scope.report('language/missing-key', parameters, map.at);
   }
+
   return {
     name: scope.textAt(map, word),
     zh: scope.textAt(map, 'zh'),

@@ -55,6 +55,7 @@ export class HostLayers {
     const isExtension = entryOf(cluster, 'extends') !== undefined;
     if (isExtension) this.noteFirstRoles(cluster);
     this.correctOwnFiles(cluster);
+
     const addHost = (entry: MapEntry) => {
       const earlier = this.hosts.get(entry.key);
       if (earlier) this.change(earlier, entry);
@@ -65,6 +66,7 @@ export class HostLayers {
         if (isExtension) this.added.push(entry);
       }
     };
+
     const limit = SIZE_LIMITS.hosts.most;
     let isComplete = true;
     for (const written of hostEntries(cluster)) {
@@ -75,6 +77,7 @@ export class HostLayers {
       report(this.reporter, 'cluster/too-many-hosts', { limit }, written.keyAt);
       return false;
     }
+
     return isComplete;
   }
 

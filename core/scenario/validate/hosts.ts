@@ -46,6 +46,7 @@ export function readHosts(
       report(reporter, 'cluster/no-hosts', {}, (entry ?? cluster.entries[0])?.keyAt ?? cluster.at);
     return [];
   }
+
   const entries = map.entries.filter(({ key, keyAt }) => checkHostKey(key, keyAt, reporter));
   const bodies = entries.map(({ key, value }): MapNode => {
     const wanted = msg`[map-or-removed] a map, such as \`{ ip: 192.168.0.2 }\`, or \`removed\``;
@@ -56,10 +57,12 @@ export function readHosts(
   });
   const addresses = assignAddresses(entries, bodies, reporter);
   const locations = readLocations(bodies, reporter);
+
   return entries.map((entry, at) => {
     const body = bodies[at]!;
     const isExact = entryOf(body, 'daemons') !== undefined;
     const aliases = scalarsAt(body, 'aliases', reporter);
+
     return {
       name: entry.key,
       address: addresses[at]!,
@@ -114,15 +117,18 @@ function assignAddresses(
     if (!isAddress(scalar.text)) {
       return report(reporter, 'cluster/bad-address', { text: scalar.text }, scalar.at);
     }
+
     const host = entries[at]!.key;
     const other = owners.get(scalar.text);
     if (other !== undefined) {
       const parameters = { host, other, address: scalar.text };
       report(reporter, 'cluster/same-address', parameters, scalar.at);
     }
+
     owners.set(scalar.text, host);
     return scalar.text;
   });
+
   let next = FIRST_OCTET;
   return given.map((address) => {
     if (address !== undefined) return address;

@@ -41,9 +41,11 @@ function lastRead<H extends Host>(
     };
     return { ...file, keys: new Proxy(file.keys, { get }) };
   };
+
   const monitored = hosts.map((host) => {
     return { ...host, conf: mapValues(host.conf, (file) => monitor(host.name, file)) };
   });
+
   try {
     call(monitored);
   } catch {

@@ -71,11 +71,13 @@ function nearestKey(key: string, byEnds: ReadonlyMap<string, string[]>): string 
   const candidates = similar.flatMap((name) => instantiate(name, key));
   const meant = nearestStrictly(key, candidates);
   if (meant === undefined) return undefined;
+
   const [written, known] = [key.split('.'), meant.split('.')];
   while (written.length > 1 && known.length > 1 && written[0] === known[0]) {
     written.shift();
     known.shift();
   }
+
   while (written.length > 1 && known.length > 1 && written.at(-1) === known.at(-1)) {
     written.pop();
     known.pop();

@@ -33,6 +33,7 @@ export class KeysOfRelease {
     this.files = [name, ...(definition.readWith ?? [])].flatMap(
       (file) => configurationFiles.get(file)?.definition ?? [],
     );
+
     // Another product's properties in this file are read by the bundled client library, so use that library's version.
     this.release = ofCluster
       ? releaseDifferencesFor(plugins, ofCluster.versions, plugin)

@@ -15,14 +15,17 @@ export const lessonType: ValueType<LessonSectionText> = {
     if (node.kind === 'scalar') {
       return { text: node.text.trim(), zh: readChinese(undefined, scope), done: [] };
     }
+
     const wanted = msg`[string-map-text] a string, or a map with \`text\``;
     const map = expectMap(node, what, scope, wanted);
     if (!map) return undefined;
+
     checkKeys(map, ['text', 'done', 'zh'], what, scope);
     if (!entryOf(map, 'text')) {
       const parameters = { where: what, key: 'text', example: 'Start the servers.' };
       scope.report('language/missing-key', parameters, map.at);
     }
+
     const text = scope.textAt(map, 'text') ?? '';
     const chinese = mapAt(map, 'zh', scope, msg`[map-name-text] a map with \`name\` and \`text\``);
     const zh = readChinese(chinese, scope);

@@ -50,8 +50,10 @@ export function readSiteLatencies(
 ): SiteLatencies | undefined {
   const { latency, 'site-latency': usual, 'site-pairs': pairs } = network;
   if (usual === undefined && pairs === undefined) return undefined;
+
   const sites = unique(hosts.flatMap(({ site }) => site ?? []));
   checkSiteLatencies(entriesOf(entryOf(cluster, 'network')?.value), network, sites, reporter);
+
   const between = (from: string, to: string) =>
     pairs?.[from]?.[to] ?? pairs?.[to]?.[from] ?? (from === to ? undefined : usual) ?? latency;
   const latenciesFrom = (from: string) =>
@@ -69,11 +71,13 @@ function checkSiteLatencies(
   const checkLatency = ({ value }: MapEntry, latencyUs = network.latency) => {
     if (latencyUs < network.latency) report(reporter, 'cluster/site-latency', {}, value.at);
   };
+
   const checkSite = ({ key: name, keyAt }: MapEntry) => {
     if (sites.includes(name)) return;
     const hint = unknownNameHint(name, sites, 'sites');
     report(reporter, 'language/unknown-location', { word: 'site', name }, keyAt, hint);
   };
+
   const usual = written.find(({ key }) => key === 'site-latency');
   const pairs = written.find(({ key }) => key === 'site-pairs');
   const first = usual ?? pairs;
@@ -81,6 +85,7 @@ function checkSiteLatencies(
     report(reporter, 'cluster/no-sites', { key: first.key }, first.keyAt);
     return;
   }
+
   if (usual) checkLatency(usual, network['site-latency']);
   for (const from of entriesOf(pairs?.value)) {
     checkSite(from);

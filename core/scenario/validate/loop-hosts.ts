@@ -33,6 +33,7 @@ export function selectorOfLoop(value: SourceNode, scope: Scope): SourceNode | un
       scope.loopValue(text);
     return isSelector ? value : undefined;
   }
+
   // `[each DataNode]` would be a single round that hits all hosts at once, which nobody needs a loop for.
   const [only, another] = value.items;
   const isEach = !another && only?.kind === 'scalar' && only.text.startsWith('each ');
@@ -48,9 +49,11 @@ export function readLoopHosts(node: SourceNode, scope: Scope): LoopHosts | undef
   if (!selector) return undefined;
   if (selector.kind === 'rest') return scope.report('language/loop-over-rest', {}, node.at);
   if (selector.kind === 'all') return { hosts: scope.hosts };
+
   const items = selector.kind === 'list' ? selector.items : [selector];
   if (items.every((item) => item.kind === 'host')) return { hosts: items.map(({ name }) => name) };
   if (selector.kind !== 'role') return { hosts: scope.hosts, over: selector };
+
   // A daemon can join on any host during the run, so the hosts without the role get a round too.
   const planned = scope.cluster.hosts.filter(({ roles }) => roles.includes(selector.role));
   const hosts =
@@ -66,14 +69,17 @@ export function hostFields(
   scope: Scope,
 ): [path: string, value: SourceNode][] {
   if (value.kind !== 'scalar') return [];
+
   const { text, at } = value;
   if (scope.boundKind(text) === 'selector')
     return ['host', 'id'].map((field) => [
       `${key}.${field}`,
       createScalarNode(`\${{ ${text}.${field} }}`, at),
     ]);
+
   const plan = scope.cluster.hosts.find(({ name }) => name === text);
   if (!plan) return [];
+
   const role = over?.kind === 'role' ? scope.registry.roles.get(over.role)?.definition : undefined;
   const id: SourceNode = {
     kind: 'scalar',
@@ -83,6 +89,7 @@ export function hostFields(
       return role?.id?.(plan) || text;
     },
   };
+
   return [
     [`${key}.host`, value],
     [`${key}.id`, id],

@@ -31,10 +31,13 @@ function percentageType(): Type<number> {
     read(node, context) {
       const text = node.kind === 'scalar' ? node.text : '';
       if (text === '0') return 0;
+
       const isFraction = Number(text) > 0 && Number(text) < 1;
       if (!isFraction) return percent.read(node, context);
+
       const percentage = `${Number((Number(text) * 100).toPrecision(6))}%`;
       const why = msg`[no-unit] has no unit`;
+
       return report(
         context,
         'language/bad-quantity',

@@ -26,6 +26,7 @@ export function measureOptions(
 ): Options | undefined {
   const measure = readMeasure(subject.value, scope);
   if (!measure) return undefined;
+
   const { name, unit } = measure;
   const periods = others.filter(({ key }) => ['outside', 'during', 'since'].includes(key));
   const [period, second] = periods;
@@ -34,6 +35,7 @@ export function measureOptions(
     return scope.report('language/both', { keys }, second.keyAt);
   }
   if (period && period.key !== 'since' && !isFault(period, scope)) return undefined;
+
   // `own` is `p99` in `writer.p99`. `isOwn` means that the workload defines this metric itself.
   const own = name.slice(name.indexOf('.') + 1);
   const workload = scope.workloads.get(name.split('.')[0]!);
@@ -43,6 +45,7 @@ export function measureOptions(
     const parameters = { key: period.key, verb: `\`${name}\``, owners };
     return scope.report('language/misplaced', parameters, period.keyAt);
   }
+
   const number = measureValueType(name, unit);
   return {
     ...declared,
@@ -62,13 +65,16 @@ export function readMeasure(node: SourceNode, scope: Scope): NamedMeasure | unde
     msg`[measure-writer] a metric, such as \`writer.p99\``,
   );
   if (!name) return undefined;
+
   const measures = measuresOf(scope);
   const unit = measures.get(name.text);
   if (unit !== undefined) return { name: name.text, unit };
+
   const names = [...measures.keys()];
   const none = msg`[give-scenario-workloads] add \`workloads:\` to the scenario, or load a plugin with metrics`;
   const known =
     names.length === 0 ? none : msg`[measures] available measures: ${formatList(names)}`;
+
   // Compare names without the workload or plugin prefix, which would make all its metrics look similar.
   const [owner, ...rest] = name.text.split('.');
   const own = names.flatMap((full) =>
@@ -79,6 +85,7 @@ export function readMeasure(node: SourceNode, scope: Scope): NamedMeasure | unde
     formatSuggestion(meant && `${owner}.${meant}`) ??
     msg`[measures] available measures: ${formatList(own, 'and', own.length)}`;
   const withOwner = names.find((full) => full.endsWith(`.${name.text}`));
+
   // If the prefix is known, the hint stays among its metrics. Otherwise try a forgotten prefix (`p99` for
   // `writer.p99`), then a misspelling of the full name, and finally list the metrics.
   const hint =

@@ -13,10 +13,12 @@ export function readNemesis(root: MapNode, scope: Scope): Nemesis | undefined {
   const wanted = msg`[map-spare-majority] a map, such as \`{ spare: majority of JournalNode }\``;
   const map = mapAt(root, 'nemesis', scope, wanted);
   if (!map) return undefined;
+
   const entries = map.entries.filter(({ key }) => key !== 'accept');
   const source = { owner: '`nemesis`', entries, at: map.at, beside: ['accept'] };
   const values = readOptions(NEMESIS_OPTIONS, source, scope);
   for (const item of [...itemsAt(map, 'kinds'), ...itemsAt(map, 'except')]) checkKind(item, scope);
+
   for (const key of ['targets', 'spare'] as const) {
     for (const [at, selector] of values?.[key]?.entries() ?? []) {
       const item = itemsAt(map, key)[at]!;
@@ -26,6 +28,7 @@ export function readNemesis(root: MapNode, scope: Scope): Nemesis | undefined {
     }
   }
   for (const files of itemsAt(map, 'keys')) checkFiles(files, scope);
+
   const accept = readExemptions(map, 'cause', 'hdfs-ha/stale-read', scope, 'accept').map(
     ({ name, because }) => ({ cause: name.text, because }),
   );

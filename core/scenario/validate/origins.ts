@@ -32,6 +32,7 @@ export function traceKeyOrigins(
 ): FileOrigins {
   const origins = new Map<string, KeyOrigin>();
   for (const key of Object.keys(definition?.base ?? {})) origins.set(key, { kind: 'base' });
+
   for (const layer of layers) {
     if ('text' in layer) {
       // A layer with the file's complete content replaces all lower layers.
@@ -43,6 +44,7 @@ export function traceKeyOrigins(
       }
       continue;
     }
+
     for (const [key] of layer.keys) {
       const at = layer.map?.entries.find((entry) => entry.key === key)?.keyAt;
       const { host } = layer;
@@ -50,6 +52,7 @@ export function traceKeyOrigins(
       origins.set(name, at ? { kind: 'written', at, host } : { kind: 'computed' });
     }
   }
+
   return origins;
 }
 

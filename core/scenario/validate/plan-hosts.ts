@@ -67,6 +67,7 @@ export function planHosts(
   const given = own.map((files) => [defaults, shared, files]);
   const below = (more: WiredCluster['layers'] = []) =>
     given.map((stack, at) => [...stack, ...(more[at] ?? [])]);
+
   const wired = wireRoles(hosts, {
     ...source,
     name: source.fallbackName,
@@ -84,6 +85,7 @@ export function planHosts(
   const derived = derivedFiles(first, source);
   const all = first.map((host, at) => [filesNeededOn(derived, host, registry), ...layers[at]!]);
   const plans = derived.size === 0 ? first : planEach(hosts, all, source, wired);
+
   return {
     plans: withImpliedRoles(plans, hosts, source),
     essentialKeys: wired?.essentialKeys ?? [],
@@ -111,6 +113,7 @@ function withImpliedRoles(
     claims.set(`${host} ${role}`, at);
     reporter.warning(warning('cluster/role-assumed', { role, host }, at));
   }
+
   return all;
 }
 
@@ -130,6 +133,7 @@ function planEach(
     source,
     hosts.some(({ claims }) => claims.length > 0),
   );
+
   return hosts.map((host, at) => {
     const { name, address, aliases, index, claims, isExact } = host;
     const conf = planFilesOnce(name, layers[at] ?? []);
@@ -150,6 +154,7 @@ function planEach(
       if (decides !== undefined) return decides ? [role] : [];
       return claims.filter((claim) => claim.role === role).map(() => role);
     });
+
     for (const { role, node } of claims) {
       source.claims.set(`${name} ${role}`, node.at);
       if (roles.includes(role)) continue;
@@ -157,6 +162,7 @@ function planEach(
       const hint = keys && msg`[runs-where-says] its hosts are determined by ${keys}`;
       report(reporter, 'cluster/claim-denied', { role, host: name }, node.at, hint);
     }
+
     const planned = { ...bare, roles };
     // Evaluate each role's ports and id now, so that an invalid value is reported with its source location.
     for (const role of roles) {
@@ -199,6 +205,7 @@ function memoizePlans(source: ClusterSource, hasRoles: boolean) {
   const ids = new Map<Layer, number>();
   // Numbers the layers by object identity, in the order in which they are first seen.
   const idOf = (layer: Layer) => ids.get(layer) ?? ids.set(layer, ids.size).size - 1;
+
   const planned = new Map<string, Pick<HostPlan, 'name' | 'conf'>>();
   return (host: string, stack: readonly LayeredFiles[]): HostPlan['conf'] => {
     const files = stack.flatMap((layered) => [...layered]);
@@ -218,6 +225,7 @@ function planFiles(
 ): Readonly<Record<string, ConfPlan>> {
   const origins = new Map<string, FileOrigins>();
   context.origins.set(host, origins);
+
   const names = new Set(stack.flatMap((files) => [...files.keys()]));
   const all = stack.flatMap((files) => [...files.values()]).flatMap(({ layers }) => layers);
   const readContext = { ...context, placeholders: referencedConfKeys(all) };
@@ -249,6 +257,7 @@ function defaultFiles(
     }),
   };
   const written = writtenKeys([shared, ...own]);
+
   const files = new Map<string, { layers: readonly Layer[]; at: Span }>();
   for (const plugin of registry.plugins) {
     for (const [name, content] of Object.entries(plugin.conf?.(plan, written) ?? {})) {
@@ -260,6 +269,7 @@ function defaultFiles(
       files.set(name, { layers: [layer], at });
     }
   }
+
   return files;
 }
 

@@ -19,6 +19,7 @@ export function findPortConflicts(host: HostPlan, { roles }: Registry): PortConf
     const web = definition.webPort?.(host);
     // If the role declares no `ports`, its client port and web port may be one listener, so deduplicate them.
     const all = definition.ports ? [...ports, web] : new Set([...ports, web]);
+
     return [...all].flatMap((port) => {
       if (!port) return [];
       const owner = owners.get(port);

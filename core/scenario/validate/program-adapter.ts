@@ -28,16 +28,19 @@ export function checkAdapter(
     return report(context, 'cluster/undeclared', { name, what }, at, didYouMean(name, names));
   }
   if (adapter.value.kind !== 'map') return;
+
   const where = msg`[the-adapter] the adapter \`${name}\``;
   for (const [key, example] of Object.entries(REQUIRED_KEYS)) {
     const value = entryOf(adapter.value, key)?.value;
     if (!value || (value.kind === 'map' && value.entries.length === 0))
       report(context, 'language/missing-key', { where, key, example }, adapter.keyAt);
   }
+
   for (const { key, keyAt } of adapter.value.entries) {
     if (KEYS_OF_MEMBERS.includes(key))
       report(context, 'language/both', { keys: `\`adapter\` and \`${key}\`` }, keyAt);
   }
+
   const role = claimedRoles(context.cluster).find(
     ({ text }) => text.toLowerCase() === name.toLowerCase(),
   );

@@ -53,19 +53,23 @@ export function readCommand(
   const texts = KEYS_WITH_PLACEHOLDERS.flatMap((key) => scalarsIn(entryOf(program, key)?.value));
   const polled = scalarsIn(entryOf(program, 'poll')?.value);
   for (const text of [...texts, ...polled]) checkPlaceholders(text, true, context);
+
   const patterns = ['states', 'exclusive'].flatMap((key) =>
     scalarsIn(entryOf(program, key)?.value),
   );
   for (const pattern of patterns) checkPlaceholders(pattern, false, context);
+
   const http = entryOf(program, 'http');
   const hasPort = texts
     .flatMap(({ text }) => findPlaceholders(text))
     .some(({ name, field }) => name === 'port' && field === undefined);
   if (http && !hasPort && !mayBeIsolated(context.cluster))
     report(context, 'cluster/http-without-port', {}, http.keyAt);
+
   const files = readFiles(entryOf(program, 'files')?.value, context);
   const node = entryOf(program, 'command')!.value;
   if (node.kind !== 'scalar') return undefined;
+
   const [given] = scalarsIn(entryOf(program, 'cwd')?.value);
   const cwd = resolve(context.sources.directoryOf((given ?? node).at.file), given?.text ?? '');
   if (given && context.sources.files.kindOf(cwd) !== 'directory')

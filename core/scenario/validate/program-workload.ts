@@ -127,6 +127,7 @@ export function planWorkload(written: WorkloadOptions, context: Context): Worklo
     const hint = didYouMean(written.model, MODEL_NAMES);
     return report(context, 'cluster/unknown-model', parameters, modelNode.at, hint);
   }
+
   const known = isBuiltIn ? MODEL_OPERATIONS[written.model as BuiltInModel] : undefined;
   // This relies on each built-in model listing its read operation first.
   const [readOperation] = Object.keys(known ?? {});
@@ -139,6 +140,7 @@ export function planWorkload(written: WorkloadOptions, context: Context): Worklo
     const texts = [http, body, run, ...Object.values(headers)];
     const used = texts.flatMap((text) => findPlaceholders(text ?? '').map(({ name }) => name));
     const fields = FIELDS.filter((field) => used.includes(field));
+
     if (checkRequest(entry, request, context) && http !== undefined)
       checkRecipient(entry, written, used, context);
     if (known) checkFields(entry, fields, known, context);
@@ -149,9 +151,11 @@ export function planWorkload(written: WorkloadOptions, context: Context): Worklo
     const hint = msg`[without-operation-reads] without a read operation, every history is linearizable`;
     report(context, 'language/missing-key', parameters, keyAt, hint);
   }
+
   checkCollectionKeys(written, node, context);
   if (written.adapter !== undefined)
     checkAdapter(written.adapter, entryOf(node, 'adapter')!.value.at, context);
+
   const model = isBuiltIn ? written.model : context.findScript(modelNode);
   return model === undefined ? undefined : { ...written, model, operations };
 }
@@ -167,6 +171,7 @@ function checkCollectionKeys(
     const parameters = { where: '`operations`', key, example: '' };
     return report(reporter, 'language/missing-key', parameters, entryOf(node, 'operations')!.keyAt);
   }
+
   const other = formatList(['model: set', 'model: append'], 'or');
   for (const { key, keyAt } of node.entries) {
     if (key in COLLECTION_OPTIONS) report(reporter, 'language/needs', { key, other }, keyAt);
@@ -214,9 +219,11 @@ function checkFields(
     const what = msg`[operation-model] an operation of this model`;
     return report(reporter, 'cluster/undeclared', { name, what }, keyAt, hint);
   }
+
   for (const field of known[name]!.filter((needed) => !fields.includes(needed))) {
     report(reporter, 'cluster/field-not-sent', { name, field: `\${{ ${field} }}` }, keyAt);
   }
+
   // Reject `key` for a single-object model, since each key would address a separate object.
   if (fields.includes('key') && !known[name]!.includes('key')) {
     report(reporter, 'cluster/model-without-keys', { name }, keyAt);

@@ -116,11 +116,13 @@ export function readPrograms(context: Context): readonly ProgramPlan[] | undefin
   if (!context.registry.plugins.some((plugin) => plugin.roleOf)) {
     return report(context, 'cluster/no-runtime', {}, entry.keyAt);
   }
+
   let isValid = true;
   const problem: ProblemSink['problem'] = (found) => {
     isValid = false;
     context.problem(found);
   };
+
   const checking = { ...context, problem };
   const wanted = msg`[map-names-api] a map of names, such as \`{ Api: { script: ./server.js } }\``;
   const entries = mapAt(context.cluster, 'programs', checking, wanted)?.entries ?? [];
@@ -128,6 +130,7 @@ export function readPrograms(context: Context): readonly ProgramPlan[] | undefin
     checkProgramName(entry, entries.slice(0, at), checking);
     return readProgram(entry, checking) ?? [];
   });
+
   const served = entries.flatMap(
     ({ value }) => (value.kind === 'map' && entryOf(value, 'workload')) || [],
   );
@@ -143,27 +146,33 @@ function readProgram(
   const isReal = value.kind === 'map' && entryOf(value, 'command') !== undefined;
   const values = type.read(value, isReal ? commandContext(context) : plainContext(context));
   if (value.kind !== 'map') return undefined;
+
   const states = keysOf(value, 'states');
   for (const state of states) checkSelectorName(state, context);
   const described = [...keysOf(value, 'exclusive'), ...keysOf(value, 'standing')];
   checkDeclared(described, states, msg`[state] a state of \`${name}\``, context);
+
   const hosts = entryOf(context.cluster, 'hosts');
   const known = hosts && toHostMap(hosts.value);
   if (known?.kind === 'map')
     checkDeclared(keysOf(value, 'hosts'), known.entries, msg`[a-host] a host`, context);
+
   const written = entryOf(value, 'script')?.value;
   const script = written && findScript(written, context);
   const command = isReal ? readCommand(value, context) : undefined;
+
   // A program needs exactly one of `command` and `script`, and only a command may have `files`.
   if (isReal ? written : !written || entryOf(value, 'files'))
     report(context, 'cluster/script-or-command', { name }, keyAt);
   if (isReal) checkPoll(value, context);
   else rejectKeysOfCommands(value, context);
+
   for (const { key, keyAt } of value.entries) {
     if (states.length === 0 && (key === 'formed-by' || (isReal && key === 'ready-within')))
       report(context, 'language/needs', { key, other: '`states`' }, keyAt);
   }
   if (!values) return undefined;
+
   const {
     workload: clients,
     command: _line,
@@ -184,6 +193,7 @@ function readProgram(
       program: value,
       findScript: (node) => findScript(node, context),
     });
+
   return {
     ...others,
     name,

@@ -27,6 +27,7 @@ export function readResult(
     const wanted = msg`[string-matcher-map] a string, a matcher, or a map with ${formatList(RESULTS, 'or')}`;
     return reportEmpty(scope, node.at, '`expect`', wanted);
   }
+
   const entries = node.kind === 'map' ? node.entries : [];
   const matcherKey = entries.find(({ key }) => MATCHER_KEYS.includes(key))?.key;
   const stream = entries.find(({ key }) => RESULTS.includes(key));
@@ -35,14 +36,17 @@ export function readResult(
     const hint = msg`[say-stream] name the stream: \`${main}: { ${matcherKey}: … }\``;
     return scope.report('language/both', { keys }, stream.keyAt, hint);
   }
+
   if (node.kind !== 'map' || matcherKey) {
     if (reportTooDeep(node, 'expect', scope)) return undefined;
     const matcher = t.matcher().read(node, scope);
     return matcher && { [main]: matcher, exit: undefined, at: node.at };
   }
+
   const expect: { -readonly [K in keyof RunExpectation]: RunExpectation[K] } = {};
   let exit: ExitMatcher | undefined;
   let isValid = true;
+
   for (const { key, keyAt, value } of node.entries) {
     if (key === 'exit') {
       exit = readExit(value, scope);
@@ -64,6 +68,7 @@ export function readResult(
       );
     }
   }
+
   return isValid ? { ...expect, exit, at: node.at } : undefined;
 }
 

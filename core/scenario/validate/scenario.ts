@@ -60,6 +60,7 @@ export interface ScenarioDocument {
 export function readScenario(source: ScenarioDocument, problems: Problem[]): ScenarioModel {
   const { file, root, unexpanded, cell, axes, written } = source;
   const { model: cluster, registry, stages, tooLarge } = source.cluster;
+
   const notes: CheckWarning[] = [];
   const files = new Map([[file, unexpanded]]);
   const use: ScopeContext['use'] = (...args) => {
@@ -67,6 +68,7 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
     if (used) files.set(used.file, used.root);
     return used;
   };
+
   const scope = new Scope(cluster, registry, problems, {
     use,
     written,
@@ -76,21 +78,26 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   });
   const read = <K extends keyof typeof SCENARIO_KEYWORDS>(key: K) =>
     readKeyword(SCENARIO_KEYWORDS, key, root, scope);
+
   checkKeys(root, SCENARIO_KEYS, msg`[scenario] a scenario`, scope, (key) =>
     otherLevelHint(key, 'scenario'),
   );
   checkSelectors(source, scope);
+
   const name = read('name') ?? file.replace(/^.*\//, '').replace(/\.ya?ml$/, '');
   const beginning = readStart(root, stages, scope);
   if (tooLarge && beginning.image !== 'bare') scope.problem(tooLarge);
+
   // These warnings count only after the built-in `running` stage. Otherwise the timeline may set up the daemons itself.
   if (stagePath(beginning.start, stages)?.some(({ name, at }) => name === 'running' && !at)) {
     for (const problem of source.cluster.warnings)
       if (SURPRISES.includes(problem.code)) notes.push({ check: 'cluster', problem });
   }
+
   const uptime = readUptime(source, beginning.start, scope);
   const bindings = read('let') ?? [];
   const workloads = readWorkloads(root, scope);
+
   // Continuous checks see only names bound before the timeline; final checks see all names.
   const always = read('always') ?? [];
   const never = read('never') ?? [];
@@ -100,13 +107,16 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   const timeline = timelineEntry ? readSteps(timelineEntry.value, scope, '`timeline`') : [];
   const without = readDisabledInvariants(root, scope);
   checkExercise(root, timeline, scope);
+
   const eventually = read('eventually') ?? [];
   noteSingleBraces([...files.values()], beginning.setup, scope);
   noteUnusedMatrix(unexpanded, scope);
+
   const givenAt = ({ name, at }: Param) => (source.given.has(name) ? at : undefined);
   noteUnusedParams(unexpanded, source.params, givenAt, scope);
   const clusterWarnings = listAdvice(source.cluster);
   const silencedNotes = [...source.cluster.without].filter((code) => code.startsWith('check/'));
+
   return {
     file,
     name: `${name}${source.title}`,

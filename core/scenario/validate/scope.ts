@@ -344,18 +344,23 @@ export class Scope implements ReadContext {
     if (this.hosts.includes(name)) return msg`[a-host] a host`;
     if (SELECTOR_KEYWORDS.includes(name)) return msg`[word-selectors] a selector keyword`;
     if (name === 'params' || name === 'matrix') return msg`[word-language] a keyword`;
+
     const role = this.roles.get(name.toLowerCase())?.role;
     if (isVariable ? role === name : role !== undefined) return msg`[role] a role`;
     if (this.context.loops.has(name)) return msg`[value-each] a value of \`each\``;
+
     const kind = this.#names.get(name);
     if (kind === undefined) return undefined;
+
     const isBinding = kind === 'selector' || kind === 'text';
     if (rebindable && isBinding) return undefined;
     if (kind === 'terminal') return msg`[terminal] a terminal`;
+
     const wildcard = this.#captured.get(name);
     if (wildcard !== undefined)
       return msg`[what-captured] what \`<${wildcard} as ${name}>\` captured`;
     if (kind === 'workload') return msg`[workload] a workload`;
+
     return isBinding
       ? msg`[binding-let] a binding of \`let\``
       : msg`[earlier-step] an earlier step`;

@@ -38,18 +38,22 @@ function readLimits(node: SourceNode, scope: Scope): readonly SeedLimit[] {
   const example = 'a map, as `{ measure: writer.p99, most: at most 1s }`';
   const map = expectMap(node, '`over-seeds`', scope, example);
   if (!map) return [];
+
   const subject = entryOf(map, 'measure');
   if (!subject) {
     const parameters = { where: '`over-seeds`', key: 'measure', example: 'measure: writer.p99' };
     return scope.report('language/missing-key', parameters, map.at) ?? [];
   }
+
   const measure = readMeasure(subject.value, scope);
   if (!measure) return [];
+
   const limits = map.entries.filter((entry) => entry !== subject);
   if (limits.length === 0) {
     const parameters = { where: '`over-seeds`', key: 'most', example: 'most: at most 1s' };
     scope.report('language/missing-key', parameters, map.at);
   }
+
   const number = measureValueType(measure.name, measure.unit);
   return limits.flatMap(({ key, keyAt, value }): readonly SeedLimit[] => {
     if (!NAMES.includes(key)) {
@@ -57,6 +61,7 @@ function readLimits(node: SourceNode, scope: Scope): readonly SeedLimit[] {
       scope.report('language/unknown-key', { key, where: '`over-seeds`' }, keyAt, hint);
       return [];
     }
+
     const wanted = msg`[quantity-most] a quantity, such as \`at most 6s\``;
     const text = scope.scalar(value, `\`${key}\``, wanted);
     const is = text && new MatcherReader(scope, number).withoutCaptures().quantity(text);

@@ -105,6 +105,7 @@ export function readExemptions(
 ): { readonly name: ScalarNode; readonly because: string }[] {
   const where = `\`${word}\``;
   const wanted = msg`[map-because] a map, such as \`{ ${name}: ${example}, because: … }\``;
+
   return itemsAt(root, word).flatMap((item) => {
     const map = expectMap(item, where, reporter, wanted);
     if (!map) return [];

@@ -29,6 +29,7 @@ export function noteSingleBraces(
 ): void {
   const suspects = files.flatMap((file) => findSuspects(file, scope));
   if (suspects.length === 0) return;
+
   const texts = [
     ...files
       .flatMap((file) => textsIn(file))
@@ -70,14 +71,17 @@ function placeholderPaths(file: MapNode, texts: readonly WrittenText[], scope: S
     if (keys.at(-1) === 'as') for (const field of STEP_FIELDS) add(`${node.text}.${field}`);
     for (const [, name] of node.text.matchAll(CAPTURE)) add(name!);
   }
+
   for (const { key, value } of entriesUnder(file, 'let')) {
     const isSelector = value.kind !== 'scalar' || looksLikeSelector(value.text, scope);
     if (isSelector) add(`${key}.host`, key).set(`${key}.id`, `${key}.id`);
     else add(key);
   }
+
   for (const { key, value } of entriesUnder(file, 'each')) {
     for (const path of [`${key}.host`, `${key}.id`, ...withFields(key, value)]) add(path);
   }
+
   for (const namespace of ['params', 'matrix']) {
     const declared = entryOf(file, namespace)?.value;
     for (const { key, value } of declared?.kind === 'map' ? declared.entries : []) {
@@ -103,6 +107,7 @@ function isSetElsewhere(
   const confFiles = cluster.hosts.flatMap(({ conf }) => Object.values(conf));
   const isKeyUnder = (key: string) =>
     files.some((file) => entriesUnder(file, key).some((entry) => entry.key === name));
+
   return (
     ['env', 'set'].some(isKeyUnder) ||
     confFiles.some(({ keys }) => Object.hasOwn(keys, name)) ||

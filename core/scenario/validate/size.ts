@@ -71,5 +71,6 @@ function findLargeEnsemble(
     const at = entryOf(root, 'hosts')?.keyAt ?? root.at;
     return { problem: problem('cluster/too-many-servers', facts, at, hint), isWritten: false };
   }
+
   return undefined;
 }

@@ -43,6 +43,7 @@ export function readProductVersions(
   const wanted = msg`[map-such-hadoop] a map such as \`{ hadoop: 3.4.2 }\``;
   const map = mapAt(root, 'software', reporter, wanted);
   const products = declaredProducts(plugins);
+
   const versions: Record<string, string> = {};
   for (const { key: name, keyAt, value } of map?.entries ?? []) {
     const product = products.find((known) => known.name === name);
@@ -65,6 +66,7 @@ export function readProductVersions(
       versions[name] = version;
     }
   }
+
   const java = map?.entries.find(({ key }) => key === JAVA_PRODUCT);
   if (java) checkJava(products, versions, java.value.at, reporter);
   return Object.keys(versions).length > 0 ? versions : undefined;

@@ -58,13 +58,16 @@ export function readStages(source: StagesSource, problems: Problem[]): Stages {
   const map = mapAt(source.root, 'stages', collectInto(problems), wanted);
   const own = (map?.entries ?? []).flatMap((entry) => readStage(entry, source, problems) ?? []);
   for (const { stage } of own) stages.set(stage.name, stage);
+
   for (const { stage, fromAt } of own) {
     const why = checkReachable(stages, stage, fromAt);
     if (why) problems.push(why);
   }
+
   const formed = addReadinessWaits(stages, source, problems);
   if (formed === undefined) return stages;
   stages.set(formed, { ...stages.get(formed)!, isFormed: true });
+
   // A stage without `from` follows the default stage, which is now `formed`. Skip those on the way to `formed`, or they
   // would form a cycle.
   for (const { stage, hasFrom } of own) {
@@ -89,20 +92,24 @@ function addReadinessWaits(
   let last: string | undefined;
   for (const { name: program, formedBy: name } of cluster.programs ?? []) {
     if (name === undefined) continue;
+
     const keys = mapAt(mapAt(root, 'programs', scope)!, program, scope)!;
     const { at } = entryOf(keys, 'formed-by')!.value;
     const stage = stages.get(name);
     if (!stage) scope.problem(unknownStageProblem(name, stages, at));
     // A stage that cannot be reached has already been reported.
     if (!stage || !stagePath(name, stages)) continue;
+
     const isEarlier = last !== undefined && buildsOn(last, name, stages);
     const other = isEarlier ? 'running' : (last ?? 'running');
     if (!buildsOn(name, other, stages)) scope.report('cluster/forming-order', { name, other }, at);
     else if (!isEarlier) last = name;
+
     const waits = formedSteps(program, registry.roles.get(program)!.definition, cluster);
     const steps = [...stage.steps, ...readSteps(toSourceNode(waits, at), scope)];
     stages.set(name, { ...stage, steps });
   }
+
   return last;
 }
 
@@ -160,15 +167,19 @@ function readStage(entry: MapEntry, source: StagesSource, problems: Problem[]) {
   const scope = new Scope(cluster, registry, problems, { use, written, chain: [at.file] });
   if (name === 'bare') return scope.report('cluster/fixed-stage', { name }, at);
   if (!checkName(name, at, scope)) return undefined;
+
   const before = PREVIOUS_STAGE[name] ?? 'running';
   const what = msg`[stage] stage \`${name}\``;
+
   if (value.kind === 'list') {
     const steps = readSteps(value, scope, what);
     return { stage: { name, from: before, steps, at }, fromAt: at, hasFrom: false };
   }
+
   const wanted = msg`[list-steps-map] a list of steps, or a map with \`from\` and \`steps\``;
   const map = expectMap(value, what, scope, wanted);
   if (!map) return undefined;
+
   checkKeys(map, KEYS, msg`[a-stage] a stage`, scope);
   const from = scope.scalarAt(map, 'from', msg`[name-stage] the name of a stage`);
   const body = entryOf(map, 'steps');
@@ -176,6 +187,7 @@ function readStage(entry: MapEntry, source: StagesSource, problems: Problem[]) {
     const parameters = { where: what, key: 'steps', example: '[{ wait: 1s }]' };
     return scope.report('language/missing-key', parameters, at);
   }
+
   const steps = readSteps(body.value, scope);
   const stage = { name, from: from?.text ?? before, steps, at };
   return { stage, fromAt: from?.at ?? at, hasFrom: from !== undefined };
@@ -195,6 +207,7 @@ function checkReachable(stages: Stages, stage: Stage, at: Span): Problem | undef
     if (chain.includes(from)) return undefined;
     chain.push(from);
   }
+
   return undefined;
 }
 

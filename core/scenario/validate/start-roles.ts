@@ -20,6 +20,7 @@ export function sortByDependencies(
     }
     sorted.add(plugin);
   };
+
   for (const plugin of plugins) add(plugin);
   return [...sorted];
 }
@@ -33,14 +34,17 @@ export function defaultStartSteps(
 ): readonly unknown[] {
   const services = plugin.services ?? [];
   const roles = Object.entries(plugin.roles ?? {}).filter(([name]) => !services.includes(name));
+
   return roles.flatMap(([name, role]) => {
     const hosts = hostsWith(name, 1, cluster);
     if (hosts.length === 0) return [];
+
     // The nth step starts the nth process, on the hosts that list the role at least n times.
     const starts = [];
     for (let on = hosts; on.length > 0; on = hostsWith(name, starts.length + 1, cluster)) {
       starts.push({ host: on, run: startCommand(name, role, cluster) });
     }
+
     // With `formed-by`, any known state will do for now. `formedSteps` waits for readiness later.
     const isFormedLater = cluster.programs?.some((it) => it.name === name && it.formedBy);
     const expect = isFormedLater
@@ -100,14 +104,17 @@ export function readyCheck(
   host: readonly string[],
 ): unknown {
   if (states.length === 0) return { process: name, host, is: 'running' };
+
   const allAre = (some: readonly string[]) => ({
     role: name,
     host,
     is: some.length === 1 ? some[0] : `<${some.join('|')}>`,
   });
+
   const settled = states.filter((state) => standing[state] !== 'seeks');
   if (settled.length === 0 || settled.length === states.length) return allAre(states);
   if (settled.some((state) => standing[state] !== 'leads')) return allAre(settled);
+
   // Require only one settled process: the processes compete for a lock, and the losers stay in a `seeks` state.
   const any = settled.map((state) => ({ count: `${state} ${name}`, is: 'at least 1' }));
   return [allAre(states), { any }];

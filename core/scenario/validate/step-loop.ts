@@ -61,15 +61,19 @@ export function readLoop(
   const word = repeat ?? entryOf(map, 'each')!;
   const loop = repeat ? readRepeat(repeat, scope) : readEach(word, scope);
   if (!loop) return undefined;
+
   const { rounds, over, nested } = loop;
   const entries = map.entries.filter(({ key }) => BODY_KEYS.includes(key)).concat(nested ?? []);
   const body = { ...map, entries };
   const batch = readKeyword(group.beside, 'batch', map, scope) ?? 1;
+
   const steps: Step[] = [];
   const scopes: Scope[] = [];
   let invalidRounds = 0;
+
   for (const { title, number, values, forHost } of rounds) {
     if (invalidRounds >= MAX_INVALID_ROUNDS || !scope.hasStepBudget) break;
+
     const before = scope.problemCount;
     const filled = new Map<string, SourceNode>(values.map(({ key, value }) => [key, value]));
     const fields = values.flatMap((value) => hostFields(value, over, scope));
@@ -79,18 +83,22 @@ export function readLoop(
       map: own,
       base: { ...blankStep(base.at, title), note: title, ...(number && { round: number }) },
     };
+
     const inner = scope.inLoop(filled);
     scopes.push(inner);
     const read = nested ? readLoop(round, inner, readRound) : readRound(round, inner);
     // `closed`: the round sees all earlier names, but those that it binds stay local.
     if (read) steps.push({ ...read, names: 'closed', ...(forHost && { forHost }) } as Step);
+
     const why = msg`[round-loop-keeps] names bound in a loop iteration are local to that iteration`;
     scope.hideNamesOf(inner, why);
     if (scope.problemCount > before) invalidRounds++;
   }
+
   const isBatched = batch > 1;
   if (isBatched) scope.keepTerminalsApart(scopes.slice(0, 2));
   const subject = `${word.key}: ${formatOneLine(word.value)}${isBatched ? `, batch: ${batch}` : ''}`;
+
   return {
     ...base,
     ...stepTitle('steps', subject),
@@ -121,10 +129,13 @@ function readEach(entry: MapEntry, scope: Scope): Loop | undefined {
   const wanted = msg`[map-lists] a map of lists, such as \`{ n: [3, 4, 5] }\``;
   const map = expectMap(entry.value, '`each`', scope, wanted);
   if (!map) return undefined;
+
   const [first, ...others] = map.entries;
   if (!first) return reportEmpty(scope, map.at, '`each`', msg`[a-map-of-lists] a map of lists`);
+
   const isList = ({ value }: MapEntry) => value.kind === 'list' && !selectorOfLoop(value, scope);
   if (map.entries.every(isList)) return readLists(map.entries, entry.keyAt, scope);
+
   const selector = selectorOfLoop(first.value, scope);
   const loop = selector
     ? readHostRounds({ ...first, value: selector }, scope)

@@ -43,11 +43,14 @@ export function readStep(node: SourceNode, scope: Scope): Step | undefined {
     const hint = msg`[write-key-value] write \`${glued}: ${rest}\``;
     return scope.report('yaml/syntax', { why }, node.at, hint);
   }
+
   const wanted = msg`[map-host-run] a map, such as \`{ host: m1, run: jps }\``;
   const map = expectMap(node, msg`[step] a step`, scope, wanted);
   if (!map) return undefined;
+
   const skip = entryOf(map, 'skip');
   if (!skip) return readMap(map, scope);
+
   // A skipped step is validated too, but in a separate scope, since it will bind no names during the run.
   const inner = scope.branch();
   const step = readMap(map, inner);
@@ -70,18 +73,22 @@ function readMap(map: MapNode, scope: Scope): Step | undefined {
   if (!verb) {
     return reportMissingVerb(map, scope);
   }
+
   const name = verb.key as Verb;
   const definition = verbDefinition(name);
   const hasUnknownKeys = checkKeys(map, verb, scope);
   checkCombinations(verb, map, definition, scope);
+
   const base = readBase(verb, map, scope);
   const read = isLoop(map)
     ? readLoop({ verb, map, base }, scope, readVerb)
     : readVerb({ verb, map, base }, scope);
   scope.bindCaptures();
+
   // Bind the `as` name only after parsing the step, so that a step cannot refer to itself.
   const handle = entryOf(map, 'as')?.value;
   if (base.as !== undefined) scope.bind(base.as, definition.handle ?? 'step', handle!.at);
+
   // Read `lesson` last, since its checks can use the names that the step binds.
   const lesson = readKeyword(COMMON_STEP_KEYS, 'lesson', map, scope);
   const step = read && lesson ? { ...read, lesson } : read;
@@ -110,6 +117,7 @@ function readValues({ verb, map, base }: RawStep, scope: Scope): Step | undefine
     readStep,
   };
   const own = read(source, scope);
+
   // Build the title after parsing, which determines the loop variables that are to be shown as host names.
   const titled = takes !== 'steps' && scope.titledStep(name, (format) => format(verb.value));
   return own && ({ ...base, ...titled, verb: name, ...own } as Step);
@@ -148,6 +156,7 @@ function reportMissingVerb(map: MapNode, scope: Scope): undefined {
     scope.report('language/unknown-key', { key, where: msg`[step] a step` }, keyAt, hint);
   }
   if (unknown.length > 0) return;
+
   const at = map.entries[0]?.keyAt ?? map.at;
   // A scenario shares some keys with steps, such as `always`.
   const hint = map.entries.length === 1 ? scope.outerKeyHint(map.entries[0]!.key) : undefined;
@@ -163,6 +172,7 @@ function checkKeys(map: MapNode, entry: MapEntry, scope: Scope): boolean {
   const reported = map.entries
     .filter(({ key }) => key !== verb && !beside.includes(key))
     .filter(({ key }) => verb !== 'fault' || (options && isStepKey(key)));
+
   for (const { key, keyAt } of reported) {
     if (Object.hasOwn(MODIFIERS, key)) {
       const owners = formatList(
@@ -174,12 +184,14 @@ function checkKeys(map: MapNode, entry: MapEntry, scope: Scope): boolean {
       scope.report('language/misplaced', { key, verb: `\`${verb}\``, owners }, keyAt, hint);
       continue;
     }
+
     const hint =
       wrongKeyHint(key, map, scope) ??
       didYouMean(key, [verb, ...beside, ...VERB_NAMES]) ??
       msg`[takes] \`${verb}\` takes ${formatList(beside, 'and', 20)}`;
     scope.report('language/unknown-key', { key, where: `\`${verb}\`` }, keyAt, hint);
   }
+
   return reported.length > 0;
 }
 
@@ -225,6 +237,7 @@ function checkCombinations(
     if (lone) scope.report('language/needs', { key, other: `\`${needs}\`` }, lone.keyAt);
   }
   if (!choice) return;
+
   const given = choice.of.flatMap((key) => entryOf(map, key) ?? []);
   if (given[1]) {
     const keys = formatList(given.map(({ key }) => key));

@@ -38,6 +38,7 @@ export function pluginsWithoutDaemons(
     // The remaining built-in plugins need no daemons: they support other systems, or their programs are started by
     // steps.
     if (BUILT_IN_PLUGINS.includes(plugin)) return [];
+
     const code = placesDaemons(definition) ? 'cluster/no-daemon' : 'cluster/unused-roles';
     const hint = msg`[give-role] Assign one of the plugin's roles to a host, as in \`roles: [${role}]\`.`;
     return warning(code, { plugin, role }, at, hint);

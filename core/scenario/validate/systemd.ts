@@ -18,9 +18,11 @@ export function readSystemd(
   const wanted = msg`[map-restart-failure] a map, such as \`{ restart: on-failure }\``;
   const map = mapAt(root, 'systemd', readContext, wanted);
   if (!entry || !map) return {};
+
   const source = { owner: '`systemd`', entries: map.entries, at: entry.keyAt };
   const systemd = readOptions(SYSTEMD_OPTIONS, source, readContext);
   if (!systemd) return {};
+
   checkNames(map, planned, readContext);
   return { systemd };
 }

@@ -39,6 +39,7 @@ function readOpen(root: MapNode, context: ReadContext): Assumption[] {
       map &&
       readOptions(UNKNOWN_OPTIONS, { owner: OWNER, entries: map.entries, at: map.at }, context);
     if (!entry) return [];
+
     const { id, because, supply, verdicts, roles, hosts } = entry;
     // If `verdicts` needs `roles` or `hosts` and has none, ignore it, so that the assumption affects every verdict.
     const isNarrowed =

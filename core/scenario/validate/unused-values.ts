@@ -14,12 +14,14 @@ const LABEL_KEYS = ['name', 'note', 'tags'];
 export function noteUnusedMatrix(root: MapNode, scope: Scope): void {
   const matrix = entryOf(root, 'matrix')?.value;
   if (matrix?.kind !== 'map') return;
+
   const texts = textsIn(root);
   const mentioned = usedNames(texts, 'matrix');
   const used = usedNames(
     texts.filter(({ keys }) => !LABEL_KEYS.includes(keys[0]!)),
     'matrix',
   );
+
   for (const { key: name, keyAt, value } of matrix.entries) {
     // A key with one value creates no duplicate runs. A use in a label is then enough, and its note only informs.
     const isSingle = asList(value).length === 1;
@@ -37,6 +39,7 @@ export function noteUnusedParams(
   scope: Scope,
 ): void {
   if (params.length === 0) return;
+
   const used = usedNames(textsIn(root), 'params');
   for (const param of params.filter(({ name }) => !used.has(name))) {
     const { name } = param;

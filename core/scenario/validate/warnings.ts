@@ -51,11 +51,13 @@ export class Warnings implements ConfReporter {
         this.warning(warning('cluster/port-twice', { port, who }, this.placeOf(at, origins)));
       }
     }
+
     for (const [code, { definition }] of this.registry.advice) {
       const { hosts } = cluster;
       const found = locateConfErrors(hosts, (hosts) => [
         ...definition.check({ ...cluster, hosts }),
       ]);
+
       for (const { reason, facts, mode = '', fix, cure, at } of found) {
         const hint = fix ?? cure ?? this.registry.failureModes.get(mode)?.definition.fix;
         this.warning({

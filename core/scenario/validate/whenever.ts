@@ -46,12 +46,14 @@ function wanted() {
 function readRule(node: SourceNode, scope: Scope): Whenever | undefined {
   const map = expectMap(node, '`whenever`', scope, wanted());
   if (!map) return undefined;
+
   checkKeys(map, Object.keys(WHENEVER_KEYWORDS), '`whenever`', scope);
   for (const [key, { example }] of Object.entries(WHENEVER_KEYWORDS)) {
     if (entryOf(map, key)) continue;
     const parameters = { where: '`whenever`', key, example: example.slice(key.length + 2) };
     scope.report('language/missing-key', parameters, map.at);
   }
+
   const rule = { key: 'when', siblings: Object.keys(WHENEVER_KEYWORDS) };
   const {
     when,
@@ -59,6 +61,7 @@ function readRule(node: SourceNode, scope: Scope): Whenever | undefined {
     within,
   } = scope.inside(rule, () => readKeywords(WHENEVER_KEYWORDS, map, scope));
   if (!when?.length || !answer?.length || !within) return undefined;
+
   const title = `whenever: ${formatOneLine(entryOf(map, 'when')!.value)}`;
   return { when, answer, within, title, at: map.at };
 }

@@ -148,6 +148,7 @@ class ClusterWiring {
     const placedIn = wiring.placedIn ?? (this.#placesListed(roles) ? computedFiles(files) : []);
     const namesMasters = placedIn.length > 0;
     const sharesOwnFiles = computedFiles(files).some((file) => this.#ownFiles.has(file));
+
     return {
       namesMasters,
       hasRealFiles: placedIn.some((name) => files.some((own) => own.wholeFileAt(name))),
@@ -182,6 +183,7 @@ class ClusterWiring {
       layers.set(files, files.layersOf(added, this.context.at));
       all.push(...added);
     }
+
     this.#layers = ofHosts.map((files, at) => [...this.#layers[at]!, layers.get(files)!]);
     this.#plans = this.context.draft(this.#layers).plans;
     return all;
@@ -195,6 +197,7 @@ class ClusterWiring {
     const found: Misplacement[] = [];
     for (const [at, host] of this.#meantHosts().entries()) {
       if (this.hosts[at]!.isExact) continue;
+
       const files = ofHosts[at]!;
       for (const role of [...roles, ...this.#helperRoles]) {
         const runs = this.#runsOn(role, host);

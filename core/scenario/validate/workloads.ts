@@ -29,22 +29,26 @@ function readWorkload({ key, keyAt, value }: MapEntry, scope: Scope): WorkloadMo
   const map = expectMap(value, owner, scope, wanted);
   const found = map && readKind(map, keyAt, owner, scope);
   if (!scope.bind(key, 'workload', keyAt) || !map || !found) return undefined;
+
   scope.workloads.set(key, found.definition);
   const hostEntry = entryOf(map, 'host');
   if (!hostEntry) {
     scope.report('language/missing-key', { where: owner, key: 'host', example: 'm1' }, keyAt);
   }
+
   const hosts = hostEntry && readSelector(hostEntry.value, scope);
   const entries = map.entries.filter((entry) => entry.key !== 'workload' && entry.key !== 'host');
   const source = { owner: `\`${found.name}\``, entries, at: keyAt, beside: ['workload', 'host'] };
   const { definition } = found;
   const all = readOptions({ ...definition.options, ...PACE_OPTIONS }, source, scope);
   if (!hosts || !all) return undefined;
+
   const { 'slow-after': slowAfter, ...values } = all;
   const known = definition.fromCluster?.(values as never, scope.cluster) ?? {};
   const options = mapValues({ ...known, ...values }, (value, name) =>
     convertDurationToMillis(definition.options[name], value),
   );
+
   return {
     name: key,
     workload: found.name,
@@ -67,8 +71,10 @@ function readKind(map: MapNode, at: Span, owner: Text, scope: Scope) {
     const parameters = { where: owner, key: 'workload', example: names[0] ?? 'plugin/name' };
     return scope.report('language/missing-key', parameters, at, known);
   }
+
   const name = scope.scalarAt(map, 'workload', msg`[name-workload] the name of a workload`);
   if (!name) return undefined;
+
   const definition = scope.lookUp(workloads, name, 'language/unknown-workload', 'workloads');
   return definition && { name: name.text, definition };
 }

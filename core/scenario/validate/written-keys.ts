@@ -12,6 +12,7 @@ export function listWrittenKeys(origins: ConfOrigins): WrittenKey[] {
     if (!groups.has(files)) groups.set(files, []);
     groups.get(files)?.push(host);
   }
+
   const written = new Map<string, WrittenKey & { hosts: string[] }>();
   for (const [files, hosts] of groups) {
     for (const [file, keys] of files) {
@@ -24,5 +25,6 @@ export function listWrittenKeys(origins: ConfOrigins): WrittenKey[] {
       }
     }
   }
+
   return [...written.values()];
 }

@@ -22,9 +22,11 @@ export function readCallTrigger(
     scope.report('language/misplaced', { key: other.key, verb: owner, owners: '' }, other.keyAt);
   if (!entryOf(map, 'process') && !entryOf(map, 'host'))
     scope.report('language/missing-option', { owner, option: 'process' }, name.at);
+
   const method = entryOf(map, 'method')?.value;
   if (method?.kind === 'scalar') checkMethod(method, scope);
   if (!options) return undefined;
+
   const caller = options.in && `in ${options.in}`;
   const call = [options.method, options.path, caller]
     .filter((part) => part !== undefined)

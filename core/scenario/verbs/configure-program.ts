@@ -16,6 +16,7 @@ export function readStartChange(step: MapNode, program: ProgramPlan, scope: Scop
     if (!node) return undefined;
     return program.command ? readWithLaunchNames(type, node, scope) : type.read(node, scope);
   };
+
   const args = read('args', t.list(t.text()));
   const env: Record<string, string | null> = { ...read('env', t.map(t.text())) };
   for (const name of scalarsAt(step, 'unset', scope)) {

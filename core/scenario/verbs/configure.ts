@@ -71,14 +71,17 @@ export const configure = defineVerb({
     const program = scope.cluster.programs?.find((one) => one.name === name?.text);
     const file = program?.name ?? (name && findFile(name, scope));
     if (!file) return undefined;
+
     const changes = changesOf(step, program ? PROGRAM_KEYS : FILE_KEYS, scope);
     const edit: Edit = program
       ? { set: {}, unset: [], warnings: [], start: readStartChange(map, program, scope) }
       : { set: step.beside.set ?? {}, ...readFileEdit(map, file, scope) };
     if (!selector) return undefined;
+
     const details = changes.map(
       ({ key, value }) => `${key} ${formatOneLine(withoutSecrets(value))}`,
     );
+
     return {
       ...stepTitle('configure', [base.subject, ...details].join(', ')),
       host: selector,
@@ -140,6 +143,7 @@ function findFile({ text, at }: ScalarNode, scope: Scope): string | undefined {
     const hint = msg`[change-with-write] change this file with \`write\``;
     return scope.report('language/wrong-shape', parameters, at, hint);
   }
+
   const names = files.flatMap(([name, { definition }]) => (hasKeys(definition) ? name : []));
   const programs = (scope.cluster.programs ?? []).map(({ name }) => name);
   const hint = didYouMean(text, programs) ?? unknownNameHint(text, names, 'files');

@@ -47,10 +47,12 @@ export const expect = defineVerb({
       const checks = readChecks(verb.value, scope);
       return checks.length === 0 ? undefined : { ...common, checks };
     }
+
     const name = beside.terminal;
     if (name !== undefined && !scope.terminal(name)) {
       return scope.report('language/unknown-terminal', { name }, entry.value.at);
     }
+
     const place = readStepTerminal(step, scope);
     const result = readResult(verb.value, 'output', scope);
     const throughout = entryOf(map, 'for');
@@ -60,6 +62,7 @@ export const expect = defineVerb({
       const hint = msg`[wait-first-then] wait first, then check what it has printed`;
       scope.report('language/misplaced', { key: 'for', verb, owners }, throughout.keyAt, hint);
     }
+
     if (result?.took) {
       const parameters = {
         key: 'took',

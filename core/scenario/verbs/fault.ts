@@ -50,12 +50,15 @@ export const fault = defineVerb({
     const { verb, map, others } = step;
     const name = scope.scalar(verb.value, '`fault`', msg`[name-fault] the name of a fault`);
     if (!name) return undefined;
+
     const { faults } = scope.registry;
     const wrongNameHint = faults.has(name.text) ? undefined : WRONG_FAULT_HINTS.get(name.text);
     if (wrongNameHint)
       return scope.report('language/unknown-fault', { name: name.text }, name.at, wrongNameHint);
+
     const definition = scope.lookUp(faults, name, 'language/unknown-fault', 'faults');
     if (!definition) return undefined;
+
     const owner = msg`[fault] the fault \`${name.text}\``;
     const forEntry = entryOf(map, 'for');
     if (forEntry && !faultLasts(definition)) {
@@ -63,6 +66,7 @@ export const fault = defineVerb({
       const parameters = { key: 'for', verb: owner, owners: '' };
       scope.report('language/misplaced', parameters, forEntry.keyAt, hint);
     }
+
     const nonOptionKeys = [...Object.keys(step.beside), ...Object.keys(COMMON_STEP_KEYS)];
     const source = { owner, entries: others, at: name.at, beside: nonOptionKeys };
     const options = readOptions(definition.options, source, scope);
@@ -70,17 +74,20 @@ export const fault = defineVerb({
     const armed = definition.isAtCall
       ? readCallTrigger(name, map, options, scope)
       : trigger && readTrigger(trigger, scope);
+
     const titleEntries = map.entries.filter(({ key }) => !UNTITLED_KEYS.includes(key));
     const titled = scope.titledStep('fault', (format) =>
       [step.base.subject, ...titleEntries.map(({ key, value }) => `${key}: ${format(value)}`)].join(
         ', ',
       ),
     );
+
     const details = titleEntries.map(({ key, value }) => [key, scope.format(value)] as const);
     const facts = { fault: name.text, ...Object.fromEntries(details) };
     const messages = { title: createMessage('step/fault', facts, titled.title) };
     const title: StepTitle = { ...titled, messages };
     if (!options) return undefined;
+
     if (commandPrograms(scope.cluster).length > 0) {
       const members = new RealMembers(scope.cluster, scope.registry);
       const effects = predictEffects(name.text, options, members.resolveStatically);
@@ -88,6 +95,7 @@ export const fault = defineVerb({
       if (missed?.error)
         scope.report(missed.error, { fault: name.text, host: missed.host }, name.at);
     }
+
     const range = step.beside.for;
     return {
       ...title,

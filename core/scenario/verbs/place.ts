@@ -48,6 +48,7 @@ export function readStepTerminal(
   const at = entryOf(map, 'terminal')?.value.at;
   const hostAt = entryOf(map, 'host')?.value.at;
   if (terminal === undefined || !at) return undefined;
+
   const known = scope.terminal(terminal);
   if (known === undefined) {
     if (!scope.openTerminal(terminal, host, at)) return undefined;
@@ -60,6 +61,7 @@ export function readStepTerminal(
     const text = `\`${describeSelector(host)}\``;
     return scope.report('language/terminal-hosts', { name: terminal, text }, hostAt);
   }
+
   scope.useTerminal(terminal, at);
   // Report nothing more if the terminal's or this step's host was invalid, since that is already reported.
   if (!known.host || (hostAt && !host)) return undefined;

@@ -85,6 +85,7 @@ export const run = defineVerb({
       scope.report('language/both', { keys }, entryOf(map, 'exit')!.keyAt);
     }
     if (text === undefined || !place) return undefined;
+
     if (acceptsFailure(beside.exit ?? result.exit)) noteBracesAsWords(step.verb.value, scope);
     return {
       host: place,

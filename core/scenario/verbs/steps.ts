@@ -84,6 +84,7 @@ export const steps = defineVerb({
       choose,
     };
     if (choose === undefined) return { ...group, steps: readSteps(verb.value, scope) };
+
     const inner = scope.inLoop(new Map());
     const steps = readSteps(verb.value, inner);
     const why = msg`[group-choose-keeps] names bound in a group with \`choose\` are local to it`;

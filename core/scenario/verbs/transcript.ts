@@ -57,6 +57,7 @@ export const transcript = defineVerb({
     const wanted = msg`[session-pasted-below] a terminal session, pasted after \`|\``;
     const node = scope.scalar(verb.value, '`transcript`', wanted);
     if (!node) return undefined;
+
     const isValid = new MatcherReader(scope).checkTemplate(node);
     const lines = linesOf(node);
     const first = lines.find(({ text }) => text.trim() !== '');
@@ -64,6 +65,7 @@ export const transcript = defineVerb({
       const example = `root@${scope.hosts[0] ?? 'm1'}:~# hostname`;
       return scope.report('language/no-prompt', { example }, first?.at ?? node.at);
     }
+
     const commands: (PastedCommand | undefined)[] = [];
     for (let at = lines.indexOf(first); at < lines.length; ) {
       const end = nextPrompt(lines, at);
@@ -71,6 +73,7 @@ export const transcript = defineVerb({
       at = end;
     }
     if (!isValid || !commands.every((command) => command !== undefined)) return undefined;
+
     // `quorate run -u` rewrites only a block whose lines appear verbatim in the file.
     const isBlock = node.block === true && node.origin !== undefined;
     return { commands, rewritable: isBlock };
@@ -98,6 +101,7 @@ function readCommand(lines: readonly PastedLine[], scope: Scope): PastedCommand 
   const [line] = lines;
   const prompt = line && parsePrompt(line.text);
   if (!line || !prompt) return undefined;
+
   const { user, directory } = prompt;
   const host = findHostByName(prompt.host, scope.hosts);
   if (host === undefined) {
@@ -109,6 +113,7 @@ function readCommand(lines: readonly PastedLine[], scope: Scope): PastedCommand 
     const hint = msg`[write-prompt-root] use the root prompt: \`root@${host}:~#\``;
     return scope.report('language/bad-user', { user }, partOf(line, user), hint);
   }
+
   let text = prompt.text;
   let typed = 1;
   // Lines that start with `> ` continue an unfinished command.
@@ -116,6 +121,7 @@ function readCommand(lines: readonly PastedLine[], scope: Scope): PastedCommand 
     text += `\n${lines[typed]!.text.replace(/^> ?/, '')}`;
     typed++;
   }
+
   const typedUntil = lines[typed - 1]!.at;
   return { host, directory, text, at: line.at, typedUntil, output: lines.slice(typed) };
 }

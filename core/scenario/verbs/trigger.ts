@@ -68,10 +68,12 @@ export function readTrigger(
   const wanted = msg`[map-call-fsync] a map, such as \`{ call: fsync, nth: 2 }\` or \`{ event: zookeeper/proposed }\``;
   const map = expectMap(value, where, scope, wanted);
   if (!map) return undefined;
+
   const [callEntry, eventEntry] = [entryOf(map, 'call'), entryOf(map, 'event')];
   const eventName = eventEntry?.value.kind === 'scalar' ? eventEntry.value.text : '';
   const declared = scope.registry.events.get(eventName)?.definition.fields ?? {};
   checkKeys(map, Object.keys({ ...TRIGGER_KEYWORDS, ...declared }), where, scope);
+
   if (callEntry && eventEntry) {
     const keys = msg`[call-event] \`call\` and \`event\``;
     return scope.report('language/both', { keys }, eventEntry.keyAt);
@@ -79,9 +81,11 @@ export function readTrigger(
   if (!callEntry && !eventEntry) {
     return scope.report('language/missing-key', { where, key: 'call', example: 'fsync' }, keyAt);
   }
+
   const { call, event: kind, nth = 1 } = readKeywords(TRIGGER_KEYWORDS, map, scope);
   const subject = call === undefined ? kind !== undefined && { event: kind } : { call };
   const fields = readFields(map, declared, scope);
+
   return subject
     ? { when: key as FaultTrigger['when'], subject, nth, ...(fields && { fields }) }
     : undefined;

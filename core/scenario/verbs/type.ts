@@ -30,13 +30,16 @@ export const type = defineVerb({
     const { value, beside, verb, map, base } = step;
     const line = value?.replace(/\n$/, '');
     if (line?.includes('\n')) scope.report('language/one-line', {}, verb.value.at);
+
     if (!entryOf(map, 'terminal')) {
       const where = msg`[the-step] the step \`${base.title}\``;
       const parameters = { where, key: 'terminal', example: 'alice' };
       scope.report('language/missing-key', parameters, verb.keyAt);
     }
+
     const place = readStepTerminal(step, scope);
     if (line === undefined || !place) return undefined;
+
     const input: TerminalInput = line === '^C' || line === '^D' ? { key: line } : { line };
     const result = beside.expect ?? { exit: undefined, at: undefined };
     return { ...place, input, result, within: readTimeLimit(step) };

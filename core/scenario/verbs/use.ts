@@ -28,8 +28,10 @@ export const use = defineVerb({
     const wanted = msg`[path-file-steps] the path of a steps file`;
     const path = scope.scalar(verb.value, '`use`', wanted);
     if (path?.text === '') return reportEmpty(scope, path.at, '`use`', wanted);
+
     const used = path && scope.use(path);
     if (!used) return undefined;
+
     const { file, root } = used;
     const params = readParams(root, scope);
     const given = entryOf(map, 'with');
@@ -37,17 +39,21 @@ export const use = defineVerb({
     const givenAt = ({ name }: Param) =>
       given?.value.kind === 'map' ? entryOf(given.value, name)?.keyAt : undefined;
     noteUnusedParams(root, params, givenAt, scope);
+
     const body = entryOf(root, 'steps');
     const seen = mentionedNames(values, scope);
     const inner = scope.inFile(file, seen);
     const steps = body ? readSteps(substituteParams(body.value, values, scope), inner) : [];
     scope.hideNamesOf(inner, msg`[keeps-what-binds] names bound in ${file} are local to it`);
+
     const text = (key: string) => {
       const value = entryOf(root, key)?.value;
       return value?.kind === 'scalar' ? value.text : undefined;
     };
+
     const title = given ? `use: ${path.text}, ${formatOneLine(given.value)}` : `use: ${path.text}`;
     const name = base.name ?? text('name');
+
     return {
       verb: 'steps',
       title,
@@ -82,12 +88,14 @@ function readWith(
     const hint = didYouMean(key, names) ?? has;
     scope.report('language/unknown-option', { option: key, owner }, keyAt, hint);
   }
+
   return params.map((param): MapEntry => {
     const { name, at } = param;
     const given = map && entryOf(map, name)?.value;
     const isValid = !given || isValidArgument(param, given, scope);
     const value = isValid ? (given ?? param.default) : errorPlaceholder(param);
     if (value) return { key: name, keyAt: at, value: given ? withLoopValues(value, scope) : value };
+
     const hint = param.about === undefined ? undefined : `\`${name}\`: ${param.about}`;
     const place = entry?.keyAt ?? verb.keyAt;
     scope.report('language/missing-option', { option: name, owner }, place, hint);

@@ -31,6 +31,7 @@ const until: ValueType<Until> = {
       const [event] = readChecks(node, scope);
       return event && { event };
     }
+
     const wanted = msg`[duration-handle-fault] a duration, the handle of a fault, a workload, or \`{ event: … }\``;
     const text = scope.scalar(node, what, wanted)?.text;
     if (text === undefined) return undefined;
@@ -39,6 +40,7 @@ const until: ValueType<Until> = {
       const handle = isWorkload ? text : readFaultHandle(node, scope);
       return handle === undefined ? undefined : { handle };
     }
+
     const parsed = parseDurationRange(text, 'same');
     if ('value' in parsed) {
       const range = parsed.value;

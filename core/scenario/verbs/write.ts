@@ -67,6 +67,7 @@ function isTarget({ text, at }: ScalarNode, fromConf: boolean, scope: Scope): bo
   const isPath = text.startsWith('/');
   const name = isPath ? text.slice(text.lastIndexOf('/') + 1) : text;
   const declared = scope.registry.configurationFiles.has(name);
+
   if (text.includes('${{') || files.has(name) || files.has(text)) return true;
   if (!fromConf && (isPath || declared)) return true;
   if (!fromConf && !didYouMean(text, files)) {
@@ -78,6 +79,7 @@ function isTarget({ text, at }: ScalarNode, fromConf: boolean, scope: Scope): bo
     );
     return false;
   }
+
   const known = msg`[cluster-files] available files: ${formatList([...files])}`;
   const hint = declared ? undefined : (didYouMean(name, files) ?? known);
   scope.report('cluster/no-conf', { name }, at, hint);

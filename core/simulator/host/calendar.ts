@@ -28,6 +28,7 @@ function civilTime(ms: number): CivilTime {
   const eras = Math.floor(ms / ERA_MS);
   const inEra = ms - eras * ERA_MS;
   const date = new Date(inEra);
+
   return {
     year: date.getUTCFullYear() + 400 * eras,
     month: date.getUTCMonth() + 1,

@@ -71,10 +71,12 @@ export function publishCondition(
 
 function toPlain(condition: Condition | string) {
   if (condition instanceof Promise) throw new TypeError('its function must not be async');
+
   const { message, subject, facts, key, waitsFor, isDegraded, ...others } =
     typeof condition === 'string' ? ({ message: condition } as Condition) : condition;
   const [unknown] = Object.keys(others);
   if (unknown) throw new TypeError(`a condition has no field \`${unknown}\``);
+
   const plain = render({
     message,
     subject,
@@ -98,9 +100,11 @@ function plainFacts(facts: ConditionFacts): ConditionFacts {
 /** The conditions that apply now. A paused process has none, since what it knows is out of date. */
 export function conditionsOf({ views, program, stopped }: Process): ProcessCondition[] {
   if (stopped) return [];
+
   const role = program.name;
   return [...views].flatMap(([name, view]) => {
     if (!name.startsWith(VIEW_PREFIX)) return [];
+
     const own = name.slice(VIEW_PREFIX.length);
     const code = own.includes('/') ? own : `${program.plugin}/${own}`;
     try {

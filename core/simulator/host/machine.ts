@@ -58,6 +58,7 @@ export class Machine implements Host {
       lookahead: options.lookahead,
       limits: options.limits,
     });
+
     this.lane.receive = (message) => this.receive(message);
     this.lane.onThrow = (error) => this.handleError(this.currentProcess, error);
     this.clock = new HostClock(options.epochMs);
@@ -67,6 +68,7 @@ export class Machine implements Host {
       ...options.disk,
       wallMs: () => this.clock.wallMs(this.lane.now),
     });
+
     this.optionalSyncs = new OptionalSyncs(this.lane, this.disk);
     this.net = new NetworkStack(this.lane, self, network, {
       wake: (owner, run) => this.wake(owner, run),
@@ -77,6 +79,7 @@ export class Machine implements Host {
       hostsFile: () => this.disk.fileAt(HOSTS_FILE),
     });
     this.table = new ProcessTable(this, this.random('start-up'));
+
     const hostAt = (address: string) => this.net.names.hostAt(address)?.name;
     const calls = new HostCalls(this.lane, options.keepsCalls ?? false, hostAt);
     this.audit = new HostAudit(this.lane, this.disk, this.table.living, calls);
@@ -86,6 +89,7 @@ export class Machine implements Host {
       network.hosts.length,
       options.keepsCallValues,
     );
+
     this.control = new HostControl(this);
     installImage(this.disk, image, options.self.name);
     this.lane.at(0, () => this.powerOn());
@@ -122,12 +126,14 @@ export class Machine implements Host {
       process.deferred.push({ run, cause: this.lane.cause });
       return;
     }
+
     const { lane } = this;
     lane.switchTo(process);
     lane.progress?.enter(lane.index, process.pid, process.title, 0);
     if (process.awaits) lane.markWoken();
     // Any of its callbacks may leave a rejected promise, which must be reported while the process still runs.
     if (process.program.isUserCode) this.onUserCode(process);
+
     try {
       const result = run();
       if (result instanceof Promise) {
@@ -145,6 +151,7 @@ export class Machine implements Host {
   ): Promise<T> {
     const site = process.callSites && callSite();
     if (site) process.pendingAwaits?.add(site, this.lane.now);
+
     return new Promise((resolve, reject) => {
       const { lane } = this;
       start(

@@ -104,6 +104,7 @@ export function withHostNames(
   const { members, peers, outOfSync, leaders } = published;
   const named = (some: readonly Peer[]) =>
     some.map((peer) => ({ ...peer, host: nameOf(peer.host) }));
+
   return {
     ...published,
     ...(members && { members: members.map(nameOf) }),

@@ -78,6 +78,7 @@ export class Encoder {
       this.bytes[this.length++] = (rest - next * 0x80) | 0x80;
       rest = next;
     }
+
     // The remainder fits in 31 bits, so the faster bitwise operators can be used.
     while (rest >= 0x80) {
       this.bytes[this.length++] = (rest & 0x7f) | 0x80;
@@ -109,6 +110,7 @@ export class Encoder {
       this.length += 8;
       return;
     }
+
     if (value instanceof Uint8Array) {
       this.byte(TYPE_TAG.bytes);
       return this.raw(value);
@@ -119,6 +121,7 @@ export class Encoder {
       for (const item of value) this.value(item);
       return;
     }
+
     this.map(value);
   }
 
@@ -160,12 +163,14 @@ export class Encoder {
 
   protected string(text: string): void {
     if (text.length >= MIN_NATIVE_LENGTH) return this.raw(utf8.encode(text));
+
     // Fast path: nearly all strings are short and ASCII.
     const { length } = this;
     const size = text.length;
     this.ensureCapacity(size + 2);
     if (size < 0x80) this.bytes[this.length++] = size;
     else this.varint(size);
+
     const { bytes, length: start } = this;
     for (let at = 0; at < size; at++) {
       // Strings arrive here in so many of V8's representations that `text.charCodeAt` would be a megamorphic lookup.
@@ -187,8 +192,10 @@ export class Encoder {
       if (code >= 0x800) return this.raw(utf8.encode(text));
       if (code >= 0x80) size++;
     }
+
     this.varint(size);
     this.ensureCapacity(size);
+
     for (let at = 0; at < text.length; at++) {
       const code = text.charCodeAt(at);
       if (code >= 0x80) this.bytes[this.length++] = 0xc0 | (code >> 6);

@@ -173,25 +173,32 @@ export class Coordinator {
     for (let left = WINDOWS_PER_TURN; left > 0; left--) {
       if (pace)
         for (const message of pace.take(this.executed, this.agenda.first)) this.route(message);
+
       const next = this.agenda.first;
       const ended = this.timeline.endedAt ?? Number.POSITIVE_INFINITY;
       if (ended <= next && ended < Number.POSITIVE_INFINITY) return this.outcome(ended, 'ended');
       if (next === Number.POSITIVE_INFINITY && !pace)
         return this.outcome(this.timeline.lane.now + 1, 'idle');
+
       const listening = this.options.yieldToEventLoop?.();
       if (listening) return listening;
       if (this.options.interrupted(next)) return this.outcome(next, 'interrupted');
+
       const waiting = pace?.due(next);
       if (waiting) return waiting;
+
       this.log.seal(next);
       this.windowCount++;
+
       const running = this.options.windows === 'heap' ? this.step(next) : this.window(next);
       if (running instanceof Promise || !canDrainNow())
         return Promise.resolve(running).then((results) => this.applyResults(results));
+
       // A program that awaits a promise of its own fails here, in the window in which it did so.
       drainNow();
       this.applyResults(running);
     }
+
     return undefined;
   }
 
@@ -200,6 +207,7 @@ export class Coordinator {
     const { reach, othersEnd } = this.windowEnds(start);
     assert(start < othersEnd && othersEnd <= reach, 'a window includes its first event');
     this.executed = Math.max(this.executed, reach);
+
     const requests: WindowRequest[] = [];
     let timelineEnd: number | undefined;
     for (const lane of agenda.before(othersEnd)) {
@@ -207,8 +215,10 @@ export class Coordinator {
       if (lane === TIMELINE) timelineEnd = end;
       else requests.push({ lane, end, inbox: this.takeInbox(lane) });
     }
+
     const running = requests.length > 0 ? this.executor.window(requests) : [];
     if (timelineEnd === undefined) return running;
+
     this.deliverToTimeline();
     const handled = timeline.lane.run(timelineEnd);
     return handled ? handled.then(() => running) : running;

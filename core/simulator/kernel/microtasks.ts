@@ -34,6 +34,7 @@ export function drainMicrotasks(): Promise<void> {
  */
 export async function outsideMicrotasks<T>(work: () => T | Promise<T>): Promise<T> {
   if (!drain) return work();
+
   return new Promise((resolve, reject) => {
     realSetImmediate(() => {
       mayDrainNow = true;

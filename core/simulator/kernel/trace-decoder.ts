@@ -61,6 +61,7 @@ export class TraceDecoder {
     const { decoder } = this;
     const spans: RecordSpan[] = [];
     decoder.feed(bytes);
+
     while (!decoder.done) {
       let length = decoder.length();
       const isHint = length === 0;
@@ -69,10 +70,12 @@ export class TraceDecoder {
         this.annotations.push({ time: hint[2], lane: this.lane, words: hint[1] });
         continue;
       }
+
       if (isHint) length = decoder.length();
       const begin = decoder.at - 4;
       const end = decoder.at + length;
       this.time += decoder.varint();
+
       const pid = decoder.varint();
       const kind = decoder.name();
       const isWanted = wants(kind);
@@ -82,6 +85,7 @@ export class TraceDecoder {
       this.sequence++;
       decoder.at = end;
     }
+
     return spans;
   }
 

@@ -73,12 +73,14 @@ export class TraceWriter {
     assert(time >= this.lastTime, 'the records of a lane are in order of time');
     const { encoder } = this;
     if (encoder.isCut) encoder.byte(0);
+
     const reason = cause?.reason;
     if (reason || awaits.length > 0 || wording) {
       encoder.patchLength(encoder.reserveLength());
       const hint = [reason ? [reason.lane, reason.sequence] : null, awaits];
       encoder.value(wording ? [...hint, null, wording] : hint);
     }
+
     const start = encoder.reserveLength();
     encoder.varint(time - this.lastTime);
     encoder.varint(pid);

@@ -30,6 +30,7 @@ export class Crc {
         tables[256 + ((crc >>> 16) & 0xff)]! ^
         tables[crc >>> 24]!;
     }
+
     for (; at < bytes.length; at++) crc = this.addByte(crc, bytes[at]!);
     return crc;
   }

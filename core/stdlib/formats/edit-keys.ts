@@ -50,6 +50,7 @@ export function setXmlProperty(text: string, names: readonly string[], value: st
   const [key = ''] = names;
   const read = readHadoopXml(text);
   if ('failure' in read || read.end === undefined) return writeHadoopXml([[key, value]]);
+
   const all = propertyElements(text).flatMap((property) => {
     const [name, value] = [childNamed(property, 'name'), childNamed(property, 'value')];
     return name && value ? [{ property, name, value }] : [];
@@ -62,6 +63,7 @@ export function setXmlProperty(text: string, names: readonly string[], value: st
       text,
     );
   }
+
   const lineEnd = detectLineEnding(text);
   const last = all.at(-1);
   const gapBefore = (at: number) => /(\r?\n)?[ \t]*$/.exec(text.slice(0, at))?.[0] ?? '';

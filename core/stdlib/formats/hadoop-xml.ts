@@ -83,9 +83,11 @@ function readIncluding(
   try {
     const place = positionLookup(text);
     checkDepth(text, place);
+
     const resolveUndefinedEntity = entityResolver(text, place);
     const { root } = parseXml(text, { includeOffsets: true, resolveUndefinedEntity });
     const close = root ? text.lastIndexOf('</', root.end) : -1;
+
     const includes: TextPosition[] = [];
     const properties: XmlProperty[] = [];
     const visit = (element: XmlElement): void => {
@@ -98,9 +100,11 @@ function readIncluding(
         }
         if (!include) includes.push(at);
       }
+
       properties.push(...propertyOf(element, text, place));
       for (const child of childElements(element)) visit(child);
     };
+
     if (root) visit(root);
     return { properties, includes, end: root && close > root.start ? close : undefined };
   } catch (error) {
@@ -148,6 +152,7 @@ function includedIn(
   }
   if (inclusions.open.includes(found.text))
     throw new ReadFailure({ ...at, why: `${href} includes itself` });
+
   checkLimit('xmlIncludes', ++inclusions.count, () => at);
   const read = readIncluding(found.text, found.include, inclusions);
   if ('failure' in read) {
@@ -166,6 +171,7 @@ function entityResolver(text: string, place: PositionLookup): (reference: string
     checkLimit('xmlEntities', length, () => place(offset ?? text.lastIndexOf(reference)));
     return value;
   };
+
   const declarations = text.matchAll(/<!ENTITY\s+([\w.:-]+)\s+(["'])(.*?)\2\s*>/gs);
   for (const { 1: name = '', 3: value = '', index } of declarations) {
     const expanded = value.replace(/&[\w.:-]+;/g, (other) => resolve(other, index) ?? other);
@@ -223,10 +229,12 @@ function positionLookup(text: string): PositionLookup {
 
 function propertyOf(element: XmlElement, text: string, place: PositionLookup): XmlProperty[] {
   if (element.name !== 'property') return [];
+
   const part = (name: string) => childNamed(element, name);
   const read = (name: string) => part(name)?.text ?? element.attributes[name];
   const name = read('name')?.trim();
   if (name === undefined || name === '') return [];
+
   const value = read('value');
   return [
     {

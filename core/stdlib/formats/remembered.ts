@@ -14,12 +14,15 @@ export function remembered<T>(read: (text: string) => T): (text: string) => T {
   return (text) => {
     const found = known.get(text);
     if (found !== undefined) return found;
+
     const result = read(text);
     totalLength += text.length;
+
     if (known.size >= MAX_TEXTS || totalLength > MAX_TOTAL_LENGTH) {
       known.clear();
       totalLength = text.length;
     }
+
     known.set(text, result);
     return result;
   };

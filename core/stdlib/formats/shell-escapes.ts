@@ -68,17 +68,20 @@ function decodeUntil(stop: string, source: string, start: number, style: Style):
 export function readEscape(source: string, position: number, style: Style): Decoded {
   const char = source[position];
   if (char === undefined) return { text: '\\', end: position };
+
   const simple = SIMPLE[char];
   if (simple !== undefined) return { text: simple, end: position + 1 };
   if ((style === 'quote' || style === 'printf') && (char === "'" || char === '"' || char === '?')) {
     return { text: char, end: position + 1 };
   }
+
   const numbers: readonly (readonly [RegExp, number])[] = [
     [OCTAL[style], 8],
     [/x([0-9a-fA-F]{1,2})/y, 16],
     [/u([0-9a-fA-F]{1,4})/y, 16],
     [/U([0-9a-fA-F]{1,8})/y, 16],
   ];
+
   for (const [pattern, base] of numbers) {
     pattern.lastIndex = position;
     const found = pattern.exec(source);
@@ -87,6 +90,7 @@ export function readEscape(source: string, position: number, style: Style): Deco
     const text = /u/i.test(char) ? toCharacter(code) : byteCharacter(code & 0xff);
     return { text, end: position + found[0].length };
   }
+
   return { text: `\\${char}`, end: position + 1 };
 }
 

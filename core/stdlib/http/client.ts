@@ -67,6 +67,7 @@ export function hostHeader({ host, port }: HttpTarget): string {
 export function exchange(sys: System, target: HttpTarget, request: HttpCall): Promise<HttpResult> {
   const { method, headers, body = new Uint8Array(0), hasAnswerBody = method !== 'HEAD' } = request;
   const { timeoutMs, connectTimeoutMs, readTimeoutMs, timeoutKey, timeoutOrigin } = request;
+
   return sys.promise((resolve, reject) => {
     const connection = sys.net.connect(target.host, target.port, {
       ...(connectTimeoutMs ? { timeoutMs: connectTimeoutMs } : {}),
@@ -74,6 +75,7 @@ export function exchange(sys: System, target: HttpTarget, request: HttpCall): Pr
     });
     const attempt = sys.logCall(request.call ?? describeRequest(sys, method, target));
     attempt.to(connection.remote);
+
     const reader = new MessageReader({ hasBodies: hasAnswerBody, readsResponses: true });
     let isOpen = false;
     let readTimer: Timer | undefined;
@@ -82,6 +84,7 @@ export function exchange(sys: System, target: HttpTarget, request: HttpCall): Pr
       readTimer?.cancel();
       connection.close();
     };
+
     const fail = (kind: HttpFailure['kind'], error?: SystemError) => {
       const isLate = kind === 'late' || error?.code === 'ETIMEDOUT';
       const why = error ? ERRNO_TEXT[error.code] : 'closed without an answer';
@@ -89,20 +92,24 @@ export function exchange(sys: System, target: HttpTarget, request: HttpCall): Pr
       end();
       reject(new HttpFailure(kind, error));
     };
+
     const timeout = () => fail('late');
     const originOf = (origin: TimerOrigin) => ({
       ...origin,
       awaits: connection,
       ...(timeoutKey && { key: timeoutKey }),
     });
+
     const origin = timeoutOrigin && originOf(timeoutOrigin);
     const deadline = timeoutMs === undefined ? undefined : sys.timer(timeoutMs, timeout, origin);
+
     const waitForBytes = () => {
       readTimer?.cancel();
       if (!readTimeoutMs) return;
       const label = `no answer from http://${hostHeader(target)}`;
       readTimer = sys.timer(readTimeoutMs, timeout, originOf({ label }));
     };
+
     connection.onOpen = () => {
       isOpen = true;
       request.onOpen?.();
@@ -119,9 +126,11 @@ export function exchange(sys: System, target: HttpTarget, request: HttpCall): Pr
         connection.write(body);
         message = reader.push(new Uint8Array(0));
       }
+
       if (message === undefined) waitForBytes();
       else finish(message);
     };
+
     const finish = (message: HttpMessage) => {
       const [, status = '0', ...reason] = message.first.split(' ');
       if (request.call && status.startsWith('2') && !sys.endCall(request.call, connection)) return;
@@ -131,6 +140,7 @@ export function exchange(sys: System, target: HttpTarget, request: HttpCall): Pr
       end();
       resolve(response);
     };
+
     connection.onEnd = () => {
       const message = reader.end();
       if (message === undefined) fail('closed');

@@ -70,16 +70,20 @@ export class MessageReader {
   push(bytes: Uint8Array): HttpMessage | undefined {
     this.chunks.push(bytes);
     this.length += bytes.length;
+
     const known = this.head;
     this.head ??= this.readHead();
     if (!this.head) return undefined;
+
     const { head, first, headers, end } = this.head;
     if (this.endsWithConnection(this.head)) return undefined;
+
     const content = this.hasBody(first) ? this.readBody(headers, end) : NO_BODY;
     if (!content) {
       if (!known) this.options.onHead?.(headers);
       return undefined;
     }
+
     const rest = end + content.size;
     this.chunks = [this.all().slice(rest)];
     this.length -= rest;
@@ -121,9 +125,11 @@ export class MessageReader {
     const blank = blankLine(bytes, this.searched);
     this.searched = Math.max(0, bytes.length - BLANK_LINE.length + 1);
     if (blank < 0) return undefined;
+
     const end = blank + BLANK_LINE.length;
     const all = decoder.decode(bytes.subarray(0, end));
     const [first = '', ...lines] = all.slice(0, -BLANK_LINE.length).split('\r\n');
+
     const headers = new Map<string, string>();
     for (const line of lines) {
       const colon = line.indexOf(':');

@@ -85,6 +85,7 @@ function serveConnection(
       connection.write(writeMessage('HTTP/1.1 100 Continue', {}, NO_BYTES));
     },
   });
+
   let received = 0;
   let idle: Timer | undefined;
   let isOver = false;
@@ -93,43 +94,52 @@ function serveConnection(
     idle?.cancel();
     connection.close();
   };
+
   const waitForMore = () => {
     if (!keepAlive) return;
     const { idleMs, ...origin } = keepAlive;
     idle?.cancel();
     idle = sys.timer(idleMs, end, { ...origin, awaits: connection });
   };
+
   const reply = (response: HttpResponse, message?: HttpMessage) => {
     if (connection.state !== 'open') return;
     const { bytes, closes } = encodeResponse(response, message, options);
     connection.write(bytes);
     if (closes) end();
   };
+
   const serve = (message: HttpMessage) => {
     const send = (response: HttpResponse) => reply(response, message);
     if (message.head.length > headBytes) return send(tooLong(message.head, headBytes));
+
     const request = requestOf(message, connection.remote.address);
     if (!request) return send(badMessage(400, 'No URI'));
+
     let response: ReturnType<HttpHandler>;
     try {
       response = handler(request);
     } catch (error) {
       response = onError(error);
     }
+
     if (response instanceof Promise) response.then(send, (error) => send(onError(error)));
     else send(response);
   };
+
   connection.onEnd = end;
   connection.onError = () => idle?.cancel();
   connection.onData = (bytes) => {
     waitForMore();
     received += bytes.length;
     if (received > requestBytes) return end();
+
     for (let message = reader.push(bytes); message; message = reader.push(NO_BYTES)) {
       received = 0;
       serve(message);
       if (isOver) return;
     }
+
     const { unfinished } = reader;
     // Close the connection if the client starts a TLS handshake, or it would wait forever.
     if (unfinished[0] === TLS_HANDSHAKE) end();
@@ -187,6 +197,7 @@ function encodeResponse(
     ...(serverCloses && { Connection: 'close' }),
     ...(name !== undefined && { Server: name }),
   };
+
   // Collapse line breaks, since the reason phrase may be a multi-line exception message.
   const first = `HTTP/1.1 ${status} ${reason.replaceAll(/[\r\n]+/g, ' ')}`;
   return {

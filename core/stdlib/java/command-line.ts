@@ -86,6 +86,7 @@ export function isParseException(error: unknown): error is JavaException {
 export function parseCommandLine(syntax: CommandSyntax, words: readonly string[]): CommandLine {
   const options = optionsOf(syntax.options);
   const read = (word: string) => readWord(syntax.parser, options, word);
+
   const found = new Map<string, string[]>();
   const args: string[] = [];
   const left = [...words];
@@ -95,6 +96,7 @@ export function parseCommandLine(syntax: CommandSyntax, words: readonly string[]
     else {
       const reading = read(word);
       if (!reading) throw parseError('UnrecognizedOption', `Unrecognized option: ${word}`);
+
       for (const { name } of reading.options) {
         const other = syntax.choice && [...found.keys()].find((key) => key !== name);
         if (other) {
@@ -103,23 +105,29 @@ export function parseCommandLine(syntax: CommandSyntax, words: readonly string[]
         }
         found.set(name, found.get(name) ?? []);
       }
+
       const { name, least: minValues, most: maxValues, isList } = reading.options.at(-1)!;
       const values = reading.value === undefined ? [] : [reading.value];
+
       // Any argument that is not a known option counts as a value, even `-1`.
       while (values.length < maxValues && left.length > 0 && left[0] !== '--' && !read(left[0]!)) {
         values.push(left.shift()!.replace(/^"([^"]*)"$/, '$1'));
       }
+
       if (values.length < minValues) {
         throw parseError('MissingArgument', `Missing argument for option: ${name}`);
       }
+
       found.get(name)!.push(...(isList ? values.flatMap((value) => value.split(',')) : values));
     }
   }
+
   const missing = (syntax.required ?? []).filter((name) => !found.has(name));
   if (syntax.choice === 'required' && found.size === 0) {
     missing.push(`[${options.map(({ name, about }) => `-${name} ${about}`).join(', ')}]`);
   }
   if (missing.length === 0) return new CommandLine(found, args);
+
   const what = missing.length > 1 ? 'options' : 'option';
   throw parseError('MissingOption', `Missing required ${what}: ${missing.join(', ')}`);
 }
@@ -142,6 +150,7 @@ function optionsOf(table: CommandSyntax['options']): Option[] {
   return forms.map(([form, about]) => {
     const [, name = '', other, values = ''] = /^--?([^ ,]+)(?:,--(\S+))?(.*)$/.exec(form) ?? [];
     const count = values.split('<').length - 1;
+
     return {
       name,
       long: form.startsWith('--') ? name : other,
@@ -161,6 +170,7 @@ function readWord(
 ): ParsedWord | undefined {
   const [, dashes, text = ''] = /^(--?)(.+)$/s.exec(word) ?? [];
   if (dashes === undefined) return undefined;
+
   const [head = '', value] = parser === 'basic' ? [text] : text.split(/=(.*)/s);
   const named = (name: string) =>
     options.find((option) => option.name === name || option.long === name);
@@ -171,11 +181,13 @@ function readWord(
     const message = `Ambiguous option: '${dashes}${head}'  (could be: ${names})`;
     throw parseError('AmbiguousOption', message);
   }
+
   const whole = named(head) ?? prefixMatches[0];
   const isLongForm = dashes === '--' || (value !== undefined && head.length > 1);
   if (parser === 'default' && isLongForm && !whole?.long) return undefined;
   if (whole) return value === undefined || whole.most > 0 ? { options: [whole], value } : undefined;
   if (parser === 'basic' || dashes === '--') return undefined;
+
   // Read combined short options up to the first that takes a value. The rest of the argument is that value.
   const letters = [...text].map(named);
   const last = letters.findIndex((letter) => letter === undefined || letter.most > 0);

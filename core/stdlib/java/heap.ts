@@ -33,8 +33,10 @@ export function heapFlagError(options: string): string | undefined {
     }
     bytes[which] = size;
   }
+
   const failed = 'Error occurred during initialization of VM';
   if (bytes.maximum < 2 ** 21) return `${failed}\nToo small maximum heap`;
+
   return bytes.initial > bytes.maximum
     ? `${failed}\nInitial heap size set to a larger value than the maximum heap size`
     : undefined;

@@ -26,8 +26,10 @@ export function launchOptions(
   const words = sources.flatMap((name) => variables.get(name)?.match(/[^ \t\n]+/g) ?? []);
   const heapVariable = words.some((word) => word.startsWith('-Xmx')) ? undefined : heap.find(isSet);
   if (heapVariable === undefined) return { words, sources, heapVariable };
+
   const size = variables.get(heapVariable) ?? '';
   const unit = isHeapInMegabytes || /^\d+$/.test(size) ? 'm' : '';
+
   return {
     words: [`-Xmx${size}${unit}`, ...words],
     sources: [...sources, heapVariable],

@@ -61,6 +61,7 @@ export function javaStart(
       refusals.every((own) => own.some((other) => other.output === output));
     return { starts: false, output: (refusals.flat().find(isShared) ?? refusals[0]![0]!).output };
   }
+
   const doubts = [
     ...refusals.flat().map(({ word }): JavaDoubt => ({ word, kind: 'release' })),
     ...releases.flatMap((release) => doubtsOf(words, release, directories)),
@@ -91,6 +92,7 @@ function refusalsOf(words: readonly string[], release: number): Refusal[] {
       sizeError(word) ?? (isLenient ? undefined : flagError(word, words.slice(0, at), release));
     return error ? { word, output: `${error}\n${NOT_CREATED}` } : [];
   });
+
   const stack = words.findLast((word) => word.startsWith('-Xss')) ?? '';
   const collectors = COLLECTORS.flatMap(
     (names) =>
@@ -98,6 +100,7 @@ function refusalsOf(words: readonly string[], release: number): Refusal[] {
       [],
   );
   const heapError = heapFlagError(words.join(' '));
+
   return compact([
     ...ofWords,
     (bytesOf(stack) || MIN_STACK_BYTES) < MIN_STACK_BYTES && {
@@ -137,11 +140,14 @@ function sizeError(word: string): string | undefined {
 function flagError(word: string, earlier: readonly string[], release: number): string | undefined {
   if (BAD_PREFIX.test(word) || (release === 8 && AFTER_JAVA_8.test(word)))
     return `Unrecognized option: ${word}`;
+
   // A name with `{` or `$` is that of a template.
   const [, sign, option, name, value] = /^-XX:([+-]?)(([^={$]+)(?:=(.*))?)$/.exec(word) ?? [];
   if (name === undefined) return undefined;
+
   const flag = findJavaFlag(name);
   if (!flag?.releases.includes(release)) return `Unrecognized VM option '${option}'`;
+
   const { type, lock } = flag;
   const unlock = `Unlock${lock === 'diagnostic' ? 'Diagnostic' : 'Experimental'}VMOptions`;
   if (lock && !isOn(unlock, earlier))
@@ -149,6 +155,7 @@ function flagError(word: string, earlier: readonly string[], release: number): s
   if (type === undefined) return undefined;
   if (sign && type !== 'switch') return `Unexpected +/- setting in VM option '${option}'`;
   if (!sign && type === 'switch') return `Missing +/- setting for VM option '${option}'`;
+
   const isProper = sign
     ? value === undefined
     : value !== undefined &&

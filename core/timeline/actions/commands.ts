@@ -105,6 +105,7 @@ export class Commands {
       settle(command, record);
       this.remember(command);
     });
+
     timeline.on(EVENT_KIND.lineEnded, (record) => {
       const command = this.typed.get(record.data.id as number);
       if (!command) return;
@@ -285,6 +286,7 @@ export function commandResult(
 ): CommandResult {
   const { host, text } = command;
   const terminal = originalTerminal(command.terminal);
+
   return {
     host,
     terminal: terminal === MAIN_TERMINAL ? undefined : terminal,

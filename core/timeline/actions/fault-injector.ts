@@ -45,6 +45,7 @@ export class FaultInjector extends StepView implements FaultWorld {
     const key = `${role} ${JSON.stringify(host)}`;
     const known = this.handles.get(key);
     if (known) return known;
+
     const words = { quantifier: 'one', state: undefined, role, group: undefined } as const;
     const [found, another] = this.findTargets({ kind: 'role', ...words }, host);
     if (!found || another) {
@@ -53,6 +54,7 @@ export class FaultInjector extends StepView implements FaultWorld {
         msg`[fault-takes-one] \`${describeSelector(host)}\` is ${hosts}; this fault takes one host`,
       );
     }
+
     const handle = {
       ...found,
       hook: (name: string, open: boolean) => this.hook(found, name, open),

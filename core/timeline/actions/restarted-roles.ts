@@ -13,6 +13,7 @@ export function watchRestartedRoles({ timeline, scenario, view }: RunContext): R
   const running = placed.filter(({ name, role }) => view.running(role, name).length > 0);
   const hasRun = new Set(running.map(({ name, role }) => `${name} ${role}`));
   const restarted = new Set<string>();
+
   timeline.on(EVENT_KIND.exited, (record) => {
     // A program such as `hdfs namenode -format` exits with 0 before its daemon first starts.
     const wasEnded = record.data.signal || record.data.code !== 0;

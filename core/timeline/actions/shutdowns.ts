@@ -134,11 +134,13 @@ export class Shutdowns {
     const { timeline, faultState, names } = this.context;
     const id = `shutdown ${++this.commandCount}`;
     const handle: StepHandle = { endedAt: undefined };
+
     const switchOn = () => {
       if (handle.endedAt !== undefined || timeline.endedAt !== undefined) return;
       handle.endedAt = timeline.now;
       if (faultState.poweredOff.release(host, id)) timeline.send(host, { verb: 'power', on: true });
     };
+
     // Like a lasting fault, so that `heal: all` switches the host on.
     handle.heal = switchOn;
     // The NUL prefix keeps the handle apart from the user's names.
@@ -155,15 +157,18 @@ export class Shutdowns {
     const isUp = () => this.losses.get(host) === losses && view.isPowered(host);
     if (!isForced && !this.orderedAtUs.has(host) && this.runsSeveralSystems(host))
       this.orderedAtUs.set(host, timeline.now);
+
     for (const isDue of isForced ? [] : this.stopOrder()) {
       if (isUp()) await this.stopProcesses(host, isDue);
       // Restore the cause, so that reports trace each exit to the step, and not to the previous process's exit.
       timeline.lane.cause = cause;
     }
+
     if (isUp()) {
       timeline.send(host, { verb: 'write-back' });
       timeline.send(host, { verb: 'power', on: false });
     }
+
     await timeline.until(() => (isUp() ? undefined : true));
     await timeline.sleepUntil(timeline.now + timeline.roundTripUs);
     this.running.delete(host);
@@ -194,10 +199,12 @@ export class Shutdowns {
   private async stopProcesses(host: string, isDue: (process: ProcessView) => boolean) {
     const { timeline, view, registry } = this.context;
     const due = view.processes().filter((process) => process.host === host && isDue(process));
+
     const left = () =>
       due.filter(({ program, pid }) =>
         view.running(program).some((other) => other.host === host && other.pid === pid),
       );
+
     const isDone = () => (left().length === 0 ? true : undefined);
     const send = ({ pid }: ProcessView, signal: Signal) =>
       timeline.send(host, { verb: 'signal', pid, signal });
@@ -208,6 +215,7 @@ export class Shutdowns {
       if (!registry.roles.has(process.program)) send(process, 'HUP');
     }
     if (await timeline.until(isDone, timeline.now + STOP_TIMEOUT_US)) return;
+
     for (const process of left()) send(process, 'KILL');
     await timeline.until(isDone);
   }

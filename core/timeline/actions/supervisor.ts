@@ -80,17 +80,20 @@ export class Supervisor {
   begin(): void {
     const { timeline, scenario, mode } = this.context;
     this.systemd = scenario.cluster.systemd;
+
     const times = mode.appliesRestartTimes ? (scenario.cluster.restartTimes ?? {}) : {};
     for (const [program, time] of Object.entries(times)) {
       for (const { name } of scenario.cluster.hosts)
         timeline.send(name, { verb: 'startup', program, ...time });
     }
+
     if (mode.appliesRestartTimes) this.restartedRoles = watchRestartedRoles(this.context);
     timeline.on(EVENT_KIND.exited, (record) => this.ended(record));
     this.members.onReturn = (host, role) => {
       if (this.isHealing) this.start(host, (name) => name === role);
     };
     if (!this.systemd) return;
+
     timeline.on(UNIT_CONTROLLED, (record) => this.unitControlled(record));
     timeline.on(EVENT_KIND.started, (record) => {
       this.stopped.delete(`${this.hostOf(record)?.name} ${record.data.program}`);
@@ -177,13 +180,16 @@ export class Supervisor {
     const role = String(record.data.program);
     if (!host || !this.members.installedOn(host).includes(role)) return;
     if (this.context.shutdowns.isGoingDown(host.name)) return;
+
     this.restartContainer(host, role, record);
     const rule = this.ruleFor(host, role, record);
     if (!rule) return;
+
     const { timeline } = this.context;
     const key = `${host.name} ${role}`;
     const recent = (this.restarts.get(key) ?? []).filter((at) => timeline.now - at < rule.window);
     if (recent.length >= rule.maxStarts) return;
+
     this.restarts.set(key, [...recent, timeline.now]);
     const isStillDue = () => (rule === AFTER_HEALING ? this.isHealing : !this.stopped.has(key));
     this.startAt(timeline.now + rule.after, host, role, isStillDue);
@@ -240,12 +246,14 @@ export class Supervisor {
     const isMissing = (role: string) =>
       view.running(role, host.name).length <
       installed.filter((candidate) => candidate === role).length;
+
     const startInOrder = async (before: Promise<unknown> | undefined) => {
       await Promise.all([before, timeline.sleepUntil(timeline.now)]);
       for (const [role, definition] of roles.filter(([name]) => isWanted(name))) {
         for (const _ of installed.filter((candidate) => candidate === role)) {
           const isUp = view.isPowered(host.name) && !shutdowns.isGoingDown(host.name);
           if (!isUp || !isMissing(role)) break;
+
           const command = commands.type(
             host.name,
             startCommand(role, definition, { hosts: [host] }),
@@ -253,15 +261,20 @@ export class Supervisor {
             { isGenerated: true },
           );
           command.gaps.take((gap) => annotateGap(timeline.lane, role, gap));
+
           const deadline = timeline.now + PATIENCE_US;
           if (!(await untilExitOrPrompt(timeline, command, deadline))) return command;
+
           await timeline.sleepUntil(timeline.now + START_DELAY_US);
         }
       }
+
       return undefined;
     };
+
     const queue = startInOrder(this.queues.get(host.name));
     this.queues.set(host.name, queue);
+
     const pending = { host, isWanted };
     this.pendingStarts.add(pending);
     void queue.then(() => this.pendingStarts.delete(pending));

@@ -23,6 +23,7 @@ export function unitFiles(
   const files: Record<string, FileTree[string]> = {
     [`${UNITS}/multi-user.target.wants`]: { directory: true },
   };
+
   for (const role of host.roles.filter((name) => hasUnit(systemd, host, name))) {
     const { definition } = roles.get(role)!;
     const start = startCommand(role, definition, { hosts: [host] });
@@ -52,6 +53,7 @@ X-Names=${[...new Set(names)].join(' ')}
 WantedBy=multi-user.target
 `;
   }
+
   return files;
 }
 

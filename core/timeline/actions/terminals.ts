@@ -47,6 +47,7 @@ export class Terminals {
     const known = this.open.get(name);
     const isReopened = source !== undefined && known?.openedBy === source;
     if (known && (!isReopened || known.waiting !== undefined)) return known;
+
     const [host, second] = hosts();
     if (host === undefined || second !== undefined) {
       const found = host === undefined ? msg`[no-host] no host` : hosts().join(', ');
@@ -55,6 +56,7 @@ export class Terminals {
       );
     }
     if (known?.host === host) return known;
+
     const terminal = new NamedTerminal(name, host, source, this.commands);
     this.open.set(name, terminal);
     return terminal;

@@ -97,6 +97,7 @@ export class CheckRun {
     const { tracker } = context.view;
     this.selectionReads = tracker.reads();
     this.follows = settings.follows === true && hasChangingSelector(checks);
+
     for (const leaf of leaves(checks)) {
       const filled = expandOptionPlaceholders(leaf.options as Values<Options>, world.names.text);
       const { definition, plugin } = registry.expectations.get(leaf.expectation)!;
@@ -108,6 +109,7 @@ export class CheckRun {
         onUnclear: (code, facts) => this.noteUnclear(leaf, code, facts),
       });
       const reads = { verdict: tracker.reads(), further: tracker.reads() };
+
       // A user's check may also depend on its closures, unless it declares `tracked`. Closing its reads turns caching
       // off, so it is evaluated every time.
       if (!definition.tracked && !BUILT_IN_PLUGINS.includes(plugin))
@@ -208,13 +210,16 @@ export class CheckRun {
       const { definition, options, world, reads, furtherProbes = [] } = check;
       if (!definition.furtherProbes || check.unselected) continue;
       if (reads.further.areCurrent) continue;
+
       const first = check.openProbes.slice(0, check.probes.length);
       if (!first.every(({ answered }) => answered)) continue;
+
       const answers = first.map(({ answer }) => answer);
       const probes = reads.further.track(() =>
         definition.furtherProbes!(options, world, answers, check.probes),
       );
       if (JSON.stringify(probes) === JSON.stringify(furtherProbes)) continue;
+
       for (const probe of check.openProbes.slice(first.length)) probeMonitor.forget(probe);
       check.furtherProbes = probes;
       check.openProbes = [...first, ...this.send(check, probes)];
@@ -330,6 +335,7 @@ export class CheckRun {
     const asked = [...this.prepared.values()].map((check) => {
       const { definition, options, world } = check;
       check.unselected = undefined;
+
       try {
         for (const selector of definition.selectors?.(options) ?? [])
           if (selector) world.hosts(selector);
@@ -339,6 +345,7 @@ export class CheckRun {
         return { check, probes: [] };
       }
     });
+
     for (const { check, probes } of asked) {
       if (JSON.stringify(probes) === JSON.stringify(check.probes)) continue;
       for (const probe of check.openProbes) probeMonitor.forget(probe);
@@ -397,11 +404,13 @@ export class CheckRun {
 
   private evaluateLeaf(leaf: Leaf, check: PreparedCheck): void {
     const { definition, world, options, openProbes, probes, reads } = check;
+
     const evaluate = () =>
       check.unselected ??
       askServers(openProbes, this.context.view, (answers) =>
         verdictFrom(leaf, () => definition.check(options, world, answers, probes)),
       );
+
     this.last = undefined;
     try {
       check.verdict = reads.verdict.track(() => {

@@ -74,6 +74,7 @@ export class ClientEvidence {
       includesEnd: true,
     }));
     const activity = { actionsUs, commandsUs, delayUs: roundTripUs };
+
     return [...this.ended, ...unfinished]
       .flatMap(({ check, servers, ...period }) =>
         momentsOf(period, activity).map((moment) => ({ ...moment, check, servers })),

@@ -45,11 +45,13 @@ export function compareResult(
 ): ResultMismatch | undefined {
   const wrong = compareExit(command, result, exit) ?? silenceMismatch(command, result);
   if (wrong) return wrong;
+
   const took = command.endedAt - command.startedAt;
   const captured: Record<string, string> = {};
   for (const what of ['stdout', 'stderr', 'output', 'took'] as const) {
     const matcher = result[what];
     if (!matcher) continue;
+
     const stream = what === 'stdout' || what === 'stderr' ? what : undefined;
     const seen = what === 'took' ? took : visibleOutput(command, stream);
     const captures = matchValue(matcher, seen, names.text);
@@ -69,6 +71,7 @@ export function compareResult(
     }
   }
   if (failedOnlyAsUnmodelled(command, result)) return refusalMismatch(command);
+
   names.bindCaptures(captured);
   return undefined;
 }
@@ -105,8 +108,10 @@ function nearestLine(
     (part) => !matchValue({ kind: 'contains', parts: [part] }, text, names.text),
   );
   if (missing === undefined || lines.length <= MAX_SHOWN_LINES) return {};
+
   const nearest = new NearestLine(expandPlaceholders(missing, names.text));
   for (const line of lines) nearest.add(line);
+
   return {
     nearest:
       nearest.description ??
@@ -162,12 +167,14 @@ function compareExit(
   const [first = ''] = (typed ?? command).text.split('\n');
   const about = first === '' ? msg`[failure-program] the program` : first;
   const expected = msg`[exit] exit ${typeof exit === 'string' ? exit : exit.join(' or ')}`;
+
   if (command.exit !== undefined) {
     if (exitHolds(exit, command.exit)) return undefined;
     const actual = withOutput(msg`[exit] exit ${command.exit}`, command);
     return { message: msg`[ended] ${about} exited with status ${command.exit}`, expected, actual };
   }
   if (result.exit === undefined || result.exit === 'any') return undefined;
+
   const message = msg`[failure-not-ended] ${about} has not finished`;
   const waits = msg`[waits-for-keyboard] ${command.waits?.program ?? 'it'} is waiting for input`;
   return { at: result.at, message, expected, actual: withOutput(waits, command) };
@@ -209,6 +216,7 @@ export function missedWindowFailure(
 ): StepFailure {
   const after = (time: number) => formatPlainSeconds(time - window.start);
   const seen = { actual: visibleOutput(command), about: command.ended };
+
   if (miss.kind === 'early') {
     const message = msg`[so-after-sooner] it matched after ${after(miss.at)}, sooner than ${after(window.earliest)}`;
     return new StepFailure(message, seen);
@@ -220,6 +228,7 @@ export function missedWindowFailure(
     const hint = msg`[move-command-earlier] A command is observed only while its step runs. Move the step earlier, put it in \`parallel\`, or use a check.`;
     return new StepFailure(describeMiss(miss, window), { ...seen, hint });
   }
+
   return mismatchFailure(command, attempts, {
     message: msg`[came-too-late] it came too late`,
     expected: msg`[within] within ${after(window.deadline)}`,

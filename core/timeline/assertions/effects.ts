@@ -28,18 +28,21 @@ export class FaultEffectChecker {
   ended(id: string): void {
     const fault = this.pending.get(id);
     if (!fault) return;
+
     this.pending.delete(id);
     const { step, path, options, beganAt } = fault;
     const { registry, timeline } = this.context;
     const { plugin, definition } = registry.faults.get(step.fault)!;
     const trace = this.context.stepView(this.context, id).forPlugin(plugin, beganAt);
     if (definition.tookEffect!(trace, options)) return;
+
     const why = msg`[nothing-change-happened] nothing that it is to change happened before it ended`;
     if (step.orSkip) {
       this.context.missedFaults.add(step);
       timeline.lane.emitWorded('timeline/skipped', { fault: step.fault }, { why: english(why) });
       return;
     }
+
     const message = msg`[fault-had-no] the fault \`${step.fault}\` had no effect: ${why}`;
     this.context.failed(new StepFailure(message, { kind: 'fault' }), step.at, path);
   }

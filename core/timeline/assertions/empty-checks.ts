@@ -81,9 +81,11 @@ export class EmptyChecks {
       step === timeline[findFixStep(timeline.map(({ as }) => as))]
     )
       this.monitorGoals(names);
+
     if ('steps' in step) this.outerNames.set(step, names);
     if (this.actions.isLastActionFault) this.afterFault.add(step);
     if (!this.actions.order.has(step) || !isAction(step)) return;
+
     // Record each coming check with the innermost scope that binds all its names. Without one, it is not recorded.
     const scopes = [names, ...[...this.outerNames.values()].reverse()];
     for (const next of this.waitingAfter(step)) {

@@ -102,6 +102,7 @@ function differentFailure(
 ): Failure {
   const where =
     names.length === 0 ? '' : msg`[at-steps] , at ${names.map((name) => `\`${name}\``).join(', ')}`;
+
   return render({
     ...failure,
     kind: failure.exit === 1 ? 'fails' : failure.kind,

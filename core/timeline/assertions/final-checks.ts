@@ -84,6 +84,7 @@ export async function checkEventually(context: StepContext): Promise<void> {
       if (!context.setAsideIfKnown(final.labels)) errors.push(error);
     }
   };
+
   for (const goal of context.scenario.eventually)
     for (const final of stepsOfGoal(context, goal, false)) await check(final);
   if (errors.length > 0) throw errors[0];
@@ -93,6 +94,7 @@ export async function checkEventually(context: StepContext): Promise<void> {
 async function checkAfterFailure(context: StepContext, final: FinalStep): Promise<void> {
   const { step } = final;
   if (step.skip !== undefined || context.timeline.endedAt !== undefined) return;
+
   try {
     await runFinalStep(
       context,
@@ -102,6 +104,7 @@ async function checkAfterFailure(context: StepContext, final: FinalStep): Promis
     );
   } catch (error) {
     if (!isStepError(error)) return context.timeline.end();
+
     const {
       expected,
       actual,
@@ -110,6 +113,7 @@ async function checkAfterFailure(context: StepContext, final: FinalStep): Promis
     } = error instanceof StepFailure ? error.draft : {};
     const [title, message] = [translatableTitle(step), messageAt(error, 'message')];
     context.otherFailures.push(render({ title, at: step.at, message, expected, actual: nearest }));
+
     const { fails } = context.scenario;
     if (fails?.by === 'expectation' && fails.step === undefined)
       context.notes.add('check/hidden-failure', { check: title }, step, []);
@@ -137,6 +141,7 @@ async function runFinalStep(
     await context[run](step, scope);
     return;
   }
+
   const { steps, names } = openGroup({ context, step, scope });
   for (const inner of steps)
     await checkInner({
@@ -159,6 +164,7 @@ export function sometimesFailure(
 ): FailureDraft | undefined {
   const missed = sightings.find(({ seenMs }) => seenMs === undefined);
   if (!missed) return undefined;
+
   return {
     kind: 'sometimes',
     message: msg`[never-so] the check never passed: ${missed.check}`,

@@ -96,6 +96,7 @@ function noteGap(
   const add = (message: Text, hint: Text) =>
     notes.add('check/script-incomplete:in-step', {}, step, [], { wording: { message, hint } });
   const realPrograms = commandPrograms(scenario.cluster).map(({ name }) => name);
+
   switch (gap.kind) {
     case 'missing':
       return add(
@@ -144,6 +145,7 @@ function noteGap(
       // `grep [N]ameNode` is the usual way to leave out grep itself.
       const words = (gap.wanted ?? text).replace(/\[(\w)\]/g, '$1').split(/[^\w-]+/);
       if ([...known, ...gap.knownPorts].some((name) => words.includes(String(name)))) return;
+
       return add(
         msg`[gap-unseen] \`${gap.tool}\` does not see the real processes on ${gap.host}, nor their sockets`,
         msg`[gap-unseen-hint] Use a \`process\` check, or a real client from \`programs\`.`,

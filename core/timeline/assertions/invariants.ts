@@ -21,14 +21,17 @@ export function monitorInvariants(context: RunContext): () => readonly VacuousCh
   context.onLossAccepted = (role, hosts) => {
     for (const restart of restarts) restart(role, hosts);
   };
+
   // The plugins of which a role has started. Only their invariants are listed for having seen no events.
   const active = new Set<string>();
   timeline.on(EVENT_KIND.started, ({ data }) => {
     const role = registry.roles.get(String(data.program));
     if (role) active.add(role.plugin);
   });
+
   for (const [name, { plugin, definition }] of registry.invariants) {
     if (disabled.has(name)) continue;
+
     silent.set(name, plugin);
     let state = definition.start(scenario.cluster);
     restarts.push((loser, hosts) => {
@@ -37,10 +40,12 @@ export function monitorInvariants(context: RunContext): () => readonly VacuousCh
       if (definition.afterLoss) definition.afterLoss(state, hosts);
       else state = definition.start(scenario.cluster);
     });
+
     noteSources.push(
       () => excuseNotes(name, definition.excused?.(state), context),
       () => ownNotes(name, definition, state, context),
     );
+
     const { background = {}, on } = definition;
     for (const [key, handler] of [...Object.entries(background), ...Object.entries(on)]) {
       let endsSilence = key in on;
@@ -62,6 +67,7 @@ export function monitorInvariants(context: RunContext): () => readonly VacuousCh
       });
     }
   }
+
   return () => [
     ...noteSources.flatMap((notes) => notes()),
     ...[...silent].flatMap(([check, plugin]) =>

@@ -63,11 +63,13 @@ export class JobHarm {
     this.failOnDisruption();
     // Checks about a client, such as one that holds a lock, become false when it ends. That is no harm.
     if (this.jobs.hasClientSince(context.timeline.now - CLIENT_AGE_US)) return this.untilJobsEnd();
+
     ifSelected(() => new Monitor(context, { always, never }, context.names));
     const held = await this.thoseThatHold(this.lastChecks);
     await this.untilJobsEnd();
     // After the long wait for an endless job, time alone may have changed a check.
     if (this.jobs.pending.length > 0) return;
+
     const stillHeld = await this.thoseThatHold(held);
     const broken = held.find((check) => !stillHeld.includes(check));
     if (broken) this.fail(msg`[job-breaks-check] \`${broken.step.title}\` no longer holds`);
@@ -80,17 +82,21 @@ export class JobHarm {
   private async untilJobsEnd(): Promise<void> {
     const { jobs } = this;
     const { timeline } = this.context;
+
     const exits = new Set([EVENT_KIND.exited]);
     const until = async (isDone: () => boolean, deadline: number) => {
       await timeline.until(() => isDone() || undefined, deadline, exits);
       await timeline.sleepUntil(timeline.now + EFFECT_US);
     };
+
     const began = timeline.now;
     await until(() => jobs.pending.length === 0, began + WATCH_US);
+
     const { timers } = jobs;
     const haveExpired = () => !jobs.timers.some((timer) => timers.includes(timer));
     if (timers.length > 0) await until(haveExpired, began + LONGEST_JOB_SLEEP_US);
     if (haveExpired()) return;
+
     const time = formatDuration(LONGEST_JOB_SLEEP_US);
     this.fail(msg`[job-still-sleeps] it is still sleeping after ${time}, so its effect is unknown`);
   }
@@ -99,6 +105,7 @@ export class JobHarm {
     const { timeline, view, scenario, viewSources } = this.context;
     const isDaemon = (lane: number, program: string) =>
       viewSources.members.daemonsOn(scenario.cluster.hosts[lane - 1]!).includes(program);
+
     timeline.on(SHUTDOWN_ASKED, ({ lane, data }) => {
       if (data.action !== 'cancel')
         this.fail(msg`[job-shuts-down] ${view.hostOf(lane)} shuts down`);
@@ -108,6 +115,7 @@ export class JobHarm {
       if (SIGNAL_STATUSES.includes(data.code) && isDaemon(lane, program))
         this.fail(msg`[job-ends-daemon] the ${program} on ${view.hostOf(lane)} is terminated`);
     });
+
     timeline.on(EVENT_KIND.stopped, (record) => {
       const { host, process } = view.event(record);
       if (isDaemon(record.lane, process))

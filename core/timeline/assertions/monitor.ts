@@ -158,11 +158,13 @@ export class Monitor {
     const label = context.randomLabels.of(check, 'monitor', this.group);
     const world = context.stepView({ names }, label, context.timeline.now);
     if (word !== 'sometimes') world.measuring = 'so far';
+
     const run = new CheckRun(context, [check], world, { isMonitored: true });
     const recording = new SignalRecording(context.timeline, run, {
       onSample: (verdict, record) => this.onSample(entry, verdict, record),
       onError: (error) => context.failed(error, check.at, undefined),
     });
+
     const powered = world.hostNames.filter((host) => world.isPowered(host));
     const entry: MonitoredCheck = {
       word,
@@ -184,11 +186,13 @@ export class Monitor {
     const isNew = verdict !== entry.verdict;
     entry.verdict = verdict;
     if (isNew && entry.absent !== undefined) entry.absent = verdict.absent;
+
     if (word === 'sometimes') {
       if (isNew) entry.saw = messageAt(verdict, 'saw');
       if (verdict.holds === true) recording.stop();
       return;
     }
+
     // Only true can violate `never`, and only false `always`. Judging the whole signal at other samples would be slow.
     if (verdict.holds === (word === 'never'))
       this.report(entry, JUDGES[word](recording.signal), about);
@@ -227,6 +231,7 @@ export class Monitor {
   ): void {
     const { context } = this;
     if (result.kind === 'held') return;
+
     const verdict = recording.run.evaluate();
     context.fail({
       kind: word,

@@ -27,6 +27,7 @@ export function recordQuietly(
   const world = context.stepView({ names: names.branch() }, 'earlier', context.startedAt);
   world.isQuiet = true;
   if (isFromNow) world.windowStart = context.timeline.now;
+
   try {
     const onQuietAnswer = () => recording.sample();
     const run = new CheckRun(context, checks, world, { onQuietAnswer, follows });

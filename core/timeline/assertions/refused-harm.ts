@@ -40,6 +40,7 @@ export class RefusedHarm {
       if (harm) this.possibleHarms.set(`${lane} ${pid}`, harm);
       if (data.program !== 'sudo') this.settle(lane, String(data.program));
     });
+
     timeline.on(EVENT_KIND.exited, ({ lane, pid }) => {
       this.origins.delete(`${lane} ${pid}`);
       this.possibleHarms.delete(`${lane} ${pid}`);
@@ -48,14 +49,17 @@ export class RefusedHarm {
       const command = String(data.harm ?? this.possibleHarms.get(`${lane} ${pid}`)?.command);
       const harm = HARMFUL_COMMANDS.find(({ names }) => names.includes(command));
       if (!harm) return;
+
       // Unless the refusal itself names the harm, it is only inferred from the program's arguments.
       const rule = data.harm ? HARM_REFUSED : 'check/harm-refused:uncertain';
       const origin = this.origins.get(`${lane} ${pid}`);
       const step = this.stepBehind(command, String(data.terminal), origin);
       if (!step || acceptsRefusal(step)) return;
+
       const addNote = () => notes.add(rule, { command, instead: faultsInstead(harm) }, step, []);
       const { fallbacks } = harm;
       this.settle(lane);
+
       if (fallbacks && this.typed.some(({ isRunning }) => isRunning))
         this.pending.set(lane, { fallbacks, addNote });
       else addNote();

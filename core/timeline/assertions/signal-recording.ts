@@ -74,11 +74,13 @@ export class SignalRecording {
    */
   sample(record?: TraceRecord): void {
     if (this.isStopped) return;
+
     const { options } = this;
     try {
       this.run.world.time.wasRead = false;
       this.run.askFurther();
       if (!this.run.ready) return;
+
       const verdict = this.run.evaluate();
       const isOverlooked =
         options.overlooksRoutine && verdict.holds !== true && this.run.showsRoutine;

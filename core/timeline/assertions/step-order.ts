@@ -89,12 +89,15 @@ export class StepOrder {
     const place = this.places.get(action)!;
     let first = place;
     while (steps[first] && isAction(steps[first]!)) first++;
+
     const next = untilAction(steps, first);
     const end = first + next.length;
     const handles = steps.slice(place, end).flatMap((step) => this.handlesOf(step));
+
     // `end + 1` includes the next action: if it opens a group, another round that starts with checks may run first.
     const adjacent = new Set([...next, ...this.possibleStarts(steps.slice(place + 1, end + 1))]);
     const candidates = handles.length > 0 ? steps.slice(first) : [];
+
     return unique([...adjacent, ...candidates]).filter((step): step is Step<'expect'> => {
       if (step.verb !== 'expect' || step.screen) return false;
       const since = step.within?.since;

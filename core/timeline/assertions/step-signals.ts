@@ -106,14 +106,17 @@ export class StepSignals {
     const { timeline } = context;
     const checks = checksOf(step);
     const throughout = step.verb === 'expect' ? step.throughout : undefined;
+
     // Events from before the timeline never count, so that an election during the setup cannot satisfy a check.
     const world = context.stepView(
       { names },
       context.randomLabels.of(step, label),
       context.startedAt,
     );
+
     if (throughout !== undefined) world.measuring = 'so far';
     world.windowStart = this.firstEventTime(step, names, since);
+
     const run = new CheckRun(context, checks, world, { isMonitored: throughout !== undefined });
     const attempts = new Attempts('looked');
     // The effect of the step that `since` names becomes visible after one round trip.
@@ -123,11 +126,13 @@ export class StepSignals {
       from: isFromStart ? since : undefined,
       onSample: (verdict) => step.within && attempts.record(timeline.now, () => sawOf(verdict)),
     });
+
     const decide = async () => {
       await recording.begun();
       const limits = step.within ?? (step.verb === 'wait' ? longestWait(context) : undefined);
       return judge(recording, windowFrom(since ?? timeline.now, limits, throughout));
     };
+
     return { recording, attempts, decided: decide() };
   }
 

@@ -24,6 +24,7 @@ export function findUndecidedCheck(
 ): UndecidedCheck | undefined {
   const windows = context.monitors.flatMap((monitor) => monitor.unansweredRules);
   if (isTimelineOver) return windows[0];
+
   const { scenario, stepTracker } = context;
   const own = allSteps([
     ...scenario.timeline,
@@ -31,6 +32,7 @@ export function findUndecidedCheck(
   ]);
   const running = [...stepTracker.running].filter(([, step]) => own.includes(step));
   const waiting = stepsToCome(own, context);
+
   return [
     ...running.flatMap(([path, step]) => (isCheck(step) ? { ...step, path } : [])),
     ...windows,

@@ -49,6 +49,7 @@ export class WheneverMonitor {
     this.label = context.randomLabels.of(rule, 'whenever', group);
     this.world = context.stepView({ names }, this.label, timeline.now);
     this.world.measuring = 'so far';
+
     const run = new CheckRun(context, rule.when, this.world, FOLLOWING);
     this.condition = new SignalRecording(timeline, run, {
       onSample: (verdict, record) => this.onCondition(verdict, record),
@@ -105,25 +106,31 @@ export class WheneverMonitor {
     const { context, rule } = this;
     const { timeline } = context;
     this.openWindows++;
+
     const world = context.stepView(
       { names: this.names },
       `${this.label}/${this.answers.length}`,
       time,
     );
+
     // Hosts that change at the same instant report one after another. An answer must hold after all of them.
     await timeline.sleepUntil(timeline.now + 1);
     const run = new CheckRun(context, rule.answer, world, FOLLOWING);
     const recording = new SignalRecording(timeline, run, { from: time });
     await recording.begun();
+
     const window = windowFrom(time, rule.within);
     const decision = await recording.decide(window);
     this.openWindows--;
+
     if (decision.kind === 'held') {
       const { notes, emptyChecks, hooks } = context;
       hooks.onChecksPassed?.(rule.answer, world, time);
+
       const doubt = recording.doubtIn(decision.at, decision.at);
       const isEmpty =
         decision.at === time && emptyChecks.wasTrueThroughout(this, run, timeline.now);
+
       // The rule has fired and its claim is true, so the note only informs.
       const isMinor = true;
       if (doubt) notes.addDoubt(doubt);
@@ -133,6 +140,7 @@ export class WheneverMonitor {
         notes.add('check/old-line', {}, rule, rule.answer, { isMinor });
       return recording.close();
     }
+
     const verdict = run.evaluate();
     const titles = (checks: Whenever['when']) => checks.map(({ title }) => title).join('\n');
     context.fail({

@@ -18,11 +18,13 @@ export async function runAcceptLoss({ context, step, scope }: RunningStep<'accep
     const mustStop = (host: string) => peers.includes(host) || world.isAmong(selector, host);
     return { role: selector.role, named, mustStop };
   });
+
   const running = () =>
     losers.flatMap(({ role, mustStop }) =>
       world.processes(role).filter(({ host }) => mustStop(host)),
     );
   await timeline.until(() => running().length === 0 || undefined, timeline.now + ENDING_US);
+
   // A daemon that keeps running still has the old history, which the reset invariants would report as a violation.
   const [left] = running();
   if (left) {
@@ -30,6 +32,7 @@ export async function runAcceptLoss({ context, step, scope }: RunningStep<'accep
     const hint = msg`[accept-loss-when-stopped] Put \`accept-loss\` after all of them have stopped and before they restart.`;
     throw new StepFailure(message, { hint });
   }
+
   context.hasAcceptedLoss = true;
   for (const { role, named } of losers) context.onLossAccepted(role, named);
 }

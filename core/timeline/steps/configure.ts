@@ -23,12 +23,14 @@ type Change = readonly [key: string, value?: string];
 export async function runConfigure(running: RunningStep<'configure'>): Promise<StepOutcome> {
   const { context, step, scope } = running;
   if (step.start) return changeStart(running, step.start);
+
   const file = context.registry.configurationFiles.get(step.file)!.definition;
   const fill = (text: string) => expandPlaceholders(text, scope.names.text);
   const changes = [
     ...Object.entries(step.set).map(([key, value]): Change => [fill(key), fill(value)]),
     ...step.unset.map((key): Change => [fill(key)]),
   ];
+
   const hosts = selectHosts(running);
   for (const host of hosts) {
     const conf = context.scenario.cluster.hosts.find(({ name }) => name === host)?.conf[step.file];
@@ -41,11 +43,13 @@ export async function runConfigure(running: RunningStep<'configure'>): Promise<S
       }
     });
   }
+
   return { hosts };
 }
 
 function changeStart(running: RunningStep<'configure'>, { args, env }: StartChange): StepOutcome {
   const { context, step, scope } = running;
+
   // The other placeholders, such as `dir`, are filled in when a real process starts.
   const fill = (text: string) =>
     expandPlaceholders(text, (name, field) =>
@@ -53,6 +57,7 @@ function changeStart(running: RunningStep<'configure'>, { args, env }: StartChan
         ? scope.names.text(name, field)
         : `\${{ ${field ? `${name}.${field}` : name} }}`,
     );
+
   const variables = Object.entries(env).map(([name, value]) => [fill(name), value && fill(value)]);
   const change = { ...(args && { args: args.map(fill) }), env: Object.fromEntries(variables) };
   const hosts = selectHosts(running);
@@ -74,6 +79,7 @@ async function editFile(
     const { why } = parsed.failure;
     throw new StepFailure(msg`[invalid-xml] ${path} on ${host} is not valid XML: ${why}`);
   }
+
   const { release } = context.scenario.cluster.hosts[0]!;
   const after = changes.reduce((text, change) => applyChange(file, text, change, release), before);
   // Save the main file even if unchanged, so that the step fails on a powered-off host, where only saving fails.
@@ -89,9 +95,11 @@ function applyChange(
   if (file.format === 'properties') {
     return value === undefined ? removeProperty(text, key) : setProperty(text, key, value);
   }
+
   const renamed = Object.entries(file.renamed ?? {});
   const current = renamed.find(([old]) => old === key)?.[1] ?? key;
   const names = [current, ...renamed.flatMap(([old, name]) => (name === current ? old : []))];
+
   // A property that is not in the file yet is added under `names[0]`. For an old release, that must be the former name.
   if (release?.formerNames?.[current] === key) names.unshift(key);
   return value === undefined ? removeXmlProperty(text, names) : setXmlProperty(text, names, value);

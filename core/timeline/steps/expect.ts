@@ -24,6 +24,7 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
   try {
     const { window, decision } = await signal.decided;
     if (decision.kind !== 'held') throw failure(running, signal, decision, window);
+
     // With `since`, the check may have held before this step began, and be false now. Later steps rely on it, so wait
     // until it is true again, at most until the deadline.
     const holds = () => (recording.truth === true ? true : undefined);
@@ -32,6 +33,7 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
     if (!scope.setup) addNotes(running, recording, decision, window);
     if (!isPluginSpan(step.at))
       context.hooks.onChecksPassed?.(step.checks, recording.run.world, sinceTime(running));
+
     const isTooSoon =
       context.emptyChecks.immediateChecks.includes(step) &&
       wasAlwaysTrue(running, recording, decision, window);
@@ -92,12 +94,14 @@ function addNotes(
     context: { notes },
     step,
   } = running;
+
   const { at, unknownUs } = held;
   const doubtful = recording.doubtIn(at, at + window.lasts);
   notes.addDoubt(doubtful);
   // One note is enough, provided that it fails every strict level.
   if (!doubtful || failingLevel(doubtful.doubt) > 1) noteIfEmpty(running, recording, held, window);
   if (unknownUs === 0) return;
+
   // The note only informs if the check was unknown for less than half of the lower bound of `within`.
   const isMinor = 2 * unknownUs < step.within!.min;
   notes.add('check/unknown', { time: formatPlainSeconds(unknownUs) }, step, step.checks, {
@@ -150,6 +154,7 @@ function failure(
   const cameLate = latest.kind === 'late' && latest.at !== undefined;
   // The causes must explain the miss: why the check is not true, or why it became true when it did.
   const isExplained = cameLate ? verdict.holds === true : verdict.holds !== true;
+
   return new StepFailure(describeMiss(latest.kind === 'late' ? latest : miss, window), {
     expected: step.checks.map(({ title }) => title).join('\n'),
     actual: messageAt(verdict, 'saw'),

@@ -55,11 +55,13 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   const { context, step, scope } = running;
   const { definition, plugin } = context.registry.faults.get(step.fault)!;
   const { timeline } = context;
+
   const sent: SentCommand[] = [];
   const send = (host: string, control: HostCommand) => {
     sent.push({ host, control });
     timeline.send(host, control);
   };
+
   const injector = new FaultInjector(context.viewSources, scope.names, id, send).forPlugin(plugin);
   const options = boundOptions(step, definition, injector);
   const noEffectReason = definition.noEffect?.(injector, options);
@@ -67,13 +69,16 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
     const message = msg`[fault-would-no] the fault \`${step.fault}\` would have no effect: ${noEffectReason}`;
     throw new StepFailure(message, { kind: 'fault' });
   }
+
   noteIgnoredOptions(running, definition.ignoredOptions?.(options));
   const lasts = faultLasts(definition);
   const handle: StepHandle = { endedAt: undefined, beganAt: undefined };
   const end = () => definition.end?.(injector, options);
+
   if (lasts) {
     handle.heal = () => {
       if (handle.endedAt !== undefined || timeline.endedAt !== undefined) return;
+
       handle.endedAt = timeline.now;
       context.faultState.active.delete(id);
       timeline.lane.emit('timeline/healed', { id, fault: step.fault });
@@ -83,22 +88,26 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
       timeline.changed();
     };
   }
+
   // Store the handle only after the targets are resolved, so that a failed injection cannot be healed.
   const keepHandle = () => {
     if (step.as !== undefined) scope.names.setHandle(step.as, handle);
     else if (lasts) scope.names.setHandle(`\0${id}`, handle);
   };
+
   if (step.armed) {
     const hosts = arm(running, definition, { id, handle, end });
     keepHandle();
     return hosts;
   }
+
   handle.beganAt = timeline.now;
   timeline.lane.emit('timeline/fault', { id, fault: step.fault, lasts });
   definition.begin(injector, options);
   checkMissedEffects(running, sent, handle);
   keepHandle();
   trackFault(running, id, handle, () => definition.describe?.(injector, options));
+
   if (!scope.outside) context.effects.began(id, step, scope.path, options);
   recordFault(running, injector);
   timeline.changed();
@@ -207,6 +216,7 @@ function arm(
   const { timeline } = context;
   const { when, subject, nth, fields, isAtCall } = step.armed!;
   const { plugin } = context.registry.faults.get(step.fault)!;
+
   const planned: SentCommand[] = [];
   const planner = new FaultInjector(context.viewSources, scope.names, id, (host, control) =>
     planned.push({ host, control }),
@@ -215,14 +225,17 @@ function arm(
   const matchers = fields && mapValues(fields, (matcher) => withHostsResolved(matcher, planner));
   definition.begin(planner, options);
   checkMissedEffects(running, planned, handle);
+
   // Checks and other faults must not see its changes before the trigger has fired.
   const restoreChanges = context.faultState.suspend(id);
   const [place] = planner.touched;
   if (place === undefined)
     throw new StepFailure(msg`[touches-no-host] it touches no host where it could be armed`);
+
   const target = planned.find(({ host, control }) => host === place && 'pid' in control);
   const pid = target && 'pid' in target.control ? { pid: target.control.pid } : {};
   noteUnseenWrites(running, place, pid.pid);
+
   const own = planned.filter(({ host }) => host === place).map(({ control }) => control);
   const others = planned.filter(({ host }) => host !== place);
   const disarm = () => {
@@ -231,6 +244,7 @@ function arm(
   context.armed.set(id, { step, path: scope.path, handle, disarm });
   context.missedFaults.add(step);
   recordFault(running, planner);
+
   const { heal } = handle;
   if (heal) {
     handle.heal = () => {
@@ -238,20 +252,25 @@ function arm(
       heal();
     };
   }
+
   const trigger = { when, subject: 'call' in subject ? subject.call : subject.event, nth };
   const filter = matchers && { filter: encodeEventFilter(matchers, scope.names.text) };
+
   if (isAtCall) for (const control of own) timeline.send(place, control);
   else
     timeline.send(place, {
       verb: 'arm',
       trap: { id, ...pid, ...trigger, ...filter, actions: own },
     });
+
   timeline.on(EVENT_KIND.fired, ({ data }) => {
     if (data.id !== id) return;
+
     context.missedFaults.delete(step);
     noteIfUntriggered(context.notes, step, false);
     // The fault may have been healed while this event was in transit.
     if (handle.endedAt !== undefined) return isAtCall ? undefined : end();
+
     context.armed.delete(id);
     handle.beganAt = timeline.now;
     if (!scope.outside) context.effects.began(id, step, scope.path, options);

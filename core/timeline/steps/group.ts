@@ -15,6 +15,7 @@ export async function runGroup({
   const { steps, names } = openGroup({ context, step, scope });
   const monitor = new Monitor(context, step, scope.names, scope.path);
   context.monitors.push(monitor);
+
   // Link to the outer position only if the steps after the group can see the names that it binds.
   const position = step.names === 'open' ? scope.position : undefined;
   await context.runSteps(steps, { ...scope, names, position, depth: scope.depth + 1 });

@@ -43,6 +43,7 @@ export async function untilSettled(
     ? Math.max(limit.deadline, command.startedAt) + (commandGraceUs ?? OVERRUN_US)
     : command.startedAt + allowedUs;
   if (await untilExitOrPrompt(context.timeline, command, deadline)) return;
+
   const failure = await notEnded(context, command, allowedUs, limit ? undefined : hintFor(running));
   if (commandGraceUs !== undefined) killTerminal(context, command);
   throw failure;
@@ -81,6 +82,7 @@ async function notEnded(
   const { text } = command.output.findLast(({ stream }) => stream === 'typed') ?? command;
   const what = msg`[failure-not-ended] ${text.split('\n')[0]} has not finished`;
   const waits = (await askWaiting(context, command)).slice(0, MAX_PROGRAMS).map(describeWaiting);
+
   return new StepFailure(msg`[timed-out] ${what} within ${formatPlainSeconds(allowedUs)}`, {
     actual: joinTexts(compact([...waits, visibleOutput(command).trimEnd()]), '\n'),
     ...(hint && { hint }),

@@ -17,6 +17,7 @@ export async function runHeal({ context, step, scope }: RunningStep<'heal'>): Pr
   const { handle, word } = step;
   const { supervisor } = context;
   const isEverything = word === 'everything';
+
   if (word === 'daemons') void supervisor.startAll(step.roles);
   else {
     const faults = word === undefined ? [lastingFault(handle, scope.names)] : scope.names.healable;
@@ -29,9 +30,11 @@ export async function runHeal({ context, step, scope }: RunningStep<'heal'>): Pr
     if (isEverything && !isByPerson) noteUntriggeredFaults(context);
     for (const fault of faults) fault.heal?.();
   }
+
   if (isEverything) for (const { disarm } of context.armed.values()) disarm();
   await untilEffectVisible(context);
   if (!isEverything) return;
+
   supervisor.keepRunning(true);
   await failOnHungStart(context, await supervisor.startAll());
 }

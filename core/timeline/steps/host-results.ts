@@ -22,11 +22,13 @@ export function bindResults(
   last: FinishedHost,
 ): void {
   const { step, scope } = running;
+
   const note = (written: string, values: readonly string[], hint: Text) => {
     const message = msg`[value-of-one-host] \`${`\${{ ${written} }}`}\` has the result of only one of this step's ${values.length} hosts`;
     const severity = { isMinor: unique(values).length === 1, wording: { message, hint } };
     running.context.notes.add('check/some-hosts:in-result', {}, step, [], severity);
   };
+
   const { as: handle } = step;
   if (handle !== undefined) {
     const commands = finished.map(({ command }) => command);
@@ -35,6 +37,7 @@ export function bindResults(
     scope.names.setHandle(handle, commandHandle(last.command, commands, onOneHostRead));
   }
   if (finished.length === 1) return;
+
   for (const name of Object.keys(last.captures)) {
     const values = finished.map(({ captures }) => captures[name] ?? '');
     const hint = msg`[capture-on-one-host] Capture it in a step on one host, or loop over the hosts with \`each\`.`;

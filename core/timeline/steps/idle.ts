@@ -25,14 +25,18 @@ export function setupWithUptime(scenario: ScenarioModel, uptimeUs: number): read
 export async function idle(context: StepContext, uptimeUs: number): Promise<void> {
   const { timeline, scenario } = context;
   const endUs = timeline.now + uptimeUs;
+
   let first: TraceRecord | undefined;
   timeline.on(EVENT_KIND.exited, (record) => {
     if (timeline.now <= endUs && isCrash(context, record)) first ??= record;
   });
+
   const crash = await timeline.until(() => first, endUs, EXITS);
   if (!crash) return;
+
   const { program, code } = crash.data;
   const { name } = scenario.cluster.hosts[crash.lane - 1]!;
+
   throw new StepFailure(
     msg`[exited-during-uptime] ${String(program)} on ${name} exited with status ${String(code)} during the uptime`,
     {

@@ -58,10 +58,12 @@ export function noteUnseenWrites(
 ): void {
   const { subject } = step.armed!;
   if (!('call' in subject) || subject.call !== 'write') return;
+
   const isReal = commandPrograms(scenario.cluster)
     .flatMap(({ name }) => view.running(name))
     .some((process) => process.host === host && (pid ?? process.pid) === process.pid);
   if (!isReal) return;
+
   const outcome = msg`[writes-not-seen] fires this trigger after it has printed a line, because its writes are not seen`;
   const fix = msg`[trigger-on-printed] Use \`after: { event: node/printed }\`, with the \`text\` to wait for.`;
   notes.add('check/real-disk:in-step', { host, outcome, fix }, step, []);

@@ -51,17 +51,21 @@ export class Retries {
     const { window, attempts } = this;
     const { startedAt, endedAt } = command;
     attempts.push({ startedAt, endedAt, matched: !mismatch });
+
     if (!mismatch) {
       const decision = window && within(signalOf(attempts, window), window);
       if (!decision || decision.kind === 'held' || decision.kind === 'undecided') return true;
       throw missedWindowFailure(command, attempts.length, decision, window);
     }
+
     this.looks.record(startedAt, () => english(mismatch.actual));
     if (startedAt >= this.regularAt) this.regularAt = startedAt + this.everyUs;
+
     const { now } = this.timeline;
     const neededUs = Math.ceil((now - startedAt) * MARGIN) * hosts;
     const next = window && nextAttemptAt(window, { now, regular: this.regularAt, neededUs });
     if (next === undefined) throw mismatchFailure(command, attempts.length, mismatch, this.looks);
+
     this.dueAt = next;
     return false;
   }

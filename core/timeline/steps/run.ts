@@ -31,6 +31,7 @@ export async function runCommandStep(running: RunningStep<'run'>): Promise<StepO
     attempts: [],
     retries: new Retries(context.timeline, window, step.within?.every ?? 0),
   }));
+
   // Filled in now, since the step's own captures may bind the same names.
   const line = fillCommand(running);
   const results: CommandResult[] = [];
@@ -41,6 +42,7 @@ export async function runCommandStep(running: RunningStep<'run'>): Promise<StepO
     if (error instanceof StepFailure) error.commands = results;
     throw error;
   }
+
   const last = runs.find(({ host }) => host === results.at(-1)?.host);
   if (last)
     bindResults(
@@ -48,6 +50,7 @@ export async function runCommandStep(running: RunningStep<'run'>): Promise<StepO
       runs.map(({ finished }) => finished!),
       last.finished!,
     );
+
   const endedAt = Math.max(...results.map(({ endMs }) => Math.round(endMs * 1_000)));
   const passed = runs.map(({ finished }) => finished!.command);
   const mismatchedUs = runs.map(({ retries }) => retries.lastMismatchUs).findLast(Boolean);
@@ -84,6 +87,7 @@ async function attempt(
   const { text, options } = fillCommand(running);
   const command = context.commands.typeFor(scope, host, text, options);
   run.attempts.push(command);
+
   const earlier = retries.count;
   try {
     await untilSettled(running, command, retries.window);
@@ -100,6 +104,7 @@ async function attempt(
     results.push(commandResult(command, earlier));
     throw error;
   }
+
   results.push(commandResult(command, earlier));
   for (const typed of run.attempts) noteGaps(running, typed, step.result);
   return true;

@@ -36,6 +36,7 @@ export async function runInTerminal(running: RunningStep<'run'>): Promise<StepOu
       hint: msg`[write-type-type] Use \`type:\` to send a line to \`${waiting}\`, or end it first.`,
     });
   }
+
   const { text, options } = fillCommand(running);
   const type = () => context.commands.type(terminal.host, text, terminal.name, options);
   return typeAndCompare(running, terminal, type);
@@ -46,11 +47,13 @@ export async function runType(running: RunningStep<'type'>): Promise<StepOutcome
   const terminal = openTerminal(running, step.terminal);
   const { host, name, waiting } = terminal;
   const { commands } = context;
+
   const { input } = step;
   if (waiting === undefined && 'key' in input && input.key === '^C') {
     const message = msg`[nothing-runs-terminal] nothing runs in the terminal \`${name}\` that Ctrl-C could end`;
     throw new StepFailure(message, { kind: 'terminal' });
   }
+
   return typeAndCompare(running, terminal, () => {
     const line = 'line' in input ? expandPlaceholders(input.line, scope.names.text) : undefined;
     // At the prompt of a shell, Ctrl-D is equivalent to `exit`.
@@ -68,9 +71,11 @@ export async function runExpectScreen(running: RunningStep<'expect'>): Promise<S
     throw new StepFailure(
       msg`[nothing-been-typed] nothing has been typed in the terminal \`${name}\` yet`,
     );
+
   const window = windowOf(running);
   const compare = (state: TypedCommand, names: BoundNames) =>
     compareResult(state, result, names, 'any');
+
   let time: number;
   try {
     time = await untilPrinted(
@@ -83,6 +88,7 @@ export async function runExpectScreen(running: RunningStep<'expect'>): Promise<S
   } catch (error) {
     throw withCommands(error, [commandResult(command, 0)]);
   }
+
   return finish(running, terminal, command, commandResult(command, 0), time);
 }
 
@@ -99,11 +105,13 @@ async function typeAndCompare(
   const compare: Compare = (command, names) =>
     compareResult(command, step.result, names, step.verb === 'run' ? [0] : 'any');
   const before = terminal.since;
+
   const attempts: TypedCommand[] = [];
   for (;;) {
     const command = type();
     attempts.push(command);
     const earlier = retries.count;
+
     let time: number | undefined;
     const result = () => commandResult(command, earlier, before);
     try {
@@ -119,6 +127,7 @@ async function typeAndCompare(
     } catch (error) {
       throw withCommands(error, [result()]);
     }
+
     for (const typed of attempts) noteGaps(running, typed, step.result);
     return finish(running, terminal, command, result(), time ?? command.endedAt);
   }
@@ -150,6 +159,7 @@ async function untilPrinted(
 ): Promise<number> {
   const window = limit ?? windowFrom(timeline.now);
   const samples = [...earlier];
+
   let mismatch: ResultMismatch | undefined;
   const decide = () => {
     mismatch = compare(command, scope.names);
@@ -157,6 +167,7 @@ async function untilPrinted(
     const decision = within({ samples, until: timeline.now }, window);
     return decision.kind === 'undecided' ? undefined : decision;
   };
+
   const decision = (await timeline.until(decide, window.deadline)) ?? decide()!;
   if (decision.kind === 'held') return decision.at;
   if (mismatch && decision.kind !== 'early') throw mismatchFailure(command, 1, mismatch);

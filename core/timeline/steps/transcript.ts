@@ -49,6 +49,7 @@ async function runPasted(pasted: PastedCommand, run: TranscriptRun): Promise<voi
   const text = expandPlaceholders(pasted.text, run.scope.names.text);
   const first = { command: commands.typeFor(run.scope, host, text), at: pasted.typedUntil };
   const { terminal } = first.command;
+
   let typed: TypedLine = first;
   let left = pasted.output;
   for (;;) {
@@ -56,9 +57,11 @@ async function runPasted(pasted: PastedCommand, run: TranscriptRun): Promise<voi
     if (typed === first) checkStepDirectory(pasted, first.command);
     const { waits } = typed.command;
     if (typed.command.exit !== undefined || !waits) break;
+
     const prompt = waits.prompt.trimEnd();
     const next = prompt === '' ? -1 : left.findIndex((line) => line.text.startsWith(prompt));
     if (next < 0) throw inputWaitFailure(typed, waits.program, waits.prompt);
+
     compare(typed, left.slice(0, next), run);
     const { text: line, at } = left[next]!;
     const answer = expandPlaceholders(line.slice(prompt.length).trim(), run.scope.names.text);
@@ -92,6 +95,7 @@ function compare(
     noteGaps(run, command, { output, exit: undefined, at: undefined });
     return scope.names.bindCaptures(captures);
   }
+
   if (context.commands.rewrites && step.rewritable) {
     const blank = expected.length - trimmedLines(expected.join('\n')).length;
     const fresh = updateExpectedScreen(expected, seen, scope.names.text);
@@ -102,10 +106,12 @@ function compare(
     const now = matchText(after.join('\n'), seen, scope.names.text);
     return scope.names.bindCaptures(now ?? {});
   }
+
   const wrong = firstDifference(expected, seen, scope.names.text) ?? 0;
   const [title = ''] = command.text.split('\n');
   const location = pasted[Math.min(wrong, pasted.length - 1)]?.at ?? at;
   const message = msg`[screen-not-pasted] the output of \`${title}\` on ${command.host} does not match the transcript`;
+
   throw new StepFailure(message, {
     at: location,
     expected: expected.join('\n').trimEnd(),
@@ -147,6 +153,7 @@ function inputWaitFailure(
 ): StepFailure {
   const behind = prompt.trim() === '' ? '' : msg`[behind] , behind \`${prompt.trim()}\``;
   const message = msg`[waits-keyboard-nothing] \`${program}\` is waiting for input${behind}, but the transcript provides none`;
+
   return new StepFailure(message, {
     kind: 'terminal',
     at,

@@ -19,6 +19,7 @@ export async function runWait(running: RunningStep<'wait'>): Promise<StepOutcome
   if ('duration' in until && until.isUptime) return idle(context, until.duration);
   if ('duration' in until) return timeline.sleepUntil(timeline.now + until.duration);
   if ('handle' in until) return waitForEnd(running, until.handle);
+
   const { recording, decided } = context.signals.take(step, scope, sinceTime(running));
   try {
     const { window, decision } = await decided;
@@ -28,6 +29,7 @@ export async function runWait(running: RunningStep<'wait'>): Promise<StepOutcome
       scope.names.bindCaptures(recording.run.captured);
       return { ...heldAt(running, decision.at), passed: { viewOf: () => world.copy() } };
     }
+
     return missed(
       msg`[did-not-happen] ${until.event.title} did not happen`,
       step,
@@ -46,12 +48,14 @@ async function waitForEnd(running: RunningStep<'wait'>, name: string): Promise<S
     sinceTime(running) ?? timeline.now,
     step.within ?? longestWait(context),
   );
+
   const endedAt = await timeline.until(() => scope.names.handle(name)?.endedAt, window.deadline);
   const ended = endedAt === undefined ? [] : [{ time: endedAt, truth: true }];
   const signal = { samples: [{ time: 0, truth: false }, ...ended], until: timeline.now };
   const decision = within(signal, window) as WindowDecision;
   if (decision.kind !== 'held')
     return missed(msg`[has-not-ended] \`${name}\` has not ended`, step, decision, window);
+
   await untilEffectVisible(context);
   return heldAt(running, decision.at);
 }
@@ -67,6 +71,7 @@ function missed(
     throw new StepFailure(msg`[came-after-too] it came after ${after}, too soon`);
   }
   if (miss.kind === 'unobserved') throw new StepFailure(describeMiss(miss, window));
+
   const why = msg`[timed-out] ${what} within ${formatPlainSeconds(window.deadline - window.start)}`;
   if (orSkip) return { skipped: why };
   throw new StepFailure(why, { attempts: 1 });

@@ -11,6 +11,7 @@ export async function runWrite(running: RunningStep<'write'>): Promise<StepOutco
   const { content, append } = step.source;
   const fill = (text: string) => expandPlaceholders(text, scope.names.text);
   const hosts = selectHosts(running);
+
   const onHost = async (host: string) => {
     const { conf } = context.scenario.cluster.hosts.find(({ name }) => name === host)!;
     for (const written of step.targets) {
@@ -24,6 +25,7 @@ export async function runWrite(running: RunningStep<'write'>): Promise<StepOutco
       await saveFile(context, host, file?.path ?? target, fill(text), append !== undefined);
     }
   };
+
   if (step.atOnce) await Promise.all(hosts.map(onHost));
   else for (const host of hosts) await onHost(host);
   return { hosts };

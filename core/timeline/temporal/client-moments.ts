@@ -51,6 +51,7 @@ export function momentsOf(
 ): Moment[] {
   const moments: Moment[] = [{ atUs: fromUs, sinceUs: fromUs, actionsBefore }];
   const actions = actionsUs.filter((timeUs) => timeUs >= fromUs && timeUs < toUs);
+
   let sinceUs = fromUs;
   for (const endUs of [...actions, toUs]) {
     const isCoveredByStart = sinceUs === fromUs && endUs - fromUs <= RESOLUTION_US;
@@ -62,6 +63,7 @@ export function momentsOf(
       moments.push({ atUs: endUs, sinceUs });
     sinceUs = endUs + delayUs;
   }
+
   return moments;
 }
 

@@ -61,8 +61,10 @@ export function within(signal: TruthSignal, window: Window): WindowDecision | Un
     // A measure can grow without any event, so look once more just before each bound.
     return { kind: 'undecided', next: signal.until < earliest - 1 ? earliest - 1 : deadline };
   }
+
   const last = inTime.at(-1);
   if (last) return { kind: 'broken', heldUs: last.to - last.from };
+
   const before = all[0]?.from ?? signal.until;
   if (all.length === 0 || before > deadline) return { kind: 'unobserved', before };
   return { kind: 'late', at: all.find(({ truth }) => truth === true)?.from };

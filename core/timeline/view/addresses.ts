@@ -44,6 +44,7 @@ export class Addresses {
     if (isResolvable) this.hidden.drop(host, fault);
     else this.hidden.hold(host, fault, true);
     const address = this.current(cluster, host);
+
     return {
       host,
       previous: address,

@@ -45,6 +45,7 @@ export class HolderMonitor {
     this.part.read(key);
     const followed = this.followed.get(key);
     if (!followed) return [];
+
     const { probes, openProbes, wasHeld } = followed;
     const holders = world.roles.get(role)!.holders!;
     const isHeard = probes.map((probe) => canAnswer(probe, role, world));
@@ -58,20 +59,25 @@ export class HolderMonitor {
 
   private followOne(selector: Selector, world: CheckWorld): void {
     if (selector.kind !== 'role' || selector.holds === undefined) return;
+
     const key = `${selector.role} ${selector.holds}`;
     if (this.followed.has(key)) return;
+
     const subject = selector.holds;
     const holders = world.roles.get(selector.role)!.holders!;
     const probes = holders.probes(subject, world);
+
     const hasHolder = () => {
       const answers = openProbes.map(({ answer }) => answer);
       return holders.hosts(subject, world, answers, probes).length > 0;
     };
+
     const onAnswer = () => {
       if (holders.whyUnknown) followed.wasHeld ||= hasHolder();
       this.part.changed(key);
       this.timeline.changed();
     };
+
     const openProbes: MonitoredProbe[] = probes.map((probe) =>
       this.probeMonitor.ask(probe, onAnswer),
     );

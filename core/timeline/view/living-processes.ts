@@ -166,6 +166,7 @@ export class LivingProcesses {
       [SELECTIONS]: selections,
     };
     const process = Object.defineProperty(plain, 'changed', this.changedField) as Stored;
+
     this.stored[lane] ??= new Map();
     this.stored[lane].set(pid, process);
     this.everyProcess.put(process);

@@ -58,6 +58,7 @@ export class Members {
   ) {
     this.parts = { daemons: view.tracker.part('daemons'), groups: view.tracker.part('groups') };
     this.plannedRoles = new Set(cluster.hosts.flatMap((host) => host.roles));
+
     const on: Subscribe = (kind, listener) =>
       timeline.on(kind, (record) => listener(view.event(record)));
     on(EVENT_KIND.started, (event) => this.started(event));
@@ -65,6 +66,7 @@ export class Members {
     on(EVENT_KIND.state, (event) => this.awaitReturn(event, timeline));
     on(EVENT_KIND.exited, (event) => this.exited(event));
     timeline.on(PUBLISHED_KIND, ({ data }) => this.forgetGroups(String(data.role)));
+
     for (const [role, { membership }] of roles) {
       for (const [kind, isMember] of Object.entries(membership?.on ?? {})) {
         const hostOf = membership?.hostOf?.[kind];

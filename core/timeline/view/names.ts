@@ -76,6 +76,7 @@ export class BoundNames {
   join(branches: readonly BoundNames[]): void {
     const before = this.branch();
     this.revision += 1;
+
     for (const branch of branches) {
       for (const [name, { hosts, ids }] of branch.hosts) {
         if (before.hostsOf(name) !== hosts) this.bindHosts(name, hosts, ids);

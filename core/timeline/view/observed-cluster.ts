@@ -63,11 +63,13 @@ export class ObservedCluster {
       (lane) => this.hostOf(lane),
       (written) => findNamed(plans, written)?.name ?? written,
     );
+
     this.parts = {
       publications: tracker.part('publications'),
       power: tracker.part('power'),
       events: tracker.part('events'),
     };
+
     for (const name of names.slice(1)) this.powered.add(name);
     timeline.on(EVENT_KIND.started, (record) => this.started(record));
     timeline.on(EVENT_KIND.exited, (record) => {
@@ -75,6 +77,7 @@ export class ObservedCluster {
       if (record.data.signal === 'POWER') this.setPower(record.lane, false);
       this.living.end(record.lane, record.pid, placeOf(record));
     });
+
     timeline.on(EVENT_KIND.stopped, (record) => this.edit(record, { stopped: true }));
     timeline.on(EVENT_KIND.continued, (record) => this.edit(record, { stopped: false }));
     timeline.on(EVENT_KIND.state, (record) =>
@@ -149,6 +152,7 @@ export class ObservedCluster {
     const { time, lane, sequence, pid, kind, data, cause } = record;
     const process = this.living.find(lane, pid);
     const deletion = deletionFromNote(record.awaits[0]);
+
     return {
       time,
       hostIndex: lane,
@@ -173,6 +177,7 @@ export class ObservedCluster {
     const key = `${record.lane}/${record.pid}`;
     const published = this.early.get(key) ?? NOTHING_PUBLISHED;
     this.early.delete(key);
+
     const fields = {
       lane: record.lane,
       host,
@@ -198,6 +203,7 @@ export class ObservedCluster {
     const published = withHostNames(data.published as Published, nameOf);
     getOrCreate(this.publications, role, () => new Map()).set(this.hostOf(lane), published);
     this.parts.publications.changed(role);
+
     const process = this.living.find(lane, pid);
     const before = process?.published ?? this.early.get(`${lane}/${pid}`);
     const defect = published.defect ?? undefined;
@@ -205,10 +211,12 @@ export class ObservedCluster {
       const count = this.defectChanges.push({ time, lane, sequence, pid, defect });
       if (count > this.maxEvents) this.defectChanges.shift();
     }
+
     if (!process) {
       this.early.set(`${lane}/${pid}`, published);
       return;
     }
+
     const hasNewDefect = published.defect && published.defect !== process.published.defect;
     this.living.edit(lane, pid, { published }, hasNewDefect ? placeOf(record) : undefined);
   }

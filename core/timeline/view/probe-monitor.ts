@@ -88,12 +88,14 @@ export class ProbeMonitor {
       ({ host, answered }) => answered && timeline.laneOf(host) === lane,
     );
     if (stale.length === 0) return;
+
     const mark = (answered: boolean) => {
       for (const probe of stale) {
         probe.answered = answered;
         probe.onChange?.();
       }
     };
+
     mark(false);
     timeline.lane.at(timeline.now + 1, () => {
       mark(true);

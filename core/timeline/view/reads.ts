@@ -89,11 +89,13 @@ export class Reads {
   track<T>(compute: () => T): T {
     this.isValid = !this.isClosed;
     this.comparisons = [];
+
     const { tracker } = this;
     const outer = tracker.current;
     // An enclosing computation is not subscribed to these reads, so its result must not be cached.
     outer?.invalidate();
     tracker.current = this;
+
     try {
       return compute();
     } catch (error) {

@@ -35,6 +35,7 @@ export function findGroups(hosts: readonly GroupedHost[]): RoleGroup[] {
     joined.hosts.push(...merged.flatMap((group) => group.hosts), host);
     groups = related.length === 0 ? [...groups, joined] : groups.filter((g) => !merged.includes(g));
   }
+
   return groups
     .filter((group) => group.hosts.some(({ isMember }) => isMember))
     .map((group) => ({

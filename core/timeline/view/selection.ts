@@ -112,11 +112,13 @@ export function resolveProcesses(
   const { quantifier } = selector;
   const words = describeSelector(selector);
   const where = hosts ? msg`[on-hosts]  on ${hosts.join(', ')}` : '';
+
   if (quantifier === 'each' || quantifier === 'one') {
     const wanted = concat`${words}${where}`;
     if (found.length === 0) throw noMatchError(wanted, selector, world);
     return quantifier === 'each' ? found : [selectOne(found, wanted, selector)];
   }
+
   // In a check, a majority is one of all members, and not one of the survivors.
   const isOfMembers = quantifier === 'majority' && selector.state === undefined && !hosts;
   const members = (isOfMembers && world.ofCheck?.hostsOf(selector)) || [];
@@ -173,6 +175,7 @@ function noMatchError(
     return new SelectionError(
       msg`[finds-no-holder] \`${words}\` matches nothing; no such ${role} is known to hold ${holds} now`,
     );
+
   const states = all.map(({ host, state }) => `${host} ${state ?? 'starting'}`).join(', ');
   return new SelectionError(
     msg`[finds-nothing] \`${words}\` matches nothing; ${all.length === 0 ? msg`[no-runs] no ${role} is running` : msg`[there-are] current states: ${states}`}`,

@@ -491,11 +491,13 @@ export class StepView implements CheckWorld, SelectorContext {
       );
     }
     if (process.kind === 'bound' && process.isTerminal) return this.clientsIn(process.name, hosts);
+
     // The processes of a workload are not a part of the view.
     this.tracker.untracked();
     const ofWorkload = process.kind === 'bound' ? this.sources.workloads(process.name) : undefined;
     const selected = ofWorkload?.filter((view) => !hosts || hosts.includes(view.host));
     if (selected && selected.length > 0) return selected;
+
     const why = selected
       ? msg`[has-ended] has ended`
       : msg`[names-no-process] names no process; write a role under \`process\`, and hosts under \`host\``;
@@ -514,6 +516,7 @@ export class StepView implements CheckWorld, SelectorContext {
           jvm && !this.roles.has(program) && (hosts?.includes(host) ?? true),
       );
     if (clients.length > 0) return clients;
+
     throw new SelectionError(
       msg`[no-client-in-terminal] no Java client is running in the terminal \`${terminal}\``,
     );

@@ -50,9 +50,11 @@ export function judgeCollection(
     linearizable: isViolated ? false : undefined,
     collection: summaryOf(model, checked, all),
   };
+
   const lost = checked.lost.length || (unproven?.lost ?? 0);
   if (isViolated) return { result, lost, failure: violation(workload, checked, all) };
   if (!unproven) return { result, lost };
+
   const needed = all.filter((one) => (checked.vacuous === 'no-write' ? !isRead(one) : one.isFinal));
   return { result, lost, failure: { ...unproven.failure, actual: lastErrors(needed) } };
 }
@@ -77,6 +79,7 @@ function summaryOf(
   const keysIn = (reads: readonly RecordedOperation[]) =>
     unique(reads.map((read) => valueKey(inputOf(read).key))).length;
   const count = (wanted: Anomaly['kind']) => anomalies.filter(({ kind }) => kind === wanted).length;
+
   return {
     model: collection,
     allow,
@@ -127,6 +130,7 @@ function violation(
       : msg`[more-such-reads] ${text} (${more.length + 1} such reads)`;
   });
   const end = (lost[0]?.reads[0] ?? anomalies[0]!.read).end!;
+
   return {
     kind: 'invariant',
     by: lost.length > 0 ? LOST_WRITES : 'linearizability',
@@ -146,6 +150,7 @@ function lossHeadline(workload: string, lost: readonly Lost[], all: readonly Rec
     all.flatMap(({ isFinal, output }) => (isFinal ? (output ?? []) : [])),
   );
   const isElsewhere = lost.every(({ write }) => surviving.has(inputOf(write).value));
+
   return {
     ...(isElsewhere && {
       hint: msg`[history-lost-elsewhere] Another server still has the data. If replication only needs more time, end all faults within the timeline, or raise \`catch-up\`.`,
@@ -212,6 +217,7 @@ function describeGroup(group: readonly Lost[]): Text[] {
     missingOn.length > 0
       ? msg`[lost-missing-on] missing on ${missingOn.join(', ')}: ${listValues(group)}`
       : msg`[lost-missing] missing: ${listValues(group)}`;
+
   const when =
     first === last
       ? msg`[lost-at] at ${endOf(first)}`
@@ -219,6 +225,7 @@ function describeGroup(group: readonly Lost[]): Text[] {
   const acknowledged = server
     ? msg`[lost-acknowledged-by] acknowledged by ${server} ${when}`
     : msg`[lost-acknowledged] acknowledged ${when}`;
+
   const { faults = [] } = first;
   if (faults.length === 0) return [missing, acknowledged];
   return [missing, msg`[lost-during] ${acknowledged}, during ${joinTexts(faults, '; ')}`];
@@ -237,6 +244,7 @@ function describeAnomaly(anomaly: Anomaly, all: readonly RecordedOperation[]): T
   const read = nameOf(anomaly.read);
   const [value, otherValue] = [anomaly.value, anomaly.otherValue].map(formatValue);
   const other = anomaly.other!;
+
   switch (anomaly.kind) {
     case 'unexpected': {
       const refused = all.find(

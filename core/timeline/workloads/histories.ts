@@ -105,11 +105,13 @@ export class WorkloadHistories {
   noteUnreadServers(): void {
     for (const { workload, model, operations } of this.histories.values()) {
       if (!isCollectionModel(model)) continue;
+
       const final = [...operations.values()].filter(({ isFinal }) => isFinal);
       const unread = groupBy(final, ({ server, input }) => JSON.stringify([server, input]))
         .map((attempts) => attempts.at(-1)!)
         .find(({ outcome, server }) => outcome === 'unknown' && this.hasRunningDaemon(server));
       if (!unread) continue;
+
       const facts = { server: unread.server!, why: String(unread.end!.data.why) };
       this.context.notes.add(
         'check/unread-server',

@@ -49,10 +49,12 @@ export class Measures {
         });
       }
     }
+
     timeline.on(EVENT_KIND.started, ({ data }) => {
       const role = registry.roles.get(String(data.program));
       if (role) this.activePlugins.add(role.plugin);
     });
+
     const world = context.stepView(context, 'measures');
     const monitoring = [...registry.measures]
       .filter(([, { definition }]) => definition.onChange)
@@ -61,6 +63,7 @@ export class Measures {
         state: this.states.get(name),
         reads: definition.tracked ? view.tracker.reads() : undefined,
       }));
+
     let time = 0;
     const isOfDaemon = ({ kind, data }: TraceRecord) =>
       PROCESS_KINDS.includes(kind) && registry.roles.has(String(data.program ?? data.role));
@@ -131,6 +134,7 @@ export class Measures {
     const periods = this.periodsIn(filter);
     const isMonitored = measuring !== 'once';
     const isLast = measuring === 'last';
+
     if (periods.length === 0 && !isMonitored) {
       const why = msg`[part-run-took] that part of the run took no time`;
       const isDuringFault = filter?.counted === 'touching';
@@ -140,6 +144,7 @@ export class Measures {
           : why,
       });
     }
+
     const own = context.registry.measures.get(name)?.definition;
     if (!own) {
       const found = this.workloads.checked(...splitName(name), filter, isMonitored);
@@ -148,8 +153,10 @@ export class Measures {
       const isOpen = isLast && found.isOpen === true && found.value >= MIN_OUTAGE_US;
       return { ...found, isOpen, isIdle: isLast && found.isIdle === true };
     }
+
     const value = own.value(this.states.get(name), periods, now);
     const evidence = () => own.evidence?.(this.states.get(name), periods) ?? [];
+
     if (isMonitored)
       return {
         ...toMeasurement(value ?? 0, own.unit),
@@ -205,17 +212,22 @@ function periodsOf(
   // A moment that has not come is infinity: `during` is empty before its fault, and lasts until now while it is active.
   const timeOf = (read: () => number | undefined) =>
     tracker.compared(read) ?? Number.POSITIVE_INFINITY;
+
   if (since !== undefined) {
     const from = timeOf(() => names.timeOf(since));
     return { counted: 'inside', periods: (whole) => clip(whole, from, whole.to) };
   }
+
   const handle = during ?? outside;
   if (handle === undefined) return undefined;
+
   const from = timeOf(() => names.handle(handle)?.beganAt);
   const to = timeOf(() => names.handle(handle)?.endedAt);
+
   if (during !== undefined) {
     return { counted: 'touching', periods: (whole) => clip(whole, from, to) };
   }
+
   return {
     counted: 'inside',
     periods: (whole) => [...clip(whole, whole.from, from), ...clip(whole, to, whole.to)],

@@ -11,6 +11,7 @@ import { MIN_OUTAGE_US, type OperationSubject } from './subject.ts';
 export function outageLimitUs(scenario: ScenarioModel, workload: string): number | undefined {
   const { always = [], never = [], eventually } = scenario;
   const goals = allSteps(eventually.flatMap(({ steps }) => steps));
+
   const bounds: number[] = [];
   for (const { expectation, options } of leaves([
     ...always,
@@ -22,6 +23,7 @@ export function outageLimitUs(scenario: ScenarioModel, workload: string): number
     if (is.kind === 'quantity' && options.during === undefined)
       bounds.push(Number.isFinite(is.max) ? is.max : is.min);
   }
+
   return bounds.length > 0 ? Math.max(...bounds) : undefined;
 }
 

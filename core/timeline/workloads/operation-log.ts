@@ -68,6 +68,7 @@ export class OperationLog {
     const dueAt = this.dueAt.get(source);
     if (this.dueAt.delete(source)) this.subjects.delete(`${source}/`);
     const subject = this.findOrAddSubject(source, name);
+
     // If the client was slow to prepare, count its wait from when its first operation was due.
     if (dueAt !== undefined) subject.waitFrom(dueAt);
     const operation = subject.begin(time, { lane, sequence });
@@ -88,10 +89,12 @@ export class OperationLog {
     const key = `${source}/${data.id}`;
     const operation = this.pending.get(key);
     const end = data.end as LoggedOperation['end'];
+
     if (!operation) {
       this.endForHistory(key, end, time);
       return;
     }
+
     this.pending.delete(key);
     // A compare-and-set that answers `false` has written nothing.
     if (operation.isWrite && data.output === 'false') operation.isWrite = false;
@@ -161,9 +164,11 @@ export class OperationLog {
       return isOpen ? { atLeast: periodLength(outage) } : periodLength(outage);
     }
     if (!isStandardMeasure(name, this.ownMeasures)) return this.ownValue(name);
+
     const { periods } = extent;
     const operations = () => this.operationsIn(extent);
     const acknowledged = inExtent(this.acknowledged, extent);
+
     switch (name) {
       case 'ops':
         return operations().length;
@@ -227,8 +232,10 @@ export class OperationLog {
         operations.find(({ end }) => end === 'open')?.begin ?? this.lastChanges.get(source);
       return answers.length > 0 || !waiting ? answers : [waiting];
     }
+
     const selected = this.operationsIn(extent);
     if (name !== 'longest-gap') return firstOfEachError(selected);
+
     const gap = longestGap(inExtent(this.acknowledged, extent), extent.periods);
     const waited = selected.find(
       ({ beganAt, endedAt = 0 }) => beganAt < gap.to && endedAt >= gap.to,

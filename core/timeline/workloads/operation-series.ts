@@ -28,6 +28,7 @@ export function operationSeries(
       outcome: endedAt > endUs ? 'open' : end,
     }))
     .sort((a, b) => a.startUs - b.startUs);
+
   return groupBy(points, ({ outcome }) => outcome).map((all) => ({
     outcome: all[0]!.outcome,
     count: all.length,

@@ -77,10 +77,12 @@ export function workloadProgram(name: string, definition: () => WorkloadDefiniti
       const [, workload = name, options = '{}', share = '1/1'] = sys.argv;
       const [position = 1, hosts = 1] = share.split('/').map(Number);
       const operations = new ProcessOperations(sys, workload, position, hosts);
+
       const run = () => {
         sys.observe(WORKLOAD_KIND.started, { workload });
         return definition().main(sys, JSON.parse(options) as Values<never>, operations);
       };
+
       return hasPreparation(definition())
         ? Promise.resolve(definition().prepare!(sys)).then(run)
         : run();
@@ -126,14 +128,17 @@ class ProcessOperations implements Operations {
   pause(everyMs: number): Promise<boolean> {
     const { sys } = this;
     if (this.stopping) return Promise.resolve(false);
+
     const micros = Math.round(everyMs * 1_000);
     const random = sys.random(`workload/${this.workload}`);
     const ms = random.int(Math.ceil(micros / 2), Math.ceil((micros * 3) / 2)) / 1_000;
+
     return sys.promise((resolve) => {
       const end = () => {
         timer.cancel();
         resolve(false);
       };
+
       // A slowed workload repeats its normal pause instead of setting one long timer, so that it can speed up promptly.
       const wait = (times: number): Timer =>
         sys.timer(Math.max(ms, this.minPauseMs), () => {
@@ -144,6 +149,7 @@ class ProcessOperations implements Operations {
           this.onStop.delete(end);
           resolve(!this.stopping);
         });
+
       let timer = wait(1);
       this.onStop.add(end);
     });
@@ -180,6 +186,7 @@ class ProcessOperations implements Operations {
       { workload, id, what, ...(call && { client: `${call.client}`, input: toJson(call.input) }) },
       call ? [...beginNotes, ...notesOf(call)] : beginNotes,
     );
+
     let open = true;
     const end = (how: string, why: string, output?: unknown) => {
       if (!open) return;
@@ -189,6 +196,7 @@ class ProcessOperations implements Operations {
       const notes = server ? [`${SERVER_PREFIX}${server}`] : [];
       sys.observe(WORKLOAD_KIND.ended, { workload, id, end: how, why, ...recorded }, notes);
     };
+
     return {
       acknowledged: (output) => end('acknowledged', '', output),
       failed: (why) => end('failed', why),

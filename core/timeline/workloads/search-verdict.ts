@@ -40,8 +40,10 @@ export function judgeBySearch(
     operations: operations.length,
     linearizable: vacuous ? undefined : linearizable,
   };
+
   if (vacuous) return { result, ...vacuousHistory(workload, vacuous) };
   if (linearizable) return { result, lost: 0 };
+
   const verdict = counterexample
     ? {
         result,
@@ -56,6 +58,7 @@ export function judgeBySearch(
 function withWatchdog(model: Model, progress: ProgressListener | undefined): Model {
   // Only custom models are watched.
   if (Object.values<Model>(MODELS).includes(model)) return model;
+
   let calls = 0;
   return {
     init: () => model.init(),
@@ -81,6 +84,7 @@ function linearizabilityFailure(
   const impossible = displayOperation(operation);
   const end = (operation as RecordedOperation).end!;
   const { what, output } = impossible;
+
   return {
     kind: 'invariant',
     by: 'linearizability',
@@ -112,6 +116,7 @@ function displayOperation(operation: HistoryOperation): ShownOperation {
   const what = String(begin.data.what);
   // A workload that names a server itself may have been redirected from it.
   const isNamed = server === undefined || what.split(/[\s:]/).includes(server);
+
   return {
     client: String(client),
     what: isNamed ? what : `${what} ${what.includes(' at ') ? 'from' : 'at'} ${server}`,

@@ -22,6 +22,7 @@ export function assumedLosses(
   const hint = msg`[use-counting-workload] Remove the check, or use a workload that reads its writes back.`;
   const isGuarded = !hasAcceptedLoss && scenario.without.length === 0;
   const isMinor = isGuarded || scenario.cluster.findingFormat !== undefined;
+
   return {
     value: 0,
     unit: 'count',

@@ -139,6 +139,7 @@ export class Workloads {
       this.running.set(model.name, running);
       names.bindHosts(model.name, hosts);
       names.setHandle(model.name, running.handle);
+
       const options = mapValues(model.options, (value) => expandDeep(value, names.text));
       const { definition } = context.registry.workloads.get(model.workload)!;
       for (const [index, host] of hosts.entries()) {
@@ -150,9 +151,11 @@ export class Workloads {
         timeline.send(host, { verb: 'start', program: model.workload, argv, env });
       }
     }
+
     const all = [...this.running.values()].flatMap(({ workers }) => workers);
     const hasBegun = ({ start, exitedAt }: Worker) => start !== undefined || exitedAt !== undefined;
     await timeline.until(() => (all.every(hasBegun) ? true : undefined));
+
     const prepares = ({ workload }: WorkloadModel) =>
       hasPreparation(context.registry.workloads.get(workload)!.definition);
     if (scenario.workloads.some(prepares)) this.countFromNow();
@@ -182,22 +185,27 @@ export class Workloads {
   async stop(mayGoOn: boolean): Promise<void> {
     const { timeline } = this.context;
     if (this.running.size === 0) return;
+
     timeline.lane.cause = undefined;
     timeline.lane.emit('timeline/workloads-stop', {});
     await Promise.all(
       [...this.running.values()].map((running) => this.askToStop(running, mayGoOn)),
     );
+
     const open = () =>
       [...this.running.values()].find(({ workers }) => workers.some((worker) => !worker.exitedAt));
     const deadline = timeline.now + STOP_TIMEOUT_US;
     const ended = await timeline.until(() => (open() ? undefined : true), deadline);
     if (ended) return this.announceLosses();
+
     const { model, workers } = open()!;
     const endless = workers.find((worker) => !worker.exitedAt && worker.endless)?.endless;
     if (endless) throw stillWaits(model, endless);
+
     const where = workers.filter((worker) => !worker.exitedAt).map(({ host }) => host);
     const seconds = STOP_TIMEOUT_US / 1e6;
     const message = msg`[workload-did-not] the workload \`${model.name}\` did not finish within ${seconds} s of being asked to stop`;
+
     throw new StepFailure(message, {
       at: model.at,
       violations: [{ kind: 'stuck-workload', workload: model.name }],
@@ -280,6 +288,7 @@ export class Workloads {
       if (outages.needMoreTime) await outages.decided();
       outages.close();
     }
+
     running.stoppedAt ??= timeline.now;
     this.part.changed(model.name);
     this.command(running, STOP_COMMAND, null);
@@ -340,6 +349,7 @@ export class Workloads {
     this.part.read(workload);
     const running = this.running.get(workload);
     if (running && name === 'longest-gap') running.isGapChecked = true;
+
     const found = this.measure(workload, name, cut);
     if (running && name === 'lost' && 'missing' in found) {
       const isOver = running.workers.every(({ hasFinished }) => hasFinished);
@@ -350,6 +360,7 @@ export class Workloads {
       this.isLossUnknown ||= this.hasCompleteHistory(running) && !this.context.failure;
     }
     if (!running || !['longest-outage', 'unserved'].includes(name)) return found;
+
     // A check after the first failure must not change the facts of that failure.
     if (!this.context.failure) running.isOutageChecked = true;
     return soFar && 'missing' in found ? { value: 0, unit: 'duration' } : found;
@@ -368,14 +379,17 @@ export class Workloads {
   private measure(workload: string, name: string, cut: PeriodFilter | undefined): Measurement {
     const running = this.running.get(workload);
     if (!running) return render({ missing: msg`[not-begun] \`${workload}\` has not started` });
+
     const { model, log } = running;
     const extent = this.extentOf(running, cut);
     const value = name === 'lost' ? this.lostWrites(running) : log.value(name, extent);
     if (isMessage(value)) return render({ missing: value });
+
     const evidence = () =>
       log
         .evidence(name, this.extentOf(running, cut))
         .map(({ lane, sequence }) => ({ hostIndex: lane, sequence }));
+
     const own = this.ownMeasures(model);
     const isStandard = isStandardMeasure(name, own);
     const spec: MeasureSpec | undefined = isStandard ? STANDARD_MEASURES[name] : own[name];
@@ -384,6 +398,7 @@ export class Workloads {
       ? 'acknowledged'
       : isStandard && ERROR_COUNTS.includes(name) && 'ops';
     const isIdle = value === 0 && basis !== false && log.value(basis, extent) === 0;
+
     const showsTrouble = isStandard ? !AMOUNTS_OF_WORK.includes(name) : spec?.isHarm === true;
     const hadNoClient = showsTrouble && this.timeWithoutClient(running, cut) >= MIN_OUTAGE_US;
     const hasOnlyReads =
@@ -430,6 +445,7 @@ export class Workloads {
         this.measure(name, measure, undefined),
       );
       const gapHides = this.hiddenByGap(running, measures);
+
       return {
         name,
         workload: model.workload,
@@ -534,12 +550,14 @@ export class Workloads {
         worker.pid = pid;
       }
     });
+
     this.onWorkerEvent(WORKLOAD_KIND.started, (record, worker, { log, model }) => {
       worker.start = record;
       // The first operation is due within 1.5 times `every`, the longest pause. The factor also converts ms to µs.
       const dueAt = record.time + 1_500 * (Number(model.options.every) || 0);
       log.started(sourceOf(worker), dueAt, record);
     });
+
     // Only a subject's first operation has the message that names it.
     const subjects = new Map<string, Text>();
     this.onWorkerEvent(WORKLOAD_KIND.begun, (record, worker, { log, model }) => {
@@ -548,6 +566,7 @@ export class Workloads {
       const subject = getOrCreate(subjects, name, () => messageFromNotes(record.awaits, name));
       log.began(sourceOf(worker), subject, record, this.isWrite(model, record));
     });
+
     this.onWorkerEvent(WORKLOAD_KIND.ended, (record, worker, { log }) => {
       worker.endless = undefined;
       log.ended(sourceOf(worker), record);
@@ -557,6 +576,7 @@ export class Workloads {
       // A timeout of 0 ms means no limit.
       worker.endless = record.data.ms === 0 ? record : undefined;
     });
+
     this.onWorkerEvent(WORKLOAD_KIND.verifying, ({ time }, worker, { log }) =>
       log.clientsEnded(sourceOf(worker), time),
     );
@@ -566,12 +586,15 @@ export class Workloads {
     this.onWorkerEvent(WORKLOAD_KIND.measured, (record, worker, { log }) =>
       log.measured(sourceOf(worker), record.data.measure as string, record),
     );
+
     this.onWorkerEvent(EVENT_KIND.exited, (record, worker, running) => {
       const { time, data } = record;
       worker.exitedAt = time;
       if (data.signal === '' && data.code !== 0) worker.errorCode = Number(data.code);
+
       const gaveUp = running.stoppedAt === undefined && data.signal === '' && data.code !== 0;
       running.log.exited(sourceOf(worker), record, gaveUp);
+
       if (running.stoppedAt === undefined || data.signal !== '') {
         worker.early = describeExit(data);
         worker.hasEndedByItself = !data.signal;

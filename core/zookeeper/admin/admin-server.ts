@@ -25,6 +25,7 @@ export function serveAdmin(clients: ConnectedClients, config: AdminConfig): void
 
 function answer(clients: ConnectedClients, base: string, request: HttpRequest): HttpResponse {
   const { method, path, query } = request;
+
   // As in Jetty, error responses have no `Date` header.
   const ok = (body: string, headers?: HttpResponse['headers']): HttpResponse => ({
     status: 200,
@@ -32,6 +33,7 @@ function answer(clients: ConnectedClients, base: string, request: HttpRequest): 
     body,
   });
   if (method === 'TRACE') return { status: 403 };
+
   const isCommand = path === base || path.startsWith(`${base}/`);
   if (!isCommand) return page(404, 'Not Found', path, { isCommand });
   if (method === 'OPTIONS') return ok('', { Allow: 'GET, HEAD, TRACE, OPTIONS' });
@@ -40,8 +42,10 @@ function answer(clients: ConnectedClients, base: string, request: HttpRequest): 
     return page(405, 'HTTP method POST is not supported by this URL', path, { isCommand });
   }
   if (method !== 'GET' && method !== 'HEAD') return { status: 501 };
+
   const name = urlDecoded(path.slice(base.length + 1));
   if (name === '') return ok(commandLinks(base, COMMAND_NAMES));
+
   try {
     const result = runAdminCommand(name, clients, query);
     return ok(prettyJson(result), { 'Content-Type': 'application/json' });

@@ -178,6 +178,7 @@ function ownSpec({ config, peer }: ConnectedClients): ServerSpec | undefined {
 function zabState(server: ZooKeeperServer | undefined, clients: ConnectedClients): object {
   const own = ownSpec(clients);
   if (server === undefined || own === undefined) return { voting: false, zabstate: '' };
+
   const zxid = server.db.lastZxid;
   return {
     myid: own.sid,

@@ -22,6 +22,7 @@ export function errorPage(
     `<tr><th>${name}:</th><td>${escaped(value)}</td></tr>\n`;
   const causedBy = cause === undefined ? '' : row('CAUSED BY', cause);
   const stack = cause === undefined ? '' : `<h3>Caused by:</h3><pre>${escaped(cause)}\n</pre>\n`;
+
   return `<html>
 <head>
 <meta http-equiv="Content-Type" content="text/html;charset=ISO-8859-1"/>

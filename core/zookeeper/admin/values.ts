@@ -15,6 +15,7 @@ export function bufferSizesJson({ last, min, max }: SizeStats): object {
 export function serverStats(server: ZooKeeperServer, clients: ConnectedClients): object {
   const { stats } = clients;
   const directories = directorySizes(server);
+
   return {
     packets_sent: stats.sent,
     packets_received: stats.received,
@@ -48,6 +49,7 @@ export function connectionInfo(connection: ConnectedClient, brief: boolean): obj
     packets_sent: stats.sent,
   };
   if (brief) return fields;
+
   return {
     ...fields,
     session_id: session,

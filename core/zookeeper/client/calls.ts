@@ -51,6 +51,7 @@ export function describeCall(
 ): RemoteCall | undefined {
   const method = METHODS.get(request.type);
   if (method === undefined) return undefined;
+
   return {
     protocol: 'zookeeper',
     method,

@@ -34,6 +34,7 @@ export async function connect(
     options,
     unique([...OPTIONS_OF.connect, ...others.map(([name]) => name)]),
   );
+
   const servers = typeof quorum === 'string' ? quorum : quorum.join(',');
   const client = new Client(sys, servers, {
     ...Object.fromEntries(others),

@@ -83,6 +83,7 @@ export class ClientCnxn {
     this.session = new ClientSession(timeoutMs, readOnly, options.session);
     this.#log = new ClientLog(sys, options.logger, this.session);
     this.#calls = new LoggedRequests(sys);
+
     this.#hosts = new HostList(connect.servers, sys.random('zookeeper client'));
     this.#connector = new Connector(sys, options);
     this.#events = new EventThread(sys, this.#watches, watcher, () => this.reliance.update());
@@ -92,6 +93,7 @@ export class ClientCnxn {
       accepted: () => this.#flush(),
       refused: () => this.#endSession('AUTH_FAILED', KeeperState.authFailed),
     });
+
     this.#liveness = new Liveness(sys, {
       server: () => this.#link?.connection ?? [],
       ping: () => this.#send({ xid: Xid.ping, type: Op.ping }),
@@ -135,6 +137,7 @@ export class ClientCnxn {
     };
     this.reliance.requested(packet);
     if (!this.isAlive || this.#closing) return this.#fail(packet);
+
     if (request.type === Op.closeSession) this.#closing = true;
     this.#startRequestTimer(packet);
     this.#outgoing.push(packet);
@@ -220,20 +223,24 @@ export class ClientCnxn {
       if (this.#link) this.#log.expired(this.#link.server);
       return this.#endSession('CLOSED', KeeperState.expired);
     }
+
     this.#calls.handshake?.end('answered');
     this.#hosts.connected();
     const held = { session: response.sessionId, timeoutMs: response.timeoutMs };
     // The session of a read-only server is given up for the new one.
     if (response.sessionId !== this.session.id) this.#reportSession('closed');
+
     // Trace only a new session, not one that moved to another server.
     if (this.session.accept(response)) {
       this.#sys.observe('zookeeper/session-held', held);
       this.#reportSession('opened');
     }
     this.#reportCappedTimeout();
+
     const readOnly = response.readOnly === true;
     this.#state = readOnly ? 'CONNECTEDREADONLY' : 'CONNECTED';
     this.#initialized = true;
+
     const state = readOnly ? KeeperState.connectedReadOnly : KeeperState.syncConnected;
     this.#events.queueEvent(sessionEvent(state));
     this.#liveness.established(Math.trunc(Math.imul(response.timeoutMs, 2) / 3));
@@ -297,11 +304,13 @@ export class ClientCnxn {
     }
     if (this.#sasl.isRunning) return this.#sasl.onReply(header, body);
     if (this.#isAnswerLost(header)) return this.#link?.ignoreFrames();
+
     const packet = this.#pending.shift();
     if (packet?.xid !== header.xid) {
       if (packet) this.#fail(packet);
       return this.#dropConnection();
     }
+
     // Ignore a zxid of 0 or less, which failed and special packets carry.
     if (header.zxid > 0n) this.session.lastZxid = header.zxid;
     this.#calls.replied(packet, header.err, header.zxid);
@@ -395,16 +404,19 @@ export class ClientCnxn {
   #startRequestTimer(packet: ClientPacket): void {
     const { requestTimeoutMs } = this.#connector;
     if (requestTimeoutMs <= 0) return;
+
     const origin = {
       label: 'no reply from the server',
       description: msg`[awaits-reply] a reply from the server`,
       key: 'zookeeper.request.timeout',
     };
+
     const expire = () => {
       packet.late = true;
       if (this.#link) this.#dropConnection();
       else this.#failAll();
     };
+
     packet.limit = this.#sys.timer(requestTimeoutMs, expire, origin);
   }
 

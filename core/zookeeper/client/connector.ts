@@ -34,10 +34,12 @@ export class Connector {
       requestTimeoutMs ?? propertyInt(properties.get('zookeeper.request.timeout')) ?? 0;
     noteUnmodelledProperties(sys, 'client', properties);
     this.#logger = logger;
+
     const isTrue = (key: string) => javaBoolean(properties.get(key)?.trim());
     // The real client ignores `zookeeper.client.secure` unless it uses the Netty socket.
     const hasNetty = properties.get('zookeeper.clientCnxnSocket')?.endsWith(NETTY);
     if (!(hasNetty && isTrue('zookeeper.client.secure'))) return;
+
     const warn = (text: string) => logger?.warn('X509Util', text);
     this.#settings = new TlsSettings(sys, properties, 'zookeeper.ssl.', warn);
   }

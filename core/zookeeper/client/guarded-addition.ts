@@ -25,6 +25,7 @@ export async function guardedAdd(
       const counter = await zk.tryGet(path);
       const held = guard && (await zk.exists(guard.held));
       if (guard && held?.czxid !== guard.czxid) return undefined;
+
       const value = Number(counter?.text ?? 0) + delta;
       const data = String(value);
       const check = guard && held ? [{ check: guard.held, version: held.version }] : [];

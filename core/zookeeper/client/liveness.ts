@@ -92,6 +92,7 @@ export class Liveness {
       }
       return;
     }
+
     // Report the time-out through a new labelled timer, so that the trace shows only time-outs that fired.
     const established = this.pingMs !== undefined;
     const label = established ? 'no packet from the server' : 'no session from the server';
@@ -105,6 +106,7 @@ export class Liveness {
       limitMs: this.readTimeoutMs,
       awaits: this.handlers.server(),
     };
+
     this.timer = this.sys.timer(
       0,
       () => this.handlers.timedOut(this.since(this.receivedMs)),

@@ -99,6 +99,7 @@ function createRecord(
   const mode = options.mode ?? 'persistent';
   validatePath(path, mode.toLowerCase().includes('sequential'));
   validateAcl(options.acl);
+
   return {
     path: withChroot(chroot, path),
     data: dataToBytes(data),
@@ -115,9 +116,11 @@ export function multiOperation(chroot: string, op: MultiOp): MultiOperation {
     if (ttlMs !== undefined) return { type: Op.createTTL, request: { ...request, ttlMs } };
     return { type: op.options?.mode === 'container' ? Op.createContainer : Op.create, request };
   }
+
   const path = operationPath(op);
   validatePath(path);
   const [serverPath, version] = [withChroot(chroot, path), op.version ?? -1];
+
   if ('set' in op) {
     return { type: Op.setData, request: { path: serverPath, data: dataToBytes(op.data), version } };
   }
@@ -136,6 +139,7 @@ export function multiResults(
     const operation = operations[i];
     throw new KeeperException(result.code, operation && operationPath(operation), results);
   }
+
   return results.map((result) => ({
     ...('path' in result && { path: withoutChroot(chroot, result.path) }),
     ...('stat' in result && { stat: result.stat }),

@@ -66,6 +66,7 @@ export function checkOptions(
   if (options === undefined || options === null) return;
   // As in `create(path, data, 'ephemeral')`.
   if (typeof options !== 'object') return report(sys, call, String(options), known, false);
+
   const unset = known.filter((name) => Reflect.get(options, name) === undefined);
   for (const [name, value] of Object.entries(options)) {
     if (known.includes(name) || value === undefined) continue;
@@ -112,6 +113,7 @@ export function checkCreateOptions(sys: Reporter, call: string, options: CreateO
 export function checkWrite(sys: Reporter, operation: MultiOp): void {
   if (!('create' in operation))
     return checkOptions(sys, 'multi', operation, keysOf(operation, WRITES));
+
   checkOptions(sys, 'multi', operation, [...WRITES.create!, ...OPTIONS_OF.create]);
   const applied = { mode: 'persistent', ...operation.options };
   for (const option of OPTIONS_OF.create) {

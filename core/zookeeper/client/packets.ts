@@ -87,6 +87,7 @@ export function setWatchesPackets(
   const all = WATCH_TABLES.flatMap((table) =>
     watches.paths(table).map((path) => ({ table, path: withChroot(chroot, path) })),
   );
+
   const packets: ClientPacket[] = [];
   for (let at = 0; at < all.length; ) {
     const lists: Record<WatchTableName, string[]> = {
@@ -96,6 +97,7 @@ export function setWatchesPackets(
       persistent: [],
       recursive: [],
     };
+
     for (let length = 0; length < SET_WATCHES_MAX_LENGTH && at < all.length; at++) {
       const { table, path } = all[at] as (typeof all)[number];
       lists[table].push(path);
@@ -103,6 +105,7 @@ export function setWatchesPackets(
     }
     packets.push(setWatchesPacket(relativeZxid, lists));
   }
+
   return packets;
 }
 

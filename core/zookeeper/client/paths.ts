@@ -26,6 +26,7 @@ export function parseConnectString(text: string): ConnectString {
   const slash = text.indexOf('/');
   const chroot = slash < 0 || slash === text.length - 1 ? '' : text.slice(slash);
   if (chroot !== '') validatePath(chroot);
+
   const servers = (slash < 0 ? text : text.slice(0, slash))
     .split(',')
     .map((part) => part.trim())

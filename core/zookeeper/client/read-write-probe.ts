@@ -41,10 +41,12 @@ export class ReadWriteProbe {
   private probe(): void {
     this.lastMs = this.sys.clock.monotonic();
     this.pauseMs = Math.min(2 * this.pauseMs, PAUSE_MAX_MS);
+
     const { host, port } = this.hosts.advance();
     const connection = this.sys.net.connect(host, port);
     let answer = '';
     const finish = () => this.answered(answer);
+
     this.connection = connection;
     connection.onOpen = () => {
       connection.write(encodeUtf8('isro'));

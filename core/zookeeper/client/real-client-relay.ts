@@ -36,10 +36,12 @@ export class RealClientRelay implements ClientRelay {
     private readonly toClient: (bytes: Uint8Array) => void,
   ) {
     const badLength = (length: number) => this.passUnread(length, NO_BYTES);
+
     const firstWord = (word: number, rest: Uint8Array) => {
       if (word > MAX_FRAME_BYTES) this.passUnread(word, rest);
       return this.isRaw;
     };
+
     const onRequest = (frame: Uint8Array) => this.onRequest(frame);
     const onReply = (frame: Uint8Array) => this.onReply(frame);
     this.requests = new FrameAssembler({ frame: onRequest, badLength, firstWord }, MAX_FRAME_BYTES);

@@ -66,14 +66,17 @@ export class SaslExchange {
   onReply({ err }: ReplyHeader, body: JuteReader): void {
     const client = this.#client;
     const { token } = SaslToken.read(body);
+
     if (!client || err !== Code.ok) {
       this.isRunning = false;
       this.sys.observe('zookeeper/login-failed', { why: `the server refuses ${client?.user}` });
       return this.handlers.refused();
     }
+
     const answer = client.answer(token ?? new Uint8Array(0));
     if (answer) this.#send(answer);
     if (!client.isComplete) return;
+
     this.isRunning = false;
     this.sys.observe('zookeeper/logged-in', { id: client.user });
     this.events.queueEvent(sessionEvent(KeeperState.saslAuthenticated));

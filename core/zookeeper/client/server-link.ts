@@ -26,6 +26,7 @@ export class ServerLink {
   ) {
     const lost = (exception?: string) => handlers.lost(this, exception);
     this.connection = connector.connect(server, lost);
+
     const frames = new FrameAssembler(
       {
         frame: (bytes) => {
@@ -35,6 +36,7 @@ export class ServerLink {
       },
       connector.maxReplyBytes,
     );
+
     this.connection.onOpen = () => handlers.open(this);
     this.connection.onData = (bytes) => frames.push(bytes);
     this.connection.onEnd = () => lost();

@@ -94,9 +94,11 @@ export class ZooKeeper {
       options.watcher?.(event);
       if (event.path === null) for (const listener of [...this.#listeners]) listener(event);
     };
+
     const servers = parseConnectString(quorum);
     this.servers = servers.servers.map(({ host, port }) => `${host}:${port}`);
     this.#options = { ...options, watcher: this.defaultWatcher };
+
     const { onDemand, watcher } = options;
     this.#open = (cnxnOptions) => {
       // A resumed session may own znodes that this client does not know.
@@ -161,16 +163,19 @@ export class ZooKeeper {
     this.#renew();
     return this.sys.promise((resolve, reject) => {
       if (this.state === 'CONNECTED' || this.state === 'CONNECTEDREADONLY') return resolve();
+
       const settle = (finish: () => void) => {
         unsubscribe();
         timer?.cancel();
         finish();
       };
+
       const unsubscribe = this.onSession(({ state }) => {
         const readOnly = state === KeeperState.connectedReadOnly;
         if (state === KeeperState.syncConnected || readOnly) settle(resolve);
         else if (!this.#hasOrRenewsSession()) settle(() => reject(this.#sessionError()));
       });
+
       const giveUp = () => settle(() => reject(new KeeperException(Code.connectionLoss)));
       const origin = {
         label: 'not connected to ZooKeeper',
@@ -317,8 +322,10 @@ export class ZooKeeper {
     for (const operation of operations) checkWrite(this.sys, operation);
     const records = operations.map((operation) => multiOperation(this.chroot, operation));
     if (records.length === 0) return [];
+
     const write = (out: JuteWriter) => MultiRequest.write(out, records);
     const isOwned = (operation: MultiOp) => 'create' in operation && isEphemeral(operation.options);
+
     const read = (body: JuteReader) => {
       const results = multiResults(this.chroot, operations, MultiResponse.read(body));
       const { ephemerals } = this.#cnxn.reliance;
@@ -328,6 +335,7 @@ export class ZooKeeper {
       }
       return results;
     };
+
     const extras = { createsEphemeral: operations.some(isOwned) };
     return this.call(Op.multi, undefined, write, read, extras);
   }
@@ -430,6 +438,7 @@ export class ZooKeeper {
         ...extras,
         done: (reply) => {
           if (reply.err !== Code.ok) return reject(new KeeperException(reply.err, path));
+
           try {
             resolve(read(reply.body));
           } catch (error) {
@@ -485,8 +494,10 @@ export class ZooKeeper {
     const call = watcher ? 'removeWatches' : 'removeAllWatches';
     checkChoice(this.sys, call, kind, WatcherType);
     checkOptions(this.sys, call, options, OPTIONS_OF.removeWatches);
+
     const { local = false } = options;
     validatePath(path);
+
     const record = { path: this.serverPath(path), type: WatcherType[kind] };
     const write = (out: JuteWriter) => PathTypeRequest.write(out, record);
     return this.call(type, path, write, NOTHING, { unwatch: { path, kind, watcher, local } });

@@ -33,13 +33,16 @@ export class PeerChannel {
     this.disconnect();
     this.link = connection;
     this.state = 'sent';
+
     const deframer = new Deframer();
     const end = () => this.disconnect(connection);
+
     const feed = (bytes: Uint8Array) => {
       const payloads = deframer.push(bytes);
       if (payloads === 'invalid') end();
       else for (const payload of payloads) this.receive(payload);
     };
+
     connection.onData = feed;
     connection.onEnd = end;
     connection.onError = end;

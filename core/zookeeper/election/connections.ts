@@ -74,19 +74,23 @@ export class ElectionConnections {
         NEGATIVE_TIMEOUT,
       );
     }
+
     const { sslQuorum, portUnification } = this.config;
     if (sslQuorum || portUnification) {
       const text = `Creating ${portUnification ? 'TLS-enabled' : 'TLS-only'} quorum server socket`;
       this.logger.info('QuorumCnxManager$Listener$ListenerHandler', text);
     }
+
     try {
       const address = this.config.quorumListenOnAllIPs ? undefined : own.host;
       this.listener = this.net.listen(own.electionPort, (tcp) => this.accept(tcp), { address });
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
+
       const text = `Exception while listening to address ${javaAddress(this.sys, own.host, own.electionPort)}`;
       const place = 'QuorumCnxManager$Listener$ListenerHandler';
       this.logger.error(place, text, bindError(error));
+
       const maxAttempts = this.config.electionPortBindRetry;
       if (maxAttempts !== 0 && attempt >= maxAttempts) {
         const hint = 'Use zookeeper.electionPortBindRetry property to increase retry count.';
@@ -132,10 +136,12 @@ export class ElectionConnections {
   /** @param isCallBack true when answering a handshake. A failed DNS lookup then skips the last known address. */
   connectTo(sid: number, isCallBack = false): void {
     if (sid === this.members.sid || this.isStopped) return;
+
     const channel = this.channelTo(sid);
     const [, host, port] =
       /^(.*):(\d+)$/.exec(this.addressOf(sid) ?? channel.advertisedAddress ?? '') ?? [];
     if (host === undefined || !channel.needsConnection) return;
+
     const limit = { timeoutMs: this.config.cnxTimeoutMs, timeoutKey: 'cnxTimeout' };
     const resolved = isCallBack ? undefined : this.net.refreshAddress(host);
     const connection = this.net.connect(host, Number(port), { ...limit, resolved });
@@ -146,6 +152,7 @@ export class ElectionConnections {
       const text = `Cannot open ${kindOfChannel(error)} to ${sid} at election address ${javaAddress(this.sys, host, Number(port), resolved?.address)}`;
       this.logger.warn('QuorumCnxManager', text, javaError(error));
     };
+
     connection.onOpen = () => {
       const { sid: own, self } = this.members;
       channel.attempt = undefined;
@@ -200,14 +207,18 @@ export class ElectionConnections {
         pending.limit ??= this.startHandshakeTimer(pending);
         return;
       }
+
       pending.limit?.cancel();
       this.handshakes.shift();
+
       if (read === undefined || read === 'invalid') {
         connection.close();
         continue;
       }
+
       const { sid, addresses } = read.handshake;
       if (sid === this.members.sid) continue;
+
       const channel = this.channelTo(sid);
       if (sid > this.members.sid) {
         channel.use(connection, bytes.subarray(read.size));

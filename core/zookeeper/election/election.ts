@@ -192,12 +192,14 @@ export class LeaderElection {
 
   private wait(search: VoteTally): void {
     this.timer?.cancel();
+
     const resend = () => {
       if (this.connections.hasSentVote) this.sendVote(this.members.voters, search.vote);
       else this.connections.reconnect();
       this.resendDelayMs = Math.min(this.resendDelayMs * 2, this.config.maxNotificationIntervalMs);
       this.wait(search);
     };
+
     this.timer = search.hasQuorum
       ? this.sys.timer(SETTLE_MS, () => this.end(search))
       : this.sys.timer(this.resendDelayMs, resend, {

@@ -50,15 +50,18 @@ export function decodeHandshake(
   bytes: Uint8Array,
 ): { readonly handshake: Handshake; readonly size: number } | 'invalid' | undefined {
   if (bytes.length < 8) return undefined;
+
   const input = view(bytes);
   const version = input.getBigInt64(0);
   if (version >= 0n) return { handshake: { sid: Number(version), addresses: [] }, size: 8 };
   if (version !== PROTOCOL_V1 && version !== PROTOCOL_V2) return 'invalid';
   if (bytes.length < 20) return undefined;
+
   const sid = Number(input.getBigInt64(8));
   const length = input.getInt32(16);
   if (length <= 0 || length > ADDRESS_MAX_BYTES) return 'invalid';
   if (bytes.length < 20 + length) return undefined;
+
   const addresses = decodeUtf8(bytes.subarray(20, 20 + length)).split('|');
   if (!addresses.every((address) => /^.+:\d+$/.test(address))) return 'invalid';
   return { handshake: { sid, addresses }, size: 20 + length };
@@ -80,19 +83,23 @@ export function encodeNotification(vote: ElectionVote, configText: string): Uint
 /** Decodes a notification. Returns undefined if ZooKeeper would skip it: too short, malformed, or unknown state. */
 export function decodeNotification(bytes: Uint8Array): Notification | undefined {
   if (bytes.length < SIZE_28) return undefined;
+
   const input = view(bytes);
   const state = STATES[input.getInt32(0)];
   const zxid = input.getBigInt64(12);
   const old = bytes.length === SIZE_28;
   if (!old && bytes.length < SIZE_40) return undefined;
+
   const peerEpoch = old ? zxid >> 32n : input.getBigInt64(28);
   const version = old || bytes.length === SIZE_40 ? 0 : input.getInt32(36);
   if (state === undefined) return undefined;
+
   const leader = Number(input.getBigInt64(4));
   const electionEpoch = input.getBigInt64(20);
   const vote = { leader, zxid, electionEpoch, peerEpoch, state, version };
   if (version <= 1) return { ...vote, configText: undefined };
   if (bytes.length < SIZE_44) return undefined;
+
   const length = input.getInt32(40);
   if (length < 0 || SIZE_44 + length > bytes.length) return undefined;
   return { ...vote, configText: decodeUtf8(bytes.subarray(SIZE_44, SIZE_44 + length)) };

@@ -76,18 +76,22 @@ export class VoteTally {
   add(received: ReceivedVote): TallyResult {
     this.hasQuorum &&= !this.prefers(received, this.best);
     if (this.hasQuorum || !this.counts(received)) return 'nothing';
+
     const isChanged = received.state === 'LOOKING' && this.updateVote(received);
     this.votes.push({ ...received, during: this.round });
+
     if (received.state === 'LOOKING') {
       this.hasQuorum = this.hasQuorumFor(this.vote, this.lastInRound);
       return isChanged ? 'changed' : 'nothing';
     }
+
     const views = [
       this.lastSettled,
       ...(received.electionEpoch === this.round ? [this.lastInRound] : []),
     ];
     if (!views.some((view) => this.hasQuorumFor(received, view) && this.leads(received, view)))
       return 'nothing';
+
     this.round = received.electionEpoch;
     this.best = received;
     return 'joined';

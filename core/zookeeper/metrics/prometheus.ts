@@ -33,6 +33,7 @@ function prometheusText(clients: ConnectedClients): string {
     for (const [suffix, value] of samples)
       text.push(`${name}${suffix} ${doubleText(Number(value))}\n`);
   };
+
   if (server) {
     for (const [name, value] of gaugeValues(server, clients)) add(name, 'gauge', [['', value]]);
     for (const [name, sums] of quotaSums(server.db.tree)) {
@@ -40,6 +41,7 @@ function prometheusText(clients: ConnectedClients): string {
       add(name, 'gauge', samples);
     }
   }
+
   for (const [name, metric] of metrics.all()) add(name, metric.kind, metric.samples());
   return text.join('');
 }

@@ -41,11 +41,14 @@ export function serverMetrics(): ServerMetrics {
   for (const name of SUMMARIES) metrics[name] = new Summary(name);
   for (const name of PERCENTILES) metrics[name] = new PercentileSummary(name);
   for (const name of SUMMARY_SETS) metrics[name] = new MetricSet(name, (n) => new Summary(n));
+
   for (const name of PERCENTILE_SETS) {
     metrics[name] = new MetricSet(name, (n) => new PercentileSummary(n));
   }
+
   const named = Object.entries(metrics);
   const all = named.map(([, metric]) => metric);
+
   // V8 has turned `metrics` into a hash table. The copy has fields, which are much faster to read.
   return {
     ...(metrics as unknown as Metrics),

@@ -32,8 +32,10 @@ export class FrameAssembler {
 
   push(bytes: Uint8Array): void {
     if (this.ended) return;
+
     const input = this.pending.length === 0 ? bytes : concatBytes([this.pending, bytes]);
     this.pending = NO_BYTES;
+
     let at = 0;
     while (!this.ended && input.length - at >= 4) {
       const length = new JuteReader(input, at).int();

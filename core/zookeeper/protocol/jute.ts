@@ -89,6 +89,7 @@ export class JuteWriter {
 
   string(value: string | null): void {
     if (value === null) return this.int(-1);
+
     const length = value.length;
     const at = this.reserve(4 + length);
     const bytes = this.bytes;

@@ -77,6 +77,7 @@ export class Broadcast implements Proposer {
       logRollover(this.parts);
       return this.host.stop(ROLLED_OVER);
     }
+
     assert(entry.zxid > this.lastProposed, 'the zxids of proposals increase');
     assert(
       Number(entry.zxid >> 32n) === this.host.epoch || mutant(this.parts.sys, 'reuse-zxid'),
@@ -85,6 +86,7 @@ export class Broadcast implements Proposer {
     this.proposalStats.add(entry.bytes.length);
     if (request.txn?.type === Op.reconfig) this.proposeMembership(request.txn.data);
     this.lastProposed = entry.zxid;
+
     const among = this.parts.membership.verifiers;
     const proposedMs = this.parts.sys.clock.monotonic();
     this.outstanding.set(entry.zxid, {
@@ -97,10 +99,12 @@ export class Broadcast implements Proposer {
     });
     this.observe('zookeeper/proposed', entry);
     this.parts.metrics.proposal_count.add();
+
     const packet = encodePacket(PacketType.proposal, entry.zxid, entry.bytes);
     for (const handler of this.host.handlers) {
       if (handler.isForwarding && !handler.isObserver) handler.sendProposal(entry.zxid, packet);
     }
+
     if (this.deferredEntries === undefined) this.host.append(entry);
     else this.deferredEntries.push(entry);
   }
@@ -110,6 +114,7 @@ export class Broadcast implements Proposer {
     const { membership, config, sys, sid } = this.parts;
     const next = decodeUtf8(text ?? new Uint8Array(0));
     const verifier = verifierFromText(next, config.standaloneEnabled);
+
     this.deferredEntries ??= [];
     this.unwrittenMemberships++;
     membership.setLastSeen(verifier, () => {
@@ -120,6 +125,7 @@ export class Broadcast implements Proposer {
     });
     traceMembership(sys, sid, verifier);
     if (!mutant(sys, 'activate-before-commit')) return;
+
     this.parts.reconfigured(verifier, { sid, zxid: this.lastProposed });
   }
 
@@ -177,6 +183,7 @@ export class Broadcast implements Proposer {
     const { current } = this.parts.membership;
     const followers = following.filter((handler) => current.isVoter(handler.sid)).length;
     const withSyncs = [...this.outstanding.values()].filter(({ syncs }) => syncs.length > 0);
+
     return {
       learners: learners.length,
       synced_followers: followers,
@@ -219,6 +226,7 @@ export class Broadcast implements Proposer {
     const { metrics, sys } = this.parts;
     if (header !== undefined) addLatency(metrics.quorum_ack_latency, sys, header.time);
     metrics.commit_count.add();
+
     const commit = encodePacket(PacketType.commit, zxid);
     let inform: Uint8Array | undefined;
     for (const handler of this.host.handlers) {
@@ -242,11 +250,14 @@ export class Broadcast implements Proposer {
     const members = proposal.among.at(-1) as QuorumVerifier;
     this.parts.reconfigured(members, { sid: leader, zxid: this.lastProposed });
     if (leader !== sid && !mutant(sys, 'removed-leader-commits')) this.isAllowedToCommit = false;
+
     const { zxid, bytes } = proposal.entry;
     const data = new JuteWriter(8 + bytes.length);
     data.long(BigInt(leader));
+
     const commit = encodePacket(PacketType.commitAndActivate, zxid, data.written().slice());
     data.raw(bytes);
+
     const inform = encodePacket(PacketType.informAndActivate, zxid, data.finish());
     for (const handler of this.host.handlers) {
       if (handler.isForwarding) handler.send(handler.isObserver ? inform : commit);

@@ -61,6 +61,7 @@ export function syncing(
       message: msg`[zookeeper-connects-to-leader] is still connecting to ${host}:${port} to sync with it`,
       facts,
     };
+
   const message = method
     ? msg`[zookeeper-syncing] is still syncing with ${host} (${method})`
     : msg`[zookeeper-awaits-sync] is connected to ${host}, but has not begun to sync with it`;

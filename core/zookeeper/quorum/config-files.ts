@@ -51,6 +51,7 @@ export class ConfigFiles {
       ),
     );
     if (!endsProposal) return;
+
     const next = `${this.path}.dynamic.next`;
     this.enqueue((done) => {
       if (disk.exists(next)) disk.remove(next);
@@ -72,10 +73,12 @@ export class ConfigFiles {
     const step = this.steps.shift();
     this.isBusy = step !== undefined;
     if (step === undefined) return;
+
     const done = (error?: SystemError): void => {
       if (error) this.logger.error('QuorumPeer', `Error closing file: ${error.message}`);
       this.next();
     };
+
     try {
       step(done);
     } catch (error) {

@@ -57,6 +57,7 @@ export class HistorySync {
   private truncate(zxid: bigint): void {
     const { db, sys } = this.parts;
     if (mutant(sys, 'skip-truncate')) return this.begin('TRUNC', zxid);
+
     let ok = false;
     this.steps.blocking(
       (done) =>

@@ -65,8 +65,10 @@ export class LeaderConnector {
       return this.failed(`Couldn't find the leader with id = ${sid}`);
     }
     if (this.remainingMs <= 0) return this.failed('connectToLeader exceeded on retries.');
+
     const limit = config.connectToLearnerMasterLimit ? 'connectToLearnerMasterLimit' : 'initLimit';
     this.resolved ??= net.refreshAddress(host);
+
     const tcp = net.connect(host, port, {
       resolved: this.resolved,
       timeoutMs: this.remainingMs,

@@ -68,6 +68,7 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
   start(): void {
     const { sys, logger } = this.parts;
     logger.info('QuorumPeer', 'LEADING');
+
     try {
       this.listener = this.listen();
     } catch (error) {
@@ -80,6 +81,7 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
       const isTaken = error.code === 'EADDRINUSE';
       return super.stop(isTaken ? 'the quorum port is in use' : 'the quorum port cannot be bound');
     }
+
     this.waitFor(WAITS.join, 'Timeout while waiting for epoch from quorum');
     // Defer the leader's own join. In a one-server quorum, discovery would otherwise finish inside the constructor.
     sys.soon(() => this.countJoined(this.parts.sid, this.parts.epochs.accepted));
@@ -100,6 +102,7 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
 
   get followersCondition(): Condition | undefined {
     if (this.stopped) return undefined;
+
     const { current, verifiers } = this.parts.membership;
     switch (this.phase) {
       case 'discovery':
@@ -197,9 +200,11 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
   private countEpochAck(sid: number): void {
     this.epochAcks.add(sid);
     if (!this.isQuorum(this.epochAcks)) return;
+
     this.phase = 'sync';
     this.waitFor(WAITS.synchronisation, NEW_LEADER_TIMEOUT);
     this.resumeWaiting((handler) => this.synchronise(handler));
+
     const { epochs } = this.parts;
     this.step(
       (done) => epochs.setCurrent(this.epoch, done),
@@ -257,13 +262,16 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
     this.phase = 'broadcast';
     this.quorumTimer?.cancel();
     this.snapshot();
+
     const first = this.epochZxid | initialCounter(sys, config.initialZxid);
     const start = mutant(sys, 'reuse-zxid') ? db.lastZxid - 1n : first;
     const history = { zxid: db.lastZxid, tree: db.tree.digest };
     const quorum = (config.reconfigEnabled ? membership.lastSeen : membership.current).minimum;
     sys.observe('zookeeper/established', { epoch: this.epoch, quorum, ...history });
+
     const designated = config.reconfigEnabled ? this.commitMembership() : sid;
     if (this.epochZxid > db.lastZxid) db.tree.lastProcessedZxid = this.epochZxid;
+
     const logged = (entry: TxnLogEntry) => this.logged(entry);
     const onWriteError = () => this.stopOnDiskError('Unexpected internal error');
     this.log = new LogWriter(sys, db, config, logger, logged, onWriteError);
@@ -272,6 +280,7 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
     this.server = new LeaderServer(this.parts, this.broadcast, start, (verifier) =>
       this.isQuorumSynced(verifier),
     );
+
     if (config.leaderServes) clients.server = this.server;
     this.parts.voteEpochChanged(this.epoch);
     sys.state('leader', this.epoch);

@@ -72,6 +72,7 @@ export class LearnerHandler {
       (packet) => this.onPacket(packet),
       parts.config.maxFieldBytes,
     );
+
     this.deadline = new ReadTimeout(sys, () => this.close());
     this.deadline.set(limit, tcp);
     tcp.onData = (bytes) => {
@@ -145,18 +146,22 @@ export class LearnerHandler {
     this.syncKind = kind;
     metrics[`${kind}_count`].add();
     metrics[`inflight_${kind}_count`].add(++syncsInFlight[kind]);
+
     if (plan.method === 'SNAP') this.sendSnapshot(plan.zxid);
     else {
       const type = plan.method === 'DIFF' ? PacketType.diff : PacketType.trunc;
       this.send(encodePacket(type, plan.zxid));
     }
+
     for (const entry of plan.entries) {
       this.send(encodePacket(PacketType.proposal, entry.zxid, entry.bytes));
       this.send(encodePacket(PacketType.commit, entry.zxid));
     }
+
     for (const entry of outstanding) {
       this.send(encodePacket(PacketType.proposal, entry.zxid, entry.bytes));
     }
+
     this.send(encodePacket(PacketType.newLeader, epochZxid, encodeUtf8(membership.lastSeen.text)));
     this.phase = 'ack-new-leader';
   }
@@ -217,6 +222,7 @@ export class LearnerHandler {
   private onPacket(packet: QuorumPacket): void {
     this.stats.received++;
     if (this.closed) return;
+
     this.aliveUntilTick = this.master.nextAckDeadline;
     switch (this.phase) {
       case 'info':
@@ -236,8 +242,10 @@ export class LearnerHandler {
     if ((type !== PacketType.followerInfo && type !== PacketType.observerInfo) || data === null) {
       return this.close();
     }
+
     const info = LearnerInfo.read(new JuteReader(data));
     this.sid = Number(info.sid);
+
     if (info.configVersion > this.parts.membership.current.version) {
       this.warn('Follower is ahead of the leader (has a later activated configuration)');
       return this.close();
@@ -246,6 +254,7 @@ export class LearnerHandler {
       this.warn(`Non observer attempting to connect to ObserverMaster. type = ${type}`);
       return this.close();
     }
+
     this.isObserver = type === PacketType.observerInfo;
     this.phase = 'epoch';
     this.master.joined(this, Number(zxid >> 32n));

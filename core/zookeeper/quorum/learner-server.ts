@@ -59,6 +59,7 @@ export class LearnerServer extends ZooKeeperServer {
   /** Handles COMMIT. Exits the process if the zxid is not that of the oldest pending proposal. */
   committed(zxid: bigint): void {
     if (mutant(this.sys, 'deliver-before-commit') && zxid <= this.db.lastZxid) return;
+
     const swapped = mutant(this.sys, 'commit-out-of-order') && this.proposals.length > 1;
     const request = swapped ? this.proposals.splice(1, 1)[0] : this.proposals.shift();
     const found = request?.entry?.zxid;
@@ -69,6 +70,7 @@ export class LearnerServer extends ZooKeeperServer {
       this.logger.error('FollowerZooKeeperServer', text);
       this.sys.exit(Exit.unmatchedCommit);
     }
+
     if (this.mode === 'follower') this.measureCommit(request);
     this.queue.commit(request);
   }

@@ -84,6 +84,7 @@ export class Learner extends Role {
     this.deadline = new ReadTimeout(parts.sys, () =>
       this.fail('Read timed out', 'java.net.SocketTimeoutException: Read timed out'),
     );
+
     const isLogging = !isObserver || parts.config.syncEnabled;
     const acknowledge = (zxid: bigint) => this.send(encodePacket(PacketType.ack, zxid));
     this.incoming = new ProposalLogger(parts, isLogging, isObserver ? undefined : acknowledge);
@@ -94,6 +95,7 @@ export class Learner extends Role {
       stop: (why) => this.stop(why),
       fatal: (exit, message) => this.fatal(exit, message),
     });
+
     this.link = new LeaderConnector(
       parts,
       master,
@@ -147,6 +149,7 @@ export class Learner extends Role {
     tcp.onEnd = () => this.fail('the leader closed the connection', 'java.io.EOFException');
     tcp.onError = (error) => this.fail(error.message, javaError(error));
     this.deadline.set(this.initLimit(WAITS.leader), tcp);
+
     const type = this.isObserver ? PacketType.observerInfo : PacketType.followerInfo;
     const info = encode(LearnerInfo, {
       sid: BigInt(this.parts.sid),
@@ -194,9 +197,11 @@ export class Learner extends Role {
   private leaderInfo(packet: QuorumPacket): void {
     if (packet.type !== PacketType.leaderInfo)
       return this.stop('First packet should have been LEADERINFO');
+
     const { epochs, sys } = this.parts;
     const epoch = Number(packet.zxid >> 32n);
     const ignoresPromise = mutant(sys, 'ignore-epoch-promise');
+
     this.epoch = epoch;
     if (this.parts.hasPendingRoleChange()) return this.stop('learned about role change');
     if (epoch < epochs.accepted && !ignoresPromise) {
@@ -206,6 +211,7 @@ export class Learner extends Role {
     }
     if (ignoresPromise) return this.ackEpoch(epochs.current);
     if (epoch === epochs.accepted) return this.ackEpoch(-1);
+
     this.blocking(
       (done) => epochs.setAccepted(epoch, done),
       () => {
@@ -275,6 +281,7 @@ export class Learner extends Role {
         mutant(sys, 'ignore-epoch-promise'),
       'a learner joins only the epoch that it accepted last',
     );
+
     this.blocking(
       (done) => epochs.commitCurrent(this.epoch, done),
       () => {
@@ -289,14 +296,17 @@ export class Learner extends Role {
   private upToDate(): void {
     const { sys, db, clients } = this.parts;
     if (this.membership.activateFromLeader()) return this.stop(RECONFIG_STOP_REASON);
+
     const mode = this.isObserver ? 'observer' : 'follower';
     this.send(encodePacket(PacketType.ack, BigInt(this.epoch) << 32n));
+
     const server = new LearnerServer(this.parts, mode, (packet) => this.send(packet));
     this.incoming.replayInto(server);
     this.server = server;
     this.parts.voteEpochChanged(this.epoch);
     this.serveObservers(server);
     if (this.stopped) return;
+
     clients.server = server;
     sys.state(mode, this.epoch);
     const history = { zxid: db.lastZxid, tree: db.tree.digest };
@@ -323,6 +333,7 @@ export class Learner extends Role {
   private serve(packet: QuorumPacket, server: LearnerServer): void {
     const { zxid, data } = packet;
     const { sys, metrics } = this.parts;
+
     switch (packet.type) {
       case PacketType.ping:
         return server.pinged(zxid);

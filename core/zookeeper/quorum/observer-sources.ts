@@ -25,16 +25,19 @@ export function createMasterPicker(
   { observerMasterPort: port, observerReconnectDelayMs }: QuorumConfig,
 ): (members: QuorumVerifier, leader: number) => Attempt {
   const attempts = new WeakMap<QuorumVerifier, Generator<Attempt, never>>();
+
   function* rounds({ servers }: QuorumVerifier): Generator<Attempt, never> {
     const random = sys.random('observerMasters');
     const order: LeaderAddress[] = [];
     for (const { sid, host, role } of servers) {
       if (role === 'participant') order.splice(random.int(0, order.length), 0, { sid, host, port });
     }
+
     for (let delayMs = 0; ; delayMs = observerReconnectDelayMs) {
       yield* order.map((source, at) => ({ source, delayMs: at === 0 ? delayMs : 0 }));
     }
   }
+
   return (members, leader) => {
     if (port <= 0 || members.voters.length === 0)
       return { source: quorumAddressOf(members, leader), delayMs: observerReconnectDelayMs };

@@ -41,9 +41,11 @@ export function peerNetwork(sys: System, config: QuorumConfig, logger: Logger): 
     }
     return { address: lastAddresses.get(host) };
   };
+
   // Resolve all hosts now, as the real server does when it reads its configuration.
   for (const { host } of config.servers) refreshAddress(host);
   const isLoginRefused = isLearnerLoginRefused(sys, config);
+
   const logIn = (connection: Connection): boolean => {
     if (!isLoginRefused) return true;
     const why = digestRefusal('QuorumLearner');
@@ -52,16 +54,20 @@ export function peerNetwork(sys: System, config: QuorumConfig, logger: Logger): 
     connection.close();
     return false;
   };
+
   if (!sslQuorum && !allowsPlain) return { ...sys.net, refreshAddress, logIn };
   const kind = sslQuorum ? 'TLS encrypted' : 'insecure (non-TLS)';
   logger.info('QuorumPeer', `Using ${kind} quorum communication`);
   logger.info('QuorumPeer', `Port unification ${allowsPlain ? 'enabled' : 'disabled'}`);
+
   const warn = (text: string) => logger.warn('X509Util', text);
   const settings = new TlsSettings(sys, config.jvmProperties, 'zookeeper.ssl.quorum.', warn);
+
   const context = () => {
     if (reloadsCertificates) settings.reload();
     return settings.get();
   };
+
   const secure = (tcp: Connection): Connection => {
     const secured = new SecureConnection(tcp, {
       context,
@@ -76,11 +82,13 @@ export function peerNetwork(sys: System, config: QuorumConfig, logger: Logger): 
     };
     return secured;
   };
+
   return {
     refreshAddress,
     logIn,
     connect(host, port, options) {
       if (!sslQuorum) return sys.net.connect(host, port, options);
+
       if (reloadsCertificates) settings.reload();
       const secured = connectSecurely(sys, settings, { host, port }, options);
       const readMs = ticksToMs(config, config.syncLimit);

@@ -67,12 +67,14 @@ export class QuorumPeer {
     this.epochs = new Epochs(sys.disk, this.db.snapshotDirectory);
     this.clients = new ConnectedClients(sys, config, this.logger, metrics);
     this.clientPort = new ClientPort(this.clients);
+
     const { configPath, reconfigEnabled } = config;
     this.files =
       reconfigEnabled && configPath !== undefined
         ? new ConfigFiles(sys, configPath, this.logger)
         : undefined;
     this.membership = new QuorumMembership(config, sid, this.files);
+
     this.clients.peer = { sid, membership: this.membership, leaderId: () => this.leaderId };
     this.nextSource = createMasterPicker(sys, config);
     this.parts = this.makeParts();
@@ -91,6 +93,7 @@ export class QuorumPeer {
       this.exitWithError(new Error(`My id ${this.sid} not in the peer list`));
     }
     schedulePurges(this.sys, this.db, this.config, this.logger);
+
     const replayed = this.loadDatabase();
     if (!this.config.hasDynamicFile) this.files?.backup();
     this.writeConfigNode();
@@ -100,6 +103,7 @@ export class QuorumPeer {
     this.sys.onCommand('expire-session', (argument) => {
       if (typeof argument === 'bigint') this.leader?.expire(argument);
     });
+
     this.openClientPort();
     startMemberWebServers(this.clients);
     this.logger.thread = `QuorumPeer[myid=${this.sid}]${this.clientPort.label}`;
@@ -119,12 +123,14 @@ export class QuorumPeer {
       return tally && looking(tally, this.membership);
     });
     publishCondition(sys, 'read-only', () => this.readOnly.isActive && READ_ONLY);
+
     // The first election starts as soon as `syncDisk` is done.
     publishCondition(
       sys,
       'waiting-for-disk',
       () => (!this.election || this.role?.isWaitingForDisk) && WAITING_FOR_DISK,
     );
+
     publishCondition(sys, 'retrying', () => {
       const why = this.role?.lastingError;
       return why !== undefined && retrying(why);
@@ -174,6 +180,7 @@ export class QuorumPeer {
   private startElection(): void {
     const current = this.state === 'LOOKING' ? undefined : this.election?.currentVote;
     this.election?.stop();
+
     const self = {
       sid: this.sid,
       net: this.parts.net,
@@ -218,17 +225,21 @@ export class QuorumPeer {
       this.sys.timer(RETRY_DELAY_MS, () => this.lookForLeader());
       return;
     }
+
     const { isObserver } = this.membership;
     this.times.leaderFound(isObserver && leader !== this.sid);
+
     if (leader === this.sid) {
       this.state = 'LEADING';
       this.leader = new QuorumLeader(this.parts);
       return this.run(this.leader);
     }
+
     this.state = isObserver ? 'OBSERVING' : 'FOLLOWING';
     const { current } = this.membership;
     if (!isObserver)
       return this.run(new Learner(this.parts, quorumAddressOf(current, leader), false));
+
     const { source, delayMs } = this.nextSource(current, leader);
     this.leaderId = source.sid;
     this.afterRandomDelay(delayMs, () => this.run(new Learner(this.parts, source, true)));
@@ -247,10 +258,12 @@ export class QuorumPeer {
     const replayed = this.exitOnDiskError(catchUp);
     if (isDiskError) this.writeConfigNode();
     this.observeHistory(replayed);
+
     if (ending !== 'usual') {
       this.sys.timer(RETRY_DELAY_MS, () => this.startNextRole());
       return;
     }
+
     const limitMs = this.state === 'OBSERVING' ? this.config.observerElectionDelayMs : 0;
     if (limitMs > 0) this.afterRandomDelay(limitMs, () => this.startNextRole());
     else this.sys.soon(() => this.startNextRole());

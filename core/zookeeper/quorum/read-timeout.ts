@@ -40,6 +40,7 @@ export class ReadTimeout {
   private reschedule(): void {
     this.timer?.cancel();
     this.isArmed = false;
+
     const silentMs = this.sys.clock.monotonic() - this.lastReadMs;
     const half = this.limitMs / 2;
     if (silentMs < half) {
@@ -48,10 +49,12 @@ export class ReadTimeout {
       return;
     }
     this.isArmed = true;
+
     const expire = () => {
       this.stop();
       this.expired();
     };
+
     this.timer = this.sys.timer(Math.max(this.limitMs - silentMs, 0), expire, this.origin);
   }
 }

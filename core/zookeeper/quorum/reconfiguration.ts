@@ -44,6 +44,7 @@ export class Reconfiguration {
     const { membership, logger } = this.parts;
     const { current: before, isObserver: wasObserver } = membership;
     if (!this.adopt(next, this.restartElection)) return false;
+
     const hasNewRole = membership.isObserver !== wasObserver;
     const election = this.election() as LeaderElection;
     const { leader } = election.currentVote;
@@ -54,6 +55,7 @@ export class Reconfiguration {
       election.designate(designated.sid, designated.zxid);
       logger.warn('QuorumPeer', `Suggested leader: ${designated.sid}`);
     }
+
     const isOver = hasNewRole || isReplaced;
     this.hasPendingRoleChange = designated !== undefined && (this.hasPendingRoleChange || isOver);
     return isOver;
@@ -78,17 +80,20 @@ export class Reconfiguration {
   private adopt(next: QuorumVerifier, restartElection?: () => void): boolean {
     const { config, membership, logger, sys } = this.parts;
     if (!config.reconfigEnabled) return false;
+
     const { current, isObserver } = membership;
     const isNewer = next.version > current.version;
     if (isNewer) membership.setCurrent(next);
     this.parts.writeConfigNode();
     if (!isNewer || sameMembers(current, next)) return false;
+
     sys.publish(membership.published);
     const { version, voters, minimum: quorum } = next;
     const [before, after] = [hostsOf(current), hostsOf(next)];
     if (before !== after) sys.observe('zookeeper/hosts-changed', { before, after });
     sys.observe('zookeeper/reconfigured', { version, voters: voters.join(','), quorum });
     restartElection?.();
+
     const own = next.member(membership.sid);
     try {
       if (own?.clientPort !== undefined) this.clientPort.moveTo(own.clientPort, own.clientAddress);
@@ -96,6 +101,7 @@ export class Reconfiguration {
       if (!(error instanceof SystemError)) throw error;
       logger.error('NIOServerCnxnFactory', `Error reconfiguring client port: ${error.message}`);
     }
+
     if (membership.isObserver !== isObserver) {
       logger.info('QuorumPeer', `Becoming ${ROLE_TEXTS[own?.role ?? 'none']}`);
     }

@@ -123,12 +123,14 @@ export abstract class Role {
   /** Waits for a disk operation. An error ends the role. */
   protected step(start: DiskStep, next: () => void): void {
     this.pendingDiskSteps++;
+
     const done = (error?: SystemError): void => {
       this.pendingDiskSteps--;
       if (error !== undefined) this.stopOnDiskError(error.message);
       if (this.stopped) this.endIfIdle();
       else next();
     };
+
     try {
       start(done);
     } catch (error) {

@@ -16,6 +16,7 @@ export function receiveSnapshot(
   const signature = new SignatureSearch();
   reader.raw = (bytes) => {
     if (!signature.isIn(bytes)) return -1;
+
     const input = new JuteReader(bytes, 0, reader.maxFieldBytes);
     let snapshot: Snapshot;
     try {
@@ -26,6 +27,7 @@ export function receiveSnapshot(
       if (error instanceof JuteUnderflow) return -1;
       throw error;
     }
+
     reader.raw = undefined;
     reader.consume(input.position);
     received(snapshot);

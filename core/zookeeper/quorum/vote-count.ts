@@ -24,6 +24,7 @@ export function countVotes(peers: readonly Peer[], counts: (peer: Peer) => boole
   );
   const won = groups.filter((group) => weightOf(group.filter(counts)) > weightOf(group) / 2);
   const isWeighted = peers.some(({ weight = 1 }) => weight !== 1);
+
   const counted = peers.filter(counts);
   const [unit, total, present] =
     groups.length > 1
@@ -35,11 +36,13 @@ export function countVotes(peers: readonly Peer[], counts: (peer: Peer) => boole
     weight: msg`[quorum-of-weight] a weight of ${needed} out of ${total}`,
     groups: msg`[quorum-of-groups] a majority in ${needed} of ${total} groups`,
   }[unit];
+
   const voters = counted.map(({ host }) => host);
   const has =
     unit === 'votes'
       ? `${present} (${voters.join(', ')})`
       : msg`[quorum-with-votes] ${present} (votes: ${voters.join(', ')})`;
+
   return {
     needs,
     has: voters.length > 0 ? has : '0',

@@ -26,14 +26,17 @@ export function clientLogin(
   const path = properties.get(JAAS_KEY);
   if (path === undefined || !javaBoolean(properties.get('zookeeper.sasl.client') ?? 'true'))
     return undefined;
+
   const name = properties.get('zookeeper.sasl.clientconfig') ?? 'Client';
   const section = readJaas(sys, path, properties).get(name);
   if (!section) {
     const text = `No JAAS configuration section named '${name}' was found in specified JAAS configuration file: '${path}'.`;
     throw new LoginError(text);
   }
+
   const login = logIn(sys, section);
   if (login.mechanism === 'GSSAPI') return new KerberosClient(login.principal);
+
   const { options } = login;
   const nonce = () => newNonce(sys.random('sasl client'));
   return new DigestClient(options.get('username') ?? '', options.get('password') ?? '', nonce);

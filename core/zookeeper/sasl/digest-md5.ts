@@ -57,6 +57,7 @@ export function digestResponse(
     ['authzid', username],
   ]);
   const response = responseValue('AUTHENTICATE', answer, password);
+
   return (
     `charset=utf-8,username="${quote(username)}",realm="${quote(realm)}",nonce="${quote(nonce)}",` +
     `nc=${NONCE_COUNT},cnonce="${cnonce}",digest-uri="${DIGEST_URI}",maxbuf=65536,` +
@@ -76,22 +77,27 @@ export function verifyDigestResponse(
 ): { readonly username: string; readonly proof: string } {
   const username = answer.get('username');
   if (username === undefined) throw new SaslError(`${VIOLATION} Missing username.`);
+
   const realm = answer.get('realm') ?? '';
   if (realm !== REALM) throw new SaslError(`${VIOLATION} Nonexistent realm: ${realm}`);
   if (answer.get('nonce') !== nonce) throw new SaslError(`${VIOLATION} Mismatched nonce.`);
   if (!answer.has('cnonce')) throw new SaslError(`${VIOLATION} Missing cnonce.`);
+
   const count = answer.get('nc') ?? NONCE_COUNT;
   if (Number.parseInt(count, 16) !== 1) {
     throw new SaslError(`${VIOLATION} Nonce count does not match: ${count}`);
   }
+
   const protection = answer.get('qop') ?? 'auth';
   if (protection !== 'auth') {
     throw new SaslError(`DIGEST-MD5: server does not support  qop: ${protection}`);
   }
+
   const uri = answer.get('digest-uri') ?? 'null';
   if (uri.toLowerCase() !== DIGEST_URI) {
     throw new SaslError(`${VIOLATION} Mismatched URI: ${uri}; expecting: ${DIGEST_URI}`);
   }
+
   const password = passwordOf(username);
   const expected = responseValue('AUTHENTICATE', answer, password ?? '');
   if (password === undefined || answer.get('response') !== expected) {

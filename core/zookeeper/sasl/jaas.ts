@@ -32,6 +32,7 @@ export function parseJaas(text: string, properties: ReadonlyMap<string, string>)
     jaasTokens(text).filter(({ kind }) => kind !== 'comment'),
     properties,
   );
+
   const sections = new Map<string, LoginModule>();
   while (parser.next.kind !== 'end') {
     const name = parser.next.text ?? 'null';
@@ -63,19 +64,23 @@ class Parser {
   modules(): LoginModule[] {
     const modules: LoginModule[] = [];
     this.sign('{');
+
     while (!this.isSign('}')) {
       const className = this.word('module class name');
       const flag = this.word('controlFlag').toUpperCase();
       if (!FLAGS.has(flag)) throw problem(`Invalid control flag, ${flag}`);
+
       const options = new Map<string, string>();
       while (!this.isSign(';')) {
         const key = this.word('option key');
         this.sign('=');
         options.set(key, this.expand(this.word('option value')));
       }
+
       this.skip();
       modules.push({ className, options });
     }
+
     this.skip();
     this.sign(';');
     return modules;

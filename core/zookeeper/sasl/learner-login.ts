@@ -24,6 +24,7 @@ export function isLearnerLoginRefused(
   const path = jvmProperties.get(JAAS_KEY);
   if (!learnerRequiresSasl || path === undefined) return false;
   if (!refusesDigest(sys, jvmProperties, 'client')) return false;
+
   try {
     const section = readJaas(sys, path, jvmProperties).get(quorumSection(jvmProperties, 'Learner'));
     return section?.className === DIGEST_MODULE;

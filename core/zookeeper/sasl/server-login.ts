@@ -34,6 +34,7 @@ export class ServerLogin {
     const properties = config.jvmProperties;
     const section = serverSection(sys, properties, logger);
     if (!section) return undefined;
+
     try {
       const login = logIn(sys, section);
       logger.info('Login', `${sectionName(properties)} successfully logged in.`);
@@ -89,6 +90,7 @@ function serverSection(
 ): LoginModule | undefined {
   const path = properties.get(JAAS_KEY);
   if (path === undefined) return undefined;
+
   const name = sectionName(properties);
   try {
     return readJaas(sys, path, properties).get(name);

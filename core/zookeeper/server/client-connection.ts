@@ -57,10 +57,12 @@ export class ClientConnection implements ConnectedClient {
   ) {
     this.stats = new ConnectionStats(clients.sys.clock.wall());
     this.remote = tcp.remote;
+
     const address = tcp.isLoopback ? '127.0.0.1' : tcp.remote.address;
     this.ids = mergeIds([{ scheme: 'ip', id: address }], certificateIds);
     this.log = new ConnectionLog(clients.logger, this.remote);
     this.login = new ConnectionLogin(clients, this.log);
+
     const handlers = {
       frame: (bytes: Uint8Array) => this.frame(bytes),
       unreadable: (error: JuteError) => this.unreadable(error),
@@ -81,9 +83,11 @@ export class ClientConnection implements ConnectedClient {
     output.int(err);
     body?.(output);
     endFrame(output, frame);
+
     const bytes = output.take();
     this.send(bytes);
     if (xid > 0 && !this.closed) this.requestAnswered();
+
     const size = bytes.length - 4;
     this.clients.stats.responses.add(size);
     return size;
@@ -190,17 +194,20 @@ export class ClientConnection implements ConnectedClient {
   private handshake(request: ConnectRequest): void {
     const { server, config, metrics } = this.clients;
     if (server === undefined) return this.close();
+
     metrics.connection_token_deficit.add(0);
     metrics.connection_request_count.add();
     this.sendsReadOnly = request.readOnly !== undefined;
     if (!this.sendsReadOnly) this.log.oldClient();
     if (server.readOnly && request.readOnly !== true) return this.close();
+
     // Refuse a client that has seen a later zxid than this server has. Its reads would go back in time.
     const isAhead = request.lastZxidSeen > server.db.lastZxid;
     if (isAhead && !mutant(this.clients.sys, 'ignore-last-zxid-seen')) {
       this.log.zxidAhead(request.lastZxidSeen, server.db.lastZxid);
       return this.close();
     }
+
     const requestedMs = Math.max(request.timeoutMs, config.minSessionTimeoutMs);
     this.timeoutMs = Math.min(requestedMs, config.maxSessionTimeoutMs);
     this.initialized = true;
@@ -238,17 +245,21 @@ export class ClientConnection implements ConnectedClient {
     this.log.authPacket();
     const check = ensembleCheck(packet.scheme, packet.auth, config.auth);
     if (check !== undefined) metrics[`ensemble_auth_${check}`].add();
+
     if (check === 'fail') {
       this.log.wrongEnsemble(packet.auth as Uint8Array);
       return this.close();
     }
+
     const ids = authenticate(packet.scheme, packet.auth, config.auth);
     this.reply(xid, 0n, ids === undefined ? Code.authFailed : Code.ok);
+
     if (ids === undefined) {
       this.clients.stats.authFailed++;
       this.log.authFailed(packet.scheme, enabledAuthSchemes(config.auth));
       return this.close();
     }
+
     this.log.authenticated(this.session, packet.scheme);
     this.ids = mergeIds(this.ids, ids);
   }

@@ -47,6 +47,7 @@ export class ClientTls {
   ): void {
     const context = this.contextFor(tcp);
     if (context === undefined) return tcp.close();
+
     const { sys } = this.clients;
     const role = { context: () => context, allowsPlain, nowMs: () => sys.clock.wall() };
     const secured = new SecureConnection(tcp, role);

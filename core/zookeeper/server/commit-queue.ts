@@ -46,10 +46,12 @@ export class CommitQueue {
       this.metrics?.done(undefined);
       return;
     }
+
     this.metrics?.localCommit(head, this.waiting.size, queue.length);
     if (head !== committed) head.adopt(committed);
     this.finish(head);
     queue.shift();
+
     const reads = this.drain(committed.session, queue);
     this.metrics?.done(reads);
   }

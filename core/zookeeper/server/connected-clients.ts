@@ -50,15 +50,18 @@ export class ConnectedClients {
   ) {
     this.stats = new ServerStats(sys);
     this.login = ServerLogin.of(sys, config, logger);
+
     const origin = {
       label: 'no word on a client connection',
       description: msg`[no-client-traffic] traffic on a client connection`,
       key: 'nio.sessionlessCnxnTimeout',
     };
+
     const expire = (client: ConnectedClient) => {
       metrics.sessionless_connections_expired.add();
       client.close();
     };
+
     const { sessionlessTimeoutMs: intervalMs } = config;
     this.idleConnections = new ExpiryQueue(sys, intervalMs, origin, ({ tcp }) => tcp, expire);
   }

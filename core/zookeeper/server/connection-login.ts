@@ -35,6 +35,7 @@ export class ConnectionLogin {
       this.log.noLogin();
       return EMPTY_REPLY;
     }
+
     try {
       const answer = server.answer(token) ?? null;
       if (!server.isComplete) return { token: answer, ids: [] };

@@ -19,6 +19,7 @@ export function startContainerCleanup(
 ): () => void {
   const { sys, config, logger } = parts;
   const { containerCheckIntervalMs: intervalMs, containerMaxPerMinute: perMinute } = config;
+
   let sweepMs = sys.clock.monotonic();
   let timer: Timer | undefined;
   const deleteNext = (left: string[]): void => {
@@ -30,10 +31,12 @@ export function startContainerCleanup(
       );
       return;
     }
+
     logger.info('ContainerManager', `Attempting to delete candidate container: ${path}`);
     remove(path);
     timer = sys.timer(Math.max(0, Math.trunc(60_000 / perMinute)), () => deleteNext(left));
   };
+
   if (intervalMs > 0) deleteNext([]);
   return () => timer?.cancel();
 }
@@ -53,5 +56,6 @@ function expiredPaths({ sys, config, db: { tree } }: ServerContext): readonly st
     if (isOld || (isContainer && cversion > 0) || mutant(sys, 'clean-up-too-soon'))
       expired.add(path);
   }
+
   return expired.list();
 }

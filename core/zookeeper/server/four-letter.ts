@@ -106,6 +106,7 @@ export function runFourLetterWord(
   client.stats.received++;
   if (server !== undefined) clients.stats.received++;
   clients.metrics.bytes_received_count.add(4);
+
   const allowed = clients.config.fourLetterWords;
   const answer =
     allowed !== '*' && !allowed.has(word)

@@ -104,14 +104,17 @@ export class LogWriter {
       if (error instanceof SystemError) return this.writeFailed(error);
       throw error;
     }
+
     this.sinceSnapshot += entries.length;
     for (const { bytes } of entries) this.bytesSinceSnapshot += bytes.length + RECORD_OVERHEAD;
     this.busy = true;
     this.busySinceMs = batch.flushedMs;
+
     if (!this.config.forceSync || mutant(this.sys, 'skip-fsync-before-ack')) {
       this.sys.soon(() => this.synced(batch));
       return;
     }
+
     this.db.log.sync((error) => {
       if (error !== undefined) {
         if (this.onWriteError) noteBug(this.sys, KNOWN_BUGS.failedFsync);
@@ -138,12 +141,14 @@ export class LogWriter {
     // Record one sample per request, because ZooKeeper dequeues requests one at a time.
     const { metrics } = this.db;
     const flushedMs = this.sys.clock.monotonic();
+
     let left = queuedMs.length + this.queue.length;
     for (const sinceMs of queuedMs) {
       metrics.sync_processor_queue_time_ms.add(flushedMs - sinceMs);
       metrics.sync_processor_queue_size.add(--left);
       metrics.sync_process_time.add(0);
     }
+
     metrics.sync_processor_batch_size.add(queuedMs.length);
     return { entries, queuedMs, flushedMs };
   }
@@ -152,9 +157,11 @@ export class LogWriter {
     const { metrics } = this.db;
     const nowMs = this.sys.clock.monotonic();
     metrics.sync_processor_queue_flush_time_ms.add(nowMs - flushedMs);
+
     for (const sinceMs of queuedMs) {
       metrics.sync_processor_queue_and_flush_time_ms.add(nowMs - sinceMs);
     }
+
     const { txnLogSizeLimitBytes } = this.config;
     if (txnLogSizeLimitBytes > 0 && this.db.log.size > txnLogSizeLimitBytes) {
       this.db.log.roll();
@@ -163,8 +170,10 @@ export class LogWriter {
       this.sys.observe('zookeeper/logged', { zxid: entries.at(-1)?.zxid ?? 0n });
       for (const entry of entries) this.logged(entry);
     }
+
     this.busy = false;
     if (this.queue.length > 0) return this.flush();
+
     this.onIdle?.();
   }
 
@@ -173,6 +182,7 @@ export class LogWriter {
     const isLimited = this.config.snapSizeLimitBytes > 0;
     const bySize = isLimited && this.bytesSinceSnapshot > this.snapshotAtBytes;
     if (this.sinceSnapshot <= this.snapshotAt && !bySize) return;
+
     this.sinceSnapshot = 0;
     this.bytesSinceSnapshot = 0;
     this.snapshotAt = this.nextSnapshotAt();
@@ -180,9 +190,11 @@ export class LogWriter {
     this.db.log.roll();
     // Count the extra fsync that the real server does for the previous log file.
     this.db.metrics.fsynctime.add(0);
+
     if (this.isSnapshotting) {
       return this.logger.warn('SyncRequestProcessor', 'Too busy to snap, skipping');
     }
+
     this.isSnapshotting = true;
     this.snapshot();
   }
@@ -231,6 +243,7 @@ export class LogWriter {
     this.hasFailed = true;
     this.queue = [];
     this.queuedMs = [];
+
     // Start a new log file, because the current one may end in a torn record.
     this.db.log.roll();
     this.sys.soon(() => {

@@ -63,8 +63,10 @@ export class Logger {
 /** The Java exception, as text, that corresponds to a failed system call. */
 export function javaError(error: SystemError): string {
   if (error instanceof TlsError) return error.exception;
+
   const text = ERRNO_TEXT[error.code];
   const [host = ''] = error.subject.split(':');
+
   switch (error.code) {
     case 'ENOTFOUND':
       return `java.net.UnknownHostException: ${host}`;

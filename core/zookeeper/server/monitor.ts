@@ -24,10 +24,12 @@ export function* monitorValues(
 ): Generator<MetricLine> {
   yield ['version', FULL_VERSION];
   yield ['server_state', server.mode];
+
   const { peer } = clients;
   if (peer !== undefined) yield ['peer_state', `${PEER_STATES[server.mode]} - broadcast`];
   if (server.mode === 'observer') yield ['observer_master_id', peer?.leaderId() ?? -1];
   yield* gaugeValues(server, clients);
+
   for (const [name, sums] of quotaSums(server.db.tree)) {
     for (const [namespace, sum] of sums) yield [`${namespace}_${name}`, sum];
   }
@@ -44,13 +46,16 @@ const PEER_STATES: Readonly<Record<string, string>> = {
 export function gaugeValues(server: ZooKeeperServer, clients: ConnectedClients): MetricLine[] {
   const { tree, sessions } = server.db;
   const { stats } = clients;
+
   let ephemerals = 0;
   for (const session of tree.sessionsWithEphemerals()) {
     ephemerals += tree.ephemeralsOf(session).size;
   }
+
   // Count the root's path twice, because the real server's node map has two entries for the root.
   let bytes = '/'.length;
   for (const [path, node] of tree.entries()) bytes += path.length + (node.data?.length ?? 0);
+
   const role = server.learners?.gauges() ?? {};
   const gauges = {
     ephemerals_count: ephemerals,
@@ -88,6 +93,7 @@ export function gaugeValues(server: ZooKeeperServer, clients: ConnectedClients):
     non_mtls_local_conn_count: 0,
     quorum_size: clients.peer?.membership.current.voters.length,
   };
+
   return Object.entries(gauges).flatMap(([name, value]) =>
     value === undefined ? [] : [[name, value] as const],
   );

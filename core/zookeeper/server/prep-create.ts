@@ -31,17 +31,21 @@ export function prepareCreate(context: PrepContext, operation: Create): SingleTx
   checkTtl(context, mode, request.path, ttlMs);
   context.checkSession(mode.ephemeral);
   if (!request.path.includes('/') || request.path.includes('\0')) context.rejectPath(request.path);
+
   const acl = context.resolveAcl(request.acl, request.path);
   const parent = context.requireNode(parentOf(request.path));
   context.requirePermission(parent.acl, Perm.create, request.path);
+
   const path = mode.sequential ? request.path + sequence(parent.stat.cversion) : request.path;
   context.checkPath(path);
   if (draft.find(path) !== undefined) throw new KeeperError(Code.nodeExists, path);
   if (ownerKind(parent.stat.ephemeralOwner) === 'session') {
     throw new KeeperError(Code.noChildrenForEphemerals, path);
   }
+
   context.checkQuotaNode(path, data);
   context.checkQuota(path, data?.length ?? 0, 1);
+
   const stat = newStat(header.zxid, header.time, ownerOf(mode, header.clientId, ttlMs));
   const parentCVersion = draft.create(path, { stat, acl, data });
   if (type === Op.createContainer) return { type, path, data, acl, parentCVersion };
@@ -55,6 +59,7 @@ function modeOf(flags: number): Mode {
     const words = `Received an invalid flag value: ${flags} to convert to a CreateMode`;
     throw new KeeperError(Code.badArguments, words);
   }
+
   return {
     ephemeral: flags === CreateMode.ephemeral || flags === CreateMode.ephemeralSequential,
     sequential:

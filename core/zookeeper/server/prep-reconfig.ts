@@ -28,14 +28,18 @@ export function prepareReconfig(
   const { reconfigEnabled, standaloneEnabled } = config;
   const request = ReconfigRequest.read(new JuteReader(body));
   if (!reconfigEnabled) throw new KeeperError(Code.reconfigDisabled);
+
   context.checkSession();
   if (membership === undefined) throw new KeeperError(Code.unimplemented);
+
   const { lastSeen, current } = membership;
   if (lastSeen.version !== current.version) throw new KeeperError(Code.reconfigInProgress);
+
   const { curConfigId } = request;
   if (curConfigId !== -1n && curConfigId !== lastSeen.version) {
     throw new KeeperError(Code.badVersion);
   }
+
   const { zxid, time } = context.header;
   const allowsSeveral = allowsSeveralAddresses(config.jvmProperties);
   const verifier = nextMembership(request, lastSeen, standaloneEnabled, allowsSeveral).withVersion(
@@ -45,6 +49,7 @@ export function prepareReconfig(
     throw new KeeperError(Code.badArguments);
   }
   if (!isQuorumSynced?.(verifier)) throw new KeeperError(Code.newConfigNoQuorum);
+
   context.requirePermission(context.requireNode(CONFIG_NODE).acl, Perm.write);
   const data = encodeUtf8(verifier.text);
   context.draft.change(CONFIG_NODE, { data, stat: { version: -1, mtime: time, mzxid: zxid } });
@@ -84,22 +89,27 @@ function incremental(
 ): QuorumVerifier {
   const servers = new Map(lastSeen.servers.map((server) => [server.sid, server]));
   for (const text of leaving) servers.delete(sidOf(text));
+
   for (const joiner of joining) {
     const [key, value, ...more] = splitList(joiner, '=');
     if (key === undefined || value === undefined || more.length > 0) {
       throw new KeeperError(Code.badArguments);
     }
+
     const server = parseServerLine(
       sidOf(key.slice(key.lastIndexOf('.') + 1)),
       value,
       allowsSeveral,
     );
     if (server.clientPort === undefined) throw new KeeperError(Code.badArguments);
+
     servers.delete(server.sid);
     if ([...servers.values()].some((other) => sharesAddress(server, other)))
       throw new KeeperError(Code.badArguments);
+
     servers.set(server.sid, server);
   }
+
   return quorumVerifier({ servers: [...servers.values()].sort((a, b) => a.sid - b.sid) });
 }
 

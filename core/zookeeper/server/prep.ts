@@ -67,6 +67,7 @@ export class WritePreparer {
       request.error = this.sessions.check(request.session, request.owner);
       return;
     }
+
     this.zxid++;
     const ignoresPending =
       mutant(this.parts.sys, 'decide-on-applied') && request.type !== Op.closeSession;
@@ -76,6 +77,7 @@ export class WritePreparer {
     const { session, cxid, type } = request;
     const header = { clientId: session, cxid, zxid: this.zxid, time, type };
     const context = new PrepContext(this.parts, this.sessions, this.quotas, request, header, draft);
+
     try {
       const txn = this.transaction(request, context);
       base.keep(draft);
@@ -131,6 +133,7 @@ export class WritePreparer {
         txns.push({ type: Op.error, err: Code.runtimeInconsistency });
         continue;
       }
+
       try {
         txns.push(prepareOperation(context, normalizeMultiOp(operation)));
       } catch (error) {

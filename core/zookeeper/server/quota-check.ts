@@ -27,19 +27,24 @@ export function quotaCheck({ db, logger, metrics }: ServerContext): QuotaCheck {
     const root = quotas.above(path);
     const limits = root === undefined ? 'missing' : requireParsed(quotas.limitsOf(root));
     if (root === undefined || limits === 'missing') return;
+
     for (const { key, hardKey, limitName } of MEASURES) {
       const kind = limits[hardKey] >= 0 ? 'hard' : 'soft';
       const limit = limits[kind === 'hard' ? hardKey : key];
       if (growth[key] === 0 || limit < 0) continue;
+
       const usage = requireParsed(quotas.countsOf(root));
       if (usage === 'missing')
         return logger.error('ZooKeeperServer', `Missing node for stat ${statsPath(root)}`);
+
       const wanted = usage[key] + growth[key];
       if (wanted <= limit) continue;
+
       const text = `Quota exceeded: ${root} [current ${key}=${wanted}, ${kind}${limitName}=${limit}]`;
       if (text !== lastWarning) logger.warn('ZooKeeperServer', `Message:${text} Value:null`);
       lastWarning = text;
       if (kind === 'soft') continue;
+
       metrics.quota_exceeded_error_per_namespace.of(topNamespace(root) ?? '').add();
       throw new KeeperError(Code.quotaExceeded, root);
     }

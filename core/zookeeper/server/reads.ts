@@ -181,10 +181,12 @@ export class ReadReply {
   private multiRead(): void {
     const operations = MultiRequest.read(this.input);
     this.checkMultiReadSize(operations.length);
+
     if (operations.some((operation) => !isReadOperation(operation))) {
       MultiResponse.write(this.output, []);
       throw new ErrorWithBody('Invalid type of readOp');
     }
+
     const results = operations.map((operation): MultiResult => {
       try {
         return this.readOne(operation);

@@ -53,6 +53,7 @@ export class Replies {
   private sendRead(client: ConnectedClient, request: Request, xid: number): void {
     const { body, parts } = this;
     body.clear();
+
     let code: number = Code.ok;
     try {
       new ReadReply(body, parts, this.caches, client, request).write();

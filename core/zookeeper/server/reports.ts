@@ -39,6 +39,7 @@ export function formatConnectionStats(
     `recved=${stats.received}`,
     `sent=${stats.sent}`,
   ];
+
   if (!how.brief && session !== 0n) {
     fields.push(
       `sid=${hexId(session)}`,
@@ -54,6 +55,7 @@ export function formatConnectionStats(
       `maxlat=${stats.latencies.max}`,
     );
   }
+
   const interest = how.isBeingRead ? 0 : 1;
   return ` /${remote.address}:${remote.port}[${interest}](${fields.join(',')})`;
 }
@@ -174,6 +176,7 @@ export function formatConfiguration(server: ZooKeeperServer): string {
     `serverId=${config.standalone ? 0 : config.myid}`,
   ];
   if (config.standalone) return `${lines.join('\n')}\n`;
+
   const self = server.members?.self ?? config.servers.find(({ sid }) => sid === config.myid);
   lines.push(
     `initLimit=${config.initLimit}`,

@@ -86,6 +86,7 @@ export abstract class ZooKeeperServer {
     this.metrics = parts.metrics;
     this.members = this.readOnly ? undefined : parts.membership;
     this.replies = new Replies(parts);
+
     const commits = this.members && new CommitMetrics(parts.sys, parts.metrics);
     this.queue = new CommitQueue((request) => this.finish(request), this.isLearner, commits);
     this.sessions = new Sessions(parts.sys, {
@@ -126,14 +127,17 @@ export abstract class ZooKeeperServer {
       this.countArrival();
       return this.start(Request.ofNewSession(connection.session, timeoutMs, connection));
     }
+
     connection.session = session;
     this.metrics.connection_revalidate_count.add();
+
     // The real server closes the session's old connection before it checks the password.
     if (!isSessionPassword(session, password)) {
       log.wrongPassword(session);
       if (this.clients.isConnected(session)) noteBug(this.sys, KNOWN_BUGS.wrongPassword);
       return connection.established(false);
     }
+
     this.clients.closeSession(session);
     this.revalidate(connection);
   }
@@ -163,6 +167,7 @@ export abstract class ZooKeeperServer {
   submit(request: Request): void {
     const { connection } = request;
     if (connection === undefined) return;
+
     this.countArrival();
     // Drop the request if the leader has expired the session: the connection is about to be closed.
     if (!this.sessions.touch(request.session, connection.timeoutMs)) return;
@@ -174,6 +179,7 @@ export abstract class ZooKeeperServer {
       connection.close();
       return;
     }
+
     this.start(request);
   }
 
@@ -202,18 +208,22 @@ export abstract class ZooKeeperServer {
     if (request.isLocal && isClose) this.closeLocal(request.session);
     // If the session expired or was closed through another server, close its connection to this server.
     if (connection === undefined && isClose && this.clients.closeSession(request.session)) return;
+
     if (header !== undefined) addLatency(this.metrics.propagation_latency, this.sys, header.time);
     if (connection === undefined) return;
     if (isSessionMoved(request, result)) return connection.close();
+
     const isRefused = result?.type === Op.error || request.error !== Code.ok;
     if (!connection.closed) {
       this.inProcess--;
       connection.outstanding--;
     } else if (!isRefused && !isClose) this.metrics.stale_replies.add();
     this.recordLatency(request, connection);
+
     if (request.type === Op.createSession && (request.isLocal || result?.err === Code.ok)) {
       return this.sessionReady(connection, true, true);
     }
+
     this.replies.send(connection, request, result);
   }
 
@@ -245,6 +255,7 @@ export abstract class ZooKeeperServer {
   private apply(request: Request): TxnResult | undefined {
     const { header, txn, entry } = request;
     if (header === undefined || txn === undefined || entry === undefined) return undefined;
+
     const result = this.db.apply(header, txn, entry.bytes, request.digest);
     if (txn.type === Op.createSession) this.sessions.track(header.clientId, txn.timeoutMs);
     else if (txn.type === Op.closeSession) this.sessions.closed(header.clientId);
@@ -254,6 +265,7 @@ export abstract class ZooKeeperServer {
       digest: shortDigest(entry.bytes),
       tree: this.db.tree.digest,
     });
+
     if (txn.type === Op.closeSession && !this.isLearner) {
       const data = { session: header.clientId, ephemerals: txn.paths.length };
       const notes = txn.paths.map((path) => EPHEMERAL_PREFIX + path);

@@ -58,13 +58,16 @@ export class Sessions {
   ) {
     this.nextId = firstSessionId(rules.serverId, sys.clock.monotonic());
     const holder = ({ id }: TrackedSession) => `0x${id.toString(16)}`;
+
     const queue = () =>
       new ExpiryQueue(sys, rules.tickTimeMs, ORIGIN, holder, (session) => {
         session.isClosing = true;
         rules.expire(session.id, session.timeoutMs);
       });
+
     if (rules.hasLocal) this.queues.local = queue();
     if (!rules.expiresGlobal) return;
+
     this.queues.global = queue();
     for (const [id, timeoutMs] of rules.known()) this.track(id, timeoutMs);
   }

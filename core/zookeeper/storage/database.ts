@@ -79,9 +79,11 @@ export class Database {
     this.digests = new DigestCheck(metrics.digest_mismatches_count);
     this.snapshotDirectory = versionDirectory(options.dataDir);
     this.logDirectory = versionDirectory(options.dataLogDir);
+
     for (const path of [this.snapshotDirectory, this.logDirectory]) {
       if (!sys.disk.exists(path)) sys.disk.mkdir(path, { parents: true });
     }
+
     this.log = new TxnLog(sys.disk, this.logDirectory, {
       maxFieldBytes: options.maxFieldBytes,
       skipped() {
@@ -113,9 +115,11 @@ export class Database {
     if (!hasBug(this.sys, KNOWN_BUGS.emptyLog)) this.removeEmptyLastLog();
     const snapshot = this.newestSnapshot();
     const isEmptyTrusted = this.consumeInitializeFile() || this.options.autoCreateDb;
+
     if (snapshot === undefined && this.snapshots().some(({ path }) => this.isComplete(path))) {
       throw new StorageError(`Not able to find valid snapshots in ${this.snapshotDirectory}`);
     }
+
     const isEmpty = snapshot === undefined && this.log.isNew;
     if (snapshot === undefined && !isEmpty) {
       const warning = 'No snapshot found, but there are log entries.';
@@ -124,17 +128,21 @@ export class Database {
       const when = 'This should only be allowed during upgrading.';
       this.logger?.warn('FileTxnSnapLog', `${warning} ${when}`);
     }
+
     this.tree = snapshot?.tree ?? DataTree.fresh();
     this.tree.countIn(this.treeMetrics);
     this.sessions = snapshot?.sessions ?? new Map();
     this.recent = [];
     this.isNew = isEmpty && isEmptyTrusted;
+
     if (isEmpty && !isEmptyTrusted) {
       this.logger?.warn('FileTxnSnapLog', 'Unexpected empty data tree, setting zxid to -1');
       this.tree.lastProcessedZxid = NO_HISTORY;
     }
+
     this.digests.loaded(this.tree, snapshot?.digest);
     this.metrics.startup_snap_load_time.add(0);
+
     const replayed = this.fastForward();
     this.metrics.dbinittime.add(0);
     return replayed;
@@ -307,6 +315,7 @@ export class Database {
         } else this.logIncomplete(path);
       }
     }
+
     return undefined;
   }
 }

@@ -28,6 +28,7 @@ export class Epochs {
   load(lastZxid: bigint): void {
     const epochOfZxid = Number(lastZxid >> 32n);
     this.current = this.readOr(CURRENT, epochOfZxid);
+
     if (epochOfZxid > this.current) {
       const prepared = this.read(`${CURRENT}.tmp`);
       if (prepared === undefined || prepared < epochOfZxid) {
@@ -39,6 +40,7 @@ export class Epochs {
       this.isStale = true;
     }
     this.accepted = this.readOr(ACCEPTED, epochOfZxid);
+
     if (this.accepted < this.current) {
       throw new StorageError(
         `The accepted epoch, ${this.accepted.toString(16)} is less than the current epoch, ${this.current.toString(16)}`,

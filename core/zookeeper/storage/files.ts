@@ -53,6 +53,7 @@ export function replaceFile(
     if (error instanceof SystemError && error.code === 'ENOSPC') disk.remove(temporary);
     throw error;
   }
+
   disk.fsync(temporary, (error) => {
     if (error === undefined) disk.rename(temporary, path, done);
     else done(error);

@@ -35,9 +35,11 @@ export function schedulePurges(
 ): void {
   const { autopurgePurgeInterval: hours, autopurgeSnapRetainCount: retained } = config;
   if (hours <= 0) return;
+
   const logInfo = (text: string) => logger.info('DatadirCleanupManager', text);
   logInfo(`autopurge.snapRetainCount set to ${retained}`);
   logInfo(`autopurge.purgeInterval set to ${hours}`);
+
   const purge = (): void => {
     logInfo('Purge task started.');
     try {
@@ -50,8 +52,10 @@ export function schedulePurges(
       if (!(error instanceof SystemError)) throw error;
       logger.error('DatadirCleanupManager', `Error occurred while purging. ${error.message}`);
     }
+
     logInfo('Purge task completed.');
     sys.timer(Math.round(hours * HOUR_MS), purge);
   };
+
   sys.soon(purge);
 }

@@ -34,6 +34,7 @@ export function writeSnapshotBody(output: JuteWriter, snapshot: Snapshot): void 
     output.long(id);
     output.int(timeoutMs);
   }
+
   const aclIds = writeAcls(output, snapshot.tree);
   eachNode(snapshot.tree, (path, { data, acl, stat }) => {
     output.string(path);
@@ -63,6 +64,7 @@ function writeAcls(output: JuteWriter, tree: DataTree): Map<readonly Acl[], bigi
     if (!idsByContent.has(key)) idsByContent.set(key, BigInt(distinct.push(acl)));
     ids.set(acl, idsByContent.get(key)!);
   });
+
   output.vector(distinct, (_, acl) => {
     output.long(ids.get(acl)!);
     acls.write(output, acl);
@@ -78,6 +80,7 @@ export function readSnapshotBody(input: JuteReader): Snapshot {
   for (let count = input.int(); count > 0; count--) sessions.set(input.long(), input.int());
   const lists = new Map<bigint, readonly Acl[]>([[OPEN_ACL_ID, OPEN_ACL]]);
   for (let count = input.int(); count > 0; count--) lists.set(input.long(), acls.read(input) ?? []);
+
   const tree = new DataTree();
   for (let path = input.presentText(); path !== '/'; path = input.presentText()) {
     if (path !== '' && tree.get(parentOf(path)) === undefined) {
@@ -90,6 +93,7 @@ export function readSnapshotBody(input: JuteReader): Snapshot {
     tree.restore(path, new ZNode(data, acl, StatPersisted.read(input)));
   }
   if (tree.get('') === undefined) throw new JuteError(NO_ROOT_MESSAGE);
+
   tree.quotas.setUp();
   return { tree, sessions };
 }
@@ -137,6 +141,7 @@ export function decodeSnapshotFile(
   snapshot.tree.lastProcessedZxid = zxid;
   // The file has no digest if it was written before ZooKeeper 3.6 or with `digest.enabled=false`.
   if (input.remaining === 0) return snapshot;
+
   const digest = readDigest(input);
   checkSeal(input, bytes);
   return { ...snapshot, digest };

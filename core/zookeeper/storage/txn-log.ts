@@ -55,6 +55,7 @@ export class TxnLog {
   append(entries: readonly TxnLogEntry[]): void {
     const first = entries[0];
     if (first === undefined) return;
+
     const output = this.output;
     if (this.current === undefined) {
       assert(
@@ -68,6 +69,7 @@ export class TxnLog {
       writeLogHeader(output, { magic: LOG_MAGIC, version: LOG_VERSION, dbid: 0n });
     }
     for (const entry of entries) writeRecord(output, entry.bytes);
+
     const bytes = output.takePooled();
     this.current.append(bytes);
     this.size += bytes.length;

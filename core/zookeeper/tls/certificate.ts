@@ -64,17 +64,22 @@ export function readCertificate(bytes: Uint8Array): Certificate {
   const [body] = partsOf(bytes) as [DerElement];
   const parts = readDerElements(body.content);
   if (parts[0]?.tag === 0xa0) parts.shift();
+
   const [serial, , issuer, validity, subject, publicKey] = parts as Required<typeof parts>;
   if (!serial || !issuer || !validity || !subject || !publicKey) throw new DerError('too short');
+
   const [from, until] = readDerElements(validity.content);
   if (!from || !until) throw new DerError('too short');
   const extensions = readExtensions(parts.find(({ tag }) => tag === 0xa3));
+
   const inner = (id: string) => {
     const value = extensions.get(id);
     return value && readDerElements(value)[0]?.content;
   };
+
   const issuerKey = inner(EXTENSION.issuerKeyId);
   const constraints = inner(EXTENSION.constraints);
+
   return {
     der: bytes,
     subject: formatDistinguishedName(subject),
@@ -113,6 +118,7 @@ export function writeCertificate(draft: CertificateDraft): Certificate {
   const { subject, publicKey, issuer, names, isAuthority } = draft;
   const name = encodeName(subject);
   if (name === undefined) throw new DerError(`not a name: ${subject}`);
+
   const keyId = sha1(readDerElements(partsOf(publicKey)[1]!.content.subarray(1))[0]!.whole);
   const issuerId = issuer?.keyId && bytesOf(issuer.keyId);
   const extensions = [
@@ -123,6 +129,7 @@ export function writeCertificate(draft: CertificateDraft): Certificate {
       : undefined,
     extension(EXTENSION.keyId, der(DerTag.octets, keyId)),
   ].filter((item) => item !== undefined);
+
   const validity = sequence(derTime(draft.fromMs), derTime(draft.untilMs));
   const issued = issuer === undefined ? name : encodeName(issuer.subject)!;
   const seed = concatBytes([publicKey, issued, validity]);

@@ -25,10 +25,12 @@ export function fetchChain(
   return sys.promise((resolve) => {
     const tcp = sys.net.connect(host, port);
     let bytes: Uint8Array = new Uint8Array();
+
     const end = (result: readonly Certificate[] | string) => {
       tcp.close();
       resolve(result);
     };
+
     tcp.onOpen = () => tcp.write(encodeMessage({ hello: 'TLSv1.2' }));
     tcp.onData = (more) => {
       bytes = concatBytes([bytes, more]);

@@ -38,11 +38,14 @@ export function readDerElements(bytes: Uint8Array): DerElement[] {
       from += digits.length;
       length = digits.reduce((sum, digit) => sum * 256 + digit, 0);
     }
+
     const end = from + length;
     if (!(end <= bytes.length)) throw new DerError('the data ends too early');
+
     all.push({ tag, content: bytes.subarray(from, end), whole: bytes.subarray(at, end) });
     at = end;
   }
+
   return all;
 }
 

@@ -60,10 +60,12 @@ export function readPem(text: string): readonly Entry[] {
           madeMs: Number(made ?? 0),
         }
       : current;
+
     if (isNew) entries.push(entry);
     if (key !== undefined) entry.key = key;
     else if (kind.endsWith('CERTIFICATE')) entry.chain.push(certificateIn(body));
   }
+
   return entries;
 }
 

@@ -144,6 +144,7 @@ export class SecureConnection implements Connection {
 
   private received(bytes: Uint8Array): void {
     if (this.state === 'open') return this.onData?.(bytes);
+
     this.bytes = this.bytes.length === 0 ? bytes : concatBytes([this.bytes, bytes]);
     while (this.state === 'connecting') {
       const read = readMessage(this.bytes);
@@ -155,6 +156,7 @@ export class SecureConnection implements Connection {
       this.bytes = this.bytes.subarray(read.size);
       this.onRecord(read.message);
     }
+
     const rest = this.bytes;
     this.bytes = new Uint8Array();
     if (rest.length > 0 && (this.state as Connection['state']) === 'open') this.onData?.(rest);
@@ -200,12 +202,15 @@ export class SecureConnection implements Connection {
       const accepts = trusted.map(({ subject }) => subject);
       return this.send({ chain: encodeChain(own), ...(clientAuth !== 'none' && { accepts }) });
     }
+
     const peer = decodeChain(chain);
     if (peer.length === 0 && clientAuth === 'need') return this.refuse(NO_CERTIFICATE);
+
     const refusal =
       peer.length > 0 &&
       (this.check(peer, context) ?? (verifiesClients && this.checkHost(peer[0]!, context)));
     if (refusal) return this.refuse({ ...refusal, alert: 'certificate_unknown' });
+
     this.send({ finished: true });
     this.complete(peer);
   }

@@ -116,6 +116,7 @@ export class TlsSettings {
       this.warn(`${this.prefix}${name}.location not specified`);
       return [];
     }
+
     try {
       return this.read(path, this.text(`${name}.type`), this.passwordOf(name));
     } catch (error) {

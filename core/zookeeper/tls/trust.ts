@@ -19,15 +19,18 @@ export function refusalOf(
   // A certificate that is in the trust store is accepted even if it has expired.
   const [own] = chain;
   if (own && trusted.some((certificate) => isSameCertificate(certificate, own))) return undefined;
+
   const path: Certificate[] = [];
   const issuerInChain = (signed: Certificate) =>
     chain.find(
       (issuer) => !path.includes(issuer) && issuer.isAuthority && hasSigned(issuer, signed),
     );
+
   for (let last = own; last !== undefined; last = issuerInChain(last)) {
     path.push(last);
     if (trusted.some((issuer) => hasSigned(issuer, last))) return expiryOf(path, nowMs);
   }
+
   return {
     alert: 'certificate_unknown',
     message: PKIX_NO_PATH,
@@ -39,10 +42,12 @@ export function refusalOf(
 function expiryOf(path: readonly Certificate[], nowMs: number): CertificateRejection | undefined {
   const invalid = path.findLast(({ fromMs, untilMs }) => nowMs < fromMs || nowMs > untilMs);
   if (invalid === undefined) return undefined;
+
   const isOver = nowMs > invalid.untilMs;
   const why = isOver
     ? `CertificateExpiredException: NotAfter: ${javaDate(invalid.untilMs)}`
     : `CertificateNotYetValidException: NotBefore: ${javaDate(invalid.fromMs)}`;
+
   return {
     alert: isOver ? 'certificate_expired' : 'bad_certificate',
     message: PKIX_NOT_VALID,
@@ -79,6 +84,7 @@ export function verifyHostName(
   { host, address }: TlsPeer,
 ): CertificateRejection | undefined {
   if (isFor(certificate, 'ip', address) || isFor(certificate, 'dns', host)) return undefined;
+
   const message = 'Failed to verify both host address and host name';
   return {
     alert: 'certificate_unknown',

@@ -136,9 +136,11 @@ export function normalizeAcl(
         .filter((candidate) => authenticates(candidate.scheme, auth))
         .map((candidate) => ({ perms, ...candidate }));
     }
+
     const isAvailable = scheme === 'world' || scheme === 'ip' || authenticates(scheme, auth);
     return isAvailable && WELL_FORMED.get(scheme)?.(id) ? [entry] : [];
   });
+
   return expanded.length > 0 && expanded.every(({ length }) => length > 0)
     ? expanded.flat()
     : undefined;

@@ -196,8 +196,10 @@ export class DataTree {
     const parentPath = parentOf(path);
     const parent = this.nodes.get(parentPath);
     if (parent === undefined) return { type, path, err: Code.noNode };
+
     const name = nodeName(path);
     const fresh = !parent.hasChild(name);
+
     const version = txn.parentCVersion === -1 ? parent.stat.cversion + 1 : txn.parentCVersion;
     // Never lower the parent's cversion: a fuzzy snapshot may already contain a later value.
     if (version > parent.stat.cversion) {
@@ -207,12 +209,14 @@ export class DataTree {
     if (fresh) parent.addChild(name);
     this.rehash(parentPath, parent);
     if (!fresh) return { type, path, err: Code.nodeExists };
+
     const { compact } = this;
     const persistedStat = newStat(zxid, time, owner);
     const node = new ZNode(compact.data(txn.data), compact.acl(txn.acl), persistedStat);
     this.nodes.set(path, node);
     this.index(path, owner);
     this.rehash(path, node);
+
     const stat = node.clientStat();
     this.quotas.created(path, node);
     this.metrics?.wrote(path, node.data?.length ?? 0);
@@ -237,11 +241,13 @@ export class DataTree {
       this.rehash(parentPath, parent);
     }
     if (node === undefined || parent === undefined) return Code.noNode;
+
     this.nodes.delete(path);
     this.digest -= node.digest;
     this.unindex(path, node.stat.ephemeralOwner);
     this.quotas.deleted(path, node);
     this.metrics?.wrote(path, 0);
+
     const notified = this.dataWatches.trigger(
       path,
       EventType.nodeDeleted,
@@ -264,9 +270,11 @@ export class DataTree {
     const { type, path } = txn;
     const node = this.get(path);
     if (node === undefined) return { type, path, err: Code.noNode };
+
     const before = node.data;
     edit(node);
     this.rehash(path, node);
+
     const stat = node.clientStat();
     if (type !== Op.setACL) {
       this.quotas.changed(path, before, node);
@@ -279,6 +287,7 @@ export class DataTree {
         node.stat.mzxid,
       );
     }
+
     return { type, path, err: Code.ok, stat };
   }
 

@@ -20,6 +20,7 @@ export class DigestCalculator {
   /** Returns a node's digest, or 0 for the quota and config nodes, which servers change without transactions. */
   nodeDigest(path: string, data: Uint8Array | null, stat: StatPersisted): number {
     if (path.startsWith('/zookeeper/quota') || path.startsWith('/zookeeper/config')) return 0;
+
     const view = this.view;
     view.setBigInt64(0, stat.czxid);
     view.setBigInt64(8, stat.mzxid);
@@ -30,6 +31,7 @@ export class DigestCalculator {
     view.setInt32(44, stat.cversion);
     view.setInt32(48, stat.aversion);
     view.setBigInt64(52, stat.ephemeralOwner);
+
     let crc = crcUpdateText(CRC_START, nodeKey(path));
     if (data !== null) crc = crcUpdate(crc, data);
     return crcEnd(crcUpdate(crc, this.stat));

@@ -42,6 +42,7 @@ export class ZNode {
   clientStat(): Stat {
     const { stat } = this;
     const owner = stat.ephemeralOwner;
+
     return {
       czxid: stat.czxid,
       mzxid: stat.mzxid,

@@ -46,15 +46,18 @@ export interface QuotaNumbers {
 /** Parses `count=1,bytes=2=;byteHardLimit=3`. Undefined where Java would throw. */
 export function parseQuota(data: Uint8Array | null): QuotaNumbers | undefined {
   if (data === null) return undefined;
+
   const values = new Map<string, number>();
   const text = decodeUtf8(data);
   const pairs = text.split(/[,;]+/);
   while (pairs.at(-1) === '') pairs.pop();
+
   for (const pair of pairs) {
     const [key = '', value] = pair.split('=');
     if (value === undefined || !/^([+-]?\d+)?$/.test(value)) return undefined;
     values.set(key, value === '' ? -1 : Number(value));
   }
+
   const read = (key: string) => values.get(key) ?? -1;
   return {
     count: read('count'),
@@ -141,6 +144,7 @@ export class Quotas {
   private recount(path: string): void {
     const stats = this.nodes.get(statsPath(path));
     if (stats === undefined) return;
+
     let count = 0;
     let bytes = 0;
     const add = (at: string) => {
@@ -150,6 +154,7 @@ export class Quotas {
       bytes += sizeOf(node.data);
       for (const name of node.children()) add(`${at}/${name}`);
     };
+
     add(path);
     stats.data = encodeCounts(count, bytes);
   }

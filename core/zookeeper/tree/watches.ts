@@ -81,6 +81,7 @@ export class WatchTable {
     zxid?: bigint,
   ): ReadonlySet<ServerWatcher> | undefined {
     if (this.byPath.size === 0) return undefined;
+
     const targets = new Set<ServerWatcher>();
     const isChildEvent = type === EventType.nodeChildrenChanged;
     for (const [watcher, mode] of this.byPath.get(path) ?? []) {
@@ -89,10 +90,12 @@ export class WatchTable {
       if (mode === 'standard') this.remove(path, watcher);
     }
     if (this.recursive > 0 && !isChildEvent) this.collectRecursive(path, targets);
+
     for (const watcher of targets) {
       if (!notified?.has(watcher)) watcher.notify(type, path, acl, zxid);
     }
     if (targets.size === 0) return undefined;
+
     this.metrics?.watchesFired(type, targets.size);
     return targets;
   }

@@ -49,6 +49,7 @@ export function authProviders(properties: ReadonlyMap<string, string>): AuthProv
   const isEnabled = javaBoolean(digest('enabled') ?? 'true');
   const wanted = digest('digestAlg') ?? 'SHA1';
   const hash = HASHES[wanted.toUpperCase().replace(/^SHA(?=1$|[2-5]\d\d)/, 'SHA-')];
+
   return {
     digest: isEnabled ? hash : undefined,
     unknownHash: hash === undefined ? wanted : undefined,

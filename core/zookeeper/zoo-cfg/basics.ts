@@ -19,17 +19,22 @@ export function readBasicConfig(keys: ConfigKeys, log: ConfigLogLine[]) {
   const dataLogDir = keys.text('dataLogDir');
   for (const path of [dataDir, dataLogDir]) warnIfRelative(path, log);
   checkSasl(keys);
+
   const retain = keys.int('autopurge.snapRetainCount');
   const tooFew = `Invalid autopurge.snapRetainCount: ${retain}. Defaulting to 3`;
   if (retain < 3) log.push({ level: 'WARN', text: tooFew });
   if (dataDir === undefined) throw keys.errorAt('dataDir', 'dataDir is not set', ILLEGAL_ARGUMENT);
+
   checkPort(keys, 'clientPort', 'clientPortAddress', log);
   checkPort(keys, 'secureClientPort', 'secureClientPortAddress', log);
+
   const observerMasterPort = keys.int('observerMasterPort');
   const isSet = observerMasterPort > 0 ? observerMasterPort : 'not set';
   log.push({ level: 'INFO', text: `observerMasterPort is ${isSet}` });
+
   const tickTimeMs = keys.int('tickTime');
   if (tickTimeMs === 0) throw keys.errorAt('tickTime', 'tickTime is not set', ILLEGAL_ARGUMENT);
+
   const min = keys.int('minSessionTimeout');
   const max = keys.int('maxSessionTimeout');
   const minSessionTimeoutMs = min === -1 ? Math.imul(tickTimeMs, 2) : min;
@@ -38,6 +43,7 @@ export function readBasicConfig(keys: ConfigKeys, log: ConfigLogLine[]) {
     const text = 'minSessionTimeout must not be larger than maxSessionTimeout';
     throw keys.errorAt('minSessionTimeout', text, ILLEGAL_ARGUMENT);
   }
+
   const autopurgeSnapRetainCount = Math.max(3, retain);
   return {
     tickTimeMs,
@@ -56,12 +62,15 @@ function checkTypes(keys: ConfigKeys): void {
       const text = `parameter: ${name} must be in a separate dynamic config file`;
       throw keys.errorAt(name, text);
     }
+
     const key = name as ZooKeyName;
     if (!Object.hasOwn(ZOO_KEYS, name) || ZOO_KEYS[key].source !== 'file') continue;
+
     if (key === 'autopurge.purgeInterval') keys.purgeHours();
     else if (ZOO_KEYS[key].type === 'int') keys.int(key);
     if (ZOO_KEYS[key].type === 'bool') keys.bool(key);
     if (key === 'peerType') withPosition(property, () => learnerType(property.value.trim()));
+
     if (key === 'electionAlg' && keys.int(key) !== 3) {
       throw keys.errorAt(key, 'Invalid electionAlg value. Only 3 is supported.');
     }
@@ -84,6 +93,7 @@ function checkPort(
   }
   if (port < 0 || port > 65535)
     throw keys.errorAt(portKey, `port out of range:${port}`, ILLEGAL_ARGUMENT);
+
   log.push({ level: 'INFO', text: `${addressKey} is ${address ?? '0.0.0.0'}:${port}` });
 }
 

@@ -196,6 +196,7 @@ function tlsKeys<Prefix extends 'ssl' | 'ssl.quorum'>(prefix: Prefix, place: str
     [`${what}.passwordPath`]: path('A file that contains the password'),
     [`${what}.type`]: text('`JKS`, `PEM` or `PKCS12`; default: inferred from the file name'),
   });
+
   const keys = {
     ...store('keyStore', "the server's key and certificate"),
     ...store('trustStore', 'the trusted certificates'),

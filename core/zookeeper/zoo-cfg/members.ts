@@ -28,6 +28,7 @@ export function readMembership(
   const weights = new Map<number, number>();
   const grouped = new Set<number>();
   let version = 0n;
+
   for (const property of table.values()) {
     const key = property.key.trim();
     withPosition(property, () => {
@@ -45,6 +46,7 @@ export function readMembership(
       }
     });
   }
+
   const hierarchical = groups.size + weights.size > 0;
   const sorted = [...servers.values()].sort((a, b) => a.sid - b.sid);
   if (hierarchical) checkGroups(sorted, grouped);
@@ -81,12 +83,14 @@ function checkCount(servers: readonly ServerSpec[], { standaloneEnabled, log }: 
   }
   if (!standaloneEnabled)
     throw illegal('standaloneEnabled = false then number of participants should be >0');
+
   if (count === 1)
     log.push({
       level: 'ERROR',
       text: 'Invalid configuration, only one server specified (ignoring)',
     });
   if (servers.length === count) return;
+
   throw illegal(
     `Observers w/o ${count === 0 ? 'participants' : 'quorum'} is an invalid configuration`,
   );

@@ -50,25 +50,30 @@ export function parseZooCfg(text: string, options: ZooCfgOptions): ZooCfgResult 
   const log: ConfigLogLine[] = [
     { level: 'INFO', text: `Reading configuration from: ${options.path}` },
   ];
+
   let processing = options.path;
   try {
     const table = lastOfEach(readProperties(text));
     const keys = new ConfigKeys(table, options.release);
     const basics = readBasicConfig(keys, log);
     const dynamicFile = keys.text('dynamicConfigFile');
+
     let source: ReadonlyMap<string, Property> = table;
     if (dynamicFile !== undefined) {
       processing = dynamicFile;
       source = readDynamicFile(dynamicFile, options);
     }
+
     const standaloneEnabled = keys.bool('standaloneEnabled');
     const strict = dynamicFile !== undefined;
     const allowsSeveral = allowsSeveralAddresses(jvmProperties(keys, options));
     const members = readMembership(source, { strict, standaloneEnabled, allowsSeveral, log });
     const config = { ...assemble(keys, basics, members, options, log), initialConfig: text };
+
     // The `.next` file holds a membership that was proposed but not yet committed when the server stopped.
     const next = strict ? options.readFile(`${options.path}.dynamic.next`) : undefined;
     if (next === undefined) return { ok: true, config, log };
+
     const nextMembers = parseMembership(next, standaloneEnabled);
     return { ok: true, config: { ...config, nextMembers }, log };
   } catch (error) {
@@ -123,6 +128,7 @@ function assemble(
   const standaloneEnabled = keys.bool('standaloneEnabled');
   const standalone = !isDistributed(members, standaloneEnabled);
   const initLimit = keys.int('initLimit');
+
   const syncLimit = keys.int('syncLimit');
   const client = clientListener(keys, self);
   const declared = learnerType(keys.text('peerType') ?? 'participant');
@@ -132,13 +138,16 @@ function assemble(
     const text = `Peer type from servers list (${listed}) doesn't match peerType (${own}).`;
     log.push({ level: 'WARN', text: `${text} Defaulting to servers list.` });
   }
+
   if (!standalone) {
     if (initLimit === 0) throw keys.errorAt('initLimit', 'initLimit is not set', ILLEGAL_ARGUMENT);
     if (syncLimit === 0) throw keys.errorAt('syncLimit', 'syncLimit is not set', ILLEGAL_ARGUMENT);
     if (myid === undefined) throw new ConfigError('myid file is missing', ILLEGAL_ARGUMENT);
   }
+
   const properties = jvmProperties(keys, options);
   const tuned = readSystemProperties(properties, options.jvmProperties, options.release);
+
   // `Object.assign` is a hundred times faster than spreading this many properties.
   return Object.assign(tuned, basics, members, {
     ...client,
@@ -198,9 +207,11 @@ function clientListener(
 ): Pick<QuorumConfig, 'clientPort' | 'clientPortAddress'> {
   const port = keys.int('clientPort');
   const address = keys.text('clientPortAddress');
+
   if (self?.clientPort === undefined) {
     return { clientPort: port, ...(address !== undefined && { clientPortAddress: address }) };
   }
+
   const own = self.clientAddress === '0.0.0.0' ? undefined : self.clientAddress;
   if (port !== 0 && (port !== self.clientPort || (address !== undefined && address !== own))) {
     const found = `/${self.clientAddress ?? '0.0.0.0'}:${self.clientPort}`;
@@ -230,11 +241,13 @@ function jvmProperties(keys: ConfigKeys, options: ZooCfgOptions): Map<string, st
     if (!known && family !== 'metricsProvider.') properties.set(`zookeeper.${name}`, value.trim());
   }
   if (keys.int('secureClientPort') === 0) return properties;
+
   // Register the auth provider for TLS clients. Only the `x509` scheme has a built-in provider.
   const scheme = properties.get('zookeeper.ssl.authProvider') ?? 'x509';
   const key = `zookeeper.authProvider.${scheme}`;
   const provider = properties.get(key) ?? (scheme === 'x509' ? X509_PROVIDER : undefined);
   if (provider !== undefined) return properties.set(key, provider);
+
   const text = `No auth provider configured for the SSL authentication scheme '${scheme}'.`;
   throw keys.errorAt('ssl.authProvider', text);
 }

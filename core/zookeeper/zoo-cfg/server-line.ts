@@ -27,9 +27,11 @@ export function parseServerLine(sid: number, text: string, allowsSeveral = false
       `Multiple address feature is disabled, but multiple addresses were specified for sid ${sid}`,
     );
   }
+
   const fields = hostAndPort(addresses[0] ?? '');
   if (parts.length > 2 || fields.length < 3 || fields.length > 4)
     throw new ConfigError(text + FORM);
+
   const [host = '', quorum = '', election = '', role] = fields;
   const quorumPort = port(host, quorum);
   const electionPort = port(host, election);
@@ -39,6 +41,7 @@ export function parseServerLine(sid: number, text: string, allowsSeveral = false
         sid,
     );
   }
+
   const spec = { sid, host, quorumPort, electionPort, ...client };
   return { ...spec, role: role === undefined ? 'participant' : learnerType(role) };
 }

@@ -18,6 +18,7 @@ export function readSystemProperties(
     release.defaults[key] ?? ZOO_KEYS[key].default ?? '';
   const int = (key: ZooKeyName): number => propertyInt(text(key)) ?? Number(fallback(key));
   const bool = (key: ZooKeyName): boolean => isSwitchOn(key, text(key), release);
+
   return {
     fourLetterWords: whitelist(text('4lw.commands.whitelist'), bool('readonlymode.enabled')),
     readOnlyMode: bool('readonlymode.enabled'),

@@ -91,6 +91,7 @@ export class Adviser {
       const plan = await search.extend(open);
       const isStructural = search.structuralChanges.length > 0;
       if (plan.length === 0 && !isStructural) return;
+
       const solution = await this.confirm(
         plan,
         rows,
@@ -103,6 +104,7 @@ export class Adviser {
         search.structuralChanges.splice(confirmedCount);
         return;
       }
+
       this.patch = isStructural
         ? plan.filter(({ mode }) => this.helpsUnchangedCluster(mode))
         : plan;
@@ -137,6 +139,7 @@ export class Adviser {
     const followUps = combined
       ? modesOf(combined).filter((mode) => !patchModes.includes(mode))
       : [];
+
     const describe = (mode: ResolvedFailureMode) =>
       changeOf([mode], (combined ?? patched)!, baseline);
     const decisions = unsafe ? decisionsOf(unsafe, patched?.changed ?? baseline) : [];
@@ -145,11 +148,13 @@ export class Adviser {
       ? limitsThatAreMet(measured, baseline)
       : {};
     const proposed = Object.values(proposedLimitsMs);
+
     return {
       rows: rows.map((row) => {
         const [after, afterAll] = [patched, combined].map(
           (solution) => solution && outcomeAfter(row, solution, [...patchModes, ...followUps]),
         );
+
         return {
           ...withModes(row, compact([patched, unsafe])),
           ...(after && { after }),
@@ -217,8 +222,10 @@ export class Adviser {
       'testing the fixes',
       trials.flatMap((trial) => trial.plannedAttempts).length,
     );
+
     const changed = await baselineWithCheckedEdits(baseline, keyChangesOfPlan(plan), directory);
     if (!changed) return undefined;
+
     // In the order of the table, so that a row can reuse the runs of a similar one.
     const before = this.trials.flatMap(({ failure }) =>
       trials.filter((trial) => trial.failure === failure),
@@ -230,6 +237,7 @@ export class Adviser {
     for (const [at, trial] of after.entries())
       if (rows.some((row) => row.trial === before[at])) trial.repeatRunsOf(before[at]!);
     await Promise.all(after.map((trial) => trial.finish()));
+
     return {
       plan,
       rows,

@@ -22,6 +22,7 @@ export async function checkedPatch(
   const { cluster: original } = target;
   const draft = { original, hosts: original.model.hosts, secrets: new Secrets(), edits: [] };
   const mayQuote = createQuotableLineTest([...clusterFiles(draft, '.').values()].join('\n'));
+
   const accepted: ConfEdit[] = [];
   const rejected: Patch['rejected'][number][] = [];
   // If a key is edited twice, the last edit wins.
@@ -42,20 +43,24 @@ async function rejectionOfLast(
 ): Promise<string | undefined> {
   const { files, rejected } = target.patch(edits);
   if (rejected[0]) return rejected[0].why;
+
   const edit = edits.at(-1)!;
   const binary = files.find((file) => !canDiff(file));
   if (binary) {
     const name = displayPath(process.cwd(), binary.path);
     return `A diff cannot change ${name} because of its encoding. Edit the file directly.`;
   }
+
   const patched = await target.reread(new Map(files.map(({ path, after }) => [path, after])));
   if (!patched) return `The patched files cannot be read. ${whereToSet(target.cluster, edit)}`;
+
   for (const { file, key, value } of edits) {
     const hosts = patched.model.hosts.filter(({ conf }) => conf[file]);
     const other = hosts.find(({ conf }) => conf[file]!.keys[key]?.trim() !== value);
     if (other || hosts.length === 0)
       return `Another setting would override it. ${whereToSet(target.cluster, edit, other?.name)}`;
   }
+
   if (files.flatMap(replacedLines).every(mayQuote)) return undefined;
   return `The diff would include a line with other values, which may be secret. ${whereToSet(target.cluster, edit)}`;
 }
@@ -69,6 +74,7 @@ function whereToSet(
   const includes = Object.entries(host.conf[file]?.includes ?? {});
   const [included] = includes.findLast(([, text]) => text.includes(key)) ?? [];
   if (included) return `Set it in \`${posix.basename(included)}\`, which \`${file}\` includes.`;
+
   const origin = origins.get(host.name)?.get(file)?.get(key);
   const written = origin?.kind === 'written' ? origin.at : undefined;
   const at = written && imported ? imported.placeInSource(written) : written;

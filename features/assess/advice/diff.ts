@@ -41,20 +41,24 @@ export function formatDiff(files: readonly ChangedFile[], cwd: string, mayQuote:
   const changed = new Map(files.map((file) => [followLinks(file.path), file]));
   const paths = [...changed.keys()];
   const hasAll = (directory: string) => paths.every((path) => isInside(directory, path));
+
   let folder = followLinks(cwd);
   if (!hasAll(folder)) folder = dirname(paths[0]!);
   while (!hasAll(folder) && dirname(folder) !== folder) folder = dirname(folder);
+
   let lacksContext = false;
   const diffs = [...changed].flatMap(([path, file]) => {
     const before = readBytes(path);
     const after = Buffer.from(encodeLikeOriginal(file.path, before, file.after)!);
     const name = toPosixPath(relative(folder, path));
     const names = `--- ${existsSync(path) ? quoteName(`a/${name}`) : '/dev/null'}\n+++ ${quoteName(`b/${name}`)}\n`;
+
     // Diff as Latin-1, which round-trips every byte whatever the file's encoding is.
     const hunks = hunksOf(before.toString('latin1'), after.toString('latin1'), mayQuote);
     lacksContext ||= hunks.some((hunk) => hunk.lacksContext);
     return [Buffer.from(names), ...hunks.map(({ text }) => Buffer.from(text, 'latin1'))];
   });
+
   const git = lacksContext ? 'git apply --unidiff-zero' : 'git apply';
   const head =
     diffs.length > 0 ? `# Written by \`quorate assess\`, for \`${git}\` or \`patch -p1\`.\n` : '';
@@ -68,6 +72,7 @@ function hunksOf(before: string, after: string, mayQuote: LineFilter): Hunk[] {
   );
   const isChange = (at: number) => (lines[at]?.sign ?? ' ') !== ' ';
   const isContext = (at: number) => lines[at]?.sign === ' ' && mayQuote(lines[at].text.trimEnd());
+
   // One side's `line,count` in a hunk header. An empty range names the line before it, so it gets no `+ 1`.
   const range = (start: number, end: number, otherSign: string) => {
     const count = (from: number, to: number) =>
@@ -75,16 +80,20 @@ function hunksOf(before: string, after: string, mayQuote: LineFilter): Hunk[] {
     const length = count(start, end);
     return `${count(0, start) + (length > 0 ? 1 : 0)},${length}`;
   };
+
   const hunks: Hunk[] = [];
   for (let start = 0, previousEnd = 0; start < lines.length; start++) {
     if (!isChange(start)) continue;
+
     let end = start;
     // Changes that are separated by a single quotable line share a hunk.
     while (isChange(end) || (isContext(end) && isChange(end + 1))) end++;
+
     const lacksContext = end < lines.length && !isContext(end);
     if (isContext(end)) end++;
     // Add leading context only with trailing context, or `patch` would anchor the hunk at the end of the file.
     if (!lacksContext && start > previousEnd && isContext(start - 1)) start--;
+
     const body = lines
       .slice(start, end)
       .map(({ sign, text }) => sign + text.replace(/(?<!\n)$/, '\n\\ No newline at end of file\n'));
@@ -92,6 +101,7 @@ function hunksOf(before: string, after: string, mayQuote: LineFilter): Hunk[] {
     hunks.push({ text: head + body.join(''), lacksContext });
     [start, previousEnd] = [end - 1, end];
   }
+
   return hunks;
 }
 

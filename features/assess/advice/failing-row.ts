@@ -57,6 +57,7 @@ export class FailingRow {
       const isRelaxed = plugin.service?.isBatch && !config.serviceLimitsMs?.[name];
       return Math.max(limitOf(config, name), isRelaxed ? BATCH_TARGET_MS : 0);
     });
+
     const { cells } = trial.row;
     this.fixable = [...cells.keys()].filter(
       (at) => !cells[at]!.singlePoints && !cells[at]!.unknown,

@@ -86,6 +86,7 @@ export class RemedySearch {
   async extend(rows: readonly FailingRow[]): Promise<KeyChangePlan> {
     const groups = groupSimilar(rows);
     for (const [row] of groups) this.probed.add(row);
+
     for (let round = 1; round <= MAX_ROUNDS; round++) {
       for (const group of groups) await this.fixStructure(group, groups);
       await Promise.all(groups.map((group) => this.completeRuns(group)));
@@ -97,6 +98,7 @@ export class RemedySearch {
       );
       await Promise.all(open.map((group) => this.probe(group, group[0].openAttempts)));
     }
+
     return this.withoutNeedless(
       this.tried.filter(({ mode }) => this.runsHelpedBy(mode).length > 0),
     );
@@ -121,6 +123,7 @@ export class RemedySearch {
     for (let match = this.untriedStructure(row); match; match = this.untriedStructure(row)) {
       const { mode, attempt } = match;
       this.triedStructures.add(mode.id);
+
       const changed = await baselineWithStructuralFix(this.baseline, mode);
       const sample = await runUntilVerdict(
         attempt,
@@ -130,6 +133,7 @@ export class RemedySearch {
       // The mode may still match only because the fix uncovered a new cause that logs the same line.
       const isReplaced = left.some((id) => !this.baseline.modes.some((known) => known.id === id));
       if (isHarmful(sample, row) || (left.includes(mode.id) && !isReplaced)) continue;
+
       const needing = all
         .flat()
         .filter(({ openMatches }) => openMatches.flat().some((other) => other.mode.id === mode.id));
@@ -145,6 +149,7 @@ export class RemedySearch {
         rows,
         firstTest,
       });
+
       this.options.onFixTested(saferFix, firstTest.row, firstTest.cells);
       this.baseline = changed;
       this.clusters.clear();
@@ -177,6 +182,7 @@ export class RemedySearch {
     const adds = (edits: KeyChangePlan) => edits.reduce(withChange, this.tried) !== this.tried;
     const isUnfixed = ({ mode }: Match) => !this.hasKeyFix(mode) || adds(changesOfMode(mode));
     const isBlocked = openMatches.flat().some((match) => match.isBlocking && isUnfixed(match));
+
     return openMatches.flatMap((matches) => {
       const floors = matches.flatMap(({ mode }) =>
         this.hasKeyFix(mode) ? changesOfMode(mode) : [],

@@ -61,6 +61,7 @@ export function outcomeAfter(
 ): Row['after'] {
   const trial = solution.after.get(row.name);
   if (!trial) return undefined;
+
   // A change that another row has put into the plan may match this one without helping it.
   const failing = solution.rows.find((other) => other.trial.failure.name === row.name);
   const wanted = plannedMatches(row, solution)
@@ -142,6 +143,7 @@ function changedKey(
       .map(({ definition }) => definition.keys[key]?.default)
       .find((text) => text !== undefined);
   const lowest = mode.set!.find((declared) => declared.key === key)!.value;
+
   return {
     file,
     key,
@@ -158,6 +160,7 @@ function changedKey(
 /** Returns a function that measures the longest pause a role tolerates before and after the changes, once per role. */
 export function costMeter({ plan, changed }: Proposal, baseline: Baseline) {
   const measured = new Map<string, Promise<NonNullable<AdvisedChange['pauses']>>>();
+
   const measure = async (role: string) => {
     const timeouts = plan
       .flatMap((edit) => edit.keys)
@@ -170,6 +173,7 @@ export function costMeter({ plan, changed }: Proposal, baseline: Baseline) {
     ]);
     return before && after ? [{ role, before, after }] : [];
   };
+
   return async (mode: ResolvedFailureMode): Promise<Pick<AdvisedChange, 'pauses'>> => {
     const roles = [...new Set(keysOf(mode, plan).flatMap(({ floor }) => floor?.pauses ?? []))];
     for (const role of roles) if (!measured.has(role)) measured.set(role, measure(role));

@@ -71,6 +71,7 @@ export async function measureMargins(baseline: Baseline): Promise<Margin[]> {
       forMs: DEGRADED_MS,
     }),
   };
+
   const lossyLink: Scale = {
     values: LOSSES_PERCENT,
     unit: 'percent',
@@ -87,6 +88,7 @@ export async function measureMargins(baseline: Baseline): Promise<Margin[]> {
       isMaster && fsyncMs > 0 && tolerance(role, baseline, slowDisk, role),
       isMaster && cluster.hosts.length > 1 && tolerance(role, baseline, lossyLink, role),
     ]);
+
     return pause
       ? [{ role, pause, ...(fsync && { fsync }), ...(packetLoss && { packetLoss }) }]
       : [];
@@ -109,6 +111,7 @@ async function tolerance(
 ): Promise<Tolerance | undefined> {
   const config = configForRole(role, baseline.config);
   const hosts = config.cluster.hosts.filter(({ roles }) => roles.includes(role));
+
   let wasInjected = false;
   const survives = async (at: number, number: number) => {
     const leaders = await baseline.leaders(attemptSeed({ number }, config));
@@ -121,6 +124,7 @@ async function tolerance(
     wasInjected ||= faultTimeMs(run.result) !== undefined;
     return isUnharmed(run, role, config, only);
   };
+
   const first = values.findLastIndex((value) => value <= guess);
   let at = await findLastPassingIndex(values.length, first, (index) => survives(index, 0));
   for (let number = 1; number < FAULT_TIMES; number++)
@@ -142,12 +146,14 @@ function isUnharmed(run: TrialOutput, role: string, config: TrialConfig, only?: 
   const { result, chart } = run;
   const faultMs = faultTimeMs(result);
   if (faultMs === undefined || !chart || !result.passed || run.harms.some(isSevere)) return false;
+
   const counts = (daemon: { readonly role: string }) => (only ?? daemon.role) === daemon.role;
   const bands = chart.hosts.flatMap((host) => host.bands).filter(counts);
   if (bands.some((band) => stepsDownOrRejoins(band, faultMs, role) || endsPaused(band)))
     return false;
   if (daemonsDownAt(result.virtualTimeMs, run, config).some(counts)) return false;
   if (only !== undefined) return true;
+
   // Count failed operations only for worker roles, since clients retry a master by design.
   const failsWork = config.services.some(({ plugin, handle }) => {
     const { failed, unknown } =

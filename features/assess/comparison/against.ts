@@ -92,12 +92,14 @@ export function compareAssessments(
         : [];
     },
   );
+
   const untouched = isClearOfAssumptions
     ? all.filter((row) => isEquallyUnknown(row, old, now))
     : [];
   const differences = all.filter((row) => !untouched.includes(row));
   const isUndecided = ({ change, isAcceptable, before }: RowDifference) =>
     change === 'unknown' && isAcceptable === 'unknown' && truthOfOutcome(before!) === 'unknown';
+
   const oldHarms = [...(old.otherHarms ?? []), ...oldRows.flatMap(({ harms = [] }) => harms)];
   const services = compareServices(old, now);
   const gaps = describeGaps(old, now, context.untouched);
@@ -109,6 +111,7 @@ export function compareAssessments(
       harm.fails && !isCoveredBy(harm, oldHarms) ? describeHarm(harm) : [],
     ),
   ];
+
   const doubts = compact([
     (old.interrupted || now.interrupted) && 'the run was interrupted',
     now.rows.length === 0 && 'no failures were tested',
@@ -128,6 +131,7 @@ export function compareAssessments(
     doubts.length === 0 || 'unknown',
     ...differences.map(({ isAcceptable }) => isAcceptable),
   ]);
+
   return {
     old: path,
     status: statusOf(holds),
@@ -158,15 +162,18 @@ function describeObjections(
     doubts: [],
     notes: [],
   };
+
   // Report a new Compose or Kubernetes object once, not once per field.
   const open = objections.filter((one) => reasonFor(one, accepted) === undefined);
   const lines = uniqueBy([...open, ...objections], (one) =>
     one.isOutOfScope ? labelsOf(one).shown : JSON.stringify(one),
   );
+
   for (const objection of lines) {
     const { name, weight, why, isGeneral, isOutOfScope } = objection;
     const { shown, toAccept } = labelsOf(objection);
     const reason = reasonFor(objection, accepted);
+
     if (weight === 'fatal') texts.problems.push(`with \`${name}\`, ${why}`);
     else if (reason !== undefined)
       texts.notes.push(`The change to ${shown} is accepted: ${reason}`);
@@ -181,6 +188,7 @@ function describeObjections(
       );
     else texts.doubts.push(`\`${name}\` has changed, and ${why}`);
   }
+
   if (open.some(({ isOutOfScope, weight }) => isOutOfScope && weight === 'risk'))
     texts.notes.push(
       'Only properties, Java options and hosts are evaluated. If you review other changes yourself, set `outOfScope: note` in `quorate.config.yaml`.',
@@ -200,6 +208,7 @@ function describeGaps(old: Assessment, now: Assessment, untouched: Untouched | u
     isShared: !old.account || missingFailures(old.account).some((other) => other.kind === kind),
     isUntouched: untouched?.failures,
   }));
+
   const ofServices = now.broken
     .filter(({ service }) => old.broken.some((other) => other.service === service))
     .map(({ service }) => ({
@@ -209,6 +218,7 @@ function describeGaps(old: Assessment, now: Assessment, untouched: Untouched | u
     }));
   const gaps = [...ofFailures, ...ofServices];
   const harmless = gaps.filter(({ isShared, isUntouched }) => isShared && isUntouched);
+
   return {
     doubts: gaps.filter((gap) => !harmless.includes(gap)).map(({ text }) => text),
     notes: harmless.map(({ text }) => `${capitalized(text)}. The change cannot affect this.`),
@@ -241,6 +251,7 @@ function compareServices(old: Assessment, now: Assessment) {
       old.services.includes(name) && !broken.includes(name) ? `${name} is no longer measured` : [],
     ),
   ];
+
   const doubts = compact([
     ...fresh.map(
       ({ service, why, isNotSimulated }) =>
@@ -270,8 +281,10 @@ function compareRows(
       after,
     },
   ];
+
   const truth = !after.isUnfinished ? truthOfOutcome(after) : 'unknown';
   if (!before) return found('new', truth);
+
   const { trend, isAcceptable } = compareMeasurements(
     measurementOf(before, old),
     measurementOf(after, now),
@@ -337,6 +350,7 @@ function measurementOf(row: Row, assessment: Assessment): FailureMeasurement {
     ...problemsOf(row).map((problem) => problemId(problem, assessment)),
     ...singlePoints.map(() => 'single-point'),
   ].sort();
+
   return {
     outages: cells.map((cell) => ({
       service: cell.service,

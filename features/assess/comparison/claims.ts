@@ -21,6 +21,7 @@ export function claimsOf({
     holds: row.accepted !== undefined || truthOfOutcome(row),
     shows: shownBy(row),
   });
+
   const faultFree: ReportClaim[] = [
     ...broken.map(
       ({ harms, isNotSimulated }): ReportClaim => ({
@@ -30,6 +31,7 @@ export function claimsOf({
     ),
     ...(withoutFault ? [claimOf(withoutFault)] : []),
   ];
+
   return [
     ...(interrupted ? [{ holds: 'unknown' } as const] : []),
     ...faultFree.map(

@@ -32,25 +32,31 @@ export function matchRows(old: Side, now: Side): RowPair[] {
     Identity[],
     Identity[],
   ];
+
   const pairs: (readonly [Identity, Identity])[] = [];
   const isPaired = (one: Identity) => pairs.some((pair) => pair.includes(one));
+
   const pairUp = (matches: (before: Identity, after: Identity) => boolean) => {
     for (const after of news)
       for (const before of olds)
         if (before.failure === after.failure && matches(before, after)) pairs.push([before, after]);
   };
+
   // The surest match comes first, since later passes look at what is still unpaired.
   pairUp((a, b) => a.daemons === b.daemons && sharePlace(a, b));
   // Renamed hosts. Rows come worst first, so several with equal daemons pair up by their rank.
   pairUp((a, b) => a.daemons === b.daemons && !isPaired(a) && !isPaired(b));
+
   // Hosts that gained or lost a daemon.
   const unpaired = new Set([...olds, ...news].filter((one) => !isPaired(one)));
   pairUp((a, b) => sharePlace(a, b) && (unpaired.has(a) || unpaired.has(b)));
+
   // Renamed hosts whose rows have merged. The worst new row comes first.
   const oldPlaces = new Set(olds.flatMap(({ places }) => places));
   const isRenamed = ({ places }: Identity) => places.some((place) => !oldPlaces.has(place));
   pairUp((a, b) => a.daemons === b.daemons && !isPaired(a) && isRenamed(b));
   const gone = olds.filter((before) => !isPaired(before));
+
   return [
     ...news.flatMap((after): RowPair[] => {
       const befores = pairs.flatMap((pair) => (pair[1] === after ? pair[0].row : []));

@@ -26,6 +26,7 @@ export function withCurrentPlaceholders<R extends Report>(
     (name) => unnumbered(old[name]!) !== unnumbered(now[name]!),
   );
   if (!hasHiddenOption) return report;
+
   const settings = mapValues(old, (value, name) =>
     equivalent.includes(name) ? now[name]! : value,
   );

@@ -40,6 +40,7 @@ export function resolveLimits(
   });
   const latest = uniqueBy(named.toReversed(), ({ service }) => service ?? '').toReversed();
   const own = latest.flatMap(({ service, limitMs }) => (service ? [[service, limitMs]] : []));
+
   return {
     limitMs: latest.find(({ service }) => !service)?.limitMs ?? DEFAULT_OUTAGE_LIMIT_MS,
     ...(own.length > 0 && { serviceLimitsMs: Object.fromEntries(own) }),
@@ -83,6 +84,7 @@ export function resolveRisks(
 /** Only outages can be accepted. A row that has harm, or whose data was not checked, still fails. */
 export function withAcceptance(row: Row, risks: readonly AcceptedRisk[]): Row {
   if (risks.length === 0 || row.holds) return row;
+
   const acceptances = risks.map(({ failure: _, from: __, ...acceptance }) => acceptance);
   const refused = (variant: string, why: string) => ({
     ...row,
@@ -92,6 +94,7 @@ export function withAcceptance(row: Row, risks: readonly AcceptedRisk[]): Row {
       diagnostic('assess/not-acceptable', { variant }, `This risk cannot be accepted: ${why}.`),
     ]),
   });
+
   const isIntact = row.cells.every((cell) => cell.lost && !hasLoss(cell));
   if (!isIntact || row.problems.length > 0 || row.harms?.length)
     return refused('harm', 'only an outage can be accepted, and only if the data is intact');
@@ -102,6 +105,7 @@ export function withAcceptance(row: Row, risks: readonly AcceptedRisk[]): Row {
       'not-covered',
       'an outage exceeds the accepted limit, or affects a different service',
     );
+
   return {
     ...row,
     acceptances,

@@ -81,6 +81,7 @@ function clusterBlocks({ path, source, hosts }: DetectedCluster): Block[] {
     const what = place === '' ? roles : `${roles}; in ${place}`;
     groups.set(what, [...(groups.get(what) ?? []), marked(name, isGuessed && daemons.length > 0)]);
   }
+
   const pairs = [...groups].map(
     ([what, names]) => [joinNames(names, MAX_NAMED_HOSTS), what] as const,
   );
@@ -88,6 +89,7 @@ function clusterBlocks({ path, source, hosts }: DetectedCluster): Block[] {
     host.daemons.some((daemon) => daemon.isGuessed || host.isGuessed),
   );
   const legend = hasGuess ? ' A `?` marks a guess.' : '';
+
   return [
     { text: `\`${path}\` is ${source} and describes ${pluralize(hosts.length, 'host')}.${legend}` },
     { pairs },

@@ -53,6 +53,7 @@ export function comparisonDocument(
       !rows.some(({ name }) => name === row.name) &&
       !undecided.includes(row.name),
   );
+
   const open = allRows(now).filter(
     (row) =>
       undecided.includes(row.name) ||
@@ -65,6 +66,7 @@ export function comparisonDocument(
     ...(now.unfinishedRuns ?? []),
     ...prefixTextsWithRowNames(open, unknownReasonsOf),
   ]);
+
   const risks = prefixTextsWithRowNames(allRows(now), (row) => compact([describeAcceptance(row)]));
   const asBefore = groupBy(unchanged, (row) => String(row.harms?.length ?? 0)).map((group) => {
     const harms = [...new Set(group.flatMap(({ harms = [] }) => harms.map(describeHarm)))];
@@ -84,6 +86,7 @@ export function comparisonDocument(
     ...otherHarmsSection(now.otherHarms?.filter(({ fails }) => fails)),
     ...section('Notes', list(notes)),
   ];
+
   const failure = (message: string) => ({ message, blocks: [] });
   const checks = [
     {
@@ -101,6 +104,7 @@ export function comparisonDocument(
       return { name, failure: failure(`${before!.text} → ${after!.text}`) };
     }),
   ];
+
   return {
     ...whole,
     status,
@@ -124,6 +128,7 @@ function verdictOf(
   );
   const open =
     undecided.length > 0 && `${pluralize(undecided.length, 'row')} unknown both before and after`;
+
   // Abbreviate, since the report lists all unknowns above the verdict.
   const first =
     doubts.length > MAX_UNKNOWNS ? [doubts[0], `${doubts.length - 1} more unknowns`] : doubts;
@@ -157,6 +162,7 @@ function rowFields({ name, change, isAcceptable, before, after }: RowDifference)
   const services = unique(
     [before, after].flatMap((row) => row?.cells.map(({ service }) => service) ?? []),
   );
+
   const side = (row: Row | undefined): Field => {
     if (!row) return { text: '–', tone: 'quiet' };
     const figures = services
@@ -164,6 +170,7 @@ function rowFields({ name, change, isAcceptable, before, after }: RowDifference)
       .map((service) => `${service} ${figureOf(row, service) ?? 'not run'}`);
     return { text: `${STATUS_MARKS[outcomeStatus(row)]} ${figures.join(', ')}`.trim() };
   };
+
   const tone = ({ pass: undefined, fail: 'bad', unknown: 'unknown' } as const)[
     statusOf(isAcceptable)
   ];
@@ -175,6 +182,7 @@ function rowFields({ name, change, isAcceptable, before, after }: RowDifference)
     after?.accepted !== undefined &&
       (needsLength ? 'its accepted risk needs a `limit` that covers this' : 'an accepted risk'),
   ]).join('; ');
+
   return [
     { text: `${CHANGES[change]}: ${name}`, tone, note: note || undefined, isNoteNeeded: true },
     side(before),

@@ -42,6 +42,7 @@ export function briefSections(assessment: Assessment, options: ExplainOptions): 
     ({ name }) => !causes.some((cause) => cause.rows.includes(name)),
   );
   const ignored = ignoredKeys.ofRecovery.length > 0 ? ignoredKeyBlocks(assessment) : [];
+
   return [
     ...brokenSections(assessment),
     ...causesSection(assessment, options),
@@ -73,6 +74,7 @@ function rowsSection(assessment: Assessment): Section[] {
   const others = pluralize(passing, table.rows.length > 0 ? 'other failure' : 'failure');
   const survivors = notRun?.length || broken.length > 0 ? joinNames(services) : '✓ The cluster';
   const hasStructural = rows.some(({ afterAll }) => afterAll);
+
   return section(
     `Single failures${hasStructural ? ', now → with all fixes, including those that are not in the patch' : ''}`,
     compact<Block>([
@@ -107,6 +109,7 @@ function briefNotes(assessment: Assessment): string[] {
     ({ text, names }) =>
       `${text} Seen ${names.length > 1 ? `in ${names.length} rows` : `when ${names[0]}`}.`,
   );
+
   return compact([
     ...describeUnmeasured(assessment),
     ...assumptions,
@@ -128,6 +131,7 @@ function isAbortWithChanges({ kind, subject }: OtherHarm): boolean {
 function describeRestarts(rows: readonly Row[]): string | undefined {
   const affected = rows.filter(({ down }) => down?.length);
   if (affected.length === 0) return undefined;
+
   const roles = groupBy(
     affected.flatMap(({ down = [] }) => down),
     ({ role }) => role,

@@ -49,6 +49,7 @@ function causeBlocks(
   const decision = decisions.find(isOwn);
   const keys = changes.filter(isOwn).flatMap(({ set }) => set);
   const edits = keys.map((key) => `${describeEdit(key)}${options.isBrief && key.floor ? '*' : ''}`);
+
   const isFollowUp = assessment.followUpChanges?.some(isOwn) ?? false;
   const isTested = structural !== undefined || keys.length > 0 || isFollowUp;
   const suggestion = isTested ? undefined : (decision?.alternative ?? cause.fix);
@@ -67,6 +68,7 @@ function causeBlocks(
       structural && !rows.some(fixedOutcome) ? describeTest(structural.firstTest) : undefined,
     ],
   ]);
+
   // Without a tested fix, the waits are the reader's only lead. The full report has a section for them.
   const showsWaits =
     options.isBrief && !isTested && (cause.kind === 'delay' || cause.kind === 'unexplained');

@@ -68,6 +68,7 @@ export function adviceSections(assessment: Assessment): Section[] {
       at < changes.length ? '' : ', only after the structural changes and not in the patch';
     return changePanel(`Change ${at + 1}${condition}`, change, names);
   });
+
   return [
     ...section('What to change', [
       ...caveats(assessment),
@@ -88,6 +89,7 @@ export function briefAdvice(assessment: Assessment): Section[] {
     followUpChanges = [],
     decisions = [],
   } = assessment;
+
   const all = allPropertyChanges(assessment);
   const isLeft = ({ id }: { readonly id?: string }) =>
     !id || !causes.some((cause) => cause.id === id);
@@ -109,18 +111,21 @@ export function briefAdvice(assessment: Assessment): Section[] {
     ['Restart', restartsOf(changes)],
     ['Cost', pausesOf(changes)],
   ]);
+
   const text = compact([
     [...all, ...decisions].some(lowersLimits) &&
       '* Tested only on an empty cluster: compare the value with your slowest calls and longest pauses.',
     ...caveats(assessment).map((caveat) => caveat.text),
     all.length > 0 && '`-v` shows the trade-offs.',
   ]).join(' ');
+
   const title = [...changes, ...structuralChanges].every(isLeft)
     ? 'What to change'
     : keys.length + followUpChanges.length > 0
       ? 'What else to change'
       : 'Applying the fixes';
   const followUps = pairsBlock(valuesByFile(followUpChanges.flatMap(({ set }) => set)));
+
   return [
     ...section(title, [
       ...fixes,
@@ -193,6 +198,7 @@ export function describeFixes(row: Row, assessment: Assessment): string {
   const structural = structuralChangesFor(row, assessment);
   const { decisions = [], limitMs } = assessment;
   if (row.accepted !== undefined) return capitalized(describeAcceptance(row)!);
+
   const sentences = [...singlePoints, ...structural.map(({ fix }) => fix)];
   if (after && (after.holds || after.changes.length + structural.length > 0)) {
     const keys = after.changes.flatMap(
@@ -206,14 +212,17 @@ export function describeFixes(row: Row, assessment: Assessment): string {
       `With ${afterAll ? 'all changes, including those that are not in the patch' : `the changes${names && ` (${names})`}`}: ${describeWithChanges(row, after, limitMs)}.`,
     );
   }
+
   if (decisions.some(({ rows }) => rows.some((helped) => helped.name === name)))
     sentences.push(
       `${sentences.length > 0 ? 'A different change' : 'A change'} would help, but it weakens safety, so the decision is yours.`,
     );
   if (sentences.length > 0) return sentences.join(' ');
+
   const unknown = row.cells.find((cell) => cell.unknown)?.unknown;
   if (unknown && outcomeStatus(row) === 'unknown') return unknown;
   if (assessment.isAdviceSkipped) return '';
+
   return isCutShort(assessment)
     ? 'The search for a fix was interrupted.'
     : `${noFixFound(assessment)}.`;
@@ -240,6 +249,7 @@ function isCutShort({ interrupted, isAdviceIncomplete }: Assessment): boolean {
 function caveats(assessment: Assessment): { text: string }[] {
   const { rows, decisions = [] } = assessment;
   if (assessment.isAdviceSkipped) return [];
+
   const decided = decisions.flatMap((decision) => decision.rows.map(({ name }) => name));
   const unhelped = rows.filter(
     (row) =>
@@ -253,6 +263,7 @@ function caveats(assessment: Assessment): { text: string }[] {
   );
   const names = unhelped.map(({ name }) => name);
   const hasUntried = rows.some(fixedOutcome) && rows.some((row) => row.holds && !fixedOutcome(row));
+
   const search = isCutShort(assessment)
     ? 'The search for fixes was interrupted, so there may be other or less drastic ones.'
     : names.length > 0 && `${noFixFound(assessment)} ${whenAny(names, MAX_NAMED_ROWS)}.`;

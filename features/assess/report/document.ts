@@ -61,6 +61,7 @@ export function assessmentDocument(
 ): ReportDocument {
   const { cluster } = target;
   const options = { cluster, limitMs: assessment.limitMs };
+
   return {
     command: 'assess',
     path: assessment.path,
@@ -97,6 +98,7 @@ function sectionsOf(assessment: Assessment, options: ExplainOptions): Section[] 
   const rows = allRows(assessment);
   const isCutShort = rows.some(({ cells }) => cells.some((cell) => cell.isCutShort));
   const legend = `Each figure is the longest wait of any client, file or region, shown as a range if runs differed. \`>\` means that it was still waiting ${isCutShort ? 'when its run was stopped' : `after ${roundDuration(waitMs)}`}.${rows.some(({ cells }) => cells.some(({ unknown }) => unknown)) ? ' A figure marked `?` is valid only under the stated assumption.' : ''}`;
+
   const tableWith = (outcomeOf: (row: Row) => Row['after']) => {
     const changed = rows.flatMap((row) => {
       const outcome = outcomeOf(row);
@@ -106,10 +108,12 @@ function sectionsOf(assessment: Assessment, options: ExplainOptions): Section[] 
     });
     return changed.length > 0 ? [failureTable(changed, assessment)] : [];
   };
+
   const similar = groupByCause(rows)
     .flatMap((group) => (group[0]!.cell.unknown ? [] : group.slice(1)))
     .map((failed) => explainCells([failed], options));
   const table = withoutFault ? [failureTable(rows, assessment), { text: legend }] : [];
+
   return [
     ...causesSection(assessment, options),
     ...section('Incomplete results', list(describeUnmeasured(assessment))),
@@ -149,6 +153,7 @@ function sectionsOf(assessment: Assessment, options: ExplainOptions): Section[] 
 
 function checksOf(assessment: Assessment, options: ExplainOptions): DocumentCheck[] {
   const { broken, withoutFault, rows, interrupted } = assessment;
+
   const ofRow = (row: Row): DocumentCheck => {
     if (row.holds) return { name: row.name };
     if (row.accepted !== undefined) return { name: row.name, skipped: describeAcceptance(row) };
@@ -158,6 +163,7 @@ function checksOf(assessment: Assessment, options: ExplainOptions): DocumentChec
     const rest = list(compact([...row.problems, ...notesOf(row), describeFixes(row, assessment)]));
     return { name: row.name, failure: { message, blocks: [...panels, ...rest] } };
   };
+
   const stopped = { message: 'The run was interrupted.', blocks: [] };
   return [
     ...broken.map((service) => ({

@@ -79,6 +79,7 @@ export function explainCells(group: readonly FailedCell[], options: ExplainOptio
     .map(({ why, fix }) => `${why} ${fix}`)
     .filter((text) => !stoppedBy.some((cause) => cause.endsWith(text)));
   const similar = others.map((other) => `${other.row.name} (${formatCellOutage(other.cell)})`);
+
   return {
     // Prefer the cell's fault, since the worst run may have hit a different host than the row's name says.
     heading: `${service}, when ${fault ?? rowTitle(row)}`,
@@ -122,6 +123,7 @@ function measurementBlocks(
   const verb = isLowerBound(cell) ? 'was still waiting after' : 'waited';
   const time = outageDuration(cell);
   const waited = outageMs !== undefined && `${outage?.subject ?? 'a client'} ${verb} ${time}`;
+
   // Show no range if the worst run never recovered, since the best run may not have recovered either.
   const runs =
     range && range.runs > 1 && !isLowerBound(cell)
@@ -130,10 +132,12 @@ function measurementBlocks(
   const facts =
     [waited && waited + runs, describeServiceReturn(cell), ...losses].filter(Boolean).join('; ') ||
     'nothing was measured';
+
   // Omit the breakdown if the servers cannot recover, where it would only show the clients' retries.
   const parts = outage && causes.length === 0 ? timeParts(outage, cluster) : [];
   const shown = parts.filter(({ ms }) => !isBrief || ms >= MIN_BRIEF_SHARE * (outageMs ?? 0));
   const said = isBrief && outage?.said ? shortenMessage(outage.said) : outage?.said;
+
   return [
     { text: `${capitalized(facts)}.` },
     ...(shown.length > 0 ? [{ parts: shown }] : []),

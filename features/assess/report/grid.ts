@@ -149,6 +149,7 @@ export function describeWorstOutages(rows: readonly Row[], limitMs: number): str
       worstCell({ cells: outcomes.map(({ cells }) => cells[at]!) });
     const [before, after] = [worstOf(rows), worstOf(rows.map((row) => fixedOutcome(row) ?? row))];
     if (before.holds && after.holds) return [];
+
     const field = rows.some(fixedOutcome)
       ? changeField(
           before,
@@ -186,11 +187,13 @@ export function briefFailureTable(assessment: FailureTable): Table {
   const lines = whole.rows.map((fields, at) => withChangedCells(fields, shown[at]!, limitMs));
   const hasAlarmOrNote = (field: Field) =>
     field !== NOT_MEASURED && (isAlarming(field) || field.note);
+
   // Column 0 has the row titles. Any other needs an alarm or a note, before or after the changes.
   const isColumnKept = (_: unknown, at: number) =>
     at === 0 || [...whole.rows, ...lines].some((row) => hasAlarmOrNote(row[at]!));
   // The report's notes name restarts and newer releases once for all rows.
   const shorten = (field: Field) => (field.isNoteNeeded ? field : { ...field, note: undefined });
+
   return {
     head: whole.head.filter(isColumnKept),
     rows: lines.map((row) => row.filter(isColumnKept).map(shorten)),
@@ -221,12 +224,14 @@ function withChangedCells(
   const { cells } = row;
   const after = fixedOutcome(row);
   if (!after) return [title!, ...fields];
+
   const reason = reasonBeyondCells(after);
   const notes = compact([
     reason && `with the changes: ${reason}`,
     describePatchDamage(row, limitMs),
   ]);
   const note = compact([title!.note, ...notes]).join('; ');
+
   return [
     notes.length > 0 ? { ...title!, note, isNoteNeeded: true } : title!,
     ...cells.map((cell, at) => changeField(cell, after.cells[at]!, limitMs, row.isPartial)),
@@ -258,6 +263,7 @@ function changeField(before: Cell, after: Cell, limitMs: number, isPartial = fal
     !hasLoss(before) &&
     !before.unknown &&
     (before.outageMs ?? 0) >= MIN_PRINTED_OUTAGE_MS;
+
   const isFixed = after.holds && !before.holds;
   const mark = isFixed
     ? `${STATUS_MARKS.pass} `
@@ -310,6 +316,7 @@ function operatorField(row: Row): Field {
     down.length > 1
       ? `${down.length} daemons on ${joinNames(hosts, 2)} need a restart`
       : down[0] && `${downDaemonNames(row)[0]} needs a restart`;
+
   const isUnknown = outcomeStatus(row) === 'unknown';
   const mustAct =
     (singlePoints.length > 0 && !isUnknown) ||
@@ -317,6 +324,7 @@ function operatorField(row: Row): Field {
   if (mustAct) return { text: 'must act', tone: 'severe', note };
   if (row.isPartial) return NOT_MEASURED;
   if (note) return { text: 'restart', tone: 'near', note };
+
   return isUnknown || problems.length > 0
     ? { text: 'unknown', tone: 'unknown' }
     : { text: 'no', tone: 'quiet' };

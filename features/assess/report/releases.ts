@@ -13,12 +13,14 @@ const MAX_NAMED_ROWS = 2;
 /** Returns sentences on the simulated releases, and on the results that a newer release would change. */
 export function describeReleases({ releases = [], rows }: Assessment): string[] {
   if (releases.length === 0) return [];
+
   const changes = groupBy(
     rows.flatMap(({ name, newerDefaults = [] }) => newerDefaults.map((entry) => ({ name, entry }))),
     ({ entry }) => whereOf(entry) + entry.key,
   );
   const assumed = releases.findLast(({ isAssumed }) => isAssumed);
   const hint = assumed ? ` Specify yours with \`--software ${assumed.product}=VERSION\`.` : '';
+
   return [
     `Simulated: ${joinNames(releases.map(releaseText), releases.length)}.${hint}`,
     // List the affected rows here too, since the summary drops the table's notes when it runs out of space.

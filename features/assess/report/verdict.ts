@@ -73,6 +73,7 @@ export function formatAssessmentVerdict(assessment: Assessment): string {
   ];
   const verdict = clauses.filter(Boolean).join('; ') || 'no failures were tested';
   const assumption = assessment.unknownWithoutFault;
+
   return assumption
     ? `${verdict}. This may be caused by an assumption: ${assumption.replace(/\.$/, '')}`
     : verdict;
@@ -90,9 +91,11 @@ function survivalText({ rows, services, broken, only, interrupted }: Assessment)
   const all = pluralize(rows.length, `${kind} failure`);
   const share = (number: number) =>
     rows.length === 1 ? `the ${kind} failure` : `${number} of ${all}`;
+
   if (failed > 0)
     return `did not survive ${share(failed)}${unknown > 0 ? `, with ${unknown} more unknown` : ''}`;
   if (unknown > 0) return `the files leave the result unknown for ${share(unknown)}`;
+
   const survived = broken.length > 0 ? `${joinNames(services)} survived` : 'survived';
   if (open.length < rows.length) return `${survived} ${share(open.length)}`;
   return `${survived} ${rows.length === 1 ? share(1) : rows.length === 2 ? `both ${kind} failures` : `all ${all}`}`;
@@ -111,6 +114,7 @@ function changesText(assessment: Assessment): string {
   const worsened = rows.filter(isBrokenByFixes).length;
   const count = changes.length + structuralChanges.length;
   const [fix, help, spoil] = count === 1 ? ['fixes', 'helps', 'breaks'] : ['fix', 'help', 'break'];
+
   const which = fixed < failing.length ? `${fixed} of them` : fixed === 1 ? 'it' : 'all of them';
   const gain = fixed > 0 ? `${fix} ${which}` : `${help}, but not enough`;
   const loss = worsened > 0 ? `, and ${spoil} ${pluralize(worsened, 'other')}` : '';
@@ -135,8 +139,10 @@ export function assessmentScores(assessment: Assessment): Score[] {
   const { rows, broken } = assessment;
   // Show no scores if a service is broken, since scoring only the working ones would look too good.
   if (broken.length > 0) return [];
+
   const failing = rows.filter(({ holds }) => !holds);
   const fixed = failing.filter((row) => fixedOutcome(row)?.holds).length;
+
   return [
     { label: 'failures survived', value: rows.length - failing.length, total: rows.length },
     {
@@ -151,6 +157,7 @@ export function assessmentScores(assessment: Assessment): Score[] {
 export function risksSection(assessment: Assessment): Section[] {
   const { broken, rows, limitMs } = assessment;
   const failing = allRows(assessment).filter(({ holds }) => !holds);
+
   const seen = new Set<string>();
   const distinct = failing.filter(({ cells, problems }) => {
     const causes = [...cells.filter(({ holds }) => !holds).map(causeGroupingKey), ...problems];
@@ -158,6 +165,7 @@ export function risksSection(assessment: Assessment): Section[] {
     for (const cause of causes) seen.add(cause);
     return isNew;
   });
+
   const isPass = failing.length + broken.length === 0;
   const noticed = rows.filter((row) => (worstCell(row)?.outageMs ?? 0) >= 1_000);
   const panels: Panel[] = [

@@ -54,6 +54,7 @@ export function otherClusters(
   const combined = combinations(
     assumptions.map((assumption) => changesOf(assumption, baseline.config.cluster)),
   );
+
   return Promise.all(
     combined.map((changes) =>
       getOrCreate(clustersOf(baseline), JSON.stringify(changes), async () => ({
@@ -78,6 +79,7 @@ export async function isBrokenInAllAlternatives(
   const results = await Promise.all(
     combined.map((changes) => startWith(changes, origin, options, [])),
   );
+
   return (
     combined.length > 0 &&
     results.every((result) => result?.broken.some(({ isNotSimulated }) => !isNotSimulated))
@@ -127,6 +129,7 @@ async function startWith(
     if (draft && scripts) draft = withScripts(draft, scripts);
   }
   if (!draft) return undefined;
+
   // Keep these runs out of the record, since the cluster is hypothetical. Harm in them shows up as a different verdict.
   const context = { ...variant.context, record: [] };
   return findBaseline(

@@ -51,8 +51,10 @@ export function describeDisagreement(
     !outcome && hasSameDaemons && hasSinglePoint ? false : verdictOf(cell.service, outcome);
   const isAgreed = others.length > 0 && others.every((other) => verdictIn(other) === cell.holds);
   if (assumptions.length === 0 || isAgreed) return undefined;
+
   const alternative = others.findIndex((other) => verdictIn(other) === !cell.holds);
   if (alternative < 0) return describeUnverified(assumptions);
+
   const code = cell.holds ? 'fails-otherwise' : 'survived-otherwise';
   return describeUnverified([
     ...assumptions,

@@ -132,6 +132,7 @@ async function baselineOf(
     );
     return { ...cell, holds: false, ...unknown };
   });
+
   const leadersOf = ({ result: { steps }, chart }: RunOutput) =>
     leadersAt(chart, steps.findLast(({ setup }) => setup)?.endMs ?? 0);
   const leaders = new Map([[config.seed, Promise.resolve(leadersOf(run))]]);

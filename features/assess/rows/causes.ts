@@ -36,6 +36,7 @@ export function listCauses(
     const rows = group.map(({ row }) => row.name);
     const services = unique(cells.map(({ service }) => service));
     const isLasting = cause.kind === 'blocker' || cause.kind === 'single-point';
+
     return {
       cause: { ...cause, rows, services },
       harm: cells.some(hasLoss) ? 2 : Number(isLasting),
@@ -82,22 +83,26 @@ export function isCauseKnown(
  */
 function mainCause({ row, evidence }: ExplainedRow, modes: readonly ResolvedFailureMode[]): Cause {
   if (row.singlePoints.length > 0) return { kind: 'single-point', why: row.singlePoints.join(' ') };
+
   const failed = row.cells
     .map((cell, at) => ({ cell, facts: evidence[at]! }))
     .filter(({ cell }) => !cell.holds && !cell.unknown)
     .map((one) => ({ ...one, matching: modes.filter((mode) => mode.matches(one.facts)) }));
+
   // The cells are in dependency order, so the first blocker also holds up the services on top.
   for (const { cell, facts, matching } of failed) {
     const isOpen = cell.needsOperator || cell.isCutShort;
     const blocker = isOpen && matching.find((mode) => isBlocker(mode, facts));
     if (blocker) return causeOf('blocker', blocker, facts);
   }
+
   for (const { cell, facts, matching } of failed.sort((a, b) => compareCells(b.cell, a.cell))) {
     // Matching is not enough. The mode must set the key of the longest wait, or already be listed in the cell.
     const [longest] = hasLoss(cell)
       ? []
       : (cell.outage?.spent ?? []).toSorted((a, b) => b.ms - a.ms);
     const keys = keysIn(longest?.key ?? '');
+
     // `owners` change the key of the longest wait, `listed` are named by the cell, and `helped` are the listed modes
     // whose fix sets keys. The array below ranks them.
     const owners = matching.filter(({ set }) => set?.some(({ key }) => keys.includes(key)));
@@ -111,6 +116,7 @@ function mainCause({ row, evidence }: ExplainedRow, modes: readonly ResolvedFail
     ];
     if (mode) return causeOf('delay', mode, facts);
   }
+
   return { kind: 'unexplained' };
 }
 

@@ -22,6 +22,7 @@ export async function withDataChecked(
   if (outcome.cells.every(({ lost }) => lost)) return outcome;
   if (!outcome.cells.some(({ needsOperator }, at) => needsOperator || isWaiting[at]))
     return outcome;
+
   const scenario = repairScenario(executed, config, leaders, downAtRepair);
   const file = variant.save(scenario);
   const run = await variant.run(scenario);
@@ -29,6 +30,7 @@ export async function withDataChecked(
     const lost = cell.lost ?? countLosses(config.services[at]!, run.result);
     return { ...cell, lost, holds: cell.holds && !hasLoss({ lost }) };
   });
+
   const note = diagnostic('assess/data-not-checked', {}, describeUncheckedData(run.result, config));
   const notes = cells.every(({ lost }) => lost) ? notesOf(outcome) : [...notesOf(outcome), note];
   const found = run.harms.filter(isSevere);
@@ -40,6 +42,7 @@ export async function withDataChecked(
     ),
   ];
   const scenarios = [...outcome.scenarios, file];
+
   return {
     ...outcome,
     cells,

@@ -21,6 +21,7 @@ export function collectFailureEvidence(
   const { outage, outageMs = 0, needsOperator, lost = {} } = cell;
   const ofOutage = outageFacts(outage ? [outage] : []);
   const harms = Object.keys(lost);
+
   return {
     facts: {
       ...extractFailureFacts(result, [faultFacts(fault)]),

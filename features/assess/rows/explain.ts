@@ -54,6 +54,7 @@ export function explainRow(
     equivalentTargets: alike,
     injections: [injection],
   } = failure;
+
   const { services } = config;
   const points = pointsOf(injection!, config);
   const cells = outcome.cells.map((cell, at): Cell => {
@@ -64,6 +65,7 @@ export function explainRow(
       : modes
           .filter((mode) => mode.matches(evidence[at]!))
           .map((mode) => markIfSuspected(mode, evidence[at]!));
+
     const { plugin } = services[at]!;
     const assumptions = relevantAssumptions(at, injection!, outcome, config);
     const untestable = untestableAssumption(assumptions, cell, injection!, config);
@@ -75,16 +77,19 @@ export function explainRow(
           others.get(assumptionsKey(assumptions)),
           stoppingPoints.length > 0,
         );
+
     const ofGuess = cell.holds
       ? uncertaintyOfPass(cell, plugin, injection!, config)
       : uncertaintyOfFailure(cell, injection!, stoppingPoints, matching, config);
     const unknown = ofGuess ? unknownBecause(ofGuess) : ofAssumptions;
+
     // Skip failure modes whose fix changes keys. They are added later, once the search has shown that the fix helps.
     const withoutKeys = matching.filter(({ set }) => !set && stoppingPoints.length === 0);
     const causes =
       cell.needsOperator && stoppingPoints.length === 0
         ? causesOfStop(evidence[at]!, matching)
         : [];
+
     return {
       ...cell,
       ...(causes.length > 0 && { stoppedBy: causes }),
@@ -95,6 +100,7 @@ export function explainRow(
       ...(withoutKeys.length > 0 && { modes: withoutKeys.map(summarizeFailureMode) }),
     };
   });
+
   // Report single points of failure on the row itself if their service has no clients, and hence no cell.
   const unobserved = points.filter(
     ({ role }) =>
@@ -106,6 +112,7 @@ export function explainRow(
     ...cells.flatMap((cell) => cell.singlePoints ?? []),
     ...unobserved.map((point) => formatSinglePoint(point, config)),
   ];
+
   const bugs = bugsOfFailure(failure, config).flatMap(({ bug, service, what, failsRow }) =>
     failsRow
       ? ({ kind: 'known-bug', of: bug, text: `${service} has the bug ${bug}: ${what}` } as const)
@@ -232,6 +239,7 @@ function uncertaintyOfFailure(
       ? undefined
       : uncertainCount(points[0]!.role, guesses[0]!);
   }
+
   for (const { tooFew } of modes) {
     const guess = tooFew && countGuess(tooFew, config);
     if (guess) return uncertainCount(tooFew, guess);
@@ -265,6 +273,7 @@ function uncertaintyOfPass(
     if (point && injection.fault.fault !== 'disk') return uncertainCount(point.role, guess);
   }
   if (GUESS_FACTOR * (cell.outageMs ?? 0) <= limitOf(config, cell.service)) return undefined;
+
   const lost = injection.role ? [injection.role] : injection.hosts.flatMap(({ roles }) => roles);
   const guess = config.guesses.find(
     ({ kind, roles }) =>

@@ -117,6 +117,7 @@ export function namesOfFailure({ name, otherNames = [] }: SingleFailure): string
 function hostFailures(layout: ClusterLayout): SingleFailure[] {
   const { cluster, client, equivalence, everyHost, leaders, pods, registry } = layout;
   const servers = cluster.hosts.filter(({ roles }) => roles.length > 0);
+
   return groupBy(servers, (host) => equivalence.of(host)).flatMap((group) => {
     // Fail the first host of the group: clients try it first, so losing it costs the most.
     const first = group[0]!;
@@ -128,6 +129,7 @@ function hostFailures(layout: ClusterLayout): SingleFailure[] {
     const equivalentTargets = everyHost.flatMap((host) =>
       host.name !== first.name && equivalence.of(host) === kind ? host.name : [],
     );
+
     const failure = (
       describe: (host: string) => string,
       fault: (host: string) => Injection['fault'],
@@ -139,6 +141,7 @@ function hostFailures(layout: ClusterLayout): SingleFailure[] {
         hosts: [host],
         leads,
       });
+
       const others = triesFollower ? [{ ...injection(follower, []), isFollower: true }] : [];
       return {
         name: describe(first.name),
@@ -147,11 +150,13 @@ function hostFailures(layout: ClusterLayout): SingleFailure[] {
         injections: [onFirstOf(group, (host) => injection(host, leads)), ...others],
       };
     };
+
     const full = failure(
       ROW_NAMES.fullDisk,
       (host) => ({ fault: 'disk', host, is: 'full' }),
       false,
     );
+
     // Do not take down the client host, since that would leave nothing to measure.
     if (first.name === client) return [full];
     const powerOff = failure(ROW_NAMES.powerOff, (host) => ({ fault: 'power-off', host }));
@@ -161,6 +166,7 @@ function hostFailures(layout: ClusterLayout): SingleFailure[] {
     }));
     const failures = [powerOff, { ...partition, similarTo: powerOff.name }, full];
     if (!pods.has(first.name)) return failures;
+
     const describe = ROW_NAMES.replacedPod;
     const name = describe(first.name);
     const injection = onFirstOf(
@@ -172,6 +178,7 @@ function hostFailures(layout: ClusterLayout): SingleFailure[] {
         leads,
       }),
     );
+
     return [
       ...failures,
       {
@@ -194,14 +201,17 @@ function daemonFailures(layout: ClusterLayout): SingleFailure[] {
     const hosts = cluster.hosts.filter(({ roles }) => roles.includes(role));
     const { plugin, definition } = registry.roles.get(role)!;
     const { requires = {} } = registry.plugins.find(({ name }) => name === plugin)!;
+
     const reads = (file: string) => {
       const owner = registry.configurationFiles.get(file)?.plugin;
       return owner === undefined || owner === plugin || owner in requires;
     };
+
     const groups = groupBy(
       hosts,
       (host) => `${equivalence.ofDaemon(host, role)} ${equivalence.ofFiles(host, reads)}`,
     );
+
     return groups.flatMap((group) => {
       const host = group.find(({ name }) => leaders.get(role)?.includes(name)) ?? group[0]!;
       const [state] =
@@ -212,11 +222,13 @@ function daemonFailures(layout: ClusterLayout): SingleFailure[] {
       const others = groups.length > 1 ? group.filter((other) => other !== host) : [];
       const isRepeated = host.roles.filter((candidate) => candidate === role).length > 1;
       const process = isRepeated ? `any ${state ?? ''} ${role}` : role;
+
       return (['kill', 'pause'] as const).map((kind) => {
         const name = ROW_NAMES[kind]({
           ...daemon,
           host: groups.length > 1 ? host.name : undefined,
         });
+
         const otherNames = others.map((other) => ROW_NAMES[kind]({ ...daemon, host: other.name }));
         const injection = onFirstOf(unique([host, ...group]), (target) => {
           const fault = { fault: kind, process, host: target.name };
@@ -244,28 +256,34 @@ function machineFailures({ cluster, client, assumed }: ClusterLayout): SingleFai
 
 function rackFailures(layout: ClusterLayout): SingleFailure[] {
   const { cluster, everyHost, client, equivalence, rackOf } = layout;
+
   const racksOf = (hosts: readonly HostPlan[]) =>
     groupBy(
       hosts.filter(({ name }) => name !== client && rackOf(name) !== undefined),
       ({ name }) => rackOf(name)!,
     );
+
   const nameOf = (rack: readonly HostPlan[]) => rackOf(rack[0]!.name)!;
   const all = racksOf(everyHost);
   if (all.length < 2) return [];
   const simulated = racksOf(cluster.hosts);
+
   // Count at most two hosts of each kind: a second master in a rack matters, but more workers hardly do.
   const kindsIn = (rack: readonly HostPlan[]) =>
     groupBy(rack, (host) => equivalence.of(host)).flatMap((group) =>
       group.slice(0, 2).map((host) => equivalence.of(host)),
     );
+
   return groupBy(all, (rack) => kindsIn(rack).sort().join()).flatMap((racks) => {
     const hosts = simulated.find((rack) => racks.map(nameOf).includes(nameOf(rack)));
     if (!hosts) return [];
+
     const describe = ROW_NAMES.rackPowerOff;
     const name = describe(nameOf(hosts));
     const fault = { fault: 'power-off', host: hosts.map((host) => host.name) };
     const equivalentTargets = racks.map(nameOf).filter((rack) => rack !== nameOf(hosts));
     const injections = groupInjections({ name, fault, hosts, isOfRack: true }, layout);
+
     return [
       {
         name,
@@ -285,10 +303,12 @@ function siteFailures(layout: ClusterLayout): SingleFailure[] {
   );
   const sites = groupBy(servers, ({ site = '' }) => site);
   if (sites.length < 2) return [];
+
   return sites.flatMap((hosts) => {
     const { site } = hosts[0]!;
     if (site === undefined) return [];
     const names = hosts.map(({ name }) => name);
+
     const failure = (name: string, fault: Injection['fault']): SingleFailure => {
       return {
         name,
@@ -297,6 +317,7 @@ function siteFailures(layout: ClusterLayout): SingleFailure[] {
         injections: groupInjections({ name, fault, hosts }, layout),
       };
     };
+
     return [
       failure(ROW_NAMES.sitePowerOff(site), { fault: 'power-off', host: names }),
       failure(ROW_NAMES.sitePartition(site), { fault: 'partition', between: [names, 'rest'] }),
@@ -308,12 +329,14 @@ function siteFailures(layout: ClusterLayout): SingleFailure[] {
 function groupInjections(injection: Omit<Injection, 'leads'>, layout: ClusterLayout): Injection[] {
   const { hosts } = injection;
   const survivors = layout.cluster.hosts.filter((host) => !hosts.includes(host));
+
   // Try each role once, and only if it also runs on a surviving host.
   const untried = new Set(survivors.flatMap(({ roles }) => roles));
   const injections: Injection[] = [];
   for (const host of hosts) {
     const leads = elected(host, layout).filter((role) => untried.has(role));
     if (leads.length === 0) continue;
+
     for (const role of leads) untried.delete(role);
     const peers = hosts.filter((peer) =>
       leads.every((role) => elected(peer, layout).includes(role)),
@@ -325,6 +348,7 @@ function groupInjections(injection: Omit<Injection, 'leads'>, layout: ClusterLay
       }),
     );
   }
+
   return injections.length > 0 ? injections : [{ ...injection, leads: [] }];
 }
 

@@ -51,16 +51,19 @@ export function outcomeFromResult(
     of: `${failure?.kind} ${missed ?? failure?.by}`,
     text: `${missed ? `${missed}: ` : ''}${failure?.message}`,
   };
+
   // Skip bugs that a plugin declares. known-bugs.ts reports them from the release and the fault, whether or not a run
   // hits them.
   const isDeclared = ({ name }: CaveatResult) =>
     config.registry.plugins.some(({ service }) => service?.knownBugs?.[name]);
   const bugs = caveats.filter((caveat) => caveat.isCertain && !isDeclared(caveat));
+
   // A violated invariant or a defect in code (exit code 3) is already reported as the run's failure.
   const isShown = (harm: Harm) =>
     harm.kind === 'invariant' ||
     (harm.kind === 'crash' && failure?.exit === 3) ||
     isInCells(harm, cells, config);
+
   const severe = harms.filter(isSevere);
   const sessions = readSessions(result, config.sessionsMs);
   const isExpiry = failedByExpiry(result, config.sessionsMs);
@@ -78,6 +81,7 @@ export function outcomeFromResult(
     ...severe.flatMap((harm) => (isShown(harm) ? [] : problemOfHarm(harm))),
     ...bugs.map(({ name, text }): RowProblem => ({ kind: 'known-bug', of: name, text })),
   ];
+
   const noted = caveats
     // Skip caveats about commands missing from the release, since Quorate generated those commands.
     .filter((caveat) => consequenceOf(caveat)?.code !== COMMAND_NOT_IN_RELEASE)
@@ -86,6 +90,7 @@ export function outcomeFromResult(
   const notModelled = noted.flatMap(({ kind, name }) =>
     kind === 'not-modelled' ? name.split('=', 1) : [],
   );
+
   const scriptNotes = vacuous
     .filter(({ code }) => code === SCRIPT_INCOMPLETE)
     .map(({ check, why, messages }) =>
@@ -95,6 +100,7 @@ export function outcomeFromResult(
         `${check}: ${why}.`,
       ),
     );
+
   const holds = passed && problems.length === 0 && severe.length === 0;
   const outcome = {
     holds,
@@ -142,6 +148,7 @@ function cellOf(
   const lost = countLosses(service, result);
   const unknown =
     !isLong && !lost && isUndecided(result.failure) && describeUndecided(result.failure!);
+
   return {
     service: service.name,
     holds: !isLong && !hasLoss({ lost }) && !unknown,
@@ -197,6 +204,7 @@ export function mergeWorstOutcomes(outcomes: readonly RowOutcome[]): RowOutcome 
     const open = all.filter(({ holds }) => !holds);
     const { unknown, doubts } = (open.every((cell) => cell.unknown) && open[0]) || {};
     const { unknown: _unknown, doubts: _doubts, ...cell } = longest!;
+
     return {
       ...cell,
       lost,
@@ -205,6 +213,7 @@ export function mergeWorstOutcomes(outcomes: readonly RowOutcome[]): RowOutcome 
       ...(doubts && { doubts }),
     };
   });
+
   const joined = (part: 'notModelled' | 'scenarios') => [
     ...new Set(outcomes.flatMap((outcome) => outcome[part] ?? [])),
   ];
@@ -212,6 +221,7 @@ export function mergeWorstOutcomes(outcomes: readonly RowOutcome[]): RowOutcome 
   const down = outcomes.flatMap((outcome) => outcome.down ?? []);
   const harms = largestHarms(outcomes.flatMap((outcome) => outcome.harms ?? []));
   const holds = outcomes.every((outcome) => outcome.holds);
+
   return {
     holds,
     cells,
@@ -259,6 +269,7 @@ export function daemonsDownAt(
       roles.includes(role) ? { host: name, role } : [],
     ),
   );
+
   const among = (all: readonly TrialDaemon[], { host, role }: TrialDaemon) =>
     all.some((daemon) => daemon.host === host && daemon.role === role);
   return planned.filter((daemon) => among(before, daemon) && !among(after, daemon));

@@ -23,6 +23,7 @@ export function podReplacementSteps(plan: HostPlan, pod: Pod, registry: Registry
   const [fault, ...stops] = roles.map((role) => ({ fault: 'stop', process: `each ${role}`, host }));
   const unreadyMs = GONE_MS + (pod.readiness?.initialDelayMs ?? 0);
   const unready = { fault: 'unresolvable', host, for: formatDuration(unreadyMs * 1_000) };
+
   const terminate = (role: string) => [
     {
       wait: { event: 'process/exited', host, program: role },
@@ -32,6 +33,7 @@ export function podReplacementSteps(plan: HostPlan, pod: Pod, registry: Registry
     },
     { fault: 'kill', process: `each ${role}`, host, 'if possible': true },
   ];
+
   const start = (role: string) =>
     startCommand(role, registry.roles.get(role)!.definition, { hosts: [plan] });
   const followUp = [

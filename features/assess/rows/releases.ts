@@ -47,10 +47,12 @@ export async function testNewerReleases(
   )
     .filter(({ name }) => !model.software?.[name])
     .flatMap((product) => newerDefaults(product, draft.original));
+
   const found: NewerDefault[] = [];
   for (const candidate of candidates) {
     const at = trial.row.cells.findIndex((cell) => mayDiffer(cell, candidate));
     if (at < 0) continue;
+
     const { assumedValue: _, service: __, ...newer } = candidate;
     const software = { ...model.software, [newer.product]: newer.version };
     // Keep these runs out of the record, since harm on another release must not affect the verdict.
@@ -62,6 +64,7 @@ export async function testNewerReleases(
     const { outcome } = await runUntilRecovery(trial.worstSample(at).attempt, upgraded);
     if (differs(trial.row.cells[at]!, outcome.cells[at]!)) found.push(newer);
   }
+
   return found;
 }
 
@@ -78,6 +81,7 @@ function simulatedRelease(
     const isSame = !version || releaseLine(version) === releaseLine(simulated);
     return isSame ? [] : { title: other.title, version };
   });
+
   const version = software[name] ?? modelled;
   const simulatedAs = simulatedVersion(product, version);
   const release = { product: name, title, version, isAssumed: !software[name], clients };
@@ -98,9 +102,11 @@ function newerDefaults(product: Product, { model, registry }: LoadedCluster): Ca
   const isSet = (key: string) =>
     model.hosts.every(({ conf }) => Object.values(conf).some(({ keys }) => key in keys));
   const now = releaseDifferencesFor(plugins, model.software, owner.name).defaults;
+
   const found = new Map<string, Candidate>();
   for (const version of product.covered) {
     if (compareVersions(version, product.modelled) < 0) continue;
+
     const named = { ...model.software, [product.name]: version };
     for (const [key, value] of Object.entries(
       releaseDifferencesFor(plugins, named, owner.name).defaults,
@@ -114,6 +120,7 @@ function newerDefaults(product: Product, { model, registry }: LoadedCluster): Ca
       found.set(key, isOfBundledClient ? { ...newer, isOfBundledClient } : newer);
     }
   }
+
   return [...found.values()];
 }
 

@@ -193,8 +193,10 @@ export class RowTrial {
   /** Does the remaining runs, simulates long outages to their end, and checks for data loss. @throws Interrupted */
   async finish(): Promise<this> {
     if (this.isFinished) return this;
+
     await this.sampleAll();
     await this.waitForRecovery();
+
     const groups = groupBy(this.saveWorst(), ({ attempt }) => attempt.injection.name);
     const checked = await Promise.all(
       groups.map(([worst]) => withDataChecked(worst!, this.baseline)),
@@ -203,12 +205,14 @@ export class RowTrial {
       checked[at]!,
       ...others.map(({ outcome }) => withLossesOf(checked[at]!, outcome)),
     ]);
+
     const worst = mergeWorstOutcomes(outcomes);
     const cells = worst.cells.map((cell, at) => {
       const outages = outagesOf(this.samplesOf(this.worstSample(at).attempt.injection), at);
       if (outages.length === 0) return cell;
       return { ...cell, range: { minMs: Math.min(...outages), runs: outages.length } };
     });
+
     await this.runAlternatives(worst);
     this.finished = this.toRow({ ...worst, cells });
     return this;
@@ -218,10 +222,12 @@ export class RowTrial {
   private async runAlternatives(outcome: RowOutcome): Promise<void> {
     const { failure, baseline } = this;
     const injection = failure.injections[0]!;
+
     const runOn = async ({ condition, hasSameDaemons, baseline: other }: OtherCluster) => {
       const trial = other && (await new RowTrial(failure, other, undefined).finish());
       return { condition, hasSameDaemons, outcome: trial?.row };
     };
+
     for (const [at, cell] of outcome.cells.entries()) {
       const assumptions = relevantAssumptions(at, injection, outcome, baseline.config);
       const key = assumptionsKey(assumptions);
@@ -322,9 +328,11 @@ export class RowTrial {
         return earlier.length < MIN_RUNS || countOf(candidate) < needed;
       });
     if (!injection) return undefined;
+
     // Take the lowest free number, since attempts that were copied from another trial can leave gaps.
     let number = 0;
     while (earlier.some((attempt) => attempt.number === number)) number++;
+
     const done = countOf(injection);
     const worstMomentOf = this.servicesWithWorstMoment(injection)[done - 1];
     return { injection, number, isWorstCase: done % 2 === 0, worstMomentOf };
@@ -400,12 +408,14 @@ export class RowTrial {
   /** Reruns truncated runs at full length, but only one per service and timeout, since the rest would match it. */
   private async waitForRecovery(): Promise<void> {
     const seen = this.longCauses;
+
     const isNew = (sample: AttemptResult) => {
       const size = seen.size;
       for (const { service, needsOperator, outage } of sample.outcome.cells)
         if (needsOperator) seen.add(`${service} ${timeoutsOf(outage).at(-1)}`);
       return seen.size > size;
     };
+
     const samples = await Promise.all(
       this.samples.map((sample) =>
         sample.isCutShort && isNew(sample)
@@ -433,6 +443,7 @@ export class RowTrial {
       ...worstFirst.filter(({ outcome }) => outcome.problems.length > 0).slice(0, 1),
     ]);
     const down = this.samples.flatMap(({ outcome }) => outcome.down ?? []);
+
     return [...worst].map((sample) => {
       const scenario = variant.save(faultScenario(sample.executed, config, sample.leaders));
       const cells = sample.outcome.cells.map((cell) => ({ ...cell, scenario }));

@@ -96,14 +96,17 @@ async function runSample(
 ): Promise<AttemptResult> {
   const first = await runWithSetup(attempt, baseline, waitMs);
   if (first.missed.length === 0) return first;
+
   const isUntimed = first.leaders === undefined;
   const target = nextTarget(attempt.injection, first.leadersAtFault, baseline.config);
   if (!target && !isUntimed) return first;
+
   const retry = { ...first.attempt, injection: target ?? attempt.injection, isUntimed };
   const second = await runWithSetup(retry, baseline, waitMs);
   // Losing a follower can be worse than losing the leader, and a failure must not be dropped.
   if (!first.outcome.holds && compareOutcomes(first.outcome, second.outcome) > 0)
     return { ...first, missed: second.missed };
+
   const notes = [...first.timingNotes, ...notesOf(second.outcome)];
   return {
     ...second,
@@ -124,9 +127,11 @@ async function runWithSetup(
 ): Promise<AttemptResult> {
   const { variant, config } = baseline;
   const { injection } = attempt;
+
   const timingNotes: Diagnostic[] = [];
   let leaders: Leaders | undefined =
     injection.leads.length > 0 ? await baseline.leaders(attemptSeed(attempt, config)) : new Map();
+
   let run = await variant.run(faultScenario(attempt, { ...config, waitMs }, leaders));
   const { failure } = run.result;
   const isEarly = failure?.exit === 1 && faultTimeMs(run.result) === undefined;
@@ -136,6 +141,7 @@ async function runWithSetup(
     const { skipped = 0 } = attempt;
     if (skipped < MAX_SKIPPED_SEEDS)
       return runWithSetup({ ...attempt, skipped: skipped + 1 }, baseline, waitMs);
+
     const why = failure.actual?.split('\n')[0] ?? failure.message;
     timingNotes.push(
       diagnostic(
@@ -147,14 +153,17 @@ async function runWithSetup(
     leaders = undefined;
     run = await variant.run(faultScenario(attempt, { ...config, waitMs }, leaders));
   }
+
   const { result, chart } = run;
   const outcome = outcomeFromResult(run, configForAttempt(attempt, config));
   const faultMs = faultTimeMs(result);
   const host = injection.hosts[0]!.name;
+
   // Look 1 ms before the fault, which may itself end a leadership.
   const leadersAtFault = leadersAt(chart, (faultMs ?? 0) - 1);
   const missed = faultMs === undefined ? [] : missedRoles(injection, leadersAtFault);
   const notes = [...timingNotes];
+
   if (missed.length > 0)
     notes.push(
       diagnostic(
@@ -163,8 +172,10 @@ async function runWithSetup(
         `${host} could not be made the leader (${missed.join(', ')}), so it was tested as a follower.`,
       ),
     );
+
   const ofBaseline = notesOf(baseline.outcome).map(diagnosticId);
   notes.push(...notesOf(outcome).filter((note) => !ofBaseline.includes(diagnosticId(note))));
+
   const downAt = (timeMs: number) =>
     daemonsDownAt(Math.min(timeMs, result.virtualTimeMs), run, config);
   const down = downAt(Infinity).filter((daemon) => !isEndedByFault(daemon, injection));
@@ -176,10 +187,12 @@ async function runWithSetup(
     ...findTakeover(service, injection, run),
     fault: injection.name,
   }));
+
   const problems = problemsOf(outcome).map((problem) =>
     faultMs === undefined ? inPhase('before-fault', problem) : problem,
   );
   const isWaiting = config.services.map(({ handle }) => hasWaitingClients(handle, result));
+
   return {
     attempt,
     executed: attempt,

@@ -108,6 +108,7 @@ export function faultScenario(
     { heal: 'failure' },
     ...clientsRecoverSteps(services, { after: 'repair', within }),
   ];
+
   const { stage, steps } = untilFault(attempt, config, leaders);
   const timeline = [
     ...steps,
@@ -170,6 +171,7 @@ export function disturbanceScenario(
   const attempt = { number };
   // Skip the uptime, which would multiply the cost of the many short runs in a tolerance search.
   const withoutUptime = { ...config, uptime: undefined };
+
   return scenario(`${role} is disturbed`, withoutUptime, {
     timeline,
     never,
@@ -185,6 +187,7 @@ export function configForAttempt(attempt: RowAttempt, config: TrialConfig): Tria
   if (injection.role !== undefined)
     return number === 0 ? config : withAffectedServices(injection.role, config);
   if (!SILENT_HOST_FAULTS.includes(injection.fault.fault)) return config;
+
   const services = config.services.map((service) => {
     const isAtWorstMoment = worstMomentOf === service.name;
     if (!isWorstCase && !isAtWorstMoment) return service;
@@ -219,6 +222,7 @@ function takeovers({ hosts, leads, fault }: Injection, config: TrialConfig): obj
     const { plugin, definition } = registry.roles.get(role)!;
     if (fault.fault === 'disk' || services.some((service) => service.plugin.name === plugin))
       return [];
+
     const others = cluster.hosts.filter(
       ({ name, roles }) => roles.includes(role) && !hosts.some((lost) => lost.name === name),
     );
@@ -275,6 +279,7 @@ function untilFault(attempt: RowAttempt, config: TrialConfig, leaders: Leaders |
     { ...injection.fault, as: 'failure' },
     ...(injection.followUp ?? []),
   ];
+
   // `arrange` moves work onto the failing host, whereas a `worstMoment` needs work on the other hosts.
   const isLoss =
     isTimed &&
@@ -310,6 +315,7 @@ function untilOperation(
   );
   const service = hit.toReversed()[number % hit.length];
   if (!service) return [];
+
   // Keep this wait short, or the activity that the `busy` steps waited for would end before the fault.
   const within = isBusy ? '1s' : '1m';
   const wait = { event: 'workload/begun', workload: service.handle };
@@ -324,16 +330,19 @@ function handOver(role: string, to: HostPlan, leaders: Leaders, config: TrialCon
   const { cluster, registry } = config;
   const from = cluster.hosts.find(({ name }) => name === leaders.get(role)?.[0]);
   if (!from || leaders.get(role)?.includes(to.name)) return [];
+
   const { plugin, definition } = registry.roles.get(role)!;
   const { service } = registry.plugins.find(({ name }) => name === plugin)!;
   const own = service?.handOver?.({ role, from, to }, cluster);
   if (own) return own;
+
   const others = cluster.hosts.flatMap((host) =>
     host !== to && host.roles.includes(role) ? host.name : [],
   );
   // Several leading states give the pattern `<a|b>`. A single one is written without the brackets.
   const is = `<${leadingStates(definition).join('|')}>`.replace(/^<([^|]*)>$/, '$1');
   const leads = { role, host: to.name, is };
+
   return [
     { fault: 'stop', process: `each ${role}`, host: others },
     { expect: [leads, { process: role, host: others, is: 'gone' }], within: '5m' },
@@ -368,6 +377,7 @@ function scenario(
   const limitMs = hasLimit ? config.limitMs : undefined;
   // Use the attempt's number rather than its seed, since only consecutive numbers cover the uptime range evenly.
   const uptimeUs = pickUptimeUs(config.uptime, config.seed + attempt.number);
+
   return trialScenario(
     { ...config, seed: attemptSeed(attempt, config), limitMs },
     {

@@ -15,10 +15,12 @@ export function findTakeover(
 ): Pick<Cell, 'takeover'> {
   const faultMs = faultTimeMs(result);
   if (faultMs === undefined) return {};
+
   const isHit = (host: string) => injection.hosts.some(({ name }) => name === host);
   const lost = processesAt(chart, faultMs - 1).filter(
     ({ host, role, standing }) => standing === 'leads' && isHit(host) && plugin.roles?.[role],
   );
+
   const successors = daemonSpans(chart).filter(
     ({ host, standing, fromMs }) => standing === 'leads' && !isHit(host) && fromMs >= faultMs,
   );
@@ -27,6 +29,7 @@ export function findTakeover(
     return { role, afterMs: Math.round(Math.min(...startsMs) - faultMs) };
   });
   if (takeovers.some(({ afterMs }) => afterMs === Infinity)) return {};
+
   // Report the slowest role, since a failover controller wins its election before its server is ready.
   const [takeover] = takeovers.sort((a, b) => b.afterMs - a.afterMs);
   return takeover ? { takeover } : {};

@@ -62,6 +62,7 @@ export class Chains {
     for (const point of points) {
       const earlier = drawnFaults({ actions: actionsBefore(storm, point) });
       if (earlier.length >= Math.min(MAX_CHAIN_FAULTS, this.subject.nemesis.faults)) continue;
+
       // A command or a custom fault can change what routine code does, so the points after it count separately.
       const { kind = '', victims } = earlier[0] ?? {};
       const isSeparate = earlier.length === 1 && (!victims || usersKinds.includes(kind));
@@ -69,6 +70,7 @@ export class Chains {
       const site = isSeparate ? COMBINATION_NAMES.afterFault(place, kind) : place;
       const route = { point, storm, depth: earlier.length, lastFault: earlier.at(-1)?.kind };
       this.addRoute(site, route);
+
       for (const fault of this.faults) {
         const name = COMBINATION_NAMES.faultAt(fault.name, site);
         if (!this.combinations.has(name) && this.extend(route, fault, random))
@@ -92,6 +94,7 @@ export class Chains {
     const counts = this.draws[isDeep ? 'deep' : 'sweep'];
     const draws = (key: string) => counts.get(key) ?? 0;
     const count = (key: string) => counts.set(key, draws(key) + 1);
+
     const [combination] = ranked([...this.combinations.values()], random, (one) => [
       ...turnKeys(one).map(draws),
       Number(isAnswerToRead(one.point)),
@@ -99,14 +102,17 @@ export class Chains {
       isDeep ? 0 : one.depth,
     ]);
     if (!combination) return undefined;
+
     const { name, site, point, fault } = combination;
     for (const key of [...turnKeys(combination), pointName(point)]) count(key);
+
     const all = [...this.routes.get(site)!.values()].filter(({ depth }) => !isDeep || depth > 0);
     const routes = ranked(all, random, (route) => [
       route.depth + (isDeep ? draws(route.point.situation) : 0),
       isDeep ? draws(`after:${route.lastFault}`) : 0,
       this.failoversUntil(route),
     ]);
+
     for (const route of routes) {
       const chain = this.extend(route, fault, random);
       if (!chain) continue;

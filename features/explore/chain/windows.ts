@@ -21,6 +21,7 @@ export function pointsRequestOf(storm: Storm, subject: ScenarioUnderTest): Point
   const isIdle = (at: number) =>
     at >= first && !actions[at]?.link && Boolean(timeline[at]?.wait ?? timeline[at]?.expect);
   const isHealed = timeline[actions.length]?.heal === HEAL_EVERYTHING_ACTION.step.heal;
+
   // Stop at a triggered fault that no step waits for, since a later chain could mistake its firing for that of its own
   // fault.
   const armed = actions.findIndex(({ step, link }) => !link && (step.before ?? step.after));

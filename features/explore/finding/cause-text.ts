@@ -22,6 +22,7 @@ export function textForCauses(failure: Failure): string[] {
     log,
     detail,
   } = failure;
+
   const style = styleFor(false);
   const events = (links: readonly CauseLink[] = []) =>
     formatCauses(links, 'side by side', style).map(english);
@@ -47,6 +48,7 @@ export function textForCauses(failure: Failure): string[] {
     ['earlier', events(failure.actions)],
     ['log', log ? [`last warnings from ${log.process} on ${log.host}:`, ...log.lines] : []],
   ];
+
   return compact([
     message,
     ...labelled(rows, style).map((line) => line.slice(INDENT.length)),

@@ -26,6 +26,7 @@ export interface StormDiagnosis {
 export async function diagnose(trial: Trial, trials: StormRunner): Promise<StormDiagnosis[]> {
   const { storm, symptom, result } = trial;
   if (!symptom) return [];
+
   const measures = Object.entries(result.measures).map(([name, { text }]) => `${name} is ${text}`);
   const faults = stormFaults(storm).map(({ step, kind }) => faultFacts(step, kind));
   const facts = extractFailureFacts(result, faults, trial.phase);
@@ -33,6 +34,7 @@ export async function diagnose(trial: Trial, trials: StormRunner): Promise<Storm
   const reports = titles.map((title) =>
     [title, ...textForCauses(result.failure!), ...measures].join('\n'),
   );
+
   for (const cause of trials.subjects[storm.subject]!.causes) {
     const isMatch = reports.some((report) => cause.matches({ facts, report }));
     const fixed = isMatch && applyFixToStorm(storm, cause);

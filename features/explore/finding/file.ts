@@ -36,6 +36,7 @@ export function formatFindingFile(
     subject,
     result.failure?.kind === 'kernel/too-many-events',
   );
+
   const comment = (text: string, indent = '') =>
     wrapText(withoutControls(text), WIDTH - 2).map((line) => `${indent}# ${line}`);
   const steps = timeline.flatMap((step, at) => {
@@ -51,6 +52,7 @@ export function formatFindingFile(
     ].flatMap((text) => comment(text, '  '));
     return [...remark, ...own.map((line) => `  ${line}`.trimEnd())];
   });
+
   const text = [
     `${FINDING_HEADING}, ${header.first > 0 ? `in storm ${header.first}` : 'without a storm'}.`,
     ...(header.reproduction ? comment(describeReproduction(header.reproduction)) : []),

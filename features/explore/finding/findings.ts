@@ -107,18 +107,22 @@ export class FindingCollector {
     // If neither the cause nor the error identifies the finding, name it after the faults that remain after shrinking.
     const isNamed = cause !== undefined || failed.symptom!.isExact;
     const draft = this.fileOf(`storm-${number}`);
+
     let draftLogs: string | undefined;
     const onSmaller = (trial: Trial) => {
       const older = draftLogs;
       draftLogs = this.save({ trial, cause }, number, {}, draft).logs;
       removeLogs(older);
     };
+
     onSmaller(failed);
     if (accepted === undefined) listener.onFailure(number, title, draft);
+
     const reduce = (): Promise<Reduction & { readonly trial: Trial }> =>
       isReal
         ? reproduce(failed, trials, { isOver, onSmaller, onOtherFailure })
         : shrink(failed, trials, onSmaller);
+
     const { trial, ...reduction } =
       accepted !== undefined && (isNamed || isReal) ? { trial: failed } : await reduce();
     const { cause: name } = this.findingOf({ trial, cause }, number);
@@ -127,6 +131,7 @@ export class FindingCollector {
     listener.onFile(draft, undefined);
     removeLogs(draftLogs);
     if (!saved) return void countStorm(same!, diagnosis);
+
     const finding = await this.withReplay(withHarmsOf(saved, diagnosis), trial, cause);
     this.groups.push({ trial, cause, finding });
     return this.groups.at(-1);
@@ -188,6 +193,7 @@ export class FindingCollector {
     const subject = this.trials.subjects[storm.subject]!;
     const faults = stormFaults(storm);
     const variants = [...new Set(faults.map(describeFaultVariant))].sort();
+
     // Accepting an outage during a fault must not accept one after healing. Simulated causes keep their released names.
     const when = subject.isReal && trial.phase === 'during-fault' ? 'during' : 'after';
     const after =
@@ -196,6 +202,7 @@ export class FindingCollector {
       (group) =>
         isExact && group.trial.symptom!.name === symptom && group.trial.symptom!.detail !== detail,
     );
+
     const suffix = `${after}${others.length > 0 ? `-${others.length + 1}` : ''}`;
     const name = cause?.id ?? symptom + suffix;
     const names = cause
@@ -206,6 +213,7 @@ export class FindingCollector {
     const spares = rolesWithSpares(trial, subject);
     const header = { title, first, isMinimal, reproduction, spares, why: cause?.why, cure };
     const keys = cause?.set && fixAsConfLayer(cause);
+
     return {
       cause: name,
       storms: 1,
@@ -233,6 +241,7 @@ export class FindingCollector {
   ): Promise<StormFinding> {
     const { scenario } = finding;
     if (!scenario) return finding;
+
     const { runner } = this.trials;
     const { isReal } = this.trials.subjects[storm.subject]!;
     const name = posix.basename(scenario.file);
@@ -242,11 +251,13 @@ export class FindingCollector {
       model && !isDetailed && !isReal ? runner.run(model) : undefined,
       fixed && this.trials.attempt(fixed),
     ]);
+
     const [ran] =
       model && (!again || again.result.interrupted)
         ? (await this.trials.load(storm)).scenarios
         : [];
     const failure = ran ? relocateFailure(result.failure!, ran, model!) : again?.result.failure;
+
     return {
       ...finding,
       ...(failure && { reasons: failureReasons(failure), history: failure.history }),

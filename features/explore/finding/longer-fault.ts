@@ -20,6 +20,7 @@ import type { Trial } from '../trial.ts';
 export function withOneLongerFault({ storm, result }: Trial, subject: ScenarioUnderTest): Storm[] {
   const faults = drawnFaults(storm);
   if (faults.length < 2) return [];
+
   const drawnSteps = result.steps.filter(({ path }) => {
     const action = storm.actions[Number(path) - 1];
     return action !== undefined && !action.isOwn;
@@ -27,6 +28,7 @@ export function withOneLongerFault({ storm, result }: Trial, subject: ScenarioUn
   const tookMs = drawnSteps.reduce((sum, { startMs, endMs }) => sum + endMs - startMs, 0);
   const outageMs = singleFaultMs(subject, Math.ceil(tookMs / 1_000) * 1_000);
   const singles = faults.filter(({ step }) => step.fault).map(standingAlone);
+
   return uniqueBy(singles, ({ step }) => JSON.stringify(step)).map((fault) => ({
     ...storm,
     actions: [...storm.actions.filter(isUserAction), fault, createWaitAction(outageMs)],

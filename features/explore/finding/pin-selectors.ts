@@ -21,10 +21,12 @@ function withHosts(step: Plain, choices: RunCoverage['choices']): Plain {
     const { hosts } = choices.find(({ selector }) => selector === text) ?? choices[0]!;
     return hosts.length === 1 ? hosts[0] : hosts;
   };
+
   const named = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(named);
     return typeof value === 'string' && RANDOM_SELECTOR.test(value) ? hostsOf(value) : value;
   };
+
   const entries = Object.entries(step).flatMap(([key, value]) => {
     if (key === 'process' && typeof value === 'string' && RANDOM_SELECTOR.test(value))
       return Object.entries({ process: value.replace(RANDOM_SELECTOR, ''), host: hostsOf(value) });

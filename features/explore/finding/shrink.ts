@@ -79,15 +79,18 @@ async function shrinkWithShortLimit(
 ): Promise<Shrunk | undefined> {
   const { own, nemesis } = trials.subjects[failed.storm.subject]!;
   if (!own || !failed.phase || failed.symptom!.isExact) return undefined;
+
   const { failoverMs, answerMs = 0 } = own.pace;
   const paced = Math.ceil((SHORT_LIMIT_FAILOVERS * (failoverMs + answerMs)) / 1_000);
   const seconds = Math.max(MIN_SHORT_LIMIT_SECONDS, paced);
   if (seconds * 1e6 >= nemesis.within) return undefined;
+
   const storm = { ...failed.storm, shortLimit: formatStormDuration(seconds * 1_000) };
   const shrinker = new Shrinker({ ...failed, storm }, trials, () => {});
   await shrinker.run();
   // No candidate was accepted, perhaps because this symptom appears only with the full limit.
   if (shrinker.best.storm === storm) return undefined;
+
   const trial = await trials.runInDetail({ ...shrinker.best.storm, shortLimit: undefined });
   const isConfirmed = isSameSymptom(trial.symptom, failed.symptom!);
   return isConfirmed ? { trial, isMinimal: shrinker.isMinimal } : undefined;
@@ -119,6 +122,7 @@ class Shrinker {
       await this.tryChange(pinRandomSelectors(this.storm, this.best.coverage));
     await this.tryChange({ skipsWaits: true });
     await this.dropStepsNotRun();
+
     if (this.storm.lasting)
       await this.tryChange({ actions: this.storm.actions.filter(isUserAction) });
     if (this.storm.isRepeated) await this.tryChange({ isRepeated: undefined });
@@ -127,6 +131,7 @@ class Shrinker {
     else await this.shrinkLong();
     await this.tryOneLongerFault();
     this.isMinimal = !this.isInterrupted;
+
     // Drop the handles that no `heal` uses. Keep `if possible`, since an awaited event may not occur once the bug is
     // fixed.
     const { actions } = this.storm;
@@ -139,6 +144,7 @@ class Shrinker {
   private async shrinkShort(): Promise<void> {
     const withAllSteps = this.storm;
     await this.dropEach(isFault);
+
     // Try the held call without the pause, unless the service is checked during the fault: it must survive a paused
     // daemon, but need not survive a call that never ends.
     const isChecked = this.storm.actions.some(({ loss }) => loss);
@@ -155,6 +161,7 @@ class Shrinker {
 
   private async shrinkLong(): Promise<void> {
     await this.dropRanges();
+
     // Removing one step can make another unnecessary, so repeat until nothing changes.
     for (let before: Storm | undefined; before !== this.storm; ) {
       before = this.storm;
@@ -203,12 +210,14 @@ class Shrinker {
       if (action.kind !== undefined) ranges.push([]);
     }
     ranges.pop();
+
     const drop = async (some: readonly StormAction[][]): Promise<void> => {
       const gone = new Set(some.flat());
       const before = this.storm;
       await this.tryChange(withoutActions(before, (action) => gone.has(action)));
       if (this.storm === before) await dropHalves(some);
     };
+
     const dropHalves = async (some: readonly StormAction[][]): Promise<void> => {
       for (const part of halves(some)) await drop(part);
     };
@@ -248,6 +257,7 @@ class Shrinker {
       this.tryChange({ actions: this.storm.actions.with(at, action) });
     const change = (step: Plain) => replace({ ...current(), step: { ...current().step, ...step } });
     if (current().isOwn) return;
+
     for (const key of ['for', 'wait']) {
       for (let before: Storm | undefined; before !== this.storm; ) {
         before = this.storm;
@@ -256,10 +266,12 @@ class Shrinker {
       }
     }
     for (const key of OPTIONAL_KEYS) await replace(withoutKey(current(), key));
+
     for (const host of [current().step.host].flat()) {
       const others = [current().step.host].flat().filter((other) => other !== host);
       if (others.length > 0) await change({ host: others.length === 1 ? others[0] : others });
     }
+
     const { process } = current().step;
     if (typeof process === 'string') await change({ process: process.replace(/^each /, '') });
   }

@@ -16,6 +16,7 @@ export function rolesWithSpares(
   const loss = storm.actions[Number(result.failure?.step) - 1]?.loss ?? storm.lasting;
   const victim = loss?.victims?.[0];
   if (phase !== 'during-fault' || !victim) return undefined;
+
   const hit = cluster.hosts.filter(({ name }) => victim.hosts.includes(name));
   const lost = victim.role ? [victim.role] : unique(hit.flatMap(({ roles }) => roles));
   const quorums = masterRoleQuorums(registry.plugins);
@@ -23,10 +24,12 @@ export function rolesWithSpares(
     ...Object.keys(service?.masters ?? {}),
     ...(service?.workers ?? []),
   ]);
+
   return lost.map((role) => {
     const { plugin } = registry.roles.get(role)!;
     // A cluster file cannot say how many members a program needs.
     const isProgram = plugin === NODE_ONLY_PLUGIN;
+
     return {
       role,
       daemons: cluster.hosts.flatMap(({ roles }) => roles.filter((name) => name === role)).length,

@@ -36,6 +36,7 @@ export function doubtAbout(result: ScenarioResult, load: number): Doubt | undefi
   }
   if (failure.kind === 'machine/program-threw') return undefined;
   if (failure.exit !== 1) return { kind: 'no-verdict', why: failure.message, hint: failure.cure };
+
   const lagMs = realProcesses?.lagMs ?? 0;
   const isSlow = lagMs > MAX_LAG_MS || (load > MAX_LOAD && virtualTimeMs >= MIN_MEASURED_MS);
   return isSlow && !isWrongAtAnySpeed(result) ? { kind: 'slow-machine', load, lagMs } : undefined;
@@ -64,10 +65,12 @@ interface DoubtedStorm {
 export function noteOnDoubt(doubt: Doubt, { number, result, logs }: DoubtedStorm): Diagnostic {
   const run = number === 0 ? 'The run without a storm' : `Storm ${number}`;
   const where = logs === undefined ? '' : ` Its logs are in \`${logs}\`.`;
+
   if (doubt.kind === 'no-verdict') {
     const text = `${run} is inconclusive: ${doubt.why}.${doubt.hint ? ` ${doubt.hint}` : ''}`;
     return diagnostic('explore/no-verdict', { storm: number }, text + where);
   }
+
   const { load, lagMs } = doubt;
   const sign =
     lagMs > MAX_LAG_MS

@@ -21,9 +21,11 @@ export function forRealProcesses(
   if (UNFELT.includes(kind) || needsAbsentSystem(kind, cluster, registry)) return undefined;
   if (kind === 'power-off') return { ...fault, step: { ...step, synced: true } };
   if (!OF_LINKS.includes(kind) || cluster.network.isolated) return fault;
+
   // On the machine's own network, only the links to simulated daemons can fail.
   const servers = simulatedServers(cluster);
   if (servers.length === 0 || !victims[0]) return undefined;
+
   const { from: _from, to: _to, ports: _ports, ...options } = step;
   return { ...fault, step: { ...options, between: [selectorOf(victims[0]), servers] } };
 }

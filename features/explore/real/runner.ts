@@ -30,16 +30,19 @@ export class RealTrialRunner extends TrialRunner {
     options: Parameters<TrialRunner['run']>[1] = {},
   ): Promise<StormOutput> {
     if (commandPrograms(scenario.cluster).length === 0) return super.run(scenario, options);
+
     const parent = mkdtempSync(join(this.scratch, 'run-'));
     const readLoad = startLoadMeter();
     const output = await super.run(scenario, { ...options, runner: commandsRunner(parent) });
     const doubt = doubtAbout(output.result, readLoad());
     // Drop an inconclusive run from the record, or the harm that it measured would fail the whole search.
     if (doubt) this.record.pop();
+
     const [name] = readdirSync(parent);
     const hasLogs = name !== undefined && readdirSync(join(parent, name)).length > 0;
     if (hasLogs && (doubt || !output.result.passed))
       return { ...output, doubt, logs: join(parent, name) };
+
     removeLogs(parent);
     return { ...output, doubt };
   }

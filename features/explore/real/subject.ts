@@ -32,15 +32,18 @@ export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel):
         `\`kinds\` lists \`${kind}\`, which cannot reach these members.`,
       ),
     );
+
   const network = cluster.network.isolated
     ? ''
     : ' Network faults between them need `network: { isolated: true }`.';
   const text = `Storms with real processes have no disk or clock faults, and a power failure loses no unsynced data.${network}`;
+
   if (generator.kinds.length === 0 && leftOut.length > 0)
     throw new QuorateError('explore/cannot-run', {
       why: 'no fault under `kinds` can reach its members',
       fix: text,
     });
+
   return {
     ...subject,
     head: { ...head, never },

@@ -45,6 +45,7 @@ export function explorationDocument(
   const notes = [...exploration.notes, ...masked.flatMap(warnOfSecrets)];
   const open = findings.filter(({ accepted }) => accepted === undefined);
   const { overview, missed, reached } = coverageBlocks(exploration.coverage);
+
   const progress = section(
     'Progress',
     list([
@@ -55,22 +56,26 @@ export function explorationDocument(
   );
   const table = section('Findings', findings.length > 0 ? [tableOf(findings)] : []);
   const explanations = section('Details', open.map(findingPanel));
+
   const fixes = (isSafe: boolean) =>
     open
       .filter(({ saferFix }) => (saferFix === undefined) === isSafe)
       .flatMap(({ cause, set = [] }) => set.map((key) => `${describeEdit(key)} (${cause})`));
+
   const harmed = otherHarmChecks(exploration.otherHarms);
   const acceptedHarms = findings.flatMap(({ cause, accepted, harms = [] }) =>
     accepted === undefined
       ? []
       : harms.map(({ text }) => `With the accepted cause ${cause}, ${text}.`),
   );
+
   const harms = [
     ...otherHarmsSection(exploration.otherHarms),
     ...section('Accepted damage', list(acceptedHarms)),
   ];
   const stopped = interrupted ? 'stopped' : (untested ?? describeInconclusive(exploration));
   const failure = stopped ? { message: stopped, blocks: [] } : undefined;
+
   return {
     command: 'explore',
     path,
@@ -163,8 +168,10 @@ async function replaysOf(
   );
   const loaded = texts.size > 0 && (await loadProject([...texts.keys()], { texts }));
   if (!loaded || loaded.scenarios.length === 0) return undefined;
+
   const pageMask = new SecretMask(loaded.sources, loaded.scenarios, mask);
   const { files, isChanged } = redactForPage(loaded, pageMask);
+
   return {
     files,
     isReduced: isChanged,
@@ -246,6 +253,7 @@ function tableOf(findings: readonly StormFinding[]): Table {
   const rows = findings.map((finding): Field[] => {
     const { cause, title, storms, first, accepted, scenario, isCured } = finding;
     const replayed = replayedFile(finding);
+
     return [
       scenario
         ? { text: `✗ ${cause}`, tone: 'bad', note: title, scenario: replayed }
@@ -270,6 +278,7 @@ function findingPanel(finding: StormFinding): Panel {
   const tried = isCured
     ? ' The scenario passes with this fix.'
     : ' With this fix, the scenario fails in a different way.';
+
   return {
     heading: cause,
     blocks: compact<Block>([
@@ -309,10 +318,12 @@ function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'rea
     Object.keys(counts).filter((name) => counts[name]! > 0 === isReached);
   const share = (counts: Counts) =>
     `${names(counts, true).length} of ${Object.keys(counts).length}`;
+
   const counted = (counts: Counts) =>
     names(counts, true)
       .map((name) => `${name} (${counts[name]})`)
       .join(', ');
+
   const roles = Object.keys(states);
   const withPoints = roles.filter((role) => points[role]);
   const rows = roles.map((role) => [role, share(states[role]!), share(transitions[role] ?? {})]);
@@ -326,6 +337,7 @@ function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'rea
     );
     return [role, [...never, ...ways].join(', ')] as const;
   });
+
   const reached = roles.map(
     (role) => [role, counted({ ...states[role], ...transitions[role] })] as const,
   );
@@ -334,6 +346,7 @@ function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'rea
     rows: rows.map((row) => row.map((text) => ({ text }))),
   };
   const text = `${share(kinds)} fault types were injected, covering ${pluralize(Object.keys(pairs).length, 'combination')} of a fault and a daemon state.`;
+
   return {
     overview: [{ text }, ...(rows.length > 0 ? [table] : [])],
     missed: pairsBlock([

@@ -44,6 +44,7 @@ export function drawBlackout(
     },
     victims: [{ hosts: off, hitsOne: false }],
   };
+
   return [
     ...(hasClients ? [AFTER_ACKNOWLEDGEMENT] : []),
     fault,

@@ -51,6 +51,7 @@ export function isWithinBudget(
 ): boolean {
   const fits = (victims: readonly Victim[]) =>
     spare.every((selector) => isSpared(selector, victims, cluster));
+
   const downtimes: Downtime[] = [];
   let now = 0;
   for (const { step, victims, isUntimed } of actions) {
@@ -60,6 +61,7 @@ export function isWithinBudget(
         downtime.endsAt = Math.min(downtime.endsAt, now + START_MICROS);
     }
     if (!victims) continue;
+
     // Treat a fault as never ending if its times are not known in advance.
     const isTimed = !(step.before || step.after || isUntimed);
     const faultEndsAt = isTimed ? now + parseMicrosOrZero(step.for) : Infinity;
@@ -67,6 +69,7 @@ export function isWithinBudget(
     if (!fits(downtimes.flatMap((downtime) => (downtime.endsAt > now ? downtime.victims : []))))
       return false;
   }
+
   // `lasting` is injected after healing, so it overlaps with no other fault.
   return fits(lasting?.victims ?? []);
 }
@@ -78,6 +81,7 @@ export function isWithinBudget(
 function isSpared(selector: Selector, victims: readonly Victim[], cluster: ClusterPlan): boolean {
   if (selector.kind === 'host') return !victims.some(({ hosts }) => hosts.includes(selector.name));
   if (selector.kind !== 'role') return true;
+
   const { role, quantifier } = selector;
   const all = cluster.hosts.flatMap(({ name, roles }) => (roles.includes(role) ? name : []));
   const relevant = victims.filter(

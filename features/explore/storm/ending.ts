@@ -37,6 +37,7 @@ export function withEnding(
 ): Storm {
   const { own } = subject;
   if (!own) return { ...storm, paced: {} };
+
   const { pace, roles } = own;
   const losses = survivable.filter(({ victims }) => roles.some((one) => mayHit(victims![0]!, one)));
   const loss = onlyLoss(storm.actions, losses);
@@ -45,10 +46,12 @@ export function withEnding(
   const actions = withCheckDuring(loss, wait, storm, subject);
   // Only clients show that the service has really returned, so without them the usual waits apply.
   if (pace.answerMs === undefined) return { ...storm, actions, paced: {} };
+
   const leastMs = timeForAnswersMs(pace.answerMs);
   const time = (min: number, max: number) =>
     formatStormDuration(Math.max(leastMs, drawFailovers(pace, min, max, random)));
   if (storm.combination) return { ...storm, actions, paced: { repair: time(0.3, 0.3) } };
+
   if (!loss && losses.length > 0 && random.int(1, 100) <= LASTING_PERCENT) {
     const longer = { ...storm, lasting: random.pick(losses), paced: { fault: time(1.3, 1.8) } };
     if (obeysRules(longer, subject)) return longer;
@@ -69,6 +72,7 @@ export function withEndingAfter(
   const actions = withCheckDuring(loss, wait, { ...storm, actions: [...first, wait] }, subject);
   const { answerMs, failoverMs } = paceOf(subject);
   if (answerMs === undefined) return { ...storm, actions, paced: {} };
+
   // Half a failover, rounded up to 100 ms, unless the clients need longer.
   const repairMs = Math.max(timeForAnswersMs(answerMs), Math.ceil(failoverMs / 200) * 100);
   return { ...storm, actions, paced: { repair: formatStormDuration(repairMs) } };
@@ -111,13 +115,16 @@ export function onlyLoss(actions: readonly StormAction[], losses: readonly Storm
   // Read backwards: the last fault, and then what precedes it, which must be a command that leaves the service up.
   const [fault, command, ...earlier] = recent.filter(({ kind }) => kind).reverse();
   if (!fault?.isUntimed || earlier.length > 0 || command?.step.fault || command?.stops) return;
+
   const isLasting = !fault.step.for && !recent.some(({ step }) => step.heal);
   // A chain's partition leaves the daemon reachable by its clients. They may never fail over, so recovery is not
   // required.
   if (!isLasting || fault.kind === 'partition' || typeof recent.at(-1)!.step.wait !== 'string')
     return;
+
   const { hosts = [], role } = fault.victims?.[0] ?? {};
   if (hosts.length !== 1 || String(fault.step.process).startsWith('each ')) return;
+
   return losses.find((loss) => {
     const victim = loss.victims![0]!;
     const isSame = loss.kind === fault.kind && victim.role === role;

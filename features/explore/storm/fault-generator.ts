@@ -114,6 +114,7 @@ export class FaultGenerator {
   ): StormAction | undefined {
     const registered = this.registry.faults.get(kind);
     if (!registered) return random.pick(this.commands.filter((command) => command.kind === kind));
+
     const { definition, plugin } = registered;
     const targets = kind === 'disk' ? withDisks(this.targets) : this.targets;
     const faultRandom = new StormRandom(random, targets, preferred);
@@ -150,6 +151,7 @@ export class FaultGenerator {
     const chance = (percent: number) => random.chance(percent * 10_000);
     const last = before && chance(50) ? targetOf(before) : {};
     const again = last.host && chance(40) ? { host: last.host } : last;
+
     // Start most faults before the previous one ends, since overlapping faults find the most bugs.
     const lastsMs = parseMicrosOrZero(before?.step.for) / 1_000;
     const gaps = lastsMs > 0 && chance(60) ? [[1, Math.ceil(lastsMs * 0.7)] as const] : GAPS;
@@ -158,6 +160,7 @@ export class FaultGenerator {
     const restart = before && chance(lastsMs > 0 && !isOff ? 15 : 50) ? [this.restart(random)] : [];
     const pauseMs = isOff && restart.length > 0 ? lastsMs + 1_000 : drawMs(gaps, random);
     const delay = before && (isOff || !chance(15)) ? [createWaitAction(pauseMs)] : [];
+
     const affected = before ? this.rolesAffectedBy(before, restart[0]) : [];
     if (affected.length > 0 && chance(30)) {
       const target = random.pick(affected);
@@ -166,8 +169,10 @@ export class FaultGenerator {
       const start = restart.flatMap((action) => [...delay, action]);
       return fault ? [...start, { step: untilState(preferred) }, fault] : [];
     }
+
     const fault = this.fault(kind, random, again);
     if (!fault) return [];
+
     const trigger = { call: random.pick(CALLS), nth: random.int(1, 6) };
     const triggered =
       chance(20) && withTrigger(fault, { [random.pick(['before', 'after'])]: trigger });
@@ -193,6 +198,7 @@ export class FaultGenerator {
   ): FaultDuringCommand | undefined {
     const kinds = this.kinds.filter((kind) => !this.registry.faults.has(kind));
     if (kinds.length === 0) return undefined;
+
     const kind = random.pick(kinds);
     const command = random.pick(this.commands.filter((candidate) => candidate.kind === kind));
     const roles = this.rolesOf(command.plugin);
@@ -201,15 +207,18 @@ export class FaultGenerator {
     const ofLeaders = near.filter(hitsLeader);
     const pool = command.undo || (ofLeaders.length > 0 && random.int(0, 2) > 0) ? ofLeaders : near;
     if (pool.length === 0) return undefined;
+
     const loss = random.pick(pool);
     const { role, states } = this.targets.roles.find(
       ({ role }) => role === loss.victims![0]!.role,
     )!;
     if (states.length === 0 || random.int(0, 2) === 0)
       return { command, trigger: this.gap(random).step, lasting: loss };
+
     const state = random.pick(states);
     const { host } = loss.step as PreferredTarget;
     if (host) return { command, trigger: untilState({ host, role, state }), lasting: loss };
+
     const lasting = { ...loss, step: { ...loss.step, process: `any ${state} ${role}` } };
     return { command, trigger: untilState({ role, state }), lasting };
   }
@@ -237,6 +246,7 @@ export class FaultGenerator {
     restart: StormAction | undefined,
   ): TargetRole[] {
     if (MILD.includes(kind)) return [];
+
     const started = restart?.step.roles as readonly string[] | undefined;
     return this.targets.roles.filter((target) => {
       const { role, states, leads } = target;
@@ -312,6 +322,7 @@ function drawFromExample(
   );
   const isSelector = (name: string) => options[name]?.kind === 'selector';
   const target = () => faultRandom.process(...roles);
+
   for (const [name, type] of Object.entries(options)) {
     const choices = type.schema().enum;
     if (type.kind === 'choice' && Array.isArray(choices)) drawn[name] = faultRandom.pick(choices);
@@ -323,6 +334,7 @@ function drawFromExample(
     }
   }
   if (!isSelector('process')) return drawn;
+
   const { process, host } = target();
   if (isSelector('host')) return { ...drawn, process, host: host ?? process };
   return { ...drawn, process: process.replace(/^each/, 'any') };

@@ -102,6 +102,7 @@ function drawFaults(
   const peers = hostsWithRole(subject, () => true);
   const isCut = kind === 'partition';
   if (!generator.kinds.includes(kind) || (isCut && peers.length < 2)) return [];
+
   const draw = (preferred: PreferredTarget, opening: string): NamedFault[] => {
     const fault = generator.fault(kind, random, preferred, (dice) =>
       isCut ? { between: [dice.host(), peers] } : dice.process(),
@@ -110,15 +111,18 @@ function drawFaults(
       ? [{ fault: untimed(fault), opening }]
       : [];
   };
+
   // The host of the clients must not be cut off.
   const allowed = hosts.filter((host) => !isCut || targets.hosts.includes(host));
   if (state !== undefined && allowed.length === hosts.length) {
     const byState = draw({ role, state }, OPENING_NAMES.singleFault(kind, state, role));
     if (byState.length > 0) return byState;
   }
+
   const name = OPENING_NAMES.singleFault(kind, undefined, role);
   if (leads !== undefined || settledStates.length > 1)
     return allowed.flatMap((host) => draw({ role, host }, OPENING_NAMES.onHost(name, host)));
+
   return random
     .shuffle(allowed)
     .flatMap((host) => draw({ role, host }, name))
@@ -155,16 +159,19 @@ function rounds({ subject, random, baseStorm }: OpeningContext): OpeningStorm[] 
 function outagesAtEvents({ subject, random, calm }: OpeningContext): OpeningStorm[] {
   const outageMs = outageLengthMs(subject);
   if (!subject.own || outageMs === 0) return [];
+
   const events = uniqueBy(
     calm.points.filter((point) => isOwnEvent(point, subject)),
     (point) => `${point.role} ${pointName(point)}`,
   );
+
   return ['partition', 'pause'].flatMap((kind) =>
     events.flatMap((point) => {
       const link = new Link(subject, actionsBefore(calm.storm, point), point, random);
       if (kind === 'partition') link.strike(link.cut(point.host, []));
       else link.strikeInside(link.ofProcess(kind, point));
       if (!drawnFaults(link).every((fault) => mayInject(fault, subject))) return [];
+
       const { paced: _, ...base } = calm.storm;
       const actions = [...link.actions, createWaitAction(outageMs)];
       const opening = OPENING_NAMES.outage(kind, pointName(point), point.role);

@@ -48,6 +48,7 @@ export function withOutage(
     .flatMap((way) => ownFirst.flatMap((role) => drawFault(way, role, subject, random) ?? []))
     .filter((fault) => obeysRules({ actions: [fault] }, subject));
   if (outageMs === 0 || faults.length === 0) return undefined;
+
   const actions = [...base.actions, faults[turn % faults.length]!, createWaitAction(outageMs)];
   return { ...base, actions, outageMs };
 }

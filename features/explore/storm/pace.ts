@@ -89,6 +89,7 @@ export function readPace(
   const elected = moments.find((one) => one.role === role && one.state && one.state === leads);
   const outageMs = failover && longestMs(failover.result, 'longest-outage');
   const endedMs = outageMs !== undefined && outageMs < MAX_OUTAGE_MS ? outageMs : undefined;
+
   return {
     failoverMs: Math.max(MIN_FAILOVER_MS, elected?.delayMs ?? endedMs ?? USUAL_FAILOVER_MS),
     sawElection: elected !== undefined,

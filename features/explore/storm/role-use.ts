@@ -59,6 +59,7 @@ export function systemsReachedFrom(
     for (const role of registry.roles.keys())
       if (systemOf(role, registry) === system) reached.add(role);
   }
+
   return [...systems];
 }
 

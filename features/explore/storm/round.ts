@@ -57,6 +57,7 @@ export class Round {
     const led = leads !== undefined && states.includes(leads);
     const following = led ? states.filter((state) => standing?.[state] === undefined) : [];
     this.leader = led ? { role, state: leads } : { role, host: first };
+
     // A partitioned leader still claims to lead. Without a rank to tell it from its successor, select any leader.
     const successor = { ...this.leader, ...(rankIs === undefined && { count: 'any' as const }) };
     this.successor = led ? successor : { role, host: second };

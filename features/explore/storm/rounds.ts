@@ -14,16 +14,19 @@ const SILENCES: readonly Loss[] = ['cut-off', 'cut-off', 'cut-off', 'pause'];
 /** A leader is replaced without knowing it, and clients come back to it. */
 function deposedLeader(round: Round): void {
   const { leader, successor, followers, all, random } = round;
+
   const stepClockBack = (target: PreferredTarget) => {
     const behind = random.pick([`${round.drawMs(4, 12)}ms`, '1h']);
     round.inject('clock', target, (dice) => ({ host: dice.host(), behind }));
   };
+
   const clock = random.pick(['back', 'back later', 'back later', 'any', 'right', 'right']);
   round.lose(leader, SILENCES);
   if (clock === 'back') stepClockBack(leader);
   if (clock === 'any') round.inject('clock', random.pick([leader, followers]));
   round.untilElected();
   round.untilAnswers(3, 10);
+
   // By now no selector reliably identifies the former leader, so set back the clocks of all members.
   if (clock === 'back later') stepClockBack(all);
   if (round.chance(75)) round.hideFromClients(successor);
@@ -36,6 +39,7 @@ function deposedLeader(round: Round): void {
 function shortReigns(round: Round): void {
   const { leader, successor, followers, all, random } = round;
   round.lose(leader);
+
   for (let reigns = random.pick([1, 1, 2, 3]); reigns > 0; reigns--) {
     round.untilElected();
     if (round.chance(30)) round.wait(0.002, 0.05);
@@ -45,6 +49,7 @@ function shortReigns(round: Round): void {
     round.heal();
     if (restarted !== all) round.lose(successor);
   }
+
   round.untilElected();
   round.untilAnswers(1, 3);
 }
@@ -142,6 +147,7 @@ export function roundsOfEachPattern(
 ): { pattern: string; role: string; actions: StormAction[] }[] {
   const { own } = subject;
   if (!own) return [];
+
   return Object.entries(OPENING_PATTERNS).flatMap(([name, pattern]) =>
     own.roles
       .filter((target) => patternsOf(target).includes(pattern))

@@ -30,6 +30,7 @@ export function stormToScenario(
   const workloads = Object.entries(subject.workloads).filter(([name]) => isKept(name));
   const harms = subject.harms.filter(isKept).map((measure) => ({ measure, is: 0 }));
   const eventually = [...harms, ...subject.eventually];
+
   return {
     ...subject.head,
     ...(storm.uptimeUs !== undefined && { uptime: formatDuration(storm.uptimeUs) }),
@@ -89,11 +90,13 @@ function timelineOf(storm: Storm, subject: ScenarioUnderTest) {
     const also = ofDaemons(cluster);
     steps.push({ ...step, as: begun });
     if (clients.length + also.length === 0) return;
+
     // Without clients, a single check with `since` could be satisfied by the daemons' state before the wait. So check
     // twice.
     const isTwice = clients.length === 0 || subject.nemesis.within < SHORT_LIMIT_MICROS;
     if (isTwice || skipsWaits) check(phase, [...served(begun), ...also]);
     if (skipsWaits) return;
+
     const recovery = { after, within, as, also, ...(!isTwice && { since: begun }) };
     for (const part of clientsRecoverSteps(clients, { ...recovery, name: CHECK_NAMES[phase] }))
       add(

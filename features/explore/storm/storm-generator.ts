@@ -120,11 +120,14 @@ export class StormGenerator {
   learn(storm: Storm, { pairs, transitions, moments, points = [] }: RunCoverage): void {
     // A storm that built on a long outage would be just as slow.
     if (storm.outageMs !== undefined) return;
+
     this.failures.delete(checkedLoss(storm));
     // Do not build on a storm with a `trigger`: its steps are numbered differently, and it must keep a single fault.
     if (storm.trigger) return;
+
     if (!this.subject.own || !storm.uptimeUs) this.chains.learn(storm, points);
     if (storm.paced || stormFaults(storm).every(isUserAction)) return;
+
     const isNew = (feature: string) => !this.seen.has(feature) && Boolean(this.seen.add(feature));
     let newFeatures = [...pairs, ...transitions.map(String)].filter(isNew).length;
     for (const moment of moments) {
@@ -133,9 +136,11 @@ export class StormGenerator {
       const isHealing = stepOf(moment) === storm.actions.length + 1;
       const name = `${moment.role} ${moment.state ? `${moment.from} ${moment.state}` : moment.event}`;
       if (!(action || isHealing) || moment.delayMs > MAX_DELAY_MS) continue;
+
       const isState = moment.state !== undefined;
       const point = this.points.get(name) ?? { tried: 0, isState, reachedBy: new Map() };
       this.points.set(name, point);
+
       const known = point.reachedBy.get(action?.kind)?.moment;
       if (!known) newFeatures++;
       if (!known || stepOf(moment) <= stepOf(known))
@@ -164,8 +169,10 @@ export class StormGenerator {
     if (short) return short;
     // Faults at calls need a chain, and the rules have forbidden each one that was drawn.
     if (this.subject.generator.kinds.length === 0) return this.subject.baseStorm(random);
+
     const aimed = this.blackouts(this.drawn, random);
     if (aimed && obeysRules(aimed, this.subject)) return aimed;
+
     for (let draws = 0; draws < MAX_DRAWS; draws++) {
       const choice = isGuided && this.corpus.length > 0 ? random.int(0, 2) : 0;
       const storm =
@@ -186,6 +193,7 @@ export class StormGenerator {
     const { own, generator } = this.subject;
     const isLong = !own && number % CHAIN_TURN.every !== CHAIN_TURN.at;
     if (isLong && generator.kinds.length > 0) return undefined;
+
     const hasStorage = own?.roles.some(({ use }) => use.systems.length > 1);
     const isRound = number % ROUND_EVERY[hasStorage ? 'withStorage' : 'alone'] === 1;
     const [round, chain] = [() => this.round(random), () => this.chains.next(random)];
@@ -277,17 +285,20 @@ export class StormGenerator {
     const ofStates = random.int(0, 1) === 0;
     const all = [...this.points.values()].filter(({ isState }) => isState === ofStates);
     if (all.length === 0) return this.fresh(random);
+
     // Take the least tried of three random points.
     const point = [0, 1, 2]
       .map(() => random.pick(all))
       .reduce((rarest, other) => (other.tried < rarest.tried ? other : rarest));
     point.tried++;
+
     const { storm, moment } = random.pick([...point.reachedBy.values()]);
     const { host, role, state, event, delayMs } = moment;
     const preferred = random.int(0, 3) > 0 ? { host, role } : {};
     const kinds = generator.pickKinds(random);
     const fault = generator.fault(random.pick(kinds), random, preferred);
     if (!fault) return this.fresh(random);
+
     const wait = { event, host, ...(state !== undefined && { role, state }) };
     const within = formatStormDuration((Math.ceil(delayMs / 10_000) + 1) * 10_000);
     const triggered =
@@ -299,6 +310,7 @@ export class StormGenerator {
     const lastUserStep = storm.actions.findLastIndex(isUserAction) + 1;
     const before = storm.actions.slice(0, Math.max(count, lastUserStep));
     const healing = count > storm.actions.length ? [HEAL_EVERYTHING_ACTION] : [];
+
     // Half of the time add a second fault, since the states that follow the injected fault are also new.
     const more = random.int(0, 1) ? generator.next(kinds, fault, random) : [];
     const actions = [...before, ...healing, ...injection, ...more, generator.gap(random, true)];
@@ -312,6 +324,7 @@ export class StormGenerator {
     const actions = storm.actions.map((action) =>
       random.int(0, 2) ? action : generator.withNewDuration(action, random),
     );
+
     // Insert after the user's steps and the first generated action.
     const earliest = Math.min(actions.findLastIndex(isUserAction) + 2, actions.length);
     const at = random.int(earliest, actions.length);
@@ -323,6 +336,7 @@ export class StormGenerator {
       ...more,
       ...random.pick([[], [], [generator.restart(random)]]),
     );
+
     const end = 'wait' in actions.at(-1)!.step ? [] : [generator.gap(random, true)];
     return { ...storm, actions: [...actions, ...end], ...this.drawLasting(random) };
   }

@@ -88,6 +88,7 @@ export class StormRandom implements FaultRandom {
     if (together?.length === 0) throw new NoTargetError();
     if (together) return this.recordVictims(together);
     if (host !== undefined && hosts.includes(host)) return this.recordVictims([host]);
+
     const ofRole = roles.find((targetRole) => targetRole.role === role)?.hosts ?? [];
     const counted = this.countedHosts(ofRole.filter((name) => hosts.includes(name)));
     if (counted) {
@@ -96,6 +97,7 @@ export class StormRandom implements FaultRandom {
       // skipped.
       return counted.length === ofRole.length ? `each ${role}` : named;
     }
+
     const selectable = roles.filter((targetRole) =>
       targetRole.hosts.every((name) => hosts.includes(name)),
     );
@@ -120,12 +122,14 @@ export class StormRandom implements FaultRandom {
         (host === undefined || targetRole.hosts.includes(host)),
     );
     const possible = matching.length > 0 ? matching : allowed;
+
     // Give double weight to roles that elect a leader, since they have the most bugs.
     const target = this.pick([...possible, ...possible.filter(({ leads }) => leads)]);
     const isPreferred = host !== undefined && target.hosts.includes(host);
     const named = isPreferred ? [host] : this.countedHosts(target.hosts);
     const process = !named && this.byState(target, target.role);
     if (process) return { process };
+
     const hosts = named ?? this.drawHosts(target.hosts);
     // Select with `each`, since a host may run several processes of one role.
     return { process: `each ${target.role}`, host: this.recordVictims(hosts, target.role) };
@@ -144,6 +148,7 @@ export class StormRandom implements FaultRandom {
     const isPreferred = this.preferred.role === role && this.preferred.state !== undefined;
     const state = isPreferred ? this.preferred.state : this.pick([leads, undefined]);
     if (state === undefined || !states.includes(state)) return undefined;
+
     const { count = state === leads && hasOneLeader ? undefined : 'any' } = this.preferred;
     this.victims.push({
       hosts,

@@ -21,18 +21,21 @@ export function findFaultTargets(
   coverage: RunCoverage | undefined,
 ): FaultTargets {
   const { states: reached = [], finalStates = [], sharedRoles = [] } = coverage ?? {};
+
   const isTarget = (host: string, role: string) =>
     targets?.some(
       (target) =>
         (target.kind === 'host' && target.name === host) ||
         (target.kind === 'role' && target.role === role),
     ) ?? true;
+
   const roles = [...registry.roles].flatMap(([role, { definition }]) => {
     const all = hosts.filter(({ roles }) => roles.includes(role)).map(({ name }) => name);
     const allowed = all.filter((host) => isTarget(host, role));
     const usual = reached.flatMap(([name, state]) =>
       name === role && state !== ENDED_STATE ? state : [],
     );
+
     // A fault that selects by state could hit any of the role's hosts, so all of them must be allowed.
     const states = allowed.length === all.length ? usual : [];
     const leads = leadingStates(definition).find((state) => usual.includes(state));
@@ -43,12 +46,14 @@ export function findFaultTargets(
     if (allowed.length === 0) return [];
     return { role, hosts: allowed, states, settledStates, leads, hasOneLeader };
   });
+
   const ports = hosts.flatMap((host) =>
     host.roles.flatMap((role) => {
       const { definition } = registry.roles.get(role)!;
       return definition.ports?.(host) ?? definition.port?.(host);
     }),
   );
+
   return {
     everyHost: hosts.map(({ name }) => name),
     ports: [...new Set(ports)].filter((port): port is number => Boolean(port)),
@@ -66,6 +71,7 @@ export function survivableFaults(
   targets: FaultTargets,
 ): StormAction[] {
   const rolesOn = (host: string) => cluster.hosts.find(({ name }) => name === host)!.roles;
+
   const isSurvivable = (host: string, role: string | undefined) => {
     const lost = rolesOn(host).filter((candidate) => (role ?? candidate) === candidate);
     const isLost = (where: string, lostRole: string) => where === host && lost.includes(lostRole);
@@ -73,13 +79,16 @@ export function survivableFaults(
       cluster.hosts.some(({ name, roles }) => name !== host && roles.includes(lostRole));
     return lost.every(hasOther) && findSinglePoints(cluster, registry, isLost).length === 0;
   };
+
   const isRepeated = (host: string, role: string) =>
     rolesOn(host).filter((candidate) => candidate === role).length > 1;
+
   const actionOf = (fault: string, options: object, victim: Victim): StormAction => ({
     kind: fault,
     step: { fault, ...options, [IF_POSSIBLE]: true },
     victims: [victim],
   });
+
   const ofHosts = targets.hosts
     .filter((host) => isSurvivable(host, undefined))
     .flatMap((host) => {
@@ -89,6 +98,7 @@ export function survivableFaults(
         actionOf('partition', { between: [host, 'rest'] }, victim),
       ];
     });
+
   const killOrPause = (options: object, victim: Victim) =>
     ['kill', 'pause'].map((fault) => actionOf(fault, options, victim));
   const ofDaemons = targets.roles.flatMap(({ role, hosts, states, leads = '', hasOneLeader }) => {
@@ -99,6 +109,7 @@ export function survivableFaults(
       const selectedBy = { role, state: leads };
       return killOrPause({ process }, { hosts, hitsOne: true, role, selectedBy });
     }
+
     return safe.flatMap((host) => {
       const process = `${isRepeated(host, role) ? 'any ' : ''}${role}`;
       return killOrPause({ process, host }, { hosts: [host], hitsOne: false, role });

@@ -59,11 +59,13 @@ function parseAddress(text: string): GivenAddress {
   const rest = url && url.pathname + url.search.replace(/\buser\.name=[^&]*/, '') + url.hash;
   if (!url?.hostname || !Object.hasOwn(DEFAULT_PORTS, scheme) || rest?.includes('@'))
     throw new QuorateError('import/bad-url', { url: withoutCredentials(text) });
+
   const path = scheme === 'zk' ? '' : url.pathname.replace(/\/+$/, '');
   const known = scheme as DaemonAddress['scheme'];
   const userName = url.searchParams.get('user.name');
   const decoded = (part: string) =>
     new URLSearchParams(`v=${part.replace(/[+&]/g, encodeURIComponent)}`).get('v');
+
   return {
     scheme: known,
     host: withoutBrackets(url.hostname),

@@ -56,6 +56,7 @@ export async function crawl(
   const { ask, asked } = remembering(askOnce);
   const given = await inTurns(urls, (url) => findPages(url, ask));
   let found = await visit(given, ask, systems, new HostRegistry());
+
   // Clients and peers may know a server by different names, which only its response reveals. Responses are cached, so a
   // second pass does not repeat requests.
   const renamed = found.daemons.flatMap((daemon) => {
@@ -73,6 +74,7 @@ export async function crawl(
     }
     found = await visit(given, ask, systems, hosts);
   }
+
   return { ...found, given, asked: await asked() };
 }
 
@@ -93,6 +95,7 @@ async function visit(
     const known = daemon.ip === undefined ? undefined : hosts.find(validHostName(daemon.ip));
     const host = hosts.find(daemon.host) ?? known ?? hosts.add(daemon.host);
     for (const alias of [daemon.host, daemon.ip ?? '']) if (alias) hosts.addAlias(host, alias);
+
     const id = `${daemon.role} ${host.name}`;
     const stated = Object.entries(daemons.get(id) ?? {}).filter(([, value]) => value !== undefined);
     daemons.set(id, { ...daemon, host: host.name, ...Object.fromEntries(stated) });
@@ -105,6 +108,7 @@ async function visit(
       (name) => name && !OWN_HOST.test(name),
     );
     const own = named ?? SINGLE_HOST;
+
     // A server behind a tunnel or an alias may not say which member it is. Only its member list is used then.
     const peers = (report.members ?? []).filter(({ role }) => role === report.role);
     const isPeer = peers.some(({ host }) => shortName(host) === shortName(own));
@@ -115,6 +119,7 @@ async function visit(
       if (!reportOf(daemons.get(id)!))
         daemons.set(id, { ...daemons.get(id)!, address, answer: report });
     }
+
     for (const { at, via, ...member } of report.members ?? []) {
       const contact = via ?? member.host;
       const target = at && { ...at, host: OWN_HOST.test(contact) ? address.host : contact };
@@ -134,6 +139,7 @@ async function visit(
       Math.max(0, SIZE_LIMITS.daemonsAsked.most - count),
     );
     if (next.length === 0) break;
+
     count += next.length;
     const answers = await inTurns(next, ({ address, role }) => read(address!, role));
     for (const [at, daemon] of next.entries()) {
@@ -174,11 +180,13 @@ function remembering(askOnce: Ask) {
     string,
     { address: DaemonAddress; question: Question; answer: ReturnType<Ask> }
   >();
+
   const ask: Ask = (address, question) => {
     const id = `${formatAddress(address)} ${question.text}`;
     if (!all.has(id)) all.set(id, { address, question, answer: askOnce(address, question) });
     return all.get(id)!.answer;
   };
+
   const asked = () =>
     Promise.all(
       [...all.keys()].sort().map(async (id) => {
@@ -187,6 +195,7 @@ function remembering(askOnce: Ask) {
         return typeof found === 'string' ? what : { ...what, ...found };
       }),
     );
+
   return { ask, asked };
 }
 

@@ -51,10 +51,12 @@ export function hostFiles(
   const read = new Map(
     groupBy(readers, ({ host }) => host).map((own) => [own[0]!.host, settingsOf(own, readers)]),
   );
+
   const all = new Map(read);
   const namingOwnHost = new Set(
     [...read].flatMap(([host, own]) => own.filter((setting) => isOfHost(setting, host, read))),
   );
+
   for (const own of groupBy(daemons, ({ host }) => host)) {
     const { host } = own[0]!;
     // For a daemon that was not queried, copy the files that its host lacks from a queried daemon of the same role.
@@ -72,6 +74,7 @@ export function hostFiles(
       all.set(host, [...present, ...moved]);
     }
   }
+
   const assumptions = [
     ...differences(readers, daemons, systems),
     ...hiddenKeys(daemons, systems),
@@ -92,22 +95,27 @@ function readerOf(
   const unfilled = keys.filter((key) => lacksValue(key, systems));
   const visible = keys.filter((key) => !HIDDEN_VALUE.test(key.value) && !unfilled.includes(key));
   const fileIn = ({ from }: PublishedKey) => [basename(from)].find((name) => systems.hasKeys(name));
+
   // A key from an included file belongs to the site file that has such keys.
   const isWritten = (key: PublishedKey) =>
     !key.isAssumed &&
     !DEFAULTS_FILE.test(key.from) &&
     (fileIn(key) !== undefined || isSetByUser(key.from));
+
   const set = visible.filter(({ from }) => !DEFAULTS_FILE.test(from));
   const byProgram = set.filter((key) => !isWritten(key)).map(({ key }) => key);
+
   const values = new Map(set.map(({ key, value }) => [key, value]));
   const own = systems.hints.flatMap((hints) => hints.runtimeKeys?.(values, byProgram) ?? []);
   const restored = systems.hints.flatMap(
     (hints) => hints.keysBeforeStart?.(values, byProgram) ?? [],
   );
+
   const isOfUse = (key: PublishedKey) =>
     DEFAULTS_FILE.test(key.from)
       ? systems.isOtherDefault(role, version, key)
       : !own.includes(key.key) && (isWritten(key) || key.isAssumed || systems.isAddress(key.key));
+
   const settings = [...visible.filter(isOfUse), ...restored].flatMap((key): Setting[] => {
     const file = fileIn(key) ?? systems.fileOf(key.key);
     return file
@@ -121,10 +129,12 @@ function readerOf(
         ]
       : [];
   });
+
   const files = keys.flatMap(
     (key) =>
       fileIn(key) ?? (DEFAULTS_FILE.test(key.from) ? key.from.replace('-default', '-site') : []),
   );
+
   const overwritten = new Set([...byProgram, ...unfilled.map(({ key }) => key)]);
   return { host, role, settings, files: new Set(files), overwritten };
 }
@@ -144,6 +154,7 @@ function lacksValue({ key, isUnfilled }: PublishedKey, systems: PluginCatalog): 
 function settingsOf(own: readonly Reader[], all: readonly Reader[]): Setting[] {
   const written = (readers: readonly Reader[]) =>
     readers.flatMap(({ settings }) => settings.filter(({ isWritten }) => isWritten));
+
   const overwritten = new Set(own.flatMap((reader) => [...reader.overwritten]));
   const isAbsent = ({ file, key }: Setting, readers: readonly Reader[]) =>
     readers.some((reader) => reader.files.has(file) && !reader.overwritten.has(key));
@@ -189,6 +200,7 @@ function differences(
     const settings = peers
       .flatMap((reader) => reader.settings)
       .filter(({ file, key, isWritten }) => isWritten && systems.isSimulated(file, key));
+
     return uniqueBy(settings, ({ key }) => key).flatMap(({ file, key }) => {
       const valueOn = (reader: Reader) =>
         reader.settings.find((setting) => setting.key === key)?.value.trim() ?? '';
@@ -199,11 +211,13 @@ function differences(
       const isAlike =
         groupBy(showing, (reader) => renamed(valueOn(reader), reader.host, '')).length < 2;
       if (groups.length < 2 || isAlike) return [];
+
       // Report the hosts that differ from the most common value, or all hosts if there is a tie.
       const odd = groups[0]!.length > groups[1]!.length ? groups.slice(1) : groups;
       return { key, role: peers[0]!.role, hosts: odd.flat().map(({ host }) => host) };
     });
   });
+
   return groupBy(found, ({ hosts }) => hosts.join()).map((group) => {
     const facts = { hosts: group[0]!.hosts, keys: unique(group.map(({ key }) => key)) };
     const hasUnread = daemons.some(
@@ -211,6 +225,7 @@ function differences(
         !daemon.answer && daemon.state !== 'dead' && group.some(({ role }) => role === daemon.role),
     );
     if (!hasUnread) return stated(assume('hosts-differ', facts));
+
     const supply = 'the URL of one worker of each kind as well';
     return {
       ...assume('workers-may-differ', facts),
@@ -230,6 +245,7 @@ function hiddenKeys(daemons: readonly FoundDaemon[], systems: PluginCatalog): As
         systems.isSimulated(systems.fileOf(key) ?? basename(from), key),
     );
   if (keys.length === 0) return [];
+
   const statement = assume('hidden-properties', { keys: unique(keys.map(({ key }) => key)) });
   return [
     { ...statement, affects: { verdicts: 'failures' }, supply: 'the configuration files instead' },
@@ -269,11 +285,13 @@ function filesOf(
     const { name, keys } = first!;
     return systems.parseUnchecked([{ name, text: systems.formatFile(name, keys) }]);
   });
+
   const reducer = new ConfFileRedactor(
     [{ registry: systems.registry, model: { hosts, plugins: [] } }],
     new Secrets(),
     '',
   );
+
   return versions.map((version, at) => {
     const { name } = version[0]!;
     const text = reducer.redactPlan(name, hosts[at]!.conf[name]);

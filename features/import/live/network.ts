@@ -46,6 +46,7 @@ export function askOverNetwork(options: LiveNetworkOptions): Ask {
   return async (address, question) => {
     if (!isContactable(address) || !isContactable(destinationOf(address, options.connectTo)))
       return { failure: 'forbidden' };
+
     const { timeLimitMs = TIME_LIMIT_MS } = options;
     const signal = AbortSignal.timeout(timeLimitMs);
     try {
@@ -126,14 +127,17 @@ async function readPage(
     );
     const { statusCode: status = 0, headers } = response;
     if (status === 200) return readBody(response);
+
     response.destroy();
     const { location = '' } = headers;
     if (status < 300 || status >= 400 || !location || !URL.canParse(location, url.href))
       throw new Unanswered(failureOfStatus(response, login), `status ${status}`);
+
     url = new URL(location, url);
     // Follow redirects only within the origin. Report others without their query, which may hold a login token.
     if (url.origin !== origin) throw new Unanswered('redirect', url.origin + url.pathname);
   }
+
   throw new Unanswered('redirect-loop', url.pathname);
 }
 
@@ -168,8 +172,10 @@ async function askZooKeeper(
     socket.write(question.text);
     return (await readAll(socket)).toString();
   }
+
   const { handshake, requests } = znodeRequests(question);
   socket.write(handshake);
+
   // A server drops requests that come before its answer to the handshake. It hangs up when the session is closed.
   return znodeAnswer(question, await readAll(socket, () => socket.write(requests)));
 }

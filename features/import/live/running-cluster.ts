@@ -42,11 +42,14 @@ export async function readSavedPages(
 ): Promise<SourceContents | undefined> {
   const saved = savedAddresses(input);
   if (saved.length === 0) return undefined;
+
   const { copies: beside, assumptions = [] } = readDirectory(input, systems, input.directoryFiles);
   const replaced = beside.map(({ name }) => name);
+
   const documents = new Set<string>();
   const reading = await readDaemons(saved, askSavedFiles(input, documents), systems, replaced);
   const kept = reading.copies.filter(({ name }) => !replaced.includes(name));
+
   return {
     ...reading,
     source: 'the saved pages of a running cluster',
@@ -69,6 +72,7 @@ async function readDaemons(
   const silent = given.flatMap((address, at) =>
     'failure' in first[at]! ? { address, ...first[at] } : [],
   );
+
   const reports = unique(
     [...first, ...daemons.map(({ answer }) => answer)].flatMap(
       (answer) => reportOf({ answer }) ?? [],
@@ -83,9 +87,11 @@ async function readDaemons(
       commands: commands.join('\n'),
     });
   }
+
   const isGone = ({ role, state }: FoundDaemon) => state === 'dead' && systems.isWorker(role);
   const running = daemons.filter((daemon) => !isGone(daemon));
   const files = hostFiles(running, systems);
+
   // The user's URLs that failed and belong to no known daemon. `unreadDaemons` reports the other failures.
   const strangers = silent.filter(
     ({ address }) =>
@@ -93,15 +99,18 @@ async function readDaemons(
         (daemon) => daemon.address && formatAddress(daemon.address) === formatAddress(address),
       ),
   );
+
   const contacted = unique(
     asked
       .filter(({ failure }) => failure !== 'not-saved' && failure !== 'forbidden')
       .map(({ address }) => formatAddress(address)),
   );
+
   const starts = groupBy(
     reports.filter(({ startMs }) => startMs),
     ({ role }) => role,
   );
+
   return {
     source: 'a running cluster',
     isPublished: true,
@@ -186,6 +195,7 @@ function unreadDaemons(
   const { role } = group[0]!;
   if (group.every(({ address }) => !address))
     return [stated(assume('publishes-nothing', { role, hosts: namesOf(group) }))];
+
   const unasked = group.filter(({ answer }) => !answer);
   const isAnyRead = group.some(reportOf);
   const isWorker = systems.isWorker(role);
@@ -202,11 +212,13 @@ function unreadDaemons(
         isDown(failure) && !isWorker
           ? supplyFor(failure)
           : orSavedPages(failure, saveCommands(survey, addresses));
+
       // If the master reports these daemons as alive, only their configuration is unknown.
       const isAlive =
         alike.every(({ state }) => state === 'alive') && (isWorker || !isDown(failure));
       if (isAlive && (isAnyRead || !isWorker)) return stated(assume('unread-live-daemon', facts));
       if (isAlive) return { ...statement, supply, affects: { verdicts: 'defaults' } };
+
       const isNeeded = !isAnyRead && systems.isMaster(role);
       return {
         ...statement,
@@ -219,6 +231,7 @@ function unreadDaemons(
     },
   );
   if (unasked.length === 0) return notes;
+
   const statement = assume('not-queried', { role, hosts: namesOf(unasked) });
   return [
     ...notes,
@@ -242,16 +255,19 @@ function elections(peers: readonly FoundDaemon[], all: readonly FoundDaemon[]): 
     const election = reportOf(daemon)?.election;
     return election ? { daemon, ...election } : [];
   });
+
   // An unread peer may be the active one, and already has its own assumption.
   if (peers.some((daemon) => !reportOf(daemon))) return [];
   return groupBy(voters, ({ group }) => group).flatMap((group): Assumption[] => {
     const lacking = ['active', 'standby'].find((one) => group.every(({ state }) => state !== one));
     if (!lacking || (lacking === 'standby' && group.length === 1)) return [];
+
     const daemons = group.map(({ daemon }) => daemon);
     const states = group.map(({ daemon, state }) =>
       assume('host-state', { host: daemon.host, state }),
     );
     const verdicts = lacking === 'active' ? 'services' : 'losses';
+
     return [
       {
         ...assume('missing-state', { role: daemons[0]!.role, lacking, states }),
@@ -284,16 +300,19 @@ function saveCommands(survey: Survey, addresses?: readonly string[]): string[] {
     if (urls.length > 0 && !urls.includes(url)) return [];
     return one.failure === 'redirect' && read.includes(url) ? { ...one, failure: undefined } : one;
   });
+
   const answers = [...asked, ...first, ...daemons.map(({ answer = {} }) => answer)];
   const failures = answers.flatMap(
     (answer: { failure?: NoAnswer['failure'] | undefined } | DaemonReport) =>
       'failure' in answer && answer.failure ? { failure: answer.failure } : [],
   );
+
   // Saving does not help if the daemon is down or lacks the page, unless nothing answers at all.
   const isOfUse =
     failures.some((one) => !isDown(one) && !['missing', 'forbidden'].includes(one.failure)) ||
     !daemons.some(reportOf);
   if (!addresses && !isOfUse) return [];
+
   // True if the source is a directory of saved pages with gaps. Then only the failed requests need a command.
   const isSaved = asked.some(({ failure }) => failure === 'not-saved');
   const chosen = asked.filter(

@@ -46,6 +46,7 @@ export function saveCommand(address: DaemonAddress, question: Question): string 
   const text = isJson ? question.text : question.text.replace(/\?.*/, '');
   const { host, port } = address;
   const file = `${PAGES_DIRECTORY}/${fileName(address, question)}`;
+
   if (kind === 'page')
     return argvToShellLine([
       'curl',
@@ -59,6 +60,7 @@ export function saveCommand(address: DaemonAddress, question: Question): string 
       file,
       formatAddress(address) + text,
     ]);
+
   const read =
     kind === 'word'
       ? `echo ${text} | ${argvToShellLine(['nc', host, `${port}`])}`

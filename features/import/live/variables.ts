@@ -28,6 +28,7 @@ export async function withVariablesFilled(
     [...value.matchAll(VARIABLE)].some(([, name = '']) => properties.has(name) || !names.has(name));
   const open = keys.filter(({ from, value }) => !DEFAULTS_FILE.test(from) && needsDaemon(value));
   if (open.length === 0) return keys;
+
   const filled = valuesIn(await ask(FILLED_PAGE));
   return keys.map((key) => {
     if (!open.includes(key)) return key;

@@ -41,6 +41,7 @@ export async function findPages(given: DaemonAddress, ask: Ask): Promise<DaemonA
     if (keys.failure !== 'login' && keys.failure !== 'redirect') return address;
     best = address;
   }
+
   return best;
 }
 
@@ -53,12 +54,14 @@ export async function readWebDaemon(
 ): Promise<DaemonReport | NoAnswer> {
   const written = await readKeys(address, ask);
   if ('failure' in written) return written;
+
   const candidates = systems.hints
     .flatMap(({ daemons = {} }) => Object.entries(daemons))
     .flatMap(([role, { published }]): Candidate[] => (published ? [[role, published]] : []))
     .sort(([a], [b]) => Number(b === expected) - Number(a === expected));
   const found = await identify(address, ask, candidates, expected);
   if ('failure' in found) return found;
+
   const [role, hints] = found.candidate;
   const bean = (part: string) => found.beans.find(({ name }) => String(name).includes(part)) ?? {};
   try {
@@ -71,6 +74,7 @@ export async function readWebDaemon(
     };
     const facts = await hints.read?.({ address, plan, ask, bean });
     const named = systems.hints.flatMap(({ members }) => members?.(plan) ?? []);
+
     // A name with a variable in it is no host.
     const members = [
       ...(facts?.members ?? []),
@@ -107,6 +111,7 @@ async function identify(
   let failure: NoAnswer = { failure: 'invalid', detail: '`/jmx` has no bean of a known daemon' };
   for (const candidate of candidates) {
     if (!candidate[1].beans) continue;
+
     const [first, ...others] = candidate[1].beans;
     const beans = await readBeans(address, ask, first);
     if ('failure' in beans) {
@@ -114,6 +119,7 @@ async function identify(
       break;
     }
     if (beans.length === 0) continue;
+
     for (const query of [...others, RUNTIME]) {
       const more = await readBeans(address, ask, query);
       if ('failure' in more) return more;
@@ -121,6 +127,7 @@ async function identify(
     }
     return { candidate, beans };
   }
+
   for (const candidate of candidates.filter(([role]) => role === (expected ?? role))) {
     const answer = await candidate[1].isWithoutBeans?.({ address, ask });
     if (answer === true) return { candidate, beans: [] };
@@ -136,6 +143,7 @@ async function readBeans(
 ): Promise<PublishedBean[] | NoAnswer> {
   const page = await ask(address, { kind: 'page', text: `/jmx?qry=${query}` });
   if (typeof page !== 'string') return page;
+
   // Apply the query here too, since a saved page contains all beans.
   const wanted = new RegExp(`^${query.replaceAll('.', '\\.').replaceAll('*', '.*')}$`);
   try {

@@ -13,6 +13,7 @@ const NO_AUTH = -102;
 export function znodeRequests({ kind, text }: Question): { handshake: Buffer; requests: Buffer } {
   const path = Buffer.from(text);
   const opcode = kind === 'data' ? OPCODES.data : OPCODES.children;
+
   // Protocol version, last zxid, time-out, session id, password, and "a read-only server will do". The zxid and the
   // session id have 64 bits, so each takes two zeros.
   const handshake = frame(
@@ -33,16 +34,19 @@ export function znodeAnswer({ kind }: Question, received: Buffer): string | NoAn
   const error = reply.readInt32BE(REPLY_HEADER_BYTES - 4);
   if (error !== 0)
     return { failure: error === NO_NODE ? 'missing' : error === NO_AUTH ? 'login' : 'invalid' };
+
   let at = REPLY_HEADER_BYTES;
   const nextLength = () => {
     at += 4;
     return Math.max(0, reply.readInt32BE(at - 4));
   };
+
   const nextText = () => {
     const length = nextLength();
     at += length;
     return reply.toString('latin1', at - length, at);
   };
+
   if (kind === 'data') return nextText();
   const children: string[] = [];
   for (let left = nextLength(); left > 0; left--) children.push(nextText());

@@ -31,9 +31,11 @@ const SWITCHES =
 export function asPlainCommands(command: string): string[] {
   const head = BEFORE_OPTIONS.map((pattern) => pattern.exec(command)).find(Boolean);
   if (!head) return [command];
+
   const words = shellTokens(command.slice(head[0].length))
     .filter(({ kind }) => kind !== 'blank')
     .map(({ raw }) => raw);
+
   const mounts: Mount[] = [];
   const assignments: string[] = [];
   while (unquoted(words[0]).startsWith('-')) {
@@ -42,10 +44,12 @@ export function asPlainCommands(command: string): string[] {
     else if (name === '--mount') mounts.push(namedMount(value));
     else if (name === '-e' || name === '--env') assignments.push(value);
   }
+
   // The container's command follows the image, and changes a mounted file under its other name.
   const outside = (word: string) =>
     mounts.find(({ target }) => target === unquoted(word))?.source ?? word;
   const [image = '', ...inside] = words.map(outside);
+
   return [
     ...assignments,
     ...mounts.map(({ source, target }) => `cp ${source} ${target}`),

@@ -35,11 +35,13 @@ export function scriptsOfDirectory(
   // Neither a cluster manager nor a stock image runs the scripts of the folder, unless they are mounted.
   const isStock = ({ kind }: SourceHost) => kind === undefined || systems.isStockImage(kind);
   if (daemons.length > 0 && daemons.every(isStock)) return [];
+
   const mounted = [...new Set(containers.map(scriptOf))];
   const isEverywhere = (matches: (path: string, host: SourceHost) => boolean) =>
     daemons.length > 0 &&
     daemons.every((host) => mountedPaths(host).some((path) => matches(path, host)));
   const isMounted = (file: string) => isEverywhere((path) => posix.basename(path) === file);
+
   const builds = daemons.some(({ kind }) => kind?.startsWith('./'));
   const all = (builds ? input.paths : input.directoryFiles).filter((path) =>
     isScriptName(basename(path)),
@@ -47,17 +49,20 @@ export function scriptsOfDirectory(
   const dockerfiles = all.filter(isDockerfile).map((path) => plainScript(input.text(path) ?? ''));
   const ofImages = builds ? scriptsNamedIn([...dockerfiles, ...mounted], all, input) : [];
   const paths = input.file ? ofImages : all;
+
   // Entry points often write a file only if it is missing. Drop such a block if every daemon host mounts the file.
   const withoutUnused = (script: string) =>
     script.replace(IF_MISSING, (block, _indent, asked: string) =>
       isEverywhere((path, host) => path === filledIn(asked, host, dockerfiles)) ? '' : block,
     );
+
   const writers = paths.flatMap((path) => {
     const text = input.text(path) ?? '';
     const isOfRelease =
       /(^|\/)(s?bin|libexec)\//.test(input.nameOf(path)) &&
       text.includes('Apache Software Foundation');
     if (!text || isOfRelease || mounted.some((script) => script.includes(text))) return [];
+
     const isReplaced = (file: string, later: readonly string[]) =>
       isDockerfile(path) &&
       (isMounted(file) || later.some((command) => copiesFile(command, file, path, input)));
@@ -66,6 +71,7 @@ export function scriptsOfDirectory(
   });
   const [first] = writers;
   if (!first) return [];
+
   const scripts = formatList(writers.map(({ script }) => script));
   const edited = `a copy of the directory without ${scripts} and with the script's changes already applied, or the running cluster's URL`;
   // Scripts beside a file that the user names are not read, except those of the images that it builds.
@@ -73,6 +79,7 @@ export function scriptsOfDirectory(
   const named =
     'the Compose file or manifest instead of its directory, if the script changes nothing';
   const supply = canNameFile ? `${named}; otherwise ${edited}` : edited;
+
   return [
     {
       ...assume('script-not-run', { script: first.script, file: first.file }),
@@ -125,6 +132,7 @@ function copiesFile(
     target.replace(`/${file}`, ''),
   );
   if (!/^(COPY|ADD)$/.test(verb) || command.includes('--from') || !isConfDirectory) return false;
+
   // A source argument can be the file (`conf/zoo.cfg`), a wildcard such as `*.cfg`, or its directory (`conf`).
   return words.some((word) => {
     const directory =

@@ -41,6 +41,7 @@ export function editedFile(
   const names = [...keyed, ...systems.otherNames.keys()].join('|').replaceAll('.', '\\.');
   // A known file name or `${NAME}-site.xml`. It matches in `zoo.cfg.dynamic`, but not in `zoo.cfg.bak`.
   const pattern = new RegExp(`(?:${names}|\\$\\{?\\w+\\}?-site\\.xml)(?![\\w-]|\\.(?!dynamic))`);
+
   /** Variables whose value is the path of such a file. */
   const paths = new Map<string, string>();
   const fileIn = (text: string) =>
@@ -53,6 +54,7 @@ export function editedFile(
       if (file) paths.set(name, file);
     }
   }
+
   const edit = commands.find((command, at) => {
     const file = fileIn(command);
     if (!file || !isEdit(command, fileIn, systems)) return false;
@@ -91,6 +93,7 @@ function isEdit(
   const program = posix.basename(words[0]!);
   if (program === 'envsubst' || (program === 'sed' && onlyFillsPlaceholders(command))) return false;
   if ([...command.matchAll(REDIRECT)].some(([, target = '']) => isConf(target))) return true;
+
   // A call such as `open(path, 'w')` is in another language.
   if (/^[\w.]+\(/.test(words[0]!)) return true;
   if (!isConf(words.slice(1).join(' ')) || /^\w+=/.test(words[0]!)) return false;

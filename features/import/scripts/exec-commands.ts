@@ -30,22 +30,26 @@ export function withExecutedDaemons(
   // Only hosts with a fixed role list need this. The others get their roles from the configuration anyway.
   const exact = machines.filter(({ start, isExact }) => start && isExact);
   if (exact.length === 0) return reading;
+
   const shown = new Set(machines.flatMap(({ roles }) => roles));
   const added = input.directoryFiles
     .filter((path) => isScriptName(basename(path)) || basename(path) === 'Makefile')
     .flatMap((path) => daemonsIn(input.nameOf(path), plainScript(input.text(path) ?? ''), systems))
     .filter((daemon) => !shown.has(daemon.role) && exact.some((host) => runsOn(daemon, host)));
   if (added.length === 0) return reading;
+
   const listed = (field: keyof StartedDaemon) => unique(added.map((daemon) => daemon[field]));
   const statement = assume('started-by-script', {
     roles: listed('role'),
     containers: listed('container'),
     scripts: listed('script'),
   });
+
   const withAdded = (host: SourceHost) => {
     const own = added.filter((daemon) => runsOn(daemon, host)).map(({ role }) => role);
     return { ...host, roles: unique([...host.roles, ...own]) };
   };
+
   return {
     ...reading,
     machines: machines.map(withAdded),

@@ -40,11 +40,13 @@ export function supervisedDaemons(
       !/^autorestart\s*=\s*false/im.test(section)
     );
   };
+
   const files = projectFiles(input, reading)
     .filter((path) => /\.(conf|ini)$/.test(path))
     .filter((path) => input.text(path)?.split(/^\[/m).some(restartsDaemon))
     .map((path) => input.nameOf(path));
   if (files.length === 0) return [];
+
   return [
     {
       ...assume('supervisord', { files }),

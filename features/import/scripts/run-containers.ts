@@ -57,6 +57,7 @@ export function writtenFile(
   const script = scriptOf(container);
   const assigned = [...plainScript(script).matchAll(/(?<![\w$.-])([A-Z]\w*)=/g)];
   const before = container.confFiles([], container.variables);
+
   // Give each variable that the script assigns a dummy value, and see whether a generated file changes.
   const changed = new Map([
     ...container.variables,
@@ -86,6 +87,7 @@ export async function runContainers(
     // A container that writes no configuration matters only if it is an init container that may fill a volume, or a
     // daemon that mounts such a volume.
     if (!isWriter(container) && !(isInit ? fillsVolume : hasFilled && roles.length > 0)) continue;
+
     const sandbox = sandboxOf(container, volumes, { hostName, domain }, systems);
     // The image's own command cannot be run, but it reads what the init containers have written.
     const isOfImage = !isInit && !isWriter(container);
@@ -96,8 +98,10 @@ export async function runContainers(
         if (volume) volumes.set(volume, filesBelow(outcome.files, target));
       continue;
     }
+
     const written = writtenBy(container, outcome, systems);
     if ('obstacle' in written) return written;
+
     copies.push(
       ...container
         .confFiles(written, outcome.launch!.variables)
@@ -106,6 +110,7 @@ export async function runContainers(
     for (const [path, text] of outcome.files)
       if (path.includes('.dynamic')) texts.set(posix.basename(path), text);
   }
+
   return copies.length > 0 ? { copies, texts } : { obstacle: assume('file-unused') };
 }
 
@@ -125,17 +130,20 @@ async function runChecked(
   if (editedFile(container.hooks, systems)) return { obstacle: assume('has-hooks') };
   if (asking) return { obstacle: assume('asks-other-hosts', { command: asking }) };
   if (!isKnown && !container.replacesEntrypoint) return { obstacle: assume('entry-point-first') };
+
   const unset = isKnown ? undefined : unsetVariable(script, sandbox.variables);
   if (unset) {
     const supply = `\`${unset}\` among the variables of the container`;
     return { obstacle: assume('image-may-set', { variable: unset }), supply };
   }
+
   const outcome = await runInSandbox(sandbox);
   if ('obstacle' in outcome) return outcome;
   if (container.isInit ? outcome.exit !== 0 : !outcome.launch)
     return {
       obstacle: container.isInit ? assume('no-success') : assume('starts-no-daemon'),
     };
+
   // The real image may already contain a file that the script created here. A second run shows whether the script would
   // keep that file's contents.
   const isInImage = (path: string) =>
@@ -143,6 +151,7 @@ async function runChecked(
     !container.mounts.some(({ target }) => path.startsWith(`${target}/`));
   const created = isKnown ? [] : [...outcome.files.keys()].filter(isInImage);
   if (created.length === 0) return outcome;
+
   const files = new Map([
     ...sandbox.files,
     ...created.map((path) => [path, OF_THE_IMAGE] as const),
@@ -152,6 +161,7 @@ async function runChecked(
     (path) => 'obstacle' in again || again.files.get(path) !== outcome.files.get(path),
   );
   if (!kept) return outcome;
+
   return {
     obstacle: assume('image-may-have', { path: kept }),
     supply: `\`${kept}\` as a mounted file`,
@@ -188,6 +198,7 @@ function sandboxOf(
       ),
     ),
   ]);
+
   // The absolute paths in the script and the variables. The lookbehind skips URLs and suffixes, as in `${HOME}/x`.
   const paths =
     [scriptOf(container), ...variables.values()].join('\n').match(/(?<![\w.:/}$-])\/[\w./-]*\w/g) ??
@@ -197,6 +208,7 @@ function sandboxOf(
     ENTRY_POINT.test(path);
   const shared = mounts.filter(({ volume }) => volume).map(({ target }) => target);
   const keyed = [...systems.files.keys(), ...systems.otherNames.keys()];
+
   return {
     ...names,
     command,
@@ -235,6 +247,7 @@ function writtenBy(
   const mounted = [...mountedFiles(mounts).values()];
   const nameOf = (path: string) => systems.declaredName(posix.basename(path));
   const copies: ConfFile[] = [];
+
   for (const name of systems.files.keys()) {
     const argument = launch?.args.find(
       (path) => files.has(path) && posix.extname(nameOf(path)) === posix.extname(name),
@@ -246,6 +259,7 @@ function writtenBy(
       all.map(([, own]) => own).filter((own) => argument || !mounted.includes(own)),
     );
     if (other !== undefined) return { obstacle: assume('writes-several', { name }) };
+
     if (text !== undefined)
       copies.push({
         name,
@@ -253,6 +267,7 @@ function writtenBy(
         edit: () => `A start script writes \`${name}\`. Set the property there.`,
       });
   }
+
   return copies;
 }
 

@@ -80,6 +80,7 @@ export async function runInSandbox(sandbox: Sandbox): Promise<SandboxOutcome | O
       Buffer.from(text, 'base64').toString(),
     ]),
   );
+
   const [lacks = '', exit, args, variables = ''] = ['lacks', 'exit', 'args', 'variables'].map(
     (name) => files.get(`${OWN}/${name}`),
   );
@@ -87,8 +88,10 @@ export async function runInSandbox(sandbox: Sandbox): Promise<SandboxOutcome | O
   const assignments = [...variables.matchAll(/^([\w.-]+)=(.*(?:\n(?![\w.-]+=|$).*)*)/gm)];
   const caveat = result.caveats?.find(canAffectFiles);
   if (caveat) return { obstacle: describeUnmodelled(caveat) };
+
   const obstacle = result.passed ? describeLack(lacks) : { obstacle: assume('does-not-end') };
   if (obstacle) return obstacle;
+
   return {
     files: new Map([...files].filter(([path]) => !path.includes(`${OWN}/`))),
     ...(args !== undefined && {
@@ -146,6 +149,7 @@ function startLine({
     ),
     ...files,
   ]);
+
   const environment = [
     ...new Map([['PATH', PATH], ['HOME', '/root'], ['HOSTNAME', hostName], ...variables]),
   ];
@@ -155,10 +159,12 @@ function startLine({
     ...environment.map(([name, value]) => `${name}=${name === 'PATH' ? PATH : value}`),
     ...command,
   ];
+
   all.set(
     `${OWN}/start`,
     `cd /; touch ${LACKS_FILE}; chmod 666 ${LACKS_FILE}\n${argvToShellLine(argv)} </dev/null >/dev/null 2>&1\necho $? >${OWN}/exit\n`,
   );
+
   const parents = [...all.keys()].map((path) => posix.dirname(path));
   const setup = [
     argvToShellLine(['mkdir', '-p', ...new Set([...directories, ...parents])]),
@@ -190,12 +196,14 @@ async function play(timeline: readonly object[]): Promise<ScenarioResult> {
     start: 'bare',
     timeline,
   };
+
   const file = 'start-script.yaml';
   const { scenarios, problems } = await loadScenarios([file], {
     texts: new Map([[file, JSON.stringify(scenario)]]),
   });
   if (!scenarios[0])
     throw new Error(`The scenario of a start script is invalid: ${problems[0]?.message}`);
+
   const { result } = await runScenario(scenarios[0], {
     seed: 1,
     executor: 'inline',

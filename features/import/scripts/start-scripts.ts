@@ -29,14 +29,17 @@ export async function withStartScripts(
 ): Promise<SourceContents> {
   let { copies } = reading;
   const texts = new Map(reading.texts);
+
   // Put scripts first. The report says how to resolve the first assumption, and a script's remedy resolves the rest.
   const assumptions = [
     ...scriptsOfDirectory(input, systems, reading),
     ...(reading.assumptions ?? []),
     ...supervisedDaemons(input, systems, reading),
   ];
+
   const ran: string[] = [];
   const documents = [...(reading.documents ?? [])];
+
   /** The services whose script could not be run. Their other replicas are not tried. */
   const stuck = new Set<string>();
   let runs = 0;
@@ -46,6 +49,7 @@ export async function withStartScripts(
     const own = [...roles, ...likely];
     if (!file || (own.length === 0 && !hasFiles(machine, copies) && !PREPARES.test(name))) continue;
     if (stuck.has(start!.owner)) continue;
+
     const outcome: Awaited<ReturnType<typeof runContainers>> =
       runs++ < MAX_RUNS
         ? await runContainers(name, start!, systems)
@@ -63,11 +67,13 @@ export async function withStartScripts(
       });
       continue;
     }
+
     ran.push(name);
     documents.push(...start!.containers.flatMap((container) => inputsOf(container, input)));
     copies = [...withoutHost(copies, name, outcome.copies), ...outcome.copies];
     for (const [other, text] of outcome.texts) texts.set(other, text);
   }
+
   if (ran.length > 0) assumptions.push(stated(assume('start-scripts-run', { hosts: ran })));
   return withExecutedDaemons(input, systems, { ...reading, copies, documents, texts, assumptions });
 }

@@ -23,6 +23,7 @@ export async function runTopologyScript(
   const text = files.get(path);
   if (text === undefined) return { obstacle: assume('script-missing') };
   if (!isShellScript(path, text)) return { obstacle: assume('not-a-shell-script') };
+
   const calls = args.map(
     (arg, at) => `${argvToShellLine([path, arg])} >${ANSWERS}/${at} || rm ${ANSWERS}/${at}`,
   );
@@ -38,6 +39,7 @@ export async function runTopologyScript(
   });
   if ('obstacle' in outcome) return outcome;
   if (outcome.exit === undefined) return { obstacle: assume('does-not-end') };
+
   return args.map(
     (_, at) => /^\s*(\/\S+)\s*$/.exec(outcome.files.get(`${ANSWERS}/${at}`) ?? '')?.[1],
   );

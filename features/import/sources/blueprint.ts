@@ -28,17 +28,20 @@ export const readBlueprint: SourceReader = (input, systems) => {
     paths
       .filter((path) => /^\s*\{.*"host_groups"/s.test(input.text(path) ?? ''))
       .flatMap((path) => DocumentNode.allIn(input, path, true));
+
   const hasComponents = (value: DocumentNode) =>
     value.get('host_groups').items.some((group) => group.get('components').exists);
   const [plan, ...others] = documents(
     input.candidates(/\.(json|bp|blueprint)$|blueprint[^.]*$/i),
   ).filter(hasComponents);
   if (!plan) return undefined;
+
   const groups = plan.get('host_groups').items;
   const [template, ...unused] = templatesOf(
     plan,
     documents(input.paths.filter((path) => /\.json$/i.test(path))),
   );
+
   const mapped = (group: DocumentNode) =>
     template?.get('host_groups').items.find((item) => nameOf(item) === nameOf(group));
   const machines = new Map(
@@ -50,6 +53,7 @@ export const readBlueprint: SourceReader = (input, systems) => {
   const hostsOf = (group: string) => machines.get(group)?.map(({ name }) => name);
   // The template overrides the blueprint, and a group's settings override the cluster's.
   const common = [plan, ...(template ? [template] : [])];
+
   const templated = new Set<string>();
   const copiesOf = (owners: readonly DocumentNode[], hosts?: readonly string[]) =>
     filesOf(input, systems, owners, hostsOf, templated).map((copy) => ({ ...copy, hosts }));
@@ -58,14 +62,17 @@ export const readBlueprint: SourceReader = (input, systems) => {
     const owners = [...common, group, ...(mapped(group)?.items ?? [])];
     return withoutSharedFiles(copiesOf(owners, hostsOf(nameOf(group))), shared);
   });
+
   const components = groups.flatMap((group) => group.get('components').items.map(nameOf));
   const foreign = components.filter(
     (name) => systems.roleNamed(name).length === 0 && !/CLIENT$/.test(name),
   );
   checkFields(input, common);
+
   const stack = ['stack_name', 'stack_version']
     .map((key) => plan.get('Blueprints', key).text)
     .join('-');
+
   return {
     source: `the blueprint \`${input.nameOf(plan.file)}\``,
     documents: compact([plan.file, template?.file]),
@@ -131,6 +138,7 @@ function remarksOn(root: DocumentNode): Assumption[] {
     .get('settings')
     .items.flatMap(({ entries }) => entries.flatMap(([, list]) => list.items))
     .some((setting) => setting.get('recovery_enabled').text === 'true');
+
   return compact<Assumption>([
     isSecured && outside(assume('ambari-kerberos')),
     restarts && {
@@ -174,6 +182,7 @@ function machinesOf(
     return name ? [{ name, rack: host.get('rack_info').text, roles, isExact: true }] : [];
   });
   if (named.length > 0) return named;
+
   const size = mapped?.get('host_count').text ?? group.get('cardinality').text;
   return hostsOfGroup(nameOf(group), size, roles);
 }
@@ -192,6 +201,7 @@ function filesOf(
   const types = owners
     .flatMap((owner) => owner.get('configurations').items)
     .flatMap(({ entries }) => entries);
+
   return [...systems.files.keys()]
     .filter((name) => systems.hasKeys(name))
     .flatMap((name) => {
@@ -199,6 +209,7 @@ function filesOf(
         .filter(([type]) => type === name || `${type}.xml` === name)
         .map(([, body]) => (body.get('properties').isMap ? body.get('properties') : body));
       if (maps.length === 0) return [];
+
       const keys = new Map<string, LocatedValue>();
       for (const [key, value] of maps.flatMap(({ entries }) => entries)) {
         if (value.text === undefined) continue;
@@ -207,6 +218,7 @@ function filesOf(
           keys.delete(key);
           continue;
         }
+
         const unknown = (group: string) =>
           input.report('import/unknown-group', { group }, value.at());
         keys.set(key, {
@@ -214,10 +226,12 @@ function filesOf(
           at: () => value.at(),
         });
       }
+
       const edit: KeySetter = (files, key, value) => {
         const map = maps.findLast((candidate) => candidate.get(key).exists) ?? maps[0]!;
         return void files.change(map.file, (text) => map.withEntry(text, [key], value));
       };
+
       return [confFileFromKeys(systems, name, keys, edit)];
     });
 }

@@ -47,10 +47,12 @@ export const readClouderaExport: SourceReader = (input, systems) => {
   const [root] = paths.slice(0, 1).flatMap((path) => DocumentNode.allIn(input, path, true));
   if (!root) return undefined;
   const clusters = root.get('clusters').exists ? root.get('clusters').items : [root];
+
   const servicesOf = (cluster: DocumentNode) =>
     cluster
       .get('services')
       .items.filter((service) => groupsOf(service, systems).some(({ roles }) => roles.length > 0));
+
   const cluster = clusters.find((other) => servicesOf(other).length > 0) ?? root;
   // Keep only the first service of each type, since two would give each key two values.
   const services = uniqueBy(servicesOf(cluster), typeOf);
@@ -62,25 +64,30 @@ export const readClouderaExport: SourceReader = (input, systems) => {
   const used = [...placed.flatMap((hosts) => hosts.groups), ...groups];
   // The default group of each service and role type: the first that a host uses, or else the first in the export.
   const usual = uniqueBy(used, kindOf);
+
   // Groups do not inherit from each other, so a host's group replaces the default group of the same type.
   const filesOf = (own: readonly Group[], overrides: readonly DocumentNode[]) => {
     const others = usual.filter((group) => !own.map(kindOf).includes(kindOf(group)));
     const groupNodes = [...others, ...own].map(({ value }) => value);
     return settings.files([...services, ...groupNodes, ...overrides]);
   };
+
   const gateways = usual.filter(({ roles }) => roles.length === 0);
   const shared = filesOf(gateways, []);
+
   /** Returns an empty file for each file name that only `all` has. */
   const emptyFiles = (all: readonly ConfFile[], some: readonly ConfFile[]) =>
     [...new Set(all.map(({ name }) => name))]
       .filter((name) => !some.some((copy) => copy.name === name))
       .map((name) => confFileFromKeys(systems, name, new Map(), () => CANNOT_PATCH_CLOUDERA));
+
   const own = placed.flatMap(({ machines, groups, overrides }) => {
     const files = filesOf(groups, overrides);
     const hosts = machines.map(({ name }) => name);
     const differing = withoutSharedFiles([...files, ...emptyFiles(shared, files)], shared);
     return differing.map((copy) => ({ ...copy, hosts }));
   });
+
   // Add an empty shared version of each host-specific file, which would otherwise apply to all hosts.
   const unshared = emptyFiles(own, shared);
   const foreign = cluster
@@ -92,6 +99,7 @@ export const readClouderaExport: SourceReader = (input, systems) => {
         : typeOf(service),
     );
   const version = ['cdhVersion', 'fullVersion'].flatMap((key) => cluster.get(key).text ?? []);
+
   return {
     source: `the export \`${input.nameOf(root.file)}\` of Cloudera Manager`,
     documents: [root.file],
@@ -138,10 +146,12 @@ function groupsOf(service: DocumentNode, systems: PluginCatalog): Group[] {
     ...service.get('config', 'roleTypeConfigs').items,
   ];
   const types = written.map((value) => ({ value, type: value.get('roleType').text ?? '' }));
+
   const ofRoles = new Set(service.get('roles').items.map((role) => role.get('type').text ?? ''));
   const bare = [...ofRoles]
     .filter((type) => !types.some((other) => other.type === type))
     .map((type) => ({ value: service.get('roleConfigGroups', type), type }));
+
   return [...types, ...bare].flatMap(({ value, type }) => {
     const roles = [type, `${typeOf(service)}_${type}`]
       .flatMap((name) => systems.roleNamed(name))
@@ -170,12 +180,14 @@ function ofDeployment(
         byHost.set(id, [...(byHost.get(id) ?? []), { role, group }]);
     }
   }
+
   return root.get('hosts').items.map((host) => {
     const [id, name = id ?? '', address, rack] = ['hostId', 'hostname', 'ipAddress', 'rackId'].map(
       (key) => host.get(key).text,
     );
     const own = (byHost.get(id) ?? []).filter(({ group }) => group.roles.length > 0);
     const roles = own.flatMap(({ group }) => group.roles);
+
     return {
       machines: [{ name, address, rack, roles, isExact: true }],
       groups: own.map(({ group }) => group),
@@ -197,6 +209,7 @@ function ofTemplates(root: DocumentNode, all: readonly Group[]): HostGroup[] {
         const rack = host.get('rackId').text;
         return hostsInRange(range).map((name) => ({ name, rack, roles, isExact: true }));
       });
+
     // A freshly exported template has the placeholder `<HOST_NAME>` instead of host names.
     const isFilled = named.length > 0 && named.every(({ name }) => /^[\w.-]+$/.test(name));
     const machines = isFilled
@@ -271,6 +284,7 @@ class Settings {
   #keysOf(owner: DocumentNode): { plain: Key[]; valves: Key[] } {
     const known = this.#read.get(owner);
     if (known) return known;
+
     const keys = { plain: [] as Key[], valves: [] as Key[] };
     const lists = [['serviceConfigs'], ['configs'], ['config', 'items'], ['items']];
     for (const setting of lists.flatMap((path) => owner.get(...path).items)) {
@@ -283,10 +297,12 @@ class Settings {
       const inValve =
         value !== undefined && name.endsWith('safety_valve') ? this.#inValve(name, value) : [];
       keys.valves.push(...inValve.map((found) => ({ ...found, at })));
+
       if (key && value !== undefined)
         keys.plain.push(...this.#asProperty(name, { ...key, value, at }));
       else if (inValve.length === 0 && !setting.has('ref')) this.unread.add(name);
     }
+
     this.#read.set(owner, keys);
     return keys;
   }
@@ -315,9 +331,11 @@ class Settings {
           file.format === format && (isXml || valve.startsWith(name.split('.')[0]!)),
       ) ?? [];
     if (reader === undefined || valve.includes('_env_')) return [];
+
     const named = files.find(([name]) =>
       normalize(valve).includes(normalize(name.replace(/\.\w+$/, ''))),
     )?.[0];
+
     return systems
       .keysIn(reader, isXml ? `<configuration>${text}</configuration>` : text)
       .flatMap(({ key, value }) => {

@@ -20,12 +20,14 @@ export const readClouderaProcesses: SourceReader = (input, systems) => {
     return daemon ? [{ path, daemon, number: Number(number) }] : [];
   });
   if (all.length === 0) return undefined;
+
   const latest = all.filter(
     (file) => !all.some(({ daemon, number }) => daemon === file.daemon && number > file.number),
   );
   const found = latest
     .flatMap(({ path }) => readConfFile(input, systems, path))
     .sort((a, b) => b.text.length - a.text.length);
+
   // The longest version of a file is the base, and the others add the keys that it lacks. They are reversed so that the
   // longer one wins a conflict. Only the base's lines can be located in the user's files.
   const joined = groupBy(found, ({ name }) => name).map((versions): ConfFile => {
@@ -37,9 +39,11 @@ export const readClouderaProcesses: SourceReader = (input, systems) => {
       .flatMap(({ text }) => systems.keysIn(name, text))
       .filter(({ key }) => !own.has(key));
     if (more.length === 0) return { ...first, edit: () => CANNOT_PATCH_CLOUDERA };
+
     const keys = new Map(more.map((entry) => [entry.key, entry]));
     const copy = confFileFromKeys(systems, name, keys, () => CANNOT_PATCH_CLOUDERA, first.text);
     const lines = first.text.trimEnd().split('\n').length;
+
     return {
       ...copy,
       locate: (at) => (at.line < lines ? { ...at, file: input.at(first.path!).file } : undefined),
@@ -50,6 +54,7 @@ export const readClouderaProcesses: SourceReader = (input, systems) => {
       !PROCESS.test(basename(dirname(path))) && !joined.some(({ name }) => name === basename(path)),
   );
   const beside = readDirectory(input, systems, otherPaths);
+
   return {
     source: 'the process directories of Cloudera Manager',
     documents: latest.map(({ path }) => path),

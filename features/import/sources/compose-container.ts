@@ -54,15 +54,18 @@ export class ComposeContainer {
   #variables(): Map<string, Variable> {
     const { input, unset } = this.model;
     const environment = environmentOf(this.service);
+
     const variables = new Map<string, Variable>();
     const earlier = new Map<string, string>();
     for (const item of this.service.get('env_file').items) {
       const named = item.isMap ? item.get('path') : item;
       if (!named.exists) continue;
+
       if (input.readRequired(named.path) === undefined && item.get('required').text !== 'false')
         this.missing.push({ field: 'env_file', path: named.text ?? '', named });
       const outer = (name: string) => named.scope.lookup(name) ?? environment.get(name)?.value;
       this.model.envFiles.add(named.path);
+
       const isRaw = item.get('format').text === 'raw';
       const options = { earlier, isRaw, unset };
       for (const [name, variable] of readEnvFile(input, named.path, outer, options)) {
@@ -70,6 +73,7 @@ export class ComposeContainer {
         earlier.set(name, variable.value);
       }
     }
+
     for (const [name, variable] of environment) {
       if (variable) variables.set(name, variable);
       else variables.delete(name);
@@ -85,10 +89,12 @@ export class ComposeContainer {
       if (!other) this.missing.push({ field: 'volumes_from', path: name, named, isExternal: true });
       return other && !chain.includes(other) ? this.#mounts(other, [...chain, service]) : [];
     });
+
     const volumes = service.get('volumes').items.map((volume) => ({
       ...this.#volume(volume),
       isPersistent: volume.get('type').text !== 'tmpfs',
     }));
+
     // `volumes_from` inherits only volumes.
     if (chain.length > 0) return [...inherited, ...volumes];
     const empty = service.get('tmpfs').texts.map((text) => ({ target: text.split(':')[0]! }));
@@ -109,12 +115,15 @@ export class ComposeContainer {
       ? [volume.get('source').text, volume.get('target').text]
       : parts;
     if (target === undefined) return { target: source };
+
     const isBind = volume.isMap ? volume.get('type').text === 'bind' : /^([./~]|.:)/.test(source);
     const bound = resolve(volume.scope.directory, source.replaceAll('\\', '/'));
     if (isBind) return this.#bound(bound, target, volume);
+
     const options = this.model.root.get('volumes', source, 'driver_opts');
     if (!options.get('o').text?.includes('bind') || !options.get('device').exists)
       return { target };
+
     const path = join(options.get('device').path, volume.get('volume', 'subpath').text ?? '');
     return this.#bound(path, target, volume);
   }
@@ -141,8 +150,10 @@ export class ComposeContainer {
       const edit = () => `\`${name}\` is the value of the variable \`${variable}\`.`;
       return text === undefined ? undefined : { name, text, edit, locate: () => declared.at() };
     }
+
     const { text, definitions } = declared.get('content');
     if (text === undefined) return undefined;
+
     const content = definitions.at(-1)!.value;
     return {
       name,
@@ -163,6 +174,7 @@ export class ComposeContainer {
     const isOfProject = !input.isOutside(path) || (kind === 'file' && named.text?.startsWith('..'));
     if (kind && isOfProject)
       for (const file of kind === 'file' ? [path] : input.below(path)) input.mounted.add(file);
+
     if (kind !== 'directory') {
       const name = [target, path]
         .map((file) => systems.declaredName(basename(file)))
@@ -170,15 +182,18 @@ export class ComposeContainer {
       if (!kind && (name !== undefined || /(conf\w*|etc\/\w+)\/?$/.test(target)))
         this.missing.push({ field, path: input.nameOf(path), named });
       const copies = name === undefined ? [] : readConfFile(input, systems, path, name);
+
       return {
         target,
         files: copies.map((copy) => ({ path: '', copy })),
         texts: () => this.#texts(path, [path]),
       };
     }
+
     // Skips mounts of the node's data and system folders.
     const isOfMachine = dirname(path) === dirname(dirname(path)) || !/conf|etc/.test(target);
     if (input.isOutside(path) && isOfMachine) return { target };
+
     const below = systems.confFilesAmong(input.below(path));
     // Duplicate file names suggest per-host subfolders that a script picks from, so read only the top level.
     const isStore = new Set(below.map((other) => basename(other))).size < below.length;
@@ -253,17 +268,20 @@ function environmentOf(service: ComposeField): Map<string, Variable | undefined>
     const set = setterIn(body.value);
     const put = (name: string, place: DocumentNode, value = scope.lookup(name)) =>
       variables.set(name, value === undefined ? undefined : { value, at: () => place.at(), set });
+
     for (const [name, value] of written.entries) {
       const { text } = definition.get(name);
       if (value.tag !== '!reset')
         put(name, value, value.isPlain && text === value.text ? normalizeScalar(text) : text);
       else if (canReset) variables.delete(name);
     }
+
     for (const item of written.isMap ? [] : definition.items) {
       const [, name, value] = /^([^=]+)(?:=(.*))?$/s.exec(item.text ?? '') ?? [];
       if (name !== undefined) put(name, item.definitions[0]!.value, value);
     }
   }
+
   return variables;
 }
 

@@ -134,16 +134,20 @@ export class ComposeModel {
       .flatMap((file) => DocumentNode.allIn(input, file, false))
       .map((value) => new ComposeField(this, [{ value, scope: { directory, lookup: outer } }]))
       .flatMap((document) => document.get('name').text || []);
+
     const name = outer('COMPOSE_PROJECT_NAME') || (names.at(-1) ?? basename(directory));
     this.name = name
       .toLowerCase()
       .replace(/[^\w-]/g, '')
       .replace(/^[_-]+/, '');
+
     const lookup: VariableLookup = (key) =>
       key === 'COMPOSE_PROJECT_NAME' ? this.name : outer(key);
     this.profiles = (lookup('COMPOSE_PROFILES') ?? '').split(',').map((text) => text.trim());
+
     const documents = files.flatMap((file) => this.#load(file, { directory, lookup }, []));
     this.root = new ComposeField(this, documents);
+
     for (const [service, { definitions }] of servicesOf(this.root).entries) {
       const extended = definitions.flatMap((definition) => this.#extended(definition, []));
       this.services.set(service, new ComposeField(this, extended));
@@ -179,6 +183,7 @@ export class ComposeModel {
       this.input.report('import/syntax', { why: 'it includes itself' }, include.at());
       return [];
     }
+
     const directory = include.get('project_directory');
     const base = directory.exists ? directory.path : dirname(paths[0]!);
     const envFiles = include.get('env_file').exists
@@ -193,9 +198,11 @@ export class ComposeModel {
     const base = new ComposeField(this, [definition]).get('extends');
     const name = base.text ?? base.get('service').text;
     if (name === undefined) return [definition];
+
     const isElsewhere = base.get('file').exists;
     const file = isElsewhere ? this.#fileOf(base.get('file'), 'extends') : definition.value.file;
     if (file === undefined) return [definition];
+
     this.files.add(file);
     const scope = isElsewhere
       ? { ...definition.scope, directory: dirname(file) }
@@ -207,6 +214,7 @@ export class ComposeModel {
       this.input.report('import/unknown-service', { name }, base.at());
       return [definition];
     }
+
     return [
       ...found.definitions.flatMap((inherited) => this.#extended(inherited, [...chain, id])),
       definition,

@@ -52,11 +52,13 @@ export function readComposeProject(model: ComposeModel, systems: PluginCatalog):
       return [service, containerFiles(container.spec, daemons.roles, systems, inImage)];
     }),
   );
+
   const written = [...baked.copies, ...[...files.values()].flat()].map(({ text }) => text).join();
   const machines = new Map(
     started.map((service) => [service, machinesOf(model, service, written, systems)]),
   );
   shareHosts(model, machines);
+
   const copies = started.flatMap((service) => {
     const hosts = machines.get(service)!.map(({ name }) => name);
     return files.get(service)!.map((copy) => ({ ...copy, hosts }));
@@ -64,6 +66,7 @@ export function readComposeProject(model: ComposeModel, systems: PluginCatalog):
   const ours = started.filter(hasDaemon);
   const missing = ours.flatMap((service) => checkService(model, service));
   checkNetworks(model, systems, ours, files);
+
   // Stock images cannot contain the user's files, so ignore an unmounted file if a mounted one has its name.
   const isAllStock = ours.every(({ daemons }) => daemons.isExact);
   const used = baked.copies.filter(
@@ -76,10 +79,12 @@ export function readComposeProject(model: ComposeModel, systems: PluginCatalog):
       .filter((service) => !hasDaemon(service))
       .flatMap(({ container }) => container.missing.map(({ path }) => path)),
   ];
+
   const global = ours.filter(({ field }) => isGlobal(field));
   const groups = [...machines].map(
     ([{ name }, own]) => [name, own.map((machine) => machine.name)] as const,
   );
+
   return {
     source: 'Docker Compose',
     copies: [...used, ...copies],
@@ -129,21 +134,26 @@ function startedServices(model: ComposeModel, systems: PluginCatalog) {
     // Reading a field adds to `model.unset`. Empty the set meanwhile, to see which variables this service lacks.
     const earlier = [...model.unset];
     model.unset.clear();
+
     const container = new ComposeContainer(model, systems, field, namesOf(model, name));
     const usesUnset = [...model.unset].some((variable) => !HARMLESS_VARIABLE.test(variable));
     for (const variable of earlier) model.unset.add(variable);
+
     const daemons = detectContainerDaemons(container.spec, systems);
     return { name, field, container, daemons, usesUnset };
   };
+
   const isActive = ([, field]: [string, ComposeField]) => {
     const { texts } = field.get('profiles');
     const isNamed = (profile: string) => profile === '*' || texts.includes(profile);
     return texts.length === 0 || model.profiles.some(isNamed);
   };
+
   const all = [...model.services].filter(([, field]) => field.isMap);
   const started = all.filter(isActive).map(read);
   const others = all.filter((service) => !isActive(service));
   if (others.length === 0) return { started, remarks: [] };
+
   const services = others.map(([name]) => name);
   return started.some(hasDaemon)
     ? { started, remarks: [outside(assume('inactive-services', { services }))] }
@@ -183,6 +193,7 @@ function bakedFiles(
   const top = dirname(root.definitions.at(-1)?.value.file ?? input.directory) + sep;
   const known = systems.confFilesAmong(input.paths);
   const near = known.filter((path) => path.startsWith(top));
+
   // A folder with another version of a mounted file is an alternative to the mounted folder, such as `dev` to `prod`.
   const inUse = specs.flatMap((spec) =>
     spec.mounted.flatMap(({ path }) => (path ? dirname(path) : [])),
@@ -191,6 +202,7 @@ function bakedFiles(
     .filter((path) => mounted.some(({ name }) => name === systems.declaredName(basename(path))))
     .map((path) => dirname(path))
     .filter((directory) => inUse.length > 0 && !inUse.includes(directory));
+
   const isStock = all.filter(hasDaemon).every(({ daemons }) => daemons.isExact);
   const rest = (near.length > 0 ? near : known).filter(
     (path) =>
@@ -234,11 +246,13 @@ function machinesOf(
     ),
     start: containerStartContext([container.spec], systems),
   };
+
   // The name that Compose generates for a container. Compose v1 joined the parts with `_` instead of `-`.
   const generated = (number: number) =>
     ['-', '_']
       .map((mark) => [model.name, service.name, number].join(mark))
       .filter((alias) => written.includes(alias));
+
   if (count !== 1) {
     return replicaNames(name, count, 1).map((replica, at) => ({
       ...common,
@@ -246,6 +260,7 @@ function machinesOf(
       aliases: [name, ...aliases, ...generated(at + 1)],
     }));
   }
+
   // Prefer an alias without `_`, since Java rejects `_` in a URI's host name.
   const own = name.includes('_') ? (aliases.find((alias) => !alias.includes('_')) ?? name) : name;
   const others = [name, ...aliases, ...generated(1)].filter((alias) => alias !== own);
@@ -274,6 +289,7 @@ function shareHosts(model: ComposeModel, machines: Map<Service, SourceHost[]>): 
   const roles = onMachine.flatMap(({ daemons }) => [
     ...new Set([...daemons.roles, ...(daemons.likely ?? [])]),
   ]);
+
   // A host runs each role once, so host-network services stay separate hosts if any two share a role.
   const isOneHost = new Set(roles).size === roles.length;
   for (const service of all) {
@@ -307,12 +323,14 @@ function extraHosts(service: ComposeField): { name: string; address: string }[] 
 function checkService(model: ComposeModel, { field, container }: Service): string[] {
   const { input } = model;
   checkFields(input, field);
+
   const mode = networkMode(field);
   const other = namespaceOwner(field);
   if (mode.text === 'none' || (other !== undefined && !serviceNamed(model, other))) {
     const why = `takes the service out of the project's networks`;
     input.reportUnsupported(`network_mode: ${mode.text}`, why, mode.at());
   }
+
   return container.missing.flatMap(({ field, path, named, isExternal }) => {
     const name = basename(path);
     const hasStandIn = input.paths.some((other) => basename(other) === name) || !name.includes('.');
@@ -337,6 +355,7 @@ function checkNetworks(
       return network.get('name').text ?? network.get('external', 'name').text ?? key;
     });
   };
+
   const attached = services.filter(({ field }) => !networkMode(field).exists);
   for (const service of attached.filter(({ daemons }) => daemons.roles.length > 0)) {
     const apart = attached.filter(
@@ -344,6 +363,7 @@ function checkNetworks(
     );
     // Check only fully isolated services: shared files also name hosts that this daemon never calls.
     if (apart.length < attached.length - 1 || apart.length === 0) continue;
+
     const named = systems.hostNamesIn(files.get(service)!);
     const other = apart.find(({ container }) =>
       container.spec.names.some((name) => named.includes(name)),

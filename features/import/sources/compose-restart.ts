@@ -34,6 +34,7 @@ export function containerRestartBehaviour(
     ]),
   };
   const restart = restartOf(service, compact([mainDaemon(spec, systems)]));
+
   return {
     kind: 'container',
     ...container,

@@ -45,6 +45,7 @@ export const readCompose: SourceReader = (input, systems) => {
     const reading = readComposeProject(model, systems);
     return { ...project, model, reading, problems: input.problems.splice(before) };
   });
+
   // A file that another one includes or extends is not a separate project.
   const includes = (a: (typeof all)[number], b: Project) => a.model.files.has(b.files[0]!);
   const projects = all.filter(
@@ -52,6 +53,7 @@ export const readCompose: SourceReader = (input, systems) => {
       (project.isDefault && project.directory === input.directory) ||
       !all.some((other) => includes(other, project) && !includes(project, other)),
   );
+
   // Prefers a project with a default name at the top, then the one with the most daemons.
   const weight = ({ reading, isDefault, directory }: (typeof projects)[number]) => {
     const daemons =
@@ -60,11 +62,13 @@ export const readCompose: SourceReader = (input, systems) => {
     const isUsual = isDefault && directory === input.directory;
     return daemons > 0 && isUsual ? Number.MAX_SAFE_INTEGER : daemons;
   };
+
   const named = systems
     .hostNamesIn(projects[0]?.reading.copies ?? [])
     .map((name) => name.toLowerCase());
   const isNamed = (reading: SourceContents) =>
     hostNames(reading).some((name) => named.includes(name.toLowerCase()));
+
   // Keep the projects that have daemons, or a host that the first project's files name, or that are too broken to tell.
   const ours = projects.filter(
     (project) =>
@@ -75,14 +79,17 @@ export const readCompose: SourceReader = (input, systems) => {
   );
   const [best, ...others] = ours.sort((a, b) => weight(b) - weight(a));
   if (!best) return undefined;
+
   const parts = [best];
   for (const project of others)
     if (parts.every((part) => belongTogether(part, project, systems))) parts.push(project);
   input.problems.push(...parts.flatMap(({ problems }) => problems));
+
   const namesOf = (some: typeof parts) =>
     some.flatMap(({ files }) => files).map((path) => input.nameOf(path));
   const left = others.filter((project) => !parts.includes(project));
   const readings = parts.map(({ reading }) => reading);
+
   return {
     ...best.reading,
     source: `the Compose ${parts.flatMap(({ files }) => files).length > 1 ? 'files' : 'file'} ${formatList(namesOf(parts))}`,
@@ -138,6 +145,7 @@ function belongTogether(a: ProjectContents, b: ProjectContents, systems: PluginC
 function projectsOf(input: ImportInput, paths: readonly string[]): Project[] {
   if (input.file)
     return paths.map((path) => ({ files: [path], directory: input.directory, isDefault: false }));
+
   const directories = new Set(
     paths.length > 0 ? [input.directory, ...paths.map((path) => dirname(path))] : [],
   );
@@ -148,25 +156,31 @@ function projectsOf(input: ImportInput, paths: readonly string[]): Project[] {
       isDefault: true,
     }))
     .filter(({ files }) => files.length > 0);
+
   const namesIn = (path: string) =>
     DocumentNode.allIn(input, path, false).flatMap((root) =>
       root.get('services').entries.map(([name]) => name),
     );
+
   const others: string[][] = [];
   for (const path of paths) {
     if (OVERRIDE.test(path) || defaults.some(({ files }) => files.includes(path))) continue;
+
     const override = ['yaml', 'yml']
       .map((end) => path.replace(/ya?ml$/, `override.${end}`))
       .filter((other) => paths.includes(other));
     const names = namesIn(path);
+
     const isPart = (other: string) =>
       dirname(other) === dirname(path) &&
       ![path, other].some((file) => DEFAULT_NAMES.includes(basename(file))) &&
       !namesIn(other).some((name) => names.includes(name));
+
     const project = others.find((files) => files.every(isPart));
     if (project) project.push(path);
     else others.push([path, ...override]);
   }
+
   return [
     ...defaults,
     ...others.map((files) => ({ files, directory: dirname(files[0]!), isDefault: false })),
@@ -186,6 +200,7 @@ function defaultFiles(input: ImportInput, directory: string, paths: readonly str
         );
       });
   }
+
   const base = DEFAULT_NAMES.map((name) => join(directory, name)).find((path) =>
     paths.includes(path),
   );

@@ -29,12 +29,14 @@ export const readConfPage: SourceReader = (input, systems) => {
     return keys.length > 0 ? [{ path, keys }] : [];
   });
   if (pages.length === 0) return undefined;
+
   const files = new Map<string, Map<string, LocatedValue>>();
   for (const { keys } of pages) {
     const set = keys.filter(
       ({ from, value }) => !DEFAULTS_FILE.test(from) && !HIDDEN_VALUE.test(value),
     );
     const byProgram = set.filter(({ from }) => !isSetByUser(from)).map(({ key }) => key);
+
     const values = new Map(set.map(({ key, value }) => [key, value]));
     // These keys apply only to the daemon that served the page, so they must not be copied to all hosts.
     const own = systems.hints.flatMap((hints) => hints.runtimeKeys?.(values, byProgram) ?? []);
@@ -46,10 +48,12 @@ export const readConfPage: SourceReader = (input, systems) => {
         files.set(file, (files.get(file) ?? new Map()).set(pageKey.key, pageKey));
     }
   }
+
   // Also read files saved next to the `/conf` page, such as `workers`. They take precedence over the page.
   const beside = readDirectory(input, systems, input.directoryFiles);
   const lacking = [...files].filter(([name]) => !beside.copies.some((copy) => copy.name === name));
   if (lacking.length === 0) return undefined;
+
   return {
     ...beside,
     source: `the page \`/conf\` in ${formatList(pages.map(({ path }) => input.nameOf(path)))}`,
@@ -80,6 +84,7 @@ function keysOf(input: ImportInput, path: string): PageKey[] {
     });
   }
   if (!text.includes('<configuration') || !text.includes('<source>')) return [];
+
   try {
     return keysOfPage(text).map(({ offset, ...key }) => ({
       ...key,

@@ -82,6 +82,7 @@ export function detectContainerDaemons(
     ONE_DAEMON.test(image) &&
     (started.length > 0 || text === '') &&
     (image.includes('/') || systems.roleNamed(image.replace(/:.*/, '')).length > 0);
+
   const roleNames = [...variables]
     .filter(([name]) => ROLE_VARIABLE.test(name))
     .map(([, { value }]) => value);
@@ -110,8 +111,10 @@ export function mainDaemon(spec: ContainerSpec, systems: PluginCatalog): string 
   // A restart would run a formatting command again, too.
   if (roles.length !== 1 || text.includes(' -format')) return undefined;
   if (text === '') return isExact ? roles[0] : undefined;
+
   const script = (mountedText(spec, text) ?? text).trim();
   if (systems.hints.some((hints) => hints.endsInForeground?.(spec.image, script))) return roles[0];
+
   // A container ends with its last command, so a daemon that this starts runs in the foreground.
   const last = text.split(/[;&|\n]+/).at(-1) ?? '';
   const words = last.split(/[\s/"']+/);
@@ -134,10 +137,12 @@ export function startedBy(command: string, systems: PluginCatalog): string[] {
       .split(/\s+/)
       .map((word) => word.replace(/["']/g, ''));
     if (STARTS_NO_DAEMON.test(part)) return [];
+
     const daemons = words
       .slice(1)
       .filter((word) => /^[a-z_-]+$/i.test(word))
       .flatMap((word) => systems.roleNamed(word));
+
     return daemons.length > 0
       ? daemons.slice(0, 1)
       : systems.roleNamed(words.slice(0, 2).join(' ').replace(/.*\//, ''));
@@ -154,20 +159,24 @@ export function containerStartContext(
     const { image, argv: command = spec.command, mounts = [], replacesEntrypoint = false } = spec;
     const daemons = detectContainerDaemons(spec, systems);
     const roles = [...new Set([...daemons.roles, ...(daemons.likely ?? [])])];
+
     const confFiles: StartedContainer['confFiles'] = (written, values) => {
       const kept = spec.mounted.filter(({ name }) => !written.some((copy) => copy.name === name));
       const variables = new Map(
         [...values].map(([name, value]) => [name, withValue(spec, name, value)]),
       );
+
       return containerFiles(
         { ...spec, variables, mounted: [...kept, ...written] },
         daemons.roles,
         systems,
       );
     };
+
     const variables = valuesOf(spec.variables);
     // In a pod, `before` repeats the commands of the init containers, which are listed as containers of their own.
     const hooks = [spec.first ? [] : (spec.before ?? []), spec.after ?? []].flat().join('\n');
+
     return {
       image,
       command,
@@ -180,6 +189,7 @@ export function containerStartContext(
       confFiles,
     };
   };
+
   return {
     owner: specs[0]?.names[0] ?? '',
     domain,
@@ -225,6 +235,7 @@ export function containerFiles(
   const written = systems.hints
     .flatMap((hints) => hints.imageKeys?.(container) ?? [])
     .filter(({ file }) => systems.files.has(file));
+
   const files = new Set(written.map(({ file }) => file));
   const fromVariables = [...files].map((name) => {
     const own = written.filter(({ file }) => file === name);
@@ -232,6 +243,7 @@ export function containerFiles(
     const keys = new Map<string, LocatedValue>(
       own.map(({ key, value, variable = '' }) => [key, { ...variables.get(variable), value }]),
     );
+
     // Edits a key where its value comes from: a variable that lists pairs, the key's own variable, or the underlying
     // file. Failing those, adds a variable, if possible next to one that sets another key.
     const edit: KeySetter = (edited, key, value) => {
@@ -239,15 +251,18 @@ export function containerFiles(
       const known = last?.variable;
       if (last && !known && editInList(edited, variables, last, value)) return undefined;
       if (known === undefined && below) return below.edit(edited, key, value);
+
       const variable =
         known ??
         systems.hints.flatMap((hints) => hints.variableFor?.(container, name, key) ?? [])[0];
       if (variable === undefined)
         return `The image \`${spec.image}\` has no variable for \`${key}\`. Mount a \`${name}\`.`;
+
       const others = [...own, ...written].map((imageKey) => imageKey.variable ?? '');
       const beside = [variable, ...others].flatMap((candidate) => variables.get(candidate) ?? []);
       return void (beside[0]?.set ?? spec.setVariable)(edited, variable, value);
     };
+
     const copy = confFileFromKeys(systems, name, keys, edit, below?.text);
     return { ...copy, beside: below?.beside, origin: below?.origin, assumption };
   });
@@ -265,6 +280,7 @@ function editInList(
   const list = [...variables.values()].find((other) => other.value.split(/\s+/).includes(pair));
   const file = list?.at?.().file;
   if (file === undefined) return false;
+
   // Edits the file's text, since the interpolated value of the variable may contain secrets.
   files.change(resolve(file), (text) =>
     text.replace(/[\w.]+=[^\s"'=,}\]]*(?!=|[^\s"',}\]])/g, (word) =>

@@ -41,6 +41,7 @@ function readNumberedFiles(
     )
     .filter((copies) => copies.length > 0);
   if (!found) return undefined;
+
   const { copies, ...notes } = chooseVersions(input, systems, found);
   return {
     source: 'a directory of configuration files',
@@ -64,6 +65,7 @@ export function readDirectory(
       ({ name, text }) =>
         (name.endsWith('.cfg') ? text.replace(/^\s*#.*/gm, '') : text).trim() !== '',
     );
+
   const found = filled.filter(
     (copy) =>
       !isOfOtherProduct(copy, filled, systems) && !isForeignHostList(input, systems, copy, filled),
@@ -72,6 +74,7 @@ export function readDirectory(
   const own = found.flatMap((copy) =>
     owners.has(copy) ? [{ ...copy, hosts: owners.get(copy)! }] : [],
   );
+
   const unowned = withoutCopiesOfClients(
     input,
     systems,
@@ -80,6 +83,7 @@ export function readDirectory(
   const { copies, assumptions, foreign } = chooseVersions(input, systems, unowned);
   const first =
     found.find(({ name }) => systems.files.get(name)?.format === 'hadoop-xml') ?? found[0];
+
   return {
     source: `a directory of configuration files${own.length > 0 ? ' for each host' : ''}`,
     copies: [...copies, ...own],
@@ -123,14 +127,17 @@ function isForeignHostList(
   all: readonly ConfFile[],
 ): boolean {
   if (systems.hasKeys(list.name) || systems.hostNamesIn([list]).length === 0) return false;
+
   const directory = dirname(list.path!);
   const isBeside = (path: string) => dirname(path) === directory;
   const siteFiles = all.filter(({ name, path }) => systems.hasKeys(name) && isBeside(path!));
+
   if (isInClientDirectory(input, systems, list)) {
     // A directory with the only copy of a site file belongs to the cluster, whatever its name.
     const ofDaemons = all.filter((copy) => !isInClientDirectory(input, systems, copy));
     return siteFiles.every(({ name }) => ofDaemons.some((copy) => copy.name === name));
   }
+
   const isProductFile = (path: string) => isClientProduct(basename(path).split('-')[0]!, systems);
   return siteFiles.length === 0 && input.paths.filter(isBeside).some(isProductFile);
 }
@@ -142,6 +149,7 @@ function withoutCopiesOfClients(
   copies: readonly ConfFile[],
 ): ConfFile[] {
   const ofDaemons = copies.filter((copy) => !isInClientDirectory(input, systems, copy));
+
   // An equal copy stays, so that a patch changes it too.
   return copies.filter((copy) => {
     if (ofDaemons.includes(copy)) return true;
@@ -168,9 +176,11 @@ function ownersOf(
   const numbered = (name: string) =>
     hosts.filter((host) => shortName(host).replace(/[-_]?\d+$/, '') === name.toLowerCase());
   const segmentsOfCopies = copies.map(({ path }) => input.nameOf(path!).split('/').slice(0, -1));
+
   const hostsAt = (segments: readonly string[], depth: number): readonly string[] => {
     const name = segments[depth]!;
     if (hostsNamed(name).length > 0) return hostsNamed(name);
+
     const parent = segments.slice(0, depth).join('/');
     const beside = segmentsOfCopies.filter(
       (other) => other.length > depth && other.slice(0, depth).join('/') === parent,
@@ -182,6 +192,7 @@ function ownersOf(
     // Treat a folder with a digit in its name as a host too, since it is next to the folders of known hosts.
     return numbered(name).length > 0 ? numbered(name) : /^[a-z][\w.-]*\d/i.test(name) ? [name] : [];
   };
+
   const owners = copies.flatMap((copy, at) => {
     const segments = segmentsOfCopies[at]!;
     const found = segments
@@ -207,11 +218,13 @@ function chooseVersions(input: ImportInput, systems: PluginCatalog, found: reado
   );
   for (const [{ path }, count] of keyCounts)
     weights.set(dirname(path!), (weights.get(dirname(path!)) ?? 0) + count);
+
   const [main = ''] = [...weights].sort(([, a], [, b]) => b - a)[0] ?? [];
   const inDirectory = (directory: string) =>
     found.filter(({ path }) => dirname(path!) === directory);
   const hostsOf = (directory: string) => namedIn(inDirectory(directory), systems).map(shortName);
   const ours = hostsOf(main);
+
   // A folder belongs to another cluster if it shares file names with the main folder, but no hosts.
   const foreign = [...weights.keys()].filter((key) => {
     const isRival = inDirectory(key).some(({ name }) =>
@@ -221,6 +234,7 @@ function chooseVersions(input: ImportInput, systems: PluginCatalog, found: reado
     return theirs.length > 0 && !theirs.some((host) => ours.includes(host));
   });
   const all = found.filter(({ path }) => !foreign.includes(dirname(path!)));
+
   const nearness = ({ path }: ConfFile) => {
     // The final `.` is an extra segment that only main itself matches, so main ranks above its subdirectories.
     const segments = `${dirname(path!)}${sep}.`.split(sep);
@@ -229,6 +243,7 @@ function chooseVersions(input: ImportInput, systems: PluginCatalog, found: reado
       .filter((_, at, parts) => parts.slice(0, at + 1).every((part, i) => part === segments[i]))
       .length;
   };
+
   const hasKeys = (copy: ConfFile) => Math.sign(keyCounts.get(copy)!);
   // A lone file in a subfolder of the main folder ranks lower, since it may belong to an embedded HBase, for example.
   const isAside = ({ path }: ConfFile) =>
@@ -240,6 +255,7 @@ function chooseVersions(input: ImportInput, systems: PluginCatalog, found: reado
       nearness(b) - nearness(a) ||
       b.text.length - a.text.length,
   );
+
   const chosen: string[] = [];
   /** The unused file versions that would change the simulation. */
   const rivals: string[] = [];
@@ -250,6 +266,7 @@ function chooseVersions(input: ImportInput, systems: PluginCatalog, found: reado
     const best = versions[0]!;
     const paths = versions.filter(({ text }) => text === best.text).map(({ path }) => path!);
     if (paths.length < versions.length) chosen.push(input.nameOf(best.path!));
+
     const effects = versions.map((copy) => effectOf(copy, systems));
     if (new Set(compact(effects)).size > 1) {
       const others = versions.filter((_, at) => effects[at] && effects[at] !== effects[0]);
@@ -260,8 +277,10 @@ function chooseVersions(input: ImportInput, systems: PluginCatalog, found: reado
         ),
       );
     }
+
     return { ...best, edit: keySetterFor(systems, name, paths) };
   });
+
   const several = assume('several-versions', { files: chosen });
   const others = assume('other-clusters', {
     directories: foreign.map((directory) => input.nameOf(directory) || '.'),

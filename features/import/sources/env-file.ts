@@ -28,16 +28,19 @@ const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', $
 export function interpolate(text: string, lookup: VariableLookup, unset: OnUnsetVariable): string {
   const start = /\$(?:(\$)|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-?+]|(?=\})))/.exec(text);
   if (!start) return text;
+
   const [all, dollar, bare, braced, operator = ''] = start;
   const from = start.index + all.length;
   const end = braced ? closingBraceAt(text, from) : from;
   const rest = interpolate(text.slice(braced ? end + 1 : end), lookup, unset);
   if (dollar) return `${text.slice(0, start.index)}$${rest}`;
+
   const name = (bare ?? braced)!;
   const found = lookup(name);
   const value = operator.startsWith(':') && found === '' ? undefined : found;
   const argument = () => interpolate(text.slice(from, end), lookup, unset);
   if (value === undefined && !/[-+]/.test(operator)) unset(name, operator.endsWith('?'));
+
   // `${A-x}` yields `x` if A is unset, and `${A+x}` if it is set. With a colon, an empty value counts as unset.
   const usesArgument = operator.endsWith(value === undefined ? '-' : '+');
   const put = usesArgument ? argument() : (value ?? '');
@@ -78,6 +81,7 @@ export function readEnvFile(
   const set: Variable['set'] = (files, name, value) =>
     files.change(path, (text) => withVariable(text, name, value, isRaw));
   const entries = (input.text(path) ?? '').matchAll(isRaw ? RAW_ENTRY : ENTRY);
+
   for (const { 1: name = '', 2: written, index } of entries) {
     const at = () => input.at(path, index);
     const onUnset: OnUnsetVariable = (other, isRequired) => {
@@ -88,6 +92,7 @@ export function readEnvFile(
       written === undefined ? outer(name) : isRaw ? written : unquoted(written, lookup, onUnset);
     if (value !== undefined) variables.set(name, { value, at, set });
   }
+
   return variables;
 }
 
@@ -121,6 +126,7 @@ export const readEnvFiles: SourceReader = (input, systems) => {
   const spec = { names: [], image: '', command: [], variables, mounted, setVariable: () => {} };
   const copies = containerFiles(spec, [], systems);
   if (copies.every((copy) => mounted.includes(copy))) return undefined;
+
   return {
     ...beside,
     source: 'the variables of containers',

@@ -72,6 +72,7 @@ export function confFileOfEntry(
 ): ConfFile[] {
   const name = systems.declaredName(written);
   if (!systems.files.has(name)) return [];
+
   const edit: ConfFile['edit'] = (files, key, changed) => {
     if (!data)
       return `\`${name}\` is in Base64. Set the property in the file that it is made from.`;
@@ -79,6 +80,7 @@ export function confFileOfEntry(
       value.withScalar(whole, (old) => systems.withKey(name, old, key, changed)),
     );
   };
+
   const beside = (other: string) => data?.get(other).text;
   return [{ name, text, edit, beside, locate: (at) => value.locateInFile(at) }];
 }
@@ -119,6 +121,7 @@ export class PodReader {
     const image = container.get('image').text ?? '';
     const own = visibleFiles(mounts, { image, command, variables });
     const files = [...first, own].flatMap(({ mounted }) => mounted);
+
     return {
       names: [nameOf(this.owner), container.get('name').text ?? ''],
       ...own,
@@ -137,6 +140,7 @@ export class PodReader {
   #entries(kind: Store, reference: DocumentNode, isConfiguration: boolean): ConfigMapEntry[] {
     const name = reference.get(reference.has('secretName') ? 'secretName' : 'name');
     if (!name.exists) return [];
+
     const fitting = this.stores.filter(
       (store) =>
         store.get('kind').text === kind &&
@@ -159,12 +163,14 @@ export class PodReader {
       .get('volumes')
       .items.find((other) => other.get('name').text === mount.get('name').text);
     const sources = volume ? [volume, ...volume.get('projected', 'sources').items] : [];
+
     const isConfiguration = /conf|etc/.test(target) && !TIME_ZONE.test(target);
     const placed = sources.flatMap((source) => {
       const isSecret = source.has('secret');
       const reference = source.get(isSecret ? 'secret' : 'configMap');
       const { items } = reference.get('items');
       const entries = this.#entries(isSecret ? 'Secret' : 'ConfigMap', reference, isConfiguration);
+
       return entries.flatMap((entry) => {
         const item = items.find((other) => other.get('key').text === entry.key);
         const inVolume = items.length === 0 ? entry.key : item?.get('path').text;
@@ -174,6 +180,7 @@ export class PodReader {
         return inVolume === undefined || path.startsWith('..') ? [] : { path, entry };
       });
     });
+
     const files = placed.flatMap(({ path, entry }) =>
       confFileOfEntry(this.systems, basename(posix.join(target, path)), entry).map((copy) => ({
         path,
@@ -183,6 +190,7 @@ export class PodReader {
     const name = mount.get('name').text;
     // A mount without a matching volume refers to a volume claim template, and so is persistent.
     const isPersistent = !volume || !EPHEMERAL_VOLUMES.some((type) => volume.has(type));
+
     return {
       target,
       files,
@@ -203,6 +211,7 @@ export class PodReader {
         return storeEntriesToVariables(entries, source.get('prefix').text, set);
       }),
     );
+
     for (const item of container.get('env').items) {
       const written = item.get('value');
       const found = item.get('valueFrom').exists
@@ -211,6 +220,7 @@ export class PodReader {
       const name = item.get('name').text ?? '';
       if (found) variables.set(name, { value: found.text, at: () => found.value.at(), set });
     }
+
     return variables;
   }
 

@@ -31,6 +31,7 @@ export function readPod(
   const services = selecting.filter((service) => isUsed(nameOf(service)));
   const headless = services.filter((service) => service.get('spec', 'clusterIP').text === 'None');
   const isNamedItself = words.has(name) && !services.some((service) => nameOf(service) === name);
+
   // If the files reach the pod only through a Service's cluster IP, its peers see no new address when it is replaced.
   const hasOnlyClusterIp = services.length > 0 && headless.length === 0 && !isNamedItself;
   const readiness = readinessOf(name, spec.get('containers').items, specs, systems);
@@ -40,12 +41,14 @@ export function readPod(
     firstOrdinal: firstOrdinalOf(owner),
     minReadyMs: millisOf(owner.get('spec', 'minReadySeconds'), 0),
   };
+
   const isEphemeral = (volume: DocumentNode) => EPHEMERAL_VOLUMES.some((type) => volume.has(type));
   const policy = spec.get('restartPolicy').text;
   const restart = {
     when: policy === 'OnFailure' ? 'on-failure' : 'always',
     roles: compact(specs.map((container) => mainDaemon(container, systems))),
   } as const;
+
   return {
     kind: 'pod',
     keepsAddress: spec.get('hostNetwork').text === 'true' || hasOnlyClusterIp,
@@ -80,6 +83,7 @@ function updateOf(owner: DocumentNode, spec: DocumentNode): Omit<Workload, 'prob
     .get('containers')
     .items.some((each) => each.get('lifecycle', 'preStop').exists);
   const isKnown = ['StatefulSet', 'DaemonSet', 'Deployment'].includes(kind);
+
   return {
     kind,
     name: nameOf(owner),
@@ -114,6 +118,7 @@ function killingProbes(
   return ['startupProbe', 'livenessProbe'].flatMap((name) => {
     const probe = container.get(name);
     if (!probe.exists) return [];
+
     const failures = Number(probe.get('failureThreshold').text) || DEFAULT_FAILURE_THRESHOLD;
     const periodMs = millisOf(probe.get('periodSeconds'), DEFAULT_PERIOD_SECONDS);
     // The first attempt follows the initial delay, so the fatal one is `failures - 1` periods later. The sum carries
@@ -156,11 +161,13 @@ function readinessOf(
     return probe.exists ? { probe, ...commandOf(host, probe, container, specs[at]!, systems) } : [];
   });
   if (probes.length === 0) return undefined;
+
   const all = (texts: readonly string[]) =>
     texts.length === 1 ? texts[0]! : texts.map((text) => `(${text})`).join(' && ');
   const commands = probes.flatMap(({ command }) => command ?? []);
   const longestMs = (field: string, defaultSeconds: number) =>
     Math.max(...probes.map(({ probe }) => millisOf(probe.get(field), defaultSeconds)));
+
   return {
     written: all(probes.map(({ written }) => written)),
     ...(commands.length === probes.length && { command: all(commands) }),

@@ -91,6 +91,7 @@ export const readKubernetes: SourceReader = (input, systems) => {
     const isInChart = charts.some((chart) => path.startsWith(`${chart}${sep}templates${sep}`));
     return MANIFEST.test(text) && !isUnrenderedHelmManifest(text) && !isInChart;
   });
+
   const isOurs = (path: string) =>
     [...systems.files.keys()].some((name) => input.text(path)!.includes(name));
   const defined = paths
@@ -100,6 +101,7 @@ export const readKubernetes: SourceReader = (input, systems) => {
   const ofKind = (...kinds: readonly string[]) =>
     objects.filter((value) => kinds.includes(value.get('kind').text ?? ''));
   const { owners, remarks } = ownersOf(ofKind);
+
   const nextTo = input.directoryFiles.filter(
     (path) => !charts.some((chart) => path.startsWith(chart + sep)),
   );
@@ -109,10 +111,12 @@ export const readKubernetes: SourceReader = (input, systems) => {
     ({ machines: [first], copies }) =>
       copies.length > 0 || first?.roles.length || first?.likely?.length,
   );
+
   const stores = ofKind('ConfigMap')
     .filter((store) => owners.length === 0 || owners.some((owner) => shareNamespace(owner, store)))
     .map(readStoreEntries);
   const mounted = workloads.flatMap(({ copies }) => copies);
+
   const specs = workloads.flatMap((workload) => workload.specs);
   const used = [...mounted, ...specs.flatMap(({ unread = [] }) => unread)];
   const loose = stores
@@ -128,21 +132,26 @@ export const readKubernetes: SourceReader = (input, systems) => {
   const copies = [...loose, ...mounted];
   if (copies.length === 0 && !ours.some(({ machines }) => machines[0]?.roles.length))
     return undefined;
+
   const otherPaths = nextTo.filter((path) => !copies.some(({ name }) => name === basename(path)));
   const beside = readDirectory(input, systems, otherPaths);
   checkKustomizations(input);
+
   const missing = ours.flatMap((workload) => workload.missing);
   // Ignore a missing ConfigMap if configuration files are next to the manifests, since it is often built from them.
   const hasFiles = beside.copies.length > 0 || ours.some(({ hasStandIns }) => hasStandIns);
   for (const { name } of hasFiles ? [] : missing.filter(isMissingConfiguration))
     input.report('import/missing-config-map', { name: name.text ?? '' }, name.at());
+
   const allServices = ofKind('Service');
   for (const service of allServices) checkPorts(input, service, copies);
+
   const target = (service: DocumentNode) =>
     allServices.find((other) => nameOf(other) === externalName(service)) ?? service;
   const groups = new Map(
     allServices.map((value) => [nameOf(value), hostsBehind(target(value), workloads)]),
   );
+
   const words = new Set(copies.flatMap(({ text }) => text.match(/[\w-]+/g) ?? []));
   const machines = workloads.flatMap((workload) =>
     workload.machines.map((machine) => {
@@ -154,16 +163,19 @@ export const readKubernetes: SourceReader = (input, systems) => {
       return { ...machine, pod, aliases: [...(machine.aliases ?? []), ...names] };
     }),
   );
+
   const everywhere = ours
     .filter(({ owner }) => owner.get('kind').text === 'DaemonSet')
     .map(({ owner }) => nameOf(owner));
   const absent = [...new Set(missing.map(({ name }) => name.text ?? ''))];
   const lacking = assume('missing-config-map', { names: absent });
+
   // A Secret usually has only passwords, but a ConfigMap may have the start script.
   const lacksSettings = !hasFiles && missing.some(({ kind }) => kind === 'ConfigMap');
   const files = paths
     .filter((path) => !otherVersions.includes(dirname(path)))
     .map((path) => input.nameOf(path));
+
   return {
     source: `the Kubernetes manifests in ${formatList(files, 'and', 4)}`,
     documents: [...owners, ...ofKind('ConfigMap', 'Secret', 'Service')].map(({ file }) => file),
@@ -220,11 +232,13 @@ function doubtAboutSubdirectory(
   defined: readonly DocumentNode[],
 ): Assumption | undefined {
   if (BACKUP_DIRECTORY.test(input.nameOf(directory))) return undefined;
+
   const filesIn = (place: string) =>
     unique(defined.map(({ file }) => file)).filter((file) => dirname(file) === place);
   const texts = filesIn(input.directory).map((file) => input.text(file));
   const unread = filesIn(directory).find((file) => !texts.includes(input.text(file)));
   if (unread === undefined) return undefined;
+
   return {
     ...assume('unread-manifest', { file: input.nameOf(unread) }),
     supply: 'only the manifests that are deployed',
@@ -240,6 +254,7 @@ function doubtAboutVersion(
   const rival = ofKind(...WORKLOADS).find(
     (other) => isOtherVersion(owner, other) && input.text(other.file) !== input.text(owner.file),
   );
+
   return (
     rival && {
       ...assume('rival-manifest', {
@@ -263,6 +278,7 @@ function ownersOf(ofKind: OfKind): { owners: DocumentNode[]; remarks: Assumption
   const all = ofKind(...WORKLOADS).filter(
     (owner) => !hasControllers || !owner.get('metadata', 'ownerReferences').exists,
   );
+
   // A Map keeps the last entry for a key, so reversing the list keeps the first workload of each name.
   const firsts = new Map(all.toReversed().map((owner) => [nameOf(owner), owner]));
   const others = all.filter((owner) => !shareNamespace(owner, firsts.get(nameOf(owner))!));
@@ -307,6 +323,7 @@ function workloadOf(
   const podOf = (name = '') =>
     new PodReader(systems, ofKind('ConfigMap', 'Secret'), owner, template, name);
   const first = podOf(names[0]);
+
   // Substitute the files next to the manifests for a missing ConfigMap, or the image would seem to use its defaults.
   const standIns = first.missing.some(isMissingConfiguration) ? inDirectory() : [];
   const pods = first.usesOwnName
@@ -325,13 +342,16 @@ function workloadOf(
         : undefined,
     hasNodeName: spec.get('hostNetwork').text === 'true',
   };
+
   const node = spec.get('nodeName').text ?? spec.get('nodeSelector', 'kubernetes.io/hostname').text;
   const aliases = common.hasNodeName && node !== undefined && names.length === 1 ? [node] : [];
   const subdomain = owner.get('spec', 'serviceName').text ?? spec.get('subdomain').text;
+
   const inDns = (name: string) =>
     subdomain && (kind === 'StatefulSet' || spec.has('hostname'))
       ? namesInDns(`${name}.${subdomain}`, owner)
       : [];
+
   const domain = subdomain && `${subdomain}.${namespaceOf(owner) ?? 'default'}.svc.cluster.local`;
   return {
     owner,

@@ -20,6 +20,7 @@ export function visibleFiles(
     [...byTarget.keys()].some(
       (target) => target.length > own.length && `${path}/`.startsWith(`${target}/`),
     );
+
   const named = [
     ...[...variables].flatMap(([name, { value }]) => (/(CONF_|CFG)DIR$/.test(name) ? value : [])),
     ...(/--config[= ](\S+)/.exec(command.join(' '))?.slice(1) ?? []),
@@ -32,12 +33,14 @@ export function visibleFiles(
     )
     .filter(({ path, target }) => !isHidden(path, target))
     .sort((a, b) => rank(a.path) - rank(b.path));
+
   // The files are sorted by ascending rank, and the map keeps the last one of each name.
   const best = [...new Map(files.map((file) => [file.copy.name, file])).values()];
   // A file in an unusual directory (rank 0) still counts as read if the image or command may copy it into place.
   const mayCopy =
     !KNOWN_IMAGE.test(image) || /\.sh\b|\b(cp|ln|mv|cat|sed|envsubst)\b/.test(command.join(' '));
   const unread = best.filter(({ path }) => !mayCopy && rank(path) === 0);
+
   return {
     mounts: mounts.map((mount) => ({ ...mount, target: absolute(mount.target) })),
     mounted: best.filter((file) => !unread.includes(file)).map(({ copy }) => copy),

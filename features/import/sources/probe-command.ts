@@ -28,6 +28,7 @@ export function adaptProbeCommand(
   );
   const known = hints.map((hint) => hint.probeCommand?.(text)).find((command) => command);
   if (known) return known;
+
   const words = commandWords(text);
   const isAvailable = (word: string) =>
     SHELL_WORDS.test(word) ||
@@ -37,6 +38,7 @@ export function adaptProbeCommand(
     ([, name]) => name !== 'HOSTNAME' && !assigned.includes(name),
   );
   const namesFile = /(^|[\s<])\/(?!dev\/null\b)/;
+
   // Strip the folders from program names, since a simulated host has its programs on the PATH.
   const command = words.reduce((all, word) => all.replace(word, posix.basename(word)), text);
   const isRunnable = words.length > 0 && words.every(isAvailable);

@@ -33,9 +33,11 @@ export async function loadCourse(
   const roots = paths.length === 0 ? ['.'] : paths;
   const texts = new Map(roots.flatMap((path) => courseAt(path, sources)));
   const courseFiles = [...texts.keys()];
+
   if (texts.size === 0) {
     return { loaded: await loadProject(paths, options), course: undefined, courseFiles };
   }
+
   const problems: Problem[] = [];
   const reporter: ProblemSink = { problem: (problem) => problems.push(problem) };
   const courses = [...texts].flatMap(([name, text]) => {
@@ -43,6 +45,7 @@ export async function loadCourse(
     problems.push(...read.problems);
     return (read.root && readCourse(read.root, reporter)) ?? [];
   });
+
   const lessons = courses.flatMap(({ chapters }) => chapters.flatMap((chapter) => chapter.lessons));
   const files = new Map(
     lessons.map((lesson) => [lesson, resolveLessonFile(lesson.file, sources, reporter)]),
@@ -51,6 +54,7 @@ export async function loadCourse(
     ...roots.filter((path) => !texts.has(sources.nameOf(path))),
     ...[...files.values()].filter((file) => file !== undefined),
   ];
+
   // Skip loading if there are no paths, since the loader would default to the current folder.
   const loaded = await loadProject(scenarioPaths, {
     ...options,
@@ -65,6 +69,7 @@ export async function loadCourse(
       ),
     })),
   }));
+
   problems.sort(({ at: a }, { at: b }) => a.line - b.line || a.column - b.column);
   const others = scenarioPaths.length === 0 && problems.length > 0 ? [] : loaded.problems;
   const all = {
@@ -95,6 +100,7 @@ function resolveLessonFile(
   const name = sources.resolveFrom(at.file, toPosixPath(text));
   const path = resolve(sources.cwd, name);
   if (DISK_FILES.kindOf(path) === 'file') return name;
+
   const home = sources.directoryOf(at.file);
   const searchDirectory = DISK_FILES.kindOf(dirname(path)) === 'directory' ? dirname(path) : home;
   const { files } = DISK_FILES.listRecursively(searchDirectory);
@@ -113,6 +119,7 @@ function buildLesson(
   const scenario = scenarios.find((scenarioModel) => scenarioModel.file === file);
   const model = scenario ?? clusters.find((cluster) => cluster.file === file);
   if (!model) return undefined;
+
   const { exercise, timeline = [] } = scenario ?? {};
   const known = allSteps(timeline).flatMap(({ name }) => name ?? []);
   for (const { key, keyAt } of written.steps) {
@@ -120,6 +127,7 @@ function buildLesson(
     const parameters = { name: key, file: model.file };
     report(reporter, 'course/no-such-step', parameters, keyAt, didYouMean(key, known));
   }
+
   const sections = lessonSections(timeline);
   return {
     // An exercise is titled by its task, since its name would reveal the answer.

@@ -56,8 +56,10 @@ function readChapter(
   const wanted = msg`[map-title-lessons] a map with \`title\` and \`lessons\``;
   const map = expectMap(node, what, reporter, wanted);
   if (!map) return undefined;
+
   checkKeys(map, [...TEXT_KEYS, 'zh', ...LESSON_LEVELS], what, reporter);
   requireKey(map, 'title', what, 'HDFS', reporter);
+
   const lessons = LESSON_LEVELS.flatMap((level) => {
     const list = entryOf(map, level)?.value;
     return (list ? asList(list) : []).flatMap((item) => readLesson(item, level, reporter) ?? []);
@@ -71,9 +73,11 @@ function readLesson(
   reporter: ProblemSink,
 ): ParsedLesson | undefined {
   if (node.kind === 'scalar') return { file: node, level, en: {}, zh: {}, steps: [] };
+
   const what = msg`[lesson] a lesson`;
   const map = expectMap(node, what, reporter, msg`[path-map-file] a path, or a map with \`file\``);
   if (!map) return undefined;
+
   checkKeys(map, ['file', ...TEXT_KEYS, 'zh'], what, reporter);
   const file = requireScalar(requireKey(map, 'file', what, 'lab.yaml', reporter), 'file', reporter);
   const texts = readTexts(map, ['steps'], reporter);
@@ -94,6 +98,7 @@ function readTexts(
     node &&
     expectMap(node, '`zh`', reporter, msg`[map-title-about] a map with \`title\` and \`about\``);
   if (zh) checkKeys(zh, [...TEXT_KEYS, ...extraZhKeys], '`zh`', reporter);
+
   const wordingOf = (from: MapNode) =>
     Object.fromEntries(
       TEXT_KEYS.flatMap((key) => {
@@ -101,6 +106,7 @@ function readTexts(
         return text ? [[key, text]] : [];
       }),
     );
+
   return { en: wordingOf(map), zh: zh ? wordingOf(zh) : {} };
 }
 

@@ -34,6 +34,7 @@ export function formatAnswer({ exercise, seed, steps }: Answer): string {
 /** Returns undefined if the text is not an answer file. @throws QuorateError exercise/bad-answer, InputError */
 export function readAnswer(text: string): Answer | undefined {
   if (!new RegExp(`^${VERSION_KEY}:`, 'm').test(text)) return undefined;
+
   const parsed = parsePlainYaml(text);
   const fields: PlainMap = isMap(parsed) ? parsed : {};
   const { [VERSION_KEY]: version, exercise = '', seed, steps } = fields;
@@ -41,6 +42,7 @@ export function readAnswer(text: string): Answer | undefined {
     throwBadAnswer(
       msg`[version-not-newer] its version is not ${VERSION}; a newer Quorate may read it`,
     );
+
   if (typeof seed !== 'string' || !/^\d{1,15}$/.test(seed))
     throwBadAnswer(msg`[no-seed] it has no \`seed\``);
   if (!Array.isArray(steps) || !steps.every(isMap))

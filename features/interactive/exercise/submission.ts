@@ -49,6 +49,7 @@ function programPrompt(registries: readonly Registry[]): RegExp {
 function commandsInLog(lines: readonly string[], otherPrompt: RegExp): string[] | undefined {
   const prompts = lines.map((line) => SHELL_PROMPT.exec(line));
   if (prompts.every((match) => match === null)) return undefined;
+
   // Accept only the least indented prompts. Indented ones belong to the exercise's description, not to the student.
   const indent = prompts.reduce((min, match) => Math.min(min, match?.[1]?.length ?? min), Infinity);
   return lines.flatMap((line, at) => {
@@ -57,8 +58,10 @@ function commandsInLog(lines: readonly string[], otherPrompt: RegExp): string[] 
       const atProgram = otherPrompt.exec(line);
       return atProgram ? [atProgram.groups!.input ?? ''] : [];
     }
+
     const [, blanks, debian, redHat, command = ''] = match;
     if (blanks!.length > indent) return [];
+
     const host = debian ?? redHat;
     if (host === undefined) return [command];
     // Drop `exit` and `logout`, since each prompt already names the current host.

@@ -67,15 +67,18 @@ export class Tutor {
   /** Returns the explanation that is shown once the exercise is solved. */
   explain({ own, intended }: Solutions): string[] {
     const { texts, lesson } = this;
+
     const part = (title: string, lines: readonly (string | undefined)[]) => {
       const body = lines.flatMap((text) => stripControlChars(text ?? '').match(/.+/g) ?? []);
       const indented = body.map((line) => `  ${line}`);
       return body.length === 0 ? [] : ['', this.options.style.bold(title), ...indented];
     };
+
     const typed = ({ host, text, edit }: LessonLine) => [
       host === undefined ? text : `${host}# ${text}`,
       edit?.text.replace(/^(?=.)/gm, '  '),
     ];
+
     return [
       ...part(texts.reason, [lesson.reason]),
       ...part(texts.cure, [lesson.cure]),
@@ -108,6 +111,7 @@ export class Tutor {
         ? `${style.red('✗')} ${this.texts.goalBroken(name)}`
         : `${style.red('○')} ${name}`;
     });
+
     const all = sum(scenario.eventually.map((goal) => goal.points));
     const end = this.texts.points(sum(points), all);
     return [...goals, ...(problem === undefined ? [] : [style.red(problem)]), style.dim(end)];

@@ -66,6 +66,7 @@ export function plainStepToLine(step: TypedStepData): LessonLine {
     const edit = { path: String(write), text, isAppended: append !== undefined };
     return { host, text: `vi ${write}`, edit };
   }
+
   const colon = (text: string) => ({ host: undefined, text: `:${text}` });
   if (fault !== undefined) {
     const { process, host: _, fault: __, ...others } = step;
@@ -73,6 +74,7 @@ export function plainStepToLine(step: TypedStepData): LessonLine {
     return colon(isShort ? `kill ${host} ${process}` : `fault ${formatFaultOptions(step)}`);
   }
   if (heal !== undefined) return colon(`heal ${toFlowYaml(heal)}`);
+
   const limit = within === undefined ? '' : ` within ${within}`;
   if (wait !== undefined) return colon(`wait ${toFlowYaml(wait)}${limit}`);
   if (expect !== undefined) return colon(`expect ${toFlowYaml(expect)}${limit}`);
@@ -96,6 +98,7 @@ function toPlainSteps(
   const limit: PlainMap = plain.within
     ? { within: String(plain.within).replace(/^.*\.\./, '') }
     : {};
+
   switch (step.verb) {
     case 'run':
       return onHosts(step.host, () => commandsOf(step).map((run) => ({ run: names.fill(run) })));

@@ -16,12 +16,14 @@ export async function promptAfterFailure(
   const help =
     'The run has ended. :undo reverts the last step, :save saves all steps, :quit exits.';
   live.io.print(style.dim(help));
+
   for (;;) {
     const typed = await live.readLine('(ended) ');
     if ('key' in typed) {
       if (typed.key === '^D') return 'leave';
       continue;
     }
+
     const line = typed.line.trim();
     if (line === ':undo') {
       live.undoLastStep();
@@ -29,6 +31,7 @@ export async function promptAfterFailure(
     }
     if (line === ':quit' || line === 'exit') return 'leave';
     if (line === '') continue;
+
     try {
       const action = parseColonCommand(line, live.context());
       if (action.kind !== 'save') throw unavailableError(line);

@@ -135,6 +135,7 @@ export class AttachedSession {
   private async runStep(plain: TypedStepData): Promise<void> {
     const { io, style, control } = this.options;
     this.steps.push(plain);
+
     const pending = control.step(acceptingAnyExit(plain));
     const interrupted = new Promise<undefined>((resolve) => {
       this.stopWaiting = () => resolve(undefined);
@@ -142,6 +143,7 @@ export class AttachedSession {
     const answer = await Promise.race([pending, interrupted]);
     this.stopWaiting = () => {};
     if (answer) return this.show(answer);
+
     pending.catch(() => {});
     io.print(style.dim('the command keeps running; this is a new terminal'));
     this.terminalByHost.delete(this.seat.host);

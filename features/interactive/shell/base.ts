@@ -54,10 +54,12 @@ function buildHeader(file: string, source: string, { start, seed }: BaseOverride
     head.set('cluster', new Scalar(isClusterName(file) ? file : `./${basename(file)}`));
   if (start !== undefined) head.set('start', start);
   if (start !== undefined && STAGES_BEFORE_RUNNING.includes(start)) head.delete('uptime');
+
   if (seed !== undefined) {
     head.delete('seed');
     if (seed !== 1) head.set('seed', seed);
   }
+
   head.items.sort((a, b) => rank(a) - rank(b));
   return head;
 }
@@ -74,18 +76,21 @@ function formatHeader(head: YAMLMap, name?: string): string {
 
 function rebasePaths(head: YAMLMap, from: string, to: string, files?: Files): void {
   if (from === to) return;
+
   const cluster = head.get('cluster', true) as Node | undefined;
   const base = isMap(cluster) ? cluster.get('extends', true) : cluster;
   const isPackaged =
     files && isScalar(base) && findPackagedCluster(String(base.value), from, files);
   if (!isPackaged) rebasePath(base, from, to);
   if (!isMap(cluster)) return;
+
   rebasePath(cluster.get('source', true), from, to);
   const plugins = cluster.get('plugins', true) as unknown;
   for (const plugin of isSeq(plugins) ? plugins.items : []) {
     if (isScalar(plugin) && isPath(String(plugin.value))) rebasePath(plugin, from, to);
   }
   rebaseConfPaths(cluster.get('conf', true), from, to);
+
   const hosts = cluster.get('hosts', true) as unknown;
   for (const { value } of isMap(hosts) ? hosts.items : []) {
     if (isMap(value)) rebaseConfPaths(value.get('conf', true), from, to);

@@ -28,6 +28,7 @@ export const CALLS_COMMAND: ColonCommand = {
   read(rest, context) {
     const words = rest === '' ? [] : rest.split(/\s+/);
     const digits = words.find((word) => /^\d+$/.test(word));
+
     let filter: CallFilter = {};
     for (const word of words.filter((other) => other !== digits)) {
       const part = filterOf(word, context);
@@ -38,6 +39,7 @@ export const CALLS_COMMAND: ColonCommand = {
         );
       filter = { ...filter, ...part };
     }
+
     return {
       kind: 'request',
       request: { kind: 'calls', filter, count: Number(digits ?? DEFAULT_ROWS) },
@@ -72,11 +74,13 @@ export function formatRecentCalls(
   }
   if (earlier > 0)
     notes.push(msg`[calls-earlier] earlier rows: ${earlier}; add a number to see more`);
+
   if (methods.length === 0) notes.push(msg`[no-calls-yet] there have been no calls`);
   else if (folds.length === 0) {
     const known = formatList(methods, 'and', MAX_LISTED_METHODS);
     notes.push(msg`[no-call-matches] no call matches; the methods so far are ${known}`);
   }
+
   const digits = Math.max(...folds.map(({ last }) => formatTimestamp(last.startMs).length));
   return [
     ...notes.map((note) => styled(style.dim, note)),
@@ -93,6 +97,7 @@ function formatFold({ call, last, count }: FoldedCall, digits: number, style: St
   const colour =
     last.outcome === 'answered' ? style.dim : last.outcome === 'pending' ? style.yellow : style.red;
   const outcome = last.isNotification ? '' : concat`: ${styled(colour, text)}`;
+
   const since = formatTimestamp(call.startMs);
   const times =
     count > 1

@@ -180,11 +180,13 @@ export function parseInput(
   if ('key' in typed && (program === undefined || !isTerminal)) {
     return typed.key === '^D' ? { kind: 'exit' } : undefined;
   }
+
   const line = 'key' in typed ? typed.key : typed.line.trimEnd();
   // Accept the full-width colon that Chinese input methods produce.
   const trimmed = line.trim().replace(/^：/, ':');
   if (trimmed === '') return undefined;
   if (trimmed.startsWith(':')) return parseColonCommand(trimmed, context);
+
   const builtin = program === undefined ? parseBuiltin(trimmed, context) : undefined;
   return builtin ?? { kind: 'step', step: lineToStep(line, seat, place) };
 }
@@ -197,16 +199,19 @@ export function parseInput(
 export function parseColonCommand(line: string, context: ColonContext): ShellAction {
   const [, word = '', rest = ''] = /^:\s*(\S*)\s*(.*)$/s.exec(line.trim()) ?? [];
   if (context.hosts.includes(word) && rest === '') return { kind: 'host', host: word };
+
   const known = COLON_COMMANDS.filter(({ inFile }) => !inFile || context.inFile);
   const command = known.find(({ name }) => name === word);
   if (command?.needs && rest === '') throwUsage(command, command.needs);
   if (command) return command.read(rest.trim(), context);
+
   const host = findHostByName(word, context.hosts);
   if (host !== undefined && rest === '') return { kind: 'host', host };
   if (COLON_COMMANDS.some(({ name }) => name === word)) {
     if (context.isExercise) throw new QuorateError('exercise/not-allowed', { word: `:${word}` });
     throw commandUnavailableError(word, msg`[no-file-running] no scenario file is running`);
   }
+
   const suggestion = nearest(word, [...known.map(({ name }) => name), ...context.hosts]);
   const hint = suggestion && msg`[shell-did-you-mean] did you mean \`:${suggestion}\`?`;
   throw unknownWordError('shell/unknown-command', { word }, hint);

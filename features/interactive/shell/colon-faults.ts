@@ -28,10 +28,12 @@ function processFault(name: string, about: Text): ColonCommand {
       const [first = '', ...others] = words.split(/\s+/);
       if (first === '')
         throwUsage(this, msg`[needs-process-jps] needs a process, as \`jps\` prints it`);
+
       const isHost =
         findHostByName(first, context.hosts) !== undefined ||
         context.place.names.some(([bound, kind]) => bound === first && kind === 'selector');
       if (!isHost) return fault({ fault: name, process: words, ...modifiers }, context);
+
       if (others.length === 0)
         throwUsage(this, msg`[needs-process] needs a process of \`${first}\``);
       const process = others.join(' ');

@@ -24,6 +24,7 @@ function argumentCandidates(line: string, context: ColonContext): string[] {
   const [command = ''] = line.split(/\s/);
   const bound = place.names.flatMap(([name, kind]) => (kind === 'selector' ? [name] : []));
   const roles = Object.entries(words.roles).flatMap(([name, states]) => [name, ...states]);
+
   if (PROCESS_COMMANDS.includes(command)) return [...hosts, ...bound, ...roles];
   if (HOST_COMMANDS.includes(command)) return [...hosts, ...bound, ...roles, 'from', 'rest', 'for'];
   if (command === 'calls')

@@ -11,6 +11,7 @@ export async function readCommand(
 ): Promise<ShellInput> {
   const typed = await io.read(prompt);
   if ('key' in typed || typed.line.trimStart().startsWith(':') || forProgram()) return typed;
+
   let { line } = typed;
   while (isUnfinished(line)) {
     const more = await io.read('> ');
@@ -20,6 +21,7 @@ export async function readCommand(
     }
     line += `\n${more.line}`;
   }
+
   return { line };
 }
 
@@ -43,6 +45,7 @@ const BEFORE_COMMAND = ['if', 'then', 'elif', 'else', 'while', 'until', 'do', '{
 
 export function isUnfinished(text: string): boolean {
   const tokens = new RegExp(TOKEN, 'sy');
+
   // The delimiters of the here-documents that are still open.
   const documents: string[] = [];
   let blocks = 0;
@@ -50,10 +53,12 @@ export function isUnfinished(text: string): boolean {
   let isCommand = true;
   // True after `&&` or `|`. That covers `||`, which is read as two `|`.
   let needsCommand = false;
+
   while (tokens.lastIndex < text.length) {
     const match = tokens.exec(text);
     // The command is unfinished if tokenizing fails, which only an unclosed quote or a trailing backslash causes.
     if (!match) return true;
+
     const { single, double, plain, word, separator } = match.groups!;
     const end = single ?? double ?? plain;
     if (end !== undefined) documents.push(end);
@@ -67,6 +72,7 @@ export function isUnfinished(text: string): boolean {
       else tokens.lastIndex = skipHereDocuments(text, tokens.lastIndex, documents);
     }
   }
+
   return blocks > 0 || needsCommand || documents.length > 0;
 }
 

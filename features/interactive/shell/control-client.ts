@@ -49,11 +49,13 @@ export class ControlClient {
       return { kind: 'roles', hosts };
     }
     if (asked.kind !== 'why' && asked.kind !== 'trace') return undefined;
+
     const query = new URLSearchParams(asked.host === undefined ? {} : { host: asked.host });
     if (asked.kind === 'why') {
       const { causes } = await this.#call<{ causes: CauseLink[] }>(`/why?${query}`);
       return { kind: 'why', links: causes };
     }
+
     query.set('count', String(asked.count));
     const { events } = await this.#call<{ events: CauseLink[] }>(`/events?${query}`);
     return { kind: 'trace', links: events };

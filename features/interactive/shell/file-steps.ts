@@ -82,12 +82,15 @@ export class FileSteps {
       const first = (known?.from ?? 0) - 1;
       const [, indent] = /^(\s*)- /.exec(lines[first] ?? '') ?? [];
       const at = isLast ? Math.max(...this.steps.map(({ to }) => to)) : first;
+
       if (indent === undefined) {
         const why = msg`[cannot-insert-steps] typed steps can only be inserted before a step that starts its own line`;
         throw new QuorateError('shell/not-now', { word: 'save', why });
       }
+
       lines.splice(at, 0, formatStep(step, indent).trimEnd());
     }
+
     return lines.join('\n');
   }
 

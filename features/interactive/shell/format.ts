@@ -73,6 +73,7 @@ function formatRoles(hosts: readonly HostState[], style: Style): Text[] {
     if (!powered) return concat`${name}  ${styled(style.yellow, msg`[host-off] no power`)}`;
     if (roles.length === 0)
       return concat`${name}  ${styled(style.dim, msg`[no-daemon-runs] no daemon runs`)}`;
+
     const parts = roles.map(({ role, pid, state, paused }) => {
       const status = paused ? styled(style.yellow, term('paused')) : state && term(state);
       const words = [role, status, styled(style.dim, msg`[pid] pid ${pid}`)];

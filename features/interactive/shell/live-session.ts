@@ -146,6 +146,7 @@ export class LiveSession implements InteractiveClient {
   notify(event: InteractiveEvent): void {
     if (event.kind === 'seen') return this.probes.answer(event.answer);
     if (!this.live) return;
+
     const { io, style, mask } = this.options;
     if (event.kind === 'calls')
       return io.print(...formatRunEvent(mask?.inData(event) ?? event, style));
@@ -156,6 +157,7 @@ export class LiveSession implements InteractiveClient {
       return;
     }
     if (event.kind === 'failed' && this.retryInOwnTerminal(event)) return;
+
     io.print(...formatRunEvent(this.options.exercise ? hideTeacherSteps(event) : event, style));
     if (event.kind === 'done') this.onCommandDone(event);
     else if (event.kind === 'failed') this.onStepFailed();
@@ -189,15 +191,19 @@ export class LiveSession implements InteractiveClient {
     if (this.journal.needsReplay) return LEAVE;
     // `--pause` stops at every step, so skip each stop once the user has chosen `continue`.
     if (this.isContinuing && this.stops.every) return this.journal.add({ kind: 'continue' });
+
     this.live = true;
     if (!this.greeted) this.greet(place);
     await this.offerHint();
     this.position.seat = currentLocation(this.position.seat, place);
+
     const isNew = this.isAtNewStep;
     this.isAtNewStep = false;
     if (isNew && place.why !== 'end') this.io.print(...(this.options.describe?.(place) ?? []));
+
     const paused = this.options.pausing && isNew ? await this.askAtPause(place) : undefined;
     if (paused) return paused;
+
     for (;;) {
       const request = await this.handleLine(place);
       if (request) return request;

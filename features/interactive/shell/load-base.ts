@@ -37,12 +37,15 @@ export async function loadBaseScenario(file: string, options: BaseOptions): Prom
   const texts = new Map(text === undefined ? [] : [[file, text]]);
   const loaded = await loadProject([file], { params, cwd, texts, software, uptime });
   if (loaded.problems.length > 0) return { scenario: undefined, files: loaded, file, source: '' };
+
   const count = loaded.clusters.length + loaded.scenarios.length;
   if (count !== 1) throw new QuorateError('shell/one-scenario', { flag, count });
+
   const model = loaded.scenarios[0] ?? loaded.clusters[0]!;
   const source = loaded.sources.get(model.file)!;
   const name = toPosixPath(join(dirname(model.file), UNSAVED));
   texts.set(name, formatBaseScenario(model.file, source, { start, seed }));
+
   const files = await loadProject([name], { params, cwd, texts, software, uptime });
   const [scenario] = files.problems.length > 0 ? [] : files.scenarios;
   return { scenario, files, file: model.file, source };

@@ -62,6 +62,7 @@ export class ProbeQueue {
     // A missing file opens as empty text, so that the editor can create it.
     const isText = !file || (file.content && !file.content.includes(0));
     if (!isText) throw new QuorateError('shell/no-text', { path });
+
     const content = await io.edit(path, new TextDecoder().decode(file?.content), editor);
     return content === undefined ? undefined : { write: path, host, content };
   }

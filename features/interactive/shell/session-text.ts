@@ -26,6 +26,7 @@ export function formatSession(
     .replaceAll(/[-_]+/g, ' ');
   const lines = steps.map(({ step }) => formatStep(step)).join('');
   const timeline = lines === '' ? 'timeline: []\n' : `timeline:\n${lines}`;
+
   return (
     schemaLine(origin, path) +
     formatScenarioHeader(file, source, choices, { path, name }, files) +

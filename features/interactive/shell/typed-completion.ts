@@ -28,14 +28,17 @@ export async function completeCommandLine(
   const isFirst = /(^|[|;&]\s*)$/.test(line.slice(0, line.length - word.length));
   const program = findTerminalState(seat, context.place)?.program;
   const replOf = (name: string) => commands.get(name)?.definition.repl;
+
   if (program !== undefined) {
     const { commands = [], paths } = replOf(program) ?? {};
     if (isFirst) return withSpace(commands);
     return paths ? replPaths(word, paths, context.hosts, probe) : [];
   }
+
   const { folder, names } = await entries(word, seat, context, probe);
   const files = names.map((name) => (name.endsWith('/') ? folder + name : `${folder + name} `));
   if (isFirst && !word.includes('/')) return [...withSpace(context.words.commands), ...files];
+
   // If the line names a program that has its own paths, an absolute path is taken as one of those, not as a file.
   const paths = line
     .split(/[^\w.-]+/)
@@ -85,6 +88,7 @@ async function replPaths(
   probe: ProbeHost,
 ): Promise<string[]> {
   if (!word.startsWith('/')) return [];
+
   const parent = word.slice(0, word.lastIndexOf('/') + 1);
   const argument = parent === '/' ? '/' : parent.slice(0, -1);
   for (const host of hosts) {

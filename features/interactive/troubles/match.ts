@@ -69,11 +69,14 @@ export class TroubleMatcher {
     const outer = specific.length > 0 ? specific : telling.slice(-1);
     const errors = outer.length > 0 ? innermostErrors(entry.lines) : [];
     if (errors.length === 0) return outer;
+
     const inner = errors.flatMap((error) => this.inError(error, entry));
     if (inner.length === 0)
       return outer.with(-1, { ...outer.at(-1)!, unknownError: textOfError(errors[0]!) });
+
     const best = inner.find(({ trouble }) => !trouble.general) ?? inner[0]!;
     if (specific.some(({ line }) => line === best.line)) return specific;
+
     // An `onlyInside` match, such as an unresponsive peer, adds nothing if the outer match is specific or lists its own
     // causes.
     const saysMore = specific.length > 0 || outer[0]!.trouble.causes !== undefined;

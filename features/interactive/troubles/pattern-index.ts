@@ -78,5 +78,6 @@ function neededTexts(source: string): string[] {
       longest = '';
     }
   }
+
   return texts;
 }

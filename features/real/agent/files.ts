@@ -32,6 +32,7 @@ export function installFiles(files: Readonly<Record<string, FileContent>>): void
       writeFileSync(path, text, { mode });
     }
   }
+
   for (const [path, target] of links) {
     // Through an earlier link, the path may already be the target, which must not be removed.
     if (existsSync(path) && existsSync(target) && realpathSync(path) === realpathSync(target))

@@ -37,6 +37,7 @@ export class LogFile {
     } catch {
       // The process has not created its log yet.
     }
+
     const lines = this.unfinished.split('\n');
     this.unfinished = lines.pop()!;
     return lines;

@@ -70,15 +70,18 @@ export class AgentProbes {
     const { probe } = monitor;
     if (probe.kind === 'file') return fileAnswer(probe.path);
     if (!('program' in probe)) return null;
+
     const { pid, log } = this.find(probe.program);
     if (probe.kind !== 'view') return log === undefined ? null : fileAnswer(log);
     if (pid === undefined) return null;
+
     const question = `${SANDBOX_PATHS.run}/views/${pid}/${id}`;
     // The path contains the pid, so a restarted daemon is asked again.
     if (monitor.question !== question) {
       monitor.question = question;
       handOver(question, 'ask', `${probe.view}\n${probe.argument}`);
     }
+
     const answer = readTextIfExists(`${question}.answer`);
     if (answer !== undefined) return JSON.parse(answer);
     return Date.now() - monitor.askedAtMs < ANSWER_TIMEOUT_MS ? undefined : null;

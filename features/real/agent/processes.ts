@@ -57,8 +57,10 @@ export class DaemonMonitor {
     } catch {
       // The process has just exited. The next poll reports that.
     }
+
     const daemon = this.living.get(pid);
     if (!daemon || !['KILL', 'STOP', 'CONT'].includes(signal)) return;
+
     daemon.killed = signal === 'KILL';
     const isDone = () =>
       !this.living.has(pid) || (!daemon.killed && daemon.stopped === (signal === 'STOP'));
@@ -72,17 +74,20 @@ export class DaemonMonitor {
     const status = statusOf(pid);
     // Skip a JVM's child processes, which look like a second JVM between `fork` and `exec`.
     if (status?.name !== 'java' || this.living.has(status.ppid)) return;
+
     const argv = (readTextIfExists(`/proc/${pid}/cmdline`) ?? '').split('\0');
     const program = this.roles.find((role) => argv.some((word) => isClass(word, role)));
     const path = propertyIn(argv, 'quorate.log');
     // Skip a JVM without a log file: it is a tool that shares a daemon's main class, such as `hdfs namenode -format`.
     if (program === undefined || path === undefined) return;
+
     const log =
       this.logs.get(path) ?? new LogFile(path, Number(propertyIn(argv, 'quorate.offset') ?? 0));
     this.logs.set(path, log);
     this.lastLogs.set(program, path);
     log.reopen();
     this.living.set(pid, { pid, program, log, stopped: false });
+
     const data = { program, role: true, jvm: true, ppid: 1, argv: [program], terminal: '' };
     this.sendReport({ kind: EVENT_KIND.started, data, pid });
   }

@@ -143,12 +143,14 @@ export class Shell {
     this.bash ??= this.open();
     this.endedStreams = 0;
     this.begin(id, text, `root@${process.env.HOSTNAME}:${this.directory}# `);
+
     const setup = [
       ...Object.entries(env).map(([name, value]) => `export ${quoted(`${name}=${value}`)}`),
       ...(dir === null ? [] : [`cd ${quoted(dir)}`]),
     ];
     const plain = `eval ${quoted(text)}`;
     const command = setup.length === 0 ? plain : `(${[...setup, plain].join(' && ')})`;
+
     // Restore `$?`, which printing the markers has overwritten. `&& :` keeps that from ending a shell with `set -e`.
     const lastExit = this.lastExit === 0 ? '' : `(exit ${this.lastExit}) && :; `;
     const line = `${lastExit}${command} <${this.inputFor(stdin)}; QUORATE_EXIT=$?`;
@@ -194,6 +196,7 @@ export class Shell {
       this.directory = saved[1]!;
       this.onSaved();
     }
+
     // `split` also returns the marker's two groups. Without a marker, `before` is the whole chunk.
     const [before = '', code, directory = this.directory, after = ''] = chunk.split(END);
     const text = (before + after).replace(SAVED, '').replace(LINE_NUMBER, 'bash: ');
@@ -213,11 +216,13 @@ export class Shell {
   private async ended(ownCode: number): Promise<void> {
     const [running] = this.lines;
     if (!running || this.isEnding) return;
+
     this.isEnding = true;
     const error = running.onEnd && (await running.onEnd());
     this.isEnding = false;
     this.lines.shift();
     if (error) this.reportOutput('stderr', `${error}\n`);
+
     const code = error ? UNSUPPORTED_EXIT_CODE : ownCode;
     this.lastExit = this.bash ? code : 0;
     this.screen.flush();

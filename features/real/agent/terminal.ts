@@ -74,9 +74,11 @@ export class AgentTerminal {
   private async typeInGuest(line: AgentLine): Promise<void> {
     const guest = this.openShell(line.terminal);
     this.guests.set(line.terminal, guest);
+
     const state = this.busy ? this.busy.before : await this.main.readState();
     if (state !== undefined) guest.loadState(state);
     for (const script of this.busy?.missed ?? []) await guest.applyChanges(script);
+
     const command = this.begin(line, await guest.readState());
     guest.type(line, () =>
       this.inTurn(async () => {

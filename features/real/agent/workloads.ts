@@ -27,6 +27,7 @@ export class AgentWorkloads {
     });
     const pid = child.pid!;
     this.running.set(pid, child);
+
     const started = { program, role: false, jvm: false, ppid: 1, argv, terminal: '' };
     this.sendReport({ kind: EVENT_KIND.started, data: started, pid });
     child.stdin!.on('error', () => {});
@@ -35,6 +36,7 @@ export class AgentWorkloads {
       const [kind, { subject, ...data }] = JSON.parse(line);
       this.sendReport({ kind, data: { workload, ...data }, pid, subject });
     });
+
     child.on('close', (code, signal) => {
       const data = { program, code: code ?? 137, signal: signal?.slice('SIG'.length) ?? '' };
       this.sendReport({ kind: EVENT_KIND.exited, data, pid });

@@ -23,6 +23,7 @@ export async function compareCommands(
   const otherSpeeds = lazy(async () =>
     simulate ? Promise.all(atOtherSpeeds(scenario).map(simulate)) : [],
   );
+
   const differences: OutcomeDifference[] = [];
   for (const step of simulated.steps) {
     const twinIn = ({ steps }: ComparedOutcome) =>
@@ -46,6 +47,7 @@ export async function compareCommands(
     const samples = [step, ...twins].map(linesOf);
     differences.push(...diff('output', (side) => maskWorkloadNumbers(linesOf(side), samples)));
   }
+
   return differences;
 }
 

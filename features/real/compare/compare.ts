@@ -90,14 +90,17 @@ function missingSteps(simulated: ComparedOutcome, real: ComparedOutcome): Outcom
 /** If the results differ, reports that at the step where the first of the two runs failed. */
 function compareResults(simulated: ComparedOutcome, real: ComparedOutcome): OutcomeDifference[] {
   if (haveSameResult(simulated, real)) return real.failure ? [] : missingSteps(simulated, real);
+
   const first = simulated.failure && (!real.failure || simulated.steps.length <= real.steps.length);
   const step = (first ? simulated : real).failure?.step ?? real.steps.at(-1)!.path;
+
   const messages = ({ failure }: ComparedOutcome) => {
     if (failure?.step === step) return failure.said;
     return failure?.monitor
       ? [`failed later, after step ${failure.step}:`, ...failure.said]
       : ['passed'];
   };
+
   const isLate = real.failure?.step === step && real.failure.isLate;
   return [
     {
@@ -131,6 +134,7 @@ function compareDaemons(
       const leads = standing === 'leads' && !unsettled.has(role);
       return planned.has(role) ? [leads ? `${state} ${role}` : role] : [];
     });
+
   const step = simulated.steps.at(-1)!.path;
   return diffLines({ step, what: 'daemons', simulated: daemons(simulated), real: daemons(real) });
 }

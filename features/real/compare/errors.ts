@@ -15,10 +15,12 @@ export function errorsByConcern(simulated: ComparedOutcome, real: ComparedOutcom
   const hasEndedAlone = ({ host, program }: DaemonErrors) =>
     running(real, program).length < running(simulated, program).length &&
     !running(real, program).some((line) => line.split(' ')[0] === host);
+
   const groupOf = (daemon: DaemonErrors) => {
     if (hasEndedAlone(daemon)) return 0;
     return daemon.entries.some(({ level }) => level !== 'WARN') ? 1 : 2;
   };
+
   const lastMs = ({ entries }: DaemonErrors) => entries.at(-1)?.atMs ?? 0;
   return (real.errors ?? []).toSorted((a, b) => groupOf(a) - groupOf(b) || lastMs(b) - lastMs(a));
 }

@@ -68,6 +68,7 @@ class CheckRemover {
       if (needs.length > 0) for (const check of checks) this.note(check, needs);
       return needs.length === 0;
     });
+
     return {
       always: this.fromChecks(always),
       never: this.fromChecks(never),
@@ -103,14 +104,18 @@ class CheckRemover {
       const steps = branches.flatMap((branch) => branch.steps);
       return { steps: [{ ...step, steps }], goesOn: branches.some(({ goesOn }) => goesOn) };
     }
+
     const whole = { steps: [step], goesOn: true };
     if (step.verb !== 'expect' && step.verb !== 'wait') return whole;
+
     const waits = step.verb === 'wait' || step.within !== undefined;
     if (waits && (isFollowed || step.as !== undefined)) return whole;
+
     const checks = this.fromChecks(checksOf(step));
     if (checks.length === checksOf(step).length) return whole;
     if (step.verb === 'wait' || checks.length === 0)
       return { steps: [pauseFor(step)], goesOn: false };
+
     const title = stepTitle('expect', checks.map((check) => check.title).join('; '));
     return { steps: [{ ...step, checks, ...title, messages: undefined }], goesOn: true };
   }

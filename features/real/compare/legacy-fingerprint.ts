@@ -28,6 +28,7 @@ function legacyFingerprint(scenario: ScenarioModel, ignoredKeys: readonly string
       settingsIn(plan, ignoredKeys).map((line) => `${file} ${line}`),
     ),
   ]);
+
   const clients = workloads.map((workload) => [
     workload.workload,
     describeSelector(workload.hosts),
@@ -37,6 +38,7 @@ function legacyFingerprint(scenario: ScenarioModel, ignoredKeys: readonly string
   const checks = [always, never, last, ...(whenever ? [whenever] : [])].map((group) =>
     group.map(entryTitle),
   );
+
   // The title of such a final step does not say what it checks.
   const detailed = last.filter(
     (step) => step.verb === 'steps' || (step.verb === 'expect' && step.throughout),
@@ -56,6 +58,7 @@ function settingsIn({ keys, text }: ConfPlan, ignoredKeys: readonly string[]): s
 
 function stepFingerprint(step: Step): unknown {
   if (step.skip !== undefined) return null;
+
   switch (step.verb) {
     case 'steps':
       return [step.over ? step.title : step.verb, step.steps.map(stepFingerprint)];

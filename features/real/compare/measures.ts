@@ -29,6 +29,7 @@ export async function compareMeasures(
     .map(({ options }) => options.measure);
   // A measure covers the whole run, so its difference is reported at the last step.
   const step = real.steps.at(-1)!.path;
+
   const differences: OutcomeDifference[] = [];
   const ranges: SimulatedRange[] = [];
   for (const [measure, text] of Object.entries(real.measures)) {
@@ -36,6 +37,7 @@ export async function compareMeasures(
     const name = measure.slice(measure.indexOf('.') + 1);
     // Skip `longest-gap`: in a real run, it often measures the startup of the workload's JVM.
     const isLimited = checked.includes(measure) && name !== 'longest-gap';
+
     let found: MeasureDifference | undefined;
     if (spec?.isHarm || name === 'unserved') found = compareCount(measure, seeds.first, text);
     else if (spec?.unit === 'duration' && (isLimited || name === 'longest-outage')) {
@@ -48,9 +50,11 @@ export async function compareMeasures(
       if (compared) ranges.push(compared.range);
       found = compared?.difference;
     }
+
     const what = name === 'lost' ? 'lost writes' : 'measure';
     if (found) differences.push({ step, what, measure, ...found });
   }
+
   return { differences, ranges };
 }
 
@@ -84,14 +88,18 @@ async function compareDuration(
 ): Promise<{ range: SimulatedRange; difference?: MeasureDifference } | undefined> {
   const real = parseMeasuredDuration(realText);
   if (!real) return undefined;
+
   const read = (outcome: ComparedOutcome, seed: number) => {
     const duration = parseMeasuredDuration(outcome.measures[measure] ?? '');
     return duration && { seed, ...duration };
   };
+
   const sample = await seeds.sample(read, (durations) => covers(durations, real));
   if (!sample) return undefined;
+
   const range = { measure, values: sample.values };
   if (sample.agrees) return { range };
+
   const delayed = sample.values.map((value) => ({ ...value, ms: value.ms + delayMs }));
   const isSlowStart = !real.isOpen && covers([...sample.values, ...delayed], real);
   const difference = {

@@ -27,11 +27,13 @@ export async function compareMoments(
   slackMs: number,
 ): Promise<OutcomeDifference[]> {
   if (real.failure?.monitor?.atMs === undefined) return [];
+
   const common = begunSteps(real)
     .filter(({ path }) => begunSteps(seeds.first).some((step) => step.path === path))
     .sort((a, b) => a.startMs - b.startMs);
   const last = common.at(-1)!;
   const fault = common.findLast(({ verb }) => verb === 'fault' || verb === 'heal');
+
   // Compares the times from the start of `origin` to the failure. `extraMs` is the allowance for a slower real run, and
   // `maxGapMs` is a hard limit on the distance from the simulated range.
   const compareFrom = async (origin: ComparedStep, extraMs: number, maxGapMs: number) => {
@@ -43,6 +45,7 @@ export async function compareMoments(
     if (!sample || sample.agrees) return [];
     return [differentWait(origin.path, sample.values, realMs, 'from this step to the failure')];
   };
+
   // If one side went on to a later command or heal, that step may be what broke the check there.
   const actionsOf = (side: ComparedOutcome) =>
     begunSteps(side).filter(({ verb }) => verb === 'run' || verb === 'heal').length;
@@ -50,6 +53,7 @@ export async function compareMoments(
   const extraMs = slackMs * (last.verb === 'run' ? 1 : SLACK_SHARE);
   const differences = await compareFrom(last, extraMs, hasGoneOn ? toleranceMs(0) : Infinity);
   if (differences.length === 0 || !fault) return differences;
+
   // Measuring from the fault may compensate only for the drift between the runs since then, so cap the tolerance
   // accordingly.
   const sinceFaultMs = (side: ComparedOutcome) =>

@@ -170,6 +170,7 @@ export function outcomeOf(result: ScenarioResult): ComparedOutcome {
     endMs: 0,
     states: stage.at(-1)?.states ?? [],
   };
+
   let states = start.states;
   let checksAtEnd = 0;
   const steps = result.steps
@@ -181,6 +182,7 @@ export function outcomeOf(result: ScenarioResult): ComparedOutcome {
       return { ...stepOf(step, zeroMs), path, ...(isNew && { states }) };
     });
   const all = [start, ...steps];
+
   const failure = result.failure ?? result.expectedFailure;
   const said =
     failure &&
@@ -192,11 +194,13 @@ export function outcomeOf(result: ScenarioResult): ComparedOutcome {
       storedMeasure(value),
     ]),
   );
+
   const ofPlugins = Object.entries(result.measures).map(([name, value]) => [
     name,
     storedMeasure(value),
   ]);
   const errors = errorsSince(result.real?.errors ?? [], start.passed ? zeroMs : 0, zeroMs);
+
   return {
     passed: result.passed,
     ...(said && {
@@ -311,6 +315,7 @@ function stepOf(step: StepResult, zeroMs: number): ComparedStep {
   const { path, title, verb, passed, commands, restartsDaemon } = step;
   const [startMs, endMs] = [Math.round(step.startMs - zeroMs), Math.round(step.endMs - zeroMs)];
   const own = commands.length > 0 && { commands: commands.map(commandOf) };
+
   return {
     path,
     title,

@@ -118,6 +118,7 @@ export function saveOutcome(
     ...masked,
     expectations: expectationsOf(scenario),
   };
+
   const fingerprints = fingerprintsOf(scenario);
   const others = readOrEmpty(file).filter(
     (other) =>
@@ -125,6 +126,7 @@ export function saveOutcome(
       (!fingerprints.includes(other.fingerprint) || !isOfReleases(other, scenario)),
   );
   const scenarios = [...others, saved].sort((a, b) => (a.name < b.name ? -1 : 1));
+
   createParentDirectory(file);
   replaceFile(file, `${JSON.stringify({ format: FORMAT, scenarios }, undefined, 1)}\n`);
   return file;
@@ -133,6 +135,7 @@ export function saveOutcome(
 /** @throws QuorateError real/bad-outcome */
 export function readSaved(file: string): readonly SavedOutcome[] {
   if (!existsSync(file)) return [];
+
   try {
     const saved: SavedOutcomes = JSON.parse(readText(file));
     if (saved?.format > FORMAT) throw new Error('a newer Quorate wrote it');

@@ -91,6 +91,7 @@ export function weakenedCounts(
     const required = step.verb === 'expect' ? step.checks.flatMap(requiredWorkIn) : [];
     return required.filter((work) => !(finalSteps.includes(step) && isInTotals(work)));
   });
+
   const inRules = [scenario, ...steps.filter((step) => step.verb === 'steps')]
     .flatMap(({ whenever = [] }) => whenever)
     .flatMap(({ answer }) => answer.flatMap(requiredWorkIn));

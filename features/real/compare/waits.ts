@@ -53,6 +53,7 @@ export async function compareWaits(
   // By fault: how much later than simulated a check of throughput held. The steps after it may be shifted by as much.
   const driftsMs = new Map<string, number>();
   let hasStarted = false;
+
   for (const [step, { fault, ms: realMs }] of waitsIn(real)) {
     hasStarted ||= starts.has(step);
     const withDrift = (all: readonly number[]) =>
@@ -74,9 +75,11 @@ export async function compareWaits(
       driftsMs.set(fault, realMs - sample.values[0]!);
       continue;
     }
+
     if (!slowStarts.has(fault) && !isNear(realMs, withDrift(sample.values), slackMs * SLACK_SHARE))
       slowStarts.set(fault, { step, simulatedMs: Math.max(...sample.values), realMs });
   }
+
   return { differences, slowStarts: [...slowStarts.values()], lateWork };
 }
 

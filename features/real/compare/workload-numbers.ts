@@ -46,6 +46,7 @@ export function maskWorkloadNumbers(
     const isConstant = (line: string) => similar.every((sample) => sample.includes(line));
     const varying = (sample: readonly string[]) => sample.filter((line) => !isConstant(line));
     const masked = varying(ofShape(lines)).map((line) => maskLine(line, similar.map(varying)));
+
     // A listing has one line for each file or job that the workload has created. Its length varies with the speed, so
     // lines that are equal after masking are merged.
     const isListing = unique(similar.map(({ length }) => length)).length > 1;

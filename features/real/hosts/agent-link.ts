@@ -31,6 +31,7 @@ export class AgentConnection {
     this.child = isolation.start({ name, readable, command });
     this.child.stdin!.on('error', () => {});
     this.ended = waitForExitError(this.child).then((why) => why ?? 'its agent ended');
+
     // Bubblewrap describes the sandbox on this descriptor (`--info-fd 3`).
     this.pid = text(this.child.stdio[3] as Readable).then((info) => {
       const [, pid] = /"child-pid": (\d+)/.exec(info) ?? [];

@@ -53,6 +53,7 @@ export class DaemonStates {
     const { kind, pid, data } = event;
     if (kind === EVENT_KIND.exited) this.living.delete(pid);
     if (kind !== EVENT_KIND.started) return [event];
+
     const program = String(data.program);
     const { up, first } = this.roles.get(program) ?? {};
     const isUp = up === undefined;
@@ -128,15 +129,18 @@ function stateAfter(line: string, daemon: Daemon, role: RealRole): string | unde
   const { confirmations = [], states = {} } = role;
   for (const pattern of confirmations.flatMap(({ line, onlyAfter }) => [line, onlyAfter]))
     if (pattern?.test(line)) daemon.matched.add(pattern);
+
   const [state] = Object.entries(states).find(([, pattern]) => pattern.test(line)) ?? [];
   // A start-up state needs no confirmation, and counts only directly after the first state. Later it is ignored.
   if (state !== undefined && state === role.early)
     return daemon.state === role.first ? state : undefined;
   if (state !== undefined) daemon.loggedState = state;
+
   const isMissing = ({ state, line, onlyAfter }: StateConfirmation) =>
     state === daemon.loggedState &&
     !daemon.matched.has(line) &&
     (onlyAfter === undefined || daemon.matched.has(onlyAfter));
+
   return confirmations.some(isMissing) ? undefined : daemon.loggedState;
 }
 

@@ -28,6 +28,7 @@ export function buildRealImage(
       typeof content === 'object' && 'text' in content && parseProgramHeader(content.text);
     files[path] = program ? { text: launcher(program, plugins), executable: true } : content;
   }
+
   for (const path of ['/etc/passwd', '/etc/group']) {
     const ids = (root: string) => root.replaceAll(':0', `:${ROOT_ID}`);
     files[path] = String(files[path]).replace(/^root:x(:0)+/m, ids);

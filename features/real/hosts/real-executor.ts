@@ -46,6 +46,7 @@ export class RealExecutor implements Executor {
     const { spec, registry, plugins, clock } = this.options;
     const isolation = await IsolatedNetwork.open();
     this.isolation = isolation;
+
     const roles = new Map(plugins.flatMap((real) => Object.entries(real.roles ?? {})));
     let rank = 0;
     const context = {
@@ -55,10 +56,12 @@ export class RealExecutor implements Executor {
       nowMs: () => Math.round(clock.now() / 1_000),
       untilCommandMayRun: (text: string) => this.untilDaemonsUp(text),
     };
+
     const { hosts: plans, systemd } = spec.cluster;
     this.hosts = plans.map(
       (plan) => new RealHost(plan, new DaemonStates(roles, () => ++rank), context),
     );
+
     const boots = plans.map(async (plan, at) => {
       const trees = buildHostImage(spec, plan, registry);
       const units = systemd ? unitFiles(systemd, plan, registry, trees) : {};

@@ -98,7 +98,9 @@ export class RealHost {
     this.pending = new PendingActions(this.lane);
     this.lane.receive = ({ body }) => {
       if (body === null) return this.pending.runUntilPause();
+
       this.pending.runAll();
+
       // Hold the run's clock until the command has executed, because the timeline expects faults to act instantly.
       const executing = this.execute(decodeHostCommand((body as PlainValue[])[1]!));
       if (executing)
@@ -130,17 +132,21 @@ export class RealHost {
         disks,
         this.network.cluster.disk.capacityBytes,
       );
+
     const agent: AgentConnection = new AgentConnection(isolation, plan.name, mounts, (report) => {
       if (this.agent === agent) this.onReport(report);
     });
     this.agent = agent;
     void agent.ended.then((why) => this.agent === agent && this.reportLost(new Error(why)));
     await agent.execute({ verb: 'place', files: image ?? {} });
+
     const pid = await agent.pid;
     if (pid === undefined) throw new Error('bubblewrap did not name its first process');
+
     await this.network.connect(pid);
     await this.updateHostsFile();
     await isolation.configure(['bash'], EPHEMERAL_PORTS_SCRIPT, pid);
+
     const scripts = (image ? ['install.sh', 'boot.sh'] : ['boot.sh']).flatMap((script) =>
       plugins
         .filter(({ directory }) => existsSync(join(directory, script)))
@@ -293,11 +299,13 @@ export class RealHost {
       const program = this.programs.get(pid) ?? '';
       const errors = this.lastErrors.get(program) ?? new LastErrors();
       this.lastErrors.set(program, errors);
+
       for (const line of report.lines) {
         errors.read(line, this.context.nowMs());
         const before = this.daemons.publishedBy(pid);
         const events = this.daemons.handleLogLine(pid, line);
         this.emitAll(events);
+
         const logged = this.daemons.publishedBy(pid);
         if (logged !== before) this.enqueue(() => this.publish(pid, logged));
         for (const member of this.daemons.memberReportsIn(pid, line))
@@ -306,6 +314,7 @@ export class RealHost {
         // its event.
         if (events.length > 0) this.pending.addPause();
       }
+
       // Log lines do not wake the lane, so they are timestamped with its next event.
       this.pending.add(() => {
         for (const entry of complaintsIn(report.lines))
@@ -313,9 +322,11 @@ export class RealHost {
       });
       return;
     }
+
     const { kind, data } = report;
     if (kind === EVENT_KIND.started) this.programs.set(pid, String(data.program));
     if (kind === EVENT_KIND.lineEnded) this.typed.delete(data.id as number);
+
     const events = this.daemons.handleEvent(report);
     if (kind === EVENT_KIND.lineEnded && this.context.equipment.followsHolders)
       setTimeout(() => this.emitAll(events), VIEW_DELAY_MS);

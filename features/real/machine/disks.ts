@@ -52,6 +52,7 @@ export class Disks {
       await isolation.mount(MOUNT_DISK, [device, root + directory, `${capacityBytes}`]);
       if (directory === '/') makeRoot(isolation.seenFromOutside(root));
     }
+
     await isolation.mount(MOUNT_DIRECTORY, [`${root}-logs`, root + SPARED_LOGS]);
     return new Disks(isolation, devices, capacityBytes);
   }
@@ -92,6 +93,7 @@ export class Disks {
         ? usedBytes + freeBytes
         : Math.max(usedBytes, capacityBytes);
       const size = Math.max(MIN_SIZE_BYTES, wanted);
+
       try {
         return await isolation.mount('mount --options-mode ignore -o "remount,size=$2" "$1"', [
           device,

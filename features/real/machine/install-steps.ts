@@ -30,6 +30,7 @@ export async function runInstallSteps(
     onProgress(
       `installing the real software first, in ${pluralize(missing.length, 'step')}. This happens once, and can take 10 to 20 minutes for Hadoop and HBase`,
     );
+
   for (const step of steps) {
     const label = `step ${missing.indexOf(step) + 1} of ${missing.length}`;
     const report = (text: string) => onProgress(`  ${label}: ${text}`);
@@ -56,6 +57,7 @@ async function makeWithProgress(
     seconds += REPORT_EVERY_SECONDS;
     report(`still running after ${seconds} s`);
   }, REPORT_EVERY_SECONDS * 1_000);
+
   try {
     await step.make(draft);
   } finally {

@@ -57,6 +57,7 @@ export async function install(options: InstallOptions): Promise<Installation> {
   const versions: Record<string, string> = {};
   for (const [product, version] of plugins.flatMap((real) => Object.entries(real.versions ?? {})))
     versions[product] = options.versions[product] ?? version;
+
   const software = softwareOf(plugins, versions);
   const needsMaven = software.some(({ directory }) => !existsSync(directory));
   const onHosts = Object.assign({}, ...plugins.map((real) => real.needs), programs);
@@ -67,17 +68,21 @@ export async function install(options: InstallOptions): Promise<Installation> {
     [SANDBOX_PATHS.agent]: fileURLToPath(compiledModule('features/real/agent.cjs')),
     [SANDBOX_PATHS.jdk]: jdk.home,
   };
+
   const build = async (name: string, draft: string, command: readonly string[]) => {
     const writable = { '/quorate/draft': draft };
     const why = await isolation.run({ name: 'build', readable: mounts, writable, command });
     if (why !== undefined) throw new QuorateError('real/build-failed', { name, why });
   };
+
   const steps = [
     ...software.flatMap((one) => softwareSteps(one, { jdk, build, onProgress })),
     ...helperSteps(plugins, software, { jdk, build, onProgress }),
   ];
+
   for (const { plugin, directory } of plugins)
     mounts[`${SANDBOX_PATHS.plugins}/${plugin}`] = directory;
+
   try {
     await runInstallSteps(steps, mounts, onProgress);
   } finally {
@@ -97,6 +102,7 @@ function softwareSteps(software: CachedSoftware, tools: BuildTools): InstallStep
     make: (draft) => fetchJars(name, jars, draft, tools.onProgress),
   };
   if (!jars.archived) return [fetch];
+
   const packages = jars.archived.join('|').replaceAll('.', '/');
   const classes = cacheDirectory(`${name}-classes`, [directory, tools.jdk, packages]);
   const archive: InstallStep = {
@@ -119,6 +125,7 @@ function helperSteps(
 ): InstallStep[] {
   return plugins.flatMap((real, at) => {
     if (!existsSync(join(real.directory, 'build.sh'))) return [];
+
     const { plugin } = real;
     const declared = plugins.slice(0, at + 1).flatMap((one) => Object.keys(one.software ?? {}));
     const before = software.flatMap(({ name, directory }) =>
@@ -128,6 +135,7 @@ function helperSteps(
     const inputs = [sourcesOf(plugins[0]!), sourcesOf(real), before, jdk];
     const directory = cacheDirectory(`${plugin}-built`, inputs);
     const script = `${SANDBOX_PATHS.plugins}/${plugin}/build.sh`;
+
     return {
       title: `building the helpers of ${plugin}`,
       directory,
@@ -150,8 +158,10 @@ async function openCheckedIsolation(others: readonly string[]): Promise<Isolated
     if (!(error instanceof QuorateError)) throw error;
     why = `${error.parameters.why}`;
   }
+
   if (why !== undefined) missing.push(`user namespaces (${why.split('\n')[0]})`);
   if (isolation && missing.length + others.length === 0) return isolation;
+
   await isolation?.close();
   throw new QuorateError('real/missing', { what: [...missing, ...others].join(', ') });
 }

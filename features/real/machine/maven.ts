@@ -28,9 +28,11 @@ export async function fetchJars(
 ): Promise<void> {
   const download = { name, directory, onProgress };
   const artifacts = [...software.artifacts];
+
   if (software.withOptionalLibraries)
     for (const artifact of software.artifacts)
       artifacts.push(...(await optionalLibrariesOf(artifact, download)));
+
   const pom = join(directory, 'pom.xml');
   writeFileSync(pom, pomOf({ ...software, artifacts }));
   await runMaven(
@@ -46,12 +48,14 @@ async function optionalLibrariesOf(artifact: string, download: Download): Promis
     join(download.directory, 'pom.xml'),
     join(download.directory, 'effective.xml'),
   ];
+
   // The Maven goal needs a project in its directory, even when it describes another artifact.
   writeFileSync(empty, pomOf({ artifacts: [] }));
   await runMaven(
     [WRITE_EFFECTIVE_POM, `-Dartifact=${artifact}`, `-Doutput=${effective}`],
     download,
   );
+
   const libraries = optionalLibrariesIn(readFileSync(effective, 'utf8'));
   rmSync(effective);
   return libraries;
@@ -65,6 +69,7 @@ async function runMaven(
     cwd: directory,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
+
   let files = 0;
   let error: string | undefined;
   createInterface({ input: maven.stdout }).on('line', (line) => {
@@ -72,6 +77,7 @@ async function runMaven(
       onProgress(`    ${files} files so far`);
     error ??= /\[ERROR\] (\S.*)/.exec(line)?.[1];
   });
+
   const why = await waitForExitError(maven);
   if (why !== undefined) throw new QuorateError('real/fetch-failed', { name, why: error ?? why });
 }

@@ -66,6 +66,7 @@ export function sandboxArguments(
   ].filter((path) => existsSync(path));
   const mounts = (how: string, all: Mounts) =>
     Object.entries(all).flatMap(([inside, outside]) => [how, outside, inside]);
+
   return [
     ...['--unshare-user', '--unshare-pid', '--unshare-net', '--unshare-ipc', '--unshare-uts'],
     ...['--unshare-cgroup-try', '--die-with-parent', '--new-session', '--hostname', name],

@@ -25,6 +25,7 @@ export function softwareOf(
       artifacts: [...(earlier?.artifacts ?? []), ...artifacts],
     });
   }
+
   return [...folders].map(([name, software]) => ({
     ...software,
     name,

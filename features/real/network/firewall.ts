@@ -58,6 +58,7 @@ export function firewallScript(
     .flatMap((rule) =>
       statements(rule, `ether saddr != ${DELAYED_SOURCE_MAC} fwd to ${DELAY_DEVICE}`),
     );
+
   const drops = [
     // Hosts have IPv4 addresses only. Link-local IPv6 would bypass every rule.
     'iifname eth0 meta nfproto ipv6 drop',
@@ -65,6 +66,7 @@ export function firewallScript(
     ...exceptFor(simulated, losses),
   ];
   const returns = hasDelayed ? ['fwd to eth0'] : [];
+
   return [
     'flush ruleset',
     ...table('inet quorate', 'input', drops),

@@ -34,6 +34,7 @@ export function addressScript(host: HostPlan, { hosts, network }: ClusterModel):
   const known = network.unreachable === 'silent' ? others : [];
   // Services find their subnet by the mask. The saved outcomes of `compare` were recorded without one.
   const mask = network.isolated ? '24 noprefixroute' : '32';
+
   return [
     `address replace ${host.address}/${mask} dev eth0\n`,
     'link set eth0 up\n',

@@ -25,8 +25,10 @@ export function planClientRestart(
     )
     .map(({ key }) => `\`${key}\``);
   if (keys.length === 0) return undefined;
+
   const note =
     'Restart each application that started before its files changed. Rebuild those that bundle these files.';
+
   return {
     title: 'Restart the clients',
     why: `Clients read ${joinNames(keys, keys.length)}. A running application keeps its values until you restart it.`,

@@ -51,6 +51,7 @@ export function clusterIn(
       (byHost.get(host.name) ?? []).map(({ role, loaded }) => [role, loaded]),
     ),
   });
+
   return { name, hosts: hosts.map(withState) };
 }
 
@@ -67,6 +68,7 @@ export function afterCommand(
     return { ...state, daemons: effect?.is === 'stop' ? others : [...others, daemon] };
   }
   if (!verifies) return state;
+
   const checked = daemons.map((daemon) =>
     daemonId(daemon) === daemonId(verifies) ? { ...daemon, isUnchecked: false } : daemon,
   );

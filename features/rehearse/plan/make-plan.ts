@@ -105,6 +105,7 @@ function add(
   const from = surplus
     .flatMap((daemon) => (daemon.role === role ? planner.host(daemon.host) : []))
     .find((plan) => identity(plan) !== undefined && identity(plan) === identity(to));
+
   planner.task = `the new ${role} on ${host}`;
   if (from && procedure.move) procedure.move(from, to, planner);
   else procedure.add!(to, planner);

@@ -166,6 +166,7 @@ export class Planner implements Rollout {
     const files = this.editedFiles(edits);
     const edit = this.editor.edit(before.files, files);
     if (edit.changed.length === 0) return;
+
     const place = { backupId: this.editor.backupId, isFirst: before.history.length === 0 };
     const { change, undo } =
       this.subject.pods.size === 0
@@ -175,10 +176,12 @@ export class Planner implements Rollout {
     const after = { ...before, files, history };
     // If the edit itself triggers a pod rollout, the pre-stop checks must run before it.
     this.state = after;
+
     const rolled = after.daemons.filter(
       ({ host, role }) => this.isRolledByEdit(host) && this.isOutdated(host, role),
     );
     this.state = before;
+
     const guards = this.commandsOf([
       ...this.checksBeforeEdit(after),
       ...this.checksBeforeStop(rolled),
@@ -277,9 +280,11 @@ export class Planner implements Rollout {
   updateDaemon({ host, role }: TrialDaemon): void {
     const procedure = this.roles.procedureOf(role);
     if (!procedure || !this.isOutdated(host, role)) return;
+
     // Update the inner daemon first. Its restart also restarts this one (see `step`), hence the second test below.
     if (procedure.around) this.updateDaemon({ host, role: procedure.around.role });
     if (!this.isOutdated(host, role)) return;
+
     const refreshes = this.refreshCommands({ host, role });
     if (refreshes)
       this.step(`Refresh ${role} on ${host}`, [...refreshes, ...this.checks(host, role)]);
@@ -336,18 +341,21 @@ export class Planner implements Rollout {
 
   private checksBeforeStop(daemons: readonly TrialDaemon[]): ShellCommand[] {
     if (daemons.length === 0) return [];
+
     const { settled } = this;
     const quorums = masterRoleQuorums(this.roles.registry.plugins);
     const checks = daemons.flatMap(({ host, role }) => {
       const procedure = this.roles.procedureOf(role);
       if (!this.subject.pods.has(host) || quorums.get(role) !== 'majority')
         return procedure?.checksBeforeStop?.(this.host(host), settled) ?? [];
+
       // Check each peer from inside its own pod, since pods may not resolve each other's host names.
       return settled.hosts
         .filter((peer) => peer.name !== host && peer.roles.includes(role))
         .flatMap(({ name }) => this.checks(name, role))
         .map(({ verifies: _, otherwise: __, ...check }): ShellCommand => check);
     });
+
     return uniqueBy(checks, ({ shows, run }) => shows ?? run).map((check) => ({
       limitMs: BEFORE_STOP_LIMIT_MS,
       ...check,
@@ -373,6 +381,7 @@ export class Planner implements Rollout {
           refreshes ?? verifies ?? (effect ? { host, role: effect.role } : []),
       ),
     ];
+
     const worker = subject && this.roles.isLooped(subject) ? subject.host : undefined;
     const untilStop = daemon && [...planned.slice(0, last), this.stop(daemon.host, daemon.role)];
     const down = daemon && { ...daemon, commands: this.commandsOf(untilStop!, worker).commands };
@@ -412,10 +421,12 @@ export class Planner implements Rollout {
     const own = this.roles
       .sorted(siblings.filter((daemon) => daemon.host === host))
       .map(({ role }) => ({ host, role }));
+
     const each = (
       daemons: readonly TrialDaemon[],
       make: (host: string, role: string) => PlannedCommand | PlannedCommand[],
     ) => daemons.flatMap((daemon) => make(daemon.host, daemon.role));
+
     const isRolledOut = pods.get(host)!.workload.isRolledOut && !isDown;
     const isFirst = workloadOf(this.steps.at(-1)?.pod) !== workloadOf(host);
     const isLast = !siblings.some(
@@ -423,6 +434,7 @@ export class Planner implements Rollout {
     );
     const triggers = isRolledOut && isFirst && !this.isRolledByEdit(host);
     const guarded = isRolledOut ? (triggers ? siblings : []) : isDown ? [] : own;
+
     const checks = each(own, (...daemon) => this.checks(...daemon));
     const starts = each(own, (...daemon) => this.start(...daemon));
     const { untilStop, ...step } = podReplacementStep(this.subject, host, {
@@ -436,6 +448,7 @@ export class Planner implements Rollout {
     });
     const losses = this.lossesOf(own);
     for (const command of [...starts, ...checks]) this.apply(command);
+
     const states = step.commands.map(() => this.state);
     const down = { host, role, commands: untilStop };
     this.steps.push({ ...step, pod: host, down, role, losses, states, restarts: own });

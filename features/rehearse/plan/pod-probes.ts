@@ -10,6 +10,7 @@ export function probeSteps({ target, pods, variant }: RolloutClusters): Plain[] 
     ((roles.length > 0 && pods.get(host)?.workload.probes) || []).flatMap(
       ({ name, command, limitMs }) => {
         if (command === undefined) return [];
+
         const run = variant.draft.secrets.inText(command);
         return {
           host,

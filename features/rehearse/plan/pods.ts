@@ -39,6 +39,7 @@ export function podReplacementStep(
   const pod = subject.pods.get(host)!;
   const { kind, statefulSet, readiness, resolvesWhenReady, workload } = pod;
   const [gone, unnamed] = [`replaced-${handle}`, `unnamed-${handle}`];
+
   // Whatever still runs after the grace period is killed with the pod.
   const stopping = (workload.graceMs > 0 ? stops : []).map(({ run }) => ({
     host,
@@ -48,11 +49,13 @@ export function podReplacementStep(
   const untilStop = [...guards.commands, ...stopping];
   const run = readiness?.command && subject.variant.draft.secrets.inText(readiness.command);
   const within = formatMillis(checkTimeoutMs);
+
   // If the readiness probe cannot be simulated, the roles' own checks stand in for it.
   const probe = run
     ? [{ host, run, every: formatMillis(readiness.periodMs), within }]
     : checks.commands;
   const isProbed = kind === 'pod' && readiness !== undefined;
+
   // A controller does not wait for the operator between pods, so the operator checks only after the last one.
   const isChecked = !rollout || rollout.isLast;
   const commands = compact<Plain>([
@@ -67,6 +70,7 @@ export function podReplacementStep(
     rollout && statefulSet?.minReadyMs && { wait: formatMillis(statefulSet.minReadyMs) },
     ...(isChecked ? checks.commands : []),
   ]);
+
   const count = [...subject.pods.values()].filter(
     (other) => other.workload.name === workload.name,
   ).length;
@@ -77,6 +81,7 @@ export function podReplacementStep(
   const gate = readiness
     ? 'its readiness probe passes'
     : 'it has started, since it has no readiness probe';
+
   return {
     title: `Replace the ${kind} ${host}`,
     why: rollout && `Kubernetes does this, and goes on as soon as ${gate}.`,
@@ -104,6 +109,7 @@ function replaceCommands(host: string, workload: Workload, seconds: number): Ope
     const run = `docker compose up -d --no-deps --force-recreate ${quoted(workload.name)}`;
     return [{ hosts: [], run }];
   }
+
   const otherwise = `Read \`${cli(workload)} describe pod ${host}\`. If it cannot be repaired, roll back.`;
   return [
     { hosts: [], run: `${cli(workload)} delete pod ${quoted(host)} --timeout=${seconds}s` },
@@ -124,12 +130,14 @@ export function typedInPod(
 ): OperatorLine {
   const { workload, statefulSet } = subject.pods.get(host)!;
   const isService = workload.kind === 'service';
+
   if (effect?.is !== 'start' && effect?.is !== 'stop') {
     const through = isService
       ? `docker compose exec -T ${quoted(workload.name)}`
       : `${cli(workload)} exec ${statefulSet ? quoted(host) : objectOf(workload)} --`;
     return { ...typed, hosts: [], through };
   }
+
   const starts = effect.is === 'start';
   if (isService)
     return {
@@ -138,11 +146,13 @@ export function typedInPod(
     };
   if (!statefulSet)
     return { hosts: [], note: `Scale ${objectOf(workload)} ${starts ? 'up' : 'down'} by one.` };
+
   // Scaling adds or removes the highest pod, which may be the wrong one if the range of ordinals moves.
   if (changesFirstOrdinal(subject, workload)) {
     const note = `${starts ? 'Add' : 'Remove'} the pod ${host} by hand. \`ordinals.start\` changes, so \`kubectl scale\` could stop other pods.`;
     return { hosts: [], note };
   }
+
   // A pod with N pods before it exists when there are N + 1 replicas, and is gone when there are N.
   const replicas = statefulSet.ordinal - statefulSet.firstOrdinal + Number(starts);
   return { hosts: [], run: `${cli(workload)} scale ${objectOf(workload)} --replicas=${replicas}` };
@@ -184,6 +194,7 @@ export function podPreparation({ pods, next, old }: RolloutClusters): string {
       tools,
     ]).join(' ');
   }
+
   return compact([
     `Paste each block into bash in the folder of the running project. If \`docker compose\` does not find ${old.source} by itself, export \`COMPOSE_FILE\`.`,
     next && "Export the folder of NEW's files as `NEW`, and a copy of OLD's as `OLD`.",
@@ -206,6 +217,7 @@ function simulatedEdits(
       return { host, command: { write: path, content: text || '\n' } };
     });
   });
+
   return groupBy(edits, ({ command }) => JSON.stringify(command)).map((group) => ({
     ...group[0]!.command,
     host: group.map(({ host }) => host),

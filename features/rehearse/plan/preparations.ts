@@ -32,6 +32,7 @@ export function prepare(
     ...(compared.length > 0 ? [['OLD', OLD_DIRECTORY] as const] : []),
     ...prerequisites.flatMap(({ variables = {} }) => Object.entries(variables)),
   ];
+
   const typed = steps.flatMap((step) => step.typed);
   const loop = typed.find((command) => command.loop?.isOnEach)?.loop;
   const scripts = [...steps, ...rollbacks].flatMap((step) => scriptBlocks(step.typed));
@@ -41,6 +42,7 @@ export function prepare(
     Object.values(all).filter((text) => called.has(text)),
     variables.map(([name]) => name),
   );
+
   const exports = variables.map(([name, value]) => `${name}=${quoted(value)}`);
   const names = (all: Iterable<string>) => joinNames([...all].map((name) => `\`${name}\``));
   const user = cluster.model.systemd
@@ -64,6 +66,7 @@ export function prepare(
       `Do the same with OLD's, as \`OLD\`. A file that differs from it is not replaced.`,
     ...prerequisites.map(({ text }) => text),
   ]);
+
   const setup = [
     ...(pods.size > 0 ? [] : byHosts(editor.layouts)),
     ...(copied.size > 0 ? stagingSteps(staged, copied) : []),
@@ -104,12 +107,14 @@ export function stagingSteps(hosts: readonly HostPlan[], only?: ReadonlySet<stri
     const texts = new Map(
       Object.values(conf).map(({ name, text }) => [posix.basename(name), text]),
     );
+
     return [...(only ?? texts.keys())].map((name) => ({
       host,
       write: `${NEW_DIRECTORY}/${name}`,
       content: texts.get(name) || '\n',
     }));
   });
+
   return [
     { host: hosts.map(({ name }) => name), run: `mkdir -p ${NEW_DIRECTORY}` },
     ...byHosts(writes),

@@ -29,6 +29,7 @@ export function planReadBack(
       (change) => roles.reads(role, change, host) && !procedure?.isMemberList?.(change, host),
     );
     const isPod = subject.pods.has(name);
+
     // Skip refreshed keys, since a daemon may keep publishing the old value after a refresh.
     const values = changes.filter(
       (change) =>
@@ -36,6 +37,7 @@ export function planReadBack(
         !isRedactedValue(change.after ?? '') &&
         (isPod || !procedure?.refreshedWith?.(change, host, to)),
     );
+
     // The host that runs the check: the admin host if there is one, except that a pod checks itself.
     const on = (!isPod && hostNamed(to.hosts, roles.adminHost)) || host;
     const found = values.length > 0 ? procedure?.readBack?.(values, host, on, to) : undefined;
@@ -52,11 +54,13 @@ export function planReadBack(
   const notReadBack = groupBy(daemons, ({ role }) => role)
     .map((own) => ({ role: own[0]!.role, names: unique(own.flatMap(({ names }) => names)) }))
     .filter(({ names }) => names.length > 0);
+
   if (subject.pods.size > 0)
     return {
       checks: commandsOf(compact(daemons.map(({ check }) => check)), subject, roles),
       notReadBack,
     };
+
   // Write each check in two forms: `standalone` names its host, and `loopBody` has `$host` instead. Checks with
   // the same body become one loop, which also covers the workers that are not simulated. A single host needs no loop.
   const checkForms = daemons.flatMap(({ name, check }) => {

@@ -51,12 +51,15 @@ export class RoleCatalog {
     const { model, registry } = subject.cluster;
     this.model = model;
     this.registry = registry;
+
     const plugins = sortByDependencies(registry.plugins);
     this.procedures = new Map(plugins.flatMap(({ procedures = {} }) => Object.entries(procedures)));
+
     const roles = plugins.flatMap(({ procedures, roles }) =>
       Object.keys({ ...procedures, ...roles }),
     );
     this.order = [...new Set([...roles, ...registry.roles.keys()])];
+
     const changes = listFailureModes(registry, model).flatMap(({ set = [] }) => set);
     this.knownReaders = new Map(
       changes.flatMap(({ file, key, restart }) => (restart ? [[`${file} ${key}`, restart]] : [])),
@@ -66,6 +69,7 @@ export class RoleCatalog {
       builtInHelpers(),
       ...[...this.procedures.values()].map(({ helpers }) => helpers),
     );
+
     const masters = masterRoleQuorums(registry.plugins);
     const mastersOf = ({ roles }: HostPlan) => roles.filter((role) => masters.has(role)).length;
     const all = [...model.hosts, ...subject.target.hosts].filter(({ roles }) => roles.length > 0);
@@ -74,11 +78,13 @@ export class RoleCatalog {
     );
     const admin = maxBy(staying, mastersOf) ?? all[0]!;
     this.adminHost = admin.name;
+
     const loops = subject.pods.size === 0 && (mastersOf(admin) > 0 || subject.leftOut.length > 0);
     const ofMasters = new Set(all.filter(mastersOf).map(({ name }) => name));
     this.workers = uniqueBy(all, ({ name }) => name).filter(
       ({ name }) => loops && !ofMasters.has(name),
     );
+
     const startsMs = Object.values(model.restartTimes ?? {}).map(({ maxMs }) => maxMs);
     this.checkTimeoutMs = STEP_TIMEOUT_MS + Math.max(0, ...startsMs);
     this.checkTimeout = formatMillis(this.checkTimeoutMs);

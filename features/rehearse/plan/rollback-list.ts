@@ -15,6 +15,7 @@ export function mergeRollbacks<T>(rollbacks: readonly (readonly T[])[], idOf: (i
       ids,
       list.map(({ id }) => id),
     ).map((at) => list[at]);
+
     for (const [at, item] of rollback.entries()) {
       if (places[at]) continue;
       places[at] = { item, id: ids[at]! };
@@ -23,6 +24,7 @@ export function mergeRollbacks<T>(rollbacks: readonly (readonly T[])[], idOf: (i
     }
     return places;
   });
+
   return {
     items: list.map(({ item }) => item),
     positions: entries.map((rollback) => rollback.map((entry) => list.indexOf(entry!))),
@@ -37,6 +39,7 @@ function align(ids: readonly string[], list: readonly string[]): number[] {
     for (const [j, other] of list.entries())
       common[i + 1]![j + 1] =
         id === other ? common[i]![j] + 1 : Math.max(common[i]![j + 1], common[i + 1]![j]);
+
   // Match from the end, since the rollback from an earlier step is a suffix of the rollbacks from later steps.
   const places = ids.map(() => -1);
   for (let [i, j] = [ids.length, list.length]; i > 0 && j > 0; ) {

@@ -49,6 +49,7 @@ export function planRollback(
   handlePrefix = 'back-',
 ): readonly TrackedStep[] | undefined {
   if (state.history.some(({ undo }) => !undo)) return undefined;
+
   // Mark broken daemons as unchecked, so that no pre-stop check waits for them.
   const marked = state.daemons.map((daemon) =>
     intersectDaemons([daemon], broken).length > 0 ? { ...daemon, isUnchecked: true } : daemon,
@@ -61,10 +62,12 @@ export function planRollback(
   // starts the missing daemons, and updates the outdated ones. The final `undefined` is a pass for whatever preceded
   // the first change. So `at + 1` is the older revision, and `at - 1` the newer one.
   const revisions = [...state.history.toReversed(), undefined];
+
   let down = broken;
   for (const [at, revision] of revisions.entries()) {
     const { daemons } = revision?.before ?? initial;
     const surplus = subtractDaemons(planner.state.daemons, daemons);
+
     // The daemons that the plan stopped between the older revision and this one.
     const stopped = subtractDaemons((revisions[at + 1]?.before ?? initial).daemons, daemons);
     // A quorum member that was stopped before the edit must be running again before its peers count it.
@@ -76,12 +79,15 @@ export function planRollback(
         roles.procedureOf(role)?.move &&
         [masters, surplus].every((list) => list.some((other) => other.role === role)),
     );
+
     for (const daemon of roles.sorted(subtractDaemons(surplus, members)).toReversed())
       planner.retire(daemon);
     if (revision) planner.undo(revision);
+
     const stillDown = intersectDaemons(down, planner.state.daemons);
     for (const own of groupBy(stillDown, ({ host }) => host)) planner.restartFailed(own);
     down = [];
+
     const started = roles.sorted(subtractDaemons([...daemons, ...members], planner.state.daemons));
     // Check a member right away only if it replaces none. A replacement can join only once its peers know its address.
     const joined = surplus.length === 0 ? intersectDaemons(started, members) : [];
@@ -92,6 +98,7 @@ export function planRollback(
     }
     // Kubernetes replaces pods in the same order each time.
     planner.updateAll(planner.state.daemons.filter(isRolledOut));
+
     // Restart in reverse rollout order, so that only the old and new combinations of the rollout occur.
     const latest = (revisions[at - 1]?.before ?? state).daemons;
     for (const daemon of subtractDaemons([...latest.toReversed(), ...planner.state.daemons], peers))
@@ -100,6 +107,7 @@ export function planRollback(
       planner.step(`Check ${role} on ${host}`, planner.checks(host, role));
     updateAfterStart(planner, peers, masters);
   }
+
   planner.readBack(subject.target);
   if (state.history.length > 0) planner.restartClients();
   return planner.steps.filter(({ commands }) => commands.length > 0);
@@ -147,12 +155,14 @@ export function planRoundTrip(
 ): RoundTrip {
   const rollbacks = [first];
   const legs = first.stopped ? [{ step: first.stopped, rollback: first }] : [];
+
   // No detour can begin while a daemon is down. So detours begin after the last step that brings one back or, if there
   // is no such step (-1 + 1 is 0), at the end.
   const firstMeeting = first.stopped
     ? first.undoSteps.findLastIndex(({ restartsFailedDaemon }) => restartsFailedDaemon) + 1 ||
       first.undoSteps.length
     : 0;
+
   for (let at = 0; at <= first.undoSteps.length; at++) {
     const state = first.undoSteps[at - 1]?.states.at(-1) ?? stateAfter(plan, first.step);
     const rest = first.undoSteps.slice(at);
@@ -166,6 +176,7 @@ export function planRoundTrip(
     }
     if (rest[0]) legs.push({ step: rest[0], rollback: first });
   }
+
   return { rollbacks, forwardSteps: plan.steps.slice(0, stepsBefore(first)), legs };
 }
 
@@ -190,6 +201,7 @@ function planDetour(
   );
   const count = rollback.undoSteps.length - rest.length;
   if (count < 0 || rest.some((step, at) => stepId(step) !== ids[count + at])) return undefined;
+
   const own = rollback.undoSteps.slice(0, count);
   const start = stateAfter(plan, stepsBefore(rollback));
   const end = own.at(-1)?.states.at(-1) ?? start;
@@ -214,6 +226,7 @@ function planEntry(
   if (to.history.length < from.history.length || revisions.some(({ isLive }) => isLive))
     return undefined;
   if (!haveSameSettings(context, to.daemons, [...from.daemons, ...asStarted])) return undefined;
+
   const edits = revisions.map(
     (revision) => plan.steps.find(({ states }) => states.at(-1)?.history.at(-1) === revision)!,
   );

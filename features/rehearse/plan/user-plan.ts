@@ -26,6 +26,7 @@ export async function readUserPlan(
   if (!status) throw new QuorateError('input/no-such-file', { path });
   if (status.isDirectory())
     throw new QuorateError('input/unreadable', { path, why: 'it is a directory' });
+
   const { context, files, draft } = subject.variant;
   const fromRoot = (file: string) => `./${toPosixPath(relative(context.root, file))}`;
   // Load the file through a `use` step, so that errors point to lines of the user's file.
@@ -33,12 +34,14 @@ export async function readUserPlan(
   const runner = new TrialRunner(context.pool, relative(process.cwd(), context.root));
   const loaded = await runner.read([['(plan).yaml', formatYaml('', scenario)], ...files]);
   if (loaded.problems.length > 0) return loaded;
+
   const [, text = ''] = [...loaded.sources].find(([file]) => resolve(file) === resolve(path)) ?? [];
   const root = readYaml(path, text).root as MapNode;
   const { steps, params } = toPlainData(root, ({ text }, keys) =>
     keys.at(-1) === 'use' ? fromRoot(resolve(dirname(path), text)) : draft.secrets.inStep(text),
   ) as { readonly steps: readonly Plain[]; readonly params?: unknown };
   const { items } = entryOf(root, 'steps')!.value as ListNode;
+
   return {
     steps: steps.map(({ name, ...command }, at) => ({
       title: String(name ?? titleOf(command)),
@@ -67,6 +70,7 @@ function titleOf(command: Plain): string {
 function deployedKeys(subject: RolloutClusters, roles: RoleCatalog): Plain[] {
   const isMemberList = createMemberListTest(subject, roles);
   const escaped = (text: string) => text.trim().replace(/[^\w\s]/g, '\\$&');
+
   return subject.target.hosts.flatMap((host) => {
     const old = hostNamed(subject.cluster.model.hosts, host.name)!;
     return changesBetween(old.conf, host.conf, roles.registry).flatMap((change) => {

@@ -18,6 +18,7 @@ export function adviceTexts(
       set: (mode.set ?? []).filter((hint) => settings.some((change) => follows(change, hint))),
     }))
     .filter(({ set }) => set.length > 0);
+
   return groupBy(fixes, ({ set }) => String(set.map(({ key }) => key))).map((same) => {
     const { set, why } = same[0]!;
     const costs = unique(compact(same.map(({ cost }) => cost)));

@@ -72,11 +72,13 @@ export function rehearsalDocument(rehearsal: Rehearsal, subject: RolloutClusters
     ...otherHarmsSection(rehearsal.otherHarms),
     ...shared.unknowns,
   ];
+
   const stepTables = broken.length > 0 ? [] : [stepTable(steps, rehearsal)];
   const table = [
     ...section('Steps, and the longest outage of each', stepTables),
     ...sessionsSection([{ name: 'during the plan', sessions: rehearsal.sessions }]),
   ];
+
   const risks = section('One more failure', riskBlocks(rehearsal));
   const ofFailovers = section('Failovers after the plan', failoverTable(rehearsal));
   const back = rollbackSections(rehearsal);
@@ -88,6 +90,7 @@ export function rehearsalDocument(rehearsal: Rehearsal, subject: RolloutClusters
     { label: 'failures in between are survived', value: survived, total: faults.length },
     { label: 'roles fail over', value: failedOver, total: failovers.length },
   ];
+
   return {
     command: 'rehearse',
     path: rehearsal.old,
@@ -154,6 +157,7 @@ export function runbookDocument(
     ...shared.runbook,
     ...rollbackSections(rehearsal).full,
   ];
+
   const scope =
     rehearsal.status === 'fail' ? `Do not follow this runbook. ${report.scope}` : report.scope;
   return { ...report, scope, sections: sections.map((part) => ({ ...part, kind: 'main' })) };
@@ -183,10 +187,12 @@ function verdictOf(rehearsal: Rehearsal): string {
     const key = culprit ? ` because of \`${culprit.key ?? culprit.file}\`` : '';
     return `${what} fails ${first.step ? `at step ${first.step}` : 'after its last step'}${key}: ${first.reason}`;
   }
+
   const harm = rehearsal.otherHarms?.find(({ fails }) => fails);
   if (harm) return `${what} fails: ${describeOtherHarm(harm)}`;
   if (interrupted) return 'the rehearsal was interrupted';
   if (status === 'unknown') return `whether ${what} works is not known`;
+
   const [worst] = longestOutagePerService(steps.flatMap(({ outages }) => outages)).toSorted(
     (a, b) => b.ms - a.ms,
   );
@@ -198,6 +204,7 @@ function verdictOf(rehearsal: Rehearsal): string {
   const blocked =
     rehearsal.waysBack?.from.flatMap((rollback, at) => (rollback.blocked ? at + 1 : [])) ?? [];
   const noReturn = blocked.length > 0 ? `; a rollback is missing from ${stepsText(blocked)}` : '';
+
   const exposed = new Set(faults.filter(isUnsurvivedFault).map(({ step }) => step)).size;
   return `${what} works in ${pluralize(steps.length, 'step')}; ${wait}${exposed > 0 ? `; in ${pluralize(exposed, 'step')}, one more failure stops a service` : ''}${asBefore}${noReturn}`;
 }
@@ -205,6 +212,7 @@ function verdictOf(rehearsal: Rehearsal): string {
 function scopeOf(rehearsal: Rehearsal): string {
   const { services, seeds, limitMs, faults, failovers, changes, interrupted, scenario } = rehearsal;
   if (interrupted && scenario === undefined) return 'The runs of the plan have not ended.';
+
   const accepted = listJudgements(changes).flatMap(({ name, account }) =>
     account.accepted ? `\`${name}\`` : [],
   );
@@ -213,6 +221,7 @@ function scopeOf(rehearsal: Rehearsal): string {
     ...(failovers.length > 0 ? [`failovers of ${pluralize(failovers.length, 'role')}`] : []),
     faults ? `${pluralize(faults.length, 'injected failure')}` : 'no injected failures',
   ];
+
   const limits =
     accepted.length > 0 ? ` Accepted without a simulation: ${joinNames(accepted)}.` : '';
   return `${capitalized(joinNames(tried))}. A plan passes if no daemon aborts, no data is lost, and no outage of its own is longer than ${roundDuration(limitMs)}.${limits}`;
@@ -253,8 +262,10 @@ function stepTable(steps: readonly StepReport[], rehearsal: Rehearsal): Table {
       tone: mark === STATUS_MARKS.fail ? 'bad' : undefined,
       note: isLoss ? 'data is lost' : undefined,
     };
+
     if (durationMs === undefined)
       return [name, { text: 'not run' }, ...services.map(() => ({ text: '' }))];
+
     const duration: Field = { text: humanDuration(durationMs), tone: 'quiet' };
     return [name, duration, ...outageFields(outages, rehearsal, scenario)];
   });
@@ -332,18 +343,21 @@ function rollbackSections(rehearsal: Rehearsal): Record<'full' | 'brief', Sectio
     };
   }
   if (!wayBack) return { full: [], brief: [] };
+
   const { steps, problems, outages, scenario } = wayBack;
   const waits = outages.map(({ service, ms }) => `${humanDuration(ms)} for ${service}`);
   const text =
     problems.length === 0
       ? `It works. With the failed steps, the longest outage is ${joinNames(waits) || 'below a second'}.`
       : 'It does not work.';
+
   const blocks = [
     { text },
     stepTable(steps, { ...rehearsal, problems, scenario }),
     ...problems.map((problem) => problemPanel(problem, steps)),
   ];
   const commands = stepPanels(steps);
+
   return {
     full: section('The rollback', [...blocks, ...commands]),
     brief: section('The rollback', blocks),
@@ -352,10 +366,12 @@ function rollbackSections(rehearsal: Rehearsal): Record<'full' | 'brief', Sectio
 
 function checksOf(rehearsal: Rehearsal): DocumentCheck[] {
   const { steps, problems, failovers, broken, interrupted, unknowns } = rehearsal;
+
   const failureOf = (own: readonly RehearsalProblem[]) =>
     own.length > 0
       ? { message: own[0]!.reason, blocks: own.map((problem) => problemPanel(problem, steps)) }
       : undefined;
+
   const open = [...unknowns, ...(interrupted ? ['The run was interrupted.'] : [])];
   return [
     ...broken.map((service) => ({

@@ -34,6 +34,7 @@ export function deployCommands(
       ]),
       undo: files.flatMap((file) => applyCommands(file, 'OLD', subject)),
     };
+
   const edits = files.map((file) => projectEdit(file, backupId));
   // Build all images explicitly: `up` reuses an existing image, and one service may build the image for the others.
   const builds = [...next, ...values].some(
@@ -41,6 +42,7 @@ export function deployCommands(
   );
   const typed = (lines: readonly string[]) =>
     compact([...lines, builds && 'docker compose build']).map((run) => ({ hosts: [], run }));
+
   return {
     change: typed(edits.flatMap(({ change }) => change)),
     undo: typed(edits.flatMap(({ undo }) => undo)),
@@ -60,6 +62,7 @@ function projectEdit({ oldName, newName }: ChangedFile, backupId: string): Deplo
       undo: [`test ! -e ${path} || { diff ${added} ${path} && rm ${path}; }`],
     };
   }
+
   const old = inDirectory('OLD', oldName);
   if (newName === undefined) {
     const backup = `${path}.before-${backupId}`;
@@ -68,6 +71,7 @@ function projectEdit({ oldName, newName }: ChangedFile, backupId: string): Deplo
       undo: [`test -e ${path} || mv ${backup} ${path}`],
     };
   }
+
   const filter = singleQuoted(`take_file ${old} ${inDirectory('NEW', newName)}`);
   return {
     change: [`edit_file ${path} ${backupId} ${filter}`],
@@ -97,10 +101,12 @@ function applyCommands(file: ChangedFile, side: Side, subject: RolloutClusters):
     return [
       { hosts: [], note: `Build what is made from ${name} again, with the file of ${side}.` },
     ];
+
   const path = inDirectory(side, name);
   // Manifests saved with `kubectl get` contain a `resourceVersion`, which is rejected once the object has changed.
   if (!/\bresourceVersion"?:/.test(source.sourceTexts().get(name) ?? ''))
     return [{ hosts: [], run: `kubectl apply -f ${path}` }];
+
   const patch = singleQuoted('{"metadata":{"resourceVersion":null}}');
   const objects = `objects=$(kubectl patch --local -f ${path} --type merge -p ${patch} -o json)`;
   const note = 'The API server would refuse the old resourceVersion.';

@@ -78,9 +78,11 @@ export class FileEditor {
       ).map((changes) => ({ host, changes, files })),
     );
     if (changed.length > 0) this.edits++;
+
     const both = (this.subject.pods.size > 0 ? [] : changed).map(({ host, changes, files }) =>
       this.editFile(host, changes, before.get(host)!, files),
     );
+
     return {
       changed,
       change: this.merged(both.map(([change]) => change)),
@@ -96,14 +98,17 @@ export class FileEditor {
   ): [change: FileCommands, undo: FileCommands] {
     const { file } = changes[0]!;
     const name = posix.basename(file);
+
     if (after[file]!.path === '') {
       const by = (side: string) => ({ host, note: `Deploy ${name} of ${side}.`, lines: [] });
       return [by('NEW'), by('OLD')];
     }
+
     const path = this.realPath(host, after[file]!.path);
     const isFirst = !this.edited.has(`${host} ${file}`);
     this.edited.add(`${host} ${file}`);
     if (isFirst && before[file]) this.layOut(host, before[file], changes);
+
     const empty = this.isXml(name) ? '<configuration></configuration>' : '';
     const filters = this.filters(host, changes, after, isFirst && before[file] !== undefined);
     const { backupId } = this;
@@ -112,6 +117,7 @@ export class FileEditor {
         `test -e ${path} || { mkdir -p "$(dirname ${path})" && echo '${empty}' > ${path}; }`,
       `edit_file ${path} ${backupId} ${filters.map(singleQuoted).join(' ')}`,
     ]);
+
     // On a new host, restore the file even if its daemon has rewritten it, since nothing reads it after the rollback.
     const { client, cluster } = this.subject;
     const isNew = host !== client && hostNamed(cluster.model.hosts, host)!.roles.length === 0;
@@ -119,6 +125,7 @@ export class FileEditor {
       isNew && `rm -f ${path}.after-${backupId}.bak`,
       `${before[file] ? '' : `test ! -e ${path} || `}restore_file ${path} ${backupId}`,
     ]);
+
     return [
       { host, note: '', lines },
       { host, note: '', lines: restore },
@@ -145,6 +152,7 @@ export class FileEditor {
   ): string[] {
     const { file, key, before = '', after = '' } = changes[0]!;
     const staged = hostNamed(this.subject.staged, host)?.conf ?? {};
+
     const copy = () => {
       const name = posix.basename(file);
       this.copied.add(name);
@@ -152,6 +160,7 @@ export class FileEditor {
       const inDirectory = (side: string) => `"\${${side}:?}"/${quoted(name)}`;
       return `take_file ${isAsInOld ? inDirectory('OLD') : ANY} ${inDirectory('NEW')}`;
     };
+
     if (key === undefined) {
       if (this.subject.opaqueFiles.has(file) || after === staged[file]?.text) return [copy()];
       const isLonger = after.startsWith(before);
@@ -159,11 +168,13 @@ export class FileEditor {
       if (!isLonger) return [String(sh`printf '%s\\n' ${lines}`)];
       return lines.map((line) => String(sh`add_line ${line}`));
     }
+
     const finals = this.finalKeys(staged[file]?.text ?? '');
     const needsCopy = ({ key = '', after = '' }: SettingChange) =>
       isRedactedValue(after) || after.includes('${{') || finals.includes(key);
     if (!staged[file] || !changes.some(needsCopy))
       return changes.map((change) => this.keyFilter(host, change));
+
     // During a membership change, the member lists differ from NEW's, so patch them after the copy.
     const lists = changesBetween(
       { [file]: staged[file] },
@@ -185,11 +196,13 @@ export class FileEditor {
       key,
       ...Object.keys(renamed).filter((former) => renamed[former] === key),
     ].filter((name) => !isXml || text.includes(`<name>${name}</name>`));
+
     const isPlain = (value: string) =>
       written.length === 1 &&
       !isRedactedValue(value) &&
       !/[<>&"'\\\p{Cc}]/u.test(value) &&
       text.includes(value);
+
     // The value that the filter expects to find. `UNSET` requires that the key is absent. `ANY` skips the test where it
     // would be unreliable: the value is redacted, may be escaped or is not in the file verbatim, the key does not have
     // exactly one spelling, or the file mentions a key that is supposedly unset.
@@ -201,9 +214,11 @@ export class FileEditor {
         : isPlain(before)
           ? before.trim()
           : ANY;
+
     // Escape the value for a properties file, by formatting a line with a dummy key and removing that key.
     const [, asProperty = ''] = /^x=(.*)\n$/s.exec(propertyLine(['x', after ?? ''])) ?? [];
     const value = isXml ? escapeXml(after ?? '').replaceAll('\n', '&#10;') : asProperty;
+
     return (written.length > 0 ? written : [key])
       .map((name) =>
         isXml
@@ -260,6 +275,7 @@ export class FileEditor {
     const workers = all.filter(
       ({ host, lines }) => lines.length > 0 && hostNamed(roles.workers, host),
     );
+
     const isLooped = (one: FileCommands) =>
       workers.includes(one) && workers.some(({ host }) => host !== one.host);
     const ordered = [...all.filter((one) => !isLooped(one)), ...all.filter(isLooped)];
@@ -271,6 +287,7 @@ export class FileEditor {
       const hosts = [...names, ...alike, ...(names.length < group.length ? [CLIENT_HOSTS] : [])];
       const loop = isLooped(group[0]!) && { from: roles.adminHost, names, alike, isOnEach: true };
       if (lines.length === 0) return [{ hosts, note }];
+
       const otherHosts = hosts.includes(CLIENT_HOSTS) ? this.hostsWithout(lines, all) : [];
       const place = { hosts, ...(loop && { loop }), ...(otherHosts.length > 0 && { otherHosts }) };
       return lines.map((run) => ({ ...place, run }));

@@ -44,8 +44,10 @@ export function withLayout(
     .join('');
   const masked = keysIn(text, file);
   if (!masked) return undefined;
+
   for (const [key, value] of Object.entries(simulated.keys))
     if (masked.get(key) !== value) text = setKey(text, file, key, value);
+
   const found = keysIn(text, file);
   const wanted = Object.entries(simulated.keys);
   const isEquivalent =

@@ -32,12 +32,14 @@ export function rollbackOverview({ waysBack, plan, new: next }: Rehearsal): Bloc
   if (next === undefined)
     return [{ text: 'No file changes. Start the daemon that is down, and stop there.' }];
   if (!waysBack) return [];
+
   const { from, steps } = waysBack;
   // `from` has the rollback from each step of the plan, so index 0 is step 1. Only the last rollback is spelled out.
   const last = from.findLastIndex(({ after }) => after.length > 0);
   const taken = steps.filter(({ number }) => from[last]?.after.includes(number));
   const blocked = from.flatMap((rollback, at) => (rollback.blocked ? at + 1 : []));
   const headings = groupsOf(taken).map((group) => headingOf(group, 'B'));
+
   return list(
     compact([
       blocked.length > 0 && `A rollback is missing from ${stepsText(blocked)}.`,

@@ -34,6 +34,7 @@ export function runbookBlocks(rehearsal: Rehearsal): Block[] {
   );
   const text =
     'No file changes, so the rollback from any step is to start the daemon that is down, and to stop there.';
+
   if (plan !== undefined)
     return [
       {
@@ -62,12 +63,14 @@ export function rollbackBlocks(rehearsal: Rehearsal, { steps, from }: Rollbacks)
       numbers((rollback) => takes(rollback.ifDown)),
     ];
     const isLoop = hostsOf(group).length > 1;
+
     if (after.length === 0 && ifDown.length > 0) {
       const when = `Only if the daemon stays down in ${stepsText(ifDown)}.`;
       return isLoop
         ? stepPanel(group, 'B', [], `${when} Set \`DOWN\` to its host.`, '"${DOWN:?}"')
         : stepPanel(group, 'B', [], when);
     }
+
     const isAlways = from.every(
       (rollback) => (rollback.blocked && !rollback.ifDown) || takes(rollback.after),
     );
@@ -79,6 +82,7 @@ export function rollbackBlocks(rehearsal: Rehearsal, { steps, from }: Rollbacks)
       : `Only in the rollback from ${stepsText(after)}.`;
     const names = 'Keep only the names of the hosts for which the step was done.';
     const hasRollbackPerHost = isLoop && group.length > 1;
+
     return stepPanel(
       group,
       'B',
@@ -158,12 +162,15 @@ export function headingOf(group: Group, prefix: string): string {
  */
 function rollbackTexts(rollbacks: readonly Rollback[]): string[] {
   if (rollbacks.length === 0) return [];
+
   const { blocked, ifDown } = rollbacks.find((rollback) => rollback.blocked) ?? rollbacks[0]!;
   if (blocked && !ifDown) return [`This step cannot be undone: ${blocked}.`];
+
   const path = (pick: (rollback: Rollback) => readonly number[] | undefined) => {
     const numbers = rollbacks.flatMap((rollback) => pick(rollback) ?? []).sort((a, b) => a - b);
     return numbers.length > 0 ? stepsText(numbers, 'B') : 'nothing to do';
   };
+
   return compact([
     `Rollback once this step is done: ${path((rollback) => rollback.after)}.`,
     ifDown &&
@@ -186,6 +193,7 @@ export function withShortLines(markdown: string): string {
       .join(line.startsWith('- ') ? '\n  ' : '\n')
       .replaceAll('\0', ' ');
   };
+
   return markdown
     .split(/(^~~~~text\n.*?^~~~~$)/ms)
     .map((part, at) =>
@@ -212,6 +220,7 @@ export function describeRollbacks({ from }: Rollbacks, last: RollbackResult | un
     (same) =>
       `${capitalized(stepsText(same.map(({ step }) => step)))} cannot be undone${same[0]!.ifDown ? '' : ':'} ${same[0]!.blocked}.`,
   );
+
   return list(
     compact([
       ...blocked,
@@ -228,11 +237,13 @@ function ownLines(command: Plain): string[] {
   const { run, within, expect, configure, set = {}, unset = [], write, wait, fault } = command;
   const hosts = host === undefined || fault ? [] : [host].flat().map(String);
   const place = hosts.length > 0 ? [`# on ${hosts.join(', ')}`] : [];
+
   if (typeof run === 'string' && expect === undefined) {
     const repeats =
       within === undefined ? [] : [`# repeat until it succeeds, for at most ${within}`];
     return [...place, ...repeats, ...run.trimEnd().split('\n')];
   }
+
   if (configure !== undefined) {
     const values = Object.entries(set as Record<string, string>).map(
       ([key, value]) =>

@@ -47,11 +47,13 @@ export function simulatedBlocks(
   const simulated = commands.map(({ simulatedAs, ...command }) =>
     simulatedAs === undefined ? command : { ...command, run: simulatedAs },
   );
+
   // A command times out after an hour unless its step expects a longer `took`, which slow startups can need.
   const waits = commands.map(({ repeat }) => repeat?.seconds ?? 0);
   const longTimeout = Math.max(...waits) > USUAL_WAIT_SECONDS && {
     expect: { took: 'at most 24h' },
   };
+
   return blocksOf(simulated, ({ names }) => names.map(quoted).join(' ')).map(({ hosts, lines }) => {
     const host = simulatedHosts(hosts);
     return { host: host.length === 1 ? host[0] : host, run: lines.join('\n'), ...longTimeout };
@@ -94,14 +96,17 @@ type NamesOf = (loop: NonNullable<OperatorLine['loop']>) => string;
 function blocksOf(commands: readonly OperatorLine[], namesOf: NamesOf): ScriptBlock[] {
   const numbered = commands.map((command, at) => ({ ...command, exit: at + FIRST_EXIT }));
   const placeOf = ({ loop, hosts }: OperatorLine) => (loop ? [loop.from] : hosts);
+
   return runsOf(numbered, placeOf).map((run) => {
     const hosts = placeOf(run[0]!);
     const place = hosts.length > 0 ? commentLines(`on ${hosts.join(', ')}`, '') : [];
+
     if (run.every((command) => command.run === undefined))
       return {
         hosts,
         lines: [...place, ...run.flatMap(({ note = '' }) => commentLines(note, ''))],
       };
+
     const body = runsOf(run, ({ loop }) => loop?.names).flatMap((same) =>
       same[0]!.loop ? loopLines(same, namesOf) : same.flatMap((one) => linesOf(one, INDENT)),
     );
@@ -155,6 +160,7 @@ function linesOf({ run, note, repeat, through, exit, loop }: Numbered, indent: s
     const command = line && folded(indent + asOneCommand(line, indent) + end, COLUMNS, deeper);
     return [...commentLines(note ?? '', indent), ...compact([command])];
   }
+
   const hasAdvice = repeat.otherwise !== USUAL_ADVICE;
   // The columns left for the text of one argument of `await`, after the indent, its two quotes, one more column, and
   // what follows it: `end` for the last argument, and otherwise a blank and a backslash.
@@ -169,6 +175,7 @@ function linesOf({ run, note, repeat, through, exit, loop }: Numbered, indent: s
     singleQuoted(folded(line, Math.floor(width), `${deeper} `)),
     hasAdvice && sentence(repeat.otherwise, true),
   ]);
+
   const lines = [`${indent}await ${repeat.seconds}`];
   for (const word of words) {
     const joined = `${lines.pop()} ${word}`;

@@ -34,9 +34,11 @@ export function commandsOf(
         subject,
       );
     if (worker === undefined) return onHost;
+
     const loop = { from: roles.adminHost, names: [worker], alike: hostsLike(subject, [worker]) };
     return inLoop(onHost, worker, { ...loop, isOnEach: command.host === worker });
   });
+
   if (subject.pods.size === 0) return pasted(typed, subject);
   // `kubectl` and `docker` are not simulated, so each command runs in its pod.
   return { typed, commands: planned.map((command) => plainStep(command, roles)) };

@@ -25,6 +25,7 @@ function contextsOf(line: string): Context[] {
       return pattern.exec(line)?.[0] ?? [];
     });
     const char = line[at];
+
     // Nothing may be inserted directly after a `$`, as in `$(`, except inside single quotes.
     contexts.push(line[at - 1] === '$' && context !== 'single' ? 'fixed' : context);
     if (fixedText) contexts.push(...Array<Context>(fixedText.length - 1).fill('fixed'));
@@ -38,6 +39,7 @@ function contextsOf(line: string): Context[] {
     )
       stack.push('plain');
   }
+
   return contexts;
 }
 
@@ -80,14 +82,17 @@ function replaced(text: string, name: string, wordAt: (at: number) => string): s
  */
 export function folded(line: string, columns: number, indent: string): string {
   if (line.length <= columns || line.includes('\n')) return line;
+
   const contexts = contextsOf(line);
   const lines: string[] = [];
   let [from, lead] = [0, ''];
+
   while (lead.length + line.length - from > columns) {
     const fittingOffsets = Array.from(
       { length: columns - lead.length - COLUMNS_RESERVED_FOR_CONTINUATION },
       (_, at) => from + at + 1,
     );
+
     const blanks = fittingOffsets.filter((at) => line[at] === ' ' && contexts[at] === 'plain');
     const afterOperator = blanks.findLast((at) => /( \||&&|\|\|)$/.test(line.slice(from, at)));
     const preferredBlank = [afterOperator, blanks.at(-1)].find(
@@ -96,12 +101,14 @@ export function folded(line: string, columns: number, indent: string): string {
     const at =
       preferredBlank ?? blanks.at(-1) ?? fittingOffsets.findLast((at) => contexts[at] !== 'fixed');
     if (at === undefined) break;
+
     const isBlank = blanks.includes(at);
     const quote = contexts[at] === 'single' ? "'" : '';
     const continuation = at === afterOperator ? '' : isBlank ? ' \\' : `${quote}\\`;
     lines.push(lead + line.slice(from, at) + continuation);
     [from, lead] = isBlank ? [at + 1, indent] : [at, quote];
   }
+
   return [...lines, lead + line.slice(from)].join('\n');
 }
 

@@ -61,9 +61,11 @@ export async function findBreakingSetting(
   const ordinary = changes.filter((change) => !hosts.some((host) => isMemberList(change, host)));
   const ids = [...new Set(ordinary.map(settingId))];
   if (ids.length === 0) return undefined;
+
   const readers = listDaemons(hosts).filter(({ role }) =>
     ordinary.some(({ restart }) => restart.includes(role)),
   );
+
   const without = (dropped: readonly string[]): ClusterPlan => ({
     ...subject.target,
     hosts: subject.target.hosts.map((host) => {
@@ -72,15 +74,18 @@ export async function findBreakingSetting(
       return { ...host, conf: withEdits(host.conf, reverted) };
     }),
   });
+
   const tryWithout = (dropped: readonly string[], test: PlanTest) => {
     const partial = { ...subject, target: without(dropped) };
     return test({ ...context, subject: partial }, makePlan(partial, roles, readers));
   };
+
   const lastGood = await findLastPassingIndex(
     ids.length,
     Math.floor(ids.length / 2),
     async (count) => !(await tryWithout(ids.slice(count), fails)),
   );
+
   // `lastGood` is how many settings can be applied without the failure, and so also the index of the one that causes
   // it. It is -1 if the plan fails without any of them.
   const id = ids[lastGood];

@@ -71,6 +71,7 @@ export async function failOverMasters(
   const together = await runFailovers(context, all, plan);
   const problems = findTrialProblems(together, context.limitMs);
   const { hasNewClients = false } = together.script;
+
   if (problems.length > 0 && (all.length === 0 || !hasTrialStarted(together))) {
     together.save();
     return { failovers: [], problems, preexistingHarms: [], hasNewClients };
@@ -79,6 +80,7 @@ export async function failOverMasters(
     const failovers = all.map(({ role, hosts }, at) => {
       const own = outagesByStep(together).filter(({ step }) => step === plan.steps.length + at + 1);
       const outages = longestOutagePerService(own);
+
       return {
         role,
         hosts,
@@ -90,12 +92,14 @@ export async function failOverMasters(
     });
     return { failovers, problems, preexistingHarms: [], hasNewClients };
   }
+
   const compared = await Promise.all(
     all.map(async (failover) => {
       const trial = all.length === 1 ? together : await runFailovers(context, [failover], plan);
       return compareWithOld(context, plan, [failover], trial);
     }),
   );
+
   // If the per-role runs do not reproduce the problem, it needs consecutive failovers, so report the combined run too.
   const isExplained =
     together.harms
@@ -103,6 +107,7 @@ export async function failOverMasters(
       .every((harm) => compared.some(({ harms }) => isCoveredBy(harm, harms))) &&
     compared.some(({ result }) => result.problem);
   if (!isExplained) compared.push(await compareWithOld(context, plan, all, together));
+
   return {
     failovers: compared.map(({ result }) => result),
     problems: compared.flatMap(({ blamed }) => blamed),
@@ -152,11 +157,13 @@ async function compareWithOld(
           await measure(context, inOld, undefined, await runFailovers(context, inOld, undefined)),
           context.limitMs,
         );
+
   const worse = now.problems.filter((_, at) => preexisting[at] === false);
   const shown = (worse.length > 0 ? worse : now.problems).map((problem) => ({
     ...problem,
     step: undefined,
   }));
+
   const role = joinNames(roles);
   const result: FailoverResult = {
     role,
@@ -166,6 +173,7 @@ async function compareWithOld(
     failsBefore: shown.length > 0 && every(preexisting) === true,
     scenario: trial.save(),
   };
+
   const blamed = shown.slice(0, worse.length).map(
     (problem): RehearsalProblem => ({
       ...problem,
@@ -199,6 +207,7 @@ async function measure(
     if (losses.length > 0) repaired.save();
     problems.push(...losses);
   }
+
   const failed = trial.result.steps.find(({ passed }) => !passed);
   return {
     problems: problems.toSorted((a, b) => Number(isDataProblem(b)) - Number(isDataProblem(a))),
@@ -226,6 +235,7 @@ function failoversOf(context: RehearsalContext, cluster: ClusterPlan): Failover[
   const masters = masterRoleQuorums(roles.registry.plugins);
   const groups = roles.order.flatMap((role) => {
     if (masters.get(role) === 'all') return [];
+
     const hosts = cluster.hosts
       .filter((host) => masters.has(role) && host.roles.includes(role))
       // Skip daemons that can never lead, or killing the leaders in turn would leave only such a daemon to take over.
@@ -234,10 +244,12 @@ function failoversOf(context: RehearsalContext, cluster: ClusterPlan): Failover[
           masters.get(role) !== 'one' || voteOf(host, role, roles.registry.plugins).weight > 0,
       );
     const needed = masters.get(role) === 'one' ? 2 : 3;
+
     return groupBy(hosts, (host) => roles.procedureOf(role)?.group?.(host) ?? '')
       .filter((group) => group.length >= needed)
       .map((group) => ({ role, group }));
   });
+
   return groups.map(({ role, group }, number) => {
     const hosts = group.map(({ name }) => name);
     // Wait beyond the limit, so that a long outage is measured in full and the clients can verify their data.
@@ -248,6 +260,7 @@ function failoversOf(context: RehearsalContext, cluster: ClusterPlan): Failover[
       ({ plugin }) => plugin.roles?.[role],
     );
     const within = hasClients ? checkTimeout : formatMillis(context.limitMs);
+
     const restart = (names: readonly string[]) => [
       ...names.map((host) => roles.startIfDownStep({ host, role })),
       {
@@ -261,8 +274,10 @@ function failoversOf(context: RehearsalContext, cluster: ClusterPlan): Failover[
           plainStep({ ...check, isRepeated: true }, roles),
         ),
     ];
+
     const [state] = leadingStates(roles.registry.roles.get(role)!.definition);
     const process = `${state} ${role}`;
+
     const killLeader = (at: number): Plain[] => [
       { parallel: hosts.map((host) => ({ fault: 'kill', process, host, 'if possible': true })) },
       { wait: '1s' },
@@ -273,6 +288,7 @@ function failoversOf(context: RehearsalContext, cluster: ClusterPlan): Failover[
       },
       ...goOn(at),
     ];
+
     // Leave killed daemons down until only one remains, so that each daemon becomes the leader once.
     const commands =
       masters.get(role) === 'one' && state

@@ -24,10 +24,12 @@ export function findFatalDifferences(
       atMs >= (times[0]?.fromMs ?? Infinity) &&
       plan.steps.some((step) => (step.role ?? role) === role),
   );
+
   const problemAt = (atMs: number | undefined, reason: string): RehearsalProblem => {
     const step = times.findLast(({ fromMs }) => fromMs <= (atMs ?? -1))?.number;
     return { step, kind: 'difference', reason, log: [] };
   };
+
   return listJudgements(changes).flatMap(({ name, account }) => {
     if (account.is === 'fatal') {
       // Report this only if the run passed. If the simulated daemon rejected the option too, that error is more
@@ -37,9 +39,11 @@ export function findFatalDifferences(
         : [];
     }
     if (account.is !== 'must-agree') return [];
+
     const own = starts.filter(({ role }) => account.roles.includes(role));
     const [first] = own;
     if (!first) return [];
+
     const running = daemonsRunningAt(trial, first.atMs).filter(({ role }) =>
       account.roles.includes(role),
     );
@@ -48,6 +52,7 @@ export function findFatalDifferences(
       own.filter(({ atMs }) => atMs <= first.atMs),
     );
     if (!other) return [];
+
     const mixed = `${first.role} on ${first.host} gets the new \`${name}\` while ${other.role} on ${other.host} has the old one`;
     return problemAt(first.atMs, `${mixed}: ${account.why}`);
   });

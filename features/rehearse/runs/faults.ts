@@ -64,9 +64,11 @@ export function listRolloutFaults(
   const changing = rolesGainingOrLosingDaemons(subject);
   // Every step of a rolling restart begins in the same state, so earlier steps can be skipped.
   const isRestart = !subject.next && plan.path === undefined;
+
   return stepTimes(trial).flatMap(({ number, fromMs, toMs }) => {
     const step = plan.steps[number - 1]!;
     const earlier = isRestart ? [] : plan.steps.slice(0, number - 1);
+
     const inState = (
       role: string,
       down: TrialDaemon | undefined,
@@ -79,6 +81,7 @@ export function listRolloutFaults(
       const isChanging =
         changing.includes(role) || peers.some((peer) => new Set(weightsOf(context, peer)).size > 1);
       const tried = masters.get(role) === 'majority' && isChanging ? peers : peers.slice(0, 1);
+
       return tried.map(({ host }) => ({
         step: number,
         down,
@@ -87,11 +90,14 @@ export function listRolloutFaults(
         running,
       }));
     };
+
     const { down } = step;
     const role = step.role ?? roleChangedIn(context, trial, fromMs, toMs);
     if (role === undefined) return [];
+
     const after = () => inState(role, undefined, step, daemonsRunningAt(trial, toMs));
     if (!down) return after();
+
     const daemon = { host: down.host, role };
     const untilStop = { ...step, commands: down.commands };
     const during = inState(role, daemon, untilStop, daemonsRunningAt(trial, fromMs));
@@ -135,12 +141,14 @@ function peersOf(
   running: readonly DaemonSpan[],
 ) {
   const { subject, roles } = context;
+
   const groupOf = (name: string) => {
     const plan = [...subject.target.hosts, ...subject.cluster.model.hosts].find(
       (candidate) => candidate.name === name && candidate.roles.includes(role),
     );
     return plan && roles.procedureOf(role)?.group?.(plan);
   };
+
   return running
     .filter((daemon) => daemon.role === role && daemon.host !== subject.client)
     .filter((daemon) => host === undefined || groupOf(daemon.host) === groupOf(host))
@@ -171,11 +179,13 @@ export class FaultTrials {
       ? ROW_NAMES.powerOff(lost.host)
       : TRIAL_NAMES.kill(lost.role, lost.host);
     const name = TRIAL_NAMES.atStep(down ? 'in' : 'after', step, faultName);
+
     const fault = isWholeHost
       ? [{ fault: 'power-off', host: lost.host }]
       : [{ fault: 'kill', process: lost.role, host: lost.host, 'if possible': true }];
     const failing = splitAtClientStart([...steps, { title: 'the failure', commands: fault }]);
     const script = { name, plan, ...failing, isTolerant: true };
+
     const { limitMs } = context;
     const needs = masterRoleQuorums(context.roles.registry.plugins).get(lost.role);
     const countVoters = (daemons: readonly TrialDaemon[]) =>
@@ -183,6 +193,7 @@ export class FaultTrials {
     const left = countVoters(running.filter(({ host }) => host !== lost.host));
     const missing = countVoters(down ? [lost, down] : [lost]);
     const losesMajority = needs === 'majority' && left <= missing;
+
     const repair = [
       { wait: formatMillis(limitMs) },
       ...(isWholeHost ? [{ heal: 'all' }] : []),
@@ -191,6 +202,7 @@ export class FaultTrials {
     const runWithRepair = () =>
       runTrial(context, { ...script, name: TRIAL_NAMES.repaired(name), ending: repair });
     const ending = clientProgressSteps(context, formatMillis(limitMs), 'fault');
+
     // A lost majority never recovers by itself, so go straight to the run with a repair, which also shows the outage.
     const halted = await (losesMajority
       ? runWithRepair()
@@ -200,12 +212,14 @@ export class FaultTrials {
     ).map((outage) =>
       losesMajority && outage.ms > limitMs ? { ...outage, isOpen: true } : outage,
     );
+
     const { failure } = halted.result;
     const waiting = failure ? servicesWithFailedClients(halted.services, failure) : [];
     const isStopped = (service: TestedService) =>
       waiting.includes(service) ||
       outages.some((outage) => outage.service === service.name && outage.ms > limitMs);
     const stopped = halted.services.filter(isStopped).map((service) => service.name);
+
     // Blocked clients cannot verify their data, so repeat a failed run with a repair, unless an invariant broke.
     const needsRepair = failure && failure.kind !== 'invariant' && !losesMajority;
     const last = needsRepair ? await runWithRepair() : halted;
@@ -216,6 +230,7 @@ export class FaultTrials {
     const endsQuorum = losesMajority && stopped.length > 0;
     const recovers = last.result.passed || harm !== undefined;
     const scenario = (harmed ?? halted).save();
+
     return {
       step,
       down,
@@ -260,6 +275,7 @@ export function restartAllSteps(
     listDaemons(subject.cluster.model.hosts),
     listDaemons(subject.target.hosts),
   ];
+
   const staying = intersectDaemons(before, after);
   const others = subtractDaemons(intersectDaemons(running, [...before, ...after]), staying);
   const byHost = groupBy(roles.sorted([...staying, ...others]), ({ host }) => host);

@@ -47,9 +47,11 @@ const GRACE_MS = 1_000;
 export function stepTimes({ result, script }: RehearsalTrial): StepTime[] {
   const timeline = result.steps.filter(({ setup }) => !setup);
   const tops = timeline.filter(({ depth }) => depth === 0);
+
   return script.steps.flatMap((_, at) => {
     const previous = tops[LEAD_IN_STEP_COUNT + at - 1];
     if (!previous?.passed) return [];
+
     const prefix = `${LEAD_IN_STEP_COUNT + at + 1}.`;
     return {
       number: (script.stage?.length ?? 0) + at + 1,
@@ -132,6 +134,7 @@ export function findTrialProblems(trial: RehearsalTrial, limitMs: number): Rehea
         log: [],
       }),
     );
+
   const tooLong = trial.script.isTolerant
     ? []
     : [...outageProblems(trial, limitMs), ...expiryProblems(trial)];
@@ -218,6 +221,7 @@ function problemOf(failure: Failure, trial: RehearsalTrial): RehearsalProblem {
   const times = stepTimes(trial);
   const current = times.find(({ toMs }) => atMs <= toMs);
   const harms = trial.harms.filter((harm) => harm.kind === 'invariant' || harm.kind === 'crash');
+
   if (kind === 'invariant') {
     const reason = `the rule "${expected}" is broken: ${actual ?? message}`;
     return {
@@ -230,6 +234,7 @@ function problemOf(failure: Failure, trial: RehearsalTrial): RehearsalProblem {
   }
   if (kind === 'machine/program-threw')
     return { step: current?.number, kind: 'crash', reason: message, log, harms };
+
   const crash = fatalAbort(trial.result);
   if (crash) {
     const reason = `${crash.role} on ${crash.host} aborts`;
@@ -237,16 +242,19 @@ function problemOf(failure: Failure, trial: RehearsalTrial): RehearsalProblem {
     const lines = log.length > 0 ? log : clipped(causes.map(({ sentence }) => sentence).reverse());
     return { step: createStepLookup(trial)(crash.atMs), kind: 'crash', reason, log: lines, harms };
   }
+
   const failed = trial.result.steps.find(({ passed }) => !passed);
   const command = failed?.commands.at(-1);
   const unserved = servicesWithFailedClients(trial.services, failure)
     .map(({ name }) => name)
     .join(', ');
+
   if (!hasTrialStarted(trial) && !failed?.setup) {
     const said = failure.outages?.find((outage) => outage.isOpen && outage.said)?.said;
     const reason = `clients that start with the new files get no service: ${unserved}`;
     return { step: undefined, kind: 'clients', reason, log: said ? clipped([said]) : log };
   }
+
   if (command) {
     const { typed = [] } = stepThatTyped(trial, command) ?? {};
     // A block that never ends has no exit code.
@@ -255,6 +263,7 @@ function problemOf(failure: Failure, trial: RehearsalTrial): RehearsalProblem {
     const named = (text: string) =>
       loop ? text.replace(/"\$host"|\$\{?host\}?/g, loop.names.join(' or ')) : text;
     const how = repeat || command.attempts > 0 ? 'never succeeds' : 'fails';
+
     const line = `\`${named(run.trim().split('\n').join('; '))}\``;
     const host = hosts?.length === 1 ? hosts[0] : command.host;
     const what = at === undefined && typed.length > 0 ? 'the block' : line;
@@ -265,6 +274,7 @@ function problemOf(failure: Failure, trial: RehearsalTrial): RehearsalProblem {
     const lines = output.length > 0 || quote?.host !== command.host ? output : log;
     return { step: current?.number, kind: 'command', reason, log: lines };
   }
+
   const reason = unserved
     ? `clients of ${unserved} do not recover`
     : `${failed?.name ? `the check that ${failed.name} fails` : message}${actual ? `: ${actual.split('\n')[0]}` : ''}`;

@@ -19,6 +19,7 @@ export function listPodUncertainties(
   const ofPods = plan.steps.flatMap(({ pod: host = '' }, at) => {
     const pod = pods.get(host);
     if (!pod) return [];
+
     const { readiness, isEphemeral, kind, workload } = pod;
     const { name } = workload;
     const { fromMs = Infinity } = stepTimes(trial).find(({ number }) => number === at + 1) ?? {};
@@ -29,6 +30,7 @@ export function listPodUncertainties(
       since.find(({ state }) => state === 'starting')?.fromMs ?? since[0]?.fromMs ?? 0;
     const servesMs =
       since.find((span) => span.fromMs >= startMs && span.standing !== 'seeks')?.fromMs ?? startMs;
+
     return compact([
       kind === 'pod' &&
         readiness &&
@@ -42,6 +44,7 @@ export function listPodUncertainties(
       ...workload.probes.map((probe, index) => {
         if (probe.command === undefined)
           return `The \`${probe.name}\` of ${name} cannot run here, and may kill its pods.`;
+
         // The first probe is the startup probe if there is one, and Kubernetes runs no other until it has passed.
         const isTooSlow = index === 0 && servesMs - startMs > probe.limitMs;
         return (
@@ -51,17 +54,20 @@ export function listPodUncertainties(
       }),
     ]);
   });
+
   const rolled = unique(
     plan.steps.flatMap(({ pod = '' }) => {
       const { isRolledOut, name = '' } = pods.get(pod)?.workload ?? {};
       return isRolledOut && sourceChanges.templates.has(name) ? name : [];
     }),
   );
+
   const replaced = new Set(
     plan.steps.flatMap(({ pod = '' }) => pods.get(pod)?.workload.name ?? []),
   );
   const { added, removed } = daemonChanges(subject);
   const isGenerated = plan.path === undefined;
+
   return compact([
     ...ofPods,
     rolled.length > 0 &&

@@ -24,12 +24,14 @@ export function listReliedKeysWithoutEffect(
           ...settings.flatMap(({ refresh }) => refresh),
         ]
       : old.cluster.model.hosts.flatMap((host) => host.roles);
+
   const relied = [
     ...unique(stepped).flatMap((role) => roles.procedureOf(role)?.reliesOn?.step ?? []),
     ...unique(moved).flatMap((role) => roles.procedureOf(role)?.reliesOn?.members ?? []),
   ];
   const catalogue = keyCatalogue(roles.registry);
   const hosts = [...old.cluster.model.hosts, ...next.cluster.model.hosts];
+
   const isIgnored = (key: string) =>
     hosts.some((host) =>
       Object.entries(host.conf).some(
@@ -39,11 +41,13 @@ export function listReliedKeysWithoutEffect(
           !catalogue.isSimulated({ file, key }),
       ),
     );
+
   const noted = caveats.flatMap(({ kind, name }) => (kind === 'not-modelled' ? name : []));
   // Keys that differ between OLD and NEW are evaluated elsewhere, but keys that only the plan sets are not.
   const commands = JSON.stringify(plan.steps.map((step) => step.commands));
   const isSetByPlan = (key: string) =>
     key.includes('.') && commands.includes(key) && !settings.some((change) => change.key === key);
+
   return unique([
     ...relied.filter((key) => noted.includes(key) || isIgnored(key)),
     ...noted.filter(isSetByPlan),

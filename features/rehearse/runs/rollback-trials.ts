@@ -93,11 +93,13 @@ export class RollbackTrials {
         if (outcome.blocked) outcomes.set(rollback, outcome);
       results.push(...again.results);
     }
+
     const failures = results.flatMap(({ problems }) => problems);
     const outages = longestOutagePerService([
       ...outagesOfPlan,
       ...results.flatMap((result) => (result.problems.length === 0 ? result.outages : [])),
     ]);
+
     // Rollbacks are listed from the last step to the first, so the first one undoes the most.
     const longest = this.rollbacks[0] && outcomes.get(this.rollbacks[0]);
     const ofLongest = results.find(({ scenario }) => scenario === longest?.scenario);
@@ -119,6 +121,7 @@ export class RollbackTrials {
     const alone = new Set<PlannedRollback>();
     const isRepeat = seed !== this.seed;
     const where = isRepeat ? `in the rollback with seed ${seed}` : 'in the rollback';
+
     let first = isRepeat ? undefined : this.first;
     for (; outcomes.size < rollbacks.length; first = undefined) {
       const [rollback, ...others] = rollbacks.filter((open) => !outcomes.has(open)) as [
@@ -130,14 +133,17 @@ export class RollbackTrials {
       const trial = await (first?.trial ?? this.run(trip, seed));
       const [problem] = problemsOfRollback(context, trial);
       const failed = trip.legs[(problem?.step ?? 0) - this.legsBeginAt(trip)];
+
       if (problem && trip.rollbacks.length > 1) {
         for (const suspect of this.similarRollbacks(failed?.rollback ?? rollback))
           alone.add(suspect);
         continue;
       }
+
       const result = resultOf(context, trial, rollback.undoSteps);
       results.push(result);
       const blocked = problem && `${where}, ${problem.reason}`;
+
       // If a step fails in one rollback, mark the other rollbacks that use it as failed too.
       const sharing = others.filter(({ undoSteps }) =>
         undoSteps.some(
@@ -147,6 +153,7 @@ export class RollbackTrials {
       for (const known of [...trip.rollbacks, ...sharing])
         outcomes.set(known, { blocked, scenario: result.scenario });
     }
+
     return { outcomes, results };
   }
 
@@ -197,6 +204,7 @@ export function reportRollbacks(
     rollbacks.map(({ undoSteps }) => undoSteps),
     stepId,
   );
+
   const numbersOf = (rollback: PlannedRollback) =>
     positions[rollbacks.indexOf(rollback)]!.map((at) => at + 1);
   const from = plan.steps.map((_, at): Rollback => {
@@ -205,6 +213,7 @@ export function reportRollbacks(
       ? outcomes.get(after)!
       : { blocked: NO_COMMAND, scenario: undefined };
     if (blocked) return { after: [], ifDown: undefined, blocked, scenario };
+
     const ofDown = ifDown && outcomes.get(ifDown)!;
     const rollback = { after: numbersOf(after!), ifDown: ifDown && numbersOf(ifDown) };
     if (!ofDown?.blocked) return { ...rollback, blocked, scenario };
@@ -228,12 +237,14 @@ export async function runRollback(
   const { commands, passed, hasStopped } = isCutShort
     ? cutShort(context, plan, number, time, trial)
     : { commands: last.commands, passed: last.states.length, hasStopped: true };
+
   const earlier = plan.steps.slice(0, number - 1);
   const states = [
     plan.initial,
     ...earlier.flatMap((step) => step.states),
     ...last.states.slice(0, passed + 1),
   ];
+
   const crash = problem.kind === 'crash' ? fatalAbort(trial.result) : undefined;
   const broken = [...(hasStopped ? (last.restarts ?? []) : []), ...(crash ? [crash] : [])];
   const undoSteps = planRollback(
@@ -243,6 +254,7 @@ export async function runRollback(
     intersectDaemons(states.at(-1)!.daemons, broken),
   );
   if (!undoSteps) return undefined;
+
   const done = [...earlier, { ...last, commands: [...commands, PAUSE] }];
   const run = await runTrial(context, {
     name: TRIAL_NAMES.rollback,
@@ -277,6 +289,7 @@ function cutShort(
     const hasStopped = passed >= (down?.commands.length ?? 0);
     return { commands: [...commands.slice(0, passed), ...once], passed, hasStopped };
   }
+
   // If a crash ends the run inside a block, the starts and exits of the daemons show how far it has come.
   const events = processEvents(trial).filter(({ atMs }) => atMs >= time.fromMs);
   const before = (at: number) => (states[at - 1] ?? stateAfter(plan, number - 1)).daemons;
@@ -287,9 +300,11 @@ function cutShort(
       isSeen(subtractDaemons(daemons, before(at)), true) ||
       isSeen(subtractDaemons(before(at), daemons), false),
   );
+
   const exit = time.commands.find((command) => !command.passed)?.commands.at(-1)?.exit;
   const passed = commandStoppedAt(typed, exit) ?? Math.max(0, lastSeen);
   const once = pasted([{ ...typed[passed]!, repeat: undefined }], subject).commands;
+
   return {
     commands: [
       ...pasted(typed.slice(0, passed), subject).commands,

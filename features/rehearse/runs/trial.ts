@@ -118,6 +118,7 @@ export async function runTrial(
     withOutages: true,
     subject: script.isOld ? 'old' : 'judged',
   });
+
   let file: string | undefined;
   const sessions = readSessions(end.result, context.sessionsMs);
   return { ...end, script, services, sessions, save: () => (file ??= variant.save(scenario)) };
@@ -135,6 +136,7 @@ function scenarioOf(
     steps: commands,
   }));
   const prepared = [...(plan?.setup ?? []), ...groups.slice(0, stage.length)];
+
   const roles = new Set(listDaemons(subject.target.hosts).map(({ role }) => role));
   // Several roles become a pattern with alternatives, such as `<NameNode|DataNode>`. A single name stays as it is.
   const program = [...roles].join('|').replace(/^.*\|.*$/, '<$&>');
@@ -148,6 +150,7 @@ function scenarioOf(
     seed,
     limitMs: isTolerant ? undefined : limitMs,
   };
+
   return trialScenario(
     { command: 'rehearse', ...clients },
     {
@@ -185,6 +188,7 @@ export function servicesForTrial(
       : host;
   });
   const known = areNew ? target : { ...model, hosts: both };
+
   return listServices(registry.plugins, areNew ? target : model).map((service) => {
     const { definition } = registry.workloads.get(String(service.workload.workload)) ?? {};
     const [usual, derived] = [model, known].map((plan) => definition?.fromCluster?.({}, plan));

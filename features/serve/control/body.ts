@@ -20,6 +20,7 @@ export async function readBody(request: IncomingMessage): Promise<string> {
   checkType(request.headers['content-type'] ?? '');
   const encoding = request.headers['content-encoding'];
   if (encoding !== undefined) throw badText(`it is compressed (\`${encoding}\`)`);
+
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
@@ -27,6 +28,7 @@ export async function readBody(request: IncomingMessage): Promise<string> {
     if (bytes > MAX_BYTES) throw new QuorateError('serve/too-large', { limit: MAX_BYTES });
     chunks.push(chunk);
   }
+
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(Buffer.concat(chunks));
   } catch {

@@ -62,20 +62,24 @@ export class ControlRoutes {
     const query = new URLSearchParams(rest.join('?'));
     const route = Object.hasOwn(this.#routes, path) ? this.#routes[path] : undefined;
     const { method = '' } = request;
+
     if (!route) {
       const paths = formatList(Object.keys(this.#routes));
       throw new QuorateError('serve/no-such-path', { path, paths });
     }
+
     // GET routes also serve HEAD: node:http omits the body by itself.
     const allowed = route.method ? [route.method] : ['GET', 'HEAD'];
     if (!allowed.includes(method)) {
       const parameters = { path, allowed: allowed.join(', '), method };
       throw new QuorateError('serve/no-such-method', parameters);
     }
+
     for (const [name, value] of query) {
       if (!route.query?.includes(name))
         throw badQuery(name, value, `\`${path}\` has no such parameter`);
     }
+
     if (this.context.hasEnded())
       throw new QuorateError('serve/ended', { why: 'the run has ended' });
     return route.answer(query, request);

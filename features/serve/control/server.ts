@@ -46,6 +46,7 @@ export async function startControlServer(options: ControlOptions): Promise<Contr
     }
   });
   const port = await listenOnLoopback(server, options.port, 'the control endpoint');
+
   return {
     url: `http://127.0.0.1:${port}`,
     close: () =>
@@ -66,6 +67,7 @@ function errorResponse(error: unknown): RouteResponse {
     ...(error instanceof WrongStep && stepErrorDetails(error)),
   });
   const status = STATUS[code] ?? (known ? 400 : INTERNAL_ERROR);
+
   const headers: Record<string, string> = {};
   if (code === 'serve/no-token') headers['WWW-Authenticate'] = 'Bearer';
   if (known && code === 'serve/no-such-method') headers.Allow = String(error.parameters.allowed);

@@ -31,32 +31,41 @@ export function readJks(bytes: Buffer, password: string): JavaStore | undefined 
   const end = bytes.length - SALT_BYTES;
   const digest = sha1(secret, Buffer.from(WHITENER), bytes.subarray(0, end));
   if (!digest.equals(bytes.subarray(end))) return undefined;
+
   const input = new Input(bytes);
   const version = input.skip(4).int();
+
   const certificate = () => {
     // Skip the certificate's type, such as `X.509`.
     if (version > 1) input.skip(input.short());
     return input.take(input.int());
   };
+
   let key: Uint8Array | undefined;
   let chain: readonly Uint8Array[] = [];
   const trusted: Uint8Array[] = [];
+
   for (let left = input.int(); left > 0; left--) {
     const kind = input.int();
     // Skip the alias and the date.
     input.skip(input.short()).skip(8);
+
     if (kind !== PRIVATE_KEY) {
       trusted.push(certificate());
       continue;
     }
+
     const encrypted = input.take(input.int());
     const certificates = Array.from({ length: input.int() }, certificate);
     if (key !== undefined) continue;
+
     // `encrypted` is the DER sequence { algorithm, encryptedData }.
     key = decryptKey(Buffer.from(partsOf(encrypted)[1]!.content), secret);
     if (key === undefined) return undefined;
+
     chain = certificates;
   }
+
   return { key, chain, trusted };
 }
 

@@ -58,6 +58,7 @@ function decrypted(content: DerElement, password: string): Uint8Array {
   const [, algorithm, encrypted] = inner(inner(inner(content)[0]!)[1]!);
   const [scheme, parameters] = inner(algorithm!);
   if (decodeOid(scheme!.content) !== PBES2) throw new UnusableStore('its encryption is outdated');
+
   const [derivation, encryption] = inner(parameters!);
   // { PBKDF2, { salt, iterationCount, keyLength?, prf? } }. Of the optional fields, only `prf` is a SEQUENCE (0x30).
   const [salt, rounds, ...rest] = inner(inner(derivation!)[1]!);
@@ -66,6 +67,7 @@ function decrypted(content: DerElement, password: string): Uint8Array {
   const [cipher, iv] = inner(encryption!);
   const [name, keyBytes] = CIPHERS[decodeOid(cipher!.content)] ?? [];
   if (!hash || !name || !keyBytes) throw new UnusableStore('its encryption is not known');
+
   const count = rounds!.content.reduce((sum, digit) => sum * 256 + digit, 0);
   const key = pbkdf2Sync(password, salt!.content, count, keyBytes, hash);
   const decipher = createDecipheriv(name, key, iv!.content);

@@ -58,6 +58,7 @@ export function planTlsPorts(
   });
   const [first] = servers;
   if (!first) return undefined;
+
   const generated = new SessionCertificates();
   const password = (store: 'keyStore' | 'trustStore') =>
     user.storePassword ?? first.tls[store].password ?? '';
@@ -65,6 +66,7 @@ export function planTlsPorts(
   const shared = user.keyStore
     ? readKeyStore(user.keyStore, password('keyStore'))
     : generated.identity('CN=localhost', [...names, 'ip:127.0.0.1']);
+
   const trusted = user.trustStore
     ? readTrustStore(user.trustStore, password('trustStore'))
     : [generated.ca];
@@ -77,6 +79,7 @@ export function planTlsPorts(
     const settings = { host: host.name, clientAuth: tls.clientAuth, versions, identity, ca };
     return tls.ports.map((port) => ({ ...port, ...settings }));
   });
+
   const usesGenerated = !user.keyStore && ports.some(({ identity }) => identity === shared);
   const client = generated.identity('CN=client', []);
   const files = writePrivatePemFiles({

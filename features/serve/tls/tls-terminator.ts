@@ -34,6 +34,7 @@ export class TlsTerminator {
       allowHalfOpen: true,
       noDelay: true,
     });
+
     this.server.on('secureConnection', (socket: TLSSocket) => {
       const certificate = socket.authorized ? socket.getPeerX509Certificate()?.raw : undefined;
       const chain = certificate ? [certificate.toString('base64')] : [];

@@ -41,8 +41,10 @@ function identityIn(bytes: Buffer, password: string): TlsIdentity {
     return { key: text, cert: text, passphrase: password };
   }
   if (!isJks(bytes)) return { pfx: bytes.toString('base64'), passphrase: password };
+
   const { key, chain } = javaStore(bytes, password);
   if (key === undefined) throw new UnusableStore('it has no private key');
+
   const body = Buffer.from(key).toString('base64');
   return {
     key: `-----BEGIN PRIVATE KEY-----\n${body}\n-----END PRIVATE KEY-----\n`,

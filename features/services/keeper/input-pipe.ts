@@ -53,6 +53,7 @@ export class InputPipe {
       if (count === 0 && isFlushed) break;
       await setImmediate();
     }
+
     clearInterval(this.waker);
     this.writer.destroy();
     closeSync(this.ownReader);

@@ -98,9 +98,11 @@ async function start(id: number, launch: Launch): Promise<void> {
   try {
     mkdirSync(launch.dataDirectory, { recursive: true, mode: 0o700 });
     writeFiles(launch);
+
     const input =
       launch.input && (await InputPipe.create(join(root, `stdin-${id}`), launch.env.PATH));
     if (launch.input) write(input, launch.input);
+
     const child = await spawnShell(launch, marker, input?.descriptor);
     const poller = launch.poll && new Poller(launch, launch.poll, nextMarker());
     const output = new OutputForwarder(child, (printed) =>

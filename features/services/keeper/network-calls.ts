@@ -16,6 +16,7 @@ export async function answerNetworkCall(
     new Promise<void>((resolve) => {
       process.send!({ kind: 'network', call, ...fields }, handle, {}, () => resolve());
     });
+
   try {
     switch (request.verb) {
       case 'ping':
@@ -54,5 +55,6 @@ async function connectToFirst(
       // The next address may accept.
     }
   }
+
   return undefined;
 }

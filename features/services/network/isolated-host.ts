@@ -60,6 +60,7 @@ export class IsolatedHost {
     this.name = plan.name;
     this.network = new HostNetwork(isolation, plan, cluster);
     this.etc = join(isolation.directory, 'etc', plan.name);
+
     const lines = cluster.hosts.map((host) => {
       const names = unique([...namesOf(host), kernelNameOf(host.name)]);
       return `${host.address} ${names.join(' ')}\n`;
@@ -191,9 +192,11 @@ export class IsolatedHost {
         jitterMs,
       }));
     if (delays.length === 0) return;
+
     const { error } = await callLiving(keeper, { verb: 'delay', delays });
     if (error !== undefined) throw delayError(error);
     if (this.hasDelayTunnel) return;
+
     await this.context.isolation
       .configure(['sh', '-e'], DELAY_TUNNEL_SCRIPT, keeper.pid)
       .catch(({ parameters }: QuorateError) => {

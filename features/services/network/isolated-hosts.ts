@@ -53,6 +53,7 @@ export class IsolatedHosts implements ProcessNetwork {
       nextBoot: () => ++boots,
       onConnection: (socket, host, port) => void this.passToStandIn(socket, host, port),
     };
+
     this.directory = isolation.directory;
     this.hosts = cluster.hosts.map((plan) => new IsolatedHost(plan, hostContext));
     gateway.onListening = () => this.scheduleUpdate();

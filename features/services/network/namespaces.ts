@@ -92,6 +92,7 @@ export function namespaceCommand(
 ): string[] {
   const lastPid = (boot * PIDS_PER_BOOT) % LOWEST_PID_LIMIT;
   const hasOwnShm = canCover('/dev/shm', needed);
+
   return [
     ...['unshare', '--net', '--uts', '--ipc', '--pid', '--mount-proc', '--kill-child'],
     ...['sh', '-ec', INIT_SCRIPT, 'init', kernelNameOf(host), etc, `${lastPid}`, `${hasOwnShm}`],

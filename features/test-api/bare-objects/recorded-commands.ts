@@ -81,15 +81,18 @@ export class RecordedCommands {
       const member = sys[key];
       if (typeof member !== 'function') return member;
       if (!OUTPUTS.includes(key)) return member.bind(sys);
+
       return (...args: unknown[]) => {
         outputs.push((other) => Reflect.apply(other[key] as typeof member, other, args));
         return Reflect.apply(member, sys, args);
       };
     };
+
     const set = (_: System, key: PropertyKey, value: unknown) => {
       this.isComplete = false;
       return Reflect.set(sys, key, value);
     };
+
     return new Proxy(sys, { get, set });
   }
 

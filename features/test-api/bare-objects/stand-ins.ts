@@ -99,6 +99,7 @@ class BareRun {
       );
     }
     if (!first.clientFindings) return first;
+
     const asked = await this.withStandIn(async (plugins) => {
       await reproduce(this.simulations, first, plugins);
       const report = await this.askClients(plugins);
@@ -147,12 +148,15 @@ class BareRun {
       const report = await this.attempt(task, () => this.snapshot.copy(usage));
       return { usage, report, isSound: !report || !mustBeExact || this.snapshot.isExact(usage) };
     };
+
     const apart = await tryReading(false);
     if (!apart.isSound) return undefined;
     if (!apart.usage.hasGuessed) return apart.report;
+
     const joined = await tryReading(true);
     if (!joined.isSound) return undefined;
     if (!apart.report) return joined.report;
+
     if (joined.report) {
       if (verdictOf(apart.report) === verdictOf(joined.report)) return apart.report;
       const isJoined = this.snapshot.endsAlike(joined.usage);
@@ -177,6 +181,7 @@ class BareRun {
       hasGivenUp = true;
       throw notRepeatable();
     };
+
     try {
       const report = await task(this.given.source(() => substitutes(giveUp)));
       return hasGivenUp ? undefined : report;

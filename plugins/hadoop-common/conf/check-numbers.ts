@@ -46,12 +46,15 @@ export function checkNumbers(
 ): void {
   for (const [name] of conf.written()) {
     if (!keys.test(name)) continue;
+
     const { declared, usual = '' } = conf.about(name);
     const isDeclared = declared !== undefined && NUMBER_KINDS.includes(declared.kind);
     const range = ranges[name];
     if (!isDeclared && !range && !PLAIN_NUMBER.test(usual)) continue;
+
     const text = conf.get(name)?.trim() ?? '';
     const value = isDeclared ? Number(declared.parse(text)) : numberIn(text);
+
     if (range) {
       const [isGood, say, javaClass = JAVA.illegalArgument] = range;
       if (!isGood(value)) throw new JavaException(javaClass, say(name, text));

@@ -234,6 +234,7 @@ export class Configuration {
     const name = path.slice(path.lastIndexOf('/') + 1);
     const text = readIfExists(sys, path);
     if (text === undefined) return;
+
     const read = text.includes('include')
       ? readHadoopXml(text, includesBeside(sys, path))
       : readWhole(text);
@@ -249,6 +250,7 @@ export class Configuration {
       this.log.error('conf.Configuration', `error parsing conf ${name}`, cause);
       throw new JavaException('java.lang.RuntimeException', cause.text);
     }
+
     for (const { name: written, value, final } of read.properties) {
       const key = this.renamed(written) ?? written;
       // A job's file is written by the simulation, with the current names.

@@ -30,6 +30,7 @@ export function expandVariables(text: string, variables: Variables): string {
     const rest = value.slice(match.index + reference.length);
     value = value.slice(0, match.index) + found + rest;
   }
+
   const message = `Variable substitution depth too large: ${MAX_SUBSTITUTIONS} ${text}`;
   throw illegalState(message);
 }

@@ -42,6 +42,7 @@ export function hadoopSite(
   const listed = Object.keys(all);
   const defaults = new Map<string, string>();
   for (const name of listed) if (all[name]) defaults.set(name, all[name]);
+
   return {
     file,
     keys,

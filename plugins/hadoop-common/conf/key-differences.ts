@@ -48,13 +48,16 @@ function differenceIn(
     keysInRelease(releaseKeys, inFile, { [releaseKeys.product]: line }).get(name);
   const state = stateOf(key.name, key.file);
   if (!state) return undefined;
+
   const isDeclared = key.releases?.some((range) => isVersionInRange(line, range));
   if (isDeclared) return undefined;
+
   const source = RECORDED;
   if (state.exists) {
     const isOther = state.default !== undefined && !isDefault(key, state.default);
     return isOther ? { key: key.name, default: state.default, source } : undefined;
   }
+
   for (const [formerName, current] of renamed) {
     if (current === key.name && stateOf(formerName, file)?.exists)
       return { renamedKey: key.name, formerName, source };

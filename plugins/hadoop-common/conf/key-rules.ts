@@ -100,15 +100,18 @@ function taskMemory(memoryKey: string, ...optionKeys: readonly string[]): Change
     optionKeys.map((key) => writtenKeys(host).get(key)).find(Boolean) ?? '';
   const heapMbIn = (options = '') =>
     readSize([...options.matchAll(HEAP)].at(-1)?.[1] ?? '0') / 2 ** 20;
+
   return ({ key, before = '', after = '', next, amounts }) => {
     const heapMb = heapMbIn(optionsOn(next));
     if (heapMb > HEAP_SHARE * amounts.next(memoryKey)) {
       const why = `the heap leaves too little of \`${memoryKey}\`, so YARN may kill a container that fills it`;
       return { is: 'unknown', why, check: TRY_A_JOB };
     }
+
     const isOnlyHeap = before.replace(HEAP, '').trim() === after.replace(HEAP, '').trim();
     const oldMb = heapMbIn(before) || 0.8 * amounts.old(memoryKey);
     const grows = key !== memoryKey && isOnlyHeap && heapMbIn(after) >= Math.floor(oldMb);
+
     return grows
       ? { is: 'harmless', why: 'the heap only grows, and fits its container' }
       : undefined;

@@ -41,15 +41,18 @@ export function noteIgnoredKeys(
 function differenceOf(conf: Configuration, name: string, value: string): Text | undefined {
   const { declared, usual = '' } = conf.about(name);
   const isIgnored = conf.isWithoutEffect(name);
+
   const mayBeMissing = (item: string) =>
     declared?.classes
       ? !declared.classes.includes(item) && !isMissingClass(item, declared.classes)
       : isIgnored || (!APACHE_CLASS.test(item) && conf.isKnown(name));
+
   const unknownClass = readList(value).find(
     (item) => CLASS_NAME.test(item) && !readList(usual).includes(item) && mayBeMissing(item),
   );
   if (unknownClass !== undefined)
     return msg`[ends-without-class] the simulation does not load ${unknownClass}, but the real daemon does, and exits if it is missing`;
+
   const differs = isIgnored ? !isHarmless(name) : declared?.unmodelledClasses?.includes(value);
   if (!differs) return undefined;
   return msg`[real-daemon-may-notice] the real daemon may behave differently, including how it detects or survives a failure`;

@@ -73,6 +73,7 @@ function withEnsembleNames(
   const addressesIn = (names: readonly string[]) =>
     names.filter((name) => /^[\d.]+$/.test(name)).length;
   const areOpposite = Math.abs(addressesIn(servers) - addressesIn(asked)) === servers.length;
+
   // The order of the pairs is a guess, which is harmless only if all servers count the same.
   const areEqual = !lines.some(
     ([key, value]) => /^(weight|group)\./.test(key) || value.includes('observer'),
@@ -84,6 +85,7 @@ function withEnsembleNames(
     [...servers, ...asked].some(isLocal)
   )
     return named;
+
   return named.map((host) =>
     host.role === 'QuorumPeerMain' ? { ...host, beside: servers[asked.indexOf(host.name)]! } : host,
   );
@@ -97,17 +99,20 @@ function allNamed(host: HostPlan): PlacedHost[] {
         named.push({ name, at: { host: host.name, file, line: at + 1 } });
     }
   }
+
   const values = writtenKeys(host);
   const nameservices = commaSeparatedItems(values.get('dfs.nameservices'));
   const own = commaSeparatedItems(values.get('dfs.internal.nameservices'));
   const others =
     own.length === 0 ? [] : nameservices.filter((nameservice) => !own.includes(nameservice));
   const isElsewhere = (key: string) => others.some((id) => `${key}.`.includes(`.${id}.`));
+
   for (const [file, { keys }] of Object.entries(host.conf)) {
     for (const key of Object.keys(keys)) {
       const isQuorum = ZOOKEEPER_QUORUM_KEYS.includes(key);
       const found = KEYS.find(([pattern]) => pattern.test(key));
       if (!(isQuorum || found) || isElsewhere(key)) continue;
+
       const role = isQuorum ? 'QuorumPeerMain' : found?.[1];
       const [beside] = SECONDARY_ADDRESSES.flatMap(([further, main]) => {
         const suffix = further.exec(key)?.[1];
@@ -115,15 +120,18 @@ function allNamed(host: HostPlan): PlacedHost[] {
           ? []
           : main.flatMap((key) => hostOf(values.get(key + suffix) ?? '') || []);
       }).filter((name) => !isLocal(name) && !nameservices.includes(name));
+
       for (const address of (values.get(key) ?? '').split(/[,;]/)) {
         // Skip URIs other than `hdfs:`, such as `viewfs://cluster` and `s3a://bucket`, whose authority is not a host.
         if (key.startsWith('fs.') && !/^\s*hdfs:/i.test(address)) continue;
+
         const name = hostOf(address);
         const usual = key.startsWith('hbase.zookeeper')
           ? values.get('hbase.zookeeper.property.clientPort')
           : undefined;
         const port = portIn(/:\d+/.exec(address)?.[0] ?? usual ?? '');
         if (nameservices.includes(name)) continue;
+
         named.push({
           name,
           ...(role && { role }),
@@ -134,6 +142,7 @@ function allNamed(host: HostPlan): PlacedHost[] {
       }
     }
   }
+
   return named.filter(({ name }) => HOST_NAME.test(name));
 }
 

@@ -88,6 +88,7 @@ function fileFinder(host: PlannedHost, role: RoleFiles): FileFinder {
 
 function planned(host: HostPlan, fileOf: FileFinder): PlannedConf {
   const keys = keysIn(host, fileOf);
+
   const find = (key: PlannedKey, suffixes: readonly string[]) => {
     for (let count = suffixes.length; count >= 0; count--) {
       const name = [key.name, ...suffixes.slice(0, count)].join('.');
@@ -96,6 +97,7 @@ function planned(host: HostPlan, fileOf: FileFinder): PlannedConf {
     }
     return undefined;
   };
+
   return {
     host,
     get: (key, ...suffixes) => find(key, suffixes)?.value?.trim(),

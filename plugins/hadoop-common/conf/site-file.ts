@@ -25,6 +25,7 @@ function typeOf(key: HadoopKey<unknown>): Type<unknown> {
     ...(key.default !== undefined && key.default !== '' && { default: key.default }),
     ...(key.unit !== undefined && { unit: UNIT_NAMES[key.unit] }),
   } as const;
+
   switch (key.kind) {
     case 'text':
     case 'list':
@@ -72,6 +73,7 @@ export function siteFile(
     keys[key]?.default ?? defaults.get(key) ?? CORE_SITE.defaults.get(key);
   // Only validation needs the types. Programs read the keys themselves.
   const types = lazy(() => typesOf(keys));
+
   return {
     format: 'hadoop-xml',
     path: `${HADOOP_CONF_DIR}/${file}`,

@@ -24,6 +24,7 @@ export function keysIn(host: PlannedHost, fileOf: FileFinder): PlannedKeys {
     const file = fileOf(name);
     return file && host.conf[file]!.keys[name];
   };
+
   // Only plain values: a path with variables is known only on the running host.
   const env = (name: string) => new Map(assignmentsOf(host)).get(name)?.match(/^[\w.:,-]+$/)?.[0];
   return {

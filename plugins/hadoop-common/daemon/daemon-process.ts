@@ -46,6 +46,7 @@ export class DaemonProcess extends HadoopProcess {
     ];
     log.info(logger, block('STARTUP_MSG', lines));
     log.info(logger, 'registered UNIX signal handlers for [TERM, HUP, INT]');
+
     for (const signal of ['TERM', 'HUP', 'INT'] as const) {
       sys.onSignal(signal, () => {
         log.error(logger, `RECEIVED SIGNAL ${SIGNALS[signal]}: SIG${signal}`);

@@ -91,6 +91,7 @@ export function daemon(spec: DaemonSpec): DaemonRole {
     ...role
   } = spec;
   const [script = '', subcommand = ''] = command.split(' ');
+
   return {
     startup: STARTUP,
     startedWith: `${script} --daemon start ${subcommand}`,
@@ -107,22 +108,26 @@ async function run(spec: DaemonSpec, sys: System): Promise<number> {
   const javaOptions = javaOptionsOf(sys, spec.command);
   const refusal = javaStartError(javaOptions, sys.release.versions.java, sys.release.minimumJava);
   if (refusal !== undefined) return sys.fail(1, refusal);
+
   reportSmallHeap(sys, javaOptions);
   const process = new DaemonProcess(sys, spec.name, spec.logger, spec.sites);
   if (spec.begin) spec.begin(process);
   else process.begin();
   if (spec.logsPauses) logPauses(process);
+
   try {
     if (spec.numbers) checkNumbers(process, spec.numbers);
     noteKeysWithoutEffect(process);
     noteIgnoredKeys(process, spec.name);
     if (process.args.length === 0) loadStartClasses(process.conf, spec.name, spec.sites);
     if (spec.login && hasKdc(sys.disk)) await logIn(spec, process);
+
     const started = await spec.start(process);
     if (typeof started === 'number') {
       if (!spec.begin) process.end();
       return started;
     }
+
     if (started) serve(spec, process, started);
   } catch (error) {
     const why = ioException(error);
@@ -130,6 +135,7 @@ async function run(spec: DaemonSpec, sys: System): Promise<number> {
     else process.log.error(spec.logger, `Failed to start ${spec.name}`, why);
     process.terminate(spec.failedCode ?? 1, why);
   }
+
   return sys.forever();
 }
 

@@ -74,6 +74,7 @@ export const ADMIN_COMMANDS: Readonly<Record<string, AdminCommand>> = {
       const rivals = call.flags.has('forceactive')
         ? []
         : call.allIds().filter((candidate) => candidate !== id);
+
       for (const rival of rivals) {
         const service = manual(call, call.resolve(rival)).proxy(RIVAL_LIMIT);
         const status = await resultOrException(() => service.getServiceStatus({}));
@@ -108,10 +109,12 @@ async function failover(call: AdminCall, fromId: string, toId: string): Promise<
   const { context, flags } = call;
   const [from, to] = [call.resolve(fromId), call.resolve(toId)];
   const [forceFence, forceActive] = [flags.has('forcefence'), flags.has('forceactive')];
+
   const automatic = [from, to].filter((target) => target.isAutoFailoverEnabled).length;
   if (automatic === 0) {
     from.transitionTargetState = 'standby';
     to.transitionTargetState = 'active';
+
     const why = await manualFailover(context, {
       from,
       to,
@@ -120,6 +123,7 @@ async function failover(call: AdminCall, fromId: string, toId: string): Promise<
       ...origin(call),
     });
     if (why !== undefined) throw new Refusal(`Failover failed: ${why}`);
+
     context.sys.print(`Failover from ${fromId} to ${toId} successful`);
   } else if (automatic === 1) {
     const message = `Inconsistent auto-failover configs between ${from} and ${to}!`;

@@ -66,18 +66,23 @@ export abstract class HAAdmin {
       return this.refuseWithUsage(`${command.slice(1)}: Unknown command`);
     }
     if (command === '-help') return this.help(args);
+
     const line = tryCommandLine({ parser: 'gnu', options: FLAGS[command] ?? [] }, args.slice(1));
     if (!line) return this.refuseCommand(command, 'incorrect arguments');
+
     const { context } = this;
     const { args: operands } = line;
+
     if (line.has('forcemanual') && !(await confirmPrompt(context.sys, FORCE_MANUAL_QUESTION))) {
       context.log.error('ha.HAAdmin', 'Aborted');
       return FAILED;
     }
+
     const { ids = operands.length, run } = ADMIN_COMMANDS[command]!;
     if (ids !== operands.length) {
       return this.refuseCommand(command, `incorrect ${ids === 1 ? 'number of ' : ''}arguments`);
     }
+
     const resolve = (id: string) => this.resolveTarget(id);
     try {
       await run({ context, flags: line, allIds: () => this.targetIds, resolve }, ...operands);

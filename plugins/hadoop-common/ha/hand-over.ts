@@ -65,15 +65,19 @@ export async function askToStepDown(
 async function move(context: HAContext, plan: ManualFailover): Promise<Failure | undefined> {
   const { from, to, source } = plan;
   if (!from.fencer) throw illegalArgument('failover requires a fencer');
+
   const why = await whyNotReady(context, plan);
   if (why !== undefined) return { why };
+
   const isGentle = (await askToStepDown(context, from, source)) && !plan.forceFence;
   if (!isGentle && !(await from.fencer.fence(from, to))) {
     return { why: `Unable to fence ${from}. Fencing failed.` };
   }
+
   const service = to.proxy(haCallTimeout(context.conf, 'activation'));
   const error = await exceptionOf(() => service.transitionToActive({ source }));
   if (!error) return undefined;
+
   const [cause, shown] = explained(error);
   context.log.error(LOGGER, `Unable to make ${to} active (${cause}). Failing back.`, shown);
   return { why: `Unable to failover to ${to}`, isReversible: isGentle };
@@ -84,6 +88,7 @@ async function whyNotReady(
   { from, to, forceActive }: ManualFailover,
 ): Promise<string | undefined> {
   if (sameAddress(from, to)) return "Can't failover a service to itself";
+
   const service = to.proxy(haCallTimeout(conf, 'activation'));
   const status = await resultOrException(() => service.getServiceStatus({}));
   if (status instanceof JavaException) {
@@ -91,12 +96,15 @@ async function whyNotReady(
     log.error(LOGGER, silent, status);
     return silent;
   }
+
   const { state, readyToBecomeActive: isReady, notReadyReason = 'null' } = status;
   if (state !== 'standby') return `Can't failover to an ${state} service`;
   if (!isReady && !forceActive) return `${to} is not ready to become active: ${notReadyReason}`;
+
   if (!isReady) {
     log.warn(LOGGER, `Service is not ready to become active, but forcing: ${notReadyReason}`);
   }
+
   const healthError = await exceptionOf(() => service.monitorHealth({}));
   if (isJava(healthError, JAVA.healthCheckFailed)) return "Can't failover to an unhealthy service";
   return healthError && 'Got an IO exception';

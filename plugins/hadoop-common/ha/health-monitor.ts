@@ -52,20 +52,25 @@ export function monitorHealth(
   const service = target.healthMonitorProxy(limit);
   const check: HealthCheck = { sinceMs: undefined, error: undefined };
   publishHealthCondition(sys, check, limit.key);
+
   let isOn = true;
   const run = async () => {
     for (let known: Health | undefined; isOn; ) {
       let state: HAServiceState | undefined;
       check.sinceMs = sys.clock.monotonic();
+
       const error = await exceptionOf(async () => {
         ({ state } = await service.getServiceStatus({}));
         await service.monitorHealth({});
       });
+
       check.sinceMs = undefined;
       check.error = error;
+
       const health = verdictOn(error);
       const { news, pause, warning } = VERDICTS[health];
       if (error) log.warn(LOGGER, `${warning} ${target}`, error);
+
       for (const item of news) {
         if (isOn && item === 'state' && state) await listener.state(state);
         if (!isOn || item !== 'health' || health === known) continue;
@@ -77,6 +82,7 @@ export function monitorHealth(
       await sys.sleep(conf.read(pause));
     }
   };
+
   void run();
   return () => {
     log.info(LOGGER, 'Stopping HealthMonitor thread');

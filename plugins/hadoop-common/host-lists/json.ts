@@ -11,8 +11,10 @@ const NEVER_MS = 2 ** 63;
 
 export function parseJsonHosts(text: string): HostList {
   if (text === '') return { entries: [], flaw: 'empty' };
+
   const start = text.trimStart();
   if (/^[^[{"\d-]/.test(start)) return { entries: [], error: notJson(start) };
+
   const values = topValues(start);
   if (start.startsWith('[')) {
     // One mistake makes Hadoop try the legacy form, in which an array has no entries at all.
@@ -21,6 +23,7 @@ export function parseJsonHosts(text: string): HostList {
       ? { ...listOf(entries), ...(values.length > 1 && { hasUnreadTail: true }) }
       : { entries: [], flaw: 'invalid' };
   }
+
   const entries: HostEntry[] = [];
   for (const entry of values.map(entryOf)) {
     if (!entry) return { ...listOf(entries), flaw: 'invalid' };
@@ -76,6 +79,7 @@ function parsed(text: string): unknown {
 /** Undefined for an unknown field, or a value of the wrong type. */
 function entryOf(value: unknown): HostEntry | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;
+
   const { hostName, port, upgradeDomain, adminState, maintenanceExpireTimeInMS, ...unknown } =
     value as Record<string, unknown>;
   const state = LISTED_STATES.find((known) => known === adminState);
@@ -86,6 +90,7 @@ function entryOf(value: unknown): HostEntry | undefined {
     [portNumber, endsMs].some(Number.isNaN) ||
     [hostName, upgradeDomain].some((field) => field instanceof Object);
   if (isWrong) return undefined;
+
   return {
     name: String(hostName ?? ''),
     state,

@@ -8,6 +8,7 @@ import type { HostEntry, HostList } from './entry.ts';
 export function parseXmlHosts(text: string): HostList {
   const root = readXmlRoot(text);
   if (!root) return { entries: [], error: notXml(text) };
+
   const entries: HostEntry[] = [];
   for (const host of elementsNamed(root, 'host')) {
     const [names = '', timeout] = ['name', 'timeout'].map(
@@ -20,6 +21,7 @@ export function parseXmlHosts(text: string): HostList {
     const timeoutSeconds = timeout === undefined ? undefined : Number(timeout);
     for (const name of readList(names)) entries.push({ name, timeoutSeconds });
   }
+
   return { entries };
 }
 

@@ -20,6 +20,7 @@ export function confPage(
   const chosen = name === '' ? all : all.filter((property) => property.name === name);
   if (chosen.length === 0) return webPage(sys, '', { status: 404, type, headers });
   if (!isJson) return webPage(sys, xmlOf(chosen), { type, headers });
+
   const records = chosen.map(({ name: key, value, isFinal, source: resource }) => ({
     key,
     value,

@@ -19,6 +19,7 @@ export interface Link {
 export function htmlDocument(title: string, links: readonly Link[], body: string): string {
   const menu = links.map(({ text, path }) => `<a href="${path}">${escapeMarkup(text)}</a>`);
   const nav = links.length > 0 ? `<nav>\n${menu.join('\n')}\n</nav>\n` : '';
+
   return `<!DOCTYPE html>
 <html lang="en">
 <head>

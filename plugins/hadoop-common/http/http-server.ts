@@ -104,12 +104,14 @@ export class HttpServer {
   private serve(request: HttpRequest): ReturnType<HttpHandler> {
     const query = request.target.slice(request.path.length);
     if (query.includes('%') && urlDecoded(query) === query) return { status: 400 };
+
     const { sys, options } = this;
     const { daemon, absent = { refused: '' } } = options;
     const { path } = request;
     const method = request.method === 'HEAD' ? 'GET' : request.method;
     const refused = refusedRoute(absent, method, path);
     if (refused !== undefined) return refusalPage(sys, daemon, refused);
+
     for (const name of ignoredParameters(absent, path)) {
       if (!request.query.has(name)) continue;
       sys.caveat({
@@ -117,8 +119,10 @@ export class HttpServer {
         what: msg`[answer-without] it is ignored, so the response is unchanged`,
       });
     }
+
     const { handler, methods } = this.routeOf(path);
     if (methods.includes(method)) return handler({ ...request, method });
+
     // Unsupported method: REST paths return YARN's error. For servlets, Hadoop's response is not modelled.
     const isRest = path.startsWith('/ws/') && ALL_METHODS.includes(method);
     return isRest ? REST_ERROR : refusalPage(sys, daemon, `${method} ${path}`);

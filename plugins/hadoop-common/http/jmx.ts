@@ -36,8 +36,10 @@ function answer(sys: System, beans: readonly Bean[], query: HttpRequest['query']
   if (get !== undefined && (attribute === undefined || more.length > 0)) {
     return { result: 'ERROR', message: 'query format is not as expected.' };
   }
+
   const pattern = parseObjectName(get === undefined ? (query.get('qry') ?? '') : name);
   if (!pattern) return {};
+
   const chosen = beans.filter((bean) => matchesObjectName(pattern, bean.name));
   if (chosen.length === 0) {
     const what = msg`[real-daemon-may-such] the real daemon may have such a bean`;
@@ -46,6 +48,7 @@ function answer(sys: System, beans: readonly Bean[], query: HttpRequest['query']
   if (attribute === undefined) {
     return { beans: chosen.map((bean) => ({ ...headOf(bean), ...bean.attributes() })) };
   }
+
   const found: object[] = [];
   for (const bean of chosen) {
     const value = new Map(jsonMembers(bean.attributes())).get(attribute) ?? undefined;
@@ -57,6 +60,7 @@ function answer(sys: System, beans: readonly Bean[], query: HttpRequest['query']
     }
     found.push({ ...headOf(bean), [attribute]: value });
   }
+
   return { beans: found };
 }
 

@@ -51,5 +51,6 @@ function matches(pattern: string, text: string): boolean {
       read = ++retry;
     } else return false;
   }
+
   return /^\**$/.test(pattern.slice(at));
 }

@@ -30,12 +30,14 @@ export function refusalOfRequestor(
 ): HttpResponse | undefined {
   const self = kerberosUserOf(sys);
   if (!self) return undefined;
+
   const sent = /^Negotiate (\S+)$/.exec(headers.get('authorization') ?? '')?.[1] ?? '';
   const principal = decodeUrlToken<{ ticket?: { client?: string } }>(sent)?.ticket?.client;
   if (typeof principal !== 'string') {
     const challenge = { 'WWW-Authenticate': 'Negotiate' };
     return { status: 401, reason: 'Authentication required', headers: challenge };
   }
+
   let user: string | undefined;
   try {
     user = self.shortNameOf(principal);

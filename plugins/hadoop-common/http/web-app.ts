@@ -64,6 +64,7 @@ export function addHomePage(server: HttpServer, sys: System, app: Omit<WebApp, '
     const location = { Location: `http://${host}/index.html` };
     return webPage(sys, '', { status: 302, headers: { ...headers, ...location } });
   });
+
   const refresh = `<meta http-equiv="REFRESH" content="0;url=${home}" />`;
   server.handle('/index.html', () => webPage(sys, `<!DOCTYPE html>\n${refresh}\n`, html));
   server.handle(`/${home}`, () => webPage(sys, htmlDocument(title, all, body()), html));

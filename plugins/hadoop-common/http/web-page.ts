@@ -17,6 +17,7 @@ interface PageOptions {
 export function webPage(sys: System, body: string, options: PageOptions = {}): HttpResponse {
   const { type = 'text/plain;charset=utf-8', status = 200, headers = {} } = options;
   const now = httpDate(sys.clock.wall());
+
   return {
     status,
     headers: {
@@ -42,6 +43,7 @@ export function errorPage(
 ): HttpResponse {
   const { servlet = 'org.apache.hadoop.http.WebServlet-691939c9', headers = {} } = options;
   const rows = Object.entries({ URI: path, STATUS: status, MESSAGE: message, SERVLET: servlet });
+
   return {
     status,
     headers: {

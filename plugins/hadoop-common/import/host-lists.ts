@@ -45,6 +45,7 @@ export function admittedWorkers(
   const included = listOf(cluster, lists, lists.include);
   const excluded = listOf(cluster, lists, lists.exclude);
   const isOpen = !included.entries.some(isNormal) || hasUnknownHosts(included.names, cluster);
+
   const leaving = excluded.entries.filter(
     ({ state }) => excluded.format !== 'json' || state === 'DECOMMISSIONED',
   );
@@ -62,6 +63,7 @@ export function unmatchedHostList(cluster: DraftCluster, lists: HostLists): Miss
     (host) => host.roles.includes(lists.worker) && !isAmong(names, host),
   );
   if (!unlisted || !entries.some(isNormal) || !hasUnknownHosts(names, cluster)) return [];
+
   const statement = assume('unmatched-host-list', { path, host: unlisted.name });
   const supply = 'a copy of `/etc/hosts`, next to the other files';
   // An address may well be that of a name. Among names alone, the list may just be out of date.
@@ -69,6 +71,7 @@ export function unmatchedHostList(cluster: DraftCluster, lists: HostLists): Miss
     /^(host-)?[\d.-]+$/.test(name),
   );
   const doubt = { ...statement, affects: { verdicts: 'services', roles: [lists.worker] } } as const;
+
   return [
     {
       ...(hasAddress ? weighedAsGuess(statement) : doubt),

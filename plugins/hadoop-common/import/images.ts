@@ -25,11 +25,13 @@ export function imageKeys({ variables, command, image, names, roles }: Container
     const [, stem, format, name = ''] = APACHE.exec(variable) ?? [];
     if (stem !== undefined)
       return [{ file: `${stem}.${format}`.toLowerCase(), key: name, value, variable }];
+
     const [, system, , words = ''] = EUROPE.exec(variable) ?? [];
     const key = words.replace(
       /_{1,3}/g,
       (marks) => Object.keys(SPELLING).find((candidate) => SPELLING[candidate] === marks)!,
     );
+
     return system === undefined
       ? []
       : [{ file: `${system.toLowerCase()}-site.xml`, key, value, variable }];
@@ -38,6 +40,7 @@ export function imageKeys({ variables, command, image, names, roles }: Container
     image.includes('bde2020/') &&
     roles.includes('NameNode') &&
     !keys.some(({ key }) => key === 'fs.defaultFS');
+
   const own = { file: 'core-site.xml', key: 'fs.defaultFS', value: `hdfs://${names[0]}:8020` };
   return [...(hasOwnAddress ? [own] : []), ...keys, ...commandKeys(command)];
 }

@@ -92,6 +92,7 @@ export function missingConf(host: HostPlan, _texts: unknown, source: ImportSourc
 function formerRelease(host: HostPlan, source: ImportSource): MissingConf[] {
   const release = releaseOf(host, source);
   if (release?.major !== 2) return [];
+
   const { sign } = release;
   const statement = sign ? assume('hadoop-2-files', { sign }) : assume('hadoop-2-scripts');
   const isLenient = /^3\.[0-4]\b/.test(source.releases?.zookeeper ?? '3.4');
@@ -99,6 +100,7 @@ function formerRelease(host: HostPlan, source: ImportSource): MissingConf[] {
     ([key, value]) => isLenient && key.startsWith('server.') && value !== value.trim(),
   );
   const trimmed = Object.fromEntries(padded.map(([key, value]) => [key, value.trim()]));
+
   return [
     {
       ...equivalent(statement),
@@ -113,6 +115,7 @@ function formerRelease(host: HostPlan, source: ImportSource): MissingConf[] {
 /** Notes if `zoo.cfg` and the clients have no server in common, so that the failed start is not blamed on the cluster. */
 function otherEnsemble(host: HostPlan, { listsHosts, texts }: ImportSource): MissingConf[] {
   if (listsHosts || texts.has('hosts')) return [];
+
   const servers = Object.entries(host.conf['zoo.cfg']?.keys ?? {})
     .filter(([key]) => key.startsWith('server.'))
     .map(([, value]) => hostOf(value));
@@ -122,6 +125,7 @@ function otherEnsemble(host: HostPlan, { listsHosts, texts }: ImportSource): Mis
   const short = (name: string) => name.toLowerCase().replace(/\.[a-z].*/, '');
   const isShared = servers.some((server) => asked.map(short).includes(short(server)));
   if (!servers[0] || !asked[0] || isShared || [...servers, ...asked].some(isLocal)) return [];
+
   const statement = assume('other-ensemble', { server: servers[0], asked: asked[0] });
   const supply = 'the `zoo.cfg` of this cluster, or a copy of `/etc/hosts` next to the other files';
   return [{ ...statement, supply, affects: { verdicts: 'hosts' }, conf: {} }];

@@ -25,6 +25,7 @@ export function installation({ hosts }: DraftCluster): MissingConf[] {
     .flatMap(([name, value]) =>
       name === 'JAVA_HOME' && isPlainPath(value) ? [value.replace(/\/+$/, '')] : [],
     );
+
   const jdks = [...new Set(homes)].filter(
     (home) => !/java|jdk|jre|jvm/i.test(home.split('/').slice(-2).join()),
   );
@@ -32,6 +33,7 @@ export function installation({ hosts }: DraftCluster): MissingConf[] {
     ...stated(assume('java-home', { home })),
     conf: { [`${home}/bin/java`]: `${programHeader('java')}\n` },
   }));
+
   const missingByFile = new Map<string, MissingConf[]>();
   const shared = (hosts[0] ? scripts(hosts[0]) : [])
     .filter(({ name, text }) => hosts.every(({ conf }) => conf[name]?.text === text))
@@ -52,12 +54,14 @@ export function installation({ hosts }: DraftCluster): MissingConf[] {
 function standIn(name: string, text: string): MissingConf[] {
   const reason = whyNotRunnable(text);
   if (!reason) return withoutOldJavaOptions(name, text);
+
   const values = new Map(assignmentsOf({ conf: { [name]: { name, path: name, text, keys: {} } } }));
   const plain = [...values.set('JAVA_HOME', JAVA_HOME)].filter(
     ([variable, value]) => /^[A-Z]/.test(variable) && !/[`(){}]|\$(?![A-Z_]+OPTS)/.test(value),
   );
   const lines = plain.map(([variable, value]) => `export ${variable}="${value}"\n`);
   const statement = assume('env-script-replaced', { script: name, reason });
+
   // The hosts may have the script with other line ends than this copy, or may really fail.
   const doubt = {
     ...statement,
@@ -70,9 +74,11 @@ function standIn(name: string, text: string): MissingConf[] {
 /** Only Java 8 and later are modelled, so their rejecting an option says nothing about an older release. */
 function withoutOldJavaOptions(name: string, text: string): MissingConf[] {
   if (!BEFORE_JAVA_8.test(text.match(JAVA_LINE)?.at(-1) ?? '')) return [];
+
   const options = new Set(text.replace(/^\s*#.*/gm, '').match(VM_OPTION));
   const rejected = [...options].filter((option) => javaStartError(`${UNLOCKED} ${option}`));
   if (rejected.length === 0) return [];
+
   return [
     {
       ...assume('old-java-options', { script: name, options: rejected }),

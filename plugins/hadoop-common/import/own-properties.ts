@@ -99,9 +99,11 @@ function deriveValues(cluster: DraftCluster, property: OwnProperty, derive: Deri
   const { role, key } = property;
   const hosts = cluster.hosts.filter(({ roles }) => roles.includes(role));
   if (hosts.length < 2) return [];
+
   return Object.values(hosts[0]!.conf).flatMap(({ name: file, keys }) => {
     const written = keys[key];
     if (written === undefined || !isFromOneHost({ ...cluster, hosts }, property, file)) return [];
+
     return hosts.flatMap((host) => {
       const value = derive(host, written) ?? written;
       if (value === written) return [];

@@ -38,10 +38,13 @@ export function topology(host: HostPlan): Topology | undefined {
   const table = keys.get(TABLE)?.trim();
   if (mapping === TABLE_MAPPING) return table ? { key: TABLE, table } : undefined;
   if (mapping && !mapping.includes('.ScriptBasedMapping')) return { key: MAPPING };
+
   const script = keys.get(SCRIPT)?.trim();
   if (!script) return undefined;
+
   const folder = script.split('/').slice(0, -1).join('/');
   const isOfManager = MANAGERS_SCRIPTS.includes(fileName(script));
+
   return {
     key: SCRIPT,
     script,
@@ -55,11 +58,13 @@ export function racks(host: HostPlan, { texts }: Pick<ImportSource, 'texts'>): R
   const { script, turnedOff } = topology(host) ?? {};
   const table = fileName(keysOfNameNode(host).get(TABLE));
   if (table && !script) return rowsOf(texts.get(table), /\s+/);
+
   const ifRead = (name: string) => {
     const isRead =
       !script || (texts.get(fileName(script))?.includes(name) ?? turnedOff !== undefined);
     return isRead ? texts.get(name) : undefined;
   };
+
   const nodes = (ifRead('topology.map') ?? '').matchAll(/<node\s+name="([^"]+)"\s+rack="([^"]+)"/g);
   return withAddresses([
     ...[...nodes].map(([, name = '', rack = '']) => ({ name, rack })),

@@ -67,6 +67,7 @@ export function fileOnlyInImage(
       (host) => host.shown.includes(role) && host.image && !STOCK_IMAGE.test(host.image),
     ) ?? {};
   if (image === undefined || texts.has(file)) return [];
+
   return [
     {
       ...assume('file-only-in-image', { file, image }),
@@ -97,6 +98,7 @@ export function foldersIn(
     const property = (name: string) =>
       keys.get(name) ?? declared.find((key) => key.name === name)?.default ?? BUILT_IN[name];
     const isDefault = keys.get(declared[0]!.name) === undefined;
+
     return declared
       .flatMap(({ name }) =>
         commaSeparatedItems(
@@ -149,12 +151,14 @@ export function assumedKeytabs(
   const keys = writtenKeys(host);
   const hasKdc = named.some(({ role }) => role === 'krb5kdc');
   if (!hasKdc || Object.keys(logins).some((key) => keys.get(key) !== undefined)) return [];
+
   const usual =
     Object.values(logins).flatMap((key) => keys.get(key) ?? [])[0] ?? `${file.split('-')[0]}/_HOST`;
   const site = Object.entries(logins).flatMap(([table, principal]) => [
     [table, `/etc/security/keytabs/${table.split('.').slice(0, 2).join('.')}.keytab`],
     [principal, usual],
   ]);
+
   return assumedConf(weighedAsGuess(assume('keytabs', { file })), {
     [file]: unsetKeys(host, Object.fromEntries(site)),
   });

@@ -100,6 +100,7 @@ export class ClientConnection {
       const description = describeCall(method, params, this.sys.callOrigin());
       const attempt = this.sys.logCall(description);
       this.calls.push({ callId, frame, description, attempt, alignment, resolve, reject });
+
       if (this.isOpen) {
         this.socket?.resume();
         if (this.socket) attempt.sent(this.socket.remote);
@@ -126,10 +127,12 @@ export class ClientConnection {
       resolved: { address: this.server.ip },
     });
     this.socket = socket;
+
     for (const call of this.calls) {
       call.attempt ??= this.sys.logCall(call.description);
       call.attempt.to(socket.remote);
     }
+
     socket.onOpen = () => this.opened(socket);
     socket.onError = (error) => {
       this.endAttempts(error);
@@ -137,6 +140,7 @@ export class ClientConnection {
       if (error.code === 'ENOTFOUND' && isFirst && hasBehaviour(this.sys, 'staysUnresolved')) {
         return this.fail(causeOf(error, true));
       }
+
       const tried = `${this.server}`;
       const isNew = this.updateAddress();
       // Reset the retry counters if the server's address has changed.
@@ -186,6 +190,7 @@ export class ClientConnection {
   ): void {
     const { address, connectRetries: max, retriesKey, retryIntervalMs } = this.id;
     const cause = causeOf(error, true);
+
     if (failures >= max) {
       if (retriesKey) this.sys.ranOut(retriesKey, max);
       // Wrap an UnknownHostException an extra time, to match Hadoop's message.
@@ -198,6 +203,7 @@ export class ClientConnection {
       );
       return this.connect(failures + 1, timeouts);
     }
+
     this.sys.timer(retryIntervalMs, () => {
       if (this.isGone) return;
       const policy = `RetryUpToMaximumCountWithFixedSleep(maxRetries=${max}, sleepTime=${retryIntervalMs} MILLISECONDS)`;
@@ -236,8 +242,10 @@ export class ClientConnection {
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
       if (this.isGone) return;
+
       this.waiting?.cancel();
       if (socket.state !== 'closed') socket.close();
+
       try {
         const { address } = this.id;
         await recoverLogin(this.sys, login, address, error, this.saslFailures++);
@@ -268,6 +276,7 @@ export class ClientConnection {
     const pings = pingIntervalMs > 0 && (rpcTimeoutMs <= 0 || pingIntervalMs < rpcTimeoutMs);
     const readTimeout = pings ? pingIntervalMs : rpcTimeoutMs;
     if (readTimeout <= 0) return;
+
     const isLast = rpcTimeoutMs > 0 && waited + readTimeout >= rpcTimeoutMs;
     const { label, description } = this.timeoutOrigin;
     const origin = {
@@ -309,19 +318,24 @@ export class ClientConnection {
   private settle(frame: MessageDecoder): void {
     const callId = frame.value() as number;
     if (callId === SASL) return this.settleLogin(frame);
+
     const call = this.calls.find((pending) => pending.callId === callId);
     const { socket } = this;
     if (!call || socket?.state !== 'open') return;
+
     const hasSucceeded = frame.value() === true;
     if (hasSucceeded && !this.sys.endCall(call.description, socket)) return;
+
     removeItem(this.calls, call);
     if (!hasSucceeded) {
       const exception = readException(frame);
       call.attempt?.end('error', errorText(exception));
       return call.reject(exception);
     }
+
     const result = frame.value();
     call.attempt?.end('answered', '', result);
+
     const state = frame.optionalValue();
     if (state !== undefined) call.alignment?.receiveState(state, call.description.method);
     call.resolve(result);

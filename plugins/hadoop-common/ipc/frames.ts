@@ -106,13 +106,16 @@ export class FrameReader {
     // Nearly every chunk is one whole frame.
     const size = bytes.length - LENGTH_BYTES;
     if (this.buffered === 0 && size > 0 && lengthAt(bytes, 0) === size) return [frameIn(bytes)];
+
     this.chunks.push(bytes);
     this.buffered += bytes.length;
     if (this.buffered < this.wanted) return [];
+
     const joined = joinBytes(this.chunks);
     const frames: MessageDecoder[] = [];
     let start = 0;
     this.wanted = LENGTH_BYTES;
+
     while (joined.length - start >= LENGTH_BYTES) {
       const length = lengthAt(joined, start);
       const end = start + LENGTH_BYTES + length;
@@ -123,6 +126,7 @@ export class FrameReader {
       if (length > 0) frames.push(frameIn(joined.subarray(start, end)));
       start = end;
     }
+
     this.chunks.length = 0;
     this.buffered = joined.length - start;
     if (this.buffered > 0) this.chunks.push(joined.subarray(start));

@@ -115,6 +115,7 @@ export function wrapException(sys: System, remote: NetAddress, cause: Cause): Ja
   const call = `Call From ${here} to ${remote.host}:${remote.port} failed on`;
   const details = `local host is: "${here}"; destination host is: "${remote.host}":${remote.port}; `;
   const wrap = (message: string) => new WrappedException(cause, message);
+
   switch (cause.javaClass) {
     case JAVA.connect:
       if (remote.host === '0.0.0.0' || remote.port === 0) {

@@ -23,6 +23,7 @@ export function rpcActivity(daemon: string, name: string, server: RpcServer): Be
     const { answered, open, queued, received, started, authorized, unauthorized } = server.activity;
     const users: Record<string, number> = {};
     for (const user of open) if (user !== undefined) users[user] = (users[user] ?? 0) + 1;
+
     return {
       'tag.port': `${port}`,
       'tag.serverName': name,

@@ -73,6 +73,7 @@ export class RpcClient {
   proxy<P>(protocol: string, address: NetAddress, options: ProxyOptions = {}): Remote<P> {
     const id = connectionId(this.conf, protocol, address, options);
     const baseKey = `${this.user} ${connectionKey(id)}`;
+
     let server: ServerAddress | undefined;
     // Kept between calls, since each new string would have to be hashed.
     let last: { readonly ip: string | undefined; readonly key: string } | undefined;
@@ -80,11 +81,13 @@ export class RpcClient {
       const { callId, retryCount } = this.takeCallNumber();
       const failure = this.login?.failure;
       if (failure) return this.sys.promise((_, reject) => reject(failure));
+
       this.pool.clients.add(this);
       if (!id.resolvesEachConnection) server ??= new ServerAddress(this.sys, address);
       // Proxies with different cached addresses of the server do not share a connection.
       if (server && (!last || last.ip !== server.ip))
         last = { ip: server.ip, key: `${baseKey} ${server.ip}` };
+
       const key = last?.key ?? baseKey;
       const connection = this.pool.connections.get(key) ?? this.open(key, id, server);
       return connection.call(callId, retryCount, method, params, options.alignment);

@@ -114,6 +114,7 @@ export class RpcServer {
       'ipc.CallQueueManager',
       `Using callQueue: class java.util.concurrent.LinkedBlockingQueue, queueCapacity: ${capacity}, scheduler: class org.apache.hadoop.ipc.DefaultRpcScheduler, ipcBackoff: false.`,
     );
+
     try {
       const options = { address: bind, backlog };
       this.listener = this.sys.net.listen(port, (connection) => this.accept(connection), options);
@@ -121,6 +122,7 @@ export class RpcServer {
       if (!(error instanceof SystemError)) throw error;
       throw bindException({ host: bind ?? name, port }, error);
     }
+
     this.log.info(LOGGER, `Listener at ${name}:${this.port}`);
     this.log.info(LOGGER, `Starting Socket Reader #1 for port ${port}`);
     this.log.info(LOGGER, 'IPC Server Responder: starting');
@@ -152,10 +154,12 @@ export class RpcServer {
       : undefined;
     const login = new SaslRpcServer(this.sys, connection, this.framing, this.port, checkToken);
     let caller: Caller | undefined;
+
     const close = () => {
       this.connections.delete(connection);
       connection.close();
     };
+
     connection.onData = (bytes) => {
       for (const frame of reader.push(bytes)) {
         if (caller) this.receive(connection, caller, frame);
@@ -177,6 +181,7 @@ export class RpcServer {
         }
       }
       if (caller || reader.wanted <= MAX_HEADER_BYTES) return;
+
       // A browser or a TLS client has connected to the wrong port.
       if (new TextDecoder().decode(bytes).startsWith('GET ')) connection.write(NOT_HTTP);
       close();
@@ -190,6 +195,7 @@ export class RpcServer {
     const { address } = connection.remote;
     const callId = frame.value() as number;
     const retryCount = frame.value() as number;
+
     const method = frame.value() as string;
     const params = frame.value();
     const plain = {
@@ -207,8 +213,10 @@ export class RpcServer {
     };
     const call = principal ? { principal, ...plain } : plain;
     this.calls.received += 1;
+
     const { alignment } = this.options;
     if (!alignment) return this.enqueue(call);
+
     try {
       alignment.admit(call, () => this.enqueue(call));
     } catch (error) {
@@ -233,6 +241,7 @@ export class RpcServer {
       return this.fail(call, error);
     }
     if (!(result instanceof Promise)) return this.answer(call, undefined, result);
+
     this.busy += 1;
     result.then(
       (value) => this.release(() => this.answer(call, undefined, value)),
@@ -254,6 +263,7 @@ export class RpcServer {
       throw new JavaException('org.apache.hadoop.ipc.RpcNoSuchProtocolException', message);
     }
     if (methods[method]) return methods[method](params, call);
+
     const unknown = `Unknown method ${method} called on ${protocol} protocol.`;
     // Report an unknown method as not modelled only for Apache's protocols, not for those of a user's plugin.
     const message = protocol.startsWith('org.apache.')

@@ -59,6 +59,7 @@ export function connectionId(
   const limitKey = isPingLimit ? commonKeys['ipc.ping.interval'] : limit;
   const retries = commonKeys['ipc.client.connect.max.retries'];
   const onTimeouts = commonKeys['ipc.client.connect.max.retries.on.timeouts'];
+
   return {
     address,
     protocol,

@@ -35,6 +35,7 @@ export async function saslConnect(
     const only = 'but this client is configured to only allow secure connections.';
     throw denied(`Server asks us to fall back to SIMPLE auth, ${only}`);
   }
+
   const server = offer.value() as string;
   const token =
     server === ''
@@ -42,6 +43,7 @@ export async function saslConnect(
       : user.tokenFor(`${addressOf(sys, address.host) ?? address.host}:${address.port}`);
   if (token) return finish(await exchange('TOKEN', token));
   if (!user.hasTicket) throw denied(`Client cannot authenticate via:${MECHANISMS}`);
+
   const ticket = await user.ticketFor(checkedServer(sys, id, server)).catch((error) => {
     if (!(error instanceof JavaLoginError)) throw error;
     const cause = `No valid credentials provided (Mechanism level: ${error.message})`;
@@ -88,10 +90,12 @@ export async function recoverLogin(
   attempts: number,
 ): Promise<void> {
   const server = socketAddressText(sys, address);
+
   const wrapped = (javaClass: string, message: string, root = error) => {
     const { message: text } = wrapException(sys, address, { javaClass, message });
     return new JavaException(javaClass, text, { rootClass: root.javaClass });
   };
+
   if (!user.hasTicket) {
     const what = `Exception encountered while connecting to the server ${server}`;
     loggerOf(sys).warn(LOGGER, what, asThrown(error));
@@ -105,9 +109,11 @@ export async function recoverLogin(
     });
     return sys.sleep(sys.random('handleSaslConnectionFailure').int(1, MAX_PAUSE_MS));
   }
+
   const what = `Couldn't setup connection for ${user.name} to ${server}`;
   loggerOf(sys).warn(LOGGER, what, asThrown(error));
   if (error.remote) throw error;
+
   // Wrap the exception twice and repeat the original cause in each message, as Hadoop does.
   const first = wrapException(sys, address, error);
   const caused = error.javaClass === SASL_EXCEPTION ? ` [Caused by ${error.text}]` : '';

@@ -35,6 +35,7 @@ export class SaslRpcServer {
   receive(frame: Decoder): void {
     const self = kerberosUserOf(this.sys);
     const state = frame.value() as SaslState;
+
     if (!self) this.send('SIMPLE');
     else if (state === 'NEGOTIATE') this.send('NEGOTIATE', self.hasTicket ? self.name : '');
     else {
@@ -75,12 +76,15 @@ export class SaslRpcServer {
     const self = kerberosUserOf(sys);
     const template = self && expectedClient(self.conf, protocol);
     if (template === undefined || client?.principal === undefined) return true;
+
     const { address, port } = connection.remote;
     const expected = principalOfPeer(sys, template, address, client.principal);
     if (expected === client.principal) return true;
+
     const user = `${client.principal} (auth:KERBEROS)`;
     const text = `Connection from ${address}:${port} for protocol ${protocol} is unauthorized for user ${user}`;
     loggerOf(sys).info(LOGGER, text);
+
     const why = `User ${user} is not authorized for protocol interface ${protocol}: this service is only accessible by ${expected}`;
     this.send('ERROR', 'org.apache.hadoop.security.authorize.AuthorizationException', why);
     connection.close();

@@ -60,15 +60,18 @@ async function runScript(
     log.warn('net.ScriptBasedMapping', `Exception running ${script} ${address} `, error);
     return undefined;
   };
+
   const exists = sys.disk.exists(script);
   if (!exists || !(sys.disk.stat(script).mode & 0o111)) {
     const why = exists ? '13, Permission denied' : '2, No such file or directory';
     const message = `Cannot run program "${script}" (in directory "${sys.cwd}"): error=${why}`;
     return failed(ioError(message));
   }
+
   const out: Uint8Array[] = [];
   const err: Uint8Array[] = [];
   const decode = (chunks: Uint8Array[]) => new TextDecoder().decode(joinBytes(chunks));
+
   // Run the script through bash, which resolves its `#!` line.
   const { code } = await sys.spawn(['bash', '-c', '"$0" "$@"', script, address], {
     stdin: 'null',
@@ -78,8 +81,10 @@ async function runScript(
   if (code !== 0) {
     return failed(new JavaException('ExitCodeException', `exitCode=${code}: ${decode(err)}`));
   }
+
   const words = decode(out).match(/\S+/g) ?? [];
   if (words.length === 1) return words[0];
+
   const text = `Script ${script} returned ${words.length} values when 1 were expected.`;
   log.error('net.ScriptBasedMapping', text);
   return undefined;
@@ -107,5 +112,6 @@ export function parseRackTable(
       warn?.(`Line does not have two columns. Ignoring. ${line}`);
     } else table.set(host, rack);
   }
+
   return table;
 }

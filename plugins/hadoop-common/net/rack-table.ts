@@ -49,6 +49,7 @@ export const unknownRacks: AdviceDefinition = {
   summary: "hosts have a `rack`, but Hadoop cannot determine some DataNodes' racks",
   *check(cluster: ClusterPlan): Iterable<Advice> {
     if (!cluster.hosts.some(({ rack }) => rack)) return;
+
     const nameNodes = plannedHosts(cluster, NAMENODE_FILES).filter(({ host }) =>
       host.roles.includes('NameNode'),
     );
@@ -61,6 +62,7 @@ export const unknownRacks: AdviceDefinition = {
         at: unaware.at(TABLE),
       };
     }
+
     for (const planned of nameNodes) {
       const unlisted = unlistedDataNode(planned, cluster);
       if (!unlisted) continue;
@@ -71,6 +73,7 @@ export const unknownRacks: AdviceDefinition = {
         at: planned.at(TABLE),
       };
     }
+
     const unracked = cluster.hosts.find(({ rack, roles }) => !rack && roles.includes('DataNode'));
     if (unracked && nameNodes.some((planned) => planned.get(TABLE) === TABLE_PATH)) {
       yield {

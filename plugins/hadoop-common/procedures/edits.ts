@@ -61,8 +61,10 @@ export function editsToSetIds(
 ): SettingEdit[] {
   const [listed] = settingsOf(host, (key) => key === list.key);
   if (!listed) return [];
+
   const present = idsOn(host, list);
   const dropped = present.filter((id) => !ids.includes(id));
+
   return [
     { ...listed, after: ids.join(',') },
     ...dropped

@@ -75,10 +75,12 @@ function kindOf(error: JavaException): keyof typeof ACTIONS {
 /** Returns the failover policy. The first retry is immediate; later pauses back off with ±50% jitter. */
 export function failoverOnNetworkException(sys: System, limits: FailoverLimits): RetryPolicy {
   const random = sys.random('RetryPolicies');
+
   const giveUp = (key: string | undefined, count: number): RetryAction => {
     if (key) sys.ranOut(key, count);
     return { decision: 'fail' };
   };
+
   return (error, attempts) => {
     const remedy = ACTIONS[kindOf(error)];
     const inPlace = attempts.retries - attempts.failovers;
@@ -86,6 +88,7 @@ export function failoverOnNetworkException(sys: System, limits: FailoverLimits):
     if (attempts.failovers >= limits.maxFailovers)
       return giveUp(limits.keys?.failovers, limits.maxFailovers);
     if (inPlace > limits.maxRetries) return giveUp(limits.keys?.retries, limits.maxRetries);
+
     const doublings = attempts[remedy.growsWith];
     const lengthMs = Math.min(limits.sleepBaseMs * 2 ** doublings, limits.sleepMaxMs);
     const factor = doublings > 0 ? 0.5 + random.int(0, 999_999) / 1_000_000 : 0;

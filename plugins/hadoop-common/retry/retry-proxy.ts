@@ -36,12 +36,14 @@ export function retryProxy<P>(
     const isSilent = !failedBefore.has(name) && !hasSucceeded;
     failedBefore.add(name);
     if (isSilent) return;
+
     const after = failovers > 0 ? ` after ${failovers} failover attempts` : '';
     const what = action.decision === 'failover' ? 'Trying to failover' : 'Retrying';
     const text =
       thrown instanceof MultiException
         ? `MultiException[${thrown.message}]`
         : describeException(thrown as JavaException);
+
     const when = action.delayMs > 0 ? `after sleeping for ${action.delayMs}ms.` : 'immediately.';
     loggerOf(sys).info(
       'retry.RetryInvocationHandler',

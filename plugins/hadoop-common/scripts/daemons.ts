@@ -55,6 +55,7 @@ export async function handleDaemon(call: JavaCall): Promise<number> {
     const hint = `Stop it first and ensure ${files.pid} file is empty before retry.`;
     return sys.fail(1, `${call.name} is running as process ${pid}.  ${hint}`);
   }
+
   if (isFile(sys, files.pid)) sys.disk.remove(files.pid);
   if (daemonMode === 'start') return start(call, files);
   // In the foreground, as for `hdfs namenode -format`, the pid file is not removed afterwards.
@@ -76,6 +77,7 @@ async function start(call: JavaCall, files: DaemonFiles): Promise<number> {
   await rotate(sys, files.out);
   succeeds(() => sys.disk.append(files.out, ''));
   sys.disk.markDisposable?.(files.out);
+
   const child = launch(
     { ...call, logFile: files.log },
     {
@@ -86,6 +88,7 @@ async function start(call: JavaCall, files: DaemonFiles): Promise<number> {
     },
   );
   if (!child) return NOT_MODELLED;
+
   await sys.sleep(FORK_PAUSE_MS);
   writePid(call, files.pid, child);
   await sys.sleep(START_CHECK_MS);
@@ -98,15 +101,18 @@ async function stop({ script, name }: JavaCall, pidFile: string): Promise<number
   const { sys, variables } = script;
   const pid = readPid(sys, pidFile);
   if (pid === undefined) return 0;
+
   const seconds = variables.get('HADOOP_STOP_TIMEOUT');
   if (isAlive(sys, pid)) sys.kill(Number(pid), 'TERM');
   const polls = Math.max(1, Math.round(Number(seconds)));
   for (let poll = 0; poll < polls && isAlive(sys, pid); poll++) await sys.sleep(STOP_POLL_MS);
+
   if (isAlive(sys, pid)) {
     const late = `${name} did not stop gracefully after ${seconds} seconds`;
     complain(sys, `WARNING: ${late}: Trying to kill with kill -9`);
     sys.kill(Number(pid), 'KILL');
   }
+
   if (readPid(sys, pidFile) === pid) sys.disk.remove(pidFile);
   else complain(sys, `WARNING: pid has changed for ${name}, skip deleting pid file`);
   return 0;

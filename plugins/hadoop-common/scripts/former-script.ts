@@ -29,6 +29,7 @@ export function deprecatedScript({
   const options = onWorkers ? '[--config confdir] [--hosts hostlistfile]' : '[--config confdir]';
   const help = `Usage: ${name} ${options} (start|stop|status) <${now === 'yarn' ? 'yarn' : 'hadoop'}-command> <args...>`;
   const workers = onWorkers ? ['--workers'] : [];
+
   return sbinScript({
     summary: `Deprecated wrapper for \`${[now, ...workers, '--daemon'].join(' ')}\``,
     usage: `${name} start|stop|status DAEMON`,
@@ -40,10 +41,12 @@ export function deprecatedScript({
         sys.print(help);
         return 1;
       }
+
       const replacement = [now, ...workers, '--daemon', mode];
       const command = replacement.join(' ');
       complain(sys, `WARNING: Use of this script to ${mode} ${daemons} is deprecated.`);
       complain(sys, `WARNING: Attempting to execute replacement "${command}" instead.`);
+
       const given = sys.argv.slice(1).filter((word) => !MODES.includes(word));
       const rest = onWorkers ? given : ['--config', script.confDir, ...script.args.slice(1)];
       const args = [...nestedOptions(sys), ...replacement.slice(1), ...rest];

@@ -55,22 +55,27 @@ export async function hadoopConfig(sys: System, name: string): Promise<HadoopScr
     sys.stdout.write(`ERROR: Cannot execute ${config}.\n`);
     return { code: 1 };
   }
+
   variables.export('HADOOP_HOME');
   if (fromCaller(sys, 'HADOOP_PREFIX')) replaceName(sys, variables, 'HADOOP_PREFIX', 'HADOOP_HOME');
   const parsed = parseArgs(sys, given);
   if ('code' in parsed) return parsed;
+
   noteHadoop2(sys, parsed.args);
   if (parsed.confDir !== undefined) variables.set('HADOOP_CONF_DIR', parsed.confDir);
   variables.setDefault('HADOOP_CONF_DIR', `${home}/etc/hadoop`);
   variables.export('HADOOP_CONF_DIR');
   if (parsed.logLevel !== undefined) variables.set('HADOOP_LOGLEVEL', parsed.logLevel);
   if (!chooseHosts(sys, parsed, variables)) return { code: 1, usage: true };
+
   const ended = await readEnvFiles(sys, name, variables);
   if (ended !== undefined) return { code: ended };
+
   replaceFormerNames(sys, name, variables);
   init(sys, variables);
   const problem = checkJava(sys, variables.get('JAVA_HOME'));
   if (problem !== undefined) return { code: sys.fail(1, `ERROR: ${problem}`) };
+
   const invalid = HOMES.find((variable) => {
     const path = variables.get(variable);
     return path === fromCaller(sys, variable) && !isDirectory(sys, path);
@@ -112,13 +117,16 @@ export function complain(sys: System, text: string): void {
 /** `hadoop_parse_args` */
 function parseArgs(sys: System, given: readonly string[]): ScriptOptions | ScriptEnd {
   const parsed: ScriptOptions = { daemonMode: 'default', args: [] };
+
   const refuse = (text: string): ScriptEnd => ({
     code: sys.fail(1, `ERROR: ${text}`),
     usage: true,
   });
+
   for (let at = 0; at < given.length; at++) {
     const option = given[at] as string;
     if (HELP.includes(option)) return { code: 0, usage: true };
+
     if (option === '--workers') parsed.isWorkerMode = true;
     else if (option === '--config') {
       const folder = given[++at] ?? '';
@@ -142,6 +150,7 @@ function parseArgs(sys: System, given: readonly string[]): ScriptOptions | Scrip
       break;
     }
   }
+
   return parsed;
 }
 
@@ -156,10 +165,12 @@ async function readEnvFiles(
   // A script that another one calls gets only what the file has exported.
   const unread = variables.get(ENV_WAS_READ) && !isHadoop2(sys) ? [] : [envFile('hadoop')];
   if (isFile(sys, envFile('hadoop'))) variables.export(ENV_WAS_READ, 'true');
+
   for (const path of [...unread, `${variables.get('HOME')}/.hadoop-env`]) {
     const ended = await runEnvFile(sys, path, variables);
     if (ended !== undefined) return ended;
   }
+
   if (!isFile(sys, `${variables.get('HADOOP_CONF_DIR')}/log4j.properties`)) {
     const text = 'log4j.properties is not found. HADOOP_CONF_DIR may be incomplete.';
     complain(sys, `WARNING: ${text}`);
@@ -202,6 +213,7 @@ function init(sys: System, variables: ScriptVariables): void {
       what: msg`[logs-lines-info] the logs contain only INFO level and above`,
     });
   }
+
   const defaults: Readonly<Record<string, string>> = {
     HOSTNAME: sys.host.name,
     ...Object.fromEntries(HOMES.map((name) => [name, home])),

@@ -41,14 +41,17 @@ const DAEMON_OPTION = { '--daemon (start|status|stop)': 'in the background, with
 
 async function run(sys: System, spec: ScriptSpec): Promise<number> {
   const { name: command, subcommands } = spec;
+
   const usage = (code: number): number => {
     if (code !== 0) reportUsageError(sys);
     const options = spec.hasDaemons ? DAEMON_OPTION : {};
     sys.print(usageOf(command, subcommands, options, spec.takesClass).trimEnd());
     return code;
   };
+
   const script = await hadoopConfig(sys, command);
   if ('code' in script) return script.usage ? usage(script.code) : script.code;
+
   const [name, ...args] = script.args;
   if (name === undefined) return usage(1);
   if (needsOtherUser(script, name)) {
@@ -56,8 +59,10 @@ async function run(sys: System, spec: ScriptSpec): Promise<number> {
     return runAsDaemonUser(script, name, [path, '--reexec', ...given]);
   }
   if (refuseUser(script, name)) return 1;
+
   const replacement = Object.entries(spec.replaced ?? {}).find(([, names]) => names.includes(name));
   if (replacement) return runReplacement(script, replacement[0], name, args);
+
   const chosen = findSubcommand(subcommands, name);
   // Treat an unknown subcommand that contains a dot as a fully qualified class name.
   if (!chosen && !name.includes('.')) {
@@ -71,6 +76,7 @@ async function run(sys: System, spec: ScriptSpec): Promise<number> {
   }
   if (name === 'classpath') return classpath(script, args);
   if (name === 'envvars') return envvars(script, spec.variables?.(script) ?? {});
+
   const javaClass = chosen?.javaClass ?? name;
   const isDaemon = chosen?.daemon === true;
   const ofClass = chosen?.passesName ? [name, ...args] : args;

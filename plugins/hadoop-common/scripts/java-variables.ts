@@ -8,6 +8,7 @@ const HEAP = ['HADOOP_HEAPSIZE_MAX', 'HADOOP_HEAPSIZE'];
 export function javaVariables(command: string): JavaVariables {
   const [script, daemon] = command.toUpperCase().split(' ');
   const own = [`HADOOP_${daemon}_OPTS`, `${script}_${daemon}_OPTS`];
+
   switch (script) {
     case 'HBASE':
       return {

@@ -26,6 +26,7 @@ export function launch(call: JavaCall, options: SpawnOptions): Child | undefined
   const env = script.variables.environment();
   // Java finds its files on the class path, where a relative folder works too.
   env.set('HADOOP_CONF_DIR', resolvePath(script.sys.cwd, script.confDir));
+
   try {
     const java = javaCommand(call);
     const argv = [javaClass, ...args];
@@ -54,6 +55,7 @@ function javaCommand({ script, name, isDaemon, logFile }: JavaCall): readonly st
       : variables.get('HADOOP_ROOT_LOGGER'),
     'hadoop.policy.file': 'hadoop-policy.xml',
   }).filter(([property]) => !words.some((word) => word.includes(property)));
+
   return [
     `${variables.get('JAVA_HOME')}/bin/java`,
     `-Dproc_${name}`,

@@ -30,6 +30,7 @@ export function usageOf(
     const rows = ofKind.map(([name, { about }]) => [name, about ?? 'not modelled'] as const);
     return ['', `    ${title} Commands:`, '', ...columns(rows, widest(names))];
   });
+
   return [
     `Usage: ${command} [OPTIONS] SUBCOMMAND [SUBCOMMAND OPTIONS]`,
     ...(takesClass ? [` or    ${command} [OPTIONS] CLASSNAME [CLASSNAME OPTIONS]`] : []),

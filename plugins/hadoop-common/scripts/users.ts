@@ -34,16 +34,19 @@ export async function runAsDaemonUser(
     const options = { env: variables.environment() };
     return (await sys.spawnProgram('bash', ['bash', '-c', line], options).exited).code;
   }
+
   const variable = userVariable(program, command);
   const user = variables.get(variable);
   if (user === '') {
     complain(sys, `ERROR: Attempting to operate on ${program} ${command} as root`);
     return sys.fail(1, `ERROR: but there is no ${variable} defined. Aborting operation.`);
   }
+
   const account = accountOf(sys, user);
   if (!account) {
     return sys.fail(1, `ERROR: Refusing to run as root: ${user} account is not found. Aborting.`);
   }
+
   const child = sys.spawnProgram('bash', ['-bash', '-c', line], {
     env: loginEnvironment(account),
     cwd: sys.disk.exists(account.home) ? account.home : '/',

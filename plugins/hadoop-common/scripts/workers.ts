@@ -29,6 +29,7 @@ function hostsOf(script: HadoopScript): string[] | undefined {
     return undefined;
   }
   if (names) return words(names);
+
   const path =
     !file || substitutesPath(sys, variables, 'HADOOP_WORKERS') ? defaultHostsFile(script) : file;
   if (!isFile(sys, path)) {
@@ -36,6 +37,7 @@ function hostsOf(script: HadoopScript): string[] | undefined {
     sys.stderr.write(`sed: can't read ${path}: No such file or directory\n`);
     return [];
   }
+
   const lines = sys.disk.readText(resolvePath(sys.cwd, path)).split('\n');
   return lines.flatMap((line) => words(line.replace(/#.*/, '')));
 }

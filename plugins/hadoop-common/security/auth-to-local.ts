@@ -26,6 +26,7 @@ export class AuthToLocal {
       rest = rest.slice(found[0].length);
       return found.slice(1);
     };
+
     const ownRealm: Rule = ([realm, name]) => (realm === defaultRealm ? name : undefined);
     while (rest !== '') {
       const rule = take(/^(DEFAULT)/)[0] ? ownRealm : readRule(take);
@@ -44,6 +45,7 @@ export class AuthToLocal {
     if (!isWellFormed || realm?.includes('/')) {
       throw illegalArgument(`Malformed Kerberos name: ${principal}`);
     }
+
     const user = this.rules
       .map((rule) => rule([realm ?? '', ...parts]))
       .find((name) => name !== undefined);

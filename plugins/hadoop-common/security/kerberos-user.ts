@@ -56,6 +56,7 @@ export async function logInFromKeytab(
   if (!keytab) {
     throw ioError("Running in secure mode, but config doesn't have a keytab");
   }
+
   const written = principalOnHost(principal || sys.user, sys.host.name);
   const realm = Krb5Conf.load(sys.disk).defaultRealm ?? '';
   const name = written.includes('@') ? written : `${written}@${realm}`;
@@ -70,6 +71,7 @@ export async function logInFromKeytab(
     if (!(error instanceof JavaLoginError)) throw error;
     throw kerberosAuthException(`${what} ${LOGIN_EXCEPTION}: ${error.message}`);
   }
+
   const file = keytab.slice(keytab.lastIndexOf('/') + 1);
   loggerOf(sys).info(
     LOGGER,
@@ -98,6 +100,7 @@ export class KerberosUser {
     this.lastLoginMs = sys.clock.wall();
     // Prefer `$USER`, because a YARN container may run for a user who has no account on the host.
     this.name = login?.principal ?? sys.env.get('USER') ?? sys.user;
+
     let shortName = this.name;
     try {
       const realm = Krb5Conf.load(sys.disk).defaultRealm ?? '';
@@ -157,6 +160,7 @@ export class KerberosUser {
       const text = `Not attempting to re-login since ${since}. Last Login=${lastLoginMs}`;
       return loggerOf(sys).warn(LOGGER, text);
     }
+
     this.lastLoginMs = now;
     try {
       await login?.renew();

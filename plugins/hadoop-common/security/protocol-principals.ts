@@ -55,11 +55,13 @@ export function expectedServer(
 ): ExpectedServer | undefined {
   const key = serviceKey ?? keysOf(protocol)?.server;
   if (key === undefined) return undefined;
+
   const template = conf.get(key) ?? '';
   if (key === MASTER || key === REGIONSERVER) {
     const isSecure = conf.get('hbase.security.authentication')?.toLowerCase() === 'kerberos';
     return isSecure ? { template, isGuessed: true } : undefined;
   }
+
   const pattern = conf.get(`${serviceKey ? SERVICE_USER : key}.pattern`);
   return { template, pattern: pattern ?? (key === NAMENODE && !serviceKey ? '*' : undefined) };
 }

@@ -58,10 +58,12 @@ export function applyGenericOptions(
       sys.caveat({ notModelled: word, what: msg`[not-used] \`${args[++at] ?? ''}\` is not used` });
     } else break;
   }
+
   for (const property of properties) {
     const equals = property.indexOf('=');
     if (equals > 0) conf.set(property.slice(0, equals), property.slice(equals + 1));
   }
+
   if (at > 0) noteKeysWithoutEffect({ conf, sys });
   else noteOverflows({ conf, sys });
   return args.slice(at);

@@ -44,6 +44,7 @@ export class MasterCalls {
     const { procId } = await this.call(submit);
     const { clock } = this.sys;
     const deadlineMs = clock.monotonic() + SYNC_WAIT_MS;
+
     let lastFailure: JavaException | undefined;
     for (const pauses = this.caller.pauses(); clock.monotonic() < deadlineMs; ) {
       const answer = await resultOrException(() =>
@@ -55,6 +56,7 @@ export class MasterCalls {
       await this.sys.sleep(pauses.next().value);
     }
     if (lastFailure) throw lastFailure;
+
     const why = `java.util.concurrent.TimeoutException: The procedure ${procId} is still running`;
     throw hbaseException('timeout', why);
   }
@@ -67,11 +69,13 @@ export class MasterCalls {
       if (known && (await known.isMasterRunning({}).catch(ignoreJava))) return this.known ?? known;
     }
     this.known = undefined;
+
     const server = await this.registry.activeMaster();
     if (server === undefined) {
       const message = "Can't get master address from ZooKeeper; znode data == null";
       throw hbaseException('masterNotRunning', message);
     }
+
     const master = this.servers.master(server);
     await master.isMasterRunning({});
     this.known = master;

@@ -123,14 +123,17 @@ export class RegionLocator {
     };
     const results = await this.readMeta(scan, ROWS_PER_LOOKUP);
     if (results.length === 0) throw hbaseException('tableNotFound', table);
+
     const regions = results.map((result) => ({ result, region: regionOf(result) }));
     const found = regions.find(({ region }) => region && !region.split);
     if (!found?.region || !containsRow(found.region, row)) {
       const message = `Unable to find region for ${toStringBinary(row)} in ${table}`;
       throw hbaseException('noServerForRegion', message);
     }
+
     const location = locationOf(found.result);
     if (location) return location;
+
     const { regionName } = found.region;
     const listed = `No server address listed in ${META_TABLE} for region ${toStringBinary(regionName)}`;
     throw hbaseException('noServerForRegion', `${listed} containing row ${toStringBinary(row)}`);

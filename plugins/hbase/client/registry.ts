@@ -108,6 +108,7 @@ export class ZooKeeperRegistry {
   private ask<T>(request: 'GET' | 'LIST', question: Question<T>): Promise<T> {
     const { sys, conf } = this;
     const limitMs = conf.read(hbaseKeys['zookeeper.registry.async.get.timeout']);
+
     return sys.promise((resolve, reject) => {
       let isLate = false;
       const limit = sys.timer(limitMs, () => {
@@ -128,6 +129,7 @@ export class ZooKeeperRegistry {
     for (let tries = 0; ; tries++) {
       this.idle?.cancel();
       this.zk ??= this.connect();
+
       try {
         const answer = await question(this.zk);
         this.idle?.cancel();

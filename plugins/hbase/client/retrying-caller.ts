@@ -50,6 +50,7 @@ export class RetryingCaller {
     const { sys, conf } = this;
     const pauses = this.pauses(conf.read(hbaseKeys['hbase.client.retries.number']));
     const startMs = sys.clock.monotonic();
+
     const again = async (error: unknown): Promise<T> => {
       if (!(error instanceof JavaException) || final.includes(error.javaClass)) throw error;
       const { done, value: pauseMs } = pauses.next();
@@ -59,6 +60,7 @@ export class RetryingCaller {
       const text = `callTimeout=${limitMs}, callDuration=${Math.round(wouldTakeMs)}: ${error.message}`;
       throw new JavaException(JAVA.socketTimeout, text);
     };
+
     return attempt(false).catch(again);
   }
 

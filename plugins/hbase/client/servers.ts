@@ -111,6 +111,7 @@ export class Servers {
     if ((this.failed.get(name) ?? 0) > now) {
       throw hbaseException('failedServer', `This server is in the failed servers list: ${name}`);
     }
+
     try {
       return await send();
     } catch (error) {

@@ -30,16 +30,19 @@ export class Snapshots {
       illegalNameReason('Snapshot', name) ||
       (tableParts(table)[0] === SYSTEM_NAMESPACE && 'System table snapshots are not allowed');
     if (problem) throw illegalArgument(problem);
+
     const { sys, caller, master } = this.cluster;
     const { isFlushed = true, ttlSeconds = -1 } = options;
     const type = isFlushed ? 'FLUSH' : 'SKIPFLUSH';
     const snapshot = { name, table, type, creationTime: 0, ttlSeconds } as const;
     const { expectedTimeoutMs } = await master.call((remote) => remote.snapshot({ snapshot }));
     const endMs = sys.clock.monotonic() + expectedTimeoutMs;
+
     for (const pauses = caller.pauses(); sys.clock.monotonic() < endMs; ) {
       await sys.sleep(pauses.next().value);
       if (await master.call((remote) => remote.isSnapshotDone({ name }))) return;
     }
+
     const text = `Snapshot '${name}' wasn't completed in expectedTime:${expectedTimeoutMs} ms`;
     throw hbaseException('snapshotCreation', text);
   }
@@ -82,6 +85,7 @@ export class Snapshots {
       .read(hbaseKeys['hbase.snapshot.restore.failsafe.name'])
       .replace(/\{.*?\}/g, (field) => fields[field] ?? field);
     await this.take(before, table);
+
     await this.copy(name, table).catch(async (error: unknown) => {
       if (!(error instanceof JavaException)) throw error;
       await this.copy(before, table);

@@ -70,6 +70,7 @@ export class TableScanner {
     });
     const last = rows.at(-1);
     if (last) this.rest = { ...rest, startRow: last.row, includeStartRow: false };
+
     if (this.open?.scan.isOver) {
       this.rest = scanAfter(rest, this.open.region);
       this.open = undefined;

@@ -35,12 +35,14 @@ export const regions = defineExpectation({
     const served = state.countOpen(table, paused);
     const total = msg`[regions-open] open regions of \`${table}\`: ${count}`;
     const hosts = briefList(state.hostsOf(table));
+
     if (world.test(open, served) === all.holds)
       return render({
         holds: all.holds,
         isRoutine: state.isMoving(table, world),
         saw: hosts ? withRemark(total, msg`[regions-open-on] , on ${hosts}`) : total,
       });
+
     const saw = msg`[regions-paused] ${served} regions are being served, and others are open on a paused server`;
     return render({ holds: 'unknown' as const, saw });
   },

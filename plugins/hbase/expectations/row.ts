@@ -36,6 +36,7 @@ export const row = defineExpectation({
   check(options, world, answers) {
     const { row, table, column, exists } = options;
     const is = textMatcher(options);
+
     const [view, ...others] = answers.filter(
       (answer) => answer !== null && answer !== MOVING,
     ) as RowView[];
@@ -53,10 +54,12 @@ export const row = defineExpectation({
         absent: `the row ${row} of ${table} was never served`,
       });
     }
+
     const cells = Object.entries(view).filter(([name]) => column === undefined || name === column);
     const isThere = cells.some(([, value]) => !exists || !is || world.test(is, value));
     const seen = cells.map(([name, value]) => `${name}=${value}`).join(', ');
     const hint = is && !isThere ? msg`[saw-expected]  (expected ${matcherToMessage(is)})` : '';
+
     return render({
       holds: isThere === exists,
       saw: msg`[row] ${row} has ${seen || msg`[no-cells] no ${column ?? term('cells')}`}${hint}`,

@@ -140,12 +140,15 @@ export class EditLog {
       await this.lock.acquire();
       const entries = this.queue;
       this.queue = [];
+
       const startedMs = this.sys.clock.monotonic();
       this.fs.logWrites.set(this, startedMs);
+
       const isStored = await this.store(utf8.encode(entries.map(({ line }) => line).join('')));
       this.lock.release();
       this.fs.logWrites.delete(this);
       if (!isStored) return;
+
       this.synced?.(Math.floor(this.sys.clock.monotonic() - startedMs));
       for (const { done } of entries) done(this.path);
     }

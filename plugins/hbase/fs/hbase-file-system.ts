@@ -49,6 +49,7 @@ export class HBaseFileSystem {
     this.layout = layoutBelow(root);
     this.syncsLogs = conf.read(hbaseKeys['hbase.wal.hsync']);
     this.excludedFromLogs = new ExcludedDataNodes(sys, log, conf);
+
     const checkMs = Math.max(
       conf.read(hbaseKeys['hbase.regionserver.hlog.check.lowreplication.interval']),
       conf.read(hbaseKeys['hbase.server.thread.wakefrequency']),

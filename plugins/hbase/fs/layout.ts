@@ -26,14 +26,17 @@ export type Layout = Readonly<ReturnType<typeof layoutBelow>>;
 export function layoutBelow(root: string) {
   const archive = `${root}/archive`;
   const wals = `${root}/WALs`;
+
   const table = (name: TableName, top = root): string => {
     const [namespace, qualifier] = tableParts(name);
     return `${top}/data/${namespace}/${qualifier}`;
   };
+
   const region = (info: RegionInfo): string => `${table(info.tableName)}/${info.encodedName}`;
   const familyOf = (name: TableName, encodedRegion: string, family: string, top = root): string =>
     `${table(name, top)}/${encodedRegion}/${family}`;
   const splitMarks = (wal: string): string => `${root}/splitWAL/${fileName(wal)}`;
+
   return {
     archive,
     wals,

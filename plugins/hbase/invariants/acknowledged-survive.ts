@@ -130,6 +130,7 @@ export const acknowledgedSurvive = defineInvariant({
           msg`[region-opens-edit] region ${region} opens at edit ${event.data.seq}, and ${seq} was acknowledged`,
           lossHint(state, event),
         );
+
       const [left] = table === 'hbase:namespace' ? state.userRegions.takeLeftBehind() : [];
       // This is only a note, since starting afresh beside the old data is a common repair.
       if (left)
@@ -151,10 +152,12 @@ function missingEdit(state: State, event: TraceEvent): number | undefined {
       deletionsBefore: state.deletions.length,
     });
   excuseAbandoned(state, event, (edit) => edit.seq >= openedSeq);
+
   const { flushedSeq = 0, unflushed = [] } = last.get(region) ?? {};
   const seq = highestSeq(unflushed, flushedSeq);
   if (openedSeq > seq) return undefined;
   if (!startsAnew(state, event)) return seq;
+
   last.delete(region);
   return undefined;
 }

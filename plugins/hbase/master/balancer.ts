@@ -60,6 +60,7 @@ export class Balancer {
       .map((name) => ({ name, regions: assignment.states.on(name) }));
     const counts = loads.map(({ regions }) => regions.length);
     const imbalance = imbalanceOf(counts, server.read('hbase.regions.slop'));
+
     const minCost = server.read('hbase.master.balancer.stochastic.minCostNeedBalance');
     const cost = imbalanceCost(loads);
     if (!imbalance && cost < minCost) {
@@ -67,6 +68,7 @@ export class Balancer {
       server.log.info(LOG, text);
       return [];
     }
+
     const why = imbalance && `Running balancer because cluster has ${imbalance} server(s).`;
     server.log.info(LOG, why ?? 'Cluster wide - Calculating plan.');
     return [...planMoves(loads)].map(([node, to]) => ({ node, from: node.server, to }));
@@ -80,6 +82,7 @@ export class Balancer {
     const shareMs = Math.floor(server.read('hbase.balancer.period') / moves.length);
     const text = `Balancer plans size is ${moves.length}, the balance interval is ${shareMs} ms`;
     server.log.info(MASTER_LOG, text);
+
     for (const [at, { node, from, to }] of moves.entries()) {
       if (server.isStopping) return;
       const route = `hri=${node.info.encodedName}, source=${from}, destination=${to}`;

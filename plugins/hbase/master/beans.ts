@@ -24,6 +24,7 @@ function serverAttributes({ server, servers, assignment, clusterId, times }: HMa
   const { conf, serverName, sys } = server;
   const online = servers.online();
   const regions = assignment.states.all().filter(({ state }) => state === 'OPEN').length;
+
   return {
     'tag.liveRegionServers': online.join(';'),
     'tag.deadRegionServers': servers.dead.join(';'),

@@ -54,20 +54,24 @@ export class CatalogJanitor {
   async scan(): Promise<number> {
     const { assignment, server, tables } = this.master;
     const { states, meta } = assignment;
+
     let removed = 0;
     for (const node of states.all().filter(({ info }) => info.split)) {
       const children = states
         .ofTable(node.info.tableName)
         .filter(({ info }) => containsRow(node.info, info.startKey));
       if (children.some(({ state }) => state !== 'OPEN')) continue;
+
       const descriptor = tables.descriptor(node.info.tableName);
       const needs = children.map(({ info }) => hasReferences(server.fs, info, descriptor));
       if ((await Promise.all(needs)).includes(true)) continue;
+
       await archiveRegion(server.fs, node.info);
       await meta.deleteRow(node.info.regionName);
       states.remove(node);
       removed += 1;
     }
+
     return removed;
   }
 

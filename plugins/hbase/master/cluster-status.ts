@@ -10,6 +10,7 @@ const NO_REGIONS = { openRegions: 0, closedRegions: 0, regionsInTransition: 0, t
 export async function clusterStatus(master: HMaster): Promise<ClusterStatus> {
   const { server, servers, assignment, clusterId } = master;
   const backupMasters = await server.zk.children(server.zk.paths.backupMasters, false);
+
   const counts = new Map<TableName, RegionStatesCount>();
   for (const { info, state, procedure } of assignment.states.all()) {
     if (master.tables.states.get(info.tableName) === 'DISABLED') continue;
@@ -21,6 +22,7 @@ export async function clusterStatus(master: HMaster): Promise<ClusterStatus> {
       totalRegions: count.totalRegions + 1,
     });
   }
+
   return {
     hbaseVersion: `${HBASE_VERSION}-hadoop3`,
     clusterId,

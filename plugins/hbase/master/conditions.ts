@@ -40,6 +40,7 @@ function initializing({
       facts: { table },
     };
   }
+
   const isExplained = fs.awaitsSafeMode || fs.awaitedLeases.size > 0;
   if (times.active === 0 || isServing || isExplained) return false;
   return { message: msg`[master-loading] is still loading its state from HDFS and ZooKeeper` };
@@ -73,6 +74,7 @@ function silentServers({ server, servers, assignment }: HMaster): Condition | fa
   const silent = servers.online().filter((name) => (servers.heardMs.get(name) ?? Infinity) < dueMs);
   const hosts = silent.map(hostOf);
   const regions = silent.flatMap((name) => assignment.states.on(name)).length;
+
   return (
     hosts.length > 0 && {
       message: msg`[master-servers-silent] is getting no reports from ${briefList(hosts)} (regions: ${regions}), but recovers a server only once its ZooKeeper session ends`,
@@ -116,6 +118,7 @@ function unavailableRegions(master: HMaster): Condition[] {
     groups.set(String(message), group);
     group.tables.push(node.info.tableName);
   }
+
   return [...groups.values()].map(({ message, tables }) => ({
     subject:
       tables.length === 1
@@ -136,6 +139,7 @@ function whyUnavailable(master: HMaster, node: RegionNode): Text | false {
       msg`[region-unknown-server] is assigned to an unknown RegionServer on ${hostOf(server)}, which the master will not recover`
     );
   }
+
   const isDead = server !== undefined && !servers.isOnline(server);
   if (
     procedure !== undefined &&
@@ -153,6 +157,7 @@ function whyUnavailable(master: HMaster, node: RegionNode): Text | false {
   if (state === 'OPEN' || master.server.sys.clock.wall() - node.sinceMs <= STALL_MS) return false;
   if (server !== undefined)
     return msg`[region-in-transition] is still ${state} on ${hostOf(server)}`;
+
   const isWanted = isInitialized && tables.states.get(info.tableName) === 'ENABLED';
   return (
     isWanted &&

@@ -98,6 +98,7 @@ function badName(name: string): JavaException {
       `For input string: "${notANumber}"`,
     );
   }
+
   const comma = name.indexOf(',');
   const range = `begin ${comma + 1}, end ${comma}, length ${name.length}`;
   return new JavaException('java.lang.StringIndexOutOfBoundsException', range);

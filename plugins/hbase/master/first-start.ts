@@ -17,21 +17,25 @@ export async function createLayout(server: HBaseServer): Promise<string> {
   const { fs, zk } = server;
   const { layout } = fs;
   await fs.waitOnSafeMode(server.read('hbase.server.thread.wakefrequency'));
+
   if (await fs.isFile(fs.root)) {
     const text = `Configured 'hbase.rootdir' ${fs.qualify(fs.root)} is not a directory.`;
     throw new JavaException(JAVA.illegalArgument, text);
   }
+
   await checkVersion(server);
   if (!(await fs.exists(layout.clusterId))) {
     await publish(server, 'hbase.id', randomUuid(server.sys, 'cluster id'), Infinity);
     for (const folder of layout.folders) await fs.makeFolder(folder);
   }
   await fs.makeFolder(layout.oldWals);
+
   const content = bytesOf(await fs.readBytes(layout.clusterId));
   const id = readTextContent(content);
   // The real master accepts an empty file, but not a message that is cut short.
   if (id === '' && content.startsWith('PBUF'))
     throw new JavaException(JAVA.io, `content=${content}`);
+
   await zk.create(zk.paths.clusterId, encodeTextZnode(id));
   return id;
 }
@@ -45,6 +49,7 @@ async function checkVersion(server: HBaseServer): Promise<void> {
   if (version === '' && !(await fs.exists(fs.layout.region(META_REGION)))) {
     return publish(server, 'hbase.version', LAYOUT_VERSION, VERSION_RETRIES);
   }
+
   const text =
     version === ''
       ? "hbase.version file is missing. Is your hbase.rootdir valid? You can restore hbase.version file by running 'HBCK2 filesystem -fix'."

@@ -52,6 +52,7 @@ export class HFileCleaner {
   private async cleanFamily(path: string): Promise<boolean> {
     const { server } = this.master;
     const { fs, sys } = server;
+
     const linked = new Set<string>();
     for (const name of await fs.names(path)) {
       if (!name.startsWith(LINKS)) continue;
@@ -59,6 +60,7 @@ export class HFileCleaner {
       if (await this.isLinked(path, file)) linked.add(file).add(name);
       else await fs.delete(`${path}/${name}`);
     }
+
     const limitMs = sys.clock.wall() - server.read('hbase.master.hfilecleaner.ttl');
     const { old } = await fs.olderThan(path, limitMs);
     for (const name of old) {

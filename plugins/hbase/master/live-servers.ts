@@ -20,6 +20,7 @@ export async function followLiveServers(
     name: 'RegionServerTracker',
     async nodeChildrenChanged(path) {
       if (path !== zk.paths.servers) return;
+
       const present = await zk.children(path);
       for (const name of new Set([...known, ...present])) {
         if (!known.includes(name))
@@ -31,6 +32,7 @@ export async function followLiveServers(
       known = present;
     },
   });
+
   const present = await zk.children(zk.paths.servers);
   const folders = await fs.names(fs.layout.wals);
   const splitting = folders.filter((name) => name.endsWith(SPLITTING_SUFFIX)).length;
@@ -40,6 +42,7 @@ export async function followLiveServers(
   );
   known = present;
   for (const name of present) servers.register(name);
+
   for (const name of [
     ...folders.map((folder) => folder.replace(SPLITTING_SUFFIX, '')),
     ...stored,

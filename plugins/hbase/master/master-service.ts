@@ -27,6 +27,7 @@ export function masterService(master: HMaster): RpcImplementation<MasterService>
   const submitted = async (id: Promise<number>) => ({ procId: await id });
   const submit = (type: string, data: NewProcedure['data']) =>
     submitted(executor.submit({ type, data }));
+
   const run = async (procedure: NewProcedure) => executor.result(await executor.submit(procedure));
   const methods: RpcImplementation<MasterService> = {
     isMasterRunning: () => !server.isStopping,
@@ -95,6 +96,7 @@ export function masterService(master: HMaster): RpcImplementation<MasterService>
       if (row === undefined || row === info.startKey || info.split || isNew) {
         throw hbaseException('doNotRetry', `${info.encodedName} NOT splittable`);
       }
+
       const data = { table: info.tableName, region: info.encodedName, splitRow: row };
       return submit('SplitTableRegionProcedure', data);
     },
@@ -107,11 +109,13 @@ export function masterService(master: HMaster): RpcImplementation<MasterService>
         return !next || node.info.endKey === next.info.startKey;
       });
       const names = nodes.map(({ info }) => info.encodedName);
+
       if (!areNeighbours && !forcible) {
         const which = names.map((name) => `'${name}'`).join(', ');
         const text = `Unable to merge non-adjacent or non-overlapping regions ${which} when force=false`;
         throw hbaseException('mergeRegion', text);
       }
+
       const data = { table: nodes[0]?.info.tableName, regions: names, forcible };
       return submit('MergeTableRegionsProcedure', data);
     },
@@ -184,6 +188,7 @@ function guarded(
       }
       throw hbaseException('pleaseHold', 'Master is initializing');
     };
+
     return [name, checked];
   });
   return Object.fromEntries(wrapped) as RpcImplementation<MasterService>;

@@ -53,6 +53,7 @@ export class MasterStore {
     for (const name of old) await this.read(name, isFencing);
     await fs.makeFolder(this.folder(serverName));
     await this.log.roll();
+
     const { meta, lastId } = this;
     await this.append({
       procedures: [...this.procedures.values()],
@@ -60,14 +61,17 @@ export class MasterStore {
       ...(meta && { meta }),
       ...(this.servers.size > 0 && { started: [...this.servers] }),
     });
+
     if (isFencing)
       for (const name of old)
         await fs.delete(this.folder(name.endsWith(DEAD) ? name : name + DEAD));
+
     log.info(
       'procedure2.ProcedureExecutor',
       `Loaded RegionProcedureStore, ${this.procedures.size} procedures`,
     );
     sys.observe('store-opened', { master: serverName, procedures: this.procedures.size });
+
     const periodMs = this.server.read('hbase.master.store.region.walroll.period.ms');
     void this.server.every(periodMs, () => this.roll());
   }
@@ -139,6 +143,7 @@ export class MasterStore {
       );
       folder += DEAD;
     }
+
     let entries = 0;
     for (const file of await fs.names(folder)) {
       if (isFencing) await fs.recoverLease(`${folder}/${file}`);

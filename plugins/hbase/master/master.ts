@@ -137,6 +137,7 @@ export class HMaster {
         await this.store.abortIfFenced().catch(remoteError);
       }
     });
+
     server.sys.state('initializing');
     await Promise.race([this.finishInitialization(), server.stopped]).catch((error: unknown) => {
       const why = javaError(error);
@@ -246,6 +247,7 @@ export class HMaster {
         warnAfter(Math.min(2 * ms, 60_000));
       });
     };
+
     warnAfter(1_000);
     this.awaitedRegion = region;
     await reading.finally(() => timer.cancel());
@@ -294,6 +296,7 @@ export class HMaster {
       server.log.info('master.TableNamespaceManager', text);
       await executor.result(await this.create(NAMESPACE_DESCRIPTOR, []));
     }
+
     const [region] = assignment.states.ofTable(NAMESPACE_TABLE);
     if (!region) {
       await server.sys.sleep(NAMESPACE_WAIT_MS);
@@ -302,6 +305,7 @@ export class HMaster {
         `Timedout ${NAMESPACE_WAIT_MS}ms waiting for namespace table to be assigned and enabled`,
       );
     }
+
     await this.awaitRegion(region, namespaces.load(region));
     for (const name of ['default', SYSTEM_NAMESPACE]) {
       if (namespaces.all.has(name)) continue;

@@ -128,11 +128,13 @@ export class ProcedureExecutor {
     const { state, id, data } = before;
     const begun = { ...before, trail: [...before.trail, state].slice(-KEPT_STATES) };
     this.store.procedures.set(id, begun);
+
     let outcome: StepOutcome<object>;
     try {
       outcome = (await steps[state]?.(this.master, data, id)) ?? {};
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
+
       const { javaClass, message } = error;
       const warning = retryMessage?.(state, pauseMs, data);
       if (warning !== undefined && !javaClass.startsWith('java.lang.')) {
@@ -146,6 +148,7 @@ export class ProcedureExecutor {
       }
       return { ...begun, status: 'ROLLEDBACK', error: { javaClass, message } };
     }
+
     const states = Object.keys(steps);
     const next = outcome.isOver ? END : (outcome.next ?? states[states.indexOf(state) + 1] ?? END);
     const children = (outcome.children ?? []).map((child) => this.newRecord(child, id));
@@ -154,6 +157,7 @@ export class ProcedureExecutor {
     const changed = outcome.data ? { ...data, ...outcome.data } : data;
     const after: ProcedureRecord = { ...begun, state: next, status, data: changed, updatedMs };
     this.store.procedures.set(id, after);
+
     // Steps are idempotent, so the record is stored only if a step has added data or children.
     if (children.length > 0 || outcome.data) await this.store.save([after, ...children]);
     for (const child of children) this.addChild(child);
@@ -168,8 +172,10 @@ export class ProcedureExecutor {
       const text = `Rolled back pid=${id}, exception=${error.javaClass}: ${error.message}`;
       log.info('procedure2.ProcedureExecutor', text);
     }
+
     await this.store.save([record]);
     this.release(record);
+
     const seconds = `in ${((sys.clock.wall() - record.submittedMs) / 1_000).toFixed(4)} sec`;
     const text = `Finished pid=${id}, state=${status}; ${type} ${seconds}`;
     log.info('procedure2.ProcedureExecutor', text);
@@ -213,6 +219,7 @@ export class ProcedureExecutor {
   private newRecord({ type, data, state }: NewProcedure, parent?: number): ProcedureRecord {
     const now = this.master.server.sys.clock.wall();
     this.store.lastId += 1;
+
     return {
       id: this.store.lastId,
       ...(parent !== undefined && { parent }),

@@ -79,6 +79,7 @@ export class Quotas {
   /** Checks the limits `maxtables` and `maxregions` of the namespace. @throws QuotaExceededException */
   checkNewTable(table: TableName, regions: number): void {
     if (!this.isEnabled) return;
+
     const { namespaces, tables, assignment } = this.master;
     const [namespace] = tableParts(table);
     const { configuration } = namespaces.find(namespace);
@@ -90,9 +91,11 @@ export class Quotas {
       const text = `The table ${table} cannot be created as it would exceed maximum number of tables allowed  in the namespace.  The total number of tables permitted is ${maxTables}`;
       throw hbaseException('quotaExceeded', text);
     }
+
     const maxRegions = limitOf('maxregions');
     const count = own.reduce((sum, name) => sum + assignment.states.ofTable(name).length, 0);
     if (count + regions <= maxRegions) return;
+
     const text = `The table ${table} is not allowed to have ${regions} regions. The total number of regions permitted is only ${maxRegions}, while current region count is ${count}. This may be transient, please retry later if there are any ongoing split operations in the namespace.`;
     throw hbaseException('quotaExceeded', text);
   }

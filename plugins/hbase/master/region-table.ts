@@ -103,6 +103,7 @@ export class RegionTable {
     for (let attempt = 1; ; attempt++) {
       const { state, server } = this.region;
       if (state === 'OPEN') this.location ??= server;
+
       if (this.location !== undefined) {
         try {
           return await call(this.server.remote<ClientService>(CLIENT_SERVICE, this.location));

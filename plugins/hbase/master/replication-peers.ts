@@ -45,8 +45,10 @@ export class ReplicationPeers {
     // Reject dashes, because replication queue names use a dash as the separator after the peer id.
     if (peer.id.includes('-')) throw refuse(`Found invalid peer name: ${peer.id}`);
     if (this.peers.has(peer.id)) throw refuse(`Replication peer ${peer.id} already exists`);
+
     const address = clusterAddress(peer.clusterKey);
     if (!address) throw refuse(`Invalid cluster key: ${peer.clusterKey}`);
+
     const sorted = (hosts: string): string => hosts.split(',').sort().join(',');
     const { conf, zk } = this.server;
     const own = sorted(conf.get('hbase.zookeeper.quorum') ?? 'localhost');
@@ -54,11 +56,13 @@ export class ReplicationPeers {
       const why = 'should not replicate to itself for HBaseInterClusterReplicationEndpoint';
       throw refuse(`Invalid cluster key: ${peer.clusterKey}, ${why}`);
     }
+
     const [left] = await this.queuesFor(peer.id);
     if (left) {
       const queue = `replicator: ${left.server}, queueId: ${left.id}`;
       throw refuse(`undeleted queue for peerId: ${peer.id}, ${queue}`);
     }
+
     await this.nodes.addPeer(peer);
     this.peers.set(peer.id, peer);
     await this.notify(peer.id, false);
@@ -71,11 +75,13 @@ export class ReplicationPeers {
         notModelled: 'set_peer_bandwidth',
         what: msg`[edits-sent-full] edits are sent at full speed`,
       });
+
     const isState = change.isEnabled !== undefined;
     if (!(await (isState ? this.nodes.setState(peer) : this.nodes.setConfig(peer)))) {
       this.server.sys.caveat(PEER_WITHOUT_ZNODE);
       throw hbaseException('doNotRetry', `update peer storage for peer ${id} failed`);
     }
+
     this.peers.set(id, peer);
     await this.notify(id, false);
   }

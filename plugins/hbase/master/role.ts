@@ -80,11 +80,13 @@ export const master = daemon({
     refuseLocalMode(process.sys, process.conf);
     const host = new HMaster(process);
     publishMasterConditions(host);
+
     const { sys, port } = host.server;
     const rpc = new RpcServer(sys, { name: sys.host.name, port, handlers: HANDLERS });
     rpc.serve(REGION_SERVER_STATUS_SERVICE, statusService(host));
     rpc.serve(MASTER_SERVICE, masterService(host));
     rpc.start();
+
     const infoPort = host.server.read('hbase.master.info.port');
     startInfoServer(host.server, infoPort, masterBeans(host), () => statusPage(host));
     closeFilesOnSignal(host.server, () => host.store.seal());

@@ -151,6 +151,7 @@ export class ServerManager {
 
   register(server: ServerName): void {
     if (this.isOnline(server)) return;
+
     const { log, sys } = this.server;
     const { host, port, startCode } = serverAddress(server);
     const old = this.byAddress.get(`${host}:${port}`);
@@ -164,6 +165,7 @@ export class ServerManager {
       log.info(LOG, text);
       this.expire(old);
     }
+
     this.dead = this.dead.filter((name) => !isSameAddress(name, server));
     log.info(LOG, `Registering regionserver=${server}`);
     this.byAddress.set(`${host}:${port}`, server);
@@ -234,9 +236,11 @@ export class ServerManager {
     const minWaitMs = server.read('hbase.master.wait.on.regionservers.timeout');
     const intervalMs = server.read('hbase.master.wait.on.regionservers.interval');
     const range = `min=${minServers} server(s), max=NO_LIMIT server(s)`;
+
     let polls = 0;
     const progress = (): string => `count=${this.loads.size}; waited=${polls * intervalMs}ms`;
     this.awaitedCount = minServers;
+
     do {
       server.log.info(
         LOG,
@@ -244,6 +248,7 @@ export class ServerManager {
       );
       await server.sys.sleep(intervalMs);
     } while (++polls * intervalMs < minWaitMs || this.loads.size < minServers);
+
     this.awaitedCount = 0;
     server.log.info(
       LOG,

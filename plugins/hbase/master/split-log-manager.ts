@@ -28,12 +28,14 @@ export class SplitLogManager implements ZKListener {
     const { server } = this;
     const { zk, log } = server;
     zk.register(this);
+
     const names = await zk.children(zk.paths.splitWal, false);
     const orphans = names.filter((name) => !name.startsWith(RESCAN));
     for (const name of orphans) {
       log.info(COORDINATION_LOG, `Found orphan task ${name}`);
       void this.follow(`${zk.paths.splitWal}/${name}`, true);
     }
+
     const rescans = names.length - orphans.length;
     log.info(COORDINATION_LOG, `Found ${orphans.length} orphan tasks and ${rescans} rescan nodes`);
     const periodMs = server.read('hbase.splitlog.manager.timeoutmonitor.period');

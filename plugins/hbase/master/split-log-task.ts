@@ -60,6 +60,7 @@ export class SplitLogTask {
       outcome = await this.look().catch(ignoreFailure);
       if (!outcome) await woken;
     }
+
     if (outcome === 'done') log.info(COORDINATION_LOG, `Done splitting ${this.node}`);
     else log.warn(COORDINATION_LOG, `Error splitting ${this.node}`);
     await zk.delete(this.node).catch(ignoreFailure);
@@ -70,6 +71,7 @@ export class SplitLogTask {
     const { zk, log } = this.server;
     const found = await zk.readVersioned(this.node, true);
     if (!found) return this.hasLostWorker() ? this.endWithoutZnode() : undefined;
+
     const task = readSplitTask(found.content);
     if (task?.state === 'OWNED') this.heard(task.server, found.version);
     else if (task?.state === 'UNASSIGNED') await this.offerIfOrphan(found.version);
@@ -79,6 +81,7 @@ export class SplitLogTask {
       if (task.state === 'ERR') return 'failed';
       await this.offer(found.version);
     }
+
     if (this.hasLostWorker() && (await this.offer(found.version))) this.lostWorkers += 1;
     return undefined;
   }

@@ -28,6 +28,7 @@ export class SplitWorkers {
         this.occupy(chosen);
         return chosen;
       }
+
       // Wait until a server is released, but time out to notice newly joined servers.
       const release = this.sys.promise<void>((resolve) => this.waiting.push(resolve));
       await this.sys.sleep(RETRY_MS, release);

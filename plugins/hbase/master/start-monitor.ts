@@ -18,18 +18,21 @@ export function watchStart(server: HBaseServer): () => void {
     key: TIMEOUT_KEY,
     limitMs: timeoutMs,
   };
+
   let timer: Timer;
   const expire = (): void => {
     log.error(
       LOGGER,
       `Master failed to complete initialization after ${timeoutMs}ms. Please consider submitting a bug report including a thread dump of this process.`,
     );
+
     if (server.read('hbase.master.initializationmonitor.haltontimeout')) {
       log.error(LOGGER, 'Zombie Master exiting. Thread dump to stdout');
       sys.exit(HALT_EXIT_CODE);
     }
     timer = sys.timer(timeoutMs, expire, origin);
   };
+
   timer = sys.timer(timeoutMs, expire, origin);
   return () => timer.cancel();
 }

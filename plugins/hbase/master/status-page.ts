@@ -18,6 +18,7 @@ export function statusPage(master: HMaster): string {
     ['HMaster Start Time', startOf(server.serverName)],
     ...(isActive ? [['HMaster Active Time', javaDate(times.active)] as const] : []),
   ]);
+
   return [
     `<h1>${isActive ? 'Master' : 'Backup Master'} <small>${server.sys.host.name}</small></h1>\n`,
     ...(isActive ? cluster(master) : []),
@@ -33,10 +34,12 @@ function cluster({ servers, assignment: { states } }: HMaster): string[] {
     const open = regions.filter(({ state }) => state === 'OPEN').length;
     return [name, open, regions.length - open];
   });
+
   const moving = states
     .inTransition()
     .map(({ info, state, server = '' }) => [info.encodedName, info.tableName, state, server]);
   const dead = servers.dead.map((name) => [name]);
+
   return [
     ...(moving.length > 0
       ? [grid('Regions in Transition', ['Region', 'Table', 'State', 'Server'], moving)]

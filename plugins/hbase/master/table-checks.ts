@@ -38,13 +38,16 @@ export function checkTable(server: HBaseServer, descriptor: TableDescriptor): vo
         server.sys.caveat({ notModelled: msg`[table] ${name} of a table`, what });
     }
   }
+
   const [problem] = problemsOf(server.conf, descriptor);
   if (problem === undefined) return;
+
   const own = descriptor.values[KEY];
   if (own === undefined ? server.read(KEY) : own === 'true') {
     const text = `${problem} Set ${KEY} to false at conf or table descriptor if you want to bypass sanity checks`;
     throw hbaseException('doNotRetry', text);
   }
+
   server.log.warn('util.TableDescriptorChecker', problem);
 }
 
@@ -58,6 +61,7 @@ function* problemsOf(conf: Configuration, { values, families }: TableDescriptor)
     ],
     ['MEMSTORE_FLUSHSIZE', 'hbase.hregion.memstore.flush.size', MEGABYTE, 'very frequent flushing'],
   ] as const;
+
   for (const [name, key, least, danger] of sizes) {
     const size = values[name] ?? conf.get(key);
     if (Number(size) < Number(conf.get(`${key}.limit`) ?? least)) {
@@ -65,11 +69,13 @@ function* problemsOf(conf: Configuration, { values, families }: TableDescriptor)
     }
   }
   if (families.length === 0) yield 'Table should have at least one column family.';
+
   for (const { name, values } of families) {
     const family = `for column family ${name}`;
     const scope = values.REPLICATION_SCOPE;
     const blockBytes = Number(values.BLOCKSIZE);
     const minVersions = Number(values.MIN_VERSIONS);
+
     if (![0, 1, 2].includes(Number(scope ?? 0)))
       yield `Replication scope ${family} is ${scope} which is invalid.`;
     if (Number(values.TTL) <= 0) yield `TTL ${family} must be positive.`;

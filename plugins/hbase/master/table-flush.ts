@@ -18,10 +18,12 @@ export async function announceFlush(
   const { sys, zk } = server;
   const start = sys.clock.wall();
   await ensureBarrier(zk, 'flush-table-proc');
+
   const members = new Set(assignment.states.ofTable(table).flatMap((node) => node.server ?? []));
   const hears = (member: ServerName) =>
     server.remote<ExecuteProcedures>(EXECUTE_PROCEDURES, member).joinFlush({}).catch(ignoreJava);
   if (!(await Promise.all([...members].map(hears))).includes(false)) return;
+
   await sys.sleep(TIMEOUT_MS);
   const end = sys.clock.wall();
   const passed = `Start:${start}, End:${end}, diff:${end - start}, max:${TIMEOUT_MS} ms`;

@@ -140,11 +140,13 @@ export class OpenRegions {
 
   longestGap(periods: readonly Gap[], now: number): MeasureValue {
     if (this.regions.size === 0) return undefined;
+
     const open = [...this.regions.values()].flatMap(({ closedSince, table }) =>
       closedSince === undefined || this.off.has(table)
         ? []
         : { from: closedSince, to: Number.POSITIVE_INFINITY },
     );
+
     let longest = 0;
     for (const period of periods) {
       for (const { from, to } of [...this.gaps, ...open]) {
@@ -161,6 +163,7 @@ export class OpenRegions {
       on: new Set(),
       closedSince: undefined,
     };
+
     if (cluster !== undefined && table === META) this.inherit(cluster, time);
     if (cluster !== undefined && table === NAMESPACE)
       this.keepOnlyInstallationOf(region, cluster, time);
@@ -168,6 +171,7 @@ export class OpenRegions {
     this.endGap(region, time);
     region.cluster = cluster;
     region.on.add(process);
+
     const own = this.byProcess.get(process) ?? new Set();
     this.byProcess.set(process, own.add(name));
   }
@@ -188,10 +192,12 @@ export class OpenRegions {
       ({ table, closedSince }) => table !== META && closedSince !== undefined,
     );
     this.inherited.delete(cluster);
+
     for (const region of closed.includes(namespace) ? [] : closed) {
       this.endGap(region, time);
       this.retired.set(region, closed);
     }
+
     for (const region of this.retired.get(namespace) ?? []) {
       this.retired.delete(region);
       this.off.delete(region.table);

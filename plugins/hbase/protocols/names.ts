@@ -58,6 +58,7 @@ export function regionInfo(
   const { offline = false, split = false } = flags;
   const { tableName, startKey, endKey, regionId } = place;
   const name = `${bytesOfText(tableName)},${startKey},${regionId}`;
+
   // The meta region is special: its encoded name is a fixed Jenkins hash, which is not appended to its name.
   const isMeta = tableName === META_TABLE;
   const encodedName = isMeta

@@ -173,9 +173,11 @@ class Reader {
       if (!this.take(')')) throw invalid(this.source);
       return inside;
     }
+
     const name = this.tokens[this.at++]?.text ?? '';
     if (NOT_MODELLED.test(name)) throw new FilterNotModelled(name);
     if (!this.take('(')) throw invalid(this.source);
+
     const args: Bytes[] = [];
     while (!this.take(')')) {
       const token = this.tokens[this.at++];
@@ -183,6 +185,7 @@ class Reader {
       args.push(token.text);
       this.take(',');
     }
+
     const build = Object.hasOwn(FILTERS, name) ? FILTERS[name] : undefined;
     if (build) return build(args, end);
     throw illegalArgument(`Filter Name ${name} not supported`);

@@ -93,6 +93,7 @@ function pretty(key: string, value: string): string {
 function readableSeconds(seconds: number): string {
   if (seconds === FOREVER) return 'FOREVER';
   if (seconds < 60) return `${seconds} SECOND${seconds === 1 ? '' : 'S'}`;
+
   const minutes = Math.floor(seconds / 60) % 60;
   const days = Math.floor(seconds / 86_400);
   const hours = Math.floor(seconds / 3_600) % 24;

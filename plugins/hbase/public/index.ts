@@ -73,6 +73,7 @@ export function connectHBase(sys: System, keys: SiteKeys = {}): HBase {
     new HadoopProcess(sys, ...HBASE_FILES).with(keys).conf,
   );
   const { admin } = connection;
+
   return {
     async createTable(tableName, families, splits = []) {
       const descriptor = {
@@ -98,6 +99,7 @@ export function connectHBase(sys: System, keys: SiteKeys = {}): HBase {
 function tableOf(table: Table): HBaseTable {
   const mutate = (kind: Mutation['kind'], row: string, cells: readonly MutationCell[]) =>
     table.mutate({ kind, row: keyOf(row), cells });
+
   return {
     async get(row) {
       const result = await table.get(getRow(keyOf(row)));

@@ -7,6 +7,7 @@ import type { Regions } from './regions.ts';
 
 export function regionServerBeans(server: HBaseServer, regions: Regions): readonly Bean[] {
   const { conf, sys } = server;
+
   const attributes = () => {
     const { serverName } = server;
     const all = regions.all();
@@ -14,6 +15,7 @@ export function regionServerBeans(server: HBaseServer, regions: Regions): readon
       all.reduce((total, region) => total + of(region), 0);
     const reads = sum(({ region }) => region.readRequests);
     const writes = sum(({ region }) => region.writeRequests);
+
     return {
       'tag.zookeeperQuorum': quorumOf(conf),
       'tag.serverName': serverName,
@@ -30,6 +32,7 @@ export function regionServerBeans(server: HBaseServer, regions: Regions): readon
       writeRequestCount: writes,
     };
   };
+
   const sub = 'RegionServer,sub=Server';
   return [{ name: `Hadoop:service=HBase,name=${sub}`, modelerType: sub, attributes }];
 }

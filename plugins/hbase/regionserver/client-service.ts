@@ -43,6 +43,7 @@ export function clientService(host: Host): RpcImplementation<ClientService> {
       host.regions.reading(request.regionName ?? '', () => scanners.scan(request, regionOf)),
   };
   const limited = host.quotas ? withQuotas(services, host.quotas, regionOf) : services;
+
   return {
     get: whileOpen(host, limited.get),
     mutate: whileOpen(host, limited.mutate),
@@ -87,6 +88,7 @@ async function runActions(
 export function adminService(host: Host): RpcImplementation<AdminService> {
   const { regions, logs, server } = host;
   const warmUp = new RegionWarmUp(server);
+
   const wholeRegion = (command: string, regionName: Bytes, family: string | undefined) => {
     const online = regions.online(regionName);
     if (family && online.region.schema.descriptor.families.some(({ name }) => name !== family)) {
@@ -95,6 +97,7 @@ export function adminService(host: Host): RpcImplementation<AdminService> {
     }
     return online;
   };
+
   return {
     getOnlineRegion: () => regions.all().map(({ region }) => region.info.regionName),
     flushRegion: ({ regionName, family }) =>

@@ -36,22 +36,27 @@ function noMaster(self: HRegionServer): Condition | false {
   } = self;
   // Without ZooKeeper, the cached znodes may be out of date.
   if (zk.zk.state !== 'CONNECTED') return false;
+
   const name = master.content && readMaster(master.content);
   const znode = zk.paths.master;
+
   if (!name)
     return {
       message: msg`[rs-no-master] is waiting for an active master: ${znode} names none`,
       facts: { znode },
       isDegraded,
     };
+
   const { host } = serverAddress(name);
   const details = { facts: { host, znode }, isDegraded };
+
   if (!self.isClusterUp)
     return {
       ...details,
       message: msg`[rs-cluster-not-up] is waiting for the master on ${host} to start the cluster`,
     };
   if (masterCall?.master !== name) return false;
+
   const { error, sinceMs } = masterCall;
   if (error?.remote)
     return {
@@ -59,6 +64,7 @@ function noMaster(self: HRegionServer): Condition | false {
       message: msg`[rs-master-rejects] cannot report to the master on ${host}: ${error.name}`,
     };
   if (!error && sys.clock.monotonic() - sinceMs <= STALL_MS) return false;
+
   return {
     ...details,
     message: msg`[rs-master-unreachable] cannot reach the master on ${host}, whose ZooKeeper session still holds ${znode}`,
@@ -113,6 +119,7 @@ function hiddenWrites({ regions }: HRegionServer): Condition[] {
   return regions.all().flatMap(({ region }) => {
     const [row = '', [put] = []] = region.lastEdit ?? [];
     if (put?.type !== 'Put') return [];
+
     const newer = region.rows
       .cells(row)
       .find(
@@ -122,6 +129,7 @@ function hiddenWrites({ regions }: HRegionServer): Condition[] {
           (type === 'DeleteFamily' || (qualifier === put.qualifier && type !== 'Delete')),
       );
     if (!newer) return [];
+
     const [table, behindMs] = [region.info.tableName, newer.timestamp - put.timestamp];
     return {
       message: msg`[rs-write-hidden] has stored a put to ${table} whose timestamp is ${formatPlainSeconds(behindMs * 1_000)} older than that of an earlier ${newer.type} of the same cell`,

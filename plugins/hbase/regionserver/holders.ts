@@ -21,9 +21,11 @@ export const regionHolders: Holders = {
       regions: regionsIn(answers[at]),
       isPaused: paused.includes(host),
     }));
+
     // A paused server cannot notice that its regions were reassigned.
     const isServed = (region: string) =>
       servers.some(({ regions, isPaused }) => !isPaused && regions.includes(region));
+
     return servers
       .filter(({ regions, isPaused }) => (isPaused ? !regions.every(isServed) : regions.length > 0))
       .map(({ host }) => host);

@@ -30,8 +30,10 @@ export function procedureService(host: Host): RpcImplementation<ExecuteProcedure
       if (server.isStopping) {
         throw hbaseException('serverStopped', `Server ${server.serverName} stopping`);
       }
+
       for (const region of openRegions) regions.open(region);
       for (const region of closeRegions) regions.close(region);
+
       for (const wal of splitWals) {
         splitter.submit(wal, (error) => host.reportDone(wal.procId, error));
       }

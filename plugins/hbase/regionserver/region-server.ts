@@ -82,6 +82,7 @@ export class HRegionServer {
       logger: LOGGER,
       portKey,
     });
+
     const { zk } = this.server;
     this.replication = new Replication(this.server);
     this.logs = new WalManager(this.server, this.replication, () => this.regions.flushedEdits());
@@ -90,6 +91,7 @@ export class HRegionServer {
     );
     exposeRows(sys, this.regions);
     this.loads = new ServerLoads(this.server, this.regions, this.replication);
+
     this.splitter = new WalSplitter(this.server);
     this.snapshots = new SnapshotMember(this.server, this.regions);
     this.barriers = new BarrierWatches(zk);
@@ -115,6 +117,7 @@ export class HRegionServer {
     await this.cluster.blockUntilAvailable(stopped);
     if (!this.server.isStopping) await this.joinCluster();
     await this.register();
+
     const { serverName } = this.server;
     if (!this.server.isStopping) {
       const path = zk.paths.server(serverName);
@@ -123,9 +126,11 @@ export class HRegionServer {
       this.server.rememberZnode(path);
       await this.prepareLogs();
       await this.logs.open();
+
       if (this.server.read('hbase.split.wal.zk.coordinated')) {
         void new SplitLogWorker(this.server, this.splitter).run();
       }
+
       const session = `sessionid=0x${zk.zk.sessionId.toString(16)}`;
       log.info(
         LOGGER,
@@ -133,6 +138,7 @@ export class HRegionServer {
       );
       this.isOnline = true;
       void this.flushOldEdits();
+
       void this.quotas?.refresh();
       await this.heartbeat();
       log.info(LOGGER, `stopping server ${serverName}`);
@@ -142,6 +148,7 @@ export class HRegionServer {
       await this.logs.close();
       await zk.delete(path);
     }
+
     await zk.zk.close();
     log.info(LOGGER, `Exiting; stopping=${serverName}; zookeeper connection closed.`);
     return 0;
@@ -200,6 +207,7 @@ export class HRegionServer {
         LOGGER,
         `reportForDuty to master=${master} with ${address}, startcode=${serverStartCode}`,
       );
+
       try {
         const serverCurrentTime = sys.clock.wall();
         const params = { ...ownName, port, serverStartCode, serverCurrentTime };
@@ -218,9 +226,11 @@ export class HRegionServer {
         if (this.masterCall) this.masterCall.error = error;
         log.warn(LOGGER, 'error telling master we are up', error);
       }
+
       await sys.sleep(RETRY_MS, stopped);
       await this.askForMaster();
     }
+
     this.isRegistered = true;
   }
 
@@ -253,6 +263,7 @@ export class HRegionServer {
   private async report(intervalMs: number): Promise<boolean> {
     const master = this.currentMaster();
     if (!master) return false;
+
     try {
       const state = `${master} ${this.loads.fingerprint()}`;
       const load = state === this.reported ? null : this.loads.take(intervalMs);

@@ -69,6 +69,7 @@ export class RegionStorage {
     const { fs, region } = this;
     const { info, schema } = region;
     const stored = new Map<string, number>();
+
     for (const family of schema.families.keys()) {
       const folder = fs.layout.family(info, textOfBytes(family));
       const files: StoreFile[] = [];
@@ -80,13 +81,16 @@ export class RegionStorage {
         for (const row of rows) if (containsRow(info, row[0])) region.restore(row);
         files.push(file);
       }
+
       this.files.set(family, files);
       if (files.length > 0) this.isCached = false;
       stored.set(family, Math.max(0, ...files.map(({ maxSeq }) => maxSeq)));
     }
+
     await this.replay(stored);
     region.seq = Math.max(region.seq, lastEdit, ...stored.values(), await this.lastSequenceId());
     this.flushedSeq = region.seq;
+
     const opened = region.seq + 1;
     await this.writeSequenceId(region.seq);
     // The region-open marker in the WAL also uses up a sequence id.
@@ -112,6 +116,7 @@ export class RegionStorage {
     const { fs, region, log } = this;
     const folder = fs.layout.recoveredEdits(region.info);
     const names = (await fs.names(folder)).filter((name) => /^\d+$/.test(name));
+
     const replayed: number[] = [];
     for (const name of names) {
       log.info('regionserver.HRegion', `Replaying edits from ${fs.qualify(`${folder}/${name}`)}`);
@@ -127,6 +132,7 @@ export class RegionStorage {
       }
     }
     if (names.length === 0) return;
+
     this.reportGaps(Math.max(0, ...stored.values()), replayed);
     await this.flush();
     for (const name of names) await fs.delete(`${folder}/${name}`);
@@ -188,6 +194,7 @@ export class RegionStorage {
     const { region, fs, sys } = this;
     const edits = region.memstore;
     if (edits.length === 0) return false;
+
     const { appliedSeq: maxSeq, info } = region;
     region.seq += FLUSH_MARKERS;
     region.memstore = [];
@@ -195,6 +202,7 @@ export class RegionStorage {
     region.memstoreBytes = 0;
     region.oldestEditMs = undefined;
     await mark?.('START_FLUSH');
+
     for (const family of region.schema.families.keys()) {
       const rows = cellsOfFamily(edits, family);
       if (rows.length === 0) continue;
@@ -203,6 +211,7 @@ export class RegionStorage {
       this.files.get(family)?.push(file);
       this.isCached = false;
     }
+
     this.flushedSeq = maxSeq;
     this.flushingBytes = 0;
     this.log.info(
@@ -235,8 +244,10 @@ export class RegionStorage {
     for (const [family, old] of [...this.files]) {
       if (old.length === 0 || (old.length === 1 && !isMajor && !isReference(old[0]!.name)))
         continue;
+
       await fs.prepareBlockReads();
       const now = sys.clock.wall();
+
       const rows: RowCells[] = [];
       for (const row of region.rows.keys()) {
         const stored = region.rows
@@ -245,11 +256,13 @@ export class RegionStorage {
         const kept = isMajor ? cellsAfterCompaction(stored, region.schema.families, now) : stored;
         if (kept.length > 0) rows.push([row, kept]);
       }
+
       const folder = fs.layout.family(region.info, textOfBytes(family));
       const written =
         rows.length === 0
           ? []
           : [await writeStoreFile(fs, folder, this.newName(), flushedSeq, rows)];
+
       const inputs = old.map(({ name }) => name);
       await region.markCompaction({ family, inputs, output: written[0]?.name });
       this.files.get(family)?.unshift(...written);
@@ -257,6 +270,7 @@ export class RegionStorage {
       this.retire(family, inputs);
     }
     if (!isMajor) return;
+
     this.lastMajorCompactionMs = sys.clock.wall();
     if (region.memstore.length === 0) {
       region.rows.rewrite((cells) =>
@@ -282,6 +296,7 @@ export class RegionStorage {
         const text = `Failed to archive/delete all the files for ${what}. Something is probably awry on the filesystem.`;
         throw new JavaException(FAILED_ARCHIVE, `${text}\nCaused by: ${error.text}`);
       }
+
       compactedAway.shift();
     }
   }

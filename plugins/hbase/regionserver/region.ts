@@ -95,18 +95,22 @@ export class Region {
     this.checkOpen();
     if (this.schema.descriptor.values.READONLY === 'true')
       throw hbaseException('doNotRetry', 'region is read only');
+
     this.checkRow(row);
     this.checkFamilies(cells);
     this.writeRequests += 1;
     this.writes ??= { byRow: new Map(), running: new Set(), nonces: new Map() };
+
     const { byRow, running, nonces } = this.writes;
     const before = byRow.get(row);
     const write = (async () => {
       await before?.catch(() => {});
       const known = nonce === undefined ? undefined : nonces.get(nonce);
       if (known) return known;
+
       const written = this.cellsOf(mutation);
       await this.append([[row, written]], mutation.clusters);
+
       const answers = mutation.kind === 'INCREMENT' || mutation.kind === 'APPEND';
       const result: Result = { row, cells: answers ? written : [] };
       if (nonce !== undefined) nonces.set(nonce, result);
@@ -114,6 +118,7 @@ export class Region {
     })();
     byRow.set(row, write);
     running.add(write);
+
     try {
       return await write;
     } finally {
@@ -179,11 +184,13 @@ export class Region {
     const synced =
       isLogged && this.log(scopes ? { ...entry, scopes, ...(clusters && { clusters }) } : entry);
     const path = !this.sys.hook('mutant:acknowledge-early') && (await synced);
+
     for (const edit of stamped) {
       this.rows.add(...edit);
       this.remember(edit);
       this.lastEdit = edit;
     }
+
     this.appliedSeq = Math.max(this.appliedSeq, seq);
     // An edit that skips the WAL may be lost, so the invariants must not count it.
     if (isLogged)
@@ -193,17 +200,20 @@ export class Region {
   private cellsOf({ kind, row, cells }: Mutation): StoredCell[] {
     const now = this.sys.clock.wall();
     const seq = 0;
+
     return cells.map((cell) => {
       const { family, qualifier, type } = cell;
       const timestamp = cell.timestamp ?? now;
       // Uses `Object.assign` for speed: a spread would give each cell a separate hidden class in V8.
       if (kind === 'PUT') return Object.assign({}, cell, { timestamp, seq });
+
       const last = this.latest(row, cell);
       if (kind === 'DELETE') {
         // Without a time stamp, a single version is deleted: the latest one.
         const isLatest = type === 'Delete' && cell.timestamp === undefined;
         return { ...cell, timestamp: isLatest ? (last?.timestamp ?? now) : timestamp, seq };
       }
+
       const value = kind === 'APPEND' ? (last?.value ?? '') + cell.value : this.sum(last, cell);
       const later = Math.max(timestamp, last?.timestamp ?? 0);
       return { family, qualifier, type: 'Put', value, timestamp: later, seq };

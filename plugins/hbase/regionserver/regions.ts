@@ -76,6 +76,7 @@ export class Regions {
   online(name: Bytes): OnlineRegion {
     const found = this.byName.get(name);
     if (found) return found;
+
     const { serverName } = this.server;
     const moved = this.moved.get(name);
     if (moved) {
@@ -141,6 +142,7 @@ export class Regions {
     const { regionName, encodedName } = info;
     const present = this.byName.get(regionName);
     log.info('handler.AssignRegionHandler', `Open ${regionName}`);
+
     let openSeqNum = present?.region.seq ?? 0;
     if (!present) {
       try {
@@ -150,6 +152,7 @@ export class Regions {
             this.server.read('hbase.hregion.memstore.flush.size'),
         );
         if (info.tableName === META_TABLE) await this.logs.openMeta();
+
         const key = this.server.regionKey(info);
         const region = new Region(sys, key, info, this.schema(descriptor), this.logs.append);
         const storage = new RegionStorage(sys, log, fs, region);
@@ -157,6 +160,7 @@ export class Regions {
         await this.logs.mark(info, 'REGION_OPEN');
         // Gives up during shutdown, as the region would never be flushed. The master reassigns it after the exit.
         if (this.server.isStopping) return;
+
         this.byName.set(regionName, { region, storage, flushAgeMs, flushBytes });
         this.changes += 1;
       } catch (error) {
@@ -170,12 +174,15 @@ export class Regions {
         return this.report({ encodedName, code: 'FAILED_OPEN', procId });
       }
     }
+
     this.opening.delete(regionName);
     this.moved.delete(regionName);
     this.failedOpens.delete(regionName);
+
     const server = this.server.serverName;
     const table = info.tableName;
     const region = this.server.regionKey(info);
+
     // Emits the event only once: after a failover, the new master may repeat the open request.
     if (!present)
       sys.observe('region-opened', { region, table, server, seq: openSeqNum, root: fs.root });
@@ -213,6 +220,7 @@ export class Regions {
     log.info('regionserver.HRegion', `Closing region ${region.info.regionName}`);
     await region.stopWriting();
     await this.flush(online);
+
     const error = await exceptionOf(async () => {
       await storage.archiveCompacted();
       await this.logs.mark(region.info, 'REGION_CLOSE');
@@ -222,13 +230,16 @@ export class Regions {
       const text = `Failed to close region ${region.info.encodedName} and can not recover`;
       this.server.abort(text, error);
     }
+
     this.byName.delete(region.info.regionName);
     this.changes += 1;
+
     if (isMoved)
       this.departures.set(region.info.regionName, {
         info: region.info,
         atMs: sys.clock.monotonic(),
       });
+
     sys.observe('region-closed', {
       region: region.key,
       server: serverName,

@@ -121,6 +121,7 @@ export class ReplicationSource {
         await change;
         continue;
       }
+
       try {
         await this.sendSome();
       } catch (error) {
@@ -142,6 +143,7 @@ export class ReplicationSource {
       await this.send(entry);
       if (this.isStopped) return;
     }
+
     this.queue = this.queue.slice(some.length);
     this.editsSent += some.length;
     this.sentAt = sys.clock.wall();
@@ -172,6 +174,7 @@ export class ReplicationSource {
       throw error;
     });
     if (clusters.includes(peerId)) return;
+
     const families = scopes.filter((family) => isForPeer(this.peer, table, textOfBytes(family)));
     const target = this.connection.table(table);
     for (const [row, cells] of rows) {

@@ -123,6 +123,7 @@ export class Replication {
       await zk.delete(`${queue.path}/${name}`);
     }
     await zk.delete(queue.path);
+
     const text = `Claimed queue ${queue.id} of ${queue.server}`;
     log.info('regionserver.ReplicationSourceManager', text);
     void source.run(true).then(() => this.sources.delete(newId));

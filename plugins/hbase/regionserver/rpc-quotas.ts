@@ -89,6 +89,7 @@ export class RpcQuotas {
     if (!this.isThrottling || this.limiters.size === 0 || namespace === SYSTEM_NAMESPACE) {
       return () => {};
     }
+
     const ofUser = [{ user, table }, { user, namespace }, { user }].find((owner) =>
       this.limiters.has(keyOf(owner)),
     );
@@ -100,8 +101,10 @@ export class RpcQuotas {
       const text = `${THROTTLE_TYPES[limiter.throttle.type]} - wait ${durationText(waitMs)}`;
       throw hbaseException('rpcThrottling', text);
     }
+
     for (const limiter of limiters) limiter.consume(AMOUNTS[limiter.throttle.type](load));
     const ofReads = limiters.filter(({ throttle }) => /^RE.*_SIZE$/.test(throttle.type));
+
     return (readBytes) => {
       for (const limiter of ofReads) limiter.consume(readBytes - load.reads * READ_BYTES);
     };
@@ -116,6 +119,7 @@ export function withQuotas(
 ): RpcImplementation<ClientService> {
   const tableOf = (name: Bytes): TableName => regionOf(name).info.tableName;
   const read = { reads: 1, writes: 0, writtenBytes: 0 };
+
   return {
     async get(request, call) {
       const done = quotas.check(call.user, tableOf(request.regionName), read);

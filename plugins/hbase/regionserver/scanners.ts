@@ -42,6 +42,7 @@ export class Scanners {
   private find(request: ScanRequest, regionOf: (name: Bytes) => Region): [number, Scanner] {
     const { scannerId, regionName = '', scan, nextCallSeq } = request;
     const usedMs = this.sys.clock.monotonic();
+
     if (scannerId === undefined && scan) {
       const region = regionOf(regionName);
       region.checkFamilies(scan.columns);
@@ -51,12 +52,14 @@ export class Scanners {
       this.open.set(this.nextId, scanner);
       return [this.nextId, scanner];
     }
+
     const id = scannerId ?? 0;
     const scanner = this.open.get(id);
     if (!scanner || usedMs - scanner.usedMs > this.timeoutMs) {
       const text = `Unknown scanner '${id}'. This can happen due to any of the following reasons: a) Scanner id given is wrong, b) Scanner lease expired because of long wait between consecutive client checkins, c) Server may be closing down, d) RegionServer restart during upgrade.`;
       throw hbaseException('unknownScanner', text);
     }
+
     if (nextCallSeq !== undefined && request.numberOfRows > 0) {
       if (nextCallSeq !== scanner.nextCallSeq) {
         const text = `Expected nextCallSeq: ${scanner.nextCallSeq} But the nextCallSeq got from client: ${nextCallSeq}`;
@@ -64,6 +67,7 @@ export class Scanners {
       }
       scanner.nextCallSeq += 1;
     }
+
     scanner.usedMs = usedMs;
     return [id, scanner];
   }
@@ -88,12 +92,14 @@ function* rowsOf({ region, scan, after }: Scanner): Iterable<Bytes> {
   const keys = region.rows.keys();
   const from = after ?? startRow;
   const isIncluded = after === undefined && includeStartRow;
+
   const isPastStop = (row: Bytes): boolean => {
     if (stopRow === '') return false;
     if (row === stopRow) return !includeStopRow;
     const isBefore = region.rows.indexOf(row) < region.rows.indexOf(stopRow);
     return reversed ? isBefore : !isBefore;
   };
+
   const isAtStart = from === '' && after === undefined;
   let at = reversed && isAtStart ? keys.length - 1 : region.rows.indexOf(from);
   if (!isAtStart) {
@@ -101,6 +107,7 @@ function* rowsOf({ region, scan, after }: Scanner): Iterable<Bytes> {
     if (reversed && (!isFound || !isIncluded)) at -= 1;
     else if (!reversed && isFound && !isIncluded) at += 1;
   }
+
   for (; at >= 0 && at < keys.length; at += reversed ? -1 : 1) {
     const row = keys[at] as Bytes;
     if (isPastStop(row)) return;

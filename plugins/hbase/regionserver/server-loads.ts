@@ -31,6 +31,7 @@ export class ServerLoads {
     const requestsPerSecond = Math.max(0, (requests - this.requests) / (intervalMs / 1_000));
     this.requests = requests;
     const replication = this.replication.loads();
+
     return {
       serverName: this.server.serverName,
       requestsPerSecond,

@@ -29,13 +29,16 @@ export class SnapshotMember {
     const content = await zk.read(nodes.acquired);
     const snapshot = readSnapshot(content ?? '');
     if (!snapshot) return;
+
     log.info(LOG, `Received procedure start children changed event: ${nodes.acquired}`);
     const involved = this.regions
       .all()
       .filter(({ region }) => region.info.tableName === snapshot.table);
     if (!(await nodes.join(nodes.acquired, serverName))) return;
+
     sys.observe('snapshot-joined', { snapshot: name, server: serverName });
     if (!(await this.isReached(nodes))) return;
+
     log.info(LOG, `Received created event:${nodes.reached}`);
     try {
       await this.add(snapshot, involved);
@@ -67,6 +70,7 @@ export class SnapshotMember {
       // Looks the region up again, because it may have moved in the meantime.
       const online = this.regions.online(region.info.regionName);
       if (type === 'FLUSH') await this.regions.flush(online);
+
       const families = [...online.storage.files].map(([family, stored]) => ({
         name: textOfBytes(family),
         files: stored,

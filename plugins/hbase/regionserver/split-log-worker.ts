@@ -63,6 +63,7 @@ export class SplitLogWorker implements ZKListener {
     );
     const names = random.shuffle(children.filter((name) => !name.startsWith(RESCAN)));
     const limit = this.server.read('hbase.regionserver.wal.max.splitters');
+
     let claims = 0;
     for (const name of names.toSorted((a, b) => Number(isMetaWal(b)) - Number(isMetaWal(a)))) {
       if (this.running.size >= limit) await Promise.race(this.running);
@@ -73,6 +74,7 @@ export class SplitLogWorker implements ZKListener {
       this.running.add(work);
       await sys.sleep(random.int(CLAIM_PAUSE_MS, 2 * CLAIM_PAUSE_MS));
     }
+
     return claims;
   }
 

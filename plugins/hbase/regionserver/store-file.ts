@@ -89,6 +89,7 @@ export async function storeFileNames(
       names.push(name);
       continue;
     }
+
     if (bytes === 0)
       log.warn(
         'regionserver.StoreFileInfo',
@@ -96,6 +97,7 @@ export async function storeFileNames(
       );
     log.warn('regionserver.HRegionFileSystem', `Invalid StoreFile: ${path}`);
   }
+
   return names;
 }
 
@@ -115,6 +117,7 @@ export async function readStoreFile(
       CORRUPT_HFILE,
       `Problem reading HFile Trailer from file ${fs.qualify(path)}`,
     );
+
   const bytes = lines.reduce((sum, line) => sum + line.length + 1, first.length + 1);
   return { file: { name, bytes, maxSeq }, rows: rows as unknown as RowCells[] };
 }
@@ -123,6 +126,7 @@ export async function readStoreFile(
 export async function readWal(fs: HBaseFileSystem, path: string): Promise<WalContents> {
   const lines = (await fs.readText(path)).split('\n');
   if (lines.length === 1 || lines.at(-1)?.startsWith('{')) lines.pop();
+
   const entries: WalEntry[] = [];
   let markers = 0;
   for (const line of lines.filter((text) => text !== '')) {
@@ -137,6 +141,7 @@ export async function readWal(fs: HBaseFileSystem, path: string): Promise<WalCon
     }
     entries.push(entry);
   }
+
   return { entries, markers };
 }
 

@@ -32,17 +32,21 @@ export function visibleCells(
   const isChosen = (cell: StoredCell): boolean =>
     columns.length === 0 || columns.some((column) => isIn(column, cell));
   if (query.raw) return newestVersions(cells.filter(isChosen).filter(isInRange), maxVersions);
+
   // A marker sorts before all values that it covers, so the older versions of a column need not be read.
   const markers: StoredCell[] = [];
   const isDeleted = (cell: StoredCell): boolean => markers.some((marker) => covers(marker, cell));
   const visible: StoredCell[] = [];
+
   for (const { start, end } of columnRanges(cells)) {
     const { family: name, qualifier } = cells[start]!;
     const family = families.get(name);
     if (!family) continue;
+
     const { VERSIONS = 1, MIN_VERSIONS = 0, TTL = Infinity } = family.values;
     const count = Math.min(maxVersions, Number(VERSIONS));
     const hasFamilyMarkers = qualifier === '';
+
     const versions: StoredCell[] = [];
     for (let at = start; at < end && (versions.length < count || hasFamilyMarkers); at++) {
       const cell = cells[at]!;
@@ -53,11 +57,13 @@ export function visibleCells(
         if (!replaces(cells[at - 1], cell) && !isDeleted(cell)) versions.push(cell);
       }
     }
+
     const unexpired = versions.filter(
       (cell, at) => at < Number(MIN_VERSIONS) || cell.timestamp + Number(TTL) * 1_000 > nowMs,
     );
     for (const cell of unexpired.slice(0, count)) visible.push(cell);
   }
+
   return visible;
 }
 

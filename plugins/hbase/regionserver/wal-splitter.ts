@@ -65,16 +65,20 @@ export class WalSplitter {
   private async splitNow({ path, flushed }: Wal, progress: Progress): Promise<SplitResult> {
     const { fs, log, sys } = this.server;
     if (!(await fs.exists(path))) return 'done';
+
     log.info(LOG, `Splitting ${fs.qualify(path)}`);
     if (!(await progress()) || !(await fs.recoverLease(path, progress))) return 'cancelled';
+
     const { entries: all, markers, damage } = await this.read(path);
     const unflushed = all.filter(({ seq, region }) => seq > (flushed[region] ?? 0));
     const regions = new Map(unflushed.map(({ region }): [string, WalEntry[]] => [region, []]));
     for (const entry of unflushed) regions.get(entry.region)!.push(entry);
+
     for (const entries of regions.values()) {
       if (!(await progress())) return 'cancelled';
       await this.writeRecovered(path, entries);
     }
+
     const edits = unflushed.length;
     const processed = all.length + markers;
     const what = `Processed ${processed} edits across ${regions.size} Regions; skipped=${processed - edits}`;
@@ -92,12 +96,14 @@ export class WalSplitter {
       if (damage) this.skipOrThrow(path, damage, 'unavailable');
       return { entries: [], markers: 0, damage };
     }
+
     if (contents.damage && contents.entries.length + contents.markers > 0) {
       sys.caveat({
         notModelled: msg`[wal-bytes] the binary format of write-ahead logs`,
         what: msg`[wal-damage-is-error] damage after the first edit is an error here. A real server mistakes some damage for the end of the log, and silently loses the later edits`,
       });
     }
+
     if (contents.damage) this.skipOrThrow(path, contents.damage, 'corrupt');
     return contents;
   }
@@ -119,11 +125,13 @@ export class WalSplitter {
     const folder = `${fs.layout.table(last.table)}/${last.region}`;
     // The region may have been deleted or merged since.
     if (!(await fs.exists(folder))) return;
+
     await this.moveFileAway(`${folder}/recovered.edits`, last.region);
     const name = String(last.seq).padStart(DIGITS, '0');
     const target = `${folder}/recovered.edits/${name}`;
     const temporary = `${target}-${fileName(log)}-${urlEncoded(serverName)}.temp`;
     await fs.write(temporary, entries.map((entry) => `${JSON.stringify(entry)}\n`).join(''));
+
     while (!(await fs.move(temporary, target))) {
       const isLonger = (await readEdits(fs, target)).length < entries.length;
       await fs.delete(isLonger ? target : temporary);

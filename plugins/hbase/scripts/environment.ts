@@ -43,6 +43,7 @@ async function hbaseConfig(sys: System): Promise<HBaseScriptContext | number> {
   const [script = '', ...given] = sys.argv;
   const home = resolvePath(resolvePath(sys.cwd, dirname(script)), '..');
   variables.export('HBASE_HOME', variables.setDefault('HBASE_HOME', home));
+
   let at = 0;
   for (; given[at]?.startsWith('--'); at += 2) {
     const [option, value = ''] = given.slice(at, at + 2);
@@ -50,20 +51,24 @@ async function hbaseConfig(sys: System): Promise<HBaseScriptContext | number> {
     else if (option === '--hosts') variables.set('HBASE_REGIONSERVERS', value);
     else break;
   }
+
   const confDir = variables.setDefault('HBASE_CONF_DIR', `${variables.get('HBASE_HOME')}/conf`);
   variables.setDefault('HBASE_REGIONSERVERS', `${confDir}/regionservers`);
   variables.setDefault('HBASE_BACKUP_MASTERS', `${confDir}/backup-masters`);
+
   // Only the outermost script reads the file, so a variable without `export` does not reach the daemon.
   if (variables.get('HBASE_ENV_INIT') === '') {
     const ended = await runEnvFile(sys, `${confDir}/hbase-env.sh`, variables);
     if (ended !== undefined) return ended;
     variables.export('HBASE_ENV_INIT', 'true');
   }
+
   variables.export('HBASE_CONF_DIR', resolvePath(sys.cwd, variables.get('HBASE_CONF_DIR')));
   variables.setDefault('HBASE_IDENT_STRING', variables.setDefault('USER', 'root'));
   variables.setDefault('HBASE_PID_DIR', '/tmp');
   variables.setDefault('HBASE_LOG_DIR', `${variables.get('HBASE_HOME')}/logs`);
   if (variables.get('JAVA_HOME') === '') return sys.fail(1, 'Error: JAVA_HOME is not set');
+
   const args = given.slice(at);
   return { sys, variables, home: variables.get('HBASE_HOME'), confDir, args };
 }

@@ -84,10 +84,12 @@ async function start(daemon: Daemon): Promise<number> {
     sys.print(`${command} running as process ${pid}. Stop it first.`);
     return 1;
   }
+
   for (const folder of ['HBASE_LOG_DIR', 'HBASE_PID_DIR']) {
     sys.disk.mkdir(variables.get(folder), { parents: true });
   }
   sys.print(`running ${command}, logging to ${out}`);
+
   const own = sys.argv[0] ?? 'hbase-daemon.sh';
   sys.spawn([own, '--config', confDir, 'foreground_start', command, ...args], {
     env: variables.environment(),
@@ -98,6 +100,7 @@ async function start(daemon: Daemon): Promise<number> {
   });
   sys.disk.markDisposable?.(out);
   await sys.sleep(POLL_MS);
+
   const head = (readTextIfExists(sys, out) ?? '').split('\n').slice(0, 10).join('\n').trimEnd();
   if (head !== '') sys.print(head);
   return 0;
@@ -108,8 +111,10 @@ async function foreground(daemon: Daemon): Promise<number> {
   const { sys, variables } = daemon.script;
   const complaint = missingJava(daemon.script);
   if (complaint) return sys.fail(127, complaint);
+
   const env = variables.environment();
   env.set('HBASE_ZNODE_FILE', znode);
+
   const program = PROGRAMS[command] ?? '';
   const call = { command, args: [...args, 'start'], logFile: log };
   const child = sys.spawnProgram(program, [program, ...call.args], {
@@ -120,9 +125,11 @@ async function foreground(daemon: Daemon): Promise<number> {
   });
   sys.disk.write(pid, `${child.pid}\n`);
   sys.disk.markDisposable?.(pid);
+
   for (const signal of ['TERM', 'INT', 'HUP'] as const) {
     sys.onSignal(signal, () => sys.kill(child.pid, signal));
   }
+
   const { code } = await child.exited;
   await cleanAfterRun(daemon, env);
   return code;
@@ -137,6 +144,7 @@ async function cleanAfterRun(
   if (sys.disk.exists(pid)) sys.disk.remove(pid);
   const path = readTextIfExists(sys, znode);
   if (path === undefined) return;
+
   const args = command === 'master' ? ['clear'] : ['delete', path];
   const program = 'HMasterCommandLine';
   const child = sys.spawnProgram(program, [program, ...args], {
@@ -153,11 +161,13 @@ async function stop(daemon: Daemon): Promise<number> {
   const { command, pid: file } = daemon;
   const { sys } = daemon.script;
   sys.print(`stopping ${command}, logging to ${daemon.out}`);
+
   const written = readTextIfExists(sys, file)?.trim();
   if (written === undefined) {
     sys.print(`no ${command} to stop because no pid file ${file}`);
     return 0;
   }
+
   const pid = livingPid(daemon);
   if (pid === undefined) {
     const isOther = written === '' || sys.processes().some((one) => String(one.pid) === written);
@@ -169,6 +179,7 @@ async function stop(daemon: Daemon): Promise<number> {
     sys.kill(pid, 'TERM');
     await awaitEnd(daemon, pid);
   }
+
   if (sys.disk.exists(file)) sys.disk.remove(file);
   return 0;
 }

@@ -73,6 +73,7 @@ export const hbase = hbaseScript({
       sys.print(usage());
       return name === undefined ? 1 : 0;
     }
+
     const complaint = missingJava(script);
     if (complaint && name !== 'classpath') return sys.fail(127, complaint);
     if (name === 'version' || name === 'classpath') {
@@ -80,9 +81,11 @@ export const hbase = hbaseScript({
       return 0;
     }
     if (name === 'snapshot') return snapshotTool(script, args);
+
     const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
     const tool = toolNamed(name);
     if (tool) return runProgram(script, tool, args);
+
     const isAbsent =
       SHIPPED_PACKAGES.some((start) => name.startsWith(start)) ||
       splitList(ABSENT_TOOLS).includes(name);
@@ -91,10 +94,12 @@ export const hbase = hbaseScript({
       reportUsageError(sys);
       return sys.fail(1, `Error: Could not find or load main class ${name}`);
     }
+
     // `hbase master stop` and `clear` use the master's command line, but do not start a master.
     const isTool = name === 'master' && args[0] !== 'start';
     const program = isTool ? 'HMasterCommandLine' : command.program;
     if (program === undefined) return refuse(sys, 'hbase', name);
+
     const server = name === 'zkcli' ? ['-server', quorumOf(loadScriptConfiguration(script))] : [];
     return runProgram(script, program, [...server, ...args]);
   },

@@ -39,6 +39,7 @@ export function javaOf(
     isServer ? javaVariables(`hbase ${command}`) : clientVariables(command),
     variables,
   );
+
   const properties = {
     'log.dir': variables.get('HBASE_LOG_DIR'),
     'log.file': logFile?.split('/').at(-1) ?? 'hbase.log',
@@ -53,6 +54,7 @@ export function javaOf(
     ...words,
     ...Object.entries(properties).map(([name, value]) => `-Dhbase.${name}=${value}`),
   ];
+
   const named = command === 'snapshot' ? `${PACKAGE}.snapshot.${program}` : command;
   return { java, mainClass: MAIN_CLASSES.get(command) ?? named };
 }

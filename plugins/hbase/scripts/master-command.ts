@@ -31,8 +31,10 @@ export const masterCommand: CommandDefinition = {
     if (action === 'stop' && option !== '--shutDownCluster') return sys.fail(1, NO_SHUTDOWN);
     // Requires a path: after a power loss, the file from which scripts read the znode's path may be empty.
     if (action === 'delete' && !option?.startsWith('/')) return sys.fail(1, USAGE);
+
     const process = new HadoopProcess(sys, ...HBASE_FILES);
     if (action === 'stop') return shutDown(process);
+
     const { conf, log } = process;
     const expired = (why: string): never => sys.exit(sys.fail(1, why));
     const zk = new ZKWatcher({
@@ -43,11 +45,13 @@ export const masterCommand: CommandDefinition = {
       expired,
       takesAnyPath: action === 'delete',
     });
+
     if (action === 'delete') await zk.delete(option!);
     else {
       const own = readTextIfExists(sys, sys.env.get('HBASE_ZNODE_FILE') ?? '')?.trim();
       if (own !== undefined && own === (await activeMaster(zk))) await zk.delete(zk.paths.master);
     }
+
     await zk.zk.close();
     return 0;
   },

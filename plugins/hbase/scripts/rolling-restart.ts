@@ -59,6 +59,7 @@ function script(
         else if (name === '--noack') forMover.push('-n');
         else flags.push(name);
       }
+
       const isKnown = flags.every((flag) => known.includes(flag));
       const code = isKnown ? await main({ ...prepared, args, flags, forMover }) : undefined;
       if (code === undefined) prepared.sys.print(`Usage: ${usage}`);
@@ -99,6 +100,7 @@ export const rollingRestart = script(
       sys.print(`Bad argument: ${args[0]}`);
       return undefined;
     }
+
     const only = flags.at(-1);
     if (only === '--graceful') {
       return withoutBalancer(
@@ -107,8 +109,10 @@ export const rollingRestart = script(
         () => restartAllGently(call),
       );
     }
+
     if (only !== '--rs-only') await restartMasters(call);
     if (only === '--master-only') return 0;
+
     await runOnRegionServers(call, ['restart', 'regionserver'], 'in turn');
     return 0;
   },
@@ -125,16 +129,19 @@ async function stopLeavingBalancer(call: ScriptCall, host: string): Promise<numb
 
 async function stopGently(call: ScriptCall, host: string): Promise<number> {
   const { sys, flags, forMover } = call;
+
   const daemon = (action: string) => async () => {
     const words = [action, 'regionserver'];
     if (host === sys.host.name) return (await bin(call, 'hbase-daemon.sh', words)).code;
     await runDaemonScriptOn(call, host, words);
     return 0;
   };
+
   const mover = (operation: string) => async () => {
     const words = ['-f', `/tmp/${host}`, ...forMover, '-o', operation, '-r', host];
     return (await bin(call, 'hbase', ['org.apache.hadoop.hbase.util.RegionMover', ...words])).code;
   };
+
   const restarts = flags.includes('--restart');
   const steps = [
     {
@@ -152,6 +159,7 @@ async function stopGently(call: ScriptCall, host: string): Promise<number> {
       after: `Reloaded ${host} region(s)`,
     },
   ];
+
   for (const { before, run, after } of steps.filter((step) => step.if)) {
     say(call, before);
     const code = await run();
@@ -178,19 +186,23 @@ async function restartAllGently(call: ScriptCall): Promise<number> {
 /** Stops all masters before it starts the first. */
 async function restartMasters(call: ScriptCall): Promise<void> {
   const { sys } = call;
+
   const all = async (action: string): Promise<void> => {
     await bin(call, 'hbase-daemon.sh', [action, 'master']);
     await runOnBackupMasters(call, action);
   };
+
   await all('stop');
   const znode = `${parentZnode(call)}/master`;
   sys.print(`Waiting for Master ZNode ${znode} to expire`);
+
   while (
     !(await bin(call, 'hbase', ['zkcli', 'stat', znode], '')).output.includes('Node does not exist')
   ) {
     sys.stdout.write('.');
     await sys.sleep(1_000);
   }
+
   sys.print(`Node does not exist: ${znode}\n`);
   await all('start');
   sys.print('Wait a minute for master to come up join cluster');
@@ -206,11 +218,14 @@ async function withoutBalancer(
 ): Promise<number> {
   const switchTo = (on: boolean) => bin(call, 'hbase', ['shell', '-n'], `balance_switch ${on}\n`);
   print('Disabling load balancer');
+
   const [, before = ''] =
     /Previous balancer state : (\w+)/.exec((await switchTo(false)).output) ?? [];
   print(`Previous balancer state was ${before}`);
+
   const code = await work();
   if (code !== 0 || before !== 'true') return code;
+
   print(`Restoring balancer state to ${before}`);
   await switchTo(true);
   return 0;

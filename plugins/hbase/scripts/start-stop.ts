@@ -37,26 +37,32 @@ export const stopHBase = hbaseScript({
       sys.print('Usage: stop-hbase.sh (stops the whole cluster)');
       return 0;
     }
+
     const pidFile = `${runFileStem(script, 'master')}.pid`;
     if (!sys.disk.exists(pidFile)) {
       sys.print('no hbase master found');
       return 0;
     }
+
     noteEarlyReturn(sys);
     sys.stdout.write('stopping hbase');
+
     const child = sys.spawn([`${home}/bin/hbase`, 'master', 'stop', '--shutDownCluster'], {
       env: variables.environment(),
       stdout: 'null',
       stderr: 'null',
     });
+
     let isOver = false;
     void child.exited.then(() => {
       isOver = true;
     });
+
     while (!isOver) {
       sys.stdout.write('.');
       await sys.sleep(POLL_MS);
     }
+
     sys.print('');
     if (sys.disk.exists(pidFile)) sys.disk.remove(pidFile);
     return 0;

@@ -24,6 +24,7 @@ export function publishServerConditions(sys: System, fs: HBaseFileSystem, zk: ZK
         message: msg`[hbase-safe-mode] is waiting for HDFS to leave safe mode`,
       },
   );
+
   publishCondition(sys, 'lease-recovery', () => {
     const paths = [...fs.awaitedLeases];
     return (

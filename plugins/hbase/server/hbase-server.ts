@@ -59,6 +59,7 @@ export class HBaseServer {
     this.sys = sys;
     this.conf = conf;
     this.log = log;
+
     this.port = conf.read(kind.portKey);
     checkHostName(sys, conf, kind, this.port);
     if (kind.name !== 'master') checkOneSourceOfName(conf);
@@ -67,6 +68,7 @@ export class HBaseServer {
     this.stopped = sys.promise((resolve) => {
       this.resolveStopped = resolve;
     });
+
     this.zk = new ZKWatcher({
       sys,
       conf,
@@ -166,12 +168,14 @@ function checkHostName(sys: System, conf: Configuration, { name }: Kind, port: n
   const key = name === 'master' ? 'hbase.master.hostname' : 'hbase.unsafe.regionserver.hostname';
   const host = conf.read(hbaseKeys[key]);
   if (!host || host === sys.host.name) return;
+
   try {
     sys.net.resolve(host);
   } catch (error) {
     if (!(error instanceof SystemError)) throw error;
     throw new JavaException(JAVA.illegalArgument, `Failed resolve of ${host}:${port}`);
   }
+
   sys.caveat({
     notModelled: key,
     what: msg`[server-registers-name] the server registers with the name of its host`,

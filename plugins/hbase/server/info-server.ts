@@ -30,12 +30,14 @@ export function startInfoServer(
 ): void {
   const { conf, kind, log, sys } = server;
   if (port < 0) return;
+
   const { home, title, daemon } = HOME[kind.name];
   const http = new HttpServer(sys, { port, daemon, absent: ABSENT_ROUTES[daemon] });
   const named = { home, title: `${title}: ${sys.host.name}`, ...(body && { body }) };
   addHomePage(http, sys, { beans: () => beans, ...named });
   http.handle('/jmx', (request) => jmxPage(sys, beans, request, { write: gson }));
   http.handle('/conf', (request) => confPage(sys, conf, request, {}));
+
   try {
     http.start();
   } catch (error) {

@@ -50,6 +50,7 @@ export class Console {
       for (const part of cut(first, this.width)) this.line(part);
       return;
     }
+
     const left = Math.floor(this.width / 4);
     const texts = cut(first, left);
     const cellTexts = cut(second, this.width === 0 ? 0 : this.width - left - 2);

@@ -28,31 +28,37 @@ export async function folderErrors(
 ): Promise<readonly string[]> {
   const regions = await regionFolders(fs, table);
   if (regions.length === 0) return [];
+
   const top = fs.layout.table(table);
   const errors: string[] = [];
   if ((await fs.names(`${top}/.tabledesc`)).length === 0) {
     errors.push(`Unable to read .tableinfo from ${fs.qualify(fs.root)}/${table}`);
   }
+
   const { old } = await fs.olderThan(top, nowMs - TIME_LAG_MS);
   for (const region of regions) {
     const folder = fs.qualify(`${top}/${region}`);
     const names = (await fs.names(`${top}/${region}`)).filter((name) => name !== RECOVERED_EDITS);
     // Splitting a log can leave such a folder for a region that is gone.
     if (names.length === 0 && !listed.has(region)) continue;
+
     if (!names.includes('.regioninfo')) {
       errors.push(
         `Orphan region in HDFS: Unable to load .regioninfo from table ${table} in hdfs dir ${folder}!  It may be an invalid format or version file.  Treating as an orphaned regiondir.`,
       );
     }
+
     if (!listed.has(region) && old.includes(region)) {
       errors.push(
         `Region { meta => null, hdfs => ${folder}, deployed => , replicaId => 0 } on HDFS, but not listed in hbase:meta or deployed on any region server`,
       );
     }
+
     for (const family of names.filter((name) => !name.startsWith('.'))) {
       errors.push(...(await lingeringFiles(fs, table, region, family)));
     }
   }
+
   return errors;
 }
 
@@ -77,5 +83,6 @@ async function lingeringFiles(
       if (!isThere) errors.push(`Found lingering reference file ${path}`);
     }
   }
+
   return errors;
 }

@@ -47,6 +47,7 @@ export const hbaseFsck: CommandDefinition = {
         : `Unrecognized option:${unknown}`;
       return sys.fail(USAGE_EXIT_CODE, isHelp ? USAGE : `${why}\n\n${USAGE}`);
     }
+
     const connection = new HBaseConnection(sys, Configuration.load(sys, ...HBASE_FILES));
     try {
       const errors = await new Check(sys, connection, args).run();
@@ -87,6 +88,7 @@ class Check {
   async run(): Promise<number> {
     const { admin } = this.connection;
     for (const table of this.chosen) this.sys.print(`Allow checking/fixes for table: ${table}`);
+
     const status = await admin.clusterStatus();
     const descriptors = await admin.descriptors(true);
     const names = new Set([META_TABLE, ...descriptors.map(({ tableName }) => tableName)]);
@@ -94,14 +96,18 @@ class Check {
     this.print(`HBaseFsck command line options: ${this.args.join(' ')}`);
     this.print(`${clusterText(status, this.isDetailed)}\nNumber of Tables: ${users.length}\n`);
     for (const { serverName } of status.liveServers) await this.readServer(serverName);
+
     const isChecked = (name: TableName): boolean =>
       this.chosen.length === 0 || name === META_TABLE || this.chosen.includes(name);
+
     const tables: (readonly [TableName, readonly RegionLocation[]])[] = [];
     for (const name of [...names].filter(isChecked)) tables.push([name, await admin.regions(name)]);
     if (this.isDetailed) for (const table of tables) this.printSplits(...table);
     this.print('Summary:');
+
     const fs = HBaseFileSystem.open(this.sys, this.connection.conf, loggerOf(this.sys));
     for (const text of await versionErrors(fs)) this.error(text);
+
     const listed = await admin.mentionedRegions();
     for (const table of tables) await this.checkTable(fs, listed, ...table);
     return this.errors;
@@ -125,6 +131,7 @@ class Check {
   private printSplits(name: TableName, regions: readonly RegionLocation[]): void {
     const layout = layoutBelow(this.connection.conf.read(hbaseKeys['hbase.rootdir']) ?? '');
     this.print(`---- Table '${name}': region split map`);
+
     for (const { region } of regions) {
       const regionName = toStringBinary(region.regionName);
       const on = this.deployed.get(region.regionName) ?? [];
@@ -134,6 +141,7 @@ class Check {
       const [start, end] = [region.startKey, region.endKey].map(toStringBinary);
       this.print(`${start}:\t[ ${info}, ${end}]\t`);
     }
+
     this.print(`null:\t\n---- Table '${name}': overlap groups`);
     this.print('There are 0 overlap groups with 0 overlapping regions');
   }
@@ -148,12 +156,14 @@ class Check {
     const isEnabled = (await this.connection.admin.tableState(name)) === 'ENABLED';
     for (const text of await folderErrors(fs, name, listed, this.sys.clock.wall()))
       this.error(text);
+
     const folders = await regionFolders(fs, name);
     const servers = new Set<ServerName>();
     for (const { region } of regions) {
       const on = this.deployed.get(region.regionName) ?? [];
       for (const server of on) servers.add(server);
       const which = `Region ${toStringBinary(region.regionName)}`;
+
       if (!folders.includes(region.encodedName)) {
         const where =
           on.length === 0
@@ -162,9 +172,11 @@ class Check {
         this.error(`${which} found in META, but not in HDFS${where}`);
         continue;
       }
+
       if (on.length > 1) this.error(`${which} is served by ${on.join(' and ')}`);
       if (on.length === 0 && isEnabled) this.error(`${which} not deployed on any region server.`);
     }
+
     if (isEnabled) for (const text of holesIn(regions)) this.error(text);
     this.print(`Table ${name} is ${this.errors === before ? 'okay' : 'inconsistent'}.`);
     // Regions of a disabled table are not counted.
@@ -187,6 +199,7 @@ function holesIn(regions: readonly RegionLocation[]): string[] {
     if (at === 0 && startKey !== '')
       errors.push(`First region should start with an empty key.  You need to  ${plug}`);
     if (endKey === '') return errors;
+
     if (next === undefined)
       errors.push(`Last region should end with an empty key. You need to ${plug}`);
     else if (endKey < next)
@@ -207,6 +220,7 @@ function clusterText(status: ClusterStatus, isDetailed: boolean): string {
     const names = own.map(({ regionName }) => toStringBinary(regionName));
     return `\nRegionServer: ${serverName} number of regions: ${own.length}${listed(names)}`;
   });
+
   return `Version: ${status.hbaseVersion}
 
 Number of live region servers: ${live.length}${listed(live)}

@@ -76,6 +76,7 @@ async function run(sys: System, conf: Configuration, options: Options): Promise<
       if (code !== undefined || !isInteractive) return code ?? 0;
     }
     if (isInteractive) sys.print(`${BANNER} ${versionText()}\nTook 0.0010 seconds`);
+
     const code = await new Repl(sys, interpreter, !isInteractive).run({
       next: () => sys.stdin.readLine(),
       isEchoed: sys.stdin.interactive,
@@ -95,6 +96,7 @@ function readOptions(args: readonly string[]): Options | string {
   for (let at = 0; at < args.length; at++) {
     const argument = args[at] as string;
     if (argument === '-h' || argument === '--help') return 'help';
+
     if (argument === '-n' || argument === '--noninteractive') isInteractive = false;
     else if (argument.startsWith('-D')) {
       const setting = argument === '-D' ? (args[++at] ?? '') : argument.slice(2);
@@ -105,6 +107,7 @@ function readOptions(args: readonly string[]): Options | string {
       return { isInteractive, settings, script: argument };
     }
   }
+
   return { isInteractive, settings };
 }
 

@@ -18,6 +18,7 @@ export function printHelp(shell: Shell, topic: string | undefined): void {
   const { console } = shell;
   const command = topic === undefined ? undefined : shell.find(topic);
   if (command) return console.line(textOfCommand(command));
+
   const group = topic === undefined || !Object.hasOwn(GROUPS, topic) ? undefined : GROUPS[topic];
   if (group) {
     for (const name of group) {
@@ -26,6 +27,7 @@ export function printHelp(shell: Shell, topic: string | undefined): void {
     }
     return;
   }
+
   if (topic !== undefined) console.line(`ERROR: Invalid command or command group name: ${topic}\n`);
   const groups = Object.entries(GROUPS).map(
     ([name, members]) => `  Group name: ${name}\n  Commands: ${members.join(', ')}\n`,

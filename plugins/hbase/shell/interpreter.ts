@@ -52,6 +52,7 @@ export class Interpreter {
   private async call(name: string, args: readonly Value[]): Promise<Value> {
     const command = this.shell.find(name);
     if (command) return this.shell.run(name, command, args);
+
     const [first = null] = args;
     switch (name) {
       case 'help':

@@ -37,6 +37,7 @@ function queryOf(options: Hash): Query {
   const timeRange = timeRangeOf(options);
   const filter = options.get('FILTER') ?? '';
   if (typeof filter !== 'string') throw notModelled('A FILTER that is no text is');
+
   // Validates the filter on the client, as the real HBase does, so that a syntax error never reaches a server.
   if (filter !== '') new RowFilter(filter);
   return {

@@ -27,17 +27,21 @@ export class Repl {
     let source = '';
     let firstLine = 1;
     let waitsFor: UnfinishedStatement | undefined;
+
     for (;;) {
       this.line += 1;
       this.write(this.prompt(waitsFor));
+
       const line = await lines.next();
       if (line === undefined) {
         this.write('\n');
         return undefined;
       }
+
       if (!lines.isEchoed) this.write(`${line}\n`);
       if (source === '') firstLine = this.line;
       source += `${line}\n`;
+
       try {
         const value = await this.interpreter.run(source, firstLine);
         if (value !== null) this.write(`=> ${inspect(value)}\n`);
@@ -52,6 +56,7 @@ export class Repl {
         const text = [`${error.rubyClass} (${message})`, ...hints].join('\n');
         this.write(`Traceback (most recent call last):\n${text}\n`);
       }
+
       source = '';
       waitsFor = undefined;
     }

@@ -105,6 +105,7 @@ function attributesOf(
     if (kind) values[key] = attribute(key, value, kind);
     else if (!/^(?:METADATA|CONFIGURATION)$/.test(key) && !others.includes(key)) unknown.push(key);
   }
+
   const metadata = textsIn(options, 'METADATA');
   const configuration = textsIn(options, 'CONFIGURATION');
   return { values: { ...values, ...metadata }, configuration, unknown };
@@ -120,6 +121,7 @@ function attribute(key: string, value: Value, kind: Kind): string {
   if (kind === 'seconds') {
     return text.toUpperCase() === 'FOREVER' ? String(2 ** 31 - 1) : String(integer(value, key));
   }
+
   const name = text.toUpperCase();
   const [what, ...choices] = CHOICES[key] ?? [];
   if (!what || choices.includes(name)) return name;
@@ -146,6 +148,7 @@ export function splitKeys(
 ): readonly Bytes[] | undefined {
   const file = options.get('SPLITS_FILE');
   if (file) return lines(rubyToString(file)).map(fromStringBinary);
+
   const splits = options.get('SPLITS');
   if (splits !== undefined) {
     if (!isList(splits)) throw argumentError('SPLITS must be an Array');
@@ -154,8 +157,10 @@ export function splitKeys(
   if (!options.has('NUMREGIONS') && !options.has('SPLITALGO')) return undefined;
   if (!options.has('NUMREGIONS')) throw argumentError('Number of regions must be specified');
   if (!options.has('SPLITALGO')) throw argumentError('Split algorithm must be specified');
+
   const regions = integer(options.get('NUMREGIONS'), 'NUMREGIONS');
   if (regions <= 1) throw argumentError('Number of regions must be greater than 1');
+
   const past = pastLimit('regions', regions);
   if (past) throw notModelled(`Creating ${past} is`);
   return evenSplits(rubyToString(options.get('SPLITALGO') ?? null), regions);

@@ -64,6 +64,7 @@ export class ShellSession implements Shell {
         this.console.write(took());
         throw failure;
       }
+
       failure.record(this.sys);
       this.console.line(
         `\nERROR: ${failure.message}\n\nFor usage try 'help "${name}"'\n\n${took()}`,

@@ -50,15 +50,18 @@ class Canary {
     const { log, options, sys } = this.tool;
     const serverMode = options.has('regionserver') ? 'RegionServer' : 'Region';
     const mode = options.has('zookeeper') ? 'ZooKeeper' : serverMode;
+
     for (const name of ['interval', 't']) {
       if (Number.isNaN(Number(options.get(name) ?? 0))) {
         return this.tool.fail(`-${name} needs a numeric value argument.`);
       }
     }
+
     const intervalMs = 1_000 * Number(options.get('interval') ?? 60);
     const isRepeated = options.has('daemon') || options.has('interval');
     log.info(LOG, `Execution thread count=${THREADS}`);
     log.info(LOG, `Canary tool is running in ${mode} mode`);
+
     for (;;) {
       const code = await this.checkInTime();
       const endsOnError = options.get('f')?.toLowerCase() !== 'false';
@@ -85,6 +88,7 @@ class Canary {
   private async check(): Promise<number> {
     const { options, log } = this.tool;
     this.failures = 0;
+
     try {
       if (options.has('zookeeper')) await this.checkZooKeeper();
       else if (options.has('regionserver')) await this.checkServers();
@@ -95,6 +99,7 @@ class Canary {
       return EXIT.error;
     }
     if (this.failures === 0 || !options.has('failureAsError')) return 0;
+
     const text = 'Too many failures detected, treating failure as error, failing the Canary.';
     log.error(LOG, text);
     return EXIT.failure;
@@ -148,6 +153,7 @@ class Canary {
     await inParallel(THREADS, hosts, async (host) => {
       const own = regions.filter(({ serverName }) => serverAddress(serverName).host === host);
       if (own.length === 0) return log.error(LOG, `Regionserver not serving any regions - ${host}`);
+
       const some = options.has('allRegions') ? own : [sys.random('canary').pick(own)];
       for (const { region } of some) {
         const ms = await this.read(region);

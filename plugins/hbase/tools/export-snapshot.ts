@@ -44,6 +44,7 @@ async function run(tool: Tool): Promise<number> {
   reportIgnoredOptions(sys, 'ExportSnapshot', options, {
     bandwidth: msg`[copied-at-full-speed] files are copied at full speed`,
   });
+
   const name = options.get('snapshot') ?? '';
   const newName = options.get('target') ?? name;
   const from = openRoot(tool, options.get('copy-from'));
@@ -51,14 +52,17 @@ async function run(tool: Tool): Promise<number> {
   const [source, target] = [new SnapshotFiles(from), new SnapshotFiles(to)];
   const verify = 'expiration status and integrity.';
   if (!options.has('no-source-verify')) log.info(LOG, `Verify the source snapshot's ${verify}`);
+
   if (!(await source.exists(name))) {
     const path = from.qualify(`${source.folder(name)}/.snapshotinfo`);
     throw hbaseException('snapshotCorrupted', `Couldn't read snapshot info from:${path}`);
   }
+
   const snapshot = await source.info(name);
   if (isExpired(snapshot, sys.clock.wall())) {
     throw hbaseException('snapshotExpired', `TTL for snapshot '${name}' has already expired.`);
   }
+
   const folder = to.qualify(target.folder(newName));
   if (await target.exists(newName)) {
     if (!options.has('overwrite')) {
@@ -67,17 +71,21 @@ async function run(tool: Tool): Promise<number> {
     }
     await to.delete(target.folder(newName));
   }
+
   const between = `from ${from.qualify(source.folder(name))} to ${to.qualify(target.working(newName))}`;
   log.info(LOG, `Copy Snapshot Manifest ${between}`);
   const manifest = await source.manifest(name);
   log.info(LOG, `Loading Snapshot '${name}' hfile list`);
+
   const files = await locateSnapshotFiles(from, manifest);
   const counts = await copyFiles(tool, from, to, files);
   log.info('mapreduce.Job', `Counters: ${Object.keys(counts).length}\n${countersText(counts)}`);
+
   if (counts.MISSING_FILES > 0) {
     const text = `Missing ${counts.MISSING_FILES} files of the snapshot`;
     throw new JavaException(EXPORT_EXCEPTION, text);
   }
+
   log.info(LOG, 'Finalize the Snapshot Export');
   const ttl = options.has('reset-ttl') ? { ttlSeconds: 0 } : {};
   await target.begin({ ...snapshot, name: newName, ...ttl });
@@ -104,12 +112,14 @@ async function copyFiles(
     FILES_SKIPPED: 0,
     MISSING_FILES: 0,
   };
+
   const isCopied = async (path: string, copy: string) => {
     if (!(await to.exists(copy))) return false;
     const [source, found] = [await from.readBytes(path), await to.readBytes(copy)];
     if (source.length !== found.length) return false;
     return options.has('no-checksum-verify') || source.every((byte, at) => byte === found[at]);
   };
+
   for (const { table, region, family, name, bytes, path, place } of files) {
     const copy = `${to.layout.familyOf(table, region, family, to.layout.archive)}/${name}`;
     if (place === 'missing') {
@@ -126,6 +136,7 @@ async function copyFiles(
       log.info(`${LOG}$ExportMapper`, `size=${bytes} (${binaryPrefix(bytes, '', 1)})`);
     }
   }
+
   return counts;
 }
 

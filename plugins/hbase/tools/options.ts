@@ -49,16 +49,19 @@ async function runTool(
 ): Promise<number> {
   const conf = Configuration.load(sys, ...HBASE_FILES);
   const log = loggerOf(sys);
+
   const fail = (text: string): number => {
     log.error(LOG, text);
     log.error(LOG, 'Use -h or --help for usage instructions.');
     return 1;
   };
+
   const words = applyGenericOptions(sys, conf, given);
   if (words.some((word) => /^--?h(elp)?$/.test(word))) {
     sys.stdout.write(`usage: ${definition.synopsis}\nOptions:\n${optionHelp(definition.options)}`);
     return 0;
   }
+
   try {
     const options = parseCommandLine({ ...definition, parser: 'default' }, words);
     return await definition.run({ sys, conf, log, options, args: options.args, fail });

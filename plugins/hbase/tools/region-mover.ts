@@ -58,15 +58,18 @@ async function run(tool: Tool): Promise<number> {
     n: msg`[each-move-awaited] each move is awaited`,
     ...(threads > 1 && { m: msg`[one-move-at-a-time] one region moves at a time` }),
   });
+
   const seconds = parseJavaInt(options.get('t') ?? `${2 ** 31 - 1}`);
   const operation = options.get('o')?.toLowerCase();
   if (operation !== 'load' && operation !== 'unload')
     return refuse(sys, 'RegionMover', `the operation ${operation}`);
+
   const address = (options.get('r') ?? '').toLowerCase();
   const [host = '', port = conf.read(hbaseKeys['hbase.regionserver.port'])] = address.split(':');
   const file = resolvePath(sys.cwd, options.get('f') ?? `/tmp/${userOf(sys)}${host}:${port}`);
   const connection = new HBaseConnection(sys, conf);
   const mover = new Mover(tool, connection, `${host}:${port}`, file);
+
   const late = sys
     .sleep(Math.min(seconds, 86_400) * 1_000)
     .then(() => `Timed out before finishing the ${operation}ing operation. Timeout: ${seconds}sec`);
@@ -93,6 +96,7 @@ class Mover {
     const source = live.find((server) => addressOf(server) === this.address);
     if (!source)
       return `Could not find server '${this.address}' in the set of region servers. giving up.`;
+
     const draining = await this.connection.admin.ask((master) =>
       master.listDecommissionedRegionServers({}),
     );
@@ -102,10 +106,12 @@ class Mover {
       .filter((server) => !excluded.includes(addressOf(server)))
       .filter((server) => designated.length === 0 || designated.includes(addressOf(server)));
     if (targets.length === 0) return 'No Regions were moved - no servers available';
+
     const regions = await this.regionsOn(source);
     const plan = `Moving ${regions.length} regions from ${source} to ${targets.length} servers using 1 threads .Ack Mode: true`;
     log.info(LOG, regions.length === 0 ? 'No Regions to move....Quitting now' : plan);
     sys.disk.write(this.file, regions.map((name) => `${name}\n`).join(''));
+
     return this.moveAll(
       regions.map((region, at) => ({ region, from: source, to: targets[at % targets.length]! })),
     );
@@ -115,6 +121,7 @@ class Mover {
     const { sys, log } = this.tool;
     const regions = hostsIn(readTextIfExists(sys, this.file) ?? '');
     if (regions.length === 0) return void log.info(LOG, 'No regions to load.Exiting');
+
     for (const endMs = sys.clock.monotonic() + SERVER_WAIT_MS; sys.clock.monotonic() < endMs; ) {
       const live = await this.liveServers();
       const target = live.find((server) => addressOf(server) === this.address);
@@ -130,9 +137,11 @@ class Mover {
         await sys.sleep(FIRST_LOOKUP_MS);
         return this.moveAll(await this.movesTo(target, others));
       }
+
       log.warn(LOG, `Server ${this.address} is not up yet, waiting`);
       await sys.sleep(POLL_MS);
     }
+
     return `Server ${this.address} is not up. Giving up.`;
   }
 
@@ -171,6 +180,7 @@ class Mover {
       }
     }
     if (!hasFailed) return undefined;
+
     log.error(LOG, 'Was Not able to move region....Exiting Now');
     return 'Could not move region Exception';
   }
@@ -181,13 +191,16 @@ class Mover {
     const request = () =>
       this.connection.admin.ask((master) => master.moveRegion({ region, destServerName: to }));
     await request();
+
     if ((await this.serverOf(region)) !== from) {
       log.info(ACK_LOG, `Moved Region ${region} to ${to}`);
       return true;
     }
+
     await sys.sleep(MOVE_WAIT_MS);
     // Even if the retry succeeds, the real tool has no time left to notice.
     if (mayRetry) await request();
+
     const seconds = MOVE_WAIT_MS / 1_000;
     log.error(ACK_LOG, `Region: ${region} stuck on ${from} for ${seconds} sec , newServer=${to}`);
     return false;

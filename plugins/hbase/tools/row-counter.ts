@@ -22,27 +22,34 @@ export const rowCounter = defineTool({
 async function run({ sys, conf, log, options, args, fail }: Tool): Promise<number> {
   const [table, ...columns] = args;
   if (table === undefined) return fail('First argument must be a valid table name.');
+
   const scans = scansOf(options, columns);
   if (typeof scans === 'string') return fail(scans);
+
   const text = `Calculating region sizes for table "${table}".`;
   log.info('mapreduce.RegionSizeCalculator', text);
+
   const connection = new HBaseConnection(sys, conf);
   try {
     // Fails for a table that does not exist.
     await connection.admin.descriptor(table);
     const regions = (await connection.admin.regions(table)).length;
     log.info('mapreduce.JobSubmitter', `number of splits:${regions}`);
+
     let rows = 0;
     for (const scan of scans) rows += (await connection.table(table).scan(scan).all()).length;
     log.info('mapreduce.Job', ' map 100% reduce 0%');
+
     const counters = `\tHBaseCounters
 \t\tREGIONS_SCANNED=${regions}
 \t\tROWS_SCANNED=${rows}
 \torg.apache.hadoop.hbase.mapreduce.RowCounter$RowCounterMapper$Counters
 \t\tROWS=${rows}`;
     log.info('mapreduce.Job', `Counters: 3\n${counters}`);
+
     const expected = options.get('expectedCount');
     if (expected === undefined || Number(expected) === rows) return 0;
+
     const why = `count of '${rows}' does not match expected count of '${expected}'`;
     log.error('mapreduce.RowCounter', `Failing job because ${why}`);
     return 1;
@@ -57,6 +64,7 @@ function scansOf(options: Tool['options'], names: readonly string[]): readonly S
     const value = options.get(name) ?? '0';
     if (!/^\d+$/.test(value)) return `--${name} needs a number, not ${value}`;
   }
+
   const columns = names.map((name): Column => {
     const [family = '', qualifier] = bytesOfText(name).split(':');
     return qualifier ? { family, qualifier } : { family };
@@ -64,8 +72,10 @@ function scansOf(options: Tool['options'], names: readonly string[]): readonly S
   const from = Number(options.get('starttime') ?? 0);
   const to = Number(options.get('endtime') ?? Number.MAX_SAFE_INTEGER);
   if (to < from) return `--endtime=${to} needs to be greater than --starttime=${from}`;
+
   const isTimed = options.has('starttime') || options.has('endtime');
   const common = { columns, ...(isTimed && { timeRange: [from, to] as const }) };
+
   const scans: Scan[] = [];
   for (const range of (options.get('range') ?? ',').split(';')) {
     const [startRow, stopRow, ...more] = bytesOfText(range).split(',');

@@ -34,6 +34,7 @@ export function locateSnapshotFiles(
       stored.map((file) => ({ region, family, ...file })),
     ),
   );
+
   return Promise.all(
     files.map(async ({ region: owner, family, name, bytes }) => {
       const own = { table: owner.tableName, region: owner.encodedName, file: name };

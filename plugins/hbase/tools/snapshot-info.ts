@@ -29,22 +29,28 @@ async function run(tool: Tool): Promise<number> {
   const { sys, options, fail } = tool;
   const fs = openRoot(tool, options.get('remote-dir'));
   const snapshots = new SnapshotFiles(fs);
+
   if (options.has('list-snapshots')) {
     sys.print(listText(await snapshots.list()));
     return 0;
   }
+
   const name = options.get('snapshot');
   if (name === undefined) return fail('Missing required snapshot option!');
   if (!(await snapshots.exists(name))) return sys.fail(1, `Snapshot '${name}' not found!`);
+
   const snapshot = await snapshots.info(name);
   const manifest = await snapshots.manifest(name);
   sys.print(infoText(snapshot));
+
   if (options.has('schema')) {
     sys.print(`Table Descriptor\n${RULE}\n${tableText(manifest.descriptor)}\n`);
   }
+
   const sizeText = (bytes: number): string =>
     options.has('size-in-bytes') ? String(bytes) : binaryPrefix(bytes, '', 1);
   const files = await locateSnapshotFiles(fs, manifest);
+
   if (options.has('files')) {
     const lines = files.map((file) => fileText(file, sizeText));
     sys.print(['Snapshot Files', RULE, ...lines, ''].join('\n'));
@@ -102,6 +108,7 @@ function statistics(files: readonly FoundFile[], sizeText: (bytes: number) => st
     `${files.length} HFiles (${archived} in archive, 0 in mob storage), total size ${sizeText(total)} (${share} shared with the source table, ${mob})`,
     '0 Logs, total size 0',
   ];
+
   const bad = `**************************************************************
 BAD SNAPSHOT: ${missing} hfile(s) and 0 log(s) missing.
 **************************************************************`;

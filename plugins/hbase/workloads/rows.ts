@@ -63,11 +63,14 @@ export const rows = defineWorkload({
     const hbase = connectHBase(sys);
     const starts = Array.from({ length: regions }, (_, at) => prefixOf(at, regions));
     await untilCreated(sys, () => hbase.createTable(name, [FAMILY], starts.slice(1)));
+
     const writer = bulk ? new BulkWriter(sys, `${name}_bulk`) : undefined;
     if (writer) await untilCreated(sys, () => writer.createTable());
+
     const table = hbase.table(name);
     const clients = starts.map((prefix) => new Client(table, prefix, sys.random(prefix)));
     const steps = clients.map((client) => () => client.step(operations));
+
     if (master) steps.push(() => askMaster(hbase, operations));
     if (writer) steps.push(() => writer.step(operations));
     await Promise.all(
@@ -75,8 +78,10 @@ export const rows = defineWorkload({
         while (await operations.pause(every)) await step();
       }),
     );
+
     let lost = 0;
     for (const client of clients) lost += await client.countLost(sys);
+
     const wrong = clients.reduce((sum, { wrongReads }) => sum + wrongReads, 0);
     operations.measure('wrong-reads', wrong);
     operations.verified(lost);
@@ -136,11 +141,13 @@ class Client {
     const key = `${this.prefix}-${this.random.int(0, ROWS_PER_REGION - 1)}${operations.keySuffix}`;
     const row: Row = this.rows.get(key) ?? { sent: 0, acknowledged: 0 };
     this.rows.set(key, row);
+
     const isWrite = row.acknowledged === 0 || this.random.chance(500_000);
     const operation = operations.begin(
       `${isWrite ? 'put' : 'get'} ${key}`,
       `the region of ${this.prefix}`,
     );
+
     try {
       if (isWrite) {
         row.sent += 1;
@@ -174,6 +181,7 @@ class Client {
         }
       }
     }
+
     return lost;
   }
 

@@ -116,6 +116,7 @@ function encodeConfig(peer: ReplicationPeer): Bytes {
     const tableName = { namespace: encodeText(namespace), qualifier: encodeText(qualifier) };
     return { tableName, families: families.map(encodeText) };
   });
+
   return encodeWithMagic(ReplicationPeerSchema, {
     clusterKey: peer.clusterKey,
     tableFamilies,
@@ -131,6 +132,7 @@ function decodeConfig(id: string, content: Bytes | undefined): Omit<ReplicationP
     const text = `Replication peer config data shouldn't be empty, peerId=${id}`;
     throw new JavaException(REPLICATION_EXCEPTION, text);
   }
+
   // Data without the prefix is the cluster key alone, as old releases wrote it.
   const message = decodeWithMagic(
     ReplicationPeerSchema,
@@ -142,10 +144,12 @@ function decodeConfig(id: string, content: Bytes | undefined): Omit<ReplicationP
     const text = `Failed to parse replication peer config for peer with id=${id}`;
     throw new JavaException(REPLICATION_EXCEPTION, text);
   }
+
   const tables = message.tableFamilies.map(({ tableName, families }) => [
     tableNameOf(decodeText(tableName?.namespace), decodeText(tableName?.qualifier)),
     families.map(decodeText),
   ]);
+
   return {
     id,
     clusterKey: message.clusterKey,

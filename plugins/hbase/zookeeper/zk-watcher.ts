@@ -60,12 +60,14 @@ export class ZKWatcher {
   constructor(private readonly options: WatcherOptions) {
     const { sys, conf, log, identifier } = options;
     this.paths = znodePathsBelow(conf.read(hbaseKeys['zookeeper.znode.parent']));
+
     const quorum = quorumOf(conf);
     const process = `Process identifier=${identifier}`;
     log.info(
       'zookeeper.RecoverableZooKeeper',
       `${process} connecting to ZooKeeper ensemble=${quorum}`,
     );
+
     const thread = sys.thread('zk-event-processor');
     this.zk = new ZooKeeper(sys, quorum, {
       timeoutMs: conf.read(hbaseKeys['zookeeper.session.timeout']),
@@ -212,6 +214,7 @@ export class ZKWatcher {
       if (isOver) this.options.expired(`${session} received expired from ZooKeeper, aborting`);
       return;
     }
+
     const method = METHODS[event.type as keyof typeof METHODS];
     const path = event.path ?? '';
     for (const listener of this.listeners) {

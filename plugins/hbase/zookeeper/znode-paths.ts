@@ -13,6 +13,7 @@ export function znodePathsBelow(base: string) {
   const path = (name: string): string => `${base}/${name}`;
   const names = base.split('/');
   const ancestors = names.map((_, depth) => names.slice(0, depth).join('/')).slice(2);
+
   return {
     base,
     /** The znodes that the first process creates when it connects. */

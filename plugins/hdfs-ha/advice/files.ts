@@ -30,13 +30,16 @@ export const daemonUser: AdviceDefinition = {
     const roles = new Set(hosts.flatMap((host) => host.roles));
     for (const { name: host, conf } of hosts) {
       if ((conf[ENV]?.text ?? '') === '') continue;
+
       const text = environmentScripts(conf);
       if (/^\s*(\.|source)\s/m.test(text)) continue;
+
       const missing = Object.entries(USERS).filter(
         ([role, variable]) =>
           roles.has(role) && !new RegExp(`^[^#\\n]*\\b${variable}=`, 'm').test(text),
       );
       if (missing.length === 0) continue;
+
       const names = missing.map(([, variable]) => `\`${variable}\``).join(', ');
       const lines = missing.map(([, variable]) => `\`export ${variable}=root\``).join(', ');
       yield {
@@ -100,12 +103,15 @@ export const workersFile: AdviceDefinition = {
           at: { host, file: 'slaves' },
         };
       }
+
       for (const file of ['workers', 'slaves']) {
         const text = conf[file]?.text ?? '';
         if (!text.includes('\r')) continue;
+
         const lines = text.split('\n');
         const line = lines.findIndex((text) => text.endsWith('\r')) + 1;
         if (line === 0) continue;
+
         yield {
           reason:
             'the lines end with a carriage return, which `start-dfs.sh` treats as part of the host name, so ssh cannot find the host',

@@ -77,6 +77,7 @@ function problemOf(key: string, value: string): Advice | undefined {
   }
   if (scheme === 'qjournal') return journalServersIn(value).map(addressProblem).find(Boolean);
   if (scheme !== 'hdfs' || authority === '' || serverAuthority(authority)) return undefined;
+
   return {
     reason: `Java cannot parse a host name from \`${authority}\`, so clients fail with "Incomplete HDFS URI, no host"`,
     facts: { variant: 'uri', authority },

@@ -34,6 +34,7 @@ export const zookeeperLogin: AdviceDefinition = {
       const acl = planned.get(ACL) ?? '';
       if (!/(^|,)\s*sasl:/.test(acl) || !planned.host.roles.includes('DFSZKFailoverController'))
         continue;
+
       const at = planned.at(ACL);
       if (server && !hasProvider(server)) {
         const provider = 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider';

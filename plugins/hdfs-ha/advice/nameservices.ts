@@ -41,6 +41,7 @@ export const defaultFileSystem: AdviceDefinition = {
       const services = commaSeparatedItems(planned.get(hdfsKeys['dfs.nameservices']));
       if (name === undefined || services.includes(name) || isLocal(name)) continue;
       if (findNamed(cluster.hosts, name)) continue;
+
       const near = nearestName(name, [...services, ...cluster.hosts.map((host) => host.name)]);
       yield {
         reason: `\`${name}\` is neither a nameservice in \`hdfs-site.xml\` nor a host, so clients fail with java.net.UnknownHostException: ${name}`,
@@ -85,6 +86,7 @@ export const nameserviceSpelling: AdviceDefinition = {
       for (const key of Object.keys(conf['hdfs-site.xml']?.keys ?? {})) {
         const [, service, nameNode] = OF_NAMESERVICE.exec(key) ?? [];
         if (service === undefined || services.length === 0) continue;
+
         const ofService = `dfs.ha.namenodes.${service}`;
         const nameNodes = commaSeparatedItems(
           planned.get({ name: ofService, file: 'hdfs-site.xml' }),
@@ -93,6 +95,7 @@ export const nameserviceSpelling: AdviceDefinition = {
           ? [ofService, nameNode, nameNodes]
           : ['dfs.nameservices', service, services];
         if (id === undefined || all.includes(id)) continue;
+
         const near = nearestName(id, all);
         const has =
           all.length === 0

@@ -39,6 +39,7 @@ function journalsOf(cluster: ClusterPlan): { nodes: readonly string[]; at: Advic
         return [[nameservice], ...ids.map((id) => [nameservice, id])];
       },
     );
+
     return [[], ...suffixed].flatMap((suffixes) => {
       const nodes = journalServersIn(planned.get(key, ...suffixes));
       return nodes.length > 0 ? [{ nodes, at: planned.at(key, ...suffixes) }] : [];
@@ -53,6 +54,7 @@ export const journalCount: AdviceDefinition = {
       const count = nodes.length;
       const survives = Math.floor((count - 1) / 2);
       if (count >= 3 && count % 2 === 1) continue;
+
       const noun = count === 1 ? '1 JournalNode tolerates' : `${count} JournalNodes tolerate`;
       const loss = survives === 0 ? 'no failures' : `the loss of ${survives}`;
       const as = count > 1 && count % 2 === 0 ? `, the same as ${count - 1}` : '';
@@ -83,6 +85,7 @@ export const quorumAddress: AdviceDefinition = {
         }
       }
     }
+
     for (const { nodes, at } of journalsOf(cluster)) {
       for (const node of nodes) {
         const why = whyNoJournalNode(cluster, node);
@@ -111,6 +114,7 @@ function whyNoServer(
   const host = name === 'localhost' ? client : hostNamed(cluster, name);
   if (!host) return `the cluster has no host \`${name}\``;
   if (!host.roles.includes('QuorumPeerMain')) return `${name} does not run a ZooKeeper server`;
+
   const keys = host.conf['zoo.cfg']?.keys ?? {};
   const [, own = ''] = Object.entries(keys).find(([key, value]) => isOwn(key, value, name)) ?? [];
   const listens = Number(/;(?:.*:)?(\d+)$/.exec(own)?.[1] ?? keys.clientPort ?? ZOOKEEPER_PORT);

@@ -21,8 +21,10 @@ export const rackScript: AdviceDefinition = {
     for (const planned of plannedHosts(cluster, HDFS_FILES)) {
       const script = planned.get(SCRIPT);
       if (!script || !planned.host.roles.includes('NameNode')) continue;
+
       const text = Object.values(planned.host.conf).find(({ path }) => path === script)?.text;
       if (text !== undefined && /^#!.*sh\b/.test(text)) continue;
+
       const why = text === undefined ? 'does not exist on this host' : 'is not a shell script';
       yield {
         reason: `\`${script}\` ${why}, so all DataNodes are in \`/default-rack\``,
@@ -41,6 +43,7 @@ export const rackDepths: AdviceDefinition = {
   *check(cluster): Iterable<Advice> {
     for (const { host, get, at } of plannedHosts(cluster, HDFS_FILES)) {
       if (!host.roles.includes('NameNode') || get(MAPPING) !== TABLE_MAPPING) continue;
+
       const file = Object.values(host.conf).find(({ path }) => path === get(TABLE));
       const table = parseRackTable(file?.text ?? '');
       const [first, ...others] = hostsRunning(cluster, 'DataNode').map(({ name, address }) => {
@@ -49,6 +52,7 @@ export const rackDepths: AdviceDefinition = {
       });
       const other = others.find(({ depth }) => depth !== first?.depth);
       if (!first || !other) continue;
+
       yield {
         reason: `${first.name} is in \`${first.rack}\` and ${other.name} is in \`${other.rack}\`, but all racks must have the same depth, so the DataNode that registers later cannot start`,
         facts: { rack: first.rack, otherRack: other.rack },

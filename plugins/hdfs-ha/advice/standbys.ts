@@ -16,9 +16,11 @@ export const tooManyNameNodes: AdviceDefinition = {
     for (const { host, at } of plannedHosts(cluster, HDFS_FILES)) {
       if (!host.release?.behaviours.includes(TWO_NAME_NODES) || !host.roles.includes('NameNode'))
         continue;
+
       const id = nameserviceOf(host);
       const count = nameNodeIds(plannedKeys(host, HDFS_FILES), id).length;
       if (id === undefined || count <= 2) continue;
+
       yield {
         reason: `\`${id}\` has ${count} NameNodes, which cannot start because this Hadoop release allows exactly 2`,
         facts: { nameservice: id, count },

@@ -12,6 +12,7 @@ export const storageType: AdviceDefinition = {
   *check(cluster): Iterable<Advice> {
     for (const planned of plannedHosts(cluster, HDFS_FILES)) {
       if (!planned.host.roles.includes('DataNode')) continue;
+
       for (const dir of commaSeparatedItems(planned.get(DIRS))) {
         const type = /^\[(\w*)\]/.exec(dir)?.[1]?.toUpperCase();
         if (!type || STORAGE_TYPES.some((known) => known === type)) continue;

@@ -22,6 +22,7 @@ export const unknownHost: AdviceDefinition = {
         there.add(name);
         continue;
       }
+
       yield {
         reason: `the cluster has no host \`${name}\`, so nothing runs there`,
         facts: { name },

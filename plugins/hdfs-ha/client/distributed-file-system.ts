@@ -55,6 +55,7 @@ export class DistributedFileSystem implements FileSystem {
     const uri = named ?? conf.read(commonKeys['fs.defaultFS']);
     const { scheme, authority } = parsePath(uri);
     refuseViewFs(sys, scheme);
+
     if (named !== undefined) refuseWebHdfs(sys, scheme);
     // No refusal, since some real tools fail here too, and a step may expect that.
     else if (scheme === 'webhdfs') reportSimplification(sys, 'webhdfs: outside hdfs dfs');
@@ -64,6 +65,7 @@ export class DistributedFileSystem implements FileSystem {
         new DFSClient(sys, conf, authority, rpc, named === undefined),
       );
     }
+
     throw illegalArgument(
       `FileSystem ${uri} is not an HDFS file system. The fs class is: org.apache.hadoop.fs.LocalFileSystem`,
     );

@@ -77,6 +77,7 @@ export function createProxy<P = ClientProtocol>(
   const { sys, conf, rpc } = caller;
   const [nameservice = '', port] = authority.split(':');
   const providerClass = conf.read(hdfsKeys['dfs.client.failover.proxy.provider'], nameservice);
+
   if (!isLogical(conf, authority)) {
     const address = parseAddress(authority, NAMENODE_RPC_PORT);
     if (!isKnown(sys, address)) {
@@ -84,13 +85,16 @@ export function createProxy<P = ClientProtocol>(
     }
     return rpc.proxy<P>(protocol, address, protocol === CLIENT_PROTOCOL ? TRY_ONCE : {});
   }
+
   const provider = PROVIDERS[providerClass as string];
   if (!provider) throw unknownClass(caller.sys, providerClass as string);
+
   const isFloating = providerClass?.endsWith('.IPFailoverProxyProvider');
   if (!isFloating && Number(port) > 0 && Number(port) !== NAMENODE_RPC_PORT) {
     const text = `Port ${port} specified in URI hdfs://${authority} but host '${nameservice}' is a logical (HA) namenode and does not use port information.`;
     throw ioError(text);
   }
+
   const failovers = hdfsKeys['dfs.client.failover.max.attempts'];
   const retries = hdfsKeys['dfs.client.retry.max.attempts'];
   const policy = failoverOnNetworkException(sys, {
@@ -123,6 +127,7 @@ function observerReadProvider<P>(
   const proxies = () => proxiesOf<P>(caller, nameservice, protocol);
   const active = new ConfiguredFailoverProxyProvider(proxies());
   if (protocol !== CLIENT_PROTOCOL) return active;
+
   if (sys.release.behaviours.includes(EARLY_OBSERVER_READS)) {
     const what = msg`[observer-reads-of-model] the release may lack it, and the client acts as that of ${VERSION}`;
     sys.caveat({ notModelled: `ObserverReadProxyProvider (${releaseName(sys)})`, what });

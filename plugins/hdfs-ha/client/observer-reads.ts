@@ -90,6 +90,7 @@ export class ObserverReadProxyProvider<P> implements FailoverProxyProvider<P> {
       passed.push(candidate);
       candidate = await this.candidateOtherThan(candidate);
     }
+
     this.endSearch(method, passed);
     return this.askActive(method, params);
   }

@@ -41,12 +41,14 @@ export class RequestHedgingProxyProvider<P> implements FailoverProxyProvider<P> 
 
   private async call(method: keyof P, params: unknown): Promise<unknown> {
     if (this.used) return this.ask(this.used, method, params);
+
     const asked = this.proxies.filter((proxy) => proxy !== this.ignored);
     // The only one left is called in the caller's thread, so the call keeps its id for the retry cache.
     if (asked.length === 1) {
       this.used = asked[0]!;
       return this.ask(this.used, method, params);
     }
+
     // Several are called in other threads, which lose that id.
     if (this.ignored) await undefined;
     const errors: JavaException[] = [];

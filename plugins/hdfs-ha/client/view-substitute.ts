@@ -53,12 +53,15 @@ export function writablePath(path: string, cluster: ClusterPlan): string {
 export function guardMounts<P extends object>(namenode: P, sys: System, keys: Keys): P {
   const view = replacedView(keys);
   if (!view) return namenode;
+
   return new Proxy(namenode, {
     get(target, name) {
       const call: unknown = Reflect.get(target, name);
       if (typeof call !== 'function') return call;
+
       const isRejected = (path: string | undefined) =>
         path && (view.resolve(path) ? !view.serves(path) : CREATING_CALLS.includes(name));
+
       return async (request?: Request, ...rest: unknown[]) => {
         if ([request?.src, request?.dst, request?.path].some(isRejected))
           refuseViewFs(sys, 'viewfs');

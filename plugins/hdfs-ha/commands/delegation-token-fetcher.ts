@@ -41,6 +41,7 @@ export const tokenFetcher = hdfsTool({
       log.info('util.ExitUtil', 'Exiting with status 1: ExitException');
       return 1;
     }
+
     try {
       const fs = DistributedFileSystem.of(sys, conf);
       const action = ACTIONS.find((name) => options.includes(name));
@@ -52,6 +53,7 @@ export const tokenFetcher = hdfsTool({
         }
         return 0;
       }
+
       const token = await getDelegationToken(fs.client, renewer ?? '');
       if (token) save(sys, path, token);
       else sys.stderr.write(`ERROR: Failed to fetch token from ${fs.uri}\n`);

@@ -163,6 +163,7 @@ function sideNodes(conf: Configuration, what: string, key: string, port: number)
 /** `DFSUtil.getJournalNodeAddresses` for all nameservices; empty if one of them has no quorum. */
 function journalNodeHosts(conf: Configuration, sys: System): string[] {
   const whole = conf.get(SHARED_EDITS);
+
   const urisOf = (service: string) => {
     const key = `${SHARED_EDITS}.${service}`;
     const own = conf.get(key);
@@ -170,6 +171,7 @@ function journalNodeHosts(conf: Configuration, sys: System): string[] {
       ? nameNodeIds(conf, service).map((id) => conf.get(`${key}.${id}`))
       : [own];
   };
+
   const uris = whole === undefined ? nameserviceIds(conf).flatMap(urisOf) : [whole];
   const hosts: string[] = [];
   for (const uri of uris) {

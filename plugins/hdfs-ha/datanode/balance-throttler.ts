@@ -26,6 +26,7 @@ export class BalanceThrottler {
   async throttle(count: number): Promise<void> {
     const { bytes, sys } = this;
     bytes.asked += count;
+
     while (count > 0 && bytes.granted <= bytes.asked) {
       const lateMs = sys.clock.monotonic() - this.nextSliceMs;
       if (lateMs < 0) {

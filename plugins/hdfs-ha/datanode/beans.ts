@@ -17,6 +17,7 @@ export function dataNodeBeans(datanode: DataNode, startedMs: number): readonly B
   const dataset = metricsBean(`${PREFIX}FSDatasetState`, { name: DATASET_CLASS }, () =>
     datasetState(datanode, startedMs),
   );
+
   const info: Bean = {
     name: `${PREFIX}DataNodeInfo`,
     modelerType: 'org.apache.hadoop.hdfs.server.datanode.DataNode',
@@ -42,6 +43,7 @@ function datasetState({ dataset, storage, sys }: DataNode, startedMs: number) {
   const reports = dataset.storageReports('');
   const sum = (of: (report: (typeof reports)[number]) => number) =>
     reports.reduce((total, report) => total + of(report), 0);
+
   return {
     'tag.Context': 'FSDatasetState',
     'tag.StorageInfo': `FSDataset{dirpath='[${dirs.join(', ')}]'}`,
@@ -68,6 +70,7 @@ function dataNodeInfo(datanode: DataNode, startedMs: number) {
   const addresses = pools.flatMap(({ info, links }) =>
     links.map(({ address }) => [address.host, info?.blockPoolId ?? ''] as const),
   );
+
   return {
     Version: `${VERSION}, r${REVISION}`,
     XceiverCount: datanode.xceiverCount,

@@ -19,6 +19,7 @@ export async function replaceBlock(
 ): Promise<void> {
   const { balancing, log } = datanode;
   const { block, delHint, proxySource, storageType = 'DISK' } = request;
+
   if (balancing.moves >= balancing.maxMoves) {
     const why = `because threads quota=${balancing.maxMoves} is exceeded.`;
     const text = `Not able to receive block ${block.id} from ${channel.remote} ${why}`;
@@ -26,6 +27,7 @@ export async function replaceBlock(
     channel.send(opResponse('ERROR', text));
     return;
   }
+
   balancing.moves += 1;
   let response = opResponse('SUCCESS');
   try {
@@ -36,6 +38,7 @@ export async function replaceBlock(
       log.info(DATANODE_LOG, text);
       return;
     }
+
     const replica = await receiveCopy(datanode, channel, request);
     datanode.announce(replica, 'RECEIVED_BLOCK', delHint);
     const text = `Moved ${extendedName(block)} from ${channel.remote}, delHint=${delHint}`;
@@ -64,9 +67,11 @@ async function receiveCopy(
     proxy.send(request);
     const { header } = await proxy.receive<BlockOpResponse>(timeout);
     checkStatus(header, `copy block ${extendedName(block)} from ${proxy.remote}`);
+
     // Asks for room for a full block of the configured block size.
     const room = { ...block, bytes: settings.blockSize };
     const replica = dataset.create(room, 'TEMPORARY', { type });
+
     let answeredMs = sys.clock.monotonic();
     const throttle = (bytes: number) => {
       if (sys.clock.monotonic() - answeredMs > timeout.ms / 2) {
@@ -75,6 +80,7 @@ async function receiveCopy(
       }
       return balancing.throttle(bytes);
     };
+
     const write = { clientName: '', stage: 'PIPELINE_SETUP_CREATE', targets: [] } as const;
     await new BlockReceiver(datanode, write, replica, proxy, undefined, throttle).receive();
     // The source sends one more message when it is ready for the next copy.
@@ -98,6 +104,7 @@ export async function copyBlock(
     channel.send(opResponse('ERROR', text));
     return;
   }
+
   balancing.moves += 1;
   try {
     const range = { offset: 0, length: dataset.get(block).visibleBytes };

@@ -92,8 +92,10 @@ export class BlockPool implements LinkedPool {
         this.say(`Acknowledging ACTIVE Namenode during handshake${link}`);
         this.observeClaim(link, this.activeTxId, 'acknowledged', theirs.blockPoolId);
       }
+
       if (!this.info) await this.datanode.initBlockPool(theirs);
       this.info ??= theirs;
+
       for (const [field, name] of IDS) {
         const [before, now] = [this.info[field], theirs[field]];
         if (before === now) continue;
@@ -108,6 +110,7 @@ export class BlockPool implements LinkedPool {
     const { counts, log, sys } = this.datanode;
     const { active, activeTxId } = this;
     counts.HeartbeatsNumOps += 1;
+
     if (link === active && state === 'active') this.activeTxId = txid;
     else if (link === active) {
       this.active = undefined;
@@ -120,8 +123,10 @@ export class BlockPool implements LinkedPool {
         log.warn(DATANODE_LOG, text);
         return this.observeClaim(link, txid, 'refused');
       }
+
       this.active = link;
       this.activeTxId = txid;
+
       const takeover = `Namenode ${link} taking over ACTIVE state from ${active} at higher txid=${txid}`;
       this.say(active ? takeover : `Acknowledging ACTIVE Namenode ${link}`);
       this.observeClaim(link, txid, 'acknowledged');

@@ -90,15 +90,18 @@ export class BlockReceiver implements ReplicaWriter {
     const { mirror, replica, datanode } = this;
     const { seqno, offset, last, sync, checksum } = header;
     mirror?.forward(packet);
+
     const end = offset + data.length;
     if (seqno === HEARTBEAT_SEQNO) {
       this.responder?.enqueue({ seqno, end: 0, last: false, status: 'SUCCESS' });
       return;
     }
+
     // In a client's pipeline, only the last DataNode verifies the checksum.
     const isIntact = (mirror && this.request.clientName !== '') || crc32c(data) === checksum;
     if (isIntact) await this.write(offset, data, sync || (last && datanode.settings.syncOnClose));
     else await this.rejectPacket();
+
     const status = isIntact ? 'SUCCESS' : 'ERROR_CHECKSUM';
     this.responder?.enqueue({ seqno, end, last, status });
     if (replica.writer !== this) throw ioError('Interrupted receiveBlock');
@@ -159,6 +162,7 @@ export class BlockReceiver implements ReplicaWriter {
     } catch (error) {
       throw this.diskError(error);
     }
+
     const paths = [replica.blockPath, replica.metaPath];
     sys.reportOptionalSync?.({
       key: 'dfs.datanode.synconclose',
@@ -184,6 +188,7 @@ export class BlockReceiver implements ReplicaWriter {
     const type = mirror
       ? `HAS_DOWNSTREAM_IN_PIPELINE, downstreams=${targets.length}:${xferAddresses(targets)}`
       : 'LAST_IN_PIPELINE';
+
     return new PacketResponder(datanode.sys, datanode.log, {
       name: `PacketResponder: ${this.name}, type=${type}`,
       upstream,
@@ -195,6 +200,7 @@ export class BlockReceiver implements ReplicaWriter {
       finalize: async () => {
         await this.finalize();
         datanode.written(replica);
+
         const ends = `src: ${upstream.remote}, dest: ${upstream.local}`;
         const what = `bytes: ${replica.bytesOnDisk}, op: HDFS_WRITE, cliID: ${request.clientName}, offset: 0`;
         const block = `srvID: ${datanode.storage.uuid}, blockid: ${this.name}`;

@@ -125,8 +125,10 @@ function membersOf(
       `Inconsistent size of finalized replicas. Replica ${blockName(odd)}[numBytes=${odd.bytes},originalReplicaState=FINALIZED] expected size: ${bytes}`,
     );
   }
+
   const best = [inState('RBW'), inState('RWR')].find(({ length }) => length > 0);
   if (best || current.length === 0) return best ?? [];
+
   throw ioError(
     `Found ${current.length} replica(s) for block ${extendedName(block)} but none is in RWR or better state. datanodeids=${xferAddresses(locations)}`,
   );

@@ -43,6 +43,7 @@ export class BlockSender {
     const end = range.offset + range.length;
     if (replica.state === 'RBW') await waitForLength(sys, replica, end);
     const name = extendedName(block);
+
     if (replica.stamp < block.stamp) {
       throw ioError(`Replica gen stamp < block genstamp, block=${name}, replica=${replica}`);
     }
@@ -85,6 +86,7 @@ export class BlockSender {
       await channel.flush(patience);
       if (throttle) await throttle(data.length);
     }
+
     const nothing = new Uint8Array(0);
     channel.send(this.header(end, nothing, true), nothing);
   }

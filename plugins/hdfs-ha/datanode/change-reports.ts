@@ -45,18 +45,21 @@ export class IncrementalBlockReports {
   async send(deliver: (blocks: ReceivedDeletedBlocks[]) => Promise<unknown>): Promise<void> {
     this.isUrgent = false;
     if (this.pending.size === 0) return;
+
     const sent = [...this.pending];
     const entries = [...this.pending.values()];
     const reports = [...new Set(entries.map(({ storageId }) => storageId))].map((storageId) => ({
       storageId,
       blocks: entries.filter((entry) => entry.storageId === storageId).map(({ change }) => change),
     }));
+
     try {
       await deliver(reports);
     } catch (error) {
       this.isUrgent = true;
       throw error;
     }
+
     for (const [key, entry] of sent) if (this.pending.get(key) === entry) this.pending.delete(key);
     this.notBeforeMs = this.sys.clock.monotonic() + this.distanceMs;
   }

@@ -68,6 +68,7 @@ async function transfer(
   const { datanode } = pool;
   const { log, dataset } = datanode;
   const name = extendedName(block);
+
   const replica = dataset.find(block.poolId, block.id);
   if (replica?.state !== 'FINALIZED' || replica.stamp !== block.stamp) {
     const message = `Can't send invalid block ${name}`;
@@ -76,6 +77,7 @@ async function transfer(
       namenode.errorReport({ registration, code: 'INVALID_BLOCK', message }),
     );
   }
+
   const { disk } = datanode.sys;
   const bytes = disk.exists(replica.blockPath) ? disk.stat(replica.blockPath).size : undefined;
   if (bytes === undefined || bytes < block.bytes) {
@@ -86,6 +88,7 @@ async function transfer(
     log.warn(DATANODE_LOG, `Can't replicate block ${name} because ${why}`);
     return datanode.reportBad(block);
   }
+
   const to = targets.map(datanodeName).join(' ');
   const text = `${datanode.registrationText} Starting thread to transfer ${name} to ${to}`;
   log.info(DATANODE_LOG, text);

@@ -68,11 +68,13 @@ export class DataStorage {
         }
       }
       if (loaded.length === 0) throw ioError(ALL_FAILED);
+
       this.volumes = loaded;
     } else if (info.clusterId !== this.clusterId && !isMutantOn(this.sys, 'join-any-cluster')) {
       const ids = `dn cid=${this.clusterId} but ns cid=${info.clusterId}; bpid=${info.blockPoolId}`;
       throw ioError(`Cluster IDs not matched: ${ids}`);
     }
+
     let failedPools = 0;
     for (const volume of this.volumes) {
       try {
@@ -95,9 +97,11 @@ export class DataStorage {
     await lockDirectory(this.sys, this.log, dir, 'DataNode');
     const version = `${dir}/current/VERSION`;
     if (!this.sys.disk.exists(version)) return this.format(location, info);
+
     const stored = readVersion(this.sys, dir, ['cTime', 'storageType', 'clusterID']);
     const { storageID, clusterID, datanodeUuid, layoutVersion } = stored;
     if (storageID === undefined) throw inconsistentState(dir, 'file VERSION is invalid.');
+
     checkLayout(dir, Number(layoutVersion), DATANODE_LAYOUT_VERSION);
     if (clusterID !== info.clusterId && !isMutantOn(this.sys, 'join-any-cluster')) {
       const theirs = `namenode clusterID = ${info.clusterId}; datanode clusterID = ${clusterID}`;
@@ -107,6 +111,7 @@ export class DataStorage {
       const other = `has different DatanodeUuid from other StorageDirectory.`;
       throw ioError(`Root ${dir}: DatanodeUuid=${datanodeUuid}, ${other}`);
     }
+
     this.uuid = datanodeUuid;
     this.clusterId = clusterID;
     return { ...location, storageId: storageID };
@@ -115,19 +120,23 @@ export class DataStorage {
   private async format(location: StorageLocation, info: NamespaceInfo): Promise<Volume> {
     const { dir } = location;
     checkEmpty(this.sys, dir);
+
     const what = `Storage directory with location ${locationText(location)}`;
     const { namespaceId, clusterId } = info;
     this.log.info(
       STORAGE_LOGGER,
       `${what} is not formatted for namespace ${namespaceId}. Formatting...`,
     );
+
     const storageId = `DS-${randomUuid(this.sys, 'DatanodeStorage')}`;
     this.log.info(STORAGE_LOGGER, `Generated new storageID ${storageId} for directory ${dir} `);
+
     if (this.uuid === undefined) {
       this.uuid = randomUuid(this.sys, 'DataNode.uuid');
       const text = `Generated and persisted new Datanode UUID ${this.uuid}`;
       this.log.info('datanode.DataNode', text);
     }
+
     this.sys.disk.mkdir(`${dir}/current`, { parents: true });
     await writeProperties(this.sys, `${dir}/current/VERSION`, {
       storageID: storageId,
@@ -150,12 +159,14 @@ export class DataStorage {
     const version = `${pool}/current/VERSION`;
     if (disk.exists(version))
       return checkPool(dir, readVersion(this.sys, pool, ['namespaceID', 'cTime']), info);
+
     checkEmpty(this.sys, pool);
     const location = `Block pool storage directory for location ${locationText(volume)}`;
     const what = `block pool id ${blockPoolId} is not formatted. Formatting ...`;
     this.log.info(STORAGE_LOGGER, `${location} and ${what}`);
     this.log.info(STORAGE_LOGGER, `Formatting block pool ${blockPoolId} directory ${pool}/current`);
     disk.mkdir(`${pool}/current`, { parents: true });
+
     // `VERSION` comes first, since a `current` with anything else in it is never formatted again.
     await writeProperties(this.sys, version, {
       namespaceID: namespaceId,

@@ -31,6 +31,7 @@ export async function sendReplica(datanode: DataNode, transfer: Transfer): Promi
   const sender = await BlockSender.open(datanode, block, range);
   const timeout = settings.socketTimeout;
   const channel = await DataChannel.connect(sys, target.address, target.xferPort, timeout);
+
   try {
     const request: WriteBlock = {
       op: 'WRITE_BLOCK',
@@ -45,13 +46,16 @@ export async function sendReplica(datanode: DataNode, transfer: Transfer): Promi
     };
     channel.send(request);
     await sender.send(channel, settings.writeTimeout);
+
     const name = extendedName(block);
     const what = `Transmitted ${name} (numBytes=${block.bytes}) to /${xferAddress(target)}`;
     log.info(DATANODE_LOG, `DataTransfer, at ${datanode.displayName}: ${what}`);
+
     if (clientName === '') {
       datanode.counts.BlocksReplicated += 1;
       return;
     }
+
     const { header } = await channel.receive<BlockOpResponse>(timeout);
     if (header.status === 'SUCCESS') return;
     throw ioError(`Bad connect ack, targets=${xferAddresses(targets)} status=${header.status}`);

@@ -63,15 +63,18 @@ async function writeBlock(
   const named = { ...block, stamp: stage === 'PIPELINE_SETUP_CREATE' ? block.stamp : newStamp };
   const ends = `src: ${channel.remote} dest: ${channel.local}`;
   datanode.log.info(DATANODE_LOG, `Receiving ${extendedName(block)} ${ends}`);
+
   try {
     const replica = await replicaFor(datanode, request);
     const mirror = await connectMirror(datanode, channel, request);
     if (clientName !== '' && !isTransfer) channel.send(SUCCESS);
+
     if (stage !== 'PIPELINE_CLOSE_RECOVERY') {
       await new BlockReceiver(datanode, request, replica, channel, mirror).receive();
     }
     if (isTransfer) channel.send(SUCCESS);
     if (clientName !== '' && stage !== 'PIPELINE_CLOSE_RECOVERY') return;
+
     datanode.written(replica);
     const size = `of size ${replica.bytesOnDisk}`;
     datanode.log.info(DATANODE_LOG, `Received ${extendedName(named)} ${ends} ${size}`);
@@ -89,10 +92,12 @@ async function replicaFor(datanode: DataNode, request: WriteBlock): Promise<Repl
   if (isTransfer || (stage === 'PIPELINE_SETUP_CREATE' && clientName === '')) {
     return dataset.create(block, 'TEMPORARY', { isTransfer, type });
   }
+
   const replica =
     stage === 'PIPELINE_SETUP_CREATE'
       ? dataset.create(block, 'RBW', { type })
       : await resumeReplica(dataset, request);
+
   // Announces the replica only for a create or append: after a pipeline recovery, the NameNodes already know it.
   if (stage === 'PIPELINE_SETUP_CREATE' || stage.includes('APPEND')) {
     datanode.announce(replica, 'RECEIVING_BLOCK');
@@ -109,6 +114,7 @@ async function connectMirror(
   const { targets, clientName, block } = request;
   const [next] = targets;
   if (next === undefined) return undefined;
+
   let firstBadLink = xferAddress(next);
   let mirror: DataChannel | undefined;
   try {
@@ -123,13 +129,16 @@ async function connectMirror(
     return mirror;
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
+
     mirror?.close();
     const what = `Exception transfering block ${extendedName(block)} to mirror ${xferAddress(next)}`;
+
     if (clientName === '') {
       const text = `${datanode.displayName}:${what}- continuing without the mirror`;
       datanode.log.info(DATANODE_LOG, text, error);
       return undefined;
     }
+
     channel.send({ ...opResponse('ERROR'), firstBadLink });
     datanode.log.error(DATANODE_LOG, `${datanode.displayName}:${what}`, error);
     throw error;
@@ -149,6 +158,7 @@ async function readBlock(
     channel.send(opResponse('ERROR', datanode.logFailedOp('opReadBlock', block, error)));
     throw error;
   }
+
   channel.send(SUCCESS);
   await sender.send(channel, datanode.settings.writeTimeout);
   datanode.counts.BlocksRead += 1;

@@ -76,6 +76,7 @@ function updateBlockPools(datanode: DataNode): void {
   const { conf, log, pools: before } = datanode;
   const all = nameserviceIds(conf).join(',') || 'null';
   log.info(DATANODE_LOG, `Refresh request received for nameservices: ${all}`);
+
   const ids = orUnsuffixed(ownNameserviceIds(conf));
   const wanted = new Map(ids.map((id) => [id ?? '', addressesOf(datanode, id)]));
   const added = [...wanted.keys()]
@@ -84,11 +85,13 @@ function updateBlockPools(datanode: DataNode): void {
   datanode.pools = [...before, ...added];
   datanode.nameservices = wanted;
   if (before.length > 0) datanode.publishNameservices();
+
   const groups = {
     'Starting BPOfferServices': added,
     'Stopping BPOfferServices': before.filter(({ nameserviceId }) => !wanted.has(nameserviceId)),
     'Refreshing list of NNs': before.filter(({ nameserviceId }) => wanted.has(nameserviceId)),
   };
+
   for (const [action, pools] of Object.entries(groups)) {
     const names = pools.map(({ nameserviceId }) => nameserviceId || '<default>').join(',');
     if (names) log.info(DATANODE_LOG, `${action} for nameservices: ${names}`);
@@ -126,11 +129,13 @@ function startXceiverServer(datanode: DataNode): void {
 function startHttpServer(datanode: DataNode, rpcBean: () => Bean): void {
   const { conf, sys } = datanode;
   checkWebKeytabIfFiltered(datanode);
+
   const server = new HttpServer(sys, {
     port: datanode.settings.http.port,
     daemon: 'DataNode',
     absent: ABSENT_ROUTES.DataNode,
   });
+
   const startedMs = sys.clock.wall();
   addDefaultPages(server, sys, {
     conf,
@@ -186,6 +191,7 @@ function startIpcServer(datanode: DataNode): RpcServer {
       return null;
     },
   });
+
   server.serve<ReconfigurationProtocol>(
     RECONFIGURATION_PROTOCOL,
     serveReconfiguration({
@@ -197,6 +203,7 @@ function startIpcServer(datanode: DataNode): RpcServer {
       checkSuperuser: (call) => checkSuperuser(datanode, call),
     }),
   );
+
   server.serve<InterDatanodeProtocol>(INTER_DATANODE_PROTOCOL, {
     initReplicaRecovery: ({ recovering: { block, newStamp } }) =>
       initReplicaRecovery(dataset, block, newStamp),

@@ -100,10 +100,12 @@ export class DataNode {
     this.settings = readSettings(conf, log);
     this.storage = new DataStorage(sys, log, this.settings.dirs);
     this.storageLock = sys.lock('DataStorage');
+
     const headroomBytes = sys.release.behaviours.includes(KEEPS_SPACE_FREE)
       ? this.settings.headroomBytes
       : 0;
     this.dataset = new FsDataset(sys, log, this.settings.reservedBytes, headroomBytes);
+
     const { balanceBandwidth, maxBalanceMoves } = this.settings;
     this.balancing = new BalanceThrottler(sys, balanceBandwidth, maxBalanceMoves);
   }
@@ -218,6 +220,7 @@ export class DataNode {
       `shutdownDatanode command received (upgrade=${forUpgrade}). Shutting down Datanode...`,
     );
     if (this.stopping) throw ioError('Shutdown already in progress.');
+
     this.stopping = forUpgrade ? 'for an upgrade' : 'for good';
     const untilMs =
       sys.clock.wall() + conf.read(hdfsKeys['dfs.datanode.restart.replica.expiration']);
@@ -246,18 +249,22 @@ export class DataNode {
       }
     }
     if (failed.length === 0) return;
+
     const { log, settings, storage } = this;
     const list = `${failed.length} failed volumes: [${failed.join(', ')}]`;
     log.warn(DATANODE_LOG, `checkDiskErrorAsync callback got ${list}`);
+
     const what = `DataNode failed volumes:${failed.join(';')};`;
     const healthy = storage.volumes.filter(({ dir }) => !failed.includes(dir));
     const goesOn = hasEnoughVolumes(settings, healthy.length);
     const error = `DataNode.handleDiskError on: [${what}] Keep Running: ${goesOn}`;
     log.warn(DATANODE_LOG, error);
+
     if (goesOn) {
       storage.volumes = healthy;
       this.dataset.retainVolumes(healthy);
     }
+
     const report = { code: goesOn ? 'DISK_ERROR' : 'FATAL_DISK_ERROR', message: what } as const;
     for (const pool of this.pools) {
       await pool.callAll((namenode, registration) =>
@@ -265,6 +272,7 @@ export class DataNode {
       );
     }
     if (goesOn) return;
+
     log.warn(DATANODE_LOG, `DataNode is shutting down due to failed volumes: [${what}]`);
     this.shutDown?.();
   }

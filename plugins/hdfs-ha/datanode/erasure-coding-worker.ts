@@ -34,6 +34,7 @@ export async function reconstruct(
       dataset.unfinalize(replica);
       throw error;
     }
+
     await dataset.finalize(replica);
     datanode.announce(replica, 'RECEIVED_BLOCK');
   } catch (error) {

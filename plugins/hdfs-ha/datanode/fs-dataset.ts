@@ -97,6 +97,7 @@ export class FsDataset {
   ): Replica {
     const existing = this.find(block.poolId, block.id);
     if (existing) this.makeWayFor(block, existing, state, isTransfer);
+
     const { id, stamp, poolId } = block;
     const volume = this.chooseVolume(block.bytes, type);
     const replica = new Replica(poolId, { id, stamp, bytes: 0 }, state, volume);
@@ -119,16 +120,19 @@ export class FsDataset {
       if (old.volume.type === type) {
         throw replicaAlreadyExists(`Replica ${old} already exists on storage ${type}`);
       }
+
       const volume = this.chooseVolume(old.bytesOnDisk, type);
       const moved = new Replica(old.poolId, { ...old.block, bytes: 0 }, 'TEMPORARY', volume);
       this.files.create(moved);
       this.files.append(moved, this.files.read(old));
       await this.complete(moved);
+
       // Discards the copy if the original replica was deleted during the move.
       if (this.find(old.poolId, old.id) !== old) {
         this.files.remove(moved);
         throw missingReplicaError(extendedName(block));
       }
+
       this.pools.get(old.poolId)?.set(old.id, moved);
       this.files.remove(old);
       return moved;
@@ -166,6 +170,7 @@ export class FsDataset {
       } else this.deleteLater(replica, deleted);
     }
     if (errors.length === 0) return;
+
     const list = errors.map((error, at) => `${at}) ${error}`).join('\n');
     throw ioError(
       `Failed to delete ${errors.length} (out of ${blocks.length}) replica(s):\n${list}`,
@@ -203,6 +208,7 @@ export class FsDataset {
         dfsUsed += bytes;
         if (id === poolId) blockPoolUsed = bytes;
       }
+
       return {
         storageId: volume.storageId,
         ...(volume.type !== 'DISK' && { type: volume.type }),
@@ -247,6 +253,7 @@ export class FsDataset {
       existing.writer?.stop();
       return this.remove(existing);
     }
+
     const what = `already exists in state ${existing.state} and thus cannot be created.`;
     throw replicaAlreadyExists(`Block ${extendedName(block)} ${what}`);
   }
@@ -256,6 +263,7 @@ export class FsDataset {
     const volumes = this.volumes.filter((volume) => volume.type === type);
     if (volumes.length === 0)
       throw new JavaException(DISK_OUT_OF_SPACE, 'No more available volumes');
+
     const available = volumes.map((volume) => this.availableBytes(volume));
     const maxBytes = Math.max(...available);
     const neededBytes = bytes + this.headroomBytes;
@@ -264,6 +272,7 @@ export class FsDataset {
       const text = `Out of space: ${largest} is less than the block size (=${bytes} B).`;
       throw new JavaException(DISK_OUT_OF_SPACE, text);
     }
+
     while (available[this.nextVolume % volumes.length]! < neededBytes) this.nextVolume++;
     return volumes[this.nextVolume++ % volumes.length] as Volume;
   }
@@ -298,12 +307,14 @@ export class FsDataset {
     replica.writer?.stop();
     this.pools.get(poolId)?.delete(replica.id);
     this.log.info(logger, `Scheduling ${name} replica ${replica} for deletion`);
+
     const finish = (hadData: boolean) => {
       this.files.remove(replica);
       if (hadData) this.observe(replica, 'DELETED');
       this.log.info(logger, `Deleted ${poolId} ${name} URI file:${blockPath}`);
       deleted(replica);
     };
+
     this.sys.thread(logger).run(() => {
       // Trace a deletion only if the DataNode itself removes the data.
       const hadData = this.sys.disk.exists(blockPath);

@@ -35,14 +35,18 @@ export const replicaHolders: Holders = {
   whyUnknown(hdfs, world, asked) {
     const nameNodes = nameNodesFor({ hdfs, host: undefined }, asked, world);
     if ('unknown' in nameNodes) return nameNodes.unknown;
+
     const view = servingView<PathView>(nameNodes, asked, world)?.view;
     if (!view) return messageAt(noActiveNameNode(hdfs), 'saw');
+
     const { layout, exists, reporters } = view;
     const wasDeleted = asked.wasHeld && !exists;
+
     if (!layout)
       return wasDeleted
         ? undefined
         : msg`[holders-of-no-file] ${hdfs} is not a file, so its holders are unknown`;
+
     return reporters &&
       world.processes('DataNode').some(({ host }) => !reporters.includes(world.addressOf(host)))
       ? msg`[holders-unreported] the NameNode is still waiting for block reports on ${hdfs}`

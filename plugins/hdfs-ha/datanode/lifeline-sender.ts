@@ -35,6 +35,7 @@ export class LifelineSender {
     const { log, rpc, sys } = datanode;
     const namenode = rpc.proxy<DatanodeLifelineProtocol>(DATANODE_LIFELINE_PROTOCOL, this.address);
     const intervalMs = datanode.settings.lifelineMs;
+
     let answeredMs = sys.clock.monotonic();
     while (loop.running) {
       const restMs = Math.max(link.heartbeatDueMs, answeredMs) + intervalMs - sys.clock.monotonic();

@@ -79,6 +79,7 @@ export class NameNodeLink {
   ) {
     this.datanode = pool.datanode;
     this.datanode.rejections.delete(address.host);
+
     const { rpc, settings, sys } = pool.datanode;
     const { now } = this;
     this.namenode = rpc.proxy<DatanodeProtocol>(DATANODE_PROTOCOL, address);
@@ -128,12 +129,14 @@ export class NameNodeLink {
   async run(): Promise<void> {
     const { log, settings, sys } = this.datanode;
     this.say(`${this} starting to offer service`);
+
     while (this.phase !== 'ENDED' && !this.isStopped) {
       const isUp = this.phase === 'RUNNING';
       const error = await exceptionOf(() =>
         withJavaIo(() => (isUp ? this.round() : this.handshake())),
       );
       if (this.isStopped) return;
+
       if (error) this.error = error;
       if (!error || (isUp && this.isRejection(error))) continue;
       if (isUp) {
@@ -142,11 +145,13 @@ export class NameNodeLink {
         await sys.sleep(Math.min(SHORT_PAUSE_MS, settings.heartbeatMs));
         continue;
       }
+
       // Retry while another NameNode has accepted this DataNode, or is still being contacted.
       this.phase = 'INIT_FAILED';
       const mayRetry =
         this.pool.info || this.pool.links.some(({ phase }) => phase === 'CONNECTING');
       const text = `Initialization failed for ${this}`;
+
       if (mayRetry) {
         log.error(DATANODE_LOG, `${text} ${error.message}`);
         await sys.sleep(HANDSHAKE_PAUSE_MS);
@@ -219,6 +224,7 @@ export class NameNodeLink {
     );
     this.error = undefined;
     this.say(`${this} successfully registered with NN`);
+
     const spreadMs = settings.initialBlockReportMs;
     const dueMs = this.now + (spreadMs > 0 ? sys.random('blockReport').int(0, spreadMs) : 0);
     Object.assign(this.fullReport, { dueMs, isPeriodic: false, leaseId: 0 });
@@ -257,17 +263,20 @@ export class NameNodeLink {
     const { datanode, fullReport, lastMs, now } = this;
     lastMs.LastHeartbeat = now;
     this.heartbeatDueMs = now + datanode.settings.heartbeatMs;
+
     const response = await this.namenode.sendHeartbeat({
       ...this.status(),
       requestFullBlockReportLease: !fullReport.leaseId && fullReport.dueMs <= now,
     });
     if (this.isStopped) return;
+
     const { state, txid, commands, fullBlockReportLeaseId, rollingUpgrade } = response;
     fullReport.leaseId = fullBlockReportLeaseId || fullReport.leaseId;
     lastMs.LastHeartbeatResponseTime = this.now;
     this.error = undefined;
     this.pool.onHeartbeatResponse(this, state, txid);
     this.peerState = state;
+
     const poolId = this.pool.info?.blockPoolId;
     if (rollingUpgrade && poolId && state === 'active')
       datanode.dataset.trash.signal(poolId, rollingUpgrade, datanode.storage.volumes);
@@ -285,6 +294,7 @@ export class NameNodeLink {
     const { leaseId } = fullReport;
     fullReport.isForced = false;
     await this.sendChanges();
+
     const reports = dataset.report(this.sender.poolId);
     const sentMs = this.now;
     const command = await this.namenode.blockReport({ ...this.sender, reports, leaseId });
@@ -296,6 +306,7 @@ export class NameNodeLink {
     Object.assign(fullReport, { dueMs: now + restMs, isPeriodic: true, leaseId: 0 });
     this.lastMs.LastBlockReport = now;
     counts.BlockReportsNumOps += 1;
+
     const blocks = reports.reduce((sum, report) => sum + report.blocks.length, 0);
     const name = command?.action === 'finalize' ? 'FinalizeCommand/5' : 'BlockCommand/2';
     this.say(

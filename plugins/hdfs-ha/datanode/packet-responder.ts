@@ -76,6 +76,7 @@ export class PacketResponder {
       }
       upstream.close();
     }
+
     mirror?.close();
     this.log.info(DATANODE_LOG, `${name} terminating`);
   }
@@ -92,14 +93,17 @@ export class PacketResponder {
         return false;
       }
     }
+
     const packet = await this.nextPacket();
     if (packet === undefined) return false;
     if (downstream && downstream.seqno !== packet.seqno) {
       throw ioError(`${name}seqno: expected=${packet.seqno}, received=${downstream.seqno}`);
     }
+
     if (packet.last) await this.options.finalize();
     const replies = [packet.status, ...(downstream?.replies ?? [])];
     if (replies.every((reply) => reply === 'SUCCESS')) this.options.acknowledged(packet.end);
+
     const ack: PipelineAck = { seqno: packet.seqno, replies };
     upstream.send(ack);
     this.check(replies);

@@ -47,20 +47,24 @@ export function resumeReplica(dataset: FsDataset, request: WriteBlock): Promise<
   const name = extendedName(block);
   const { says, from, to, refusal } = STAGE_RULES[stage] ?? {};
   if (!from || !to) throw ioError(`Unsupported stage ${stage} while receiving block ${name}`);
+
   if (says) dataset.log.info(DATASET_LOG, `${says} ${name}`);
   return dataset.locked(async () => {
     const replica = dataset.find(block.poolId, block.id);
     if (!replica) throw replicaNotFound(`Replica does not exist ${name}`);
+
     if (!says) dataset.log.info(DATASET_LOG, `Appending to ${replica}`);
     if (!from.includes(replica.state)) {
       throw refusal ? replicaNotFound(`${refusal} ${replica}`) : unfinalizedReplicaError(block);
     }
+
     replica.writer?.stop();
     if (says && (replica.stamp < block.stamp || replica.stamp > newStamp)) {
       throw replicaNotFound(
         `Cannot append to a replica with unexpected generation stamp ${name}. Expected GS range is [${block.stamp}, ${newStamp}].`,
       );
     }
+
     fitLength(dataset, replica, request);
     await dataset.files.move(replica, () => {
       Object.assign(replica, { stamp: newStamp, state: to, writer: undefined });
@@ -75,16 +79,19 @@ export function resumeReplica(dataset: FsDataset, request: WriteBlock): Promise<
 function fitLength(dataset: FsDataset, replica: Replica, request: WriteBlock): void {
   const { stage, minBytesRcvd: minBytes, maxBytesRcvd: maxBytes } = request;
   const { bytesAcked, bytesOnDisk } = replica;
+
   if (stage !== 'PIPELINE_SETUP_STREAMING_RECOVERY') {
     if (bytesOnDisk === minBytes) return;
     throw ioError(
       `Corrupted replica ${replica} with a length of ${bytesOnDisk} expected length is ${minBytes}`,
     );
   }
+
   if (bytesAcked < minBytes || bytesOnDisk > maxBytes) {
     throw replicaNotFound(
       `Unmatched length replica ${replica}: BytesAcked = ${bytesAcked} BytesRcvd = ${bytesOnDisk} are not in the range of [${minBytes}, ${maxBytes}].`,
     );
   }
+
   if (bytesOnDisk > bytesAcked) dataset.files.truncate(replica, bytesAcked);
 }

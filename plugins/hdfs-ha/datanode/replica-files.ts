@@ -33,6 +33,7 @@ export class ReplicaFiles {
     const { disk } = this.sys;
     const { bytesOnDisk: end } = replica;
     replica.output ??= { block: disk.open(replica.blockPath), meta: disk.open(replica.metaPath) };
+
     const { block, meta } = replica.output;
     const from = end - (end % BYTES_PER_CHECKSUM);
     const chunks = from < end ? joinBytes([this.lastChunk(replica, from), data]) : data;
@@ -44,6 +45,7 @@ export class ReplicaFiles {
       this.truncate(replica, end);
       throw error;
     }
+
     replica.bytesOnDisk += data.length;
     replica.lastChunk = chunks.slice(chunks.length - (replica.bytesOnDisk % BYTES_PER_CHECKSUM));
   }
@@ -85,6 +87,7 @@ export class ReplicaFiles {
     change();
     disk.mkdir(replica.dir, { parents: true });
     replica.movingFrom = { blockPath, metaPath };
+
     try {
       if (metaPath !== replica.metaPath) await disk.rename(metaPath, replica.metaPath);
       if (blockPath !== replica.blockPath) await disk.rename(blockPath, replica.blockPath);
@@ -133,12 +136,14 @@ export class ReplicaFiles {
     return names.flatMap((name) => {
       const id = /^blk_(-?\d+)$/.exec(name)?.[1];
       if (id === undefined) return [];
+
       const meta = names.find(
         (candidate) => candidate.startsWith(`${name}_`) && candidate.endsWith('.meta'),
       );
       const stamp = Number(meta?.slice(name.length + 1, -'.meta'.length) ?? 0);
       const { size: bytes } = this.sys.disk.stat(`${dir}/${name}`);
       const replica = new Replica(poolId, { id: parseBlockId(id), bytes, stamp }, state, volume);
+
       if (state === 'RWR') this.validate(replica);
       if (state === 'RWR' && this.takeRestartFile(replica) > this.sys.clock.wall())
         replica.state = 'RBW';

@@ -23,9 +23,11 @@ export function initReplicaRecovery(
   const what = `recoveryId=${recoveryId}, replica=${replica ?? null}`;
   log.info(DATASET_LOG, `initReplicaRecovery: ${name}, ${what}`);
   if (!replica) return null;
+
   replica.writer?.stop();
   replica.writer = undefined;
   const found = `block=${name}, replica=${replica}`;
+
   if (replica.stamp < block.stamp) {
     throw ioError(`replica.getGenerationStamp() < block.getGenerationStamp(), ${found}`);
   }
@@ -34,11 +36,13 @@ export function initReplicaRecovery(
       `${UNEXPECTED} replica.getGenerationStamp() >= recoveryId = ${recoveryId}, ${found}`,
     );
   }
+
   const before = replica.recovery;
   if (before && before.id >= recoveryId) {
     const text = `rur.getRecoveryID() >= recoveryId = ${recoveryId}, block=${name}, rur=${replica}`;
     throw new JavaException(RECOVERY_IN_PROGRESS, text);
   }
+
   if (before) {
     const change = `for ${name} from ${before.id} to ${recoveryId}`;
     log.info(DATASET_LOG, `initReplicaRecovery: update recovery id ${change}`);
@@ -50,6 +54,7 @@ export function initReplicaRecovery(
     replica.state = 'RUR';
     dataset.observe(replica);
   }
+
   return { block: replica.block, originalState: replica.originalState };
 }
 
@@ -67,6 +72,7 @@ export function updateReplicaUnderRecovery(
   log.info(DATASET_LOG, `updateReplica: ${name}, ${what}`);
   if (!replica) throw missingReplicaError(name);
   if (!replica.recovery) throw ioError(`replica.getState() != RUR, replica=${replica}`);
+
   const { bytesOnDisk, recovery } = replica;
   if (bytesOnDisk !== block.bytes) {
     const found = `block=${name}, replica=${replica}`;
@@ -80,6 +86,7 @@ export function updateReplicaUnderRecovery(
   if (bytesOnDisk < newLength) {
     throw ioError(`rur.getNumBytes() < newlength = ${newLength}, rur=${replica}`);
   }
+
   return dataset.locked(async () => {
     if (newLength < bytesOnDisk) files.truncate(replica, newLength);
     await files.move(replica, () => {

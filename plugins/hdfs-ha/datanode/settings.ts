@@ -43,6 +43,7 @@ export function pipelineTimeout(
 export function readSettings(conf: Configuration, log: Logger) {
   const socketKey = hdfsKeys['dfs.client.socket-timeout'];
   const writeKey = hdfsKeys['dfs.datanode.socket.write.timeout'];
+
   return {
     dirs: conf.read(hdfsKeys['dfs.datanode.data.dir']),
     hostName: conf.read(hdfsKeys['dfs.datanode.hostname']),

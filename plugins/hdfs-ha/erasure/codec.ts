@@ -46,6 +46,7 @@ export function restoreUnits(
   const sources = [...known].slice(0, policy.dataUnits);
   const toData = invert(sources.map(([unit]) => rowOf(policy, unit)));
   const length = Math.max(0, ...sources.map(([, bytes]) => bytes.length));
+
   return wanted.map((unit) => {
     const weights = rowOf(policy, unit);
     const restored = new Uint8Array(length);
@@ -73,6 +74,7 @@ function invert(matrix: readonly Row[]): readonly Row[] {
     ...row,
     ...Array.from({ length: size }, (_, column) => (column === at ? 1 : 0)),
   ]);
+
   for (let column = 0; column < size; column += 1) {
     const pivot = rows.findIndex((row, at) => at >= column && row[column] !== 0);
     [rows[column], rows[pivot]] = [rows[pivot]!, rows[column]!];
@@ -84,5 +86,6 @@ function invert(matrix: readonly Row[]): readonly Row[] {
       rows[at] = rows[at]!.map((value, index) => value ^ times(rows[column]![index]!, factor));
     }
   }
+
   return rows.map((row) => row.slice(size));
 }

@@ -44,6 +44,7 @@ export async function restoreRange(
       rest > 0 ? await read({ unit, offset, length: Math.min(rest, length) }) : new Uint8Array(0);
     if (bytes) known.set(unit, bytes);
   }
+
   if (known.size < policy.dataUnits) return undefined;
   return restoreUnits(policy, known, [wanted])[0]!.subarray(0, length);
 }

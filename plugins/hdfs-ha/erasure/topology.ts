@@ -16,6 +16,7 @@ export function verifyTopology(
   if (policies.length === 0) {
     return { isSupported: true, message: 'No erasure coding policy is given.' };
   }
+
   const names = policies.map(({ name }) => name).join(', ');
   const units = ({ dataUnits, parityUnits }: ErasureCodingPolicy) => dataUnits + parityUnits;
   const needed: readonly (readonly [what: string, least: number, found: number])[] = [
@@ -26,6 +27,7 @@ export function verifyTopology(
       new Set(nodes.map(({ rack = DEFAULT_RACK }) => rack)).size,
     ],
   ];
+
   for (const [what, least, found] of needed) {
     if (found >= least) continue;
     const why = `${least} ${what} are required for the erasure coding policies: ${names}`;

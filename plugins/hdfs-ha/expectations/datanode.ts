@@ -54,12 +54,14 @@ export const datanode = defineExpectation({
     });
     const serving = nameservices.filter((answer) => answer !== undefined);
     if (serving.length === 0) return noActiveNameNode(hosts.join(', '));
+
     const results = hosts.map((host) => {
       const truths = nameservices.map((answer) =>
         answer ? answer.statesOf(host).includes(is) : 'unknown',
       );
       return { host, holds: every(truths) };
     });
+
     const seen = serving.flatMap(({ host: nameNode, statesOf }) =>
       hosts.map((host) => ({ nameNode, host, states: statesOf(host) })),
     );
@@ -67,6 +69,7 @@ export const datanode = defineExpectation({
       ({ nameNode, host, states }) =>
         msg`[datanode-seen] the NameNode on ${nameNode} sees ${host} as ${states.join(', ')}`,
     );
+
     for (const { nameNode, host } of seen) {
       const blocks = blockersOf(world.addressOf(host), nameNode, { probes, answers });
       if (blocks > 0)
@@ -74,10 +77,12 @@ export const datanode = defineExpectation({
           msg`[datanode-blockers] blocks of ${host} that lack replicas on other nodes: ${blocks}`,
         );
     }
+
     if (is === 'dead' && seen.some(({ states }) => states.includes('live')))
       lines.push(
         msg`[datanode-dead-after] an unresponsive DataNode is declared dead after 2 * dfs.namenode.heartbeat.recheck-interval + 10 * dfs.heartbeat.interval`,
       );
+
     const isAbsent = is !== 'unlisted' && seen.every(({ states }) => states.includes('unlisted'));
     return render({
       ...overHosts({ host: datanode, 'any-host': undefined }, results),

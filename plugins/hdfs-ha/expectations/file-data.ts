@@ -48,9 +48,11 @@ export function askDataNodes(layout: LayoutView, needsText: boolean, world: Chec
   const groups = groupBy(locations, ({ address }) => address);
   const byAddress = new Map(groups.map((group) => [group[0]!.address, group]));
   const withData = needsText && !tooLongForText(layout);
+
   return world.cluster.hosts.flatMap(({ name: host }) => {
     const ids = byAddress.get(world.addressOf(host))?.map(({ id }) => id);
     if (!ids) return [];
+
     const argument = JSON.stringify({
       poolId: layout.poolId,
       ids,
@@ -92,6 +94,7 @@ export class FileData {
       const saw = msg`[partly-readable] it cannot be read from ${failing.join(', ')}, but can from other hosts`;
       return { holds: 'unknown', saw };
     }
+
     const file = this.readFrom(this.nameNode);
     const block = file.unreadableBlock;
     if (block) {
@@ -104,6 +107,7 @@ export class FileData {
       );
       return { holds: !isWanted, saw };
     }
+
     return text
       ? this.checkText(file, text)
       : { holds: isWanted, saw: msg`[file-readable] it can be read` };
@@ -117,6 +121,7 @@ export class FileData {
         holds: 'unknown',
         saw: msg`[no-blocks] it has no blocks, and therefore no replicas`,
       };
+
     const holds = this.world.test(wanted, live.counted);
     const counts = msg`[live-replicas] live replicas: the NameNode counts ${live.counted}, and ${live.readable} can be read`;
     const bad = this.layout.blocks.flatMap((block) => file.badReplicas(block));
@@ -124,6 +129,7 @@ export class FileData {
     const seen = why ? withRemark(counts, concat`; ${why}`) : counts;
     // The NameNode counts a lost replica for minutes. A wait for new copies must not end on that count.
     if (holds !== this.world.test(wanted, live.readable)) return { holds: 'unknown', saw: seen };
+
     const isSetback = wanted.kind === 'quantity' && live.counted < wanted.min;
     return { holds, isSetback, saw: holds ? seen : withExpected(seen, wanted) };
   }

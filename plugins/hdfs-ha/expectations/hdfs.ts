@@ -97,12 +97,14 @@ export const hdfs = defineExpectation({
       const absent = `no NameNode was asked for ${path}`;
       return render({ holds: 'unknown' as const, saw: nameNodes.unknown, absent });
     }
+
     const found = servingView<PathView>(nameNodes, { probes, answers }, world);
     if (!found) return noActiveNameNode(path);
     if (!found.view.exists) {
       const saw = msg`[does-not-exist] ${path} does not exist`;
       return render({ holds: !wanted.exists, saw, absent: `${path} never existed` });
     }
+
     const { view, host } = found;
     const findings = [
       checkKind(wanted, view),
@@ -110,6 +112,7 @@ export const hdfs = defineExpectation({
       ...(view.layout ? checkData(wanted, new FileData(view.layout, host, answers, world)) : []),
     ];
     const lines = findings.map(({ saw }) => saw);
+
     return render({
       holds: every(findings.map(({ holds }) => holds)),
       isTransient: awaitsReplication(wanted, view),

@@ -58,18 +58,21 @@ export function nameNodesFor(named: Named, asked: Asked, world: HoldersWorld): R
   const written = fileSystemOf(named.hdfs);
   if (!written && hasOneAnswer(named, world))
     return { hosts: world.groupsOf(NAMENODE).flatMap(({ hosts }) => hosts) };
+
   const found = clientsOf(named, world).map((client) => {
     const { uri, path } = written
       ? { uri: written, path: pathIn(named.hdfs) }
       : placeOn(client, named.hdfs, asked);
     return { client: client.name, uri, path, hosts: nameNodesAt(uri, client, world) };
   });
+
   const askedFor = pathFor(named, world);
   const moved = found.find(({ path }) => path !== askedFor);
   if (moved) {
     const unknown = msg`[mount-table-differs] the mount table of ${moved.client} has changed, or differs from that of other clients; write a URI for ${named.hdfs}`;
     return { unknown };
   }
+
   const [first] = found;
   const other = found.find(({ hosts }) => hosts.join() !== first?.hosts.join());
   if (first && other) {
@@ -77,6 +80,7 @@ export function nameNodesFor(named: Named, asked: Asked, world: HoldersWorld): R
     return { unknown };
   }
   if (first?.hosts.length) return first;
+
   const uri = first?.uri ?? named.hdfs;
   return {
     unknown: msg`[no-namenode-at] ${uri} does not lead to a running NameNode, so the state of ${named.hdfs} is unknown`,
@@ -127,13 +131,16 @@ function keysIn(file: TraceValue | undefined): Record<string, string> {
 function nameNodesAt(uri: string, client: HostPlan, world: HoldersWorld): readonly string[] {
   const authority = fileSystemOf(uri)?.slice('hdfs://'.length);
   if (authority === undefined) return [];
+
   const nameservice = world.groupsOf(NAMENODE).find(({ name }) => name === authority);
   if (nameservice) return nameservice.hosts;
   const addresses = addressesOf(authority, client);
+
   const isHost = (name: string, written: string) =>
     written === world.addressOf(name) ||
     (['localhost', '127.0.0.1'].includes(written) && name === client.name) ||
     world.cluster.hosts.some((plan) => plan.name === name && isNamed(plan, written));
+
   return world
     .processes(NAMENODE)
     .filter(({ host, published: { ports = [] } }) =>

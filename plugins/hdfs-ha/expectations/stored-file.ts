@@ -111,6 +111,7 @@ function joinCells(
     { length: policy.dataUnits },
     (_, unit) => parts.get(unit) ?? restoreUnits(policy, parts, [unit])[0]!,
   );
+
   const bytes = new Uint8Array(groupBytes);
   for (let at = 0; at < groupBytes; at += policy.cellBytes) {
     const { unit, offset, length } = cellRange(policy, at, groupBytes);

@@ -45,10 +45,12 @@ export const dataModes: Readonly<Record<string, FailureMode>> = {
       const replicas = changes.valueOf(hdfsKeys['dfs.replication']) ?? 0;
       const count = replicas + 1 - hostsOf(cluster, 'DataNode').length;
       if (count < 1 || count > MAX_ADDED_DATANODES) return undefined;
+
       const testedAs = `${count} more DataNode${count > 1 ? 's' : ''}`;
       const addedHosts = { role: 'DataNode', count };
       const includeFile = hdfsKeys['dfs.hosts'];
       if (!changes.valueOf(includeFile)) return { testedAs, addedHosts };
+
       return {
         testedAs: `${testedAs}, and all hosts admitted by \`dfs.hosts\``,
         addedHosts,

@@ -16,12 +16,14 @@ export function fencingLogins(host: HostPlan): MissingConf[] {
   const ports = [...new Set(methods.flatMap(([, , port = '22']) => (port === '22' ? [] : port)))];
   const users = methods.flatMap(([, user]) => (user && user !== 'root' ? user : []));
   const isUserStated = assignmentsOf(host).some(([name]) => name === 'HDFS_NAMENODE_USER');
+
   const missing: MissingConf[] = [];
   if (ports.length > 0) {
     const lines = ['22', ...ports].map((port) => `Port ${port}\n`).join('');
     const statement = assume('sshd-ports', { ports });
     missing.push({ ...stated(statement), conf: { [SSHD_CONFIG_PATH]: SSHD_CONFIG + lines } });
   }
+
   if (users.length > 0 && !isUserStated) {
     missing.push({
       ...assume('sshfence-user', { user: users[0]! }),
@@ -31,5 +33,6 @@ export function fencingLogins(host: HostPlan): MissingConf[] {
       conf: {},
     });
   }
+
   return missing;
 }

@@ -112,6 +112,7 @@ function controllers(cluster: DraftCluster): Placement {
 function dataNodes(cluster: DraftCluster): Placement | undefined {
   const [first] = hostsRunning(cluster, 'NameNode');
   if (!first) return undefined;
+
   const listed = cluster.hosts.filter((host) => isWorker(host) || host.shown.includes('DataNode'));
   // Treats `workers` as stale if it names no container, since containers start their daemons without it.
   const isStale = first.kind !== undefined && listed.every(({ kind }) => kind === undefined);
@@ -121,6 +122,7 @@ function dataNodes(cluster: DraftCluster): Placement | undefined {
   }
   if (!workersOf(first).includes('localhost'))
     return listed.length > 0 ? { hosts: listed } : undefined;
+
   const statement = assume('localhost-worker');
   return { hosts: [first, ...listed], ...statement };
 }
@@ -167,28 +169,35 @@ function addresses(cluster: DraftCluster): MissingConf[] {
   const nameNodes = hostsRunning(cluster, 'NameNode');
   const [first] = nameNodes;
   if (!first || !cluster.source.isManaged) return [];
+
   const keys = writtenKeys(first);
   const statement = assume('hdfs-addresses');
+
   if (nameNodes.length === 1) {
     const host = nameNodeAddress(keys, nameserviceIds(keys)[0], undefined)?.host;
     if (host !== undefined && (!isLocal(host) || cluster.hosts.length === 1)) return [];
+
     const own = [
       'dfs.namenode.rpc-address',
       'dfs.namenode.http-address',
       ...INTERNAL_ADDRESSES,
     ].filter((key) => keys.get(key) !== undefined);
     const site = own.map((key) => [key, keys.get(key)!.replace(/^[^:]*/, first.name)]);
+
     return assumedConf(stated(statement), {
       'core-site.xml': { 'fs.defaultFS': `hdfs://${first.name}:8020` },
       'hdfs-site.xml': Object.fromEntries(site),
     });
   }
+
   const { name, ids } = nameserviceOf(cluster, 'nameservice1');
   if (ids.every((id) => nameNodeAddress(keys, name, id))) return [];
+
   const core = {
     'fs.defaultFS': `hdfs://${name}`,
     ...unsetKeys(first, { 'ha.zookeeper.quorum': quorumOf(cluster) }),
   };
+
   return assumedConf(stated(statement), {
     'core-site.xml': core,
     'hdfs-site.xml': unsetKeys(first, {

@@ -56,6 +56,7 @@ const LOGINS = {
 export function missingConf(host: HostPlan, texts: Texts, source: ImportSource): MissingConf[] {
   const keys = writtenKeys(host);
   const { isManaged } = source;
+
   return [
     ...addressesOfHBase(host),
     ...defaultFs(host, keys, source),
@@ -74,6 +75,7 @@ function addressesOfHBase(host: HostPlan): MissingConf[] {
   const own = plannedKeys(host, HDFS_FILES);
   if (own.get('dfs.nameservices') !== undefined || nameNodeAddress(own, undefined, undefined))
     return [];
+
   const { 'fs.defaultFS': uri, ...others } = host.conf['hbase-site.xml']?.keys ?? {};
   const site = Object.entries(others).filter(
     ([key]) => ADDRESS_KEYS.some((start) => key.startsWith(start)) && own.get(key) === undefined,
@@ -83,6 +85,7 @@ function addressesOfHBase(host: HostPlan): MissingConf[] {
     ...(site.length > 0 && { 'hdfs-site.xml': Object.fromEntries(site) }),
   };
   if (Object.keys(conf).length === 0) return [];
+
   const statement = assume('hdfs-from-hbase-site');
   const guess = {
     roles: ['NameNode'],
@@ -99,6 +102,7 @@ function defaultFs(
 ): MissingConf[] {
   const [scheme] = /^\w+(?=:)/.exec(keys.get('fs.defaultFS')?.trim() ?? '') ?? [];
   if (scheme?.toLowerCase() === 'hdfs') return [];
+
   const [nameservice, ...others] = commaSeparatedItems(
     keys.get('dfs.internal.nameservices') ?? keys.get('dfs.nameservices'),
   );
@@ -109,6 +113,7 @@ function defaultFs(
     : (keys.get(`dfs.namenode.rpc-address.${nameservice}`) ??
       keys.get('dfs.namenode.rpc-address') ??
       ofHBase);
+
   const shown = listed.find((host) => host.shown.includes('NameNode'))?.names[0];
   const guessed =
     shown ??
@@ -116,6 +121,7 @@ function defaultFs(
     named.find(({ role }) => role === 'ResourceManager')?.name ??
     (listsHosts || named.length > 0 ? 'namenode' : 'localhost');
   if (written === undefined && isManaged) return [];
+
   const address = `hdfs://${written?.trim() ?? `${hostOf(guessed)}:8020`}`;
   const reason =
     scheme === undefined ? assume('no-default-fs') : assume('other-scheme', { scheme });
@@ -124,10 +130,12 @@ function defaultFs(
     return viewFsSubstitute(host, address, others.length > 0);
   if (shown || (written !== undefined && written !== ofHBase))
     return assumedConf(stated(assume('default-fs', { reason, address })), conf);
+
   const guess = {
     roles: ['NameNode'],
     supply: 'the `core-site.xml` and `hdfs-site.xml` of a NameNode',
   };
+
   return assumedConf(
     {
       ...weighedAsGuess(assume('single-namenode', { reason, address })),
@@ -146,6 +154,7 @@ function viewFsSubstitute(host: HostPlan, firstUri: string, isFederated: boolean
     (path) => mountedUri(path, keys) ?? [],
   );
   const uri = (isFederated && targets.map(fileSystemOf).find(Boolean)) || firstUri;
+
   const hasTable = targets.length > 0;
   const paths = assume(hasTable ? 'only-mounted-paths' : 'no-mount-table');
   const assumption: Assumption = isFederated
@@ -155,6 +164,7 @@ function viewFsSubstitute(host: HostPlan, firstUri: string, isFederated: boolean
         supply: 'a copy of the files for each nameservice, whose `fs.defaultFS` names it',
       }
     : equivalent(assume('viewfs', { uri, paths }));
+
   return assumedConf(
     { ...assumption, summary: `\`${uri}\` instead of ViewFS` },
     { 'core-site.xml': { 'fs.defaultFS': uri, ...(hasTable && { [replacedViewKey(uri)]: view }) } },
@@ -170,6 +180,7 @@ function securedDaemons(host: HostPlan, source: ImportSource): MissingConf[] {
     'dfs.datanode.http.address': '0.0.0.0:1006',
   };
   const statement = assume('secure-datanodes');
+
   return tables.length === 0
     ? []
     : [
@@ -189,6 +200,7 @@ function sharedEdits(host: HostPlan, keys: Keys): MissingConf[] {
     return ids.length < 2 || isSet('dfs.namenode.shared.edits.dir') ? [] : [{ nameservice, isSet }];
   });
   if (lacking.length === 0) return [];
+
   const quorum = quorumOf(host, keys);
   const nameNodes = namedHosts(host).filter(({ at }) => at.key?.startsWith('dfs.namenode.rpc'));
   const known = [...quorum, ...nameNodes.map(({ name }) => name)].map(
@@ -207,6 +219,7 @@ function sharedEdits(host: HostPlan, keys: Keys): MissingConf[] {
       ? []
       : [[`dfs.ha.automatic-failover.enabled.${nameservice}`, 'true']]),
   ]);
+
   const isQuorumSet = keys.get(ZOOKEEPER_QUORUM_KEYS[0]!) !== undefined || quorum.length === 0;
   const zookeeper = isQuorumSet ? [] : [[ZOOKEEPER_QUORUM_KEYS[0]!, quorum.join(',')]];
   const statement = assume('shared-edits');
@@ -214,6 +227,7 @@ function sharedEdits(host: HostPlan, keys: Keys): MissingConf[] {
     roles: ['JournalNode', 'DFSZKFailoverController'],
     supply: 'the `hdfs-site.xml` of a NameNode',
   };
+
   return assumedConf(
     { ...weighedAsGuess(statement), summary: 'the journal and failover settings', guess },
     { 'hdfs-site.xml': Object.fromEntries([...site, ...zookeeper]) },
@@ -250,6 +264,7 @@ function workers(
   { listsHosts }: ImportSource,
 ): MissingConf[] {
   if (isWorker(host) !== undefined) return [];
+
   const named = namedHosts(host).map(({ name }) => name);
   const hosts = new Set(named.map((name) => (IPV4.test(name) ? name : name.split('.')[0])));
   const isSeveral =
@@ -261,6 +276,7 @@ function workers(
   const found =
     (listsHosts ? undefined : listed(host, keys, texts, named)) ??
     (isSeveral ? invented(keys) : undefined);
+
   return found
     ? [
         {
@@ -293,6 +309,7 @@ function listed({ conf }: HostPlan, keys: Keys, texts: Texts, named: readonly st
     [table, linesOf(texts.get(table)).filter((name) => !named.includes(name))],
   ];
   const found = sources.find(([, names]) => names.length > 0);
+
   return (
     found && {
       statement: assume('workers-from-file', { file: found[0] }),

@@ -30,6 +30,7 @@ export function missingLogin({ conf }: HostPlan): MissingConf[] {
     return [[file, Object.fromEntries(closed.map((key) => [key, ANYBODY]))] as const];
   });
   if (open.length === 0) return [];
+
   const statement = assume('zookeeper-login');
   return [
     {

@@ -17,6 +17,7 @@ export function assumedObservers(
   const providers = Object.entries(site).filter(([, value]) =>
     value.includes('.ObserverReadProxyProvider'),
   );
+
   // The files of an observer, taken for all hosts, would leave no NameNode to become active.
   const isShared = site[OBSERVER_KEY]?.trim().toLowerCase() === 'true';
   const isDeclared = [...texts.values()].some((text) => DECLARES_OBSERVER.test(text));
@@ -36,6 +37,7 @@ function withoutVirtualAddress(
   const replaced = providers
     .filter(([, value]) => value.includes('WithIPFailover'))
     .map(([key, value]) => [key, value.replace('WithIPFailover', '')]);
+
   return assumedConf(
     {
       ...assume('ip-failover'),

@@ -42,6 +42,7 @@ function journalOf(
   const own = nameserviceOn(host, sharing)?.id;
   // Each NameNode expands this variable to its own nameservice.
   if (own === undefined || uri.includes('{dfs.nameservice.id}')) return undefined;
+
   const parts = uri.trim().replace(/\/$/, '').split('/');
   const journal = parts.pop()!;
   const ids = sharing.flatMap(({ id }) => id ?? []);
@@ -54,11 +55,14 @@ function journalOf(
 /** Files that do not configure the JournalNodes still show their port, in the URI of the shared edits. */
 export function journalPorts(cluster: DraftCluster): MissingConf[] {
   if (cluster.source.listsHosts || listsWorkers(cluster)) return [];
+
   return hostsRunning(cluster, 'JournalNode').flatMap((host): MissingConf[] => {
     const keys = plannedKeys(host, HDFS_FILES);
     if (keys.get(JOURNAL_ADDRESS) ?? keys.get('dfs.journalnode.edits.dir')) return [];
+
     const port = expectedJournalPort(host) ?? JOURNALNODE_RPC_PORT;
     if (port === JOURNALNODE_RPC_PORT) return [];
+
     return [
       {
         ...assume('journal-port', { key: JOURNAL_ADDRESS, port }),

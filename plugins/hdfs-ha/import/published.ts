@@ -42,6 +42,7 @@ export function hdfsMembers(plan: HostPlan): Member[] {
   // A daemon that has not loaded the files of HDFS cannot tell a nameservice from a host.
   if (keys.get('dfs.replication') === undefined && !/:\d+/.test(keys.get('fs.defaultFS') ?? ''))
     return [];
+
   const services = ownNameserviceIds(keys);
   return (services.length > 0 ? services : [undefined]).flatMap((service) => {
     const ids = nameNodeIds(keys, service);
@@ -51,6 +52,7 @@ export function hdfsMembers(plan: HostPlan): Member[] {
       const get = (key: string) => variants(key).flatMap((name) => keys.get(name) ?? [])[0];
       const host = nameNodeAddress(keys, service, id)?.host;
       if (host === undefined) return [];
+
       const at = webAddress(
         plan,
         POLICY,
@@ -59,8 +61,10 @@ export function hdfsMembers(plan: HostPlan): Member[] {
       );
       const nameNode = { role: 'NameNode', host, at };
       if (ids.length < 2) return [nameNode, ...secondary(plan)];
+
       const hasController = get('dfs.ha.automatic-failover.enabled') === 'true';
       const controllers = hasController ? [{ role: 'DFSZKFailoverController', host }] : [];
+
       return [
         nameNode,
         ...controllers,
@@ -101,6 +105,7 @@ export const nameNodePages: PublishedHints = {
     const journal = journalState(daemon);
     const keys = writtenKeys(daemon.plan);
     const state = textOf(daemon.bean('name=NameNodeStatus'), 'State').match(/^\w+$/)?.[0];
+
     return {
       host: hostOf(textOf(daemon.bean('name=NameNodeStatus'), 'HostAndPort')),
       version: textOf(info, 'Version').split(',')[0],
@@ -136,12 +141,15 @@ function dataNodes({ bean, address }: WebDaemon, list: 'LiveNodes' | 'DeadNodes'
   const nodes = Object.entries(
     jsonOf<Record<string, DataNodeEntry>>(bean('name=NameNodeInfo'), list, {}),
   );
+
   return nodes.flatMap(([name, node]) => {
     const isRetired = node.decommissioned || node.adminState === 'Decommissioned';
     if (isRetired || (isStandby && list === 'DeadNodes')) return [];
+
     const secure = portIn(node.infoSecureAddr ?? '');
     const plain = portIn(node.infoAddr ?? '');
     const isSecure = secure !== undefined && (address.scheme === 'https' || plain === undefined);
+
     return {
       role: 'DataNode',
       host: hostOf(name),
@@ -160,6 +168,7 @@ function journalState({ bean, plan }: WebDaemon): { members: Member[]; assumptio
     'NameJournalStatus',
     [],
   );
+
   const nodes = journals.flatMap(({ stream = '' }) => [
     ...stream.matchAll(/([\w.-]+:\d+) \(Written txid([^,]*)/g),
   ]);
@@ -174,6 +183,7 @@ function journalState({ bean, plan }: WebDaemon): { members: Member[]; assumptio
       assumptions: [{ ...statement, affects, supply: 'the URL again, when it has caught up' }],
     };
   }
+
   const members =
     nodes.length === 0 ? [] : hdfsMembers(plan).filter(({ role }) => role === 'JournalNode');
   return { members: members.map((member) => ({ ...member, state: 'alive' })), assumptions: [] };

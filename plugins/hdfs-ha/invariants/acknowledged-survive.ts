@@ -36,11 +36,13 @@ export const acknowledgedSurvive = defineInvariant({
     'became-active': (namespaces, event, fail) => {
       const last = namespaces.ofNameNode(event);
       const txid = numberOf(event, 'txid');
+
       if (last?.isLossAccepted) {
         last.isLossAccepted = false;
         last.txid = txid - 1;
         last.by = event.host;
       }
+
       if (last && txid <= last.txid) {
         fail(
           msg`[writes-from-acknowledged] ${event.host} writes from ${txid} on, and ${last.by} has acknowledged ${last.txid}`,

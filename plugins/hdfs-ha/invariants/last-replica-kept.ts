@@ -47,6 +47,7 @@ export const lastReplicaKept = defineInvariant({
       const key = `${data.pool} ${data.block}`;
       const stamp = numberOf(event, 'stamp');
       const known = blocks.get(key);
+
       if (data.state === 'FINALIZED') {
         if (removed.has(key)) return;
         if (!known || known.stamp < stamp) {

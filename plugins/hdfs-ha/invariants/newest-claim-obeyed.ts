@@ -36,12 +36,14 @@ export const newestClaimObeyed = defineInvariant({
         if (own.active === nn) own.active = undefined;
         return;
       }
+
       const txid = numberOf(event, 'txid');
       if (txid < own.txid) {
         fail(
           msg`[believes-claim-after] ${host} believes the claim of ${nn} at ${txid}, after one at ${own.txid}`,
         );
       }
+
       own.active = nn;
       own.txid = txid;
     },

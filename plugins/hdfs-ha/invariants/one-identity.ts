@@ -20,6 +20,7 @@ function compare(state: State, event: TraceEvent, poolId: string | undefined, fa
   const clusterId = data.clusterId as string;
   const known = state.get(id);
   if (!known) return void state.set(id, { clusterId, poolId, host });
+
   const what = msg`[namespace] of namespace ${id} on ${host}`;
   if (known.clusterId !== clusterId) {
     fail(
@@ -27,6 +28,7 @@ function compare(state: State, event: TraceEvent, poolId: string | undefined, fa
     );
   }
   known.poolId ??= poolId;
+
   if (poolId !== undefined && known.poolId !== poolId) {
     fail(
       msg`[block-pool] the block pool ${what} is ${poolId}, and on ${known.host} it is ${known.poolId}`,

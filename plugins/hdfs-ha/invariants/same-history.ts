@@ -20,11 +20,13 @@ type Prefixes = Map<number, Prefix>;
 function extend(namespaces: Namespaces<Prefixes>, event: TraceEvent, fail: Fail): void {
   const prefixes = namespaces.ofNameNode(event);
   if (!prefixes) return;
+
   // After a restore, the history begins with the restored image.
   if (prefixes.size === 0) prefixes.set(numberOf(event, 'first') - 1, { digest: 0, host: '' });
   const before = prefixes.get(numberOf(event, 'first') - 1);
   // Skips a NameNode that started from an image whose edits are not in the trace.
   if (!before) return;
+
   const digest = (before.digest + numberOf(event, 'digest')) % MODULUS;
   const last = numberOf(event, 'last');
   const known = prefixes.get(last);

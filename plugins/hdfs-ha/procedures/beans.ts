@@ -93,16 +93,19 @@ export function readsBack(
       ({ file, key = '', after }) =>
         files.includes(file) && isOnce(key) && !/^$|^\s|\s$|[<>&\p{Cc}]/u.test(after ?? 'unset'),
     );
+
     const hasNoFixedPort = server
       .keysOf(realAddress(server).scheme as 'http')
       .some((key) => /(^|:)(0|-1)$/.test(settingOf(host, key) ?? ''));
     if (own.length === 0 || hasNoFixedPort) return undefined;
+
     const { options, user } = loginAt(host, cluster);
     const pairs = own.flatMap(({ key, after = '@unset' }) => [key!, after]);
     const line = (urlOf: UrlOf) =>
       sh`curl -fsS -m 10 ${[...options, `${urlOf(server)}/conf${user && `?${user}`}`]} | has_keys ${pairs}`;
     return { ...readingPages(line, on, cluster), keys: own.map(({ key }) => key!) };
   };
+
   return { readBack };
 }
 
@@ -157,6 +160,7 @@ export function beanNeeds(cluster: ClusterPlan): Prerequisite[] {
     isBeforeHadoop3(host) &&
       "Hadoop 2.7 does not show whether a DataNode has reported its blocks, so the checks wait only for its heartbeat. After each restart, wait for the reports in the NameNode's log too.",
   ];
+
   const texts = new Set(hostsWith('NameNode', cluster).flatMap(needs));
   return [...texts].flatMap((text) => (text ? { text } : []));
 }

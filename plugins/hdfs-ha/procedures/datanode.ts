@@ -93,6 +93,7 @@ function webServerOf(host: HostPlan): WebServer {
 function checksBeforeStop(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
   // A decommissioned DataNode has no block that the others need.
   if (isExcluded(host, cluster)) return [];
+
   const keys = plannedKeys(host, HDFS_FILES);
   const canReplicate = hostsWith(ROLE, cluster).length >= Number(keys.get('dfs.replication') ?? 3);
   const kinds = [
@@ -108,9 +109,11 @@ function checksBeforeStop(host: HostPlan, cluster: ClusterPlan): ShellCommand[] 
     otherwise: 'Find the files with `hdfs fsck /`: this DataNode may have their last replica.',
     limitMs: 600_000,
   };
+
   // The blocks of a dead DataNode count as replicas for ten minutes, so ask for the last heartbeats too.
   const [nameNode] = hostsWith('NameNode', cluster);
   if (!nameNode) return [blocks];
+
   const silentSeconds = Math.max(
     30,
     3 * Number.parseInt(keys.get('dfs.heartbeat.interval') ?? '3', 10),
@@ -159,6 +162,7 @@ function restart(host: HostPlan, rollout: Rollout): void {
     isRepeated: true,
     shows: `${ROLE} on ${name} has ${isOld ? 'sent a heartbeat' : 'reported its blocks'}`,
   };
+
   const stop = rollout.stop(name, ROLE);
   rollout.step(`Restart ${ROLE} on ${name}`, [
     ...(isOld ? [stop, note] : [note, stop]),
@@ -173,8 +177,10 @@ function remove(host: HostPlan, rollout: Rollout): void {
   const { name } = host;
   rollout.edit(`Exclude ${name} from HDFS`, (other) => {
     if (!other.roles.includes('NameNode')) return [];
+
     const list = plannedHostList(other, EXCLUDE, HDFS_FILES);
     if (list.path !== '') return excludeWorker(list, host, rollout);
+
     const { key, path } = list.format === 'json' ? NEW_LISTS.json : NEW_LISTS.text;
     return [
       { file: 'hdfs-site.xml', key, after: path },
@@ -182,6 +188,7 @@ function remove(host: HostPlan, rollout: Rollout): void {
     ];
   });
   rollout.update('NameNode');
+
   const [admin = host] = hostsWith('NameNode', rollout.cluster);
   const isDone = {
     ...asAdmin(sh`hdfs dfsadmin -report | is_decommissioned ${host.name}`, admin, rollout.cluster),

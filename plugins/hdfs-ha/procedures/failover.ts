@@ -42,6 +42,7 @@ function failoverLine(host: HostPlan, cluster: ClusterPlan): ShellLine | undefin
     (peer) => !hasControllers(host) || canTakeOver(peer, host, cluster),
   );
   if (peers.length === 0) return undefined;
+
   const haadmin = haadminOn(host);
   const lines = peers.map((peer) => {
     const peerId = identityOf(peer).id!;

@@ -81,6 +81,7 @@ function webServerOf(host: HostPlan): WebServer {
 function checksBeforeEdit(before: ClusterPlan, after: ClusterPlan): ShellCommand[] {
   const shrinks = ({ id, addresses }: Journal) =>
     journalsOf(before).some((old) => old.id === id && old.addresses.length > addresses.length);
+
   return journalsOf(after)
     .filter(shrinks)
     .flatMap((journal) => {
@@ -88,8 +89,10 @@ function checksBeforeEdit(before: ClusterPlan, after: ClusterPlan): ShellCommand
         journal.addresses.some((address) => isAt(host, address)),
       );
       if (!staying[0]) return [];
+
       const nameservice = nameserviceOf(journal, nameservicesOf(after));
       const places = staying.flatMap((host) => [host.name, folderOf(host, journal, nameservice)]);
+
       return {
         host: staying[0].name,
         run: String(sh`journal_has_no_gaps ${places}`),
@@ -107,11 +110,13 @@ function checksBeforeStop(host: HostPlan, cluster: ClusterPlan): ShellCommand[] 
       const peer = hostsWith(ROLE, cluster).find((other) => isAt(other, address));
       if (!peer || peer.name === host.name) return [];
       const [name = peer.name, port = 8485] = address.trim().split(':');
+
       const line = (read: ReadBean) => {
         const server = { ...webServerOf(asLoaded(peer, ROLE)), name };
         const bean = read(server, `Journal-${journal.id}`);
         return sh`nc -z -w 5 ${name} ${port} && ${roll(journal, cluster)} && ${bean} | has_written "$txid"`;
       };
+
       return {
         ...readingBeans(line, host, cluster),
         shows: `${ROLE} on ${peer.name} is up and in sync`,
@@ -127,10 +132,12 @@ function checks(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
     const folder = folderOf(host, journal, nameserviceOf(journal, nameservicesOf(cluster)));
     const segment = `${folder}/current/edits_inprogress_`;
     const shows = `${host.name} gets the edits of the journal ${journal.id}`;
+
     if (adminHost(host, cluster) === host) {
       const line = sh`${roll(journal, cluster)} && test -e ${segment}"$(printf %019d "$txid")"`;
       return { ...asAdmin(line, host, cluster), shows };
     }
+
     // The roll is typed on another host, so its transaction is not known here.
     const run = sh`has_new_segment ${folder}`;
     return [
@@ -199,12 +206,15 @@ function copy(journal: Journal, to: HostPlan, rollout: Rollout): void {
     string,
     string,
   ];
+
   const user = daemonUserOf(to, 'HDFS_JOURNALNODE_USER');
   const owner = user === 'root' ? [] : sh` && chown -R ${user} ${into}`;
+
   if (String(sh`${from}`) !== from)
     rollout.refuse(
       `\`scp\` may hand the folder of the journal on ${source.name} to a shell, and its name is not plain`,
     );
+
   const run = String(
     sh`mkdir -p ${into} && scp -rq ${source.name}:${from}/current ${into}${owner}`,
   );

@@ -165,6 +165,7 @@ function countDataNodes(nameNode: HostPlan, on: HostPlan, cluster: ClusterPlan):
   const [seconds, count] = interval <= 5 ? [10, sh`grep -cx "[0-9]"`] : [100, COUNT_RECENT];
   const line = (read: ReadBean) =>
     sh`sleep ${seconds} && ${liveNodes(read, asLoaded(nameNode, ROLE), 'lastContact')} | ${count} > ${COUNT_FILE}`;
+
   return {
     ...readingBeans(line, on, cluster),
     isRepeated: true,
@@ -212,6 +213,7 @@ function restart(host: HostPlan, due: string, rollout: Rollout): void {
   const roles = [ROLE, CONTROLLER].filter(
     (role) => role === due || (failover.length > 0 && rollout.isOutdated(name, role)),
   );
+
   const { cluster } = rollout;
   const [peer = host] = peersOf(host, cluster);
   const awaitsReports = roles.includes(ROLE) && hostsWith('DataNode', cluster).length > 0;
@@ -246,6 +248,7 @@ function add(host: HostPlan, rollout: Rollout): void {
   rollout.edit(`List ${name} among the NameNodes`, (other) =>
     editsToAddMaster(other, list, id, { peer, added: host }),
   );
+
   const run = 'hdfs namenode -bootstrapStandby -nonInteractive';
   rollout.step(`Start ${ROLE} on ${name}`, [{ host: name, run }, rollout.start(name, ROLE)]);
   rollout.update('JournalNode', 'DataNode');
@@ -256,6 +259,7 @@ function add(host: HostPlan, rollout: Rollout): void {
   ]);
   rollout.updateDependents(ROLE);
   if (!host.roles.includes(CONTROLLER)) return;
+
   rollout.update(CONTROLLER);
   rollout.step(
     `Start ${CONTROLLER} on ${name}`,

@@ -50,6 +50,7 @@ export function toModeAndAcl(entries: readonly AclEntry[], mode: number): ModeAn
     const isInBits = type === 'mask' || type === 'other' || (type === 'user' && name === '');
     return isDefault || !(isShort || isInBits);
   });
+
   return {
     mode: bits.reduce<number>((sum, bit = 0) => sum * 8 + bit, 0) | (mode & 0o1000),
     acl: acl.length > 0 ? acl.sort(compareAclEntries) : undefined,
@@ -90,14 +91,17 @@ function parseEntry(text: string, hasPermissions: boolean): AclEntry {
   const fields = text.replace(/:+$/, '').split(':');
   const isDefault = fields[0] === 'default';
   if (isDefault) fields.shift();
+
   const [word, name = '', action] = fields;
   if (!word) throw illegalArgument(`Invalid <aclSpec> : ${text}`);
+
   const type = ACL_TYPES.find((aclType) => aclType === word.toLowerCase());
   if (!type) throw illegalArgument(`Invalid type of acl in <aclSpec> :${text}`);
   if (fields.length !== (hasPermissions ? 3 : Math.min(fields.length, 2))) {
     throw illegalArgument(`Invalid <aclSpec> : ${text}`);
   }
   if (!hasPermissions) return { isDefault, type, name, permission: 0 };
+
   const permission = [0, 1, 2, 3, 4, 5, 6, 7].find((bits) => formatRwx(bits) === action);
   if (permission === undefined) throw illegalArgument(`Invalid permission in <aclSpec> : ${text}`);
   return { isDefault, type, name, permission };

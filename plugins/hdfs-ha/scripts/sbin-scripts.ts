@@ -55,6 +55,7 @@ export const sbinScripts = {
         const args = ['dfsadmin', '-fs', `hdfs://${address}`, '-refreshNodes'];
         if ((await runHdfs(script, ...args)) !== 0) hasFailed = true;
       }
+
       sys.print(
         hasFailed
           ? 'Error: refresh of namenodes failed, see error messages above.'
@@ -74,20 +75,24 @@ export const sbinScripts = {
 
 async function distributeExclude(script: HadoopScript, sys: System): Promise<number> {
   const [file = ''] = script.args;
+
   const fail = (text: string): number => {
     sys.print(`Error: ${text}`);
     return 1;
   };
+
   if (file === '') return fail('please specify local exclude file as a first argument');
   if (!sys.disk.exists(file.startsWith('/') ? file : `${sys.cwd}/${file}`)) {
     return fail(`exclude file [${file}] does not exist.`);
   }
+
   const remote = await getconf(script, '-excludeFile');
   if (remote === '') {
     const hint =
       'please setup dfs.hosts.exclude in hdfs-site.xml in local cluster  configuration and on all namenodes';
     return fail(`hdfs getconf -excludeFile returned empty string,  ${hint}`);
   }
+
   sys.print(`Copying exclude file [${remote}] to namenodes:`);
   let hasFailed = false;
   for (const host of (await getconf(script, '-namenodes')).split(/\s+/).filter(Boolean)) {
@@ -95,6 +100,7 @@ async function distributeExclude(script: HadoopScript, sys: System): Promise<num
     if ((await runChild(script, ['scp', file, `${host}:${remote}`])) !== 0) hasFailed = true;
   }
   if (hasFailed) return fail('transfer of exclude file failed, see error messages above.');
+
   sys.print('Transfer of exclude file to all namenodes succeeded.');
   return 0;
 }

@@ -28,6 +28,7 @@ function scriptOfAll(mode: StartMode, summary: string): CommandDefinition {
         }
         await sys.sleep(10_000);
       }
+
       let code = 0;
       for (const system of ['dfs', 'yarn']) {
         const path = `${script.home}/sbin/${mode}-${system}.sh`;

@@ -30,11 +30,13 @@ class DfsScript extends StartScript {
     this.say('datanodes');
     await this.onHosts('datanode', undefined);
     await this.secondaryNameNodes();
+
     const journalNodes = await this.getconf('-journalNodes');
     if (journalNodes !== '') {
       this.say(`journal nodes [${journalNodes}]`);
       await this.onHosts('journalnode', journalNodes);
     }
+
     const automatic = await this.getconf('-confKey', 'dfs.ha.automatic-failover.enabled');
     if (automatic.toLowerCase() === 'true') {
       this.say(`ZK Failover Controllers on NN hosts [${nameNodes}]`);

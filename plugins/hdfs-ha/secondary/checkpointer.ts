@@ -78,6 +78,7 @@ export class Checkpointer {
     const { sys, conf, log } = this.process;
     let failure: JavaException | undefined;
     publishCondition(sys, 'checkpoint', () => failure && failedCheckpoint(failure));
+
     while (this.loop.running) {
       await this.loop.sleep(checkPeriodMs(conf));
       try {
@@ -111,15 +112,18 @@ export class Checkpointer {
     const { sys, log } = this.process;
     const signature = await this.namenode.rollEditLog({});
     checkSameCluster(signature, this.core.image.storage.storedInfo ?? signature);
+
     const isNew = await this.takeImage(signature);
     const sinceTxId = signature.mostRecentCheckpointTxId + 1;
     const edits = await this.namenode.getEditLogManifest({ sinceTxId });
     for (const edit of edits) await this.takeEdits(signature, edit);
+
     const { image, namesystem } = this.core;
     log.info(
       'namenode.Checkpointer',
       `Checkpointer about to load edits from ${edits.length} stream(s).`,
     );
+
     const txid = signature.curSegmentTxId - 1;
     try {
       await this.merge(txid, isNew ? signature.mostRecentCheckpointTxId : undefined);
@@ -129,6 +133,7 @@ export class Checkpointer {
       throw error;
     }
     traceNamespaceDigest(namesystem, signature.namespaceId, txid);
+
     const bytes = sys.disk.read(image.storage.imagePath(image.storage.imageDirs[0]!, txid));
     await uploadImage(this.core, { http: this.node.http, info: signature }, txid, bytes);
     log.warn(SECONDARY_LOGGER, `Checkpoint done. New Image Size: ${bytes.length}`);
@@ -157,12 +162,15 @@ export class Checkpointer {
       log.info(SECONDARY_LOGGER, 'Image has not changed. Will not download image.');
       return false;
     }
+
     log.info(SECONDARY_LOGGER, 'Image has changed. Downloading updated image from NN.');
     if (this.isUsed)
       this.core = createNameNodeParts(this.process, this.node, { reads: 'local' }).core;
     this.isUsed = false;
+
     const { storage } = this.core.image;
     await storage.adopt(signature);
+
     const bytes = await downloadImage(
       this.core,
       { http: this.node.http, info: signature },

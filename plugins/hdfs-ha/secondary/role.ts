@@ -37,6 +37,7 @@ export const secondaryNameNode = daemon({
         'Cannot use SecondaryNameNode in an HA cluster. The Standby Namenode will perform checkpointing.',
       );
     }
+
     if (nameserviceId !== undefined) conf.set('dfs.nameservice.id', nameserviceId);
     const checkpointer = new Checkpointer(process, readNodeConf(sys, conf));
     await checkpointer.open();

@@ -18,6 +18,7 @@ export function startSecondaryWeb({ sys, conf, log }: DaemonProcess, nameservice
   const { host, port } = parseAddress(address);
   log.info('hdfs.DFSUtil', `Starting Web-server for secondary at: http://${host}:${port}`);
   checkWebKeytab({ sys, conf, log }, spnegoKeytabOf(conf));
+
   const server = new HttpServer(sys, {
     port,
     bind: host,

@@ -118,6 +118,7 @@ export class DataChannel {
   async flush(patience: KeyedTimeout): Promise<void> {
     if (this.failure) throw this.failure;
     if (this.connection.pendingBytes <= SEND_BUFFER_BYTES) return;
+
     await this.sys.promise<void>((resolve, reject) => {
       const timer = this.sys.timer(patience.ms, () => reject(this.timedOut(patience, 'write')), {
         label: `nothing taken by ${this.remote}`,
@@ -140,6 +141,7 @@ export class DataChannel {
       const ready = this.messages.shift();
       if (ready) return resolve(ready);
       if (this.failure) return reject(this.failure);
+
       const timer =
         patience &&
         this.sys.timer(patience.ms, () => this.endWait()?.reject(this.timedOut(patience, 'read')), {
@@ -170,6 +172,7 @@ export class DataChannel {
   private read(bytes: Uint8Array): Uint8Array {
     let rest = bytes;
     this.wantedBytes = PREFIX_BYTES;
+
     while (rest.length >= PREFIX_BYTES) {
       for (let at = 0; at < PREFIX_BYTES; at++) PREFIX[at] = rest[at]!;
       const end = PREFIX_BYTES + LENGTHS.getUint32(0);
@@ -177,16 +180,19 @@ export class DataChannel {
         this.wantedBytes = end;
         break;
       }
+
       const body = PREFIX_BYTES + LENGTHS.getUint16(4);
       const text = fromUtf8.decode(rest.subarray(PREFIX_BYTES, body));
       const frame = rest.length === end ? rest : rest.subarray(0, end);
       const data = body === end ? NOTHING : frame.subarray(body);
       const message = { header: JSON.parse(text), data, frame };
       rest = rest.length === end ? NOTHING : rest.subarray(end);
+
       const waiting = this.endWait();
       if (waiting) waiting.resolve(message);
       else this.messages.push(message);
     }
+
     return rest;
   }
 

@@ -103,8 +103,10 @@ async function answer(
   const op = parameters.text('op')?.toUpperCase() ?? 'null';
   const operation = OPERATIONS[`${request.method} ${op}`];
   if (!operation) throw illegalArgument(`Invalid operation ${op}`);
+
   const authority = parameters.text('namenoderpcaddress');
   if (authority === undefined) throw illegalArgument('java.net.UnknownHostException: null');
+
   const user = tokenHolder(sys, conf, parameters) ?? parameters.user;
   const usual = conf.read(commonKeys['hadoop.http.staticuser.user']);
   const client = new DFSClient(sys, conf, authority, new RpcClient(sys, conf, user ?? usual));

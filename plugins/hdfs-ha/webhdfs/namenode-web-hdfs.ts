@@ -47,13 +47,16 @@ async function answer(parts: NameNodeParts, request: HttpRequest): Promise<HttpR
   const op = parameters.text('op')?.toUpperCase() ?? 'NULL';
   const operation = OPERATIONS[method]?.[op];
   const user = webUserOf(parts, request, parameters);
+
   if (context.state === 'initializing') {
     throw new JavaException(JAVA.retriable, 'Namenode is in startup mode');
   }
+
   for (const name of IGNORED.filter((key) => parameters.text(key))) {
     const what = msg`[answer-without] it is ignored, so the response is unchanged`;
     sys.caveat({ notModelled: msg`[webhdfs] ${name} of WebHDFS`, what });
   }
+
   const asked: OperationRequest = {
     op,
     parameters,
@@ -63,6 +66,7 @@ async function answer(parts: NameNodeParts, request: HttpRequest): Promise<HttpR
     service: `${sys.net.resolve(node.rpc.host)}:${node.rpc.port}`,
     clientName: `DFSClient_${sys.random('NamenodeWebHdfsMethods').int(0, 2 ** 31)}`,
   };
+
   const { host, port } = node.rpc;
   const location = await redirection(method, asked, {
     sys,
@@ -75,6 +79,7 @@ async function answer(parts: NameNodeParts, request: HttpRequest): Promise<HttpR
     return webPage(sys, '', { ...NO_CONTENT, status: 307, headers });
   }
   if (!operation) throw unknown(sys, method, op);
+
   const result = await operation(asked);
   if (!result) return webPage(sys, '', NO_CONTENT);
   return jsonPage(sys, typeof result === 'string' ? result : json(result));

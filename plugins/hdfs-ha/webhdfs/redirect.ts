@@ -56,6 +56,7 @@ export async function redirection(
   const { op, parameters } = asked;
   const redirected = REDIRECTED[`${method} ${op}`];
   if (!redirected) return undefined;
+
   const holder = redirected.reads ? await holderOf(asked) : undefined;
   const { hostName, infoPort } = holder ?? anyNode(asked, redirects);
   const path = WEBHDFS + encodePath(parameters.path);
@@ -87,6 +88,7 @@ async function holderOf(asked: OperationRequest): Promise<DatanodeId | undefined
   const { op, parameters, src, namenode, call } = asked;
   const status = await namenode.getFileInfo({ src }, call);
   if (!status) throw fileNotFound(`File ${src} not found.`);
+
   const { length } = status;
   const offset = op === 'OPEN' ? (parameters.number('offset') ?? 0) : Math.max(0, length - 1);
   if (offset < 0 || (offset >= length && length > 0)) {
@@ -94,9 +96,11 @@ async function holderOf(asked: OperationRequest): Promise<DatanodeId | undefined
     throw ioError(`${range}; ${op}, path=${src}`);
   }
   if (length === 0) return undefined;
+
   const located = await namenode.getBlockLocations({ src, offset, length: 1 }, call);
   const [block] = located?.blocks ?? [];
   if (!block) return undefined;
+
   const [holder] = block.locations;
   if (holder) return holder;
   throw ioError('No active nodes contain this block');

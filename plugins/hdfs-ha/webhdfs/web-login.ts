@@ -65,6 +65,7 @@ export function webUserOf(
   const { sys, node } = core;
   const self = kerberosUserOf(sys, node.conf);
   if (!self) return parameters.user ?? node.conf.read(commonKeys['hadoop.http.staticuser.user']);
+
   const given = parameters.text('delegation');
   if (given !== undefined) {
     try {
@@ -77,6 +78,7 @@ export function webUserOf(
       throw error;
     }
   }
+
   if (node.conf.read(commonKeys['hadoop.http.authentication.type']) === 'kerberos') {
     return ticketOwner(core, self, request);
   }
@@ -93,9 +95,11 @@ function ticketOwner(
   const sent = /^Negotiate (\S+)$/.exec(headers.get('authorization') ?? '')?.[1];
   const negotiation = sent === undefined ? undefined : decodeUrlToken<Negotiation>(sent);
   if (!negotiation?.ticket) throw new NotAuthenticated(401, 'Authentication required');
+
   const { ticket, nowMs } = negotiation;
   const keytab = node.conf.read(commonKeys['hadoop.http.authentication.kerberos.keytab']);
   const principal = node.conf.read(commonKeys['hadoop.http.authentication.kerberos.principal']);
+
   let why: string;
   if (ticket.server !== principal.replace('/_HOST@', `/${sys.host.name.toLowerCase()}@`)) {
     why = gss('No valid credentials provided', 'Failed to find any Kerberos credentials');
@@ -108,6 +112,7 @@ function ticketOwner(
       else why = gss('Failure unspecified at GSS-API level', error.message);
     }
   }
+
   const text = `Authentication exception: ${why}`;
   loggerOf(sys).warn('server.AuthenticationFilter', text);
   throw new NotAuthenticated(403, why);

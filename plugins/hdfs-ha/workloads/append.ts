@@ -92,12 +92,15 @@ export const append = defineWorkload({
           options.reads,
         ),
     );
+
     for (const directory of options['also-in'] ?? []) {
       const file = `${directory.replace(/\/$/, '')}${pathIn(path)}.${writers.length + 1}`;
       writers.push(new Appender(sys, file, undefined, undefined, options.reads));
     }
+
     for (const writer of writers) await writer.prepare(options.replicas);
     if (homes) await Promise.all(writers.map((writer) => writer.append(operations)));
+
     const repeat = async (step: () => Promise<unknown>) => {
       while (await operations.pause(options.every)) await step();
     };
@@ -105,6 +108,7 @@ export const append = defineWorkload({
       (await writer.append(operations, at * STAGGER_MS)) || writer.append(operations);
     if (pipelines) await repeat(() => Promise.all(writers.map(appendWithRetry)));
     else await Promise.all(writers.map((writer) => repeat(() => writer.append(operations))));
+
     const found = { tookPlace: 0, twice: 0, lost: 0 };
     for (const writer of writers) {
       const { tookPlace, twice, lost } = await writer.verify();
@@ -112,6 +116,7 @@ export const append = defineWorkload({
       found.twice += twice;
       found.lost += lost;
     }
+
     operations.measure('took-place', found.tookPlace);
     operations.measure('twice', found.twice);
     operations.verified(found.lost);
@@ -152,8 +157,10 @@ class Appender {
     const line = `${this.sys.host.name}/${this.sys.pid}/${++this.number}`;
     const operation = operations.begin(`append ${line}`, msg`[client-file] the file ${this.path}`);
     if (delayMs > 0) await this.sys.sleep(delayMs);
+
     const stream = await this.open(operation);
     if (!stream) return false;
+
     this.attributions.set(line, operation.countsAs);
     try {
       await stream.write(`${line}\n`);
@@ -168,6 +175,7 @@ class Appender {
       await this.recover();
       return false;
     }
+
     this.acknowledged.push(line);
     operation.acknowledged();
     return true;

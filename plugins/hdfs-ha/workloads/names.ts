@@ -90,6 +90,7 @@ class NameChanger {
         ? operation.failed(answer.message)
         : operation.unknown(answer.message);
     }
+
     for (const [name, expected] of Object.entries(change.after)) {
       this.expected.set(name, expected);
       this.changes.set(name, operation);

@@ -40,6 +40,7 @@ export function decodeActiveNodeInfo(bytes: Uint8Array): ActiveNodeInfo | undefi
     // The reader throws various errors for truncated or invalid data.
     return undefined;
   }
+
   return FIELDS.every((name) => name in info) ? (info as unknown as ActiveNodeInfo) : undefined;
 }
 

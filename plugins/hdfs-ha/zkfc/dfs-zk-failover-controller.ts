@@ -41,20 +41,24 @@ export function localNameNode(context: HAContext): ControlledService {
   if (scope === undefined || !isHAEnabled(conf, scope)) {
     throw hadoopIllegalArgument('HA is not enabled for this namenode.');
   }
+
   const id = ownNameNodeId(conf, scope, isLocalToHost(sys));
   if (id === undefined) {
     throw hadoopIllegalArgument(
       'Could not get the namenode ID of this node. You may run zkfc on the node other than namenode.',
     );
   }
+
   const target = new NNHAServiceTarget(context, scope, id);
   log.info(ZKFC_LOGGER, `Failover controller configured for NameNode ${target}`);
+
   const { host: hostname, port } = target.address;
   const zkfcPort = target.zkfcAddress.port;
   const bindHost =
     conf.read(hdfsKeys['dfs.namenode.servicerpc-bind-host'], scope, id) ||
     conf.read(hdfsKeys['dfs.namenode.rpc-bind-host'], scope, id) ||
     addressOf(sys, hostname);
+
   return {
     target,
     scope,

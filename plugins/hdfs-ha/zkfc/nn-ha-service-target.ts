@@ -41,16 +41,20 @@ export class NNHAServiceTarget extends HAServiceTarget {
     const { conf } = context;
     const ns = nameserviceId ?? onlyNameserviceId(conf);
     if (ns === undefined) throw undetermined(nameserviceIds(conf));
+
     const address = nameNodeServiceAddress(conf, ns, nameNodeId);
     if (!address) {
       throw illegalArgument(`Unable to determine service address for namenode '${nameNodeId}'`);
     }
+
     this.nameserviceId = ns;
     this.address = address;
     this.healthMonitorAddress = nameNodeLifelineAddress(conf, ns, nameNodeId);
+
     const ids = [ns, nameNodeId];
     this.isAutoFailoverEnabled = conf.read(hdfsKeys['dfs.ha.automatic-failover.enabled'], ...ids);
     this.zkfcPort = conf.read(hdfsKeys['dfs.ha.zkfc.port'], ...ids);
+
     const methods = conf.read(hdfsKeys['dfs.ha.fencing.methods'], ...ids);
     try {
       if (methods !== undefined) this.fencer = fencerFor(context, methods);

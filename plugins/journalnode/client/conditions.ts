@@ -25,11 +25,13 @@ function noQuorum({ running, failed, links, writer }: Quorum): Condition | undef
   const overdue = [...running].find(({ startMs }) => nowMs - startMs > OVERDUE_MS);
   const poll = overdue ?? failed;
   if (!poll) return undefined;
+
   const { tally, needed } = poll;
   const silent = [...poll.silent].map(hostOf);
   const reasons = tally.bad.map(([link, error]) => concat`${hostOf(link)}: ${reasonOf(error)}`);
   if (silent.length > 0) reasons.push(msg`[qjm-silent] no response from ${silent.join(', ')}`);
   const [accepted, total, why] = [tally.good.length, links.length, joinTexts(reasons, '; ')];
+
   return {
     message: overdue
       ? msg`[qjm-awaits-quorum] is waiting for ${needed} of ${total} JournalNodes, and has ${accepted} (${why})`

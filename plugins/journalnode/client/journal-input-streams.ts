@@ -33,6 +33,7 @@ export async function selectInputStreams(
   const wanted = { ...asked, onlyDurableTxns };
   const mayUseCaches =
     asked.inProgressOk && conf.read(journalKeys['dfs.ha.tail-edits.in-progress']);
+
   let offers = mayUseCaches ? await resultOrException(() => cached(quorum, wanted)) : undefined;
   if (offers instanceof JavaException) {
     const text = `Encountered exception while tailing edits >= ${asked.fromTxId} via RPC; falling back to streaming.`;
@@ -51,14 +52,17 @@ async function cached(quorum: Quorum, wanted: EditSelection): Promise<Offer[]> {
     limit: LIMIT,
     ask: ({ node }) => node.getJournaledEdits({ ...ref, sinceTxId, maxTxns }),
   });
+
   const counts = replies.map(([, { txnCount }]) => txnCount);
   const witnesses = wanted.onlyDurableTxns ? quorum.majority : 1;
   const hasWitnesses = (count: number) =>
     counts.filter((candidate) => candidate >= count).length >= witnesses;
   const maxCount = Math.max(...counts.filter(hasWitnesses));
   if (maxCount === 0) return [];
+
   const text = `Selected loggers with >= ${maxCount} transactions starting from lowest txn ID ${sinceTxId}`;
   log.info(QJM_LOGGER, text);
+
   return replies
     .filter(([, { txnCount }]) => txnCount > 0)
     .map(([link, { txnCount, records }]) => ({
@@ -78,12 +82,14 @@ async function stored(quorum: Quorum, wanted: EditSelection): Promise<Offer[]> {
     limit: LIMIT,
     ask: (link) => link.withPort(link.node.getEditLogManifest({ ...ref, sinceTxId, inProgressOk })),
   });
+
   const http = {
     connectTimeoutMs: conf.read(journalKeys['dfs.qjournal.http.open.timeout.ms']),
     readTimeoutMs: conf.read(journalKeys['dfs.qjournal.http.read.timeout.ms']),
     timeoutKey: 'dfs.qjournal.http.read.timeout.ms',
     negotiates: true,
   };
+
   return replies.flatMap(([link, { logs, committedTxId }]) =>
     logs.map(({ startTxId: firstTxId, endTxId, isInProgress }) => {
       const isCapped = isInProgress && wanted.onlyDurableTxns;
@@ -93,6 +99,7 @@ async function stored(quorum: Quorum, wanted: EditSelection): Promise<Offer[]> {
         const text = `Found endTxId (${end}) that is less than the startTxId (${firstTxId}) - setting it to startTxId.`;
         log.warn(QJM_LOGGER, text);
       }
+
       const name = link.segmentUrl(firstTxId);
       const download = () => fetchSegment(sys, name, http);
       return { name, firstTxId, lastTxId: isEmpty ? firstTxId : end, isInProgress, download };

@@ -142,8 +142,10 @@ export class JournalLink {
       const javaClass = 'org.apache.hadoop.hdfs.qjournal.client.LoggerTooFarBehindException';
       throw new JavaException(javaClass, '');
     }
+
     this.backlogBytes += bytes;
     this.queuedAtMs.push(this.writer.sys.clock.monotonic());
+
     const error = await exceptionOf(() => this.ifInSync(() => this.deliver(batch)));
     this.backlogBytes -= bytes;
     this.queuedAtMs.shift();
@@ -157,12 +159,14 @@ export class JournalLink {
     const sentMs = sys.clock.monotonic();
     const error = await exceptionOf(() => this.node.journal(this.sign(batch)));
     const nowMs = sys.clock.monotonic();
+
     if (error) {
       const text = `Remote journal ${this} failed to write txns ${first}-${last}. Will try to write to this JN again after the next log roll.`;
       log.warn(QJM_LOGGER, text, error);
       this.outOfSync = { nextHeartbeatMs: Number.NEGATIVE_INFINITY, error };
       this.writer.onSyncChange();
     } else this.progress.acknowledge(last, nowMs);
+
     const tookMs = Math.floor(nowMs - sentMs);
     if (tookMs > SLOW_BATCH_MS) {
       const text = `Took ${tookMs}ms to send a batch of ${numTxns} edits (${records.length} bytes) to remote journal ${this}`;

@@ -62,10 +62,12 @@ export class QuorumJournalManager implements JournalManager {
     const { addresses, journalId } = parseJournalUri(uri);
     const unknown = addresses.find(({ host }) => !addressOf(sys, host));
     if (unknown) throw new JavaException(JAVA.unknownHost, `${unknown.host}:${unknown.port}`);
+
     if (addresses.length % 2 === 0) {
       const text = `Quorum journal URI '${uri}' has an even number of Journal Nodes specified. This is not recommended!`;
       log.warn(QJM_LOGGER, text);
     }
+
     const ref = { journalId, nameServiceId };
     const state = { epoch: undefined, committedTxId: -1, isClosed: false };
     this.writer = {
@@ -104,6 +106,7 @@ export class QuorumJournalManager implements JournalManager {
     const { quorum, writer } = this;
     const { log, nsInfo, ref, sys } = writer;
     if (this.hasRecovered) throw illegalState('already active writer');
+
     log.info(QJM_LOGGER, 'Starting recovery process for unclosed journal segments...');
     const states = await quorum.ofMajority({
       name: 'getJournalState()',
@@ -116,10 +119,12 @@ export class QuorumJournalManager implements JournalManager {
       limit: journalKeys['dfs.qjournal.new-epoch.timeout.ms'],
       ask: (link) => link.inOrder((node) => node.newEpoch({ ...ref, nsInfo, epoch })),
     });
+
     writer.epoch = epoch;
     const { namespaceId } = writer.nsInfo;
     sys.observe('journalnode/writer-epoch', { journal: ref.journalId, epoch, namespaceId });
     log.info(QJM_LOGGER, `Successfully started new epoch ${epoch}`);
+
     const lastSegments = promises.flatMap(([, reply]) => reply.lastSegmentTxId ?? []);
     if (lastSegments.length > 0)
       await recoverSegment(quorum, Math.max(...lastSegments), this.endsFound);
@@ -129,12 +134,14 @@ export class QuorumJournalManager implements JournalManager {
   async startLogSegment(firstTxId: number, layoutVersion: number): Promise<EditLogOutputStream> {
     const { links, writer } = this;
     if (!this.hasRecovered) throw illegalState('must recover segments before starting a new one');
+
     await this.quorum.ofMajority({
       name: `startLogSegment(${firstTxId})`,
       limit: journalKeys['dfs.qjournal.start-segment.timeout.ms'],
       ask: (link) => link.start(firstTxId, layoutVersion),
     });
     const name = `QuorumOutputStream starting at txid ${firstTxId}`;
+
     return {
       name,
       report() {
@@ -174,6 +181,7 @@ export class QuorumJournalManager implements JournalManager {
 
   private async append(segment: number, edits: readonly EditRecord[]): Promise<void> {
     if (edits.length === 0) return;
+
     const { writer } = this;
     const { sys, ref, epoch = 0 } = writer;
     const [first, last] = [edits[0]!.txid, edits.at(-1)!.txid];
@@ -181,6 +189,7 @@ export class QuorumJournalManager implements JournalManager {
     const digest = digestOfEncoded(records);
     const facts = { journal: ref.journalId, epoch, segment, first, last, digest };
     sys.observe('journalnode/edits-sent', facts);
+
     const batch = { segmentTxId: segment, firstTxnId: first, numTxns: edits.length, records };
     await this.quorum.ofMajority(
       {

@@ -79,6 +79,7 @@ export class Quorum {
     const { conf, log, sys } = this.writer;
     const limitMs = conf.read(limit);
     const tally: Tally<R> = { good: [], bad: [] };
+
     const silent = new Set(this.links);
     let interrupt = () => {};
     for (const link of this.links) {
@@ -89,10 +90,12 @@ export class Quorum {
         interrupt();
       });
     }
+
     const startMs = Math.floor(sys.clock.monotonic());
     const waited = () => Math.floor(sys.clock.monotonic()) - startMs;
     const poll: Poll = { tally, silent, needed: enoughGood, startMs, timeoutKey: limit.name };
     this.running.add(poll);
+
     const due = { reminder: 0.3 * limitMs, end: limitMs };
     while (silent.size > 0 && tally.good.length < enoughGood && tally.bad.length <= maxBad) {
       const ms = waited();
@@ -101,10 +104,12 @@ export class Quorum {
         log.log(ms > 0.7 * limitMs ? 'WARN' : 'INFO', QJM_LOGGER, text);
         due.reminder = ms + REMINDER_MS;
       }
+
       if (ms >= due.end) {
         this.finish(poll);
         return undefined;
       }
+
       const untilMs = Math.max(ms + 1, Math.min(due.reminder, due.end));
       const timeOut = {
         label: 'no quorum of JournalNodes',
@@ -122,14 +127,17 @@ export class Quorum {
           resolve();
         };
       });
+
       const frozenMs = waited() - untilMs;
       if (frozenMs <= 0.3 * limitMs) continue;
+
       due.end += frozenMs;
       log.info(
         QJM_LOGGER,
         `Pause detected while waiting for QuorumCall response; increasing timeout threshold by pause time of ${frozenMs} ms.`,
       );
     }
+
     this.finish(poll);
     return tally;
   }

@@ -102,6 +102,7 @@ export function chooseRecoverySource(
 ): Copy | undefined {
   const length = ({ segmentState }: Copy) => segmentState!.endTxId;
   const epoch = (copy: Copy) => Math.max(copy.acceptedInEpoch ?? 0, copy.lastWriterEpoch);
+
   let left = replies.filter(({ segmentState }) => segmentState);
   const [final, ...others] = left.filter(({ segmentState }) => !segmentState!.isInProgress);
   if (final) {
@@ -110,6 +111,7 @@ export function chooseRecoverySource(
     const both = `${formatRecoveryState(odd)} vs ${formatRecoveryState(final)}`;
     throw assertionError(`finalized segs with different lengths: ${both}`);
   }
+
   for (const merit of isLengthFirst ? [length, epoch] : [epoch, length]) {
     const top = Math.max(...left.map(merit));
     left = left.filter((copy) => merit(copy) === top);

@@ -57,6 +57,7 @@ export function remoteEditLogs(
     if (file.firstTxId < sinceTxId && endTxId < sinceTxId) continue;
     logs.push({ startTxId: file.firstTxId, endTxId, isInProgress: file.inProgress });
   }
+
   return logs;
 }
 

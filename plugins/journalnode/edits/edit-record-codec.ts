@@ -30,6 +30,7 @@ export function encodedLength(records: readonly EditRecord[]): number {
 export function encodeRecords(records: readonly EditRecord[]): Uint8Array {
   const bytes = allocateBytes(encodedLength(records));
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+
   let at = 0;
   for (const { opcode, txid, body } of records) {
     const end = at + BEFORE_BODY + body.length;
@@ -41,6 +42,7 @@ export function encodeRecords(records: readonly EditRecord[]): Uint8Array {
     view.setUint32(end, crc32(bytes.subarray(at, end)));
     at = end + CHECKSUM;
   }
+
   return bytes;
 }
 
@@ -57,6 +59,7 @@ export function decodeRecords(bytes: Uint8Array, offset = 0): DecodedRecords {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const records: EditRecord[] = [];
   const offsets = [offset];
+
   let at = offset;
   while (at + BEFORE_BODY + CHECKSUM <= bytes.length) {
     const end = at + 1 + view.getUint32(at + 1);
@@ -70,5 +73,6 @@ export function decodeRecords(bytes: Uint8Array, offset = 0): DecodedRecords {
     at = end + CHECKSUM;
     offsets.push(at);
   }
+
   return { records, offsets, torn: at < bytes.length };
 }

@@ -22,6 +22,7 @@ async function readCopies(
         next = record.txid + 1;
       }
       if (stream.isInProgress || (records.at(-1)?.txid ?? 0) >= stream.lastTxId) return records;
+
       failure = new JavaException(
         'org.apache.hadoop.hdfs.server.namenode.EditLogInputStream$PrematureEOFException',
         `got premature end-of-file at txid ${records.at(-1)?.txid ?? next - 1}; expected file to go up to ${stream.lastTxId}`,
@@ -30,10 +31,12 @@ async function readCopies(
       if (!(error instanceof JavaException)) throw error;
       failure = error;
     }
+
     const other = copies[index + 1];
     const failover = other ? `; failing over to edit log ${other.name}` : '';
     log.error(LOGGER, `Got error reading edit log input stream ${stream.name}${failover}`, failure);
   }
+
   if (records.length === 0 && failure) throw failure;
   return records;
 }

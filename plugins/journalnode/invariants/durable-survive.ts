@@ -49,6 +49,7 @@ function checkFinalized(segment: Segment, first: number, fail: Fail): void {
   const { durable, finalized } = segment;
   // Skips segments written before the trace began, since their durable edits are unknown.
   if (!finalized || durable < first) return;
+
   const { host, last } = finalized;
   if (durable > last)
     fail(
@@ -97,8 +98,10 @@ export const durableSurvive = defineInvariant({
           msg`[edits-durable-after] edits ${describeTxRange(event)} are durable after those up to ${segment.durable}`,
         );
       }
+
       segment.durable = numberField(event, 'last');
       segment.digest = (segment.digest + numberField(event, 'digest')) % MODULUS;
+
       for (const first of [...segment.batches.keys()]) {
         if (first <= segment.durable) segment.batches.delete(first);
       }

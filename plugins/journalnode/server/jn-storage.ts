@@ -73,6 +73,7 @@ export class JNStorage {
     this.identity = undefined;
     if (disk.exists(this.current)) disk.remove(this.current, { recursive: true });
     disk.mkdir(`${this.current}/paxos`, { parents: true });
+
     await writeProperties(this.sys, `${this.current}/VERSION`, {
       namespaceID: nsInfo.namespaceId,
       clusterID: nsInfo.clusterId,

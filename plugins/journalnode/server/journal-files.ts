@@ -55,6 +55,7 @@ export function serveSegment(sys: System, storage: JNStorage, request: HttpReque
       reason: `This node has namespaceId '${mine?.namespaceId ?? 0} and clusterId '${mine?.clusterId ?? ''}' but the requesting node expected '${namespaceId}' and '${clusterId}'`,
     };
   }
+
   const segmentTxId = Number(request.query.get('segmentTxId'));
   const inProgressOk = request.query.get('inProgressOk') === 'true';
   const file = listEditLogs(sys, storage.current).find(

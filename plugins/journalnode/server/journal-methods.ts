@@ -28,6 +28,7 @@ export function journalMethods(
       return run(journal);
     });
   };
+
   const gated =
     <P extends RequestInfo, R>(
       run: (journal: Journal, params: P, client: string) => R | Promise<R>,
@@ -38,10 +39,12 @@ export function journalMethods(
         await journal.epochs.admit(params, address, isLax);
         return run(journal, params, address);
       });
+
   const manifest: RpcImplementation<QJournalProtocol>['getEditLogManifest'] = async (params) => {
     const journal = await of(params);
     return { ...(await readManifest(journal, params.sinceTxId, params.inProgressOk)), httpPort };
   };
+
   return {
     isFormatted: async (ref) => (await of(ref)).storage.isFormatted,
     format: async (params) => (await of(params)).format(params.nsInfo, params.force),
@@ -55,11 +58,13 @@ export function journalMethods(
       formatted(params, async (journal) => {
         const { epochs, host, segments, storage, suffix } = journal;
         storage.checkConsistentNamespace(params.nsInfo);
+
         if (params.epoch <= epochs.promised) {
           throw ioError(
             `Proposed epoch ${params.epoch} <= last promise ${epochs.promised}${suffix}`,
           );
         }
+
         await epochs.promise(params.epoch, address);
         if (!isMutantOn(host.sys, 'accept-old-epoch')) journal.setOpen(undefined);
         const newest = await segments.newest();

@@ -104,6 +104,7 @@ class JournalNode implements JournalHost {
       conf.read(journalKeys['dfs.journalnode.rpc-address']),
       JOURNALNODE_RPC_PORT,
     );
+
     this.httpPort = parseAddress(
       conf.read(journalKeys['dfs.journalnode.http-address']),
       HTTP_PORT,
@@ -118,11 +119,13 @@ class JournalNode implements JournalHost {
     const { conf, httpPort, log, sys } = this;
     const { host, port } = this.rpcAddress;
     this.checkJournalsDir();
+
     const hasSpnego = conf.get('dfs.web.authentication.kerberos.principal') !== undefined;
     checkWebKeytab(
       this.process,
       hasSpnego ? conf.get('dfs.web.authentication.kerberos.keytab') : undefined,
     );
+
     const http = new HttpServer(sys, {
       daemon: 'JournalNode',
       absent: ABSENT_ROUTES.JournalNode,
@@ -136,6 +139,7 @@ class JournalNode implements JournalHost {
       const { storage } = await this.journalOf({ journalId, nameServiceId: null });
       return refusalOfStranger(sys, conf, request) ?? serveSegment(sys, storage, request);
     });
+
     addDefaultPages(http, sys, {
       conf,
       beans: () =>
@@ -144,11 +148,13 @@ class JournalNode implements JournalHost {
       title: 'JournalNode Information',
     });
     http.start();
+
     const bind =
       conf.read(journalKeys['dfs.journalnode.rpc-bind-host']) ??
       parseAddress(conf.read(journalKeys['dfs.journalnode.rpc-address'])).host;
     const rpc = new RpcServer(sys, { name: host, port, handlers: HANDLERS, bind });
     log.info('server.JournalNodeRpcServer', `RPC server is binding to ${host}:${port}`);
+
     const methods = journalMethods((ref) => this.journalOf(ref), httpPort);
     rpc.serve<QJournalProtocol>(QJOURNAL_PROTOCOL, methods);
     rpc.serve<InterQJournalProtocol>(INTER_QJOURNAL_PROTOCOL, methods);
@@ -190,6 +196,7 @@ class JournalNode implements JournalHost {
     checkJournalId(journalId);
     const lock = this.sys.lock('JournalNode');
     await lock.acquire();
+
     try {
       let known = this.journals.get(journalId);
       if (!known) {

@@ -21,11 +21,13 @@ export function journalPeers(
 ): JournalPeers {
   const uris = configuredUris(conf, nameserviceId);
   const [uri] = uris;
+
   if (uris.length > 1) {
     const conflict = `The conf property ${KEY} not set properly, it has been configured with different journalnode values [${uris.join(', ')}] for a single nameserviceId${nameserviceId}`;
     return { peers: [], errors: [conflict, NO_URI] };
   }
   if (!uri) return { peers: [], errors: [NO_URI] };
+
   const isSelf = ({ host, port }: NetAddress) =>
     port === ownPort && sys.net.resolve(host) === sys.host.address;
   try {

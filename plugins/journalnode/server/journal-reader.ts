@@ -44,6 +44,7 @@ export function readJournaledEdits(
         'The journal edits cache is not enabled, which is a requirement to fetch journaled edits via RPC. Please enable it via dfs.ha.tail-edits.in-progress',
       );
     }
+
     const highest = journal.highestWrittenTxId;
     if (sinceTxId > highest + 1 && !isMutantOn(journal.host.sys, 'hdfs-16771')) {
       journal.host.sys.caveat({
@@ -57,6 +58,7 @@ export function readJournaledEdits(
         `Highest txn ID available in the journal is ${highest}, but requested txns starting at ${sinceTxId}.`,
       );
     }
+
     const edits =
       sinceTxId > highest
         ? { txnCount: 0, records: new Uint8Array(0) }
@@ -86,6 +88,7 @@ export function adoptSegment(
   const { startTxId: first, endTxId: last } = segment;
   const { host, storage } = journal;
   const target = storage.finalizedPath(first, last);
+
   return journal.exclusive(async () => {
     if (last > journal.epochs.committedTxId) {
       host.log.error(
@@ -94,8 +97,10 @@ export function adoptSegment(
       );
       return false;
     }
+
     const digest = digestOf(scanSegment(host.sys.disk.read(path)).records);
     await host.sys.disk.rename(path, target);
+
     const namespaceId = journal.storage.identity?.namespaceId ?? 0;
     host.sys.observe('segment-synced', { journal: journal.id, first, last, digest, namespaceId });
     return true;

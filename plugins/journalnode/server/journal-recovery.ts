@@ -39,6 +39,7 @@ export async function prepareRecovery(
     );
     await host.sys.disk.rename(leftover, place);
   }
+
   const segmentState = await journal.segments.describe(first);
   const onDisk = segmentState && { segmentState };
   const copy = {
@@ -57,6 +58,7 @@ export async function acceptRecovery(journal: Journal, vote: Vote, url: string):
   const { segmentState: chosen, acceptedInEpoch: epoch } = vote;
   const { startTxId: first, endTxId: last } = chosen;
   checkVote(journal, vote);
+
   const own = await journal.segments.describe(first);
   const temporary = storage.syncLogPath(first, epoch);
   const place =
@@ -75,6 +77,7 @@ export async function acceptRecovery(journal: Journal, vote: Vote, url: string):
     },
     rename: () => sys.disk.rename(temporary, place),
   };
+
   let order = [steps.download, steps.vote, steps.rename];
   if (own?.endTxId === last) {
     journal.say(
@@ -82,6 +85,7 @@ export async function acceptRecovery(journal: Journal, vote: Vote, url: string):
     );
     order = [steps.vote];
   } else if (isMutantOn(sys, 'hdfs-3955')) order = [steps.download, steps.rename, steps.vote];
+
   for (const step of order) await step();
   journal.say(`Accepted recovery for segment ${first}: ${formatRecoveryState(vote)}`);
   const digest = digestOf(scanSegment(sys.disk.read(place)).records);
@@ -113,6 +117,7 @@ function prepareReplacement(
   const [mine, theirs] = [own && formatSegmentState(own), formatSegmentState(chosen)];
   const lack = mine ? `old segment ${mine} is not the right length` : 'no current segment in place';
   journal.say(`Synchronizing log ${theirs}: ${lack}`);
+
   const objections = [
     own &&
       chosen.endTxId < committed &&
@@ -123,6 +128,7 @@ function prepareReplacement(
   ];
   const objection = objections.find(Boolean);
   if (objection) throw assertionError(objection + suffix);
+
   const isTheEnd = own
     ? own.startTxId <= highest && highest <= own.endTxId
     : highest < chosen.endTxId;

@@ -59,6 +59,7 @@ export class Journal implements JournalContext {
       if (latest) this.highestWrittenTxId = latest.lastTxId;
       const { identity, root } = this.storage;
       if (!identity || this.epochs.anyDamage) return;
+
       this.host.sys.observe('journal-opened', {
         journal: this.id,
         promised: this.epochs.promised,
@@ -85,6 +86,7 @@ export class Journal implements JournalContext {
       log.info(LOGGER.journal, text);
       await this.storage.format(nsInfo, force);
       this.reload();
+
       const { namespaceId, clusterId } = nsInfo;
       sys.observe('formatted', {
         journal: this.id,

@@ -55,14 +55,17 @@ export class JournaledEditsCache {
   retrieve(from: number, maxTxns: number): { txnCount: number; records: Uint8Array } {
     const { run } = this;
     if (!run || from < run.batches[0]!.first) throw new JavaException(CACHE_MISS, this.miss(from));
+
     const end = Math.min(from + maxTxns, run.batches.at(-1)!.last + 1);
     if (end <= from) return { txnCount: 0, records: new Uint8Array(0) };
+
     const wanted = run.batches.filter(({ first, last }) => last >= from && first < end);
     const parts = wanted.map(({ first, last, records }) => {
       const { offsets } = decodeRecords(records);
       const at = (txid: number) => offsets[txid - first];
       return records.subarray(at(Math.max(from, first)), at(Math.min(end, last + 1)));
     });
+
     return {
       txnCount: end - from,
       records: joinBytes([encodeHeader(this.layoutVersion!), ...parts]),
@@ -73,6 +76,7 @@ export class JournaledEditsCache {
     const { run, layoutVersion: former, log } = this;
     const next = run && run.batches.at(-1)!.last + 1;
     if (run && next === first && former === layoutVersion) return run;
+
     this.layoutVersion = layoutVersion;
     if (former !== layoutVersion) {
       const cleared = former
@@ -84,6 +88,7 @@ export class JournaledEditsCache {
       const text = `Edits cache is out of sync; looked for next txn id at ${next} but got start txn id for cache put request at ${first}. Reinitializing at new request.`;
       log.error(LOGGER.journal, text);
     } else log.info(LOGGER.journal, `Initializing edits cache starting from txn ID ${first}`);
+
     return { since: first, batches: [], bytes: 0 };
   }
 

@@ -11,6 +11,7 @@ import {
 /** Whether it is the principal of a configured NameNode or of the SecondaryNameNode (`DFSUtil.getAllNnPrincipals`). */
 export function isNameNodePrincipal(sys: System, conf: Configuration, principal: string): boolean {
   const list = (key: string) => readList(conf.get(key) ?? '');
+
   const matches = (principalKey: string, addressKey: string, ...ids: readonly string[]) => {
     const address = mostSpecific(conf, addressKey, ids) ?? '0.0.0.0';
     const template = mostSpecific(conf, principalKey, ids) ?? '';
@@ -18,10 +19,12 @@ export function isNameNodePrincipal(sys: System, conf: Configuration, principal:
       principalOfPeer(sys, template, parseAddress(address.trim(), 0).host, principal) === principal
     );
   };
+
   const nameNodes = list('dfs.nameservices').flatMap((service) => {
     const ids = list(`dfs.ha.namenodes.${service}`);
     return ids.length > 0 ? ids.map((id) => [service, id]) : [[service]];
   });
+
   return (
     nameNodes.some((ids) =>
       matches('dfs.namenode.kerberos.principal', 'dfs.namenode.rpc-address', ...ids),

@@ -26,10 +26,12 @@ export async function startSegment(
     const text = `Client is requesting a new log segment ${first} though we are already writing ${left.file.path}. Aborting the current segment in order to begin the new one.`;
     journal.say(text, 'WARN');
   }
+
   journal.setOpen(undefined);
   segments.checkVacant(first);
   await journal.epochs.becomeWriter(epoch, client);
   segments.forgetVote(first);
+
   const file = await segments.create(first, layoutVersion);
   journal.host.sys.observe('segment-started', { journal: journal.id, epoch, segment: first });
   journal.setOpen({ file, layoutVersion, first, last: first - 1, digest: 0 });
@@ -92,16 +94,19 @@ export async function endSegment(
   const { host, segments, storage, suffix } = journal;
   const open = journal.open?.first === first ? journal.open : undefined;
   if (open) journal.setOpen(undefined);
+
   if (open && open.last !== last) {
     const text = `Trying to finalize in-progress log segment ${first} to end at txid ${last} but only written up to txid ${open.last}`;
     throw outOfSync(text + suffix);
   }
+
   const file = findEditLog(host.sys, storage.current, first);
   if (!file) throw outOfSync(`No log file to finalize at transaction ID ${first}${suffix}`);
   if (!file.inProgress && file.lastTxId !== last) {
     const text = `Trying to re-finalize already finalized log ${describeEditLog(file)} with different endTxId ${last}`;
     throw illegalArgument(text + suffix);
   }
+
   if (file.inProgress) await segments.finalize(file, last, open?.digest);
   segments.forgetVote(first);
   return null;

@@ -33,6 +33,7 @@ export function decodePaxosRecord(bytes: Uint8Array): PaxosRecord | undefined {
     const input = new BinaryReader(bytes);
     const message = fieldsOf(input.bytes());
     const segment = fieldsOf(message.nested.get(SEGMENT_STATE) ?? new Uint8Array(0)).numbers;
+
     return {
       segmentState: {
         startTxId: segment.get(START_TXID) ?? 0,

@@ -26,8 +26,10 @@ export class SegmentFiles {
   async newest(): Promise<EditLogFile | undefined> {
     const { host, storage } = this.journal;
     if (!host.sys.disk.exists(storage.current)) return undefined;
+
     const manager = `FileJournalManager(root=${storage.root})`;
     host.log.info(LOGGER.journal, `Scanning storage ${manager}`);
+
     for (const file of listEditLogs(host.sys, storage.current).toReversed()) {
       const { lastTxId, text } = this.measure(file);
       this.journal.say(`Latest log is ${text}`);
@@ -35,6 +37,7 @@ export class SegmentFiles {
       const why = `Latest log ${text} has no transactions. moving it aside and looking for previous log`;
       await this.moveAside(file, why, 'WARN');
     }
+
     host.log.info(LOGGER.journal, `No files in ${manager}`);
     return undefined;
   }
@@ -97,6 +100,7 @@ export class SegmentFiles {
   async finalize(file: EditLogFile, endTxId: number, digest: number | undefined): Promise<void> {
     const { host, id, storage, suffix } = this.journal;
     const { firstTxId, path } = file;
+
     let written = digest;
     if (written === undefined) {
       this.journal.say(`Validating log segment ${path} about to be finalized`);
@@ -108,8 +112,10 @@ export class SegmentFiles {
       }
       written = digestOf(scan.records);
     }
+
     const target = storage.finalizedPath(firstTxId, endTxId);
     host.log.info(LOGGER.files, `Finalizing edits file ${path} -> ${target}`);
+
     try {
       await host.sys.disk.rename(path, target);
     } catch (error) {
@@ -117,6 +123,7 @@ export class SegmentFiles {
       host.reportErrorOnFile(target);
       throw illegalState(`Unable to finalize edits file ${path}`);
     }
+
     const facts = { journal: id, first: firstTxId, last: endTxId, digest: written };
     host.sys.observe('segment-finalized', facts);
   }

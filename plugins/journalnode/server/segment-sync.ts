@@ -47,13 +47,16 @@ export function startSegmentSync(context: SyncContext): boolean {
   const { sys, conf, log, journal, nameServiceId, rpcPort } = context;
   const { peers, errors } = journalPeers(sys, conf, nameServiceId, rpcPort);
   for (const error of errors) log.error(LOGGER.syncer, error);
+
   if (peers.length === 0) {
     const text = 'Other JournalNode addresses not available. Journal Syncing cannot be done';
     log.warn(LOGGER.syncer, text);
     return false;
   }
+
   log.info(LOGGER.syncer, `Starting SyncJournal daemon for journal ${journal.id}`);
   const intervalMs = conf.read(journalKeys['dfs.journalnode.sync.interval']);
+
   // Creates the proxies once for all rounds, because a proxy caches its peer's re-resolved address.
   const proxies = peers.map((peer) =>
     context.rpc.proxy<InterQJournalProtocol>(INTER_QJOURNAL_PROTOCOL, peer),
@@ -86,8 +89,10 @@ async function syncRound(
   const self = `${sys.host.name}/${sys.host.address}:${rpcPort}`;
   const name = socketAddressText(sys, peer);
   log.info(LOGGER.syncer, `Syncing Journal ${self} with ${name}, journal id: ${journal.id}`);
+
   const own = await readManifest(journal, 0, false);
   const present = new Set(own.logs.map(({ startTxId }) => startTxId));
+
   const { httpPort, logs } = await proxy.getEditLogManifestFromJournal({
     journalId: journal.id,
     nameServiceId,
@@ -95,6 +100,7 @@ async function syncRound(
     inProgressOk: false,
   });
   if (logs.length === 0) log.warn(LOGGER.syncer, `Journal at ${name} has no edit logs`);
+
   for (const segment of logs.filter(({ startTxId }) => !present.has(startTxId))) {
     if (!(await copySegment(context, `http://${peer.host}:${httpPort}`, segment))) {
       return log.error(LOGGER.syncer, 'Aborting current sync attempt.');
@@ -120,6 +126,7 @@ async function copySegment(
     inProgressOk: false,
   });
   log.info(LOGGER.syncer, `Downloading missing Edit Log from ${url} to ${storage.root}`);
+
   const options = transferOptions(conf, 'dfs.edit.log.transfer.timeout');
   const size = await resultOrException(() =>
     withJavaIo(() => downloadSegment(sys, url, path, options)),
@@ -129,8 +136,10 @@ async function copySegment(
     log.error(LOGGER.syncer, text, size);
     return false;
   }
+
   log.info(LOGGER.syncer, `Downloaded file ${name} of size ${size} bytes.`);
   if (await adoptSegment(journal, path, segment)) return true;
+
   log.warn(LOGGER.syncer, `Could not move ${path} to current directory.`);
   if (sys.disk.exists(path)) sys.disk.remove(path);
   return false;

@@ -85,6 +85,7 @@ export class WriterEpochs {
     const { epoch, ipcSerialNumber: call, committedTxId: committed } = request;
     const { promised, committedTxId: known, anyDamage } = this;
     if (anyDamage) throw anyDamage;
+
     if (epoch > promised) await this.promise(epoch, from);
     else if (epoch < promised) {
       if (isLax) return;
@@ -93,11 +94,13 @@ export class WriterEpochs {
         `IPC's epoch ${epoch} is less than the last promised epoch ${promised}${suffix}`,
       );
     }
+
     const before = this.lastCall.epoch === epoch ? this.lastCall.number : -1;
     if (call <= before) {
       const text = `IPC serial ${call} from client /${from} was not higher than prior highest IPC serial ${before}`;
       throw outOfSync(text + suffix);
     }
+
     this.lastCall = { epoch, number: call };
     if (committed > Math.max(known, -1)) this.committedTxId = committed;
     else if (committed >= 0 && committed < known) {

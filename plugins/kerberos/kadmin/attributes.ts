@@ -40,6 +40,7 @@ export function parsePrincipalOptions(
   let password: string | undefined;
   let isWrong = false;
   const words = [...args];
+
   const set = (key: keyof Principal, read: (text: string) => number | undefined) => {
     const text = words.shift() ?? '';
     const value = text === 'never' ? undefined : read(text);
@@ -48,6 +49,7 @@ export function parsePrincipalOptions(
     sys.stderr.write(`Invalid date specification "${text}".\n`);
     isWrong = true;
   };
+
   while (words.length > 0) {
     const word = words.shift()!;
     if (word === '-pw') password = words.shift();
@@ -60,9 +62,11 @@ export function parsePrincipalOptions(
     else if (word.startsWith('-') || name !== undefined) isWrong = true;
     else name = word;
   }
+
   if (name !== undefined && !isWrong) {
     return { name: fullName(name, admin), isRandom: args.includes('-randkey'), password, changes };
   }
+
   const missing = request === 'change_password' ? `${request}: missing principal name\n` : '';
   throw new RequestError(`${missing}${USAGE[request]}`);
 }

@@ -20,10 +20,12 @@ export const kadminLocal: CommandDefinition = {
     const [first, query = ''] = args;
     if (/^-[rpdemx]$/.test(first ?? '')) return sys.fail(1, recordRefusal(sys, NAME, first!));
     if (first?.startsWith('-') && (first !== '-q' || args.length > 2)) return sys.usage() - 1;
+
     const isDirect = first !== undefined && first !== '-q';
     const realm = Krb5Conf.load(sys.disk).defaultRealm ?? '';
     if (!isDirect)
       sys.print(`Authenticating as principal ${sys.user}/admin@${realm} with password.`);
+
     try {
       const admin = { sys, realm, database: readDatabase(sys), isQuiet: isDirect };
       if (isDirect) return await run(admin, args);

@@ -32,11 +32,13 @@ export async function addToKeytab(admin: Kadmin, args: readonly string[]): Promi
   const { sys, database } = admin;
   const { path, rest } = keytabIn(args);
   const keepsKeys = rest.includes('-norandkey');
+
   const names = rest.filter((word) => !/^-(norandkey|glob)$/.test(word));
   if (path === undefined || names.length === 0 || names.some((name) => name.startsWith('-'))) {
     throw new RequestError(KTADD_USAGE);
   }
   const found = rest.includes('-glob') ? names.flatMap((glob) => matching(glob, admin)) : names;
+
   /** Keyed by principal name as the user typed it. */
   const added = new Map<string, Principal>();
   const changedMs = sys.clock.wall();
@@ -47,14 +49,17 @@ export async function addToKeytab(admin: Kadmin, args: readonly string[]): Promi
     else added.set(typed, { ...old, kvno: old.kvno + 1, key: randomKey(sys), changedMs });
   }
   if (added.size === 0) return;
+
   const entries = Array.from(added.values(), ({ name: principal, kvno, key }) => {
     return { principal, kvno, key, writtenMs: changedMs };
   });
   write(sys, path, [...entriesIn(sys, path), ...entries]);
+
   if (!keepsKeys) {
     for (const principal of added.values()) database.set(principal.name, principal);
     await save(admin);
   }
+
   for (const [typed, { kvno }] of added) {
     const what = `Entry for principal ${typed} with kvno ${kvno}, encryption type ${CIPHER}`;
     confirm(admin, `${what} added to keytab WRFILE:${path}.`);
@@ -68,6 +73,7 @@ export function removeFromKeytab(admin: Kadmin, args: readonly string[]): void {
   if (path === undefined || typed === undefined) {
     throw new RequestError('Usage: ktremove [-k[eytab] keytab] [-q] principal [kvno|"all"|"old"]');
   }
+
   const name = fullName(typed, admin);
   const entries = entriesIn(sys, path);
   const own = entries.filter((entry) => entry.principal === name);
@@ -79,8 +85,10 @@ export function removeFromKeytab(admin: Kadmin, args: readonly string[]): void {
     const why = `No entry for principal ${typed} exists in keytab WRFILE:${path}`;
     throw new RequestError(`kadmin.local: ${why}`);
   }
+
   const left = entries.filter((entry) => !gone.includes(entry));
   write(sys, path, left);
+
   for (const { kvno } of gone) {
     const what = `Entry for principal ${typed} with kvno ${kvno}`;
     confirm(admin, `${what} removed from keytab WRFILE:${path}.`);

@@ -22,14 +22,17 @@ export async function addPrincipal(admin: Kadmin, args: readonly string[]): Prom
   const { sys, database } = admin;
   const wanted = parsePrincipalOptions(admin, args, 'add_principal');
   const { name, changes } = wanted;
+
   if (!admin.isQuiet) {
     sys.stderr.write(`No policy specified for ${name}; defaulting to no policy\n`);
   }
+
   const key = await newKey(sys, wanted, 'add_principal');
   if (database.has(name)) {
     const why = 'Principal or policy already exists';
     throw new RequestError(`add_principal: ${why} while creating "${name}".`);
   }
+
   database.set(name, { name, kvno: 1, key, changedMs: sys.clock.wall(), ...changes });
   await save(admin);
   confirm(admin, `Principal "${name}" created.`);
@@ -48,12 +51,14 @@ export async function deletePrincipal(admin: Kadmin, args: readonly string[]): P
   const { sys, database } = admin;
   const [typed] = args.filter((arg) => arg !== '-force');
   if (typed === undefined) throw new RequestError('usage: delete_principal [-force] principal');
+
   const name = fullName(typed, admin);
   if (!args.includes('-force')) {
     sys.stdout.write(`Are you sure you want to delete the principal "${name}"? (yes/no): `);
     const reply = await sys.stdin.readLine();
     if (reply !== 'yes') throw new RequestError(`Principal "${name}" not deleted`);
   }
+
   existing(admin, name, 'delete_principal', `deleting principal "${name}"`);
   database.delete(name);
   await save(admin);
@@ -77,14 +82,17 @@ async function newKey(sys: System, wanted: PrincipalOptions, request: string): P
   const { name, isRandom, password } = wanted;
   if (isRandom) return randomKey(sys);
   if (password !== undefined) return keyFromPassword(name, password);
+
   const typed: (string | undefined)[] = [];
   for (const what of ['Enter', 'Re-enter']) {
     sys.stdout.write(`${what} password for principal "${name}": `);
     typed.push(await sys.stdin.readLine());
     sys.stdout.write('\n');
   }
+
   const [first, second] = typed;
   if (first && first === second) return keyFromPassword(name, first);
+
   const why = first && second !== undefined ? 'Password mismatch' : 'Cannot read password';
   throw new RequestError(`${request}: ${why} while reading password for "${name}".`);
 }
@@ -98,6 +106,7 @@ function existing({ database }: Kadmin, name: string, request: string, doing: st
 export function getPrincipal(admin: Kadmin, [typed]: readonly string[]): void {
   const { sys, realm } = admin;
   if (typed === undefined) throw new RequestError('usage: get_principal [-terse] principal');
+
   const name = fullName(typed, admin);
   const principal = existing(admin, name, 'get_principal', `retrieving "${name}".`);
   const limits = limitsOf(sys, realm);

@@ -53,6 +53,7 @@ function tokenize(source: string): Token[] {
     else if (kind === 'string') tokens.push({ kind, text: unescapeText(text.slice(1, -1)) });
     else if (kind !== 'blank') tokens.push({ kind, text: text.replace('**', '^') });
   }
+
   return [...tokens, { kind: 'end', text: 'end of the program' }];
 }
 

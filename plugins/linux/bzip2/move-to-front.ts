@@ -27,6 +27,7 @@ export function toSymbols(bytes: Uint8Array, alphabet: readonly number[]): numbe
     moveToFront(recent, position);
     symbols.push(position + 1);
   }
+
   return symbols;
 }
 
@@ -38,6 +39,7 @@ export function fromSymbols(
 ): Uint8Array {
   const recent = Uint8Array.from(alphabet);
   const bytes = new Uint8Array(maxBytes);
+
   let length = 0;
   let placeValue = 1;
   for (const symbol of symbols) {
@@ -52,5 +54,6 @@ export function fromSymbols(
     }
     if (length > maxBytes) throw integrityError();
   }
+
   return bytes.subarray(0, length);
 }

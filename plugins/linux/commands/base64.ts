@@ -18,6 +18,7 @@ export const base64 = command({
     const width = options.number('w') ?? 76;
     const [path = '-', extra] = options.operands;
     if (extra !== undefined) throw new UsageError(`extra operand ‘${extra}’`);
+
     let bytes: Uint8Array;
     try {
       bytes = await readBytes(sys, path);
@@ -26,12 +27,14 @@ export const base64 = command({
       const verb = reason === 'Is a directory' ? 'read error' : path;
       return sys.fail(1, `base64: ${verb}: ${reason}`);
     }
+
     if (!options.has('d')) {
       const text = toBase64(bytes);
       const lines = width === 0 ? text : text.replace(new RegExp(`.{1,${width}}`, 'g'), '$&\n');
       sys.stdout.write(lines);
       return 0;
     }
+
     const text = new TextDecoder().decode(bytes);
     const digits = text.replace(options.has('i') ? /[^A-Za-z\d+/=]/g : /\n/g, '');
     // The text before the first invalid character is still decoded.

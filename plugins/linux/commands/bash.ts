@@ -49,14 +49,18 @@ function shellProgram(name: string, usage: string): Command {
 async function start(sys: System, name: string, args: readonly string[]): Promise<number> {
   const call = parseInvocation(sys, args);
   if (typeof call === 'number') return call;
+
   const { text, operands } = call;
   if (sys.terminal) return serveTerminal(sys, sys.terminal, call);
+
   const paste = text === undefined && operands.length === 0 && Paste.waitingFor(sys);
   if (paste) return servePaste(sys, paste, call);
+
   const shell = newShell(sys);
   shell.name = name;
   setUpVariables(shell);
   applyOptions(shell, call);
+
   return runWithExitTrap(shell, async () => {
     if (call.startFiles === 'login') await readStartFiles(shell, 'login');
     if (text !== undefined) {
@@ -67,12 +71,14 @@ async function start(sys: System, name: string, args: readonly string[]): Promis
       if (call.startFiles && isRunBySsh(shell)) await readStartFiles(shell, 'ssh');
       return runText(shell, text, shell.streams, { source: '-c' });
     }
+
     const [file, ...positional] = operands;
     if (call.readsInput) shell.positional = operands;
     else if (file !== undefined) {
       shell.positional = positional;
       return runFile(shell, file);
     }
+
     markCommandInput(sys);
     if (sys.stdin.interactive || call.isInteractive)
       return serveLines(await openSession(sys, call.startFiles));
@@ -88,6 +94,7 @@ function isRunBySsh({ variables }: Shell): boolean {
 async function runFile(shell: Shell, file: string): Promise<number> {
   const { sys } = shell;
   const path = resolvePath(sys.cwd, file);
+
   let text: string;
   try {
     text = sys.disk.readText(path);
@@ -97,6 +104,7 @@ async function runFile(shell: Shell, file: string): Promise<number> {
     if (reason === ERRNO_TEXT.EISDIR) return sys.fail(126, `${file}: ${file}: ${reason}`);
     return sys.fail(127, `${shell.name}: ${file}: ${reason}`);
   }
+
   // Scripts such as `bin/zkServer.sh` are stubs that name a simulated program. Runs that program instead.
   const program = /^#!quorate (\S+)/.exec(text)?.[1];
   if (program !== undefined) {
@@ -107,6 +115,7 @@ async function runFile(shell: Shell, file: string): Promise<number> {
   }
   if (/^[^\n\0]{0,79}\0/.test(text))
     return sys.fail(126, `${file}: ${file}: cannot execute binary file`);
+
   shell.name = file;
   shell.frames = [{ kind: 'script', name: 'main', source: file, line: 0 }];
   return runText(shell, text, shell.streams, { source: file });
@@ -141,13 +150,16 @@ async function servePaste(sys: System, paste: Paste, call: Invocation): Promise<
   const session = await openSession(sys, call.startFiles);
   const { shell } = session;
   applyOptions(shell, call);
+
   return runWithExitTrap(shell, async () => {
     if (session.exited !== undefined) return session.exited;
+
     for (const [, line] of paste.take()) {
       const code = await session.run(line, { onLine: paste.echo });
       if (code !== 0) paste.failure ??= code;
       if (session.exited !== undefined) return paste.failure ?? 0;
     }
+
     if (paste.keepsShells && paste.failure === undefined) return serveLines(session);
     return paste.failure ?? 0;
   });
@@ -218,6 +230,7 @@ async function runForked(sys: System, state: ForkedState): Promise<number> {
   shell.useVariables(Variables.restore(variables));
   shell.common.dynamicVariables.originMs = secondsOriginMs;
   shell.variables.exportsAll = exportsAll;
+
   shell.variables.shadows = new Map(shadows);
   shell.variables.observer = takeInheritedObserver(sys);
   shell.functions = new Bindings(new Map(functions));
@@ -228,6 +241,7 @@ async function runForked(sys: System, state: ForkedState): Promise<number> {
   if ('kind' in body) shell.onlyCommand = body;
   else shell.finalCommand = finalCommandOf(body, 'subshell');
   for (const line of history) shell.history.push(line);
+
   return runWithExitTrap(shell, () =>
     'lines' in body
       ? shell.runner.runScript(body, shell.streams)

@@ -64,6 +64,7 @@ async function convertFiles(sys: System, tool: string, options: Options): Promis
       if (!options.has('t')) break;
     }
   }
+
   return code;
 }
 

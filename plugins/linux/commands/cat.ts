@@ -13,6 +13,7 @@ export const cat = command({
     let code = 0;
     let number = 1;
     let atLineStart = true;
+
     for (const path of orStdin(options.operands)) {
       let bytes: Uint8Array;
       try {
@@ -21,15 +22,18 @@ export const cat = command({
         code = sys.fail(1, `cat: ${path}: ${strerror(error)}`);
         continue;
       }
+
       if (!options.has('n')) {
         sys.stdout.write(bytes);
         continue;
       }
+
       for (const line of new TextDecoder().decode(bytes).split(/(?<=\n)/)) {
         sys.stdout.write(atLineStart ? `${String(number++).padStart(6)}\t${line}` : line);
         atLineStart = line.endsWith('\n');
       }
     }
+
     return code;
   },
 });
@@ -51,6 +55,7 @@ export const tac = command({
         code = sys.fail(1, `tac: ${what}: ${reason}`);
       }
     }
+
     return code;
   },
 });

@@ -48,6 +48,7 @@ function checksum(name: string, algorithm: string, digits: number): Command {
         count.malformed += 1;
         continue;
       }
+
       try {
         const isSame = (await sumOf(sys, path)) === expected.toLowerCase();
         count[isSame ? 'good' : 'different'] += 1;
@@ -62,17 +63,21 @@ function checksum(name: string, algorithm: string, digits: number): Command {
         if (isVerbose) sys.print(`${path}: FAILED open or read`);
       }
     }
+
     const { malformed, unreadable, different, good } = count;
     if (good + different + unreadable === 0 && !options.has('m')) {
       return sys.fail(1, `${name}: ${list}: no properly formatted checksum lines found`);
     }
+
     const warn = (number: number, singular: string, plural: string) => {
       if (number === 0 || !isVerbose) return;
       sys.stderr.write(`${name}: WARNING: ${number} ${number === 1 ? singular : plural}\n`);
     };
+
     warn(malformed, 'line is improperly formatted', 'lines are improperly formatted');
     warn(unreadable, 'listed file could not be read', 'listed files could not be read');
     warn(different, 'computed checksum did NOT match', 'computed checksums did NOT match');
+
     if (good + different === 0 && options.has('m')) {
       return sys.fail(1, `${name}: ${list}: no file was verified`);
     }

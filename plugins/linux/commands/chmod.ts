@@ -32,6 +32,7 @@ const SHIFTS: Readonly<Record<string, number>> = { u: 6, g: 3, o: 0 };
 /** An octal number, or clauses such as `u+rwX,go-w`. */
 function readMode(mode: string): (stat: FileStat) => number {
   if (/^[0-7]{1,4}$/.test(mode)) return () => Number.parseInt(mode, 8);
+
   const clauses = mode.split(',').map((clause) => {
     const found = /^([ugoa]*)([-+=])([rwxXst]*)$/.exec(clause);
     if (!found) throw new UsageError(`invalid mode: ‘${mode}’`);
@@ -40,6 +41,7 @@ function readMode(mode: string): (stat: FileStat) => number {
     const classes = who === '' || who.includes('a') ? ['u', 'g', 'o'] : [...who];
     return { classes, operator, letters };
   });
+
   return (stat) => {
     let bits = stat.mode;
     for (const { classes, operator, letters } of clauses) {
@@ -51,6 +53,7 @@ function readMode(mode: string): (stat: FileStat) => number {
         bits = operator === '-' ? bits & ~(right << shift) : bits | (right << shift);
       }
     }
+
     return bits;
   };
 }
@@ -93,6 +96,7 @@ function ownerCommand(name: string, usage: string, parse: OwnerParser): Command 
         v: msg`[nothing-printed] nothing is printed`,
       });
       const { owner, group } = parse(sys, who);
+
       return changeFiles(sys, name, files, options.has('R'), (path, stat) => {
         sys.disk.chown(path, owner ?? stat.owner, group ?? stat.group);
       });

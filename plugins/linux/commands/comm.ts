@@ -22,6 +22,7 @@ export const comm = command({
         return sys.fail(1, `comm: ${path}: ${strerror(error)}`);
       }
     }
+
     const rows = merged(files);
     const firstLone = rows.findIndex(({ taken }) => taken.length === 1);
     const disorders = files.map((lines, file) =>
@@ -32,6 +33,7 @@ export const comm = command({
         return from >= 0 && lines[from]! > lines[from + 1]!;
       }),
     );
+
     for (const [row, { line, taken }] of rows.entries()) {
       const column = taken.reduce((sum, { file }) => sum + file + 1, 0);
       const before = ['1', '2'].slice(0, column - 1).filter((letter) => !options.has(letter));
@@ -40,6 +42,7 @@ export const comm = command({
         if (at === row) sys.stderr.write(`comm: file ${file + 1} is not in sorted order\n`);
       }
     }
+
     return disorders.some((at) => at >= 0) ? sys.fail(1, 'comm: input is not in sorted order') : 0;
   },
 });

@@ -25,6 +25,7 @@ export const cp = command({
         throw new NotModelled('option -u with a target that exists');
       if (options.has('L') && isRecursive && hasLinks(sys, source))
         throw new NotModelled('option -L with -r and links');
+
       const failed = copy(sys, source, target, isRecursive, {
         preserves: options.has('p', 'a'),
         isForced: options.has('f'),
@@ -32,6 +33,7 @@ export const cp = command({
       if (failed !== undefined) code = sys.fail(1, `cp: ${failed}`);
       else if (options.has('v')) sys.print(`'${source}' -> '${target}'`);
     }
+
     return code;
   },
 });
@@ -47,12 +49,15 @@ function copy(
   const to = resolvePath(sys.cwd, target);
   const link = isRecursive ? sys.disk.readLink(from) : undefined;
   if (link) return copyLink(sys, link.target, to, target);
+
   const stat = statOf(sys, source);
   if (!stat) {
     return `cannot stat '${source}': ${failureOf(() => sys.disk.stat(from)) ?? 'Not a directory'}`;
   }
+
   const isFile = stat.kind === 'file';
   if (!isFile && !isRecursive) return `-r not specified; omitting directory '${source}'`;
+
   const conflict = findConflict(sys, stat.kind, source, target);
   if (conflict !== undefined) return conflict;
   if (!isFile && `${to}/`.startsWith(`${from}/`)) {
@@ -60,6 +65,7 @@ function copy(
   }
   if (isFile && target.endsWith('/') && !statOf(sys, target))
     return `cannot create regular file '${target}': Not a directory`;
+
   const reason = failureOf(() => {
     if (from === '/dev/null') sys.disk.write(to, '');
     else copyTree(sys, from, to, undefined, options);
@@ -98,9 +104,11 @@ export const mv = command({
 async function move(sys: System, source: string, target: string): Promise<string | undefined> {
   const from = resolvePath(sys.cwd, source);
   const to = resolvePath(sys.cwd, target);
+
   // A symbolic link is moved like a file, even if it is broken or points to a directory.
   const kind = sys.disk.readLink(from) ? 'file' : statOf(sys, source)?.kind;
   if (!kind) return `cannot stat '${source}': No such file or directory`;
+
   const conflict = findConflict(sys, kind, source, target);
   if (conflict !== undefined) return conflict;
   if (kind === 'directory' && `${to}/`.startsWith(`${from}/`)) {
@@ -108,6 +116,7 @@ async function move(sys: System, source: string, target: string): Promise<string
   }
   if (kind === 'file' && target.endsWith('/') && !statOf(sys, target))
     return `cannot move '${source}' to '${target}': Not a directory`;
+
   try {
     await sys.disk.rename(from, to);
     return undefined;
@@ -140,6 +149,7 @@ function planTargets(
     throw new UsageError(`missing destination file operand after '${target}'`);
   }
   if (target === '') throw new CommandError("cannot create '': No such file or directory");
+
   if (isDirectory(sys, target)) {
     return sources.map((source) => ({ source, target: joinPath(target, baseName(source)) }));
   }

@@ -69,6 +69,7 @@ export const curl = command({
     const [url] = options.operands;
     if (url === undefined) return sys.fail(2, ADVICE);
     if (options.operands.length > 1) throw new NotModelled('several URLs');
+
     const startedMs = sys.clock.monotonic();
     let message: HttpResult | undefined;
     let code = 0;
@@ -84,6 +85,7 @@ export const curl = command({
       if (showsErrors) sys.stderr.write(`curl: (${error.code}) ${error.message}\n`);
       code = error.code;
     }
+
     const format = options.value('w');
     if (format !== undefined) {
       const ms = sys.clock.monotonic() - startedMs;
@@ -117,6 +119,7 @@ function formatWriteOut(
     time_total: (ms / 1_000).toFixed(6),
     url,
   };
+
   return format.replace(/%\{(\w+)\}|%%|\\([nrt])/g, (whole, name?: string, letter?: string) => {
     if (letter !== undefined) return { n: '\n', r: '\r', t: '\t' }[letter] ?? whole;
     if (name === undefined) return '%';
@@ -219,6 +222,7 @@ function requestOf(sys: System, options: Options, target: HttpTarget, login: Hea
   const written = data === undefined ? 'GET' : 'POST';
   const usual = options.has('I') ? 'HEAD' : file === undefined ? written : 'PUT';
   const body = file === undefined ? (data ?? new Uint8Array()) : readUpload(sys, file);
+
   const own = options.all('H').map((header) => {
     const colon = header.indexOf(':');
     return [header.slice(0, colon), header.slice(colon + 1).trim()] as const;
@@ -236,11 +240,13 @@ function requestOf(sys: System, options: Options, target: HttpTarget, login: Hea
     }),
     ...(file !== undefined && { 'Content-Length': `${body.length}`, Expect: '100-continue' }),
   };
+
   const onContinue = (head: string) => {
     if (showsHead(options)) sys.stdout.write(head);
   };
   const method = options.value('X') ?? usual;
   if (method !== 'GET' && method !== 'HEAD') sys.reportChange?.();
+
   return {
     method,
     headers,

@@ -23,18 +23,22 @@ export const dd = rawCommand({
     const flags = `${given.get('conv') ?? ''},${given.get('oflag') ?? ''}`.split(',');
     const unknown = flags.find((flag) => flag !== '' && !FLAGS.includes(flag));
     if (unknown !== undefined) throw new NotModelled(`flag ${unknown}`);
+
     const block = sizeOf(given.get('bs') ?? '512');
     const count = given.has('count') ? sizeOf(given.get('count')!) : Infinity;
     const [from = '-', to] = [given.get('if'), given.get('of')];
+
     let input: Uint8Array;
     try {
       input = readDevice(sys, from, block * count) ?? (await readBytes(sys, from));
     } catch (error) {
       return sys.fail(1, `dd: failed to open '${from}': ${strerror(error)}`);
     }
+
     const start = sizeOf(given.get('skip') ?? '0') * block;
     const bytes = input.subarray(start, start + block * count);
     const startedMs = sys.clock.monotonic();
+
     try {
       await write(sys, to, bytes, flags.includes('dsync') || flags.includes('sync') ? block : 0);
       const isSynced = flags.includes('fsync') || flags.includes('fdatasync');
@@ -45,9 +49,11 @@ export const dd = rawCommand({
       return sys.fail(1, `dd: ${verb} '${to}': ${reason}`);
     }
     if (given.get('status') === 'none') return 0;
+
     const records = `${Math.floor(bytes.length / block)}+${Number(bytes.length % block > 0)} records`;
     sys.stderr.write(`${records} in\n${records} out\n`);
     if (given.get('status') === 'noxfer') return 0;
+
     const seconds = (sys.clock.monotonic() - startedMs) / 1_000;
     return sys.fail(0, `${copiedText(bytes.length)} copied, ${rateText(bytes.length, seconds)}`);
   },

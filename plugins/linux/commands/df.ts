@@ -25,6 +25,7 @@ export const df = command({
       paths.push(path);
     });
     if (paths.length === 0) return code;
+
     const isHuman = options.has('h');
     const unit = options.has('m') ? 1_048_576 : 1_024;
     const size = (bytes: number) => (isHuman ? humanSize(bytes) : String(Math.ceil(bytes / unit)));
@@ -34,6 +35,7 @@ export const df = command({
       const used = total - free;
       return [size(total), size(used), size(free), `${Math.ceil((100 * used) / total)}%`];
     });
+
     const isPortable = options.has('P') && !isHuman;
     const blocks = `${options.has('m') ? '1M' : isPortable ? '1024' : '1K'}-blocks`;
     const heads = isHuman
@@ -42,11 +44,13 @@ export const df = command({
     const widths = heads.map((head, at) =>
       Math.max(at === 3 ? 4 : 5, head.length, ...rows.map((row) => row[at]!.length)),
     );
+
     const line = (device: string, type: string, cells: readonly string[], place: string) => {
       const columns = cells.map((cell, at) => cell.padStart(widths[at]!));
       const name = options.has('T') ? `${device.padEnd(14)} ${type}` : device.padEnd(14);
       sys.print(`${name} ${columns.join(' ')} ${place}`);
     };
+
     line('Filesystem', 'Type', heads, 'Mounted on');
     for (const row of rows) line(DEVICE, TYPE, row, '/');
     return code;

@@ -42,6 +42,7 @@ export const diff = rawCommand({
       throw usageError(`missing operand after '${args.at(-1) ?? 'diff'}'`);
     }
     if (extra !== undefined) throw usageError(`extra operand '${extra}'`);
+
     const typed = args.filter((arg) => !options.operands.includes(arg));
     return new Comparison(sys, options, ['diff', ...typed].join(' ')).paths(first!, second);
   },
@@ -84,12 +85,15 @@ class Comparison {
     const paths = [first, second].map((path) => resolvePath(sys.cwd, path));
     const reals = paths.map((path) => sys.disk.exists(path) && realPath(sys, path));
     if (reals[0] === reals[1]) return 0;
+
     const pair = JSON.stringify(reals);
     if (above.includes(pair))
       return sys.fail(ERROR_CODE, `diff: ${first}: recursive directory loop`);
+
     const inside = paths.map((path) => new Set(isDirectory(sys, path) ? sys.disk.list(path) : []));
     const names = [...new Set(inside.flatMap((entries) => [...entries]))].sort();
     let code = 0;
+
     for (const name of names) {
       const [firstPath, secondPath] = [joinPath(first, name), joinPath(second, name)];
       const owner = inside[0]!.has(name) ? first : second;
@@ -99,6 +103,7 @@ class Comparison {
         code = Math.max(code, 1);
         continue;
       }
+
       const kinds = [firstPath, secondPath].map(
         (path) => kindOf(sys, path) ?? kindOf(sys, joinPath(owner, name)),
       );
@@ -113,6 +118,7 @@ class Comparison {
         code = Math.max(code, await this.files(firstPath, secondPath, title));
       }
     }
+
     return code;
   }
 
@@ -129,6 +135,7 @@ class Comparison {
       }
     }
     if (code > 0) return code;
+
     const [before = [], after = []] = contents.map((bytes) => {
       const text = new TextDecoder().decode(bytes);
       return text === '' ? [] : text.split(/(?<=\n)/);
@@ -136,6 +143,7 @@ class Comparison {
     const isBinary = contents.some((bytes) => bytes.includes(0));
     const context = options.has('u') ? USUAL_CONTEXT : 0;
     const lines = options.number('U') ?? contextLength(options.value('u') ?? `${context}`);
+
     const keyOf = (line: string) => comparedPart(options, line);
     const hunks = computeHunks(before.map(keyOf), after.map(keyOf));
     if (hunks.length === 0) {
@@ -146,6 +154,7 @@ class Comparison {
       sys.print(`${options.has('q') ? 'Files' : 'Binary files'} ${first} and ${second} differ`);
       return 1;
     }
+
     const texts = { before, after };
     const isUnified = lines > 0 || options.value('U') !== undefined;
     const body = isUnified

@@ -18,17 +18,20 @@ export const du = command({
   },
   async main(sys, options) {
     const deepest = options.has('s') ? 0 : (options.number('d') ?? Infinity);
+
     const print = (kilobytes: number, name: string) => {
       const isHuman = options.has('h');
       const plain = options.has('m') ? Math.ceil(kilobytes / 1_024) : kilobytes;
       sys.print(`${isHuman ? humanSize(kilobytes * 1_024) : plain}\t${name}`);
     };
+
     /** Paths already counted, so that a file counts only once even if the operands overlap. */
     const counted = new Set<string>();
     let total = 0;
     /** By depth: the total before the entry that is being measured. */
     const before: number[] = [];
     const enters = ({ path }: WalkEntry) => !counted.has(path);
+
     const leave = ({ name, path, stat, depth }: WalkEntry) => {
       if (counted.has(path)) return;
       counted.add(path);
@@ -36,6 +39,7 @@ export const du = command({
       const isShown = depth === 0 || stat.kind === 'directory' || options.has('a');
       if (isShown && depth <= deepest) print(total - before[depth]!, name);
     };
+
     const names = options.operands.length > 0 ? options.operands : ['.'];
     const failure = (name: string) => `du: cannot access '${name}'`;
     const code = await forEachPath(sys, names, failure, (name) => {

@@ -55,6 +55,7 @@ class Expression {
       return from > 0 && length > 0 ? text.slice(from - 1, from - 1 + length) : '';
     }
     if (word !== '(') return word;
+
     const value = this.level(0);
     if (this.words[this.at++] !== ')')
       throw new CommandError("syntax error: expecting ')' after ‘(’", 2);
@@ -66,6 +67,7 @@ function apply(left: string, operator: string, right: string): string {
   if (operator === '|') return isFalse(left) ? (isFalse(right) ? '0' : right) : left;
   if (operator === '&') return isFalse(left) || isFalse(right) ? '0' : left;
   if (operator === ':') return match(left, right);
+
   const areNumbers = NUMBER.test(left) && NUMBER.test(right);
   if (/^[<=>!]/.test(operator)) {
     const holds = areNumbers
@@ -74,6 +76,7 @@ function apply(left: string, operator: string, right: string): string {
     return holds ? '1' : '0';
   }
   if (!areNumbers) throw new CommandError('non-integer argument', 2);
+
   const [a, b] = [BigInt(left), BigInt(right)];
   if (operator === '+') return String(a + b);
   if (operator === '-') return String(a - b);

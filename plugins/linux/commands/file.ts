@@ -50,6 +50,7 @@ function kindOf(sys: System, name: string, follows: boolean): string {
 function contentKind(bytes: Uint8Array): string {
   if (isGzip(bytes)) return 'gzip compressed data';
   if (bytes.includes(0)) return 'data';
+
   let encoding = 'ASCII text';
   let text: string;
   try {
@@ -58,13 +59,16 @@ function contentKind(bytes: Uint8Array): string {
   } catch {
     return 'ISO-8859 text';
   }
+
   // Simulated programs and archives are text stubs. Reports them as the binary files that they stand for.
   if (text.startsWith('#!quorate ')) return 'ELF 64-bit LSB pie executable, x86-64';
   if (parseArchiveStub(text) !== undefined) return 'gzip compressed data';
+
   const script = SCRIPTS.find(([pattern]) => pattern.test(text))?.[1];
   if (script) return `${script}, ${encoding} executable`;
   if (text.startsWith('<?xml ')) return `XML 1.0 document, ${encoding}`;
   if (isJson(text)) return 'JSON text data';
+
   const longest = text.split('\n').reduce((most, line) => Math.max(most, line.length), 0);
   const lengths = longest > LONG_LINE ? `, with very long lines (${longest})` : '';
   return `${encoding}${lengths}${describeLineEnds(text)}`;

@@ -17,22 +17,27 @@ export const fuser = command({
   main(sys, options) {
     const space = options.value('n') ?? 'file';
     if (options.operands.length === 0) throw new UsageError('No process specification given');
+
     let isFound = false;
     for (const operand of options.operands) {
       const name = operand.replace(/\/tcp$/, '');
       if (name === operand && space !== 'tcp') throw new NotModelled(`name space ${space}`);
+
       const holders = sys.net.holders(Number(name));
       if (holders.length === 0) {
         reportUnseen(sys, 'fuser', operand);
         continue;
       }
+
       if (options.has('v') && !isFound) {
         sys.stderr.write(`${' '.repeat(NAME_WIDTH)}USER        PID ACCESS COMMAND\n`);
       }
+
       isFound = true;
       show(sys, `${name}/tcp:`, holders, options.has('v'));
       if (options.has('k')) for (const pid of holders) sys.kill(pid, 'KILL');
     }
+
     return isFound ? 0 : 1;
   },
 });

@@ -23,17 +23,21 @@ export const getent = command({
   usage: 'getent hosts|passwd|group [KEY]...',
   main(sys, { operands }) {
     const [database, ...keys] = operands;
+
     const refuse = (message: string) => {
       sys.print(HINT);
       return sys.fail(1, message);
     };
+
     if (database === undefined) return refuse('getent: wrong number of arguments');
     if (UNMODELLED.includes(database)) throw new NotModelled(`database ${database}`);
     if (!['hosts', 'passwd', 'group'].includes(database)) {
       return refuse(`Unknown database: ${database}`);
     }
+
     const entries = database === 'hosts' ? hostEntries(sys) : accountEntries(sys, database);
     if (keys.length === 0) for (const { text } of entries) sys.print(text);
+
     let code = 0;
     for (const key of keys) {
       const found = entries.find(({ names }) => names.includes(key));

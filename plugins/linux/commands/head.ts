@@ -66,10 +66,12 @@ async function showParts(
   const sign = /^[+-]/.exec(count)?.[0];
   const amount = readSize(sign ? count.slice(1) : count);
   if (amount === undefined) throw new CommandError(`invalid number of ${unit}: ‘${count}’`);
+
   // Limits reads from an endless device such as /dev/zero. Only `head -c N` has such a limit.
   const deviceBytes = name === 'head' && unit === 'bytes' && sign !== '-' ? amount : Infinity;
   const paths = orStdin(options.operands);
   const hasHeaders = options.has('v') || (paths.length > 1 && !options.has('q'));
+
   let code = 0;
   let shown = 0;
   const header = (path: string): void => {
@@ -78,6 +80,7 @@ async function showParts(
     sys.print(`${shown > 0 ? '\n' : ''}==> ${title} <==`);
     shown += 1;
   };
+
   for (const path of paths) {
     try {
       const isInput = name === 'head' && path === '-';
@@ -101,5 +104,6 @@ async function showParts(
       } else code = sys.fail(1, `${name}: cannot open '${path}' for reading: ${reason}`);
     }
   }
+
   return code;
 }

@@ -20,8 +20,10 @@ export const id = command({
     if (options.has('n') && letter === undefined) {
       throw new UsageError('printing only names or real IDs requires -u, -g, or -G');
     }
+
     const [primary] = groups;
     const text = ({ name, gid }: Group): string => (options.has('n') ? name : String(gid));
+
     if (letter === 'u') sys.print(options.has('n') ? account.name : String(account.uid));
     else if (letter === 'g') sys.print(primary ? text(primary) : '');
     else if (letter === 'G') sys.print(groups.map(text).join(' '));

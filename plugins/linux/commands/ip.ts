@@ -16,8 +16,10 @@ export const ip = rawCommand({
     if (unknown !== undefined) throw new NotModelled(`option ${unknown}`);
     if (object === '') throw new CommandError('an object is needed, such as `addr`');
     if (!/^a(d|dd|ddr|ddress)?$/.test(object)) throw new NotModelled(`ip ${object}`);
+
     const [device, ...more] = words.filter((word) => !/^(s|sh|show|l|ls|list|dev)$/.test(word));
     if (more.length > 0) throw new NotModelled(`ip addr ${words.join(' ')}`);
+
     const { address } = sys.host;
     const { hardware, broadcast } = cardOf(address);
     const cards = [
@@ -43,6 +45,7 @@ export const ip = rawCommand({
       },
     ].filter(({ name }) => device === undefined || name === device);
     if (cards.length === 0) return sys.fail(1, `Device "${device}" does not exist.`);
+
     const isBrief = options.some((option) => option.startsWith('-b'));
     const isInet = options.includes('-4');
     for (const { brief, lines } of cards) {
@@ -62,6 +65,7 @@ export const ifconfig = command({
   main(sys, { operands }) {
     const [device, ...more] = operands;
     if (more.length > 0) throw new NotModelled('changing a network card');
+
     const { address } = sys.host;
     const { hardware, broadcast } = cardOf(address);
     const cards = [

@@ -17,9 +17,11 @@ export const jps = command({
   options: { flags: 'qmlv' },
   main(sys, options) {
     if (options.operands.length > 0) throw new NotModelled('another host');
+
     const processes = sortedProcesses(sys).filter(
       (info) => isJava(info) && (info.user === sys.user || sys.user === 'root'),
     );
+
     for (const process of processes) {
       const { pid } = process;
       const { java, mainClass, args } = javaCommandOf(process) ?? commandInArguments(process);

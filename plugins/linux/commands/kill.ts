@@ -19,14 +19,17 @@ export const kill = rawCommand({
         ? sys.fail(1, `kill: unknown signal name ${second}`)
         : sys.print(text);
     }
+
     const isLong = first === '-s' || first === '--signal';
     const isGiven = !isLong && /^-./.test(first) && first !== '--';
     const name = isLong ? second : isGiven ? first.slice(1) : 'TERM';
     const pids = args.slice(isLong ? 2 : Number(isGiven)).filter((arg) => arg !== '--');
+
     const choice = parseSignal(name);
     if ('unknown' in choice) return sys.fail(1, `kill: invalid argument ${name}`);
     if ('notModelled' in choice) throw new NotModelled(`signal ${choice.notModelled}`);
     if (pids.length === 0) return sys.usage() - 1;
+
     let code = 0;
     for (const pid of pids) {
       if (!/^\d+$/.test(pid)) return sys.fail(1, `kill: failed to parse argument: '${pid}'`);
@@ -48,11 +51,13 @@ export const killall = rawCommand({
       { flags: 'q', values: 's', long: { quiet: 'q', signal: 's' } },
     );
     if (options.operands.length === 0) throw new UsageError('no process name given');
+
     const name = options.value('s') ?? args.find(isSignal)?.slice(1) ?? 'TERM';
     const choice = parseSignal(name);
     if ('unknown' in choice)
       return sys.fail(1, `${name}: unknown signal; killall -l lists signals.`);
     if ('notModelled' in choice) throw new NotModelled(`signal ${choice.notModelled}`);
+
     let code = 0;
     for (const program of options.operands) {
       const found = sortedProcesses(sys).filter((info) => commandName(info) === program);
@@ -62,6 +67,7 @@ export const killall = rawCommand({
       code = 1;
       if (!options.has('q')) sys.stderr.write(`${program}: no process found\n`);
     }
+
     return code;
   },
 });

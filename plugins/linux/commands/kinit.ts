@@ -21,6 +21,7 @@ export const kinit = command({
       S: msg`[ticket-one-grants] the ticket is a ticket-granting ticket`,
       v: msg`[new-ticket-requested] a new ticket is requested`,
     });
+
     const durations = ['l', 'r'].map((letter) => options.value(letter));
     const wrong = durations.find(
       (text) => text !== undefined && parseLifetimeMs(text) === undefined,
@@ -29,6 +30,7 @@ export const kinit = command({
       sys.stderr.write(`Bad lifetime value ${wrong}\n`);
       return sys.usage();
     }
+
     const [life, renewable] = durations.map((text) => text && parseLifetimeMs(text));
     const hasKeytab = options.has('k') || options.value('t') !== undefined;
     const cache = mitTicketCache(sys, options.value('c'));

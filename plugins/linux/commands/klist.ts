@@ -32,12 +32,16 @@ export const klist = command({
       a: msg`[no-addresses-shown] no addresses are shown`,
     });
     if (options.has('k')) return printKeytab(sys, options);
+
     const { name, path } = mitTicketCache(sys, options.operands[0]);
     if (options.has('s')) return readTicket(sys, path) ? 0 : 1;
+
     const cache = readTicketCache(sys, path);
     if (!cache) return sys.fail(1, `klist: No credentials cache found (filename: ${path})`);
+
     sys.print(`Ticket cache: ${name}\nDefault principal: ${cache.principal}\n`);
     sys.print(`Valid starting     Expires            Service principal`);
+
     for (const { startsMs, endsMs, server, renewUntilMs } of ticketsIn(cache)) {
       sys.print(`${time(startsMs)}  ${time(endsMs)}  ${server}`);
       const more = [
@@ -46,6 +50,7 @@ export const klist = command({
       ].filter((text) => text !== '');
       if (more.length > 0) sys.print(`\t${more.join(', ')}`);
     }
+
     return 0;
   },
 });
@@ -61,6 +66,7 @@ function ticketsIn({ principal, startsMs, endsMs, tickets }: Ticket) {
 function printKeytab(sys: System, options: Options): number {
   const name = options.operands[0] ?? '/etc/krb5.keytab';
   sys.print(`Keytab name: FILE:${name}`);
+
   try {
     const entries = readKeytab(sys.disk, resolvePath(sys.cwd, name));
     const hasTime = options.has('t');

@@ -11,8 +11,10 @@ export const kvno = command({
   options: { flags: 'q', values: 'c' },
   async main(sys, options) {
     if (options.operands.length === 0) return sys.usage() - 1;
+
     const { path } = mitTicketCache(sys, options.value('c'));
     const conf = Krb5Conf.load(sys.disk);
+
     let code = 0;
     for (const name of options.operands) {
       const server = name.includes('@') ? name : `${name}@${conf.defaultRealm ?? ''}`;
@@ -28,6 +30,7 @@ export const kvno = command({
         code = sys.fail(1, `kvno: ${error.mit} while getting credentials for ${server}`);
       }
     }
+
     return code;
   },
 });

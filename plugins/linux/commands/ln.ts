@@ -22,6 +22,7 @@ export const ln = command({
     const { operands } = options;
     if (operands.length === 0) throw new UsageError('missing file operand');
     if (!options.has('s')) throw new NotModelled('hard links; use -s');
+
     const last = operands.length === 1 ? '.' : operands.at(-1)!;
     const targets = operands.length === 1 ? operands : operands.slice(0, -1);
     const isLink = sys.disk.readLink(resolvePath(sys.cwd, last)) !== undefined;
@@ -29,6 +30,7 @@ export const ln = command({
     if (targets.length > 1 && !isInside) {
       throw new CommandError(`target '${last}': No such file or directory`);
     }
+
     let code = 0;
     for (const target of targets) {
       const path = isInside ? joinPath(last, baseName(target)) : last;

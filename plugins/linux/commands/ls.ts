@@ -33,11 +33,13 @@ export const ls = command({
       const path = resolvePath(sys.cwd, name);
       entries.push({ name, path, stat: operandAt(sys, path, options) });
     });
+
     const isListed = ({ stat }: ListedFile): boolean =>
       stat.kind === 'directory' && !options.has('d');
     const sorted = sort(entries, options);
     const files = sorted.filter((entry) => !isListed(entry));
     sys.stdout.write(formatEntries(sys, files, options));
+
     for (const [at, directory] of sorted.filter(isListed).entries()) {
       if (at > 0 || files.length > 0) sys.print('');
       if (operands.length > 1 || options.has('R')) sys.print(`${directory.name}:`);
@@ -52,17 +54,21 @@ function listDirectory(sys: System, directory: ListedFile, options: Options): vo
     .list(directory.path)
     .filter((name) => options.has('a', 'A') || !name.startsWith('.'));
   if (options.has('a')) names.push('.', '..');
+
   const unsorted = names.map((name) => {
     const path = resolvePath(directory.path, name);
     return { name, path, stat: entryAt(sys, path) };
   });
   const entries = sort(unsorted, options);
+
   if (options.has('l')) {
     const kilobytes = entries.reduce((sum, { stat }) => sum + kilobytesOf(stat), 0);
     sys.print(`total ${options.has('h') ? humanSize(kilobytes * 1_024) : kilobytes}`);
   }
+
   sys.stdout.write(formatEntries(sys, entries, options));
   if (!options.has('R')) return;
+
   for (const entry of entries) {
     if (entry.stat.kind !== 'directory' || entry.name === '.' || entry.name === '..') continue;
     const name = joinPath(directory.name, entry.name);
@@ -87,16 +93,19 @@ function sort(entries: readonly ListedFile[], options: Options): ListedFile[] {
 
 function formatEntries(sys: System, entries: readonly ListedFile[], options: Options): string {
   if (!options.has('l')) return entries.map(({ name }) => `${name}\n`).join('');
+
   const rows = entries.map((entry) => ({
     entry,
     links: String(linksOf(sys, entry)),
     size: options.has('h') ? humanSize(entry.stat.size) : String(entry.stat.size),
   }));
+
   const widest = (texts: readonly string[]): number => Math.max(0, ...texts.map((t) => t.length));
   const linksWidth = widest(rows.map(({ links }) => links));
   const sizeWidth = widest(rows.map(({ size }) => size));
   const ownerWidth = widest(entries.map(({ stat }) => stat.owner));
   const groupWidth = widest(entries.map(({ stat }) => stat.group));
+
   return rows
     .map(({ entry: { name, stat }, links, size }) => {
       const shown = stat.target === undefined ? name : `${name} -> ${stat.target}`;

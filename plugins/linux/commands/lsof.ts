@@ -26,6 +26,7 @@ export const lsof = rawCommand({
     if (wanted === undefined || options.operands.length > 0) {
       throw new NotModelled('open files; `lsof -i :PORT` lists the processes that use a port');
     }
+
     const state = /^tcp:(listen|established)$/i.exec(options.value('s') ?? '')?.[1]?.toUpperCase();
     const found = sys.net
       .sockets()
@@ -36,6 +37,7 @@ export const lsof = rawCommand({
       reportUnseen(sys, 'lsof', wanted);
       return 1;
     }
+
     if (options.has('t')) {
       for (const pid of new Set(found.map((socket) => socket.pid))) sys.print(String(pid));
     } else print(sys, found);
@@ -50,11 +52,13 @@ function parseAddressFilter(wanted: string): (socket: SocketInfo) => boolean {
     throw new CommandError(`unknown protocol name (${wanted}) in: -i ${wanted}`);
   if (host !== undefined) throw new NotModelled('addresses');
   if (ports === undefined) return () => true;
+
   const ranges = ports.split(',').map((part) => {
     const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(part) ?? [];
     if (first === undefined) throw new CommandError(`unknown service ${part} in: -i ${wanted}`);
     return [Number(first), Number(last)] as const;
   });
+
   return ({ local, remote }) =>
     [local, remote].some((end) =>
       ranges.some(([first, last]) => end && end.port >= first && end.port <= last),

@@ -19,14 +19,18 @@ export const mktemp = command({
   main(sys, options) {
     const [template = 'tmp.XXXXXXXXXX', extra] = options.operands;
     if (extra !== undefined) throw new UsageError('too many templates');
+
     const [, start = '', places = '', end = ''] = /^(.*?)(X+)([^X/]*)$/s.exec(template) ?? [];
     if (places.length < 3) throw new CommandError(`too few X's in template ‘${template}’`);
+
     const usual = sys.env.get('TMPDIR') || '/tmp';
     const isPlaced = options.operands.length === 0 || options.has('t');
     const folder = options.value('p') ?? (isPlaced ? usual : undefined);
+
     if (options.has('t') && template.includes('/')) {
       throw new CommandError(`invalid template, ‘${template}’, contains directory separator`);
     }
+
     const place = (name: string) => (folder === undefined ? name : joinPath(folder, name));
     const suffix = `${end}${options.value('S') ?? ''}`;
     const random = sys.random('name');
@@ -36,6 +40,7 @@ export const mktemp = command({
       const path = place(`${start}${chosen}${suffix}`);
       const absolute = resolvePath(sys.cwd, path);
       if (sys.disk.exists(absolute)) continue;
+
       try {
         if (!options.has('u')) {
           if (kind === 'directory') sys.disk.mkdir(absolute);
@@ -49,6 +54,7 @@ export const mktemp = command({
           `failed to create ${kind} via template ‘${shown}’: ${strerror(error)}`,
         );
       }
+
       sys.print(path);
       return 0;
     }

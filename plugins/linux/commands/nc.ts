@@ -38,19 +38,24 @@ export const nc = command({
     if (host === undefined || port === undefined) {
       return sys.fail(1, 'usage: nc -z [-v] [-w timeout] [destination] [port]');
     }
+
     const number = numberOf('port number', 1, 65_535)(port);
     const timeoutMs = (options.number('w') ?? 0) * 1_000;
     const quitMs = (options.number('q') ?? -1) * 1_000;
+
     if (options.has('N') && !options.has('z')) {
       const what = msg`[no-half-close] the peer does not see the end of the input`;
       sys.timer(HALF_CLOSE_MATTERS_MS, () => sys.caveat({ notModelled: 'nc -N', what }));
     }
+
     const failure = await sys.promise<string | undefined>((resolve) => {
       const connection = sys.net.connect(host, number, timeoutMs ? { timeoutMs } : {});
+
       const close = () => {
         connection.close();
         resolve(undefined);
       };
+
       connection.onError = ({ code }) => resolve(ERRNO_TEXT[code]);
       if (options.has('z')) connection.onOpen = close;
       else exchangeData(sys, connection, { idleMs: timeoutMs, quitMs }, close);
@@ -61,6 +66,7 @@ export const nc = command({
       }
       return 0;
     }
+
     if (failure === ERRNO_TEXT.ENOTFOUND) {
       sys.stderr.write(`nc: getaddrinfo for host "${host}" port ${port}: ${failure}\n`);
     } else if (options.has('v')) {
@@ -85,6 +91,7 @@ function exchangeData(
     idleTimer?.cancel();
     if (idleMs) idleTimer = sys.timer(idleMs, close);
   };
+
   connection.onOpen = () => {
     restartIdleTimer();
     // Waits at least 10 ms, so that an immediate reply is still read with -q 0.

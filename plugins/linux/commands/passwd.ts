@@ -47,6 +47,7 @@ export const chpasswd = command({
         code = sys.fail(1, `chpasswd: (line ${index + 1}, user ${user}) password not changed`);
       }
     }
+
     return code;
   },
 });
@@ -76,5 +77,6 @@ async function askForPassword({ stdin, stderr }: System): Promise<boolean> {
     if (answers[0] !== '') return true;
     stderr.write(EMPTY_PASSWORD);
   }
+
   return false;
 }

@@ -17,6 +17,7 @@ export const paste = command({
   async main(sys, options) {
     const list = (options.value('d') ?? '\t').replaceAll('\\0', '\0');
     const joints = [...expandEscapes(list, 'printf').text];
+
     const join = (cells: readonly string[]) => {
       const text = cells.map((cell, at) => {
         const joint = joints.length > 0 ? joints[(at - 1) % joints.length]! : '';
@@ -24,6 +25,7 @@ export const paste = command({
       });
       sys.print(text.join(''));
     };
+
     const paths = orStdin(options.operands);
     /** The unread lines by path. Repeated operands share an entry, so `paste - -` alternates lines of stdin. */
     const files = new Map<string, string[]>();
@@ -37,10 +39,12 @@ export const paste = command({
         if (!options.has('s')) return code;
       }
     }
+
     if (options.has('s')) {
       for (const path of paths) if (files.has(path)) join(files.get(path)!.splice(0));
       return code;
     }
+
     const columns = paths.map((path) => (path === '-' ? files.get(path)! : [...files.get(path)!]));
     while (columns.some((column) => column.length > 0)) {
       join(columns.map((column) => column.shift() ?? ''));

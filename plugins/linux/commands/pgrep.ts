@@ -66,6 +66,7 @@ export const pkill = rawCommand({
     const choice = parseSignal(name);
     if ('unknown' in choice) throw new CommandError(`Unknown signal "${name}".`, USAGE_CODE);
     if ('notModelled' in choice) throw new NotModelled(`signal ${choice.notModelled}`);
+
     const found = searchProcesses(sys, 'pkill', options);
     if ('signal' in choice) for (const { pid } of found) sys.kill(pid, choice.signal);
     return found.length > 0 ? 0 : 1;
@@ -79,10 +80,12 @@ function searchProcesses(sys: System, name: string, options: Options): ProcessIn
   );
   const parents = listedItems(options.all('P')).map(Number);
   const hint = `Try \`${name} --help' for more information.`;
+
   if (pattern === undefined && users.length + parents.length === 0 && !options.has('n', 'o'))
     throw new CommandError(`no matching criteria specified\n${hint}`, USAGE_CODE);
   if (extra !== undefined)
     throw new CommandError(`only one pattern can be provided\n${hint}`, USAGE_CODE);
+
   const found = sortedProcesses(sys)
     .filter(({ pid }) => pid !== sys.pid)
     .filter(({ user }) => users.length === 0 || users.includes(user))

@@ -42,17 +42,21 @@ export const ping = command({
   async main(sys, options) {
     const [host] = options.operands;
     if (host === undefined) throw new CommandError('usage error: Destination address required');
+
     const count = options.number('c') ?? Number.POSITIVE_INFINITY;
     const address = tryResolve(sys, host);
     if (address === undefined) return sys.fail(2, `ping: ${host}: ${ERRNO_TEXT.ENOTFOUND}`);
+
     const name = host === address ? address : `${host} (${address})`;
     sys.print(`PING ${host} (${address}) ${BYTES}(${BYTES + 28}) bytes of data.`);
     const times: number[] = [];
     const begun = sys.clock.monotonic();
+
     let sent = 0;
     const end = () => printSummary(sys, host, sent, times, sys.clock.monotonic() - begun);
     sys.onSignal('INT', () => sys.exit(end()));
     if (count === Number.POSITIVE_INFINITY) void ignoreKeyboard(sys);
+
     while (sent < count) {
       sent++;
       const asked = sys.clock.monotonic();
@@ -64,9 +68,11 @@ export const ping = command({
       } else if (answer === 'unreachable') {
         sys.print(`From ${sys.host.address} icmp_seq=${sent} Destination Host Unreachable`);
       }
+
       const next = asked + (options.number('i') ?? 1_000) - sys.clock.monotonic();
       if (sent < count) await sys.sleep(Math.max(0, next));
     }
+
     return end();
   },
 });

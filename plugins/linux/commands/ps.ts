@@ -101,11 +101,13 @@ function selectedProcesses(sys: System, options: Options): ProcessInfo[] {
     return account.name;
   });
   if (options.has('x')) users.push(sys.user);
+
   const isListed = options.values.some(({ letter }) => letter !== 'o') || pids.length > 0;
   if (isListed && [pids, parents, names, users].every(({ length }) => length === 0))
     throw new BareError('error: improper list');
   if (options.has('a') && !options.has('x')) throw new NotModelled('selection by terminal');
   if (options.has('e', 'A', 'a') || (!isListed && !options.has('x'))) return sortedProcesses(sys);
+
   return sortedProcesses(sys).filter(
     (info) =>
       pids.includes(info.pid) ||

@@ -19,6 +19,7 @@ function resolver(name: string, usage: string, isReadlink: boolean): Command {
       const end = options.has('n') ? '' : '\n';
       const follows = !isReadlink || options.has('f', 'e', 'm');
       let code = 0;
+
       for (const path of options.operands) {
         const written = resolvePath(sys.cwd, path);
         const link = follows ? undefined : sys.disk.readLink(written);
@@ -26,6 +27,7 @@ function resolver(name: string, usage: string, isReadlink: boolean): Command {
           sys.stdout.write(`${link.target}${end}`);
           continue;
         }
+
         const absolute = realPath(sys, written) ?? written;
         const isThere =
           options.has('m') ||
@@ -37,6 +39,7 @@ function resolver(name: string, usage: string, isReadlink: boolean): Command {
           code = 1;
         }
       }
+
       return code;
     },
   });

@@ -17,6 +17,7 @@ export const rm = command({
   main(sys, options) {
     const isRecursive = options.has('r', 'R');
     if (options.operands.length === 0 && !options.has('f')) throw new UsageError('missing operand');
+
     let code = 0;
     for (const path of options.operands) {
       if (path === '') {
@@ -47,6 +48,7 @@ export const rm = command({
         code = sys.fail(1, `rm: cannot remove '${path}': ${reason}`);
       }
     }
+
     return code;
   },
 });

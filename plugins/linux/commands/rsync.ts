@@ -75,16 +75,19 @@ export const rsync = command({
   async main(sys, options) {
     const [shell, ...forShell] = (options.value('e') ?? 'ssh').trim().split(/\s+/);
     if (shell !== 'ssh') throw new NotModelled(`the remote shell ${shell}`);
+
     const settings = readSshSettings(parseOptions(forShell, { values: 'opi' }), 'p');
     const isRecursive = options.has('a', 'r');
     if (options.has('-') && !isRecursive) {
       return sys.fail(1, 'rsync: --delete does not work without --recursive (-r) or --dirs (-d).');
     }
+
     const sources = options.operands.map(parseScpOperand);
     const target = sources.pop();
     if (!target || sources.length === 0) throw new NotModelled('listing files');
     if (options.operands.at(-1) === '')
       return sys.fail(1, 'Empty destination arg specified (use "." or see --old-args).');
+
     const from = sources[0]!.host;
     if (from !== undefined && target.host !== undefined) {
       return sys.fail(1, 'The source and destination cannot both be remote.');
@@ -92,18 +95,22 @@ export const rsync = command({
     if (sources.some(({ host }) => host !== from)) {
       throw new NotModelled('sources on several hosts');
     }
+
     let channel: SshChannel | undefined;
     const filesOf = async (place: string | undefined): Promise<Files> => {
       if (place === undefined) return localFiles(sys);
+
       const { user, host } = parseDestination(sys, place);
       const to = { user, host, ...settings };
       if (lookUpCommand(sys, shell, sys.env.get('PATH') ?? '/usr/bin').found === 'nothing')
         throw withoutPeer(`rsync: [sender] Failed to exec ${shell}: No such file or directory (2)`);
+
       channel = await openLoggedIn(sys, to);
       const remote = new RemoteFiles(channel);
       if (await remote.stat('/usr/bin/rsync')) return remote;
       throw withoutPeer('bash: rsync: command not found');
     };
+
     try {
       const copy = new Copy(sys, await filesOf(from), await filesOf(target.host), {
         isRecursive,
@@ -117,6 +124,7 @@ export const rsync = command({
         isExcluded: createExcludeFilter(options, '!'),
       });
       copy.printVerbose(`${from === undefined ? 'sending' : 'receiving'} incremental file list`);
+
       const paths = sources.map(({ path }) => path);
       return await copy.all(paths, target.path);
     } catch (error) {
@@ -166,6 +174,7 @@ class Copy {
       } else {
         const name = /(^|\/)\.?$/.test(source) ? '' : baseName(source);
         if (stat.kind === 'directory') await this.listTree(source);
+
         const known = await this.to.stat(target);
         const isOne = stat.kind === 'file' && sources.length === 1 && !target.endsWith('/');
         const isRenamed = isOne && known?.kind !== 'directory';
@@ -182,10 +191,12 @@ class Copy {
         await this.entry(source, stat, isRenamed ? target : joinPath(target, name), name);
       }
     }
+
     this.printVerbose(
       `\ntotal size is ${String(this.totalBytes).replace(/\B(?=(\d{3})+$)/g, ',')}`,
     );
     if (!this.isPartial) return 0;
+
     const why = 'some files/attrs were not transferred (see previous errors)';
     return this.sys.fail(PARTIAL, `rsync error: ${why} (code ${PARTIAL})`);
   }
@@ -210,19 +221,24 @@ class Copy {
     const isDirectory = link === undefined && stat?.kind === 'directory';
     if (name !== '' && this.options.isExcluded(isDirectory ? `${name}/` : name)) return;
     if (link !== undefined) return this.link(link, target, name);
+
     const known = await this.to.stat(target);
     if (!isDirectory) return stat && this.file(source, stat, target, known, name);
+
     if (known?.kind !== 'directory') {
       const failed = await this.to.mkdir(target);
       if (failed !== undefined)
         return this.reportError(`[generator] mkdir "${target}" failed: ${failed}`);
       this.printVerbose(`${name}/`);
     }
+
     const names = this.listed.get(source) ?? [];
     if (this.options.deletes) await this.prune(target, name, names);
+
     const children: (readonly [string, FileStat | undefined])[] = [];
     for (const child of names)
       children.push([child, await this.from.stat(joinPath(source, child))]);
+
     // Files come before directories.
     const rank = (own: FileStat | undefined) => Number(own?.kind === 'directory');
     for (const [child, own] of children.sort(([, a], [, b]) => rank(a) - rank(b))) {
@@ -254,8 +270,10 @@ class Copy {
       if (failed !== undefined)
         this.reportError(`[generator] delete_file: unlink(${shown}) failed: ${failed}`);
       else if (!stays) this.printVerbose(`deleting ${shown}`);
+
       isEmpty &&= !stays;
     }
+
     return isEmpty;
   }
 
@@ -318,6 +336,7 @@ const below = (name: string, child: string) => (name === '' ? child : `${name}/$
 function localFiles(sys: System): Files {
   const { disk } = sys;
   const at = (path: string) => resolvePath(sys.cwd, path);
+
   const tryRead = async <T>(read: () => T): Promise<T | undefined> => {
     try {
       return read();
@@ -326,6 +345,7 @@ function localFiles(sys: System): Files {
       throw error;
     }
   };
+
   const changed = async (change: () => void) => failureOf(change);
   return {
     stat: async (path) => statOf(sys, path),

@@ -26,12 +26,14 @@ export const scp = command({
     const places = options.operands.map(parseScpOperand);
     const target = places.pop();
     if (target === undefined || places.length === 0) return sys.fail(1, `usage: ${scp.usage}`);
+
     const isUpload = target.host !== undefined;
     if (places.some(({ host }) => (host !== undefined) === isUpload)) {
       throw new NotModelled(isUpload ? 'copy between two other hosts' : 'copy within one host');
     }
     if (!sys.disk.exists(SSH))
       return sys.fail(255, `${SSH}: No such file or directory\nscp: Connection closed`);
+
     let isGood = true;
     try {
       for (const source of places) {
@@ -54,6 +56,7 @@ export const scp = command({
       sys.stderr.write(`${error.message}\n`);
       return error.message.startsWith('scp: ') ? 255 : sys.fail(255, 'scp: Connection closed');
     }
+
     return isGood ? 0 : 1;
   },
 });

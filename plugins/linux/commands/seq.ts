@@ -20,9 +20,11 @@ export const seq = rawCommand({
     const first = numbers.length > 1 ? (numbers[0] ?? 1) : 1;
     const step = numbers.length > 2 ? (numbers[1] ?? 1) : 1;
     if (step === 0) throw new UsageError(`invalid Zero increment value: ‘${args[1]}’`);
+
     checkSizeLimit('sequence', Math.floor((last - first) / step) + 1);
     // Refuses numbers above 2^53, where adding the step may have no effect and the loop would never end.
     if (!numbers.every(Number.isSafeInteger)) throw new NotModelled('numbers above 2^53');
+
     for (let n = first; step > 0 ? n <= last : n >= last; n += step) sys.print(`${n}`);
   },
 });

@@ -66,12 +66,14 @@ export const shutdown = command({
         sys.observe('shutdown-asked', { action: 'cancel', ms: 0, force: false });
       return;
     }
+
     const [time = '+1'] = options.operands;
     const nowMs = sys.clock.wall();
     const delayMs = delayMsOf(time, nowMs);
     const isReboot = options.has('r') && !options.has('h', 'P', 'H');
     askForShutdown(sys, isReboot ? 'reboot' : 'poweroff', delayMs);
     if (delayMs === 0) return;
+
     const date = formatTime(nowMs + delayMs, '%a %Y-%m-%d %H:%M:%S %Z');
     const what = isReboot ? 'Reboot' : 'Shutdown';
     sys.stderr.write(`${what} scheduled for ${date}, use 'shutdown -c' to cancel.\n`);

@@ -59,37 +59,45 @@ export const timeout = command({
     if (duration === undefined || argv.length === 0) {
       return sys.fail(CANNOT_RUN, "Try 'timeout --help' for more information.");
     }
+
     const limitMs = parseDurationMs(duration, CANNOT_RUN);
     const graceMs = parseDurationMs(options.value('k') ?? '0', CANNOT_RUN);
     const first = signalOf(options.value('s') ?? 'TERM');
     // A background command is suspended if it reads the terminal. Emulates this with a pipe that never gets data.
     const stops = sys.stdin.interactive && !options.has('f');
     const streams = stops ? { stdin: { pipe: sys.pipe() } } : {};
+
     // timeout handles these signals, so its command starts with their default actions.
     for (const signal of ['HUP', 'INT', 'TERM']) setIgnored(sys, signal, false);
     const child = launch(sys, 'timeout', argv, { env: sys.env, ...streams }, (word, reason) => {
       return `failed to run command ‘${word}’: ${reason}`;
     });
     if (typeof child === 'number') return child;
+
     let isOver = false;
     let isKilled = false;
     const send = (signal: Signal) => {
       isOver = true;
       isKilled ||= signal === 'KILL';
+
       if (options.has('v')) {
         sys.stderr.write(`timeout: sending signal ${signal} to command ‘${argv[0]}’\n`);
       }
+
       for (const pid of options.has('f') ? [child.pid] : familyOf(sys, child.pid)) {
         sys.kill(pid, signal);
       }
       if (signal !== 'KILL' && graceMs > 0) later = sys.timer(graceMs, () => send('KILL'));
     };
+
     let later = limitMs > 0 ? sys.timer(limitMs, () => send(first)) : undefined;
     forwardSignals(sys, child);
+
     const { code, signal } = await child.exited;
     later?.cancel();
     // timeout kills itself too, because it belongs to the process group that it signals.
     if (isKilled && !options.has('f')) sys.kill(sys.pid, 'KILL');
+
     const preservesStatus = options.has('p') || signal === 'KILL';
     return isOver && !preservesStatus ? TIMED_OUT : code;
   },

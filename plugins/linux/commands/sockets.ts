@@ -40,6 +40,7 @@ export const ss = command({
       remote ? `${remote.address}:${remote.port}` : '*:*',
       options.has('p') ? `users:(("${name}",pid=${pid}))` : '',
     ]);
+
     const heads = [
       'State',
       'Recv-Q',
@@ -61,10 +62,12 @@ export const netstat = rawCommand({
     const sockets = selectSockets(sys, options);
     const others = args.join('').includes('a') ? 'servers and established' : 'w/o servers';
     sys.print(`Active Internet connections (${options.has('l') ? 'only servers' : others})`);
+
     const printRow = (start: string, local: string, peer: string, state: string, owner: string) => {
       const ends = `${local.padEnd(23)} ${peer.padEnd(23)} ${state.padEnd(11)}`;
       sys.print(`${start} ${ends} ${options.has('p') ? owner : ''}`.trimEnd());
     };
+
     printRow(
       'Proto Recv-Q Send-Q',
       'Local Address',
@@ -72,6 +75,7 @@ export const netstat = rawCommand({
       'State',
       'PID/Program name',
     );
+
     for (const { state, local, remote, pid, name } of sockets) {
       const peer = remote ? `${remote.address}:${remote.port}` : '0.0.0.0:*';
       printRow(

@@ -25,11 +25,13 @@ export const sshCopyId = command({
     const [target] = options.operands;
     if (target === undefined)
       return sys.fail(1, `Usage: ${NAME} [-i [identity_file]] [user@]hostname`);
+
     const given = options.value('i');
     const names =
       given === undefined
         ? DEFAULT_IDENTITY_FILES.map((name) => `${homeOf(sys)}/.ssh/${name}`)
         : [given];
+
     // Take the newest key, which usually comes from the last ssh-keygen.
     const [path] = names
       .map((name) => resolvePath(sys.cwd, name.endsWith('.pub') ? name : `${name}.pub`))
@@ -42,8 +44,10 @@ export const sshCopyId = command({
           : `failed to open ID file '${given}': No such file`;
       return sys.fail(1, `\n${NAME}: ERROR: ${why}`);
     }
+
     const inform = (text: string) => sys.stderr.write(`${NAME}: INFO: ${text}\n`);
     inform(`Source of key(s) to be installed: "${path}"`);
+
     const stdin = sys.disk.readText(path);
     const settings = readSshSettings(options, 'p');
     const to = { ...parseDestination(sys, target), ...settings, identities: [] };
@@ -61,14 +65,17 @@ export const sshCopyId = command({
           '1 key(s) remain to be installed -- if you are prompted now it is to install the new keys',
         );
       }
+
       if (options.has('n')) {
         sys.stdout.write(`Would have added the following key(s):\n\n${stdin}`);
         return 0;
       }
+
       const answer = async () => {
         sys.stderr.write('\n');
         return 'typed';
       };
+
       const append = (login: Login) => channel.run({ ...login, command: APPEND, stdin });
       const code = await withLogin(sys, channel, to, append, answer);
       if (code === 0) sys.print('\nNumber of key(s) added: 1\n');

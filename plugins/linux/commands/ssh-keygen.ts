@@ -54,15 +54,18 @@ async function makeKey(sys: System, options: Options): Promise<number> {
   const kind = KINDS.get(name);
   if (name === 'dsa') throw new NotModelled('keys of type dsa');
   if (!kind) return sys.fail(FAILED, `unknown key type ${name}`);
+
   const bits = (name === 'rsa' && options.number('b')) || kind.bits;
   if (name === 'rsa' && (bits < 1_024 || bits > 16_384)) {
     const limit = bits < 1_024 ? 'minimum is 1024' : 'maximum is 16384';
     return sys.fail(FAILED, `Invalid RSA key length: ${limit} bits`);
   }
+
   const say = (text: string) => {
     if (!options.has('q')) sys.stdout.write(text);
   };
   say(`Generating public/private ${name} key pair.\n`);
+
   const file = await askForFile(sys, options, 'Enter file in which to save the key', name);
   const path = resolvePath(sys.cwd, file);
   // Tutorials assume a new host, so the pre-installed key is overwritten without asking.
@@ -70,6 +73,7 @@ async function makeKey(sys: System, options: Options): Promise<number> {
     sys.disk.exists(path) && sys.disk.readText(path) !== formatPrivateKey(INSTALLED_KEY);
   if (isTaken && !/^y/i.test(await ask(sys, `${file} already exists.\nOverwrite (y/n)? `)))
     return 1;
+
   const key: SshKey = {
     type: kind.type,
     id: kind.head + toBase64(sys.random('key').bytes(kind.bytes)),
@@ -77,6 +81,7 @@ async function makeKey(sys: System, options: Options): Promise<number> {
     passphrase: options.value('N') ?? options.value('P') ?? (await askTwice(sys, 'passphrase')),
     comment: options.value('C') ?? `${sys.user}@${sys.host.name}`,
   };
+
   try {
     const folder = directoryName(path);
     if (folder === `${homeOf(sys)}/.ssh` && !sys.disk.exists(folder)) {
@@ -89,6 +94,7 @@ async function makeKey(sys: System, options: Options): Promise<number> {
   } catch (error) {
     return sys.fail(1, `Saving key "${file}" failed: ${strerror(error)}`);
   }
+
   const print = createHash('sha256').update(key.id).digest();
   say(`Your identification has been saved in ${file}\n`);
   say(`Your public key has been saved in ${file}.pub\nThe key fingerprint is:\n`);
@@ -104,9 +110,11 @@ async function useKey(sys: System, options: Options): Promise<number> {
   const file = await askForFile(sys, options, 'Enter file in which the key is', 'rsa');
   const path = resolvePath(sys.cwd, file);
   if (!sys.disk.exists(path)) return sys.fail(FAILED, `${file}: No such file or directory`);
+
   const prefix = options.has('y') ? `Load key "${file}"` : `Failed to load key ${file}`;
   const key = loadKey(sys, path, file);
   if (typeof key === 'string') return sys.fail(FAILED, `${prefix}: ${key}`);
+
   const given =
     key.passphrase && (options.value('P') ?? (await ask(sys, 'Enter old passphrase: ')));
   if (given !== key.passphrase) {
@@ -116,6 +124,7 @@ async function useKey(sys: System, options: Options): Promise<number> {
     sys.stdout.write(formatPublicKey(key));
     return 0;
   }
+
   if (key.format === 'OpenSSH') sys.print(`Key has comment '${key.comment}'`);
   const passphrase = options.value('N') ?? (await askTwice(sys, 'new passphrase'));
   sys.disk.write(

@@ -25,9 +25,11 @@ export const ssh = command({
     const settings = readSshSettings(options, 'p');
     const [target, ...words] = options.operands;
     if (target === undefined) return sys.fail(255, `usage: ${ssh.usage}`);
+
     const { user, host } = parseDestination(sys, target);
     const isInteractive = hasKeyboardInput(sys) && !options.has('n');
     if (words.length === 0 && isInteractive) throw new NotModelled('interactive session');
+
     const hasTerminal = wantsTerminal(sys, options, isInteractive);
     try {
       const to = { user: options.value('l') ?? user, host, ...settings };
@@ -36,16 +38,19 @@ export const ssh = command({
       const input = hasInput ? await sys.stdin.readAll() : new Uint8Array();
       // A terminal would echo the input, and never pass on its end.
       if (hasTerminal && input.length > 0) throw new NotModelled('option -tt with input');
+
       const command = words.length > 0 ? words.join(' ') : undefined;
       if (words.length === 0 && !options.has('T')) {
         sys.stderr.write(NO_TERMINAL);
       }
+
       const code = await withLogin(sys, channel, to, (login) =>
         channel.run({ ...login, command, ...encodeInput(input) }, hasTerminal),
       );
       channel.close();
       // The shell of `ssh HOST bash` or `ssh -t HOST sudo -i` would take the next lines, which must not run here.
       if (isInteractive && channel.wantedCommands) throw new NotModelled('interactive session');
+
       if (hasTerminal && !options.has('q')) sys.stderr.write(`Connection to ${host} closed.\n`);
       return code;
     } catch (error) {

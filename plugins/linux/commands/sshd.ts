@@ -21,6 +21,7 @@ export const sshd = rawCommand({
     sys.onSignal('HUP', () => {
       admission = new LoginPolicy(sys);
     });
+
     for (const port of new Set(admission.ports.length > 0 ? admission.ports : [PORT])) {
       try {
         sys.net.listen(port, (connection) => new SshServerSession(sys, connection, admission));
@@ -32,6 +33,7 @@ export const sshd = rawCommand({
         return sys.fail(255, 'Cannot bind any address.');
       }
     }
+
     return sys.forever();
   },
 });

@@ -72,6 +72,7 @@ function valuesOf(sys: System, name: string, path: string, found: LinkStat) {
   const isDirectory = kind === 'directory';
   const inside = isDirectory ? sys.disk.list(path) : [];
   const folders = inside.filter((child) => entryAt(sys, resolvePath(path, child)).kind === kind);
+
   return {
     a: mode.toString(8),
     A: formatMode(found),

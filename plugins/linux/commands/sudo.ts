@@ -29,19 +29,23 @@ export const sudo = command({
     reportIgnoredOptions(sys, 'sudo', options, {
       g: msg`[command-groups-user] the command has the groups of its user`,
     });
+
     const name = options.value('u') ?? 'root';
     const account = accountOf(sys, name.replace(/^#/, ''));
     if (!account) throw new CommandError(`unknown user ${name}`);
+
     const isLogin = options.has('i');
     const kept = options.has('E') ? sys.env : new Map<string, string>();
     const env = new Map([...kept, ...loginEnvironment(account), ['SUDO_USER', sys.user]]);
     if (!isLogin) env.set('PATH', sys.env.get('PATH') ?? '');
+
     const words = [...options.operands];
     while (/^\w+=/.test(words[0] ?? '')) {
       const [variable = '', value = ''] = words.shift()!.split(/=(.*)/s);
       env.set(variable, value);
       addScenarioVariable(sys, variable);
     }
+
     // sudo never loosens the default umask, and closes the descriptors above 2.
     changeLaunchContext(sys, { umask: launchContextOf(sys).umask | PLAIN_LAUNCH.umask });
     const settings = {
@@ -50,6 +54,7 @@ export const sudo = command({
       user: account.name,
       ...(isLogin && { cwd: account.home }),
     };
+
     if (isLogin || words.length === 0) {
       if (words.length === 0 && !isLogin && !options.has('s'))
         throw new UsageError('usage: sudo COMMAND');
@@ -57,6 +62,7 @@ export const sudo = command({
       const argv = text === '' ? ['-bash'] : ['-bash', '-c', text];
       return (await sys.spawnProgram('bash', argv, settings).exited).code;
     }
+
     return execAsChild(sys, 'sudo', words, { ...settings, takesSignals: false }, (word, reason) =>
       reason === 'No such file or directory' ? `${word}: command not found` : `${word}: ${reason}`,
     );

@@ -24,6 +24,7 @@ export const sync = command({
       await Promise.allSettled(entries.map(({ path }) => sys.disk.fsync(path)));
       return 0;
     }
+
     const failure = (name: string) => `sync: error opening '${name}'`;
     return forEachPath(sys, operands, failure, (name) =>
       sys.disk.fsync(resolvePath(sys.cwd, name)),

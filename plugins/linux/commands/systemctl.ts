@@ -42,8 +42,10 @@ export const systemctl = rawCommand({
       return askForShutdown(sys, action);
     }
     if (units.length === 0) throw new NotModelled('the list of all units');
+
     const next = args.includes('--now') ? NOW.get(action) : undefined;
     const isQuiet = args.includes('--quiet') || args.includes('-q');
+
     const codes: number[] = [];
     for (const unit of units) {
       const first = await control(sys, action, unit, isQuiet);
@@ -114,6 +116,7 @@ async function control(sys: System, action: string, name: string, isQuiet = fals
   const program = installed?.program ?? (isSshd ? 'sshd' : undefined);
   const running = program === undefined ? undefined : findProcessOfProgram(sys, program);
   if (program === undefined) reportUnseen(sys, 'systemctl', unit);
+
   if (action === 'is-active') {
     if (!isQuiet) sys.print(running ? 'active' : 'inactive');
     return running ? 0 : 3;
@@ -129,6 +132,7 @@ async function control(sys: System, action: string, name: string, isQuiet = fals
   if (installed) return controlUnit(sys, action, installed);
   if (action === 'stop' && NETWORK_UNITS.includes(unit)) throw new NotModelled(`the unit ${unit}`);
   if (action === 'start' && unit.endsWith('.target')) throw new NotModelled(`the unit ${unit}`);
+
   switch (action) {
     case 'status':
       if (!isSshd) return sys.fail(4, `Unit ${unit} could not be found.`);
@@ -166,15 +170,19 @@ async function controlUnit(sys: System, action: string, unit: ServiceUnit): Prom
   if (!['start', 'stop', 'restart', 'enable', 'disable'].includes(action)) {
     throw new NotModelled(`the action ${action}`);
   }
+
   const changesBoot = action === 'enable' || action === 'disable';
   if (sys.user !== 'root') {
     return sys.fail(1, `Failed to ${action} ${changesBoot ? 'unit' : unit.name}: Access denied`);
   }
+
   // Notify the timeline, which restarts daemons and starts them at boot.
   if (unit.enabledBy !== undefined) sys.observe('unit-controlled', { role: unit.program, action });
   if (changesBoot) return setEnabled(sys, unit, action === 'enable');
+
   if (action !== 'start') await stopUnit(sys, unit);
   if (action === 'stop' || (await startUnit(sys, unit))) return 0;
+
   return sys.fail(
     1,
     `Job for ${unit.name} failed because the control process exited with error code.

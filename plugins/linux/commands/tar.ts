@@ -170,10 +170,12 @@ async function create(sys: System, options: Options): Promise<number> {
   const add = (shown: string): void => {
     const path = resolvePath(resolvePath(sys.cwd, options.value('C') ?? '.'), shown);
     if (path === own || isExcluded(shown)) return;
+
     try {
       const { kind, mode, owner, group, modifiedMs, target } = entryAt(sys, path);
       const name = kind === 'directory' ? shown.replace(/\/*$/, '/') : shown;
       const content = kind === 'file' ? disk.read(path) : new Uint8Array(0);
+
       if (options.has('v')) listing.write(`${name}\n`);
       members.push({
         name: name.replace(/^(\/|\.\.\/)+/, '') || './',
@@ -246,6 +248,7 @@ function openOrFail(name: string, write: () => void): void {
 function modernStyle(args: readonly string[]): string[] {
   const [first = '', ...rest] = args;
   if (first === '' || first.startsWith('-')) return [...args];
+
   const words: string[] = [];
   for (const letter of first) {
     words.push(`-${letter}`);
@@ -256,6 +259,7 @@ function modernStyle(args: readonly string[]): string[] {
     }
     words.push(value);
   }
+
   return [...words, ...rest];
 }
 

@@ -20,12 +20,15 @@ export const tee = command({
       if (absolute === '/dev/null') return;
       if (absolute === '/dev/stdout') return void streams.push(sys.stdout);
       if (absolute === '/dev/stderr') return void streams.push(sys.stderr);
+
       const refusal = refuseKernelRequest(sys, absolute);
       if (refusal) throw new BareError(refusal, 2);
+
       if (options.has('a')) sys.disk.append(absolute, '');
       else sys.disk.write(absolute, '');
       open.push(sys.disk.open(absolute));
     });
+
     for (;;) {
       const bytes = await sys.stdin.readSome();
       if (bytes.length === 0) return code;

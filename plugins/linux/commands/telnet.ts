@@ -18,19 +18,24 @@ export const telnet = command({
   main(sys, { operands }) {
     const [host, port = '23'] = operands;
     if (host === undefined) throw new NotModelled('the command mode');
+
     const unknown = (why: string) => sys.fail(1, `Server lookup failure:  ${host}:${port}, ${why}`);
     if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535) {
       return unknown('Servname not supported for ai_socktype');
     }
+
     const address = tryResolve(sys, host);
     if (address === undefined) return unknown(ERRNO_TEXT.ENOTFOUND);
+
     sys.print(`Trying ${address}...`);
     return sys.promise<number>((resolve) => {
       const connection = sys.net.connect(host, Number(port));
+
       const end = () => {
         connection.close();
         resolve(sys.fail(0, 'Connection closed by foreign host.'));
       };
+
       connection.onError = ({ code }) =>
         resolve(sys.fail(1, `telnet: Unable to connect to remote host: ${ERRNO_TEXT[code]}`));
       connection.onOpen = () => {
@@ -63,6 +68,7 @@ async function typeLines(sys: System, connection: Connection) {
     if (sys.stdin.interactive) await sys.sleep(ANSWER_MS);
     return connection.state === 'open' ? sys.stdin.readLine() : undefined;
   };
+
   for (let line = await read(); connection.state === 'open'; line = await read()) {
     if (line === undefined) return 'input ended';
     if (ESCAPES.includes(line.trim())) {
@@ -72,5 +78,6 @@ async function typeLines(sys: System, connection: Connection) {
       if (word !== '') sys.print('?Invalid command');
     } else connection.write(new TextEncoder().encode(`${line}\r\n`));
   }
+
   return 'closed';
 }

@@ -74,6 +74,7 @@ export const truncate = command({
     if (wanted === undefined) {
       throw new UsageError('you must specify either ‘--size’ or ‘--reference’');
     }
+
     const [, sign = '', amount = ''] = /^([-+<>]?)(.*)$/s.exec(wanted.trimStart())!;
     const bytes = readSize(amount, { m: 1_048_576, g: 1_073_741_824 });
     if (bytes === undefined && /^[/%]|^\d+[TPE]/i.test(amount)) {
@@ -81,21 +82,26 @@ export const truncate = command({
     }
     if (bytes === undefined) throw new CommandError(`Invalid number: ‘${wanted}’`);
     if (options.operands.length === 0) throw new UsageError('missing file operand');
+
     let code = 0;
     for (const path of options.operands) {
       const absolute = resolvePath(sys.cwd, path);
       if (options.has('c') && !sys.disk.exists(absolute)) continue;
+
       const reason = failureOf(() => sys.disk.append(absolute, ''));
       if (reason !== undefined) {
         code = sys.fail(1, `truncate: cannot open '${path}' for writing: ${reason}`);
         continue;
       }
+
       const { size } = sys.disk.stat(absolute);
       const newSize = RESIZE[sign]!(size, bytes);
       // Growing a file would create a hole that uses no disk space, and sparse files are not modelled.
       if (newSize > size) throw new NotModelled('sparse files; `dd if=/dev/zero` writes zeros');
+
       sys.disk.truncate(absolute, newSize);
     }
+
     return code;
   },
 });

@@ -34,6 +34,7 @@ export const uniq = command({
   async main(sys, options) {
     const [input = '-', output] = expectOperands(options.operands, 0, 2);
     const keyOf = comparedPart(options);
+
     const groups: { readonly line: string; readonly key: string; count: number }[] = [];
     try {
       for (const line of linesOf(await readText(sys, input))) {
@@ -47,12 +48,14 @@ export const uniq = command({
       const subject = reason === 'Is a directory' ? `error reading '${input}'` : input;
       return sys.fail(1, `uniq: ${subject}: ${reason}`);
     }
+
     const isShown = (count: number) => !options.has(count > 1 ? 'u' : 'd');
     const countText = (count: number) => (options.has('c') ? `${String(count).padStart(7)} ` : '');
     const text = groups
       .filter(({ count }) => isShown(count))
       .map(({ line, count }) => `${countText(count)}${line}\n`)
       .join('');
+
     if (output === undefined || output === '-') sys.stdout.write(text);
     else sys.disk.write(resolvePath(sys.cwd, output), text);
     return 0;

@@ -25,21 +25,25 @@ export const useradd = command({
     const [name] = options.operands;
     if (name === undefined) throw new UsageError('usage: useradd [options] LOGIN', 2);
     if (accountOf(sys, name)) return sys.fail(9, `useradd: user '${name}' already exists`);
+
     const uid = options.number('u') ?? nextId(readAccounts(sys).map((account) => account.uid));
     const others = options.value('G')?.split(',') ?? [];
     const absent = others.find((other) => !findGroup(sys, other));
     if (absent !== undefined) return sys.fail(6, `useradd: group '${absent}' does not exist`);
+
     const group = options.value('g') ?? (options.has('N') ? 'users' : name);
     if (!findGroup(sys, group)) {
       if (options.value('g')) return sys.fail(6, `useradd: group '${group}' does not exist`);
       addGroup(sys, group);
     }
+
     const gid = findGroup(sys, group)?.gid ?? uid;
     const home = options.value('d') ?? `${options.value('b') ?? '/home'}/${name}`;
     const shell = options.value('s') ?? '/bin/bash';
     const comment = options.value('c') ?? '';
     sys.disk.append('/etc/passwd', `${name}:x:${uid}:${gid}:${comment}:${home}:${shell}\n`);
     for (const other of others) join(sys, other, name);
+
     if (options.has('m') && !sys.disk.exists(home)) {
       sys.disk.mkdir(home, { parents: true });
       sys.disk.chown(home, name, group);

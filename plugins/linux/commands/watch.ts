@@ -22,9 +22,11 @@ export const watch = command({
   async main(sys, options) {
     const text = options.operands.join(' ');
     if (text === '') throw new CommandError('no command');
+
     const seconds = Math.max(MIN_INTERVAL_S, (options.number('n') ?? 2_000) / 1_000);
     const endsAlone = options.has('e', 'g');
     if (!endsAlone) void ignoreKeyboard(sys);
+
     for (let last: string | undefined; ; ) {
       const { output, code } = await run(sys, text);
       if (!options.has('t')) {
@@ -32,9 +34,11 @@ export const watch = command({
         const place = `${sys.host.name}: ${formatTime(sys.clock.wall(), '%c')}`;
         sys.print(`${title.padEnd(COLUMNS - 1 - place.length)} ${place}\n`);
       }
+
       sys.stdout.write(output);
       if (options.has('e') && code !== 0) return 8;
       if (options.has('g') && last !== undefined && last !== output) return 0;
+
       last = output;
       await sys.sleep(seconds * 1_000);
     }

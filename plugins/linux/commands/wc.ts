@@ -17,6 +17,7 @@ export const wc = command({
     const shown = letters.length > 0 ? letters : [...'lwc'];
     const paths = orStdin(options.operands);
     const totals = shown.map(() => 0);
+
     const results: { name: string; reason?: string; counts?: number[] }[] = [];
     for (const path of paths) {
       let bytes: Uint8Array = new Uint8Array(0);
@@ -27,10 +28,12 @@ export const wc = command({
         results.push({ name: path, reason });
         if (reason !== 'Is a directory') continue;
       }
+
       const counts = shown.map((letter) => countOf(letter, bytes));
       for (const [index, count] of counts.entries()) totals[index]! += count;
       results.push({ name: options.operands.length > 0 ? path : '', counts });
     }
+
     // Columns are as wide as the total size of the files, or 7 if a size is unknown.
     const sizes = options.operands.map((path) => statOf(sys, path));
     const isKnown =
@@ -39,6 +42,7 @@ export const wc = command({
     const isSingle = shown.length === 1 && paths.length === 1;
     const width = isSingle ? 1 : isKnown ? String(total).length : 7;
     if (paths.length > 1) results.push({ name: 'total', counts: totals });
+
     let code = 0;
     for (const { name, reason, counts = [] } of results) {
       const columns = counts.map((count) => String(count).padStart(width)).join(' ');

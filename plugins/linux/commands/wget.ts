@@ -65,6 +65,7 @@ export const wget = rawCommand({
       const usage = "Usage: wget [OPTION]... [URL]...\n\nTry `wget --help' for more options.";
       throw new CommandError(`missing URL\n${usage}`);
     }
+
     const download = new Download(sys, options);
     let code = 0;
     for (const url of options.operands)
@@ -76,14 +77,17 @@ export const wget = rawCommand({
 async function fetchUrl(sys: System, options: Options, text: string, download: Download) {
   const url = parseUrl(text);
   if ('invalid' in url) return download.rejectUrl(text, url);
+
   const { scheme, host, port } = url;
   if (scheme === 'ftp') throw new NotModelled('ftp');
   if (scheme !== 'http' && scheme !== 'https') throw new NotModelled(`URL ${text}`);
   if (tryResolve(sys, host)) return download.run(url);
+
   const { log, now } = download;
   log(`--${now()}--  ${formatUrl(url)}\nResolving ${host} (${host})... ${OUTSIDE}\n`);
   log(`Connecting to ${host} (${host})|${OUTSIDE}|:${port}... connected.\n`);
   await sys.sleep(sys.random('answer').int(50, 200));
+
   const [path = ''] = url.path.split('?');
   const name = path.slice(path.lastIndexOf('/') + 1);
   if (!isInCatalogue(sys, name)) {
@@ -92,11 +96,13 @@ async function fetchUrl(sys: System, options: Options, text: string, download: D
     );
     return 8;
   }
+
   const content = formatArchiveStub(name);
   const size = content.length;
   const target = download.chooseFile(name);
   log('HTTP request sent, awaiting response... 200 OK\n');
   log(`Length: ${size} [application/octet-stream]\nSaving to: ‘${target}’\n\n`);
+
   try {
     const prefix = options.value('P');
     if (prefix !== undefined) sys.disk.mkdir(resolvePath(sys.cwd, prefix), { parents: true });
@@ -106,6 +112,7 @@ async function fetchUrl(sys: System, options: Options, text: string, download: D
     const reason = strerror(error);
     return sys.fail(3, `${target}: ${reason}\n\nCannot write to ‘${target}’ (${reason}).`);
   }
+
   log(`${now()} (1.00 MB/s) - ‘${target}’ saved [${size}/${size}]\n\n`);
   return 0;
 }

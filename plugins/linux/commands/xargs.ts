@@ -36,10 +36,12 @@ export const xargs = rawCommand({
     });
     const grouping = groupingOf(sys, options);
     const input = await readInput(sys, options.value('a') ?? '-');
+
     const running = new Set<Promise<void>>();
     const maxProcesses = options.number('P') ?? 1;
     let code = 0;
     let stopped: number | undefined;
+
     for (const argv of commandLines(options, grouping, splitInput(options, grouping, input))) {
       if (options.has('t')) sys.stderr.write(`${argv.join(' ')}\n`);
       const spawnOptions = { env: sys.env, stdin: 'null' } as const;
@@ -51,6 +53,7 @@ export const xargs = rawCommand({
         (name, reason) => `${name}: ${reason}`,
       );
       if (typeof child === 'number') return child;
+
       const ended = outcomeOf(sys, child, argv[0] ?? '').then((outcome) => {
         running.delete(ended);
         if (outcome === 123) code = 123;
@@ -60,6 +63,7 @@ export const xargs = rawCommand({
       if (maxProcesses > 0 && running.size >= maxProcesses) await Promise.race(running);
       if (stopped !== undefined) return stopped;
     }
+
     await Promise.all(running);
     return stopped ?? code;
   },
@@ -151,12 +155,14 @@ function splitWords(input: string, isWhole: boolean): string[][] {
     if (item !== undefined) lines.at(-1)!.push(item);
     item = undefined;
   };
+
   for (const [, single, double, escaped, plain, blank, newline, open] of input.matchAll(TOKEN)) {
     if (open !== undefined) {
       const kind = open === "'" ? 'single' : 'double';
       const hint = 'by default quotes are special to xargs unless you use the -0 option';
       throw new CommandError(`unmatched ${kind} quote; ${hint}`);
     }
+
     if (newline !== undefined) {
       end();
       lines.push([]);
@@ -164,6 +170,7 @@ function splitWords(input: string, isWhole: boolean): string[][] {
     else if (!isWhole) end();
     else if (item !== undefined) item += blank;
   }
+
   end();
   return lines.filter((line) => line.length > 0);
 }
@@ -181,6 +188,7 @@ function* commandLines(
     }
     return;
   }
+
   const lineCount = grouping === 'L' ? options.number('L') : undefined;
   const maxItems = (grouping === 'n' && options.number('n')) || Infinity;
   const sizeOf = (words: readonly string[]) => {
@@ -188,6 +196,7 @@ function* commandLines(
   };
   const commandSize = sizeOf(command);
   const groups = lineCount === undefined ? [lines.flat()] : chunks(lines, lineCount);
+
   let isRun = false;
   for (const group of groups) {
     let items: string[] = [];

@@ -72,6 +72,7 @@ export const cluster = defineExpectation({
     const { cluster } = options;
     const answerOf = answersByDaemon(answers, probes);
     if (cluster === 'serving') return explained(mayRecover(checkServing(world, answerOf)), world);
+
     const hasUnready = cluster !== 'led' && hasUnreadyDaemon(world, searchOf(options));
     const others = [
       ...(cluster !== 'led' ? duplicateLeaders(world) : []),
@@ -79,6 +80,7 @@ export const cluster = defineExpectation({
         (defect) => cluster === 'led' || !isBetweenTurns(defect, world),
       ),
     ];
+
     if (hasUnready) return withUnreadyDaemons(world, others);
     if (others.length > 0) {
       const isOpen = others.every((defect) => mayHaveUnobservedLeader(defect, world));
@@ -86,6 +88,7 @@ export const cluster = defineExpectation({
     }
     if (cluster === 'redundant')
       return withLeaderDoubt(mayRecover(checkRedundant(world, answerOf)), world);
+
     const lockedOut =
       world.linkRules().some(({ blocksNew }) => blocksNew) &&
       world.processes().find((one) => mayBeLockedOut(one, world) && world.leads(one));
@@ -94,6 +97,7 @@ export const cluster = defineExpectation({
       const saw = msg`[locked-out-leader] the ${program} on ${host} cannot open new connections to its quorum`;
       return render({ holds: 'unknown' as const, saw });
     }
+
     const state = msg`[saw-cluster] the cluster is ${cluster}`;
     const saw =
       cluster === 'led'
@@ -137,6 +141,7 @@ function withUnreadyDaemons(world: CheckWorld, others: readonly Defect[]): Verdi
     failure ??= failureOf([...unreadyDaemons(world), ...others]);
     return failure;
   };
+
   return {
     holds: false,
     isTransient: true,
@@ -219,15 +224,18 @@ function defectOn(plan: HostPlan, role: string, world: CheckWorld): string | und
 function duplicateLeaders(world: CheckWorld): Defect[] {
   return [...world.roles].flatMap(([role, { standing = {}, electorate }]) => {
     if (!electorate) return deposedMasters(role, world);
+
     const leaders = processesOf(world, role).filter(
       ({ state = '' }) => standing[state] === 'leads',
     );
     if (leaders.length < 2) return [];
+
     const groups = leaders.map(({ host, published }) =>
       published.members || published.group !== undefined
         ? originOf(world, role, host)
         : electorate(planOf(world, host)),
     );
+
     return leaders.flatMap(({ host, changed }, at) => {
       const first = groups.indexOf(groups[at]);
       if (groups[at] === undefined || first === at) return [];
@@ -278,14 +286,17 @@ function leaderlessRoles(world: CheckWorld): Defect[] {
   return [...world.roles].flatMap(([role, { standing = {}, quorum }]) => {
     const [leading] = Object.keys(standing).filter((state) => standing[state] === 'leads');
     if (!leading || !plannedRoles(world.cluster).has(role)) return [];
+
     const leaders = processesOf(world, role).filter(
       ({ state = '' }) => standing[state] === 'leads',
     );
     if (leaders.length === 0 && isTurnOfOtherRole(role, world)) return [];
+
     const groups = world.groupsOf(role);
     return groups.flatMap(({ hosts: among }): Defect[] => {
       const own = leaders.filter(({ host }) => among.includes(host));
       if (own.some((process) => world.leads(process))) return [];
+
       const violation = { kind: 'no-leader', role, state: leading } as const;
       const deposed = own.map(({ host }) => host);
       const lag = lagOf(own, world);
@@ -294,6 +305,7 @@ function leaderlessRoles(world: CheckWorld): Defect[] {
         processesOf(world, role).filter(({ host }) => among.includes(host)),
         world,
       );
+
       if (groups.length === 1)
         return [
           {
@@ -305,6 +317,7 @@ function leaderlessRoles(world: CheckWorld): Defect[] {
             changed: lastChangeOfCandidate(role, world),
           },
         ];
+
       return [
         {
           violation,

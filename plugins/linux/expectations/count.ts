@@ -56,32 +56,39 @@ export const count = defineExpectation({
   },
   check({ count, is, host, except }, world) {
     const { role, state: wanted } = count.kind === 'role' ? count : {};
+
     const isIncluded = (name: string) =>
       (!host || setOf(world.hosts(host)).has(name)) &&
       !(except && setOf(world.hosts(except)).has(name)) &&
       world.isAmong(count, name);
+
     const roles = count.kind === 'list' ? listedRoles(count) : undefined;
     if (roles?.every(isUncounted)) return countRoles(roles, is, isIncluded, world);
+
     const findCounted = (isOn = isIncluded) =>
       role === undefined
         ? []
         : processesOf(world, role).filter(
             (view) => isOn(view.host) && (wanted === undefined || view.state === wanted),
           );
+
     const counted = findCounted();
     const seen =
       role === undefined
         ? world.hosts(count).filter((name) => world.isPowered(name) && isIncluded(name)).length
         : counted.length;
+
     const unobserved = count.kind === 'role' ? possibleMatches(count, world) : [];
     const possible = unobserved.filter((view) => isIncluded(view.host)).length;
     const holds = testCount(is, seen, possible, world);
     const isLeading = role && wanted && world.roles.get(role)?.standing?.[wanted] === 'leads';
+
     // With one host, the author asks about that process, whether it works or not.
     const isAnywhere = !host || world.hosts(host).length > 1;
     const isDeposed =
       isLeading && isAnywhere && seen > 0 && !counted.some((view) => world.leads(view));
     const all = () => (role === undefined ? [] : processesOf(world, role));
+
     const saw = () => {
       const states = all().map(({ host, state }) => concat`${host} ${term(state ?? 'starting')}`);
       const list = states.length > 0 ? concat` (${joinTexts(states, ', ')})` : '';
@@ -91,6 +98,7 @@ export const count = defineExpectation({
         : '';
       return render({ saw: concat`${seen} ${describeSelector(count)}${only}${others}${list}` });
     };
+
     return {
       holds,
       isTransient: count.kind === 'role' && isTransientCount(count, seen, world),
@@ -107,6 +115,7 @@ export const count = defineExpectation({
       /** Each counted process's last state change, if the role's latest change is among them; else only that change. */
       get evidence() {
         if (isLeading && seen === 0) return [lastChangeOfCandidate(role, world) ?? []].flat();
+
         const last = role === undefined ? undefined : world.lastChange(role);
         // This is read later, when the holders may have become unknown.
         const countedHosts = new Set(counted.map((view) => view.host));
@@ -137,11 +146,13 @@ function countRoles(
         isIncluded(host) && world.isAmong(selector, host) && (selector.state ?? state) === state,
     ),
   );
+
   const unobserved = roles
     .flatMap((selector) => possibleMatches(selector, world))
     .filter(({ host }) => isIncluded(host));
   const seen = countDistinct(matching);
   const possible = countDistinct([...matching, ...unobserved]) - seen;
+
   return {
     holds: testCount(is, seen, possible, world),
     isTransient: roles.every((selector) => isTransientCount(selector, seen, world)),

@@ -35,6 +35,7 @@ export function findEvents(
     scan = { first: all[0], found: [], count: 0 };
     scans.set(options, byScope.set(scope, scan));
   }
+
   for (const event of all.slice(scan.count)) if (isWanted(event)) scan.found.push(event);
   scan.count = all.length;
   return scan.found;

@@ -65,6 +65,7 @@ export const event = defineExpectation({
     const hosts = options.host && world.hosts(filterOf(options.host));
     const isWanted = (one: TraceEvent) =>
       (!hosts || setOf(hosts).has(one.host)) && hasFields(one, fields, world);
+
     const found = findEvents(
       ofKind,
       options as EventFilter,
@@ -80,11 +81,13 @@ export const event = defineExpectation({
           `before ${from} ${hosts}`,
           (one) => one.time < from && isWanted(one),
         ).at(-1);
+
     const seconds = (time: number) => (time / 1e6).toFixed(3);
     const when = last
       ? msg`[last] , most recently on ${last.host} at ${seconds(last.time)} s`
       : before &&
         msg`[before-window] ; the one at ${seconds(before.time)} s occurred before the window`;
+
     const narrowed = options.host ?? options.since ?? Object.keys(fields)[0];
     const never = narrowed !== undefined && ofKind.length === 0;
     const holds = world.test(times, found.length);
@@ -92,6 +95,7 @@ export const event = defineExpectation({
       !holds && found.slice(0, MAX_TRIED_COUNTS).some((_, fewer) => world.test(times, fewer));
     // Omits the expected count if the check holds. Such a result is reported only under `never`.
     const wanted = holds ? '' : msg`[saw-expected]  (expected ${matcherToMessage(times)})`;
+
     return render({
       evidence: found.slice(-2),
       absent: never ? `no ${kind} event occurred on any host` : undefined,

@@ -47,20 +47,25 @@ export const file = defineExpectation({
     const wanted = textMatcher(options);
     const seen = checkedHosts(options, world).map((host, at) => {
       if (!world.isPowered(host)) return { host, holds: 'unknown', said: noPower(host) } as const;
+
       const answer = answers[at] ?? null;
       if (answer === null)
         return { host, holds: exists === false, said: msg`[saw-no-file] no ${file} on ${host}` };
+
       const part = synced ? 'synced' : 'content';
       const scan = scanAnswer(answer, options, wanted, part);
       const holds = exists !== false && (!wanted || world.test(wanted, scan?.excerpt ?? ''));
+
       const matched = scan && scan.lineCount > 1 && scan.matched(wanted, world);
       if (matched)
         return { host, holds, said: msg`[file-contains] ${file} on ${host} contains: ${matched}` };
+
       const text = scan
         ? shownText(scan, (answer as Record<string, TraceValue>)[part], wanted)
         : '';
       return { host, holds, said: msg`[file-contents] ${file} on ${host}: ${text}` };
     });
+
     const result = overHosts(options, seen);
     const isWrong = wanted && result.holds !== true;
     const hint = isWrong ? msg`[saw-expected]  (expected ${matcherToMessage(wanted)})` : '';

@@ -41,6 +41,7 @@ export function checkedHosts(options: HostOptions, world: CheckWorld, subject?: 
   const selector = candidates(givenHosts(options) ?? ALL);
   if (subject?.kind !== 'role') return world.hosts(selector);
   if (!narrowsHosts(subject)) return hostsWithRole(selector, subject.role, world);
+
   const isWholeRole =
     !subject.state && subject.quantifier === 'each' && subject.includesDead !== false;
   if (isWholeRole) {
@@ -50,6 +51,7 @@ export function checkedHosts(options: HostOptions, world: CheckWorld, subject?: 
     // Without any host, `targets` below reports that the selector finds nothing.
     if (hosts.length > 0) return hosts;
   }
+
   const among = options.host && !isCounted(subject) ? world.targets(subject, selector) : undefined;
   const hosts = among?.map(({ host }) => host) ?? world.hosts(candidates(subject));
   return hosts.filter((host) => setOf(world.hosts(selector)).has(host));
@@ -108,8 +110,10 @@ export function overHosts(
   const counted = [subject, givenHosts(options)].find(isCounted);
   if (counted) return { holds: atLeast(neededBy(counted, truths.length), truths), holdsOn };
   if (options['any-host']) return { holds: some(truths), holdsOn };
+
   const holds = every(truths);
   if (holds === true || holdsOn.length === 0) return { holds };
+
   const facts = { hosts: holdsOn.join(', '), selector: describeSelector(options.host ?? ALL) };
   return { holds, doubt: { meant: true, code: 'check/some-hosts', facts } };
 }

@@ -41,12 +41,15 @@ export const log = defineExpectation({
   check(options, world, answers) {
     const program = roleOf(options.log);
     const wanted = textMatcher(options);
+
     const lineCounts = new Map<string, number>();
     const seen = checkedHosts(options, world, options.log).map((host, at) => {
       if (!world.isPowered(host)) return { host, holds: 'unknown', said: noPower(host) } as const;
+
       const scan = scanAnswer(answers[at], options, wanted);
       if (!scan)
         return { host, holds: false, said: msg`[saw-no-log] ${program} on ${host} has no log` };
+
       lineCounts.set(host, scan.matchingLines);
       const { lastLines, nearest, excerpt } = scan;
       const matched = scan.matched(wanted, world);
@@ -57,6 +60,7 @@ export const log = defineExpectation({
       return { host, holds: !wanted || world.test(wanted, excerpt), said };
     });
     const result = overHosts(options, seen, options.log);
+
     return render({
       ...result,
       holdsOn: occurrences(result, lineCounts),

@@ -35,6 +35,7 @@ export const measure = defineExpectation({
     const found = world.measure(measure, { during, outside, since });
     const violations = (value?: number) =>
       [{ kind: 'measure', measure, value, mustBeZero: allowsOnlyZero(is) }] as const;
+
     if ('missing' in found) {
       const saw = msg`[no-measure] no ${measure}: ${messageAt(found, 'missing')}`;
       return render({
@@ -44,6 +45,7 @@ export const measure = defineExpectation({
         violations: violations(),
       });
     }
+
     const { value, unit, isOpen } = found;
     const said =
       found.assumed?.message ??
@@ -54,17 +56,20 @@ export const measure = defineExpectation({
       found.isIdle && !world.test(is, 1)
         ? ({ meant: 'unknown', code: 'check/no-operations', facts } as const)
         : undefined;
+
     // A client that had lived on could have measured any larger value.
     const dead =
       found.hadNoClient && testLowerBound(is, value, world) === 'unknown'
         ? ({ meant: 'unknown', code: 'check/dead-client', facts } as const)
         : undefined;
+
     // Without the reads, the value would be 0.
     const restsOnReads = found.hasOnlyReads && world.test(is, 0) !== holds;
     const onlyReads =
       restsOnReads && (since ?? during) !== undefined
         ? ({ meant: 'unknown', code: 'check/only-reads', facts } as const)
         : undefined;
+
     if (holds === true)
       return render({
         holds,
@@ -72,6 +77,7 @@ export const measure = defineExpectation({
         doubt: idle ?? assumptionIn(found, facts) ?? dead ?? onlyReads,
         isTransient: isWorkSoFar(measure, is),
       });
+
     return {
       holds,
       doubt: assumptionIn(found, facts) ?? dead ?? onlyReads,

@@ -113,6 +113,7 @@ function checkProcess(
     stateOf,
     (state) => state === wanted,
   );
+
   const absent = is === 'gone' ? undefined : result.absent;
   const mayBeMisread = is === 'stopped' && result.holds === false;
   const doubt =
@@ -202,11 +203,13 @@ function checkStates(
       holds === true && found.some((state) => isTransientState(program, state, world));
     return { host, state: states.join(', '), holds, isOneGone, isTransient };
   });
+
   const counted = withoutBystanders(seen, program, options, world);
   const combined = overHosts(options, counted, subject);
   const shown =
     combined.holds === true && counted.length > 0 ? decisiveResults(counted, true) : seen;
   const wrong = shown.filter(({ holds }) => holds !== true);
+
   const isAbsent = seen.every(({ state }) => state === 'gone');
   const states = shown.map(
     ({ host, state }) => msg`[process-state] ${program} on ${host} is ${state}`,
@@ -220,6 +223,7 @@ function checkStates(
       : undefined,
     saw: joinTexts(states, ', '),
   };
+
   const evidence = () => wrong.flatMap(({ host }) => world.lastChange(program, host) ?? []);
   const goneFrom = seen.filter(({ isOneGone }) => isOneGone).map(({ host }) => host);
   return { result, evidence, goneFrom };

@@ -146,11 +146,13 @@ export function scanAnswer(
   const file = (answer ?? {}) as Partial<Record<typeof part | 'origin', Uint8Array | string>>;
   const given = file[part];
   if (given === undefined) return undefined;
+
   // A real host answers with text.
   const bytes = typeof given === 'string' ? new TextEncoder().encode(given) : given;
   const origin = file.origin instanceof Uint8Array ? file.origin : undefined;
   const own = scans.get(options) ?? new WeakMap();
   scans.set(options, own);
+
   // A whole answer has a scan of its own, since it may be evaluated again after the file has grown.
   const key = origin ?? (answer as object);
   const scan = own.get(key) ?? new TextScan(matcher);

@@ -116,6 +116,7 @@ class Sandbox {
     const crash = () => {
       throw new NotModelled('a filter that crashes jq');
     };
+
     return {
       a: crash, // assert
       b: exit,

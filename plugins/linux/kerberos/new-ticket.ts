@@ -44,6 +44,7 @@ export async function newTicket(sys: System, wanted: KinitOptions): Promise<Tick
     const what = 'Improper format of Kerberos configuration file';
     throw new CommandError(`${what} while initializing Kerberos 5 library`);
   }
+
   try {
     if (isChecked && wanted.isRenewal) return await renewTicket(sys, conf, wanted);
     const principal = principalOf(sys, conf, wanted, isChecked);
@@ -91,6 +92,7 @@ async function requestInitialTicket(
     lifetimeMs: wanted.lifetimeMs ?? configured('ticket_lifetime') ?? MAX_LIFETIME_MS,
     ...(renewableMs !== undefined && { renewableMs }),
   };
+
   const { ticket, sealedWith } = await requestTicket(sys, conf, realm, request, MIT_KDC_TIMEOUTS);
   const given = key ?? keyFromPassword(principal, await askPassword(sys, principal));
   if (given !== sealedWith) throw loginError('Password incorrect');

@@ -27,12 +27,15 @@ export async function serviceTicket(
   const cache = readTicketCache(sys, path);
   const [granting, ...others] = cache?.tickets ?? [];
   if (!cache || !granting) return undefined;
+
   const now = sys.clock.wall();
   if (granting.endsMs <= now) {
     throw new KerberosError('TICKET_EXPIRED', 'Ticket expired');
   }
+
   const known = others.find((candidate) => candidate.server === server && candidate.endsMs > now);
   if (known) return known;
+
   const request = { ticket: granting, server };
   const conf = Krb5Conf.load(sys.disk);
   const { ticket } = await requestTicket(sys, conf, realmOf(server), request, MIT_KDC_TIMEOUTS);

@@ -63,10 +63,12 @@ export function rawCommand({
         if (error instanceof NotModelled) return refuseForm(sys, name, error.construct);
         if (error instanceof BareError) return sys.fail(error.code, error.message);
         if (!(error instanceof CommandError)) throw error;
+
         if (error instanceof UsageError) {
           recordLack(sys.disk, 'usage', name);
           reportUsageError(sys);
         }
+
         const hint =
           error instanceof UsageError ? `\nTry '${name} --help' for more information.` : '';
         return sys.fail(ended(sys, name, error.code), `${name}: ${error.message}${hint}`);

@@ -30,10 +30,12 @@ export function copyTree(
   // Lists the source first, since a link can put the target inside it.
   const entries = [...walk(sys, from, { followsStart: true })];
   const added = new Set(entries.filter(({ path }) => !disk.exists(targetOf(path))));
+
   for (const entry of entries) {
     const { path, stat } = entry;
     const target = targetOf(path);
     if (stat.kind !== 'link') visit(path, stat.kind === 'directory');
+
     if (stat.kind === 'file') {
       const content = disk.read(path);
       if (isForced && !added.has(entry) && isWriteProtected(sys, target)) {
@@ -45,6 +47,7 @@ export function copyTree(
     else if (stat.kind === 'directory') disk.mkdir(target);
     else if (!disk.readLink(target)) disk.symlink(stat.target!, target);
   }
+
   const keepsOwner = preserves && user === 'root';
   for (const entry of entries.toReversed().filter(({ stat }) => stat.kind !== 'link')) {
     const { owner, group, mode, modifiedMs } = entry.stat;

@@ -84,6 +84,7 @@ function unifiedGroup(
   const trail = Math.min(context, before.length - last.from[1]);
   const from = [first.from[0] - lead, last.from[1] + trail] as const;
   const to = [first.to[0] - lead, last.to[1] + trail] as const;
+
   const lines: string[] = [];
   let at = from[0];
   for (const hunk of group) {
@@ -92,6 +93,7 @@ function unifiedGroup(
     lines.push(...marked('+', after.slice(...hunk.to)));
     at = hunk.from[1];
   }
+
   lines.push(...marked(' ', before.slice(at, from[1])));
   return `@@ -${lengthRange(from)} +${lengthRange(to)} @@\n${lines.join('')}`;
 }

@@ -38,25 +38,31 @@ export class Download {
     const given = options.value('O');
     if (given !== undefined) this.refuseResuming(given);
     if (given !== undefined && given !== '-' && this.write(given, '') > 0) return 1;
+
     if (options.has('s')) this.log('Spider mode enabled. Check if remote file exists.\n');
     let target = first;
     for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
       const address = formatUrl(target);
       if (target.scheme !== 'http') throw new NotModelled(`URL ${address}`);
+
       const { message, ms = 0 } = (await this.retry(target, address)) ?? {};
       if (!message) return NETWORK_FAILURE;
       if (message.status === 401 && target.user !== undefined) return this.rejectLogin();
+
       const status = `${message.status}`;
       const to = message.headers.get('location');
       if (!/^30[12378]$/.test(status) || to === undefined) {
         if (!status.startsWith('2')) return this.refuse(address, status, message.reason);
         return this.save(message, ms, address, nameOf(first));
       }
+
       this.log(`Location: ${to} [following]\n`);
       const next = to.startsWith('/') ? { ...target, path: to } : parseLocation(to);
       if ('invalid' in next) return this.rejectUrl(to, next);
+
       target = next;
     }
+
     this.log(`${MAX_REDIRECTS} redirections exceeded.\n`);
     return SERVER_ERROR;
   }
@@ -80,6 +86,7 @@ export class Download {
       if (count > 1) await sys.sleep(Math.min(count - 1, MAX_PAUSE_S) * 1_000);
       const attempt = count > 1 ? `  (try:${String(count).padStart(2)})` : '';
       this.log(`--${this.now()}--${attempt}  ${address}\n`);
+
       const startedMs = sys.clock.monotonic();
       try {
         const message = await this.sendWithLogin(target);
@@ -114,6 +121,7 @@ export class Download {
     const isName = address !== host;
     const isReused = this.connected === `${host}:${port}`;
     this.connected = undefined;
+
     if (isReused) this.log(`Reusing existing connection to ${host}:${port}.\n`);
     else {
       if (isName && !this.resolved.has(host)) {
@@ -122,9 +130,11 @@ export class Download {
       this.resolved.add(host);
       this.log(`Connecting to ${isName ? `${host} (${host})|${address}|` : host}:${port}... `);
     }
+
     const own = options
       .all('H')
       .map((line) => [line.replace(/:.*/s, ''), line.replace(/^[^:]*:\s*/, '')]);
+
     try {
       const message = await exchange(sys, target, {
         method: options.has('s') ? 'HEAD' : data === undefined ? 'GET' : 'POST',
@@ -150,6 +160,7 @@ export class Download {
       const isKept = message.first.startsWith('HTTP/1.1');
       const isClosed = message.headers.get('connection')?.toLowerCase() === 'close';
       if (isKept && !isClosed) this.connected = `${host}:${port}`;
+
       const lines = message.head.trimEnd().split('\r\n');
       if (options.has('S')) this.log(`\n${lines.map((line) => `  ${line}\n`).join('')}`);
       else this.log(`${message.first.replace(/^\S+ /, '')}\n`);
@@ -181,19 +192,23 @@ export class Download {
     const size = options.has('s') ? Number(declaredLength ?? 0) : body.length;
     const length = declaredLength === undefined ? 'unspecified' : `${size}${roundedLength(size)}`;
     this.log(`Length: ${length}${kind ? ` [${kind}]` : ''}\n`);
+
     if (options.has('s')) {
       const isPage = kind === 'text/html';
       const more = ' and could contain further links,\nbut recursion is disabled -- not retrieving';
       this.log(`Remote file exists${isPage ? more : ''}.\n\n`);
       return 0;
     }
+
     const file = this.chooseFile(name);
     const isStdout = file === '-';
     this.log(`Saving to: ‘${isStdout ? 'STDOUT' : file}’\n`);
     if (isStdout) sys.stdout.write(body);
     else if (this.write(file, body) > 0) return 3;
+
     const counts = `[${size}${declaredLength === undefined ? '' : `/${size}`}]`;
     this.log(formatProgress(size, ms, declaredLength !== undefined));
+
     const result = isStdout ? 'written to stdout' : `‘${file}’ saved`;
     this.log(`${this.now()} (${formatRate(size, ms)}) - ${result} ${counts}\n\n`);
     if (options.has('n'))

@@ -56,6 +56,7 @@ export function realPath({ disk }: System, path: string): string | undefined {
       real = '';
     }
   }
+
   return real || '/';
 }
 
@@ -120,6 +121,7 @@ export async function forEachPath(
       code = sys.fail(1, `${failure(path)}: ${strerror(error)}`);
     }
   }
+
   return code;
 }
 

@@ -23,10 +23,12 @@ export function takeFollow(args: readonly string[]): {
 /** Never returns. Reads each file from its end, or from its start after it was truncated. */
 export async function follow(sys: System, paths: readonly string[]): Promise<never> {
   void ignoreKeyboard(sys);
+
   const sizeOf = (path: string) => {
     const full = resolvePath(sys.cwd, path);
     return sys.disk.exists(full) ? sys.disk.stat(full).size : 0;
   };
+
   const seen = new Map(paths.map((path) => [path, sizeOf(path)]));
   let last = paths.at(-1);
   for (;;) {

@@ -69,11 +69,13 @@ function bracket(
   };
   const negated = isPlain(0, '!') || isPlain(0, '^');
   if (negated) index += 1;
+
   let body = '';
   for (let first = true; ; first = false) {
     const item = at(0);
     if (item === undefined) return undefined;
     if (isPlain(0, ']') && !first) return { source: `[${negated ? '^' : ''}${body}]`, last: index };
+
     if (isPlain(0, '[') && isPlain(1, ':')) {
       const rest = pattern.slice(index + 2);
       const name = rest.map(({ char }) => char).join('');
@@ -84,6 +86,7 @@ function bracket(
         continue;
       }
     }
+
     const to = at(2);
     if (isPlain(1, '-') && to !== undefined && !isPlain(2, ']')) {
       body +=

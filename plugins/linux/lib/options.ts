@@ -50,11 +50,13 @@ export function parseOptions(args: readonly string[], spec: OptionSpec): Options
   const { flags: flagLetters = '', numbers = {}, long = {} } = spec;
   const valueLetters = `${spec.values ?? ''}${Object.keys(numbers).join('')}`;
   const queue = [...args];
+
   const takeValue = (letter: string): void => {
     const value = queue.shift();
     if (value === undefined) throw new MissingArgument(letter, spec.usageCode);
     values.push({ letter, value });
   };
+
   while (queue.length > 0) {
     const arg = queue.shift() ?? '';
     if (arg === '--') {
@@ -82,8 +84,10 @@ export function parseOptions(args: readonly string[], spec: OptionSpec): Options
       if (spec.ordered) operands.push(...queue.splice(0));
     }
   }
+
   const all = (letter: string) =>
     values.filter((each) => each.letter === letter).map(({ value }) => value);
+
   const parsed = new Map(values.map(({ letter, value }) => [letter, numbers[letter]?.(value)]));
   return {
     number: (letter) => parsed.get(letter),

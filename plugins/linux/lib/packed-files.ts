@@ -32,6 +32,7 @@ export function unpackMembers(bytes: Uint8Array): TarMember[] | undefined {
   let at = bytes.indexOf(LINE_FEED, HEADER.length) + 1;
   const head = new TextDecoder().decode(bytes.subarray(0, at));
   if (!head.startsWith(HEADER)) return undefined;
+
   try {
     const list: (TarMember & { size: number })[] = JSON.parse(head.slice(HEADER.length));
     const members = list.map(({ size, ...member }) => {

@@ -29,9 +29,11 @@ export function echoText(args: readonly string[]): string {
       else escapes = letter === 'e';
     }
   }
+
   const text = args.slice(first).join(' ');
   const end = newline ? '\n' : '';
   if (!escapes) return text + end;
+
   const expanded = expandEscapes(text, 'echo');
   return expanded.stopped ? expanded.text : expanded.text + end;
 }
@@ -55,6 +57,7 @@ export function formatPrintf(
 ): PrintfOutput {
   const errors: string[] = [];
   const left = [...args];
+
   let text = '';
   do {
     const before = left.length;
@@ -83,21 +86,26 @@ function formatOnce(
       position = found.end;
       continue;
     }
+
     if (char !== '%') {
       text += char;
       position += 1;
       continue;
     }
+
     CONVERSION.lastIndex = position;
     const found = CONVERSION.exec(format);
     if (!found) throw new NotModelled(`conversion ${format.slice(position)}`);
+
     const [whole, ...parts] = found;
     position += whole.length;
+
     const conversion = readConversion(parts, () => Number(integer(args.shift() ?? '', errors)));
     const converted = convertNext(conversion, args, errors, formatTime);
     text += converted.text;
     if (converted.stopped) return { text, stopped: true };
   }
+
   return { text, stopped: false };
 }
 

@@ -33,6 +33,7 @@ export function launch(
     sys.stderr.write(`${name}: ${refused ?? describe(word, reason)}\n`);
     return isMissing ? 127 : 126;
   }
+
   try {
     return sys.spawn([found.path, ...rest], options);
   } catch (error) {

@@ -50,11 +50,13 @@ export function findUnit(sys: System, name: string): ServiceUnit | undefined {
 function readUnit({ disk }: System, directory: string, name: string): ServiceUnit | undefined {
   const path = `${directory}/${name}`;
   if (!name.endsWith('.service') || !disk.exists(path)) return undefined;
+
   const text = disk.readText(path);
   const value = (key: string) => new RegExp(`^${key}=(.*)$`, 'm').exec(text)?.[1] ?? '';
   const [start, role] = [value('ExecStart'), value('X-Role')];
   // Units that a scenario writes are not modelled.
   if (directory === ROLE_UNITS && !role) return undefined;
+
   return {
     name,
     path,

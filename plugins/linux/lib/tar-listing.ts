@@ -32,5 +32,6 @@ export function formatMembers(members: readonly TarMember[]): string {
     ];
     text += `${columns.join(' ')}\n`;
   }
+
   return text;
 }

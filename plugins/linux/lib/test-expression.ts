@@ -51,6 +51,7 @@ export function evaluateTest(sys: System, args: readonly string[], askShell?: Sh
       if (a === '!') return !evaluateTest(sys, [b, c, args[3] ?? ''], askShell);
       break;
   }
+
   const grammar = new Grammar(sys, args, askShell);
   const result = grammar.or();
   if (!grammar.atEnd) throw new TestError('too many arguments');
@@ -103,6 +104,7 @@ class Grammar {
       this.position += 2;
       return unary(this.sys, a, b, this.askShell);
     }
+
     this.position += 1;
     return a !== '';
   }

@@ -93,6 +93,7 @@ export class Editor implements Cursor {
         if (ending) return ending;
       }
     }
+
     return 'print';
   }
 
@@ -168,6 +169,7 @@ export class Editor implements Cursor {
   private print(action: Action): void {
     const { pattern, output } = this;
     const { lineEnd } = this.options;
+
     switch (action.name) {
       case 'p':
         output.writeLine(pattern);

@@ -52,6 +52,7 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
   const tokens = tokenize(text.replaceAll('"', ''));
   if (tokens.length === 0) return 0n;
   if (depth > MAX_DEPTH) throw new ArithmeticError(`${text}: expression recursion level exceeded`);
+
   let at = 0;
   // An operand that `&&`, `||` or `?:` leaves out is parsed, but has no effects and no errors.
   let isSkipped = false;
@@ -62,6 +63,7 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
     isSkipped = wasSkipped;
     return value;
   };
+
   const combine = (a: bigint, operator: string, b: bigint) =>
     isSkipped ? 0n : apply(text, a, operator, b);
   const fail = (): never => {
@@ -70,15 +72,18 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
   const take = (token: string): boolean => tokens[at] === token && ++at > 0;
   const numberIn = (name: string): bigint =>
     isSkipped ? 0n : evaluateArithmetic(readOperand(variables, name), variables, depth + 1);
+
   const store = (name: string, value: bigint): bigint => {
     if (!isSkipped) writeOperand(variables, name, String(BigInt.asIntN(64, value)));
     return value;
   };
+
   const sequence = (): bigint => {
     let value = assignment();
     while (take(',')) value = assignment();
     return value;
   };
+
   const assignment = (): bigint => {
     const [name = '', operator = ''] = tokens.slice(at, at + 2);
     const found = NAME.test(name) ? ASSIGNMENT.exec(operator) : null;
@@ -88,6 +93,7 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
     const right = assignment();
     return store(name, change ? combine(numberIn(name), change, right) : right);
   };
+
   const ternary = (): bigint => {
     const condition = level(0);
     if (!take('?')) return condition;
@@ -96,9 +102,11 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
     const no = skippedIf(condition !== 0n, assignment);
     return condition === 0n ? no : yes;
   };
+
   const level = (index: number): bigint => {
     const operators = LEVELS[index]?.split(' ');
     if (!operators) return unary();
+
     let left = level(index + 1);
     while (operators.includes(tokens[at] ?? '')) {
       const operator = tokens[at++] as string;
@@ -109,6 +117,7 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
     }
     return left;
   };
+
   const unary = (): bigint => {
     const next = tokens[at + 1] ?? '';
     if (/^(\+\+|--)$/.test(tokens[at] ?? '') && NAME.test(next)) {
@@ -124,16 +133,19 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
       const inner = sequence();
       return take(')') ? inner : fail();
     }
+
     const token = tokens[at++] ?? fail();
     if (/^\d+#/.test(token)) return numberInBase(text, token);
     if (/^0\d/.test(token)) return BigInt(`0o${token.slice(1)}`);
     if (/^\d/.test(token)) return BigInt(token);
     if (!NAME.test(token)) return fail();
+
     const before = numberIn(token);
     if (take('++')) store(token, before + 1n);
     else if (take('--')) store(token, before - 1n);
     return before;
   };
+
   const value = sequence();
   return at < tokens.length ? fail() : BigInt.asIntN(64, value);
 }
@@ -200,12 +212,14 @@ function tokenize(text: string): string[] {
     TOKEN.lastIndex = at;
     const found = TOKEN.exec(text);
     if (!found) throw new ArithmeticError(`${text}: syntax error: invalid arithmetic operator`);
+
     const token = found[1] as string;
     // A leading zero means octal, so a number such as `09` (from `date +%m`) is an error.
     if (/^0\d*[89]/.test(token)) {
       const start = text.slice(0, TOKEN.lastIndex).trimStart();
       throw new ArithmeticError(`${start}: value too great for base (error token is "${token}")`);
     }
+
     // Without a name next to it, `--` is two signs, as in `5--3`.
     const isSigns =
       /^(\+\+|--)$/.test(token) &&
@@ -213,6 +227,7 @@ function tokenize(text: string): string[] {
       !NAME.test(text.slice(TOKEN.lastIndex).trimStart());
     tokens.push(...(isSigns ? token : [token]));
   }
+
   return tokens;
 }
 

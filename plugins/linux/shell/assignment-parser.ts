@@ -40,14 +40,17 @@ export function readKeyedElement(
 function readElement(text: string, rest: readonly WordPart[]): Assignment | undefined {
   const open = /^([A-Za-z_]\w*)\[/.exec(text);
   if (!open) return undefined;
+
   const parts = [{ kind: 'text', text: text.slice(open[0].length) } as const, ...rest];
   const at = parts.findIndex((part) => part.kind === 'text' && /\]\+?=/.test(part.text));
   const last = parts[at];
   if (last?.kind !== 'text') return undefined;
+
   const [close = '', appends = ''] = /\](\+?)=/.exec(last.text) ?? [];
   const end = last.text.indexOf(close);
   if (/\[[^\]]*$/.test(last.text.slice(0, end)))
     throw new NotModelled('an assignment to an element inside a subscript');
+
   const index = { parts: [...parts.slice(0, at), { ...last, text: last.text.slice(0, end) }] };
   const value = withText(last.text.slice(end + close.length), parts.slice(at + 1));
   return { name: open[1] ?? '', index, value, ...(appends === '+' && { appends: true }) };

@@ -34,6 +34,7 @@ function matchBrace(items: readonly Item[], open: number) {
   let depth = 0;
   let from = open + 1;
   const pieces: Item[][] = [];
+
   for (let index = open; index < items.length; index += 1) {
     const item = items[index];
     if (item === '{') depth += 1;
@@ -51,25 +52,30 @@ function matchBrace(items: readonly Item[], open: number) {
       return sequence && { close: index, alternatives: sequence };
     }
   }
+
   return undefined;
 }
 
 /** `1..5`, `5..1..2`, `a..e`. */
 function expandSequence(items: readonly Item[]): Item[][] | undefined {
   if (!items.every((item) => typeof item === 'string')) return undefined;
+
   const text = items.join('');
   const numbers = /^(-?\d+)\.\.(-?\d+)(?:\.\.(-?\d+))?$/.exec(text);
   const letters = /^([A-Za-z])\.\.([A-Za-z])(?:\.\.(-?\d+))?$/.exec(text);
   const found = numbers ?? letters;
   if (!found) return undefined;
+
   const [, first = '', last = '', increment] = found;
   const from = numbers ? Number(first) : first.codePointAt(0)!;
   const to = numbers ? Number(last) : last.codePointAt(0)!;
   const step = Math.abs(Number(increment ?? 1)) || 1;
   checkSizeLimit('braceWords', Math.floor(Math.abs(to - from) / step) + 1);
   if (![from, to].every(Number.isSafeInteger)) return undefined;
+
   const isPadded = numbers && [first, last].some((each) => /^-?0\d/.test(each));
   const width = isPadded ? Math.max(first.length, last.length) : 0;
+
   const words: Item[][] = [];
   for (let n = from; from <= to ? n <= to : n >= to; n += from <= to ? step : -step) {
     words.push([...(numbers ? padNumber(n, width) : String.fromCodePoint(n))]);

@@ -53,13 +53,16 @@ export function parseCommand(parser: CommandParser): Command {
   const keyword = keywordOf(token);
   if (!startsCommand(token)) parser.unexpected(token);
   if (keyword !== undefined && REFUSED.has(keyword)) throw new NotModelled(keyword);
+
   const isKeyword = keyword !== undefined && Object.hasOwn(COMPOUND, keyword);
   const compound = isOperator(token, '(') ? parseSubshell : isKeyword && COMPOUND[keyword];
   if (!compound) return parseShortFunction(parser, token) ?? parseSimple(parser);
+
   if (token.kind === 'word') parser.lexer.next();
   const body = compound(parser);
   const redirects: Redirect[] = [];
   while (parseRedirect(parser, redirects));
+
   const after = parser.lexer.peek();
   // Only a keyword may follow a compound command: `{ a; } fi`.
   if (after.kind === 'word' && startsCommand(after)) parser.unexpected(after);
@@ -72,14 +75,18 @@ function parseSimple(parser: CommandParser): Command {
   const words: Word[] = [];
   const arrays: Assignment[] = [];
   const redirects: Redirect[] = [];
+
   for (;;) {
     if (parseRedirect(parser, redirects)) continue;
+
     const token = words.length === 0 ? parser.lexer.peekAssignment() : parser.lexer.peek();
     if (token.kind !== 'word') break;
+
     parser.lexer.next();
     const isDeclaration = words[0] && DECLARATIONS.has(plainText(words[0]) ?? '');
     const assignment = words.length === 0 || isDeclaration ? readAssignment(token.word) : undefined;
     const elements = assignment && parseElements(parser, token);
+
     if (words.length === 0 && assignment) {
       assignments.push({ ...assignment, ...(elements && { elements }) });
     } else if (assignment && elements) {
@@ -88,6 +95,7 @@ function parseSimple(parser: CommandParser): Command {
     } else words.push(token.word);
     refuseParenthesis(parser, words);
   }
+
   const { line } = start;
   const more = arrays.length > 0 ? { arrays } : {};
   const text = textFrom(parser, start);
@@ -141,16 +149,20 @@ function parseIf(parser: CommandParser): Compound {
 function parseFor(parser: CommandParser): Compound {
   const { lexer } = parser;
   if (isOperator(lexer.peek(), '(')) return parseCountingFor(parser, lexer.peek());
+
   const variable = literalText(parser.expectWord()) ?? '';
   if (!/^[A-Za-z_]\w*$/.test(variable)) throw new NotModelled(`for with the name ${variable}`);
+
   let words: Word[] | undefined;
   parser.skipNewlines();
+
   if (lexer.takeKeyword('in')) {
     words = [];
     while (lexer.peek().kind === 'word') words.push(parser.expectWord());
     const end = lexer.next();
     if (end.kind !== 'newline' && !isOperator(end, ';')) parser.unexpected(end);
   } else lexer.takeOperator(';');
+
   parser.skipNewlines();
   return { kind: 'for', variable, words, body: parseForBody(parser) };
 }
@@ -159,10 +171,12 @@ function parseCountingFor(parser: CommandParser, open: Token): Compound {
   const { lexer } = parser;
   const parts = lexer.nextArithmetic(open.start)?.split(';');
   if (parts?.length !== 3) parser.unexpected(open);
+
   const [first = '', condition = '', next = ''] = parts;
   lexer.takeOperator(';');
   parser.skipNewlines();
   const always = condition.trim() === '' ? '1' : condition;
+
   return {
     kind: 'counting for',
     first: lexer.arithmeticWord(first),
@@ -205,15 +219,19 @@ function parseCase(parser: CommandParser): Compound {
 function parseBranch(parser: CommandParser): CaseBranch {
   const { lexer } = parser;
   lexer.takeOperator('(');
+
   const patterns = [parser.expectWord()];
   while (lexer.takeOperator('|')) patterns.push(parser.expectWord());
   if (!lexer.takeOperator(')')) parser.unexpected(lexer.peek());
+
   const isEnd = (token: Token) =>
     isOperator(token, ';;', ';&', ';;&') || keywordOf(token) === 'esac';
   const body = parser.parseScript(isEnd);
+
   const end = lexer.peek();
   if (end.kind === 'end') parser.unexpected(end);
   if (end.kind !== 'operator') return { patterns, body, end: ';;' };
+
   lexer.next();
   return { patterns, body, end: end.operator as CaseBranch['end'] };
 }

@@ -60,10 +60,13 @@ async function runCase(shell: Shell, command: Case, streams: Streams): Promise<n
       ).test(value);
     }
     if (!matches) continue;
+
     status = body.lines.length === 0 ? 0 : await shell.runner.runScript(body, streams);
     if (end === ';;') return status;
+
     runsNext = end === ';&';
   }
+
   return status;
 }
 
@@ -144,6 +147,7 @@ async function runIteration(
 ): Promise<{ readonly status: number; readonly leaves: boolean }> {
   await shell.sys.sleep(ITERATION_MS);
   shell.loopDepth += 1;
+
   try {
     const run = () => shell.runner.runScript(body, streams);
     return { status: await (isCondition ? shell.runner.runCondition(run) : run()), leaves: false };

@@ -60,10 +60,13 @@ function parsePrimary(parser: CommandParser): Condition {
     parser.lexer.next();
     return { kind: 'binary', operator: next.operator, left: first, right: parser.expectWord() };
   }
+
   if (isLast && /^-[a-hknoprs-xzGLNORS]$/.test(operator)) parser.unexpected(next);
   if (isLast) return { kind: 'unary', operator: '-n', operand: first };
+
   const between = keywordOf(next) ?? '';
   if (!BINARY.has(between)) throw new NotModelled(`[[ with ${between}`);
+
   parser.lexer.next();
   const right = between.startsWith('-')
     ? parser.expectWord()

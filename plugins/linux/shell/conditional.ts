@@ -32,9 +32,11 @@ export async function evaluateCondition(
       return evaluateTestIn(shell, [condition.operator, operand], streams);
     }
   }
+
   const { operator } = condition;
   const left = await expander.text(condition.left, { tilde: true });
   const ignoresCase = shell.options.has('nocasematch');
+
   if (operator === '=~') {
     const pattern = regexOf(await expander.characters(condition.right)) || '()';
     // Unlike grep, bash rejects a pattern such as `*.log`.
@@ -45,6 +47,7 @@ export async function evaluateCondition(
     shell.variables.setArray('BASH_REMATCH', match?.map((group) => group ?? '') ?? []);
     return match !== null;
   }
+
   if (/^[!=]/.test(operator)) {
     const matches = matchesExtended(
       await expander.pattern(condition.right, true),
@@ -53,9 +56,11 @@ export async function evaluateCondition(
     );
     return matches === (operator !== '!=');
   }
+
   const right = await expander.text(condition.right, { tilde: true });
   if (!/^-(eq|ne|[lg][te])$/.test(operator))
     return evaluateTest(shell.sys, [left, operator, right]);
+
   const number = (text: string) => String(evaluateForCommand('[[', text, shell.variables));
   return evaluateTest(shell.sys, [number(left), operator, number(right)]);
 }

@@ -36,6 +36,7 @@ export function launch(
     if (isMissing && refused === undefined) reportMissingProgram(sys, word);
     if (isMissing) recordLack(sys.disk, 'program', word);
     else reportGap(sys, { kind: 'missing', name: word });
+
     const reason = {
       nothing: word.includes('/') ? 'No such file or directory' : 'command not found',
       directory: 'Is a directory',

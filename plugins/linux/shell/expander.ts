@@ -50,6 +50,7 @@ export class Expander {
     const { variables, options } = this.context;
     // The set has the options that differ from their defaults.
     const expandsBraces = !options.has('braceexpand');
+
     const results: string[] = [];
     for (const written of words) {
       for (const word of expandsBraces ? expandBraces(written) : [written]) {
@@ -65,6 +66,7 @@ export class Expander {
         }
       }
     }
+
     return results;
   }
 
@@ -294,6 +296,7 @@ export class Expander {
     if (operator.startsWith('/')) {
       const written = await this.characters(second ?? { parts: [] });
       const replacement = withEscapes(written, /[&\\]/);
+
       return values.map((value) =>
         replacePattern(
           value,

@@ -67,6 +67,7 @@ function firstGroup(pattern: Pattern): Group | undefined {
       from = at + 1;
     }
     if (char === '(') depth++;
+
     if (char === ')' && depth-- === 0) {
       return {
         before: pattern.slice(0, start),

@@ -31,6 +31,7 @@ export function splitFields(pieces: readonly Piece[], ifs = ' \t\n'): Field[] {
     if (current) fields.push(current);
     current = undefined;
   };
+
   for (const piece of pieces) {
     if (piece === 'boundary') finish();
     else if (!piece.splits) {
@@ -59,6 +60,7 @@ export function splitFields(pieces: readonly Piece[], ifs = ' \t\n'): Field[] {
       }
     }
   }
+
   finish();
   return fields;
 }

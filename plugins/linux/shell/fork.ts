@@ -89,12 +89,14 @@ export function fork(
     secondsOriginMs: shell.common.dynamicVariables.originMs,
     body,
   };
+
   const env = shell.variables.environment();
   const functions = shell.functions
     .entries()
     .map(([name, code]) => `[${JSON.stringify(name)},${bodyText(code)}]`);
   env.set(STATE_VARIABLE, JSON.stringify(state));
   env.set(FUNCTIONS_VARIABLE, `[${functions.join(',')}]`);
+
   // The snapshot says which variables the scenario has set.
   return launching(shell, [], () =>
     shell.sys.spawnProgram('bash', shell.sys.argv, {

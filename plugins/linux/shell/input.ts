@@ -84,6 +84,7 @@ async function readChunk(
 ): Promise<Uint8Array | 'timeout'> {
   if (file.source?.interactive)
     throw new NotModelled('reading a terminal that a parent has copied');
+
   for (;;) {
     const bytes = file.source?.take();
     if (bytes === undefined) return new Uint8Array(0);

@@ -183,6 +183,7 @@ class Interpreter implements Runner {
       endUnusedPipe(pipe);
       pipes.push(pipe);
     }
+
     return children;
   }
 
@@ -200,12 +201,14 @@ class Interpreter implements Runner {
     const children = await this.startJob(chain, streams);
     const child = children.at(-1)!;
     for (const file of this.outputFiles.splice(outerFiles)) child.exited.then(file.remove);
+
     const job = this.shell.jobs.add(
       children,
       chain.text,
       this.shell.sys,
       this.shell.options.has('pipefail'),
     );
+
     this.shell.parentJobs = [];
     this.shell.lastBackgroundPid = child.pid;
     if (this.shell.interactive) writeTo(this.shell.sys, outer.stderr, `[${job.id}] ${child.pid}\n`);
@@ -235,6 +238,7 @@ class Interpreter implements Runner {
   async runCommand(command: Command, streams: Streams): Promise<number> {
     this.shell.signals.check();
     this.enter(command);
+
     const past = pastLimit('shellDepth', this.depth);
     if (past !== undefined) {
       this.shell.complain(
@@ -244,9 +248,11 @@ class Interpreter implements Runner {
       );
       throw this.shell.interactive ? new Interrupted(2) : new ExitShell(2);
     }
+
     this.depth += 1;
     try {
       if (command.kind === 'simple') return await runSimple(this.shell, command, streams);
+
       if (command === this.unstarted) this.unstarted = undefined;
       const open = await openRedirects(
         this.shell,
@@ -255,6 +261,7 @@ class Interpreter implements Runner {
         this.expander(streams),
       );
       if (command === this.shell.onlyCommand) closeHidden(this.shell, open, streams);
+
       try {
         return await runCompound(this.shell, command, open);
       } finally {
@@ -326,15 +333,18 @@ class Interpreter implements Runner {
     let status: ExitStatus = { code: 0 };
     const codes: number[] = [];
     for (const { pid } of children) signals.foreground.add(pid);
+
     for (const { pid, exited } of children) {
       status = await signals.unlessKilled(exited);
       codes.push(status.code);
       signals.foreground.delete(pid);
     }
+
     signals.check();
     // A script survives a command that SIGINT has ended, but not such a substitution.
     if (status.signal === 'INT' && (this.shell.interactive || !command))
       throw new Interrupted(status.code);
+
     const notice = status.signal && SIGNAL_NOTICES[status.signal];
     if (notice !== undefined && status.signal !== 'INT' && command && !this.shell.isReplaced)
       this.notify(children.at(-1)!.pid, notice, command, streams);

@@ -160,6 +160,7 @@ export class Lexer {
     const line = this.line;
     const char = this.source[start];
     const place = { start, line };
+
     if (char === undefined) {
       this.readHereDocuments();
       return { kind: 'end', ...place, end: start };
@@ -170,19 +171,23 @@ export class Lexer {
       this.readHereDocuments();
       return { kind: 'newline', ...place, end: start + 1 };
     }
+
     const digits = /\d+(?=[<>])/y;
     digits.lastIndex = start;
+
     const found = digits.exec(this.source);
     if (found) {
       this.position += found[0].length;
       return { kind: 'descriptor', fd: Number(found[0]), ...place, end: this.position };
     }
+
     const operator = OPERATORS.find((each) => this.source.startsWith(each, start));
     const opensProcess = this.source[start + 1] === '(';
     if (operator !== undefined && !((operator === '<' || operator === '>') && opensProcess)) {
       this.position += operator.length;
       return { kind: 'operator', operator, ...place, end: this.position };
     }
+
     const reader = this.reader(this.source, start, line);
     const word = reader.readWord();
     this.position = reader.position;
@@ -235,6 +240,7 @@ export class Lexer {
       if (line === document.delimiter) return text;
       text += `${line}\n`;
     }
+
     // Treats an unterminated here-document as an error. bash only warns, but it is almost always a mistake.
     const message = `here-document delimited by end-of-file (wanted \`${document.delimiter}')`;
     throw new ShellSyntaxError(message, this.line);

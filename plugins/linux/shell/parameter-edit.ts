@@ -29,9 +29,11 @@ export function replacePattern(
 ): string {
   const isAnchored = operator === '/#' || operator === '/%';
   if (pattern.length === 0 && !isAnchored) return value;
+
   const source = compilePattern(pattern).source.slice(1, -1);
   const anchored = { '/#': `^${source}`, '/%': `${source}$` }[operator] ?? source;
   const flags = operator === '//' ? 'gsu' : 'su';
+
   return value.replace(new RegExp(anchored, ignoresCase ? `${flags}i` : flags), (found) => {
     if (found === '' && value !== '' && !isAnchored) return '';
     // Since bash 5.2, an unquoted `&` stands for the match.

@@ -39,6 +39,7 @@ export const parseShell = remembered((source): ParsedText => {
   const lines: List[] = [];
   const starts: number[] = [];
   const ends: number[] = [];
+
   try {
     for (;;) {
       parser.skipNewlines();
@@ -65,6 +66,7 @@ export function newLexer(source: string): Lexer {
 /** Parses the name of a parameter or element, such as `a[$i]`, that a builtin or `${!name}` has got as a text. */
 export function parseReference(text: string): Parameter | undefined {
   if (!/^([A-Za-z_]\w*(\[.+\])?|\d+|[?$!#@*-])$/s.test(text)) return undefined;
+
   try {
     const token = newLexer(`\${${text}}`).next();
     const [part] = token.kind === 'word' ? token.word.parts : [];
@@ -158,6 +160,7 @@ class Parser implements CommandParser {
       this.lexer.next();
     }
     if (timed && !startsCommand(this.lexer.peek())) return { negated, commands: [], timed };
+
     const commands: Command[] = [parseCommand(this)];
     while (isOperator(this.lexer.peek(), '|', '|&')) {
       if (isOperator(this.lexer.next(), '|&')) commands.push(withErrorsInOutput(commands.pop()!));
@@ -189,12 +192,15 @@ class Parser implements CommandParser {
     if (token.kind === 'end') {
       throw new ShellSyntaxError('syntax error: unexpected end of file', this.lineOfEnd(token));
     }
+
     const { source } = this.lexer;
     if (isOperator(token, '(') && /[?*+@!]/.test(source[token.start - 1] ?? '')) {
       throw new NotModelled('an extended pattern outside of [[ … ]]');
     }
+
     const text = token.kind === 'newline' ? 'newline' : source.slice(token.start, token.end);
     const excerpt = source.split('\n')[token.line - 1] ?? '';
+
     throw new ShellSyntaxError(
       `syntax error near unexpected token \`${text}'`,
       token.line,

@@ -29,6 +29,7 @@ export async function prepare(
   const assignments = await (argv.length === 0
     ? assign(shell, command, expander, variables)
     : expandPrefix(shell, command, streams, variables));
+
   try {
     return {
       argv,
@@ -60,6 +61,7 @@ async function assign(
     assigned.push([name, text]);
     variables.set(name, text);
   }
+
   return assigned;
 }
 
@@ -94,6 +96,7 @@ async function expandPrefix(
       restore();
     }
   }
+
   return assigned;
 }
 
@@ -105,6 +108,7 @@ async function expandWords(
 ): Promise<string[]> {
   const first = words[0] && plainText(words[0]);
   if (!DECLARATIONS.has(first ?? '')) return expander.fields(words);
+
   const argv: string[] = [];
   for (const word of words) {
     const assignment = readAssignment(word);

@@ -45,13 +45,16 @@ export async function runText(
     shell.status = 2;
     return 2;
   }
+
   const { script, starts, error } = parsed;
   if (script.lines.length === 0 && !error) shell.status = 0;
   if (options.source === '-c' && !error) shell.finalCommand = finalCommandOf(script, '-c');
+
   const { paste } = options;
   const isNested = options.source === 'eval' || shell.frames[0]?.kind === 'source';
   const typed = script.lines.map((_, at) => text.slice(starts[at], starts[at + 1]).trimEnd());
   paste?.fill(typed);
+
   for (const [at, line] of paste?.take() ?? typed.entries()) {
     options.onLine?.(line);
     options.beforeLine?.(parsed.ends[at]!);
@@ -61,6 +64,7 @@ export async function runText(
     if (options.stopOnError && shell.status !== 0) return shell.status;
   }
   if (!error) return shell.status;
+
   recordLack(shell.sys.disk, 'syntax', options.source ?? shell.name);
   reportSyntaxError(shell, error, streams, options.source);
   shell.status = 2;

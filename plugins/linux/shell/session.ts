@@ -35,10 +35,12 @@ export class ShellSession {
   ) {
     this.shell = newShell(sys);
     this.shell.interactive = true;
+
     if (joined) {
       joined.admit(this.shell);
       return;
     }
+
     setUpVariables(this.shell);
     if (this.shell.variables.get('PS1') === undefined) {
       this.shell.variables.set('PS1', DEFAULT_PROMPT);
@@ -98,10 +100,12 @@ export class ShellSession {
     );
     shell.isInBranch = isInBranch;
     shell.hasStepDirectory = dir !== undefined;
+
     const endCommand = this.shared.beginCommand(shell, dir);
     const restoreVariables = shell.variables.exportTemporarily(Object.entries(env), false);
     const stopObserving = options.place && this.shared.observeBranch(shell, options.place);
     const endOffer = paste?.offer(shell.sys);
+
     let hasExited = false;
     try {
       return await runText(shell, text, streams, {

@@ -56,13 +56,16 @@ export class SharedShell {
   beginCommand(shell: Shell, ownDirectory?: string): (keepsSettings: boolean) => void {
     for (const table of [shell.variables.bindings, shell.functions, shell.aliases])
       table.beginCommand();
+
     const before = this.settings;
     const { exportsAll, umask, limits, ...fields } = before;
     changeLaunchContext(shell.sys, { umask, limits });
     Object.assign(shell, fields);
     shell.variables.exportsAll = exportsAll;
+
     const leaveDirectory =
       ownDirectory === undefined ? this.followDirectory(shell) : enterAlone(shell, ownDirectory);
+
     return (keepsSettings) => {
       leaveDirectory();
       shell.sys.cwd = this.directory;
@@ -108,6 +111,7 @@ function settingsOf(shell: Shell): Settings {
     shell;
   const { exportsAll } = shell.variables;
   const { umask, limits } = launchContextOf(shell.sys);
+
   return {
     positional,
     lastBackgroundPid,

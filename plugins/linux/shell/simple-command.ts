@@ -34,10 +34,12 @@ export async function runSimple(
   const other = expandAlias(shell, command);
   if (other)
     return runExpandedAlias(shell, other, (script) => shell.runner.runScript(script, streams));
+
   const prepared = await prepare(shell, command, streams, shell.variables);
   if (shell.options.has('xtrace')) trace(shell, prepared, streams);
   if (prepared.argv[0] === 'exec' || command === shell.onlyCommand)
     closeHidden(shell, prepared.streams, streams);
+
   try {
     if (prepared.argv.length !== 1 || prepared.argv[0] !== 'exec')
       return await runPrepared(shell, command, prepared);
@@ -163,6 +165,7 @@ function startPrepared(
   variables: Variables,
 ): Child {
   const [word] = prepared.argv;
+
   const inFork = () => {
     if (prepared.streams.stdout.to === 'closed')
       return refuseToStart(
@@ -171,6 +174,7 @@ function startPrepared(
         streams,
         new NotModelled('closing the output of a pipeline or job'),
       );
+
     const words = prepared.argv.map(quotedWord);
     const assignments = prepared.assignments.map(([name, value]) => ({
       name,
@@ -178,6 +182,7 @@ function startPrepared(
     }));
     return fork(shell, { ...command, words, assignments, redirects: [] }, prepared.streams);
   };
+
   if (
     word === undefined ||
     shell.functions.has(word) ||
@@ -185,6 +190,7 @@ function startPrepared(
     REFUSED_BUILTINS.has(word)
   )
     return inFork();
+
   if (shell.options.has('xtrace')) trace(shell, prepared, streams);
   let child: Child | number;
   try {
@@ -196,6 +202,7 @@ function startPrepared(
     shell.complain(streams, error.record(shell.sys, 'bash'), command.line);
     child = 2;
   }
+
   return typeof child === 'number'
     ? forkFailure(
         shell,

@@ -38,10 +38,12 @@ export async function sourceFile(
   const text = sys.disk.readText(resolvePath(sys.cwd, path));
   const refused = findUnmodelledConstruct(text);
   if (refused) return refuse(sys, `${path}: line ${refused.line}`, refused.construct);
+
   const shell = newShell(sys);
   shell.useVariables(variables);
   shell.name = sys.argv[0] ?? 'bash';
   shell.frames = [{ kind: 'source', name: 'source', source: path, line: 0 }];
+
   const isExamined = isExaminer(sys);
   const silent = shell.streams.with({ stdout: { to: 'null' }, stderr: { to: 'null' } });
   try {

@@ -14,11 +14,13 @@ export function setUpVariables(shell: Shell): void {
   const observer = takeInheritedObserver(sys);
   for (const [name, value] of sys.env) variables.export(name, value);
   variables.observer = observer;
+
   const level = Number(variables.get('SHLVL') ?? 0);
   variables.export('PWD', sys.cwd);
   variables.export('SHLVL', String((Number.isInteger(level) ? level : 0) + 1));
   variables.export('OLDPWD');
   variables.set('PPID', String(sys.ppid));
+
   const uid = sys.user === 'root' ? '0' : String(accountOf(sys, sys.user)?.uid ?? 65_534);
   variables.set('UID', uid);
   variables.set('EUID', uid);

@@ -12,14 +12,17 @@ export interface TildeContext {
 /** `~`, `~/x`, `~root`, `~+`, `~-`; in an assignment also after `=` and `:`. */
 export function expandTilde(context: TildeContext, word: Word, isAssignment: boolean): Word {
   if (!word.parts.some((part) => part.kind === 'text' && part.text.includes('~'))) return word;
+
   const [first] = word.parts;
   const isNamed = first?.kind === 'text' && /^[A-Za-z_]\w*=/.test(first.text);
   const parts = word.parts.flatMap((part, index): WordPart[] => {
     if (part.kind !== 'text' || !part.text.includes('~')) return [part];
+
     const isLast = index === word.parts.length - 1;
     let pattern = /^~([^/]*)(?=$|\/)/g;
     if (isAssignment) pattern = /(?<=^|:)~([^/:]*)(?=$|[/:])/g;
     else if (isNamed && index === 0) pattern = /(?<=^\w+=|:)~([^/:]*)(?=$|[/:])/g;
+
     const expanded: WordPart[] = [];
     let from = 0;
     for (const found of part.text.matchAll(pattern)) {
@@ -32,6 +35,7 @@ export function expandTilde(context: TildeContext, word: Word, isAssignment: boo
       expanded.push({ kind: 'quoted', text: home });
       from = end;
     }
+
     return [...expanded, { kind: 'text', text: part.text.slice(from) }];
   });
   return { parts };

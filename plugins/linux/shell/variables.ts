@@ -248,10 +248,12 @@ export class Variables {
     const restorers = values
       .map(([name]) => (isPrefix ? this.hide(name, 'command') : this.bindings.hide(name)))
       .reverse();
+
     for (const [name, value] of values) {
       if (this.bindings.get(name)?.attributes) this.bindings.set(name, undefined);
       this.export(name, value);
     }
+
     return () => {
       for (const restore of restorers) restore();
     };

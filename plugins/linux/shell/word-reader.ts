@@ -66,6 +66,7 @@ export class WordReader {
         continue;
       }
       if (char === undefined || isEnd(char)) return parts;
+
       const part = this.readUnquoted(char);
       if (part) append(parts, part);
     }
@@ -123,6 +124,7 @@ export class WordReader {
       if (char === undefined) return parts;
       if (char === '"' && within === 'quote') return parts;
       if (char === '}' && within === 'brace') return parts;
+
       if (char === '"' && within === 'brace') append(parts, this.readDouble());
       else if (char === '\\') append(parts, this.readDoubleEscape(within));
       else if (char === '$') append(parts, this.readDollar(true));
@@ -154,16 +156,19 @@ export class WordReader {
       this.position += 1;
       return this.readDouble();
     }
+
     if (next === "'" && !inDouble) {
       const found = readAnsiString(this.source, this.position + 2);
       if (!found) throw unclosed("'", this.line);
       this.position = found.end;
       return { kind: 'quoted', text: found.text.split('\0', 1)[0]! };
     }
+
     this.position += 1;
     while (this.source.startsWith('\\\n', this.position)) this.skipTo(this.position + 2);
     const name = this.readName() ?? this.readSpecialName();
     if (name === undefined) return { kind: inDouble ? 'quoted' : 'text', text: '$' };
+
     const isOpenEnded = /^[A-Za-z_]/.test(name) && /[{,}]/.test(this.source[this.position] ?? '');
     return { kind: 'parameter', name, ...(isOpenEnded && { isOpenEnded }) };
   }
@@ -217,6 +222,7 @@ export class WordReader {
     const line = this.line;
     let text = '';
     this.position += 1;
+
     for (;;) {
       const char = this.source[this.position];
       if (char === undefined) throw unclosed('`', line);
@@ -228,6 +234,7 @@ export class WordReader {
         this.position += 1;
       } else text += char;
     }
+
     // Appends the `)` that the nested parser expects, after a newline so that a trailing comment cannot hide it.
     const { body } = this.readCommand(`${text}\n)`, 0, line);
     return { kind: 'command', body };
@@ -236,10 +243,12 @@ export class WordReader {
   private readBraced(inDouble: boolean): WordPart {
     const line = this.line;
     this.position += 2;
+
     const rest = this.source.slice(this.position, this.position + 2);
     const isIndirect = rest[0] === '!' && rest !== '!}';
     const isLength = rest[0] === '#' && rest !== '#}';
     if (isLength || isIndirect) this.position += 1;
+
     const name = this.readName() ?? this.readSpecialName(true) ?? this.badSubstitution();
     const selector = this.source[this.position];
     if (
@@ -250,16 +259,19 @@ export class WordReader {
       this.position += 2;
       return { kind: 'parameter', name, index: selector, operator: 'names' };
     }
+
     const index = this.readIndex();
     if (isIndirect && (index === '@' || index === '*')) {
       return this.closeBraced({ kind: 'parameter', name, index, operator: 'keys' }, line);
     }
+
     const indexed: Parameter = {
       kind: 'parameter',
       name,
       ...(index && { index }),
       ...(isIndirect && { isIndirect }),
     };
+
     if (isLength) return this.closeBraced({ ...indexed, operator: 'length' }, line);
     return this.readOperation(indexed, inDouble, line);
   }
@@ -275,6 +287,7 @@ export class WordReader {
       const operand = { parts: this.readParts((char) => char === '}') };
       return this.closeBraced({ ...indexed, operator: '@', operand }, line);
     }
+
     this.position += operator.length;
     const separator = operator === ':' ? ':' : operator.startsWith('/') ? '/' : undefined;
     const isPattern = separator !== undefined || /^[#%^,]/.test(operator);
@@ -283,9 +296,11 @@ export class WordReader {
         ? this.readDoubleParts('brace')
         : this.readFirstOperand(operator, separator);
     const parameter: Parameter = { ...indexed, operator, operand: { parts } };
+
     if (separator === undefined || this.source[this.position] !== separator) {
       return this.closeBraced(parameter, line);
     }
+
     this.position += 1;
     const second = { parts: this.readParts((char) => char === '}') };
     return this.closeBraced({ ...parameter, second }, line);

@@ -58,6 +58,7 @@ export class LoginPolicy {
       this.settings.get('pubkeyacceptedalgorithms') ??
       this.settings.get('pubkeyacceptedkeytypes') ??
       [];
+
     const offers = {
       sha1: /^(?!-)(.*[+^,])?ssh-rsa(,|$)/.test(algorithms),
       publickey: this.isOn('pubkeyauthentication'),

@@ -71,6 +71,7 @@ export class SshChannel {
     const connection = sys.net.connect(host, port, limit);
     const channel = new SshChannel(sys, connection);
     const reader = new FrameReader();
+
     let isOpen = false;
     connection.onOpen = () => {
       isOpen = true;
@@ -79,17 +80,20 @@ export class SshChannel {
       channel.frames.push(...reader.push(bytes));
       channel.wake?.();
     };
+
     connection.onEnd = () => channel.fail(`Connection to ${host} closed by remote host.`);
     connection.onError = (error) => {
       const lost = `Read from remote host ${host}: ${ERRNO_TEXT[error.code]}`;
       channel.fail(isOpen ? lost : connectFailure(host, port, error));
     };
+
     const origin = {
       label: 'no answer from sshd',
       description: msg`[awaits-sshd] sshd`,
       key: timeoutKey,
       awaits: connection,
     };
+
     const timeOut = () => channel.timeOut(port);
     const timer = timeoutMs === undefined ? undefined : sys.timer(timeoutMs, timeOut, origin);
     try {
@@ -107,6 +111,7 @@ export class SshChannel {
   async run(request: ExecRequest, hasTerminal = false): Promise<number | undefined> {
     reportGap(this.sys, { kind: 'session', session: sessionName(this.connection.local) });
     this.send('x', JSON.stringify(request));
+
     for (;;) {
       const frame = await this.receive();
       if (frame.kind === 'q') {
@@ -122,6 +127,7 @@ export class SshChannel {
         this.mayRetry = mayRetry;
         return signalled ? 255 : code;
       }
+
       if (hasTerminal)
         this.sys.stdout.write(new TextDecoder().decode(frame.payload).replaceAll('\n', '\r\n'));
       else this.sys[frame.kind === 'o' ? 'stdout' : 'stderr'].write(frame.payload);

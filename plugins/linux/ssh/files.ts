@@ -81,8 +81,10 @@ export class Transfer {
   async upload(source: string, target: string): Promise<boolean> {
     const stat = statOf(this.sys, source);
     if (!stat) throw new SshFailure(`scp: stat local "${source}": No such file or directory`);
+
     const isInto = (await this.remote.stat(target))?.kind === 'directory';
     const path = isInto ? joinPath(target, baseName(source)) : target;
+
     if (stat.kind === 'directory' && this.isRecursive) {
       const above = await this.remote.stat(directoryName(path));
       if (above?.kind !== 'directory') {
@@ -91,6 +93,7 @@ export class Transfer {
       } else if (await this.uploadTree(source, path)) return true;
       return this.fail(`failed to upload directory ${source} to ${target}`);
     }
+
     if (stat.kind === 'directory') this.fail(`local "${source}" is not a regular file`);
     else if (await this.uploadFile(source, path)) return true;
     return this.fail(`failed to upload file ${source} to ${target}`);
@@ -100,6 +103,7 @@ export class Transfer {
     checkSizeLimit('scpDepth', depth);
     const failed = await this.remote.mkdir(target);
     if (failed !== undefined) return this.fail(`remote mkdir "${target}": ${failed}`);
+
     let isGood = true;
     for (const name of this.sys.disk.list(resolvePath(this.sys.cwd, source))) {
       const from = joinPath(source, name);
@@ -109,6 +113,7 @@ export class Transfer {
         : this.uploadFile(from, to);
       isGood = (await done) && isGood;
     }
+
     return (await this.uploadAttributes(source, target)) && isGood;
   }
 
@@ -146,6 +151,7 @@ export class Transfer {
     const path = resolvePath(cwd, target);
     const failed = disk.exists(path) ? undefined : failureOf(() => disk.mkdir(path));
     if (failed !== undefined) return this.fail(`mkdir ${target}: ${failed}`);
+
     let isGood = true;
     for (const name of await this.remote.list(source)) {
       const from = joinPath(source, name);
@@ -158,6 +164,7 @@ export class Transfer {
         : this.downloadTree(from, to, depth + 1);
       isGood = (await done) && isGood;
     }
+
     if (this.preserves) {
       setAttributes(this.sys, this.sys.user, path, preserved(await this.remote.stat(source)));
     }
@@ -167,6 +174,7 @@ export class Transfer {
   private async downloadFile(source: string, target: string, stat: FileStat): Promise<boolean> {
     const content = await this.remote.read(source);
     if (content === undefined) return false;
+
     const { executable } = stat;
     try {
       const path = resolvePath(this.sys.cwd, target);

@@ -116,6 +116,7 @@ export class FrameReader {
   push(bytes: Uint8Array): Frame[] {
     const joined = joinBytes([this.buffered, bytes]);
     const view = new DataView(joined.buffer);
+
     const frames: Frame[] = [];
     let start = 0;
     while (joined.length - start >= HEADER) {
@@ -125,6 +126,7 @@ export class FrameReader {
       frames.push({ kind, payload: joined.slice(start + HEADER, end) });
       start = end;
     }
+
     this.buffered = joined.slice(start);
     return frames;
   }

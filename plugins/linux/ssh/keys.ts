@@ -54,6 +54,7 @@ export function publicKeysIn(text: string): { readonly type: string; readonly id
 export function readPrivateKey(sys: System, path: string): SshKey | undefined {
   const [, kind, body = ''] = ARMOUR.exec(sys.disk.readText(path)) ?? [];
   if (kind === undefined) return undefined;
+
   const format = kind === 'OPENSSH ' ? 'OpenSSH' : 'PEM';
   if (body.startsWith(btoa(MARK))) {
     try {
@@ -62,11 +63,13 @@ export function readPrivateKey(sys: System, path: string): SshKey | undefined {
       return undefined;
     }
   }
+
   const [named] = publicKeysIn(readTextIfExists(sys, `${path}.pub`));
   if (!named) {
     const what = msg`[no-pub-file] ${path} has no .pub file beside it, and counts as the installed key`;
     sys.caveat({ notModelled: msg`[real-ssh-key] a real ssh key`, what });
   }
+
   const passphrase = `${kind}${body}`.includes('ENCRYPTED') ? 'unknown' : '';
   return { ...INSTALLED_KEY, ...named, format, passphrase };
 }

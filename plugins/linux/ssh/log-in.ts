@@ -46,11 +46,13 @@ export async function withLogin<T>(
     const what = msg`[any-host-key] every host key is accepted`;
     sys.caveat({ notModelled: 'ssh -o StrictHostKeyChecking=yes', what });
   }
+
   const ask = async (question: string) => {
     if (to.isBatch || !channel.mayRetry || !answer) return undefined;
     sys.stderr.write(question);
     return answer();
   };
+
   const { user, host } = to;
   const keys = to.triesKeys ? identities(sys, to.identities) : [];
   const unprotected = keys.filter(({ passphrase }) => passphrase === '');
@@ -60,11 +62,13 @@ export async function withLogin<T>(
     if ((await ask(`Enter passphrase for key '${key.path}': `)) === key.passphrase)
       result = await attempt(loginWith(user, [key]));
   }
+
   if (result === undefined && to.triesPassword && channel.offers('password')) {
     if (await ask(`${user}@${host}'s password: `))
       result = await attempt({ user, keys: [], hasPassword: true });
   }
   if (result !== undefined) return result;
+
   channel.close();
   const methods = (['publickey', 'password'] as const).filter((method) => channel.offers(method));
   throw new SshFailure(`${user}@${host}: Permission denied (${methods.join(',')}).`);
@@ -80,13 +84,16 @@ function identities(sys: System, named: readonly string[]): (SshKey & { readonly
       what: msg`[keys-users-ports] its keys, users, ports and host names are not used`,
     });
   }
+
   const resolve = (name: string) => resolvePath(sys.cwd, name.replace(/^~(?=\/)/, home));
   const found = named.filter((name) => sys.disk.exists(resolve(name)));
   for (const name of named.filter((file) => !found.includes(file))) {
     sys.stderr.write(`Warning: Identity file ${name} not accessible: No such file or directory.\n`);
   }
+
   const usual = DEFAULT_IDENTITY_FILES.map((name) => `${home}/.ssh/${name}`);
   const paths = found.length > 0 ? found : usual.filter((path) => sys.disk.exists(path));
+
   return paths.flatMap((path) => {
     const key = loadKey(sys, resolve(path), path);
     if (typeof key !== 'string') return [{ ...key, path }];
@@ -101,6 +108,7 @@ export function loadKey(sys: System, path: string, name: string): SshKey | strin
     const { owner, mode } = sys.disk.stat(path);
     if (owner !== sys.user || (mode & 0o077) === 0)
       return readPrivateKey(sys, path) ?? 'error in libcrypto';
+
     const rule = '@'.repeat(59);
     const bits = (mode & 0o777).toString(8).padStart(4, '0');
     sys.stderr.write(

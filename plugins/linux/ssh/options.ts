@@ -48,9 +48,11 @@ export function readSshSettings(options: Options, portLetter: string): SshSettin
     if (!given.has(name)) given.set(name, setting.toLowerCase());
     if (name === 'connecttimeout') timeoutMs = timeOf(setting.toLowerCase());
   }
+
   const tries = (method: string, keyword: string) =>
     given.get(keyword) !== 'no' &&
     (given.get('preferredauthentications') ?? method).split(',').includes(method);
+
   return {
     port: portOf(options.value(portLetter) ?? `${PORT}`),
     timeoutMs,

@@ -69,6 +69,7 @@ export class SshServerSession {
     this.account ??= this.admission.admit(request);
     const { account } = this;
     if (!account) return this.sendJson('q', this.refusalOf(request.user));
+
     const argv = command === undefined ? ['-bash'] : ['bash', '-c', command];
     const missing = new Set<string>();
     const input = decodeInput(request);
@@ -83,6 +84,7 @@ export class SshServerSession {
       stdout: { collect: (bytes) => this.send('o', bytes) },
       stderr: { collect: (bytes) => this.send('e', bytes) },
     };
+
     const child = this.sys.spawnProgram('bash', argv, options);
     watchHeldOutput(this.sys, child.pid, ['stdout', 'stderr']);
     child.exited.then(({ code, signal }) =>
@@ -130,6 +132,7 @@ export class SshServerSession {
       );
     }
     if (!this.account) return this.reply({ error: 'Permission denied' });
+
     const { home } = this.account;
     const path = resolvePath(home, request.path.replace(/^~(?=\/|$)/, home));
     try {

@@ -125,11 +125,13 @@ class Parser {
   private call(): Expression {
     const name = this.next();
     this.expect('(');
+
     const args: Expression[] = [];
     while (!this.take(')')) {
       if (args.length > 0) this.expect(',');
       args.push(this.binary());
     }
+
     return (context) =>
       callFunction(
         name,

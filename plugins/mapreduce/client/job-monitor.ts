@@ -30,9 +30,11 @@ export async function monitorJob(
     ];
     for (const line of lines) if (!shown.includes(line)) log.info(LOG, line);
     shown = lines;
+
     const from = seen.length;
     const news = await ask.getTaskAttemptCompletionEvents({ from, max: EVENTS_AT_ONCE });
     seen.push(...news);
+
     for (const { attemptId } of news.filter(({ status }) => status === 'FAILED')) {
       log.info(LOG, `Task Id : ${attemptId}, Status : FAILED`);
       for (const line of await ask.getDiagnostics({ attemptId })) sys.stderr.write(`${line}\n`);

@@ -26,29 +26,35 @@ const LOG = 'mapreduce.JobSubmitter';
 export async function submitJob(tool: JobTool, type: AnyJobType, spec: JobSpec, number = 1) {
   const { sys, conf, log, fs } = tool;
   await configureJob(tool, type, spec);
+
   const client = new YarnClient(tool);
   const applicationId = await client.newApplicationId();
   const jobId = jobIdOf(applicationId);
   const staging = stagingFolder(conf, userOf(sys));
   const folder = `${staging}/${jobId}`;
   await checkStagingFolder(tool, staging);
+
   try {
     for (const src of [staging, folder]) {
       await fs.client.namenode.mkdirs({ src, permission: ONLY_OWNER, createParent: true });
     }
+
     log.info('mapreduce.JobResourceUploader', `Disabling Erasure Coding for path: ${folder}`);
     await uploadFiles(tool, folder);
+
     const splits = spec.splits ?? (await fileSplits(tool, spec.input ?? [], type.isOldApi));
     log.info(LOG, `number of splits:${splits.length}`);
     checkJobLimit(sys, 'tasks', splits.length + conf.read(mapredKeys['mapreduce.job.reduces']));
     conf.set('mapreduce.job.maps', String(splits.length));
     conf.set('mapreduce.job.dir', fs.qualify(folder));
+
     const { data, info } = writeSplits(splits);
     const renewer = conf.read(yarnKeys['yarn.resourcemanager.principal']) ?? '';
     const token = kerberosUserOf(sys) && (await getDelegationToken(fs.client, renewer));
     const tokens = token ? [token] : [];
     log.info(LOG, `Submitting tokens for job: ${jobId}`);
     log.info(LOG, `Executing with tokens: [${tokens.map(tokenText).join(', ')}]`);
+
     const files = {
       'job.jar': `${type.program}\n`,
       'job.split': data,
@@ -59,6 +65,7 @@ export async function submitJob(tool: JobTool, type: AnyJobType, spec: JobSpec, 
       await writeFile(fs, `${folder}/${name}`, content);
     await checkReplication(tool, `${folder}/job.jar`);
     if (number === 1) logResourceTypesLookup(tool);
+
     const submission = await masterSubmission(tool, applicationId, folder, tokens);
     const { trackingUrl } = await client.submit(submission);
     log.info('mapreduce.Job', `The url to track the job: ${trackingUrl}`);

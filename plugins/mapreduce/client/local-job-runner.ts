@@ -28,6 +28,7 @@ export async function runLocalJob(
 ): Promise<JobResult> {
   const { sys, conf, log } = tool;
   await configureJob(tool, type, spec);
+
   const splits = spec.splits ?? (await fileSplits(tool, spec.input ?? [], type.isOldApi));
   const random = sys.random('LocalJobRunner').int(0, LARGEST_INT - 1);
   const jobId = `job_local${random}_${String(number).padStart(4, '0')}`;
@@ -36,11 +37,13 @@ export async function runLocalJob(
   log.info(SUBMITTER, 'Executing with tokens: []');
   log.info(JOB, 'The url to track the job: http://localhost:8080/');
   log.info(JOB, `Running job: ${jobId}`);
+
   const job = new LocalJob(tool, type, jobId);
   const isSuccessful = await job.run(splits);
   await sys.sleep(conf.read(mapredKeys['mapreduce.client.progressmonitor.pollinterval']));
   log.info(JOB, `Job ${jobId} running in uber mode : false`);
   if (isSuccessful) log.info(JOB, ` map 100% reduce ${job.reduces > 0 ? 100 : 0}%`);
+
   const end = isSuccessful ? 'completed successfully' : 'failed with state FAILED due to: NA';
   log.info(JOB, `Job ${jobId} ${end}`);
   log.info(JOB, formatCounters(sumCounters(job.counters)));
@@ -71,6 +74,7 @@ class LocalJob {
       log.info(RUNNER, 'Waiting for map tasks');
       const parts = await this.map(splits);
       log.info(RUNNER, 'map task executor complete.');
+
       if (reduces > 0) {
         log.info(RUNNER, 'Waiting for reduce tasks');
         for (let task = 0; task < reduces; task++) {
@@ -79,6 +83,7 @@ class LocalJob {
         }
         log.info(RUNNER, 'reduce task executor complete.');
       }
+
       await committer?.commitJob();
       return true;
     } catch (error) {
@@ -94,6 +99,7 @@ class LocalJob {
     const { reduces, type } = this;
     const { data, info } = writeSplits(splits);
     const sizes = readSplitInfo(info, data.length).map(({ size }) => size);
+
     const parts: (readonly Uint8Array[])[] = [];
     for (const [task, { file }] of splits.entries()) {
       await this.task('m', task, async (context) => {
@@ -106,6 +112,7 @@ class LocalJob {
         return { bytes: undefined, counters: { ...read, ...sorted.counters } };
       });
     }
+
     return parts;
   }
 
@@ -118,11 +125,13 @@ class LocalJob {
     const { fs, log } = tool;
     const id = taskAttemptIdText({ jobId, type: kind, number }, 0);
     log.info(RUNNER, `Starting task: ${id}`);
+
     const { bytes, counters } = await work(createTaskContext(tool, fs, id));
     if (bytes && committer) {
       await committer.write(id, outputName(type, kind, number), bytes);
       await committer.commitTask(id);
     }
+
     this.counters.push(counters);
     log.info('mapred.Task', `Task '${id}' done.`);
     log.info('mapred.Task', `Final Counters for ${id}: ${formatCounters(counters)}`);

@@ -26,6 +26,7 @@ export async function masterSubmission(
   const resources = RESOURCES.map((name) => localResource(fs, folder, name));
   const localResources = await Promise.all(resources);
   const javaOptions = conf.read(mapredKeys['yarn.app.mapreduce.am.command-opts']);
+
   return {
     applicationId,
     name: conf.get('mapreduce.job.name') ?? '',
@@ -83,6 +84,7 @@ export function containerEnvironment(conf: Configuration, own: string): Record<s
     '$PWD/*',
   ];
   const pairs = own.split(',').map((pair) => pair.trim().split(/=(.*)/s));
+
   return {
     SHELL: '/bin/bash',
     LD_LIBRARY_PATH: '$PWD:{{HADOOP_COMMON_HOME}}/lib/native',

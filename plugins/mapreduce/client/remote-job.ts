@@ -66,6 +66,7 @@ export class RemoteJob {
     const { sys, rpc } = this.process;
     const report = await this.yarn.status(applicationIdOf(this.jobId));
     this.application = report;
+
     switch (report?.state) {
       case undefined:
         return this.history(

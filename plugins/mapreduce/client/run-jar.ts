@@ -31,16 +31,19 @@ export const runJar: CommandDefinition = {
 async function main(sys: System, args: readonly string[]): Promise<number> {
   const [file, ...rest] = args;
   if (file === undefined) return sys.fail(FAILED, USAGE);
+
   const path = resolvePath(sys.cwd, file);
   const jar = contentOf(sys, path);
   if (jar === undefined) {
     return sys.fail(FAILED, `JAR does not exist or is not a normal file: ${path}`);
   }
   if (jar.startsWith('PK')) return refuse(sys, 'yarn jar', "programs of other jars than Hadoop's");
+
   const mainClass = mainClassOf(jar);
   if (mainClass === STREAMING) return runProgram(sys, streaming, rest);
   if (mainClass !== undefined) return runDriver(sys, mainClass, rest);
   if (jar !== '') return uncaught(sys, 'java.io.IOException', `Error opening job jar: ${file}`);
+
   const [className] = rest;
   if (className === undefined) return sys.fail(FAILED, USAGE);
   return uncaught(sys, 'java.lang.ClassNotFoundException', className.replaceAll('/', '.'));
@@ -76,11 +79,13 @@ async function runDriver(
     for (const program of programs) sys.print(`  ${program}: ${ABOUT[program] ?? 'not modelled'}`);
     return FAILED;
   }
+
   const type = PROGRAMS.find(({ program }) => program === name);
   if (!type) {
     const modelled = PROGRAMS.map(({ program }) => program).join(', ');
     return refuse(sys, 'yarn jar', name, `modelled are ${modelled}`);
   }
+
   if (mainClass === TESTS && sys.release.behaviours.includes(BROKEN_TEST_DRIVER)) {
     const what = msg`[test-jar-lacks] its test jar rejects ${name} as an unknown program`;
     sys.caveat({ bug: BROKEN_TEST_DRIVER, release: 'Hadoop 3.5.0', what });

@@ -60,6 +60,7 @@ export function parseFileName(file: string): JobIndex | undefined {
   const parts = file.endsWith(EXTENSION) ? file.slice(0, -EXTENSION.length).split('-') : [];
   const [jobId, submitted, user, name, finished, maps, reduces, state, queue, started] = parts;
   if (jobId === undefined || started === undefined) return undefined;
+
   return {
     jobId,
     submittedAt: Number(submitted),

@@ -17,8 +17,10 @@ export class HistoryClientService implements Protocol {
   getJobReport: Protocol['getJobReport'] = async ({ jobId }) => {
     const job = await this.files.find(jobId);
     if (!job) return null;
+
     const { fs } = this.files;
     const { diagnostics } = await this.files.read(job);
+
     return {
       state: job.state,
       mapProgress: 1,

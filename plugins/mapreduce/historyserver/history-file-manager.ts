@@ -126,6 +126,7 @@ export class HistoryFileManager {
     log.info(LOG, `Deleting JobSummary file: [${this.fs.qualify(summary)}]`);
     await this.fs.delete(summary, false);
     await createFolder(this.fs, to, PERMISSION.done);
+
     // The history file moves last, so that the next scan repeats an interrupted move.
     for (const name of [`${jobId}_conf.xml`, file]) {
       const [source, target] = [`${from}/${name}`, `${to}/${name}`];

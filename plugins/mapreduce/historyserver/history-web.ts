@@ -55,6 +55,7 @@ export function startHistoryWeb(
     daemon: 'JobHistoryServer',
     absent: ABSENT_ROUTES.JobHistoryServer,
   });
+
   const startedOn = sys.clock.wall();
   const info = (request: HttpRequest) =>
     restResponse(sys, request, { historyInfo: { startedOn, ...build() } });
@@ -64,6 +65,7 @@ export function startHistoryWeb(
     const jobs = await files.all();
     return restResponse(sys, request, { jobs: { job: jobs.map(summaryOf) } });
   });
+
   addMonitoringPages(server, sys, { conf, beans, headers: FRAME_OPTIONS_HEADER });
   server.handle('/', (request) => toStartPage(sys, request, '/jobhistory'));
   server.handle('/jobhistory', async () => {
@@ -71,6 +73,7 @@ export function startHistoryWeb(
     const jobs = { title: 'Retired Jobs', records, fields: JOB, link: '/jobhistory/job' };
     return tablesPage(sys, 'JobHistory', [jobs]);
   });
+
   server.handleOthers(async (request) => {
     const { path } = request;
     const root = [`${JOBS}/`, LINKS].find((prefix) => path.startsWith(prefix));
@@ -79,6 +82,7 @@ export function startHistoryWeb(
     if (root === undefined || !page) {
       return refusalPage(sys, 'JobHistoryServer', path, `see ${JOBS}`);
     }
+
     try {
       const job = await files.find(parseJobId(id));
       if (!job) throw notFound(`job, ${id}, is not found`);
@@ -116,6 +120,7 @@ function detailsOf(record: JobRecord): object {
   const attempts = record.tasks.flatMap((task) => task.attempts);
   const count = (type: string, state: string) =>
     attempts.filter((each) => each.attemptId.includes(`_${type}_`) && each.state === state).length;
+
   return {
     ...summaryOf(record),
     uberized: false,

@@ -42,6 +42,7 @@ export const jobHistoryServer = daemon({
 async function startHistoryServer(process: DaemonProcess): Promise<object> {
   const { conf, log, sys } = process;
   sys.state('waiting');
+
   if (![...conf.written()].some(([name]) => name === ADDRESS)) {
     const hint = `Set ${ADDRESS} in mapred-site.xml on all hosts.`;
     log.warn(
@@ -49,17 +50,21 @@ async function startHistoryServer(process: DaemonProcess): Promise<object> {
       `not modelled: the history of jobs whose ApplicationMaster ran elsewhere. ${hint}`,
     );
   }
+
   const files = new HistoryFileManager(process, DistributedFileSystem.of(sys, conf));
   await files.start();
+
   const web = parseAddress(conf.read(mapredKeys['mapreduce.jobhistory.webapp.address']));
   const { host, port } = parseAddress(conf.read(mapredKeys[ADDRESS]));
   const server = new RpcServer(sys, { name: host, port, bind: host });
   const activity = () => rpcActivity('JobHistoryServer', 'MRClientProtocolService', server);
   startHistoryWeb(process, files, web, () => [activity()]);
+
   const pages = `${web.host === '0.0.0.0' ? sys.host.name : web.host}:${web.port}`;
   const service = new HistoryClientService(files, pages);
   server.serve<HSClientProtocol>(HS_CLIENT_PROTOCOL, service);
   server.start();
+
   const where = `${sys.host.name}/${sys.host.address}:${port}`;
   log.info('hs.HistoryClientService', `Instantiated HistoryClientService at ${where}`);
   sys.state('serving');

@@ -43,15 +43,18 @@ export async function fileSplits(
   const files = (await Promise.all(patterns.map((pattern) => filesOf(fs, pattern)))).flat();
   const logger = `${isOldApi ? 'mapred' : 'input'}.FileInputFormat`;
   log.info(logger, `Total input files to process : ${files.length}`);
+
   const minSize = Math.max(
     1,
     conf.read(splitKeys['mapreduce.input.fileinputformat.split.minsize']),
   );
+
   const maxSize = conf.read(splitKeys['mapreduce.input.fileinputformat.split.maxsize']);
   const total = files.reduce((sum, { length }) => sum + length, 0);
   const wanted = isOldApi
     ? Math.floor(total / Number(conf.get('mapreduce.job.maps') ?? MAPS))
     : maxSize;
+
   const splits: Split[] = [];
   for (const { path, length, blockSize } of files) {
     const hostsAt = await locate(fs, path, length);
@@ -101,6 +104,7 @@ async function filesOf(fs: DistributedFileSystem, pattern: string): Promise<Inpu
     const message = `Input Pattern ${fs.qualify(pattern)} matches 0 files`;
     throw new JavaException(INVALID_INPUT, message);
   }
+
   const files: InputFile[] = [];
   for (const data of found) {
     if (!data.status) {
@@ -111,5 +115,6 @@ async function filesOf(fs: DistributedFileSystem, pattern: string): Promise<Inpu
       if (status && (entries[0] === data || !/^[_.]/.test(name))) files.push({ ...status, path });
     }
   }
+
   return files;
 }

@@ -38,6 +38,7 @@ export function encodePairs<K, V>(
     output.raw(keyBytes);
     output.raw(valueBytes);
   }
+
   output.byte(END_MARK);
   output.byte(END_MARK);
   output.int(crc32(output.written()) | 0);
@@ -51,6 +52,7 @@ export function decodePairs<K, V>(type: PairType<K, V>, bytes: Uint8Array): Pair
   if (sum !== crc32(bytes.subarray(0, end))) {
     throw new JavaException('org.apache.hadoop.fs.ChecksumException', 'Checksum Error');
   }
+
   const pairs: Pair<K, V>[] = [];
   for (let at = 0; ; ) {
     const keyLength = readVInt(bytes, at);

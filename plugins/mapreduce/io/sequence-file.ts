@@ -21,6 +21,7 @@ export function sequenceFile<K, V>(
   output.bool(false); // compressed in blocks
   output.int(0); // metadata
   output.raw(sync);
+
   for (const [recordKey, recordValue] of pairs) {
     const keyBytes = serializeWritable(key, recordKey);
     const valueBytes = serializeWritable(value, recordValue);
@@ -29,6 +30,7 @@ export function sequenceFile<K, V>(
     output.raw(keyBytes);
     output.raw(valueBytes);
   }
+
   return output.finish();
 }
 
@@ -47,5 +49,6 @@ export function readSequenceFile<K, V>(type: PairType<K, V>, bytes: Uint8Array):
     ]);
     at = end;
   }
+
   return pairs;
 }

@@ -45,6 +45,7 @@ export function writeSplits(splits: readonly Split[]): { data: Uint8Array; info:
   info.raw(INFO_HEADER);
   writeVInt(info, VERSION);
   writeVInt(info, splits.length);
+
   for (const { className, file, hosts } of splits) {
     writeVInt(info, hosts.length);
     for (const host of hosts) TEXT.write(info, host);
@@ -56,6 +57,7 @@ export function writeSplits(splits: readonly Split[]): { data: Uint8Array; info:
     data.longNumber(file.start);
     data.longNumber(file.length);
   }
+
   return { data: data.finish(), info: info.finish() };
 }
 
@@ -67,17 +69,20 @@ export function readSplitInfo(bytes: Uint8Array, dataSize: number): SplitInfo[] 
     at += size;
     return value;
   };
+
   const text = (): string => {
     const { value, size } = readVInt(bytes, at);
     const read = TEXT.read(bytes.subarray(at, at + size + value));
     at += size + value;
     return read;
   };
+
   const infos = Array.from({ length: number() }, () => ({
     hosts: Array.from({ length: number() }, text),
     offset: number(),
     inputBytes: number(),
   }));
+
   return infos.map((info, index) => ({
     ...info,
     size: (infos[index + 1]?.offset ?? dataSize) - info.offset,

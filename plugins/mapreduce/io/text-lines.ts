@@ -37,6 +37,7 @@ export async function readLines(file: TextFile, range: FileRange) {
     bytes = joinBytes([bytes, await file.read(start + bytes.length, FURTHER_BYTES)]);
     end = endOfLine(bytes, length);
   }
+
   // Like Hadoop, replaces invalid UTF-8 and strips a byte order mark only at the start of the file.
   const decoder = new TextDecoder('utf-8', { ignoreBOM: start > 0 });
   const text = decoder.decode(bytes.subarray(0, end ?? bytes.length));

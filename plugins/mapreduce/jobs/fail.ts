@@ -21,13 +21,16 @@ export const fail: JobType<number, number, null> = {
     if (args.length === 0) {
       return sys.fail(2, `FailJob  (-failMappers|-failReducers)\n${GENERIC_USAGE.trimEnd()}\n`);
     }
+
     const failMaps = args.includes('-failMappers');
     if (failMaps === args.includes('-failReducers')) {
       return sys.fail(3, 'Exactly one of -failMappers or -failReducers must be specified.');
     }
+
     const { fs } = tool;
     conf.set(KEYS.map, String(failMaps));
     conf.set(KEYS.reduce, String(!failMaps));
+
     const input = `${fs.workingDirectory}/FailJob_in`;
     for (let map = 0; map < Number(conf.get('mapreduce.job.maps') ?? 2); map++) {
       await writeFile(fs, `${input}/${map}`, `${map}\n`);

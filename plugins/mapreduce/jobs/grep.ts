@@ -24,14 +24,17 @@ export const grep: JobType<string, string, number> = {
   async run(tool, args) {
     const [input, output, pattern, group] = args;
     const { sys, conf } = tool;
+
     if (input === undefined || output === undefined || pattern === undefined) {
       sys.print(`Grep <inDir> <outDir> <regex> [<group>]\n${GENERIC_USAGE.trimEnd()}\n`);
       return 2;
     }
+
     const { fs } = tool;
     const found = `${fs.workingDirectory}/grep-temp-${sys.random('Grep').int(0, LARGEST_INT - 1)}`;
     conf.set(PATTERN, pattern);
     if (group !== undefined) conf.set(GROUP, group);
+
     try {
       await tool.runJob(grep, { name: 'grep-search', input: [input], output: found });
       conf.set('mapreduce.job.reduces', '1');

@@ -34,15 +34,18 @@ export const pi: JobType<Samples, boolean, number> = {
     if (args.length !== 2) {
       return sys.fail(2, `Usage: ${CLASS} <nMaps> <nSamples>\n${GENERIC_USAGE.trimEnd()}\n`);
     }
+
     const maps = parseJavaInt(args[0] as string);
     const samples = parseJavaLong(args[1] as string);
     checkJobLimit(sys, 'tasks', maps);
     checkJobLimit(sys, 'samples', maps * samples);
     sys.print(`Number of Maps  = ${maps}`);
     sys.print(`Samples per Map = ${samples}`);
+
     const folder = `${NAME}_${sys.clock.wall()}_${sys.random(NAME).int(0, 2 ** 31 - 2)}`;
     const estimate = await estimatePi(tool, `${tool.fs.workingDirectory}/${folder}`, maps, samples);
     if (estimate === undefined) return 1;
+
     sys.print(`Estimated value of Pi is ${estimate}`);
     return 0;
   },
@@ -89,6 +92,7 @@ async function estimatePi(tool: JobTool, folder: string, maps: number, samples: 
   if (!(await fs.mkdirs(input))) {
     throw new JavaException(JAVA.io, `Cannot create input directory ${input}`);
   }
+
   try {
     for (let map = 0; map < maps; map++) {
       const sync = sys.random(NAME).bytes(SYNC_BYTES);
@@ -96,14 +100,17 @@ async function estimatePi(tool: JobTool, folder: string, maps: number, samples: 
       await writeFile(fs, `${input}/part${map}`, bytes, { overwrite: false });
       sys.print(`Wrote input for Map #${map}`);
     }
+
     sys.print('Starting Job');
     const start = sys.clock.wall();
     tool.conf.set('mapreduce.job.reduces', '1');
+
     const { jobId, isSuccessful } = await tool.runJob(pi, { name: NAME, input: [input], output });
     if (!isSuccessful) {
       sys.print(`Job ${jobId} failed!`);
       return undefined;
     }
+
     sys.print(`Job Finished in ${(sys.clock.wall() - start) / 1_000} seconds`);
     const bytes = await readFile(fs, `${output}/reduce-out`);
     const [[inside] = [0]] = readSequenceFile(COUNTS, bytes) as [[number, number]];

@@ -32,6 +32,7 @@ export const sleep: JobType<SleepRecord, number, null> = {
       const why = 'ERROR: number of arguments must be > 0';
       return tool.sys.fail(2, `${why}\n${USAGE}\n${GENERIC_USAGE.trimEnd()}\n`);
     }
+
     const options = readOptions(args);
     const { sys, conf } = tool;
     checkJobLimit(sys, 'tasks', options.maps);
@@ -40,12 +41,14 @@ export const sleep: JobType<SleepRecord, number, null> = {
       'records',
       Math.max(options.map, options.reduce * options.reduces) / options.record,
     );
+
     for (const task of ['map', 'reduce'] as const) {
       const { time, count } = keysOf(task);
       conf.set(time, String(options[task]));
       conf.set(count, String(Math.ceil(options[task] / options.record)));
     }
     conf.set('mapreduce.job.reduces', String(options.reduces));
+
     const empty = { className: `${SLEEP_JOB}$EmptySplit`, hosts: [] };
     const splits = Array.from({ length: Math.max(1, options.maps) }, () => empty);
     return (await tool.runJob(sleep, { name: options.name, splits })).isSuccessful ? 0 : 1;
@@ -92,6 +95,7 @@ function readOptions(args: readonly string[]) {
     '-name': (value) => (options.name = value),
     '-recordt': (value) => (options.record = parseJavaLong(value)),
   };
+
   for (let at = 0; at < args.length; at++) {
     const option = read[args[at] as string];
     if (!option) continue;
@@ -101,5 +105,6 @@ function readOptions(args: readonly string[]) {
     }
     option(value);
   }
+
   return options;
 }

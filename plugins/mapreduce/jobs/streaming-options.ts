@@ -68,15 +68,19 @@ export function readStreamingOptions(
   const { sys } = tool;
   const words = args[0] === 'streamjob' ? args.slice(1) : args;
   if (words.length === 0) return sys.fail(1, NO_ARGUMENTS);
+
   const line = parse(tool, words);
   if (typeof line === 'number') return line;
+
   const [input, output] = [line.values('input'), line.get('output')];
   if (input.length === 0) return sys.fail(1, `Required argument: -input <name>\n${HELP}`);
   if (output === undefined) return sys.fail(1, `Required argument: -output <name>\n${HELP}`);
+
   const [mapper, reducer] = [line.get('mapper'), line.get('reducer')];
   const refused = notModelled(sys, line);
   if (refused !== undefined) return refuse(sys, 'streaming', refused);
   if (mapper === undefined) return refuse(sys, 'streaming', 'a job without `-mapper`');
+
   const notRun = msg`[command-not-run] the command is never run`;
   reportIgnoredOptions(sys, 'mapred streaming', line, {
     combiner: notRun,
@@ -85,6 +89,7 @@ export function readStreamingOptions(
     lazyOutput: msg`[empty-output-written] empty output files are written too`,
   });
   configure(tool, line);
+
   const files = line.values('file');
   return { input: input.flatMap((paths) => paths.split(',')), output, mapper, reducer, files };
 }
@@ -111,10 +116,12 @@ function parse({ sys, log }: JobTool, words: readonly string[]): CommandLine | n
 
 function notModelled(sys: System, line: CommandLine): string | undefined {
   if (line.has('background')) return 'the option -background';
+
   for (const name of CLASSES) {
     const value = line.values(name).find((className) => !MODELLED_CLASS.test(className));
     if (value !== undefined) return `-${name} ${value}`;
   }
+
   for (const name of ['mapper', 'reducer']) {
     const command = line.get(name);
     if (command === undefined) continue;
@@ -124,6 +131,7 @@ function notModelled(sys: System, line: CommandLine): string | undefined {
       return `programs in ${language}; use commands of the host, such as \`awk\`, or a script for bash`;
     }
   }
+
   return undefined;
 }
 

@@ -24,21 +24,26 @@ export const streaming: JobType<string, string, string> = {
     const { conf, log, sys } = tool;
     const options = readStreamingOptions(tool, args);
     if (typeof options === 'number') return options;
+
     const { input, output, mapper, reducer, files } = options;
     conf.set(COMMANDS.map, encode(mapper));
     if (reducer !== undefined) conf.set(COMMANDS.reduce, encode(reducer));
+
     if (files.length > 0) {
       conf.set('tmpfiles', [conf.get('tmpfiles'), ...files].filter(Boolean).join(','));
     }
+
     const jar = `streamjob${sys.random('StreamJob').int(0, 2 ** 47)}.jar`;
     sys.print(
       `packageJobJar: [${files.join(', ')}] [${HADOOP_HOME}/${STREAMING_JAR}] /tmp/${jar} tmpDir=null`,
     );
     const name = conf.get('mapreduce.job.name') ?? jar;
+
     const fail = (code: number, why: string) => {
       log.error(LOG, why);
       return sys.fail(code, 'Streaming Command Failed!');
     };
+
     try {
       const { isSuccessful } = await tool.runJob(streaming, { name, input, output });
       if (!isSuccessful) return fail(1, 'Job not successful!');
@@ -46,6 +51,7 @@ export const streaming: JobType<string, string, string> = {
       if (!(error instanceof JavaException)) throw error;
       return fail(NOT_LAUNCHED, `Error Launching job : ${error.message}`);
     }
+
     log.info(LOG, `Output directory: ${output}`);
     return 0;
   },

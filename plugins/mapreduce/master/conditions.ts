@@ -40,6 +40,7 @@ export function publishJobConditions(
     const hosts = stalledHosts(
       ({ state, isAbandoned }) => state === 'ASSIGNED' || (state === 'RUNNING' && isAbandoned),
     );
+
     return (
       hosts.length > 0 && {
         message: msg`[job-awaits-nodemanager] is waiting for the NodeManager on ${briefList(hosts)} to start or stop a task`,
@@ -56,6 +57,7 @@ export function publishJobConditions(
     );
     // Without a timeout, tasks send no heartbeats.
     if (limitMs <= 0 || hosts.length === 0 || job.end) return false;
+
     return {
       message: msg`[job-tasks-silent] is getting no heartbeats from tasks on ${briefList(hosts)}; they time out after ${briefDuration(limitMs)}`,
       facts: { hosts, limitMs },

@@ -113,17 +113,21 @@ export class ContainerAllocator {
     const { log } = this.process;
     const progress = PROGRESS.setup + PROGRESS.tasks * progressOf(job);
     this.callingSinceMs = this.process.sys.clock.monotonic();
+
     const answer = await this.client.heartbeat(progress, this.blacklist.hosts);
     const { completed, allocated, surplus, headroom, nodes } = answer;
     this.noteContact();
     if (nodes) this.blacklist.setClusterSize(nodes);
+
     for (const { task, container, exitStatus, diagnostics } of completed) {
       log.info(LOG, `Received completed container ${container.containerId}`);
       if (exitStatus === EXIT.aborted) void job.abandon(task, 'KILLED', diagnostics);
       else job.failed(task, diagnostics);
     }
+
     const count = allocated.length + surplus.length;
     if (count > 0) log.info(LOG, `Got allocated containers ${count}`);
+
     for (const { task, container } of allocated) {
       // A container that completed in this heartbeat may have ended the job.
       if (task.isOver) this.client.release(container);
@@ -132,6 +136,7 @@ export class ContainerAllocator {
         this.assign(task, container);
       }
     }
+
     for (const unused of surplus)
       log.info(LOG, `Releasing unassigned container ${unused.containerId}`);
     if (headroom) this.preemptReduce(job, headroom);

@@ -69,6 +69,7 @@ export async function writeJobHistory(
       counters: { map: sum(maps), reduce: sum(reduces), total: collectJobCounters(job, conf) },
     }),
   };
+
   const own = await createHistoryFolder(conf, fs, user);
   const { tasks, events, counters, ...summary } = record;
   // The server scans for the `.jhist` file, so it is written last.
@@ -77,6 +78,7 @@ export async function writeJobHistory(
     [`${jobId}_conf.xml`]: writeHadoopXml(conf.written()),
     [historyFileName(record)]: JSON.stringify(record),
   };
+
   for (const [name, content] of Object.entries(files)) {
     const path = `${own}/${name}`;
     await writeFile(fs, `${path}_tmp`, content);

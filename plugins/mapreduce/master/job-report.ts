@@ -69,6 +69,7 @@ function countTasks(kind: 'map' | 'reduce', tasks: readonly Task[], conf: Config
   }, 0);
   const cores = conf.read(mapredKeys[`mapreduce.${kind}.cpu.vcores`]);
   const memoryMb = taskMemoryMb(kind, conf);
+
   return {
     ...launched(kind, started),
     [`Total time spent by all ${kind}s in occupied slots (ms)`]: ms,

@@ -124,6 +124,7 @@ export class Job {
     const hadContainer = attempt.container !== undefined && !attempt.isOver;
     this.move(attempt, state);
     if (this.end) return;
+
     if (state === 'FAILED' && hadContainer) this.workers.failedOn(attempt.host);
     const limit = mapredKeys[`mapreduce.${task.kind}.maxattempts`];
     if (task.failures < conf.read(limit)) {
@@ -138,18 +139,23 @@ export class Job {
   fetchFailed(mapAttemptId: string, reduce: TaskAttempt): void {
     const map = this.attempt(mapAttemptId);
     if (map?.state !== 'SUCCEEDED') return;
+
     const failures = (this.fetchFailures.get(map.id) ?? 0) + 1;
     this.fetchFailures.set(map.id, failures);
+
     const running = this.reduces.filter(({ attempts }) =>
       attempts.some(({ state }) => state === 'RUNNING'),
     );
     if (failures < MAX_FETCH_FAILURES || failures < running.length / 2) return;
+
     this.process.log.info(
       'impl.JobImpl',
       `Too many fetch-failures for output of task attempt: ${map.id} ... raising fetch failure to map`,
     );
+
     const event = this.events.findIndex(({ attemptId }) => attemptId === map.id);
     this.events[event] = { ...this.events[event]!, status: 'OBSOLETE' };
+
     const reporter = `Last failure reported by ${reduce.id} from host ${reduce.host}`;
     this.report(map, `Too many fetch failures. Failing the attempt. ${reporter}`);
     this.endAndRetry(map, 'FAILED');

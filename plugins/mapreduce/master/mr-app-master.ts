@@ -95,6 +95,7 @@ function hasWebAddresses({ conf, log }: HadoopProcess): boolean {
   const key = `yarn.resourcemanager.webapp${isHttps ? '.https' : ''}.address`;
   const ids = conf.read(yarnKeys['yarn.resourcemanager.ha.rm-ids']);
   if (ids.every((id) => conf.get(`${key}.${id}`) !== undefined)) return true;
+
   const failure = (where: string) =>
     new JavaException('java.lang.NullPointerException', `\n\tat org.apache.hadoop.${where}`);
   log.error(
@@ -102,6 +103,7 @@ function hasWebAddresses({ conf, log }: HadoopProcess): boolean {
     'Webapps failed to start. Ignoring for now:',
     failure('yarn.server.webproxy.amfilter.AmFilterInitializer.initFilter'),
   );
+
   const why = failure('mapreduce.v2.app.client.MRClientService.getHttpPort');
   log.error('rm.RMCommunicator', 'Exception while registering', why);
   log.error(LOG, 'Error starting MRAppMaster', why);
@@ -141,6 +143,7 @@ class MRAppMaster {
     this.history = new JobHistory(this.fs, this.folder, this.jobId);
     this.server = new RpcServer(sys, { name: '0.0.0.0', port: 0, handlers: 30 });
     this.server.start();
+
     const { port } = this.server;
     const address = { rpcPort: port, trackingUrl: `http://${sys.host.name}:${port}` };
     this.allocator = new ContainerAllocator(process, address, (attempt, container) => {
@@ -152,6 +155,7 @@ class MRAppMaster {
     const { sys } = this.process;
     sys.publish({ isUnfinished: true });
     if (!(await this.canLeaveHistory())) return 1;
+
     const [maps, reduces] = await this.readTasks();
     this.job = new Job(this.process, this.jobId, maps, reduces, {
       request: (attempt, isUrgent) => this.allocator.request(attempt, isUrgent),
@@ -166,6 +170,7 @@ class MRAppMaster {
     publishJobConditions(this.process, this.job, this.allocator);
     await this.allocator.register();
     this.startedAt = sys.clock.wall();
+
     if (await this.exists(COMMIT.ended)) this.job.conclude('SUCCEEDED');
     else if (!this.committer && (await this.exists(COMMIT.started))) {
       this.job.conclude('FAILED', INTERRUPTED);
@@ -174,6 +179,7 @@ class MRAppMaster {
       this.publishResult();
       if (this.job.end === 'SUCCEEDED') await this.commit();
     }
+
     await this.finish();
     this.publishResult();
     sys.state('ended');
@@ -210,6 +216,7 @@ class MRAppMaster {
     const maps = readSplitInfo(info, length).map(
       (split, number) => new Task({ jobId, type: 'm', number }, split, first),
     );
+
     const count = conf.read(mapredKeys['mapreduce.job.reduces']);
     const reduces = Array.from(
       { length: count },
@@ -222,6 +229,7 @@ class MRAppMaster {
     const { job, process, attempt, allocator } = this;
     const listener = new TaskListener(process, job, attempt, () => allocator.isInTouch);
     this.server.serve<TaskUmbilicalProtocol>(TASK_UMBILICAL_PROTOCOL, listener);
+
     const client: RpcImplementation<MRClientProtocol> = {
       getJobReport: () => createJobReport(job, this.isUnregistered),
       getCounters: () => collectJobCounters(job, process.conf),
@@ -234,10 +242,12 @@ class MRAppMaster {
       },
     };
     this.server.serve<MRClientProtocol>(MR_CLIENT_PROTOCOL, client);
+
     const check = () => {
       listener.endSilent();
       process.sys.timer(SILENCE_CHECK_MS, check);
     };
+
     check();
   }
 
@@ -247,11 +257,13 @@ class MRAppMaster {
     const { process, allocator, server } = this;
     const { sys, log, conf } = process;
     sys.state('running');
+
     const resources = await Promise.all(
       ['job.jar', 'job.xml'].map((name) => localResource(this.fs, this.folder, name)),
     );
     resources.push(...(await cachedFiles(this.fs, conf)));
     this.launcher = new ContainerLauncher(process, allocator.client, server.port, resources);
+
     if (this.committer) {
       const finished = await this.history.read(this.attempt);
       if (this.attempt > 1) log.info(LOG, `Read completed tasks from history ${finished.length}`);
@@ -259,6 +271,7 @@ class MRAppMaster {
       for (const task of finished) this.job.recover(task);
       await this.committer.setupJob();
     }
+
     if (!this.job.end) this.job.start();
     allocator.run(this.job).catch((error: unknown) => this.exitAfterAllocatorError(error));
     await this.job.tasksEnded;
@@ -314,6 +327,7 @@ class MRAppMaster {
     this.allocator.stop();
     await this.history.close();
     await this.leaveHistory();
+
     const { host, port } = parseAddress(
       conf.read(mapredKeys['mapreduce.jobhistory.webapp.address']),
     );

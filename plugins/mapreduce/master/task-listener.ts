@@ -76,13 +76,16 @@ export class TaskListener implements Protocol {
     const key = mapredKeys['mapreduce.task.timeout'];
     const limitMs = conf.read(key);
     if (limitMs <= 0) return;
+
     const now = sys.clock.monotonic();
     for (const attempt of this.job.attempts) {
       if (attempt.state !== 'RUNNING' || !attempt.isLive || now - attempt.heardAt <= limitMs)
         continue;
+
       const limits = `task timeout set: ${Math.floor(limitMs / 1_000)}s, taskTimedOut: true; task stuck timeout set: 600s, taskStuck: false`;
       const abandon = () =>
         void this.job.abandon(attempt, 'FAILED', `AttemptID:${attempt.id} ${limits}`);
+
       // A timer without delay puts the key of the time-out into the trace.
       const name = {
         label: `no heartbeat of ${attempt.id}`,

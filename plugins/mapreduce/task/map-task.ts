@@ -20,6 +20,7 @@ export async function runMap(task: TaskProcess): Promise<Counters> {
   const folder = hdfsUriPath(process.conf.get('mapreduce.job.dir') ?? '');
   const file = readSplit(await (await fs.open(`${folder}/job.split`)).read(offset, size));
   process.log.info('mapred.MapTask', `Processing split: ${splitText(file)}`);
+
   const weight = reduces > 0 ? MAP_PHASE : 1;
   const { output, counters } = await mapSplit({ type, context }, file, (part) => {
     task.progress = weight * part;
@@ -29,6 +30,7 @@ export async function runMap(task: TaskProcess): Promise<Counters> {
     'HDFS: Number of bytes read': size + counters['Bytes Read'],
     'Input split bytes': size,
   };
+
   const written = reduces > 0 ? writeSorted(task, output) : await writeUnsorted(task, output);
   return { ...read, ...written };
 }
@@ -53,11 +55,13 @@ export async function mapSplit(
   const emit = (key: Value, value: Value): void => {
     output.push([key, value]);
   };
+
   for (const [at, record] of input.records.entries()) {
     const waiting = type.map?.(context, record, emit);
     if (waiting) await waiting;
     onProgress((at + 1) / input.records.length);
   }
+
   const counters = {
     'HDFS: Number of bytes read': input.bytes,
     'HDFS: Number of bytes written': 0,
@@ -85,12 +89,14 @@ function writeSorted(task: TaskProcess, output: readonly Pair<Value, Value>[]): 
   const { type, reduces, attemptId, process } = task;
   const { parts, counters } = sortOutput(type, reduces, output);
   const index = new JuteWriter();
+
   let start = 0;
   for (const { length } of parts) {
     index.longNumber(start);
     index.longNumber(length);
     start += length;
   }
+
   const { disk, env } = process.sys;
   const [local = process.sys.cwd] = (env.get('LOCAL_DIRS') ?? '').split(',').filter(Boolean);
   const files = mapOutputFiles(local, attemptId);
@@ -109,6 +115,7 @@ export function sortOutput(
 ): { readonly parts: readonly Uint8Array[]; readonly counters: Counters } {
   const { key: keyType, value: valueType } = type.output;
   const parts: Pair<Value, Value>[][] = Array.from({ length: reduces }, () => []);
+
   let bytes = 0;
   for (const [key, values] of groupByKey<Value, Value>(type.output, output)) {
     const keySize = keyType.size ?? serializeWritable(keyType, key).length;
@@ -117,8 +124,10 @@ export function sortOutput(
     const combined = type.combine ? [type.combine(key, values)] : values;
     for (const value of combined) part.push([key, value]);
   }
+
   const encoded = parts.map((part) => encodePairs(type.output, part));
   const spilled = parts.reduce((sum, { length }) => sum + length, 0);
+
   return {
     parts: encoded,
     counters: {

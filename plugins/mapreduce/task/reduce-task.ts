@@ -42,6 +42,7 @@ export async function reduceParts(
     if (value !== undefined) result.push([key, value]);
     onProgress((at + 1) / groups.length);
   }
+
   const further = (await reducer.cleanup?.()) ?? 0;
   const bytes = reducer.encode?.(result);
   const written = bytes?.length ?? 0;

@@ -31,6 +31,7 @@ export const COPY_PHASE = 1 / 3;
 export async function fetchMapOutputs(task: TaskProcess): Promise<readonly Uint8Array[]> {
   const { sys } = task.process;
   const { maps } = task.spec;
+
   /** Map outputs still to be fetched, keyed by map attempt id. */
   const sources = new Map<string, Source>();
   const fetched = new Map<number, Uint8Array>();
@@ -39,14 +40,17 @@ export async function fetchMapOutputs(task: TaskProcess): Promise<readonly Uint8
     'mapreduce/fetch-failed',
     () => fetched.size < maps && failedFetch(sources),
   );
+
   for (let from = 0; fetched.size < maps; ) {
     const events = await task.umbilical.getMapCompletionEvents({ from, max: EVENTS_AT_ONCE });
     from += events.length;
+
     for (const event of events) {
       if (event.status === 'SUCCEEDED') {
         sources.set(event.attemptId, { event, failures: 0, notBefore: 0 });
       } else sources.delete(event.attemptId);
     }
+
     const now = sys.clock.monotonic();
     const due = [...sources.values()].filter(({ notBefore }) => notBefore <= now);
     for (const source of due) {
@@ -59,6 +63,7 @@ export async function fetchMapOutputs(task: TaskProcess): Promise<readonly Uint8
     }
     if (fetched.size < maps) await sys.sleep(POLL_MS);
   }
+
   return Array.from({ length: maps }, (_, map) => fetched.get(map) as Uint8Array);
 }
 
@@ -82,6 +87,7 @@ async function fetchFrom(task: TaskProcess, source: Source): Promise<Uint8Array 
     readTimeoutMs: TIMEOUT_MS,
     timeoutKey: 'mapreduce.reduce.shuffle.read.timeout',
   };
+
   try {
     const { status, reason, body } = await httpGet(process.sys, url, options);
     if (status === 200) return body;

@@ -29,9 +29,11 @@ async function runProgram(
   input: string,
 ): Promise<{ readonly code: number; readonly output: string }> {
   const own = `${sys.cwd}/${name}`;
+
   // `PipeMapRed.addJobConfToEnvironment`
   const env = new Map(sys.env);
   for (const [key, value] of conf.written()) env.set(key.replace(/[^A-Za-z0-9]/g, '_'), value);
+
   let output = '';
   const decoder = new TextDecoder();
   const options: SpawnOptions = {
@@ -39,6 +41,7 @@ async function runProgram(
     stdin: { text: input },
     stdout: { collect: (bytes) => (output += decoder.decode(bytes, { stream: true })) },
   };
+
   const argv = [sys.disk.exists(own) ? own : name, ...args];
   const start = async (command: readonly string[]) => sys.spawn(command, options).exited;
   try {

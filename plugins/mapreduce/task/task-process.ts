@@ -32,6 +32,7 @@ export class TaskProcess {
     const type = JOB_TYPES.find((jobType) => jobType.mapClass === mapClass);
     if (!type)
       throw new JavaException('java.lang.ClassNotFoundException', `Class ${mapClass} not found`);
+
     this.type = type;
     this.fs = DistributedFileSystem.of(sys, conf);
     this.reduces = conf.read(mapredKeys['mapreduce.job.reduces']);

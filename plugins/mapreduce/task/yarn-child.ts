@@ -35,13 +35,16 @@ async function main(sys: System, args: readonly string[]): Promise<number> {
     return sys.fail(1, 'Usage: YarnChild <host> <port> <attempt id>');
   }
   if (!findsMainClass(sys)) return 1;
+
   const process = containerProcess(sys);
   const address = { host, port: Number(port) };
   const umbilical = process.rpc.proxy<TaskUmbilicalProtocol>(TASK_UMBILICAL_PROTOCOL, address);
   const spec = await umbilical.getTask({ attemptId });
   if (!spec) return OBSOLETE;
+
   const id = parseTaskAttemptId(attemptId);
   sys.state(id.type === 'm' ? 'map' : 'reduce');
+
   try {
     const task = new TaskProcess(process, umbilical, attemptId, id, spec);
     void reportProgress(task);
@@ -53,6 +56,7 @@ async function main(sys: System, args: readonly string[]): Promise<number> {
     process.log.warn('mapred.YarnChild', 'Exception running child : ', error);
     await umbilical.fatalError({ attemptId, message: error.text });
   }
+
   return 0;
 }
 

@@ -132,10 +132,12 @@ class JobRunner {
     const fs = connectHdfs(this.sys);
     for (const job of this.accepted) {
       const { applicationId, operation } = job;
+
       const count = (measure: keyof typeof found) => {
         found[measure]++;
         operation.countsAs(measure);
       };
+
       if (!(await this.endOf(applicationId))) count('forgotten');
       else {
         const attempts = await retryUntilSuccess(this.sys, () =>
@@ -145,6 +147,7 @@ class JobRunner {
       }
       if (job.isSuccessful && (await this.resultOf(job, fs)) !== RESULT) count('lost');
     }
+
     operations.measure('forgotten', found.forgotten);
     operations.measure('ended-twice', found['ended-twice']);
     operations.verified(found.lost);

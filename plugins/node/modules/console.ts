@@ -10,12 +10,14 @@ import type { Runtime } from '../runtime/runtime.ts';
 export function createConsole(runtime: Runtime): object {
   const { stdout, stderr } = runtime.builtin<Record<'stdout' | 'stderr', Writable>>('process');
   const console = withoutTraps(() => new Console({ stdout, stderr, colorMode: false }));
+
   const started = new Map<string, number>();
   const timeLog = (label = 'default', ...more: unknown[]) => {
     const ms = runtime.loop.monotonic() - (started.get(label) ?? Number.NaN);
     const time = ms < 1_000 ? `${Number(ms.toFixed(3))}ms` : `${(ms / 1_000).toFixed(3)}s`;
     if (started.has(label)) console.log('%s: %s', label, time, ...more);
   };
+
   return Object.assign(console, {
     Console,
     // These only tell the inspector something.
@@ -64,11 +66,13 @@ export function createInputStream({ sys, loop }: Runtime): Readable {
     read() {
       isWaiting = true;
       keep();
+
       const take = (line: string | undefined) => {
         isWaiting = false;
         keep();
         stream.push(line === undefined ? null : `${line}\n`);
       };
+
       void sys.stdin.readLine().then((line) => loop.run(() => take(line)));
     },
   });

@@ -25,6 +25,7 @@ const SUBTLE = 'decrypt deriveBits deriveKey encrypt exportKey generateKey impor
 export function withCallback(loop: Loop, work: (...values: never[]) => unknown): Callback {
   return (...values) => {
     if (typeof values.at(-1) !== 'function') return work(...(values as never[]));
+
     const done = values.pop() as Callback;
     return loop.later(() => {
       let result: unknown;
@@ -42,6 +43,7 @@ export function createCrypto(runtime: Runtime): object {
   const { loop } = runtime;
   const random = runtime.sys.random('crypto');
   const randomBytes = (size: number) => Buffer.from(random.bytes(size));
+
   const randomFillSync = <T extends ArrayBufferView | ArrayBuffer>(
     target: T,
     at = 0,
@@ -53,23 +55,27 @@ export function createCrypto(runtime: Runtime): object {
     bytes.set(random.bytes(size ?? bytes.length - at), at);
     return target;
   };
+
   const randomInt = (first: number, second?: number) => {
     const [min, max] = second === undefined ? [0, first] : [first, second];
     if (!(max > min))
       throw errorWithCode('ERR_OUT_OF_RANGE', 'The value of "max" is out of range', RangeError);
     return min + Number(randomBytes(8).readBigUInt64BE() % BigInt(max - min));
   };
+
   const randomUUID = () => {
     const bytes = randomBytes(16);
     bytes[6] = (bytes[6]! & 0x0f) | 0x40;
     bytes[8] = (bytes[8]! & 0x3f) | 0x80;
     return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   };
+
   const digest = async (algorithm: string | { name: string }, data: Uint8Array | ArrayBuffer) => {
     const hash = crypto.createHash(typeof algorithm === 'string' ? algorithm : algorithm.name);
     hash.update(ArrayBuffer.isView(data) ? data : new Uint8Array(data));
     return new Uint8Array(hash.digest()).buffer;
   };
+
   const subtle = { ...refusingStubs(runtime, 'crypto.subtle', SUBTLE), digest };
   const webcrypto = { getRandomValues: randomFillSync, randomUUID, subtle };
   const { hkdfSync: hkdf, pbkdf2Sync: pbkdf2, scryptSync: scrypt, sign, verify } = crypto;
@@ -83,6 +89,7 @@ export function createCrypto(runtime: Runtime): object {
     randomInt,
     randomFill: randomFillSync,
   };
+
   return {
     ...pick(crypto, PURE),
     ...refusingStubs(runtime, 'crypto', `${RANDOM} ${OTHERS}`),

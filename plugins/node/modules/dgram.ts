@@ -59,6 +59,7 @@ class UdpSocket extends EventEmitter {
   constructor(runtime: Runtime, given: string | SocketOptions, listener?: Callback) {
     super();
     this.#runtime = runtime;
+
     const options: SocketOptions = typeof given === 'object' ? given : { type: given };
     const { type, reuseAddr = false, signal } = options;
     if (type === 'udp6') throw refusal(runtime, 'UDP over IPv6');
@@ -66,6 +67,7 @@ class UdpSocket extends EventEmitter {
       const message = 'Bad socket type specified. Valid types are: udp4, udp6';
       throw errorWithCode('ERR_SOCKET_BAD_TYPE', message, TypeError);
     }
+
     this.type = type;
     this.#isShared = reuseAddr;
     if (options.recvBufferSize) this.setRecvBufferSize(options.recvBufferSize);
@@ -77,6 +79,7 @@ class UdpSocket extends EventEmitter {
   bind(...values: unknown[]): this {
     this.#checkOpen();
     if (this.#bound) throw errorWithCode('ERR_SOCKET_ALREADY_BOUND', 'Socket is already bound');
+
     const done = takeCallback(values);
     const [first, second] = values;
     const given = typeof first === 'object' && first ? first : { port: first, address: second };
@@ -117,10 +120,12 @@ class UdpSocket extends EventEmitter {
       const message = `"${offset > parts[0]!.length ? 'offset' : 'length'}" is outside of buffer bounds`;
       throw errorWithCode('ERR_BUFFER_OUT_OF_BOUNDS', message, RangeError);
     }
+
     if (values.some(Boolean)) this.#checkNotConnected();
     const sendTo = (lookupFailure?: Error, to?: DatagramEndpoint) => {
       // Without a callback, a failed lookup is emitted as `error`. Other send errors are dropped.
       if (!to) return void (done ? done(lookupFailure) : this.emit('error', lookupFailure));
+
       // Node does not copy the buffers before this point.
       const bytes = Buffer.concat(parts).subarray(offset).subarray(0, length);
       const isTooLong = bytes.length > MAX_DATAGRAM_BYTES;
@@ -128,6 +133,7 @@ class UdpSocket extends EventEmitter {
         const error = callError(isTooLong ? 'EMSGSIZE' : 'EACCES', 'send', to);
         return void (this.#remote && done ? process.nextTick(done, error) : done?.(error));
       }
+
       const socket = this.#bound!;
       this.#runtime.loop.output(() =>
         this.#runtime.guest.datagrams.send(socket, to, new Uint8Array(bytes)),
@@ -135,6 +141,7 @@ class UdpSocket extends EventEmitter {
       if (done) process.nextTick(done, null, bytes.length);
     };
     if (!this.#remote) return this.#resolve(values[0], values[1], sendTo);
+
     // A connected socket looks nothing up, and so sends at once.
     this.#checkOpen();
     sendTo(undefined, this.#remote);
@@ -245,6 +252,7 @@ class UdpSocket extends EventEmitter {
   #open(port: number, host: string): Error | undefined {
     const address = addressOf(this.#runtime.sys, host);
     if (address === undefined) return lookupError(host);
+
     const onMessage = (datagram: Datagram) => this.#runtime.loop.run(() => this.#receive(datagram));
     try {
       this.#bound = this.#runtime.guest.bindDatagrams({
@@ -258,6 +266,7 @@ class UdpSocket extends EventEmitter {
       if (!(error instanceof SystemError)) throw error;
       return callError(error.code, 'bind', { address, port });
     }
+
     return void this.#keep(this.#hasRef);
   }
 
@@ -283,8 +292,10 @@ class UdpSocket extends EventEmitter {
       const message = `Port should be > 0 and < 65536. Received ${port}.`;
       throw errorWithCode('ERR_SOCKET_BAD_PORT', message, RangeError);
     }
+
     this.#checkOpen();
     if (!this.#bound) this.bind();
+
     const name = String(host || '127.0.0.1');
     process.nextTick(() => {
       if (this.#isClosed) return;

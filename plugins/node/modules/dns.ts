@@ -34,6 +34,7 @@ export function createDns(runtime: Runtime): object {
         else resolve(options?.all ? address : { address, family });
       }),
     );
+
   function lookup(name: string, ...rest: unknown[]): void {
     const done = rest.pop() as Callback;
     runtime.loop.later(() => {
@@ -44,6 +45,7 @@ export function createDns(runtime: Runtime): object {
       else done(null, address, 4);
     });
   }
+
   let order = 'verbatim';
   const shared = {
     ...pick(loadRealModule('node:dns'), ERROR_NAMES),
@@ -54,6 +56,7 @@ export function createDns(runtime: Runtime): object {
       order = given;
     },
   };
+
   return {
     ...shared,
     ADDRCONFIG: 32,

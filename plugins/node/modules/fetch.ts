@@ -35,8 +35,10 @@ export function createFetch(runtime: Runtime): typeof fetch {
     const request = new runtime.global.Request(input, init);
     const url = new URL(request.url);
     if (url.protocol !== 'http:') throw refusal(runtime, `fetch of ${url.protocol} URLs`);
+
     const { Agent } = runtime.builtin<typeof http>('http');
     agent ??= new Agent({ keepAlive: true, timeout: KEEP_ALIVE_MS });
+
     let call: Call = {
       url,
       method: request.method,
@@ -44,6 +46,7 @@ export function createFetch(runtime: Runtime): typeof fetch {
       body: request.body ? Buffer.from(await request.arrayBuffer()) : undefined,
       signal: init?.signal ?? (input instanceof Request ? input : request).signal,
     };
+
     for (let redirects = 0; ; redirects++) {
       const answer = await send(runtime, agent, call);
       const { location } = answer.headers;
@@ -93,10 +96,12 @@ function send(runtime: Runtime, agent: http.Agent, call: Call): Promise<http.Inc
     const request = runtime.builtin<typeof http>('http').request(url, { method, headers, agent });
     let answer: http.IncomingMessage | undefined;
     const stop = (error: Error) => (answer ?? request).destroy(error);
+
     const abort = () => {
       reject(signal.reason);
       stop(new Error('aborted'));
     };
+
     const connecting = runtime.loop.timer(CONNECT_MS, () => {
       if (request.socket?.connecting) stop(timedOut('Connect'));
     });
@@ -106,6 +111,7 @@ function send(runtime: Runtime, agent: http.Agent, call: Call): Promise<http.Inc
       socket.setTimeout(SILENCE_MS).on('timeout', silent);
       request.on('close', () => socket.off('timeout', silent));
     });
+
     request.on('close', () => {
       connecting.cancel();
       signal.removeEventListener('abort', abort);
@@ -129,10 +135,12 @@ function responseOf(
   const headers = new Headers();
   for (let at = 0; at < rawHeaders.length; at += 2)
     headers.append(rawHeaders[at]!, rawHeaders[at + 1]!);
+
   const isEmpty = WITHOUT_BODY.includes(status) || call.method === 'HEAD';
   if (isEmpty) answer.on('error', () => {}).resume();
   const body = isEmpty ? null : bodyOf(decoded(runtime, answer), call.signal);
   const response = new Response(body, { status, statusText, headers });
+
   return Object.defineProperties(response, {
     url: { value: call.url.href },
     redirected: { value: redirected },

@@ -31,11 +31,13 @@ export function watchCalls(
 
     constructor(intervalMs: number, { persistent = true, signal }: Options, look: () => void) {
       super();
+
       const tick = () => {
         if (this.isClosed) return;
         loop.timer(intervalMs, tick);
         look();
       };
+
       loop.timer(intervalMs, tick);
       loop.keep(this, persistent);
       signal?.addEventListener('abort', () => this.close(), { once: true });
@@ -65,6 +67,7 @@ export function watchCalls(
     const names = isFolder
       ? (fs.readdirSync!(path, { recursive }) as string[])
       : [posix.basename(path)];
+
     const found = new Map<string, { readonly inode: number; readonly version: string }>();
     for (const name of names) {
       const stats = statOf(posix.join(folder, name));
@@ -78,6 +81,7 @@ export function watchCalls(
   const watch = (name: unknown, ...rest: unknown[]): Watcher => {
     const [options, listener] = optionsAndListener(rest);
     fs.accessSync!(name);
+
     const path = pathOf(name);
     let known = snapshotOf(path, options.recursive);
     const watcher: Watcher = new Watcher(WATCH_INTERVAL_MS, options, () => {
@@ -102,6 +106,7 @@ export function watchCalls(
       known = statOf(path) ?? new Stats();
       if (JSON.stringify(known) !== JSON.stringify(before)) watcher.emit('change', known, before);
     };
+
     const watcher =
       watched.get(path) ?? new Watcher(options.interval ?? STAT_INTERVAL_MS, options, look);
     watched.set(path, watcher);

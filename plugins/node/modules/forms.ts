@@ -5,6 +5,7 @@ import type { Runtime } from '../runtime/runtime.ts';
 /** Encodes a `FormData` body as a multipart blob. Returns any other body unchanged. */
 export function encodedBody<T>({ sys }: Runtime, body: T): T | Blob {
   if (!(body instanceof FormData)) return body;
+
   const number = Buffer.from(sys.random('boundary').bytes(6)).toString('hex');
   const boundary = `----formdata-undici-${number}`;
   const quoted = (name: string) => `"${name.replace(/["\r\n]/g, encodeURIComponent)}"`;

@@ -48,14 +48,17 @@ export function createFs(runtime: Runtime): object {
   const later = (name: string, values: unknown[], done: Callback) => {
     let result: unknown;
     let isWaiting = false;
+
     const finish = (error?: unknown) => {
       if (error) done(asNodeError(error, name, values));
       else done(null, result, ...(name in COUNTS ? [values[1]] : []));
     };
+
     defer = (start) => {
       if (!isWaiting) loop.request(start, finish);
       isWaiting = true;
     };
+
     let failure: unknown;
     try {
       const signal = name === 'readFile' ? (values[1] as Options | undefined)?.signal : undefined;
@@ -64,6 +67,7 @@ export function createFs(runtime: Runtime): object {
     } catch (error) {
       failure = error;
     }
+
     defer = undefined;
     if (!isWaiting && runtime.guest.isAlive) finish(failure);
   };
@@ -99,6 +103,7 @@ export function createFs(runtime: Runtime): object {
       if (name === 'copyFile') copyInSteps(values, done as Callback);
       else inAnyOrder(name, withBuffer(name, values), done as Callback);
     };
+
     const count = COUNTS[name as keyof typeof COUNTS];
     promised[name] = (...values) =>
       new Promise((resolve, reject) =>
@@ -180,9 +185,11 @@ function streamsOf(module: Calls) {
       });
       if (handle) stream.once('close', () => Object.assign(handle, { fd: -1 }));
     });
+
   // Node 26 would otherwise read files with the smaller default that `ThreadLease` pins for all streams.
   const ReadStream = over(fs.ReadStream, { highWaterMark: 65_536 });
   const WriteStream = over(fs.WriteStream);
+
   return {
     ReadStream,
     WriteStream,
@@ -236,6 +243,7 @@ function promisesOf(promised: Calls, streams: ReturnType<typeof streamsOf>): obj
       });
     }
   }
+
   const ofPaths = Object.entries(promised)
     .filter(([name]) => !OF_DESCRIPTORS.test(name))
     .map(([name, call]) => [

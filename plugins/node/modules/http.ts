@@ -27,6 +27,7 @@ export function createHttp(runtime: Runtime): object {
     const withAgent = withOptions(values, { _defaultAgent: module.globalAgent });
     (http.ClientRequest as unknown as Callback).apply(request, withAgent);
   });
+
   const request = (...values: unknown[]) => new ClientRequest(...values);
   const IncomingMessage = callableSubclass(http.IncomingMessage, {});
   const ServerResponse = datedResponse(runtime);
@@ -79,6 +80,7 @@ function serverOf(runtime: Runtime, classes: object) {
       for (const socket of socketsOf(this)) if (socket.parser) socket.destroy();
     },
   });
+
   return callableSubclass(http.Server, members, (server, values) => {
     (http.Server as unknown as Callback).apply(server, withOptions(values, classes));
     // Removes Node's listener, which would start a wall-clock timer for `headersTimeout` and `requestTimeout`.

@@ -64,6 +64,7 @@ function createModule(runtime: Runtime): object {
     const name = String(from);
     return runtime.requireFrom(name.startsWith('file:') ? decodeURI(new URL(name).pathname) : name);
   };
+
   return {
     ...refusingStubs(runtime, 'module', 'Module SourceMap register runMain'),
     globalPaths: [],

@@ -50,6 +50,7 @@ export function createAsyncHooks(runtime: Runtime): object {
       runtime.guest.onEnd(() => this.disable());
     }
   }
+
   const others = refusingStubs(
     runtime,
     'async_hooks',
@@ -66,16 +67,19 @@ export function createChannels(): object {
   );
   type Channel = ReturnType<typeof channels.channel>;
   type Listener = Parameters<Channel['subscribe']>[0];
+
   const named = new Map<string, Channel>();
   const channel = (name: string) => {
     if (!named.has(name)) named.set(name, channels.channel(Symbol(name)));
     return named.get(name)!;
   };
+
   const stagesOf = (name: string) =>
     ['start', 'end', 'asyncStart', 'asyncEnd', 'error'].map((stage) => [
       stage,
       channel(`tracing:${name}:${stage}`),
     ]);
+
   return {
     Channel: channels.Channel,
     channel,

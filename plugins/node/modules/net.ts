@@ -19,10 +19,12 @@ export function createNet(runtime: Runtime): object {
   }
   // Restores the class name, which the build minifies, because some packages check for `Socket`.
   Object.defineProperty(Socket, 'name', { value: 'Socket' });
+
   const connect = (...values: unknown[]) => {
     const options = endpointOf(runtime, values);
     return new Socket(options).setTimeout(options.timeout ?? 0).connect(...values);
   };
+
   const Server = callableSubclass<Server>(
     EventEmitter,
     serverMembers(runtime).members,
@@ -33,6 +35,7 @@ export function createNet(runtime: Runtime): object {
       if (typeof listener === 'function') server.on('connection', listener as Callback);
     },
   );
+
   let attemptMs = ATTEMPT_MS.usual;
   return {
     ...pick(net, 'BlockList SocketAddress isIP isIPv4 isIPv6'),

@@ -11,11 +11,13 @@ export function createOs(runtime: Runtime): object {
   const homedir = () => launch.env.HOME ?? '/root';
   const id = sys.user === 'root' ? 0 : 1_000;
   const times = { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 };
+
   const card = (address: string, internal: boolean) => {
     const [netmask, bits] = internal ? ['255.0.0.0', 8] : ['255.255.255.0', 24];
     const mac = '00:00:00:00:00:00';
     return [{ address, netmask, family: 'IPv4', mac, internal, cidr: `${address}/${bits}` }];
   };
+
   return {
     EOL: '\n',
     devNull: '/dev/null',

@@ -36,6 +36,7 @@ export function createPerformance(runtime: Runtime): object {
   const process = runtime.builtin<{ uptime(): number }>('process');
   const now = () => Math.round(process.uptime() * 1e6) / 1_000;
   const timeOrigin = runtime.loop.wall() - now();
+
   const listeners = new Set<(entry: Entry) => void>();
   const timeline = createTimeline(now, listeners);
   const performance = Object.assign(
@@ -51,11 +52,13 @@ export function createPerformance(runtime: Runtime): object {
       },
     },
   );
+
   const createHistogram = (options?: object): RecordableHistogram =>
     Object.assign(
       real.createHistogram(options),
       refusingStubs(runtime, 'histogram', 'recordDelta'),
     );
+
   return {
     ...refusingStubs(runtime, 'perf_hooks', REFUSED_OF_MODULE),
     ...pick(real, 'constants'),
@@ -91,15 +94,18 @@ function createTimeline(now: () => number, listeners: ReadonlySet<(entry: Entry)
     for (const listener of listeners) listener(entry);
     return entry;
   };
+
   const clear = (type: string) => (name?: string) => {
     entries = entries.filter((one) => one.entryType !== type || one.name !== (name ?? one.name));
   };
+
   const timeOf = (moment: Moment) => {
     if (typeof moment !== 'string') return moment;
     const mark = entries.findLast(({ entryType, name }) => entryType === 'mark' && name === moment);
     if (mark) return mark.startTime;
     throw new DOMException(`The "${moment}" performance mark has not been set`, 'SyntaxError');
   };
+
   return {
     ...entryList(() => entries),
     clearMarks: clear('mark'),

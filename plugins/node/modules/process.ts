@@ -105,10 +105,12 @@ export function createProcess(runtime: Runtime) {
     kill: (pid: number, signal?: string | number) => kill(runtime, pid, signal),
     abort: () => sys.exit(EXIT.aborted),
   });
+
   own.on('warning', (warning) => own.stderr.write(`(node:${sys.pid}) ${warning}\n`));
   defineLazily(own, 'stdin', () => createInputStream(runtime));
   refuseValues(runtime, own, 'process', 'allowedNodeEnvironmentFlags moduleLoadList');
   catchSignals(runtime, own);
+
   if (!/^((Etc\/)?(UTC|GMT))?$/.test(launch.env.TZ ?? '')) {
     sys.caveat({ notModelled: `TZ=${launch.env.TZ}`, what: 'the local time of Node is UTC' });
   }
@@ -123,10 +125,12 @@ function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
   let isExiting = false;
   let isMainPending = false;
   let capture: Callback | null = null;
+
   const end = (code: number): never => {
     loop.flush(true);
     return sys.exit(code & 0xff);
   };
+
   const exit = (code = own.exitCode): never => {
     // An assignment would throw if the program has frozen `process`.
     const isStored = Reflect.set(own, 'exitCode', code);
@@ -137,6 +141,7 @@ function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
     }
     return end(Number((isStored ? own.exitCode : code) ?? 0));
   };
+
   const complain = (error: unknown) => {
     loop.flush(true);
     sys.stderr.write(`${describe(error)}\n`);
@@ -144,6 +149,7 @@ function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
     sys.observe('crashed', { role: launch.name, error: text, place: topFrameLocation(error) });
     noteNewerApi(sys, text);
   };
+
   const uncaught = (error: unknown, origin: unknown) => {
     try {
       own.emit('uncaughtExceptionMonitor', error, origin);
@@ -154,9 +160,11 @@ function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
       complain(second);
       end(EXIT.handlerThrew);
     }
+
     complain(error);
     exit(EXIT.uncaught);
   };
+
   loop.onEvent = (event, value, detail) => {
     if (event === 'uncaughtException') uncaught(value, detail);
     if (event === 'unhandledRejection' && !own.emit(event, value, detail)) uncaught(value, event);
@@ -170,6 +178,7 @@ function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
       if (loop.isIdle) exit(own.exitCode ?? (isMainPending ? EXIT.unsettledAwait : undefined));
     });
   };
+
   const awaitMain = (main: Promise<unknown> | undefined) => {
     isMainPending = main !== undefined;
     const failed = (error: unknown) => loop.guarded(() => uncaught(error, 'uncaughtException'));
@@ -177,6 +186,7 @@ function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
       isMainPending = false;
     });
   };
+
   return {
     exit,
     reallyExit: end,

@@ -38,11 +38,13 @@ class Port {
     const address = host ? addressOf(sys, host) : '0.0.0.0';
     if (address === undefined) return lookupError(host!);
     this.address = !host || host === '::' ? '::' : address;
+
     const accept = (connection: Connection) => {
       // Pauses the connection so that no data arrives before the socket's handlers are attached.
       connection.pause();
       loop.run(() => this.accept(connection));
     };
+
     try {
       this.listener = sys.net.listen(Number(port), accept, { address, backlog });
     } catch (error) {
@@ -63,6 +65,7 @@ class Port {
     const { server, sockets } = this;
     const isFull = sockets.size >= (server.maxConnections ?? Number.POSITIVE_INFINITY);
     if (isFull || !this.listener || connection.state === 'closed') return connection.close();
+
     const net = this.runtime.builtin<{ Socket: new (options: object) => Socket }>('net');
     const socket = new net.Socket({ allowHalfOpen: server.allowHalfOpen });
     socket[ATTACH](connection);
@@ -84,10 +87,12 @@ class Port {
 /** @param beforeClose called with the open sockets when the server stops listening */
 export function serverMembers(runtime: Runtime, beforeClose?: (sockets: Socket[]) => void) {
   const ports = new WeakMap<object, Port>();
+
   const portOf = (server: object) => {
     if (!ports.has(server)) ports.set(server, new Port(runtime, server as Server));
     return ports.get(server)!;
   };
+
   const socketsOf = (server: object) => [...portOf(server).sockets];
   const members = {
     get listening() {
@@ -99,10 +104,12 @@ export function serverMembers(runtime: Runtime, beforeClose?: (sockets: Socket[]
         const message = 'Listen method has been called more than once without closing.';
         throw errorWithCode('ERR_SERVER_ALREADY_LISTEN', message);
       }
+
       const endpoint = endpointOf(runtime, values);
       const listener = values.at(-1);
       if (typeof listener === 'function') this.once('listening', listener as Callback);
       endpoint.signal?.addEventListener('abort', () => port.close(), { once: true });
+
       const error = port.open(endpoint);
       process.nextTick(() =>
         error ? this.emit('error', error) : port.listener && this.emit('listening'),

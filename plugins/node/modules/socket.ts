@@ -102,10 +102,12 @@ export class Socket extends Duplex {
       const message = 'The "options" or "port" or "path" argument must be specified';
       throw errorWithCode('ERR_MISSING_ARGS', message, TypeError);
     }
+
     const listener = values.at(-1);
     if (typeof listener === 'function') this.once('connect', listener as Callback);
     if (this.destroyed) (this as unknown as { _undestroy(): void })._undestroy();
     this.connecting = true;
+
     const name = host || 'localhost';
     const address = addressOf(sys, name);
     if (address === undefined) loop.later(() => this.destroy(lookupError(name)));
@@ -121,9 +123,11 @@ export class Socket extends Duplex {
     const { loop, guest } = this.#runtime;
     const run = inContext((task: () => void) => this.#connection === connection && task());
     const handle = (task: () => void) => loop.run(() => run(task));
+
     const incoming: Uint8Array[] = [];
     this.#connection = connection;
     this.#isPaused = this.#hasEnded = this.#isBroken = this.#resets = false;
+
     // Closes the parser when the process exits. Otherwise it would keep the whole simulated process in memory.
     // A process can end inside a request handler, while its parser runs. Closing it then would crash Node.
     this.#forget = guest.onEnd(() => loop.cleanUp(() => this.parser?.close()));
@@ -215,6 +219,7 @@ export class Socket extends Duplex {
     const { loop } = this.#runtime;
     const connection = this.#connection;
     const resets = this.#resets;
+
     this.#connection = undefined;
     this.connecting = false;
     this.#outgoing = [];
@@ -284,12 +289,14 @@ export class Socket extends Duplex {
   /** A write is complete when the send buffer of the host has taken it. */
   #send(connection: Connection, bytes: Buffer, done: Done): void {
     if (this.#isBroken) return done(callError('EPIPE', 'write'));
+
     const { loop } = this.#runtime;
     const room = Math.max(SEND_BUFFER_BYTES - this.#outgoingBytes - connection.pendingBytes, 0);
     this.#queue(connection, bytes.subarray(0, room));
     this.#blocked = bytes.length > room ? done : undefined;
     this.#touch();
     if (!this.#blocked) return done();
+
     const goOn = () => this.#takeBlocked() && this.#send(connection, bytes.subarray(room), done);
     loop.timer(SEND_BUFFER_MS, () => {
       if (connection.pendingBytes === 0) return goOn();

@@ -60,6 +60,7 @@ export class Stats extends Entry {
       blksize: 4096,
       blocks: Math.ceil(size / 4096) * 8,
     });
+
     for (const time of ['atime', 'mtime', 'ctime', 'birthtime']) {
       const ms = time === 'atime' ? accessedMs : modifiedMs;
       Object.assign(this, { [time]: new Date(ms), [`${time}Ms`]: ms });

@@ -144,17 +144,21 @@ function promisesOf(timeout: Start, interval: Start, immediate: Start) {
   const wait = (start: Start, ms?: number, value?: unknown, { signal, ref }: WaitOptions = {}) =>
     new Promise((resolve, reject) => {
       if (signal?.aborted) return reject(abortError(signal));
+
       const abort = () => {
         timer.close();
         reject(abortError(signal!));
       };
+
       const timer = start(() => {
         signal?.removeEventListener('abort', abort);
         resolve(value);
       }, ms);
+
       if (ref === false) timer.unref();
       signal?.addEventListener('abort', abort, { once: true });
     });
+
   async function* setInterval(ms?: number, value?: unknown, { signal, ref }: WaitOptions = {}) {
     let due = 0;
     let wake = () => {};
@@ -162,9 +166,11 @@ function promisesOf(timeout: Start, interval: Start, immediate: Start) {
       due++;
       wake();
     };
+
     const timer = interval(tick, ms);
     if (ref === false) timer.unref();
     signal?.addEventListener('abort', tick);
+
     try {
       for (;;) {
         if (signal?.aborted) throw abortError(signal);
@@ -182,6 +188,7 @@ function promisesOf(timeout: Start, interval: Start, immediate: Start) {
       signal?.removeEventListener('abort', tick);
     }
   }
+
   return {
     setTimeout: (ms?: number, value?: unknown, options?: WaitOptions) =>
       wait(timeout, ms, value, options),

@@ -22,6 +22,7 @@ function unusable(name: string, functions: string, harmless?: Make): Record<stri
 function createCluster(): object {
   const settings = {};
   const setupPrimary = (given?: object) => void Object.assign(settings, given);
+
   return Object.assign(new EventEmitter(), {
     isPrimary: true,
     isMaster: true,

@@ -27,9 +27,11 @@ export function drawPoolMs({ sys }: Runtime): number {
 
 export function writeFileCalls(runtime: Runtime, inPool: PoolCall, flag: 'w' | 'a') {
   const step = (name: string, ...values: unknown[]) => inPool(name, values, drawPoolMs(runtime));
+
   const write = async (file: unknown, parts: Parts, options: Options, chunkBytes: number) => {
     const { encoding, mode, flush, signal } = options;
     if (signal?.aborted) throw abortError(signal);
+
     const fd =
       typeof file === 'number' ? file : await step('open', file, options.flag ?? flag, mode);
     try {
@@ -45,11 +47,13 @@ export function writeFileCalls(runtime: Runtime, inPool: PoolCall, flag: 'w' | '
       if (fd !== file) await step('close', fd);
     }
   };
+
   return {
     withCallback(file: unknown, data: unknown, ...rest: unknown[]): void {
       const done = rest.findLast((value) => value !== undefined) as Callback;
       checkCallback(done, 'cb');
       if (typeof file !== 'number') checkPath(file);
+
       const options = optionsOf(rest[0] === done ? undefined : (rest[0] as Options));
       // In a tick of its own, so that an error in the callback is not taken for a rejected promise.
       const finish = (error?: unknown) => process.nextTick(done, error ?? null);

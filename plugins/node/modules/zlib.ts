@@ -87,6 +87,7 @@ export function createZlib({ loop }: Runtime): object {
         super(Reflect.get(engines, `create${kind}`)(options));
       }
     };
+
     return [
       [kind, Stream],
       [`create${kind}`, (options?: object) => new Stream(options)],
@@ -94,6 +95,7 @@ export function createZlib({ loop }: Runtime): object {
       [name, withCallback(loop, atOnce)],
     ];
   });
+
   return {
     ...pick(engines, 'codes constants crc32'),
     ...Object.fromEntries([...constants, ...members]),

@@ -117,11 +117,13 @@ function translate(text: string, file: string, shown: string, type: string | und
   const code = jiti().transform({ source, filename: file, ts: isTypeScript(file), async: true });
   const failure = /^exports\.__JITI_ERROR__ = (.*)/.exec(code)?.[1];
   if (failure !== undefined) throw syntaxError(JSON.parse(failure), shown);
+
   const imports: string[] = [];
   const body = code.replace(STATIC_IMPORT, (_, specifier: string) => {
     imports.push(specifier.slice(1, -1));
     return `$importNow(${specifier})`;
   });
+
   const hasInterop = type !== 'module';
   const isModule = !hasInterop || code.includes('exports, "__esModule"');
   const isAsync = awaitsAtTop(body);

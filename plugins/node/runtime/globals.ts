@@ -34,12 +34,14 @@ export function addGlobals(sandbox: object, runtime: Runtime): void {
       encodedInit(runtime, init as object),
     ]),
   );
+
   defineLazily(sandbox, 'Response', () =>
     withMappedArguments(realGlobal('Response'), ([body, init]) => [
       encodedBody(runtime, body),
       init,
     ]),
   );
+
   defineLazily(sandbox, 'console', () => runtime.builtin('console'));
   for (const name of PERFORMANCE) defineLazily(sandbox, name, part('perf_hooks', name));
   defineLazily(sandbox, 'crypto', part('crypto', 'webcrypto'));
@@ -59,6 +61,7 @@ export function addGlobals(sandbox: object, runtime: Runtime): void {
     },
   );
   Object.assign(global.Atomics, refusingStubs(runtime, 'Atomics', 'wait waitAsync'));
+
   // Copies these symbols into the sandbox, because Node 20 defines them only in its main context.
   for (const name of ['dispose', 'asyncDispose']) {
     if (!(name in global.Symbol)) Reflect.set(global.Symbol, name, Reflect.get(Symbol, name));

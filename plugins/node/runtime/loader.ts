@@ -49,6 +49,7 @@ export class Loader {
 
   requireFrom(path: string, parent: Module | null = null) {
     const from = this.runtime.project.realOf(path) ?? this.runtime.project.script;
+
     const require = (specifier: string): unknown => {
       const file = this.resolve(specifier, from, 'require');
       if (file.startsWith('node:')) return this.runtime.builtin(file.slice('node:'.length));
@@ -58,6 +59,7 @@ export class Loader {
       }
       return this.load(file, parent).exports;
     };
+
     const resolve = (specifier: string) =>
       isBuiltin(specifier) ? specifier : this.show(this.resolve(specifier, from, 'require'));
     return Object.assign(require, { resolve, cache: this.cache, main: this.main, extensions: {} });
@@ -70,14 +72,17 @@ export class Loader {
   /** Resolves a specifier to a path on the real machine, or to `node:NAME` for a built-in module. */
   private resolve(specifier: string, from: string, how: How): string {
     if (isBuiltin(specifier)) return specifier.replace(/^(node:)?/, 'node:');
+
     const path = specifier.startsWith('file:')
       ? decodeURIComponent(new URL(specifier).pathname)
       : specifier;
     const onHost = /^\.{0,2}\//.test(path) ? this.onHost(path, from) : undefined;
     if (onHost !== undefined) return onHost;
+
     const wanted = path.startsWith('/') ? this.runtime.project.realOf(posix.normalize(path)) : path;
     const file = wanted && resolveFile(wanted, from, how);
     if (file) return file;
+
     const missing = `Cannot find module '${specifier}'`;
     throw how === 'import'
       ? errorWithCode('ERR_MODULE_NOT_FOUND', `${missing} imported from ${this.show(from)}`)
@@ -131,11 +136,14 @@ export class Loader {
   /** Loads a file that may use top-level `await`. `chain` lists its importers, to detect cycles. */
   private loadAsync(file: string, chain: readonly string[]): unknown {
     if (file.startsWith('node:') || chain.includes(file)) return undefined;
+
     const known = this.waiting.get(file);
     if (known) return known;
+
     const waits =
       this.awaits(file) || this.importsOf(file).some((candidate) => this.waiting.has(candidate));
     if (!waits) return void this.load(file, null);
+
     const module = this.add(file, null);
     const imports = this.importsOf(file).map((specifier) =>
       this.loadAsync(specifier, [...chain, file]),
@@ -158,10 +166,12 @@ export class Loader {
       exports: new this.runtime.global.Object(),
       loaded: false,
     };
+
     if (isMain) {
       this.main = module;
       Reflect.set(this.runtime.builtin<object>('process'), 'mainModule', module);
     }
+
     module.require = this.requireFrom(filename, module);
     parent?.children.push(module);
     this.cache[filename] = module;
@@ -178,18 +188,22 @@ export class Loader {
       module.exports = this.runtime.global.JSON.parse(text.replace(/^\uFEFF/, ''));
       return undefined;
     }
+
     const importNow = (specifier: string) =>
       this.namespaceOf(this.resolve(specifier, file, howOf(code)), module, code);
+
     const importLater = async (specifier: unknown) => {
       const target = this.resolve(String(specifier), file, 'import');
       await new Promise<void>((resolve) => this.runtime.loop.later(resolve));
       await this.loadAsync(target, []);
       return this.namespaceOf(target, module, code);
     };
+
     const resolve = (specifier: string) => {
       const target = this.resolve(specifier, file, 'import');
       return target.startsWith('node:') ? target : urlOf(this.show(target));
     };
+
     const meta = {
       url: urlOf(filename),
       filename,

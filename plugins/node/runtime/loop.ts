@@ -178,6 +178,7 @@ export class Loop {
       if (aheadMs > 0) this.block((done) => this.sys.timer(aheadMs, done));
       this.flush();
     }
+
     this.isDraining = false;
     for (const cleanup of this.cleanups.splice(0)) cleanup();
   }

@@ -50,6 +50,7 @@ export function callableSubclass<T extends object>(
     else (base as unknown as Callback).apply(self, values);
     return self;
   }
+
   Object.setPrototypeOf(Derived, base);
   Object.setPrototypeOf(Derived.prototype, base.prototype);
   Object.defineProperties(Derived.prototype, Object.getOwnPropertyDescriptors(members));

@@ -33,6 +33,7 @@ const JOINED = `Object Function Array Promise Map Set RegExp ArrayBuffer DataVie
 /** Makes `instanceof` in the sandbox also accept objects from Node's main context, which built-ins return. */
 function joinClasses(global: Global): void {
   const isInstance = Function.prototype[Symbol.hasInstance];
+
   const join = (inner: object, isOuter: (value: unknown) => boolean) =>
     Object.defineProperty(inner, Symbol.hasInstance, {
       configurable: true,
@@ -41,10 +42,12 @@ function joinClasses(global: Global): void {
         return isInstance.call(this, value) || (isThis && isOuter(value));
       },
     });
+
   for (const name of JOINED) {
     const outer = Reflect.get(globalThis, name);
     join(Reflect.get(global, name), (value) => value instanceof outer);
   }
+
   join(global.Date, types.isDate);
   Object.setPrototypeOf(global.Error.prototype, Error.prototype);
 }
@@ -54,15 +57,18 @@ const HAS_ZONE = /^\d{4}(-\d\d){0,2}$|\dZ|GMT|\bUTC?\b|\b[ECMP][SD]T\b|:\d\d(\.\
 
 function simulatedDate(Real: DateConstructor, now: () => number): DateConstructor {
   const parseLocal = Real.parse;
+
   const parse = (text: string) => {
     if (HAS_ZONE.test(text)) return parseLocal(text);
     return parseLocal(ISO_WITH_TIME.test(text) ? `${text}Z` : `${text} UTC`);
   };
+
   const timeOf = (values: unknown[]) => {
     if (values.length === 0) return now();
     if (values.length > 1) return Real.UTC(...(values as [number, number]));
     return typeof values[0] === 'string' ? parse(values[0]) : values[0];
   };
+
   const Simulated = new Proxy(Real, {
     construct: (_, values, target) => Reflect.construct(Real, [timeOf(values)], target),
     apply: () => new Real(now()).toString(),
@@ -76,10 +82,12 @@ function useUtc(date: Date): void {
   for (const name of accessors) {
     Reflect.set(date, name.replace('UTC', ''), Reflect.get(date, name));
   }
+
   const written = (form: string) =>
     function (this: Date) {
       return this.toUTCString().replace(/^(\w+), (\d+) (\w+) (\S+) (\S+) GMT$/, form);
     };
+
   const time = '$5 GMT+0000 (Coordinated Universal Time)';
   Object.assign(date, {
     getTimezoneOffset: () => 0,
@@ -95,10 +103,12 @@ const FORMATS = `Collator DateTimeFormat DisplayNames DurationFormat ListFormat 
 function useLocale(global: Global, now: () => number): void {
   const change = (holder: object, key: string, fill: (values: unknown[]) => unknown[]) =>
     Reflect.set(holder, key, withMappedArguments(Reflect.get(holder, key), fill));
+
   const here = ([locale = LOCALE, options]: unknown[]) => {
     const { timeZone = 'UTC' } = (options ?? {}) as Intl.DateTimeFormatOptions;
     return [locale, { ...(options as object), timeZone }];
   };
+
   const { Intl: intl, Date: date } = global;
   const format = intl.DateTimeFormat.prototype;
   const formatOf = Object.getOwnPropertyDescriptor(format, 'format')!.get!;
@@ -107,6 +117,7 @@ function useLocale(global: Global, now: () => number): void {
       return (time: unknown = now()) => formatOf.call(this)(time);
     },
   });
+
   change(format, 'formatToParts', ([time = now()]) => [time]);
   for (const name of FORMATS) if (name in intl) change(intl, name, here);
   localizeTemporal(global, here, change);

@@ -18,6 +18,7 @@ export function startNode(sys: System, launch: Launch): void {
   const project = new Project(launch.name, launch.script);
   const loop = new Loop(guest, (file) => project.hasShown(file));
   const context = createContext();
+
   const modules = new Map<string, unknown>();
   const runtime: Runtime = {
     sys,
@@ -34,6 +35,7 @@ export function startNode(sys: System, launch: Launch): void {
     requireFrom: (file) => loader.requireFrom(file),
   };
   const loader = new Loader(runtime, context);
+
   guest.placeDirectory(project.home);
   if (sys.cwd !== project.home) reportIgnoredDirectory(sys);
   sys.cwd = project.home;

@@ -18,6 +18,7 @@ const TIME_ZONE = 'UTC';
 export function simulateTemporal(global: object, nowMs: () => number): void {
   const temporal: TemporalNamespace | undefined = Reflect.get(global, 'Temporal');
   if (!temporal) return;
+
   const instant = () => temporal.Instant.fromEpochMilliseconds(Math.floor(nowMs()));
   const zoned = (zone: unknown = TIME_ZONE) => instant().toZonedDateTimeISO(zone);
   // Replaces the whole object, so that no method of another V8 version can read the real clock.

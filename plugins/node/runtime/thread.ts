@@ -45,10 +45,12 @@ export class ThreadLease {
     const { nextTick } = process;
     const ownTick = (task: (...values: unknown[]) => void, ...values: unknown[]) =>
       nextTick(() => tenant.guarded(() => task(...values)));
+
     const ownEmit = (event: string, value: unknown, detail: unknown) => {
       tenant.emit(event, value, detail);
       return true;
     };
+
     const ownStack = (error: Error, calls: NodeJS.CallSite[]) =>
       formatStack(error, calls, (file) => tenant.owns(file));
     this.settings = [

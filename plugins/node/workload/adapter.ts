@@ -50,6 +50,7 @@ export function adapterInvariant({ name }: ProgramPlan) {
     if (data.role !== name || line.trim() === '') return;
     output.set(host, [...(output.get(host) ?? []), line.trim()].slice(-MAX_LINES_AFTER_ERROR));
   };
+
   return defineInvariant<Map<string, string[]>>({
     summary: 'The adapter runs for as long as a workload needs it',
     start: () => new Map(),

@@ -23,20 +23,24 @@ export function outcomeOf(answer: Answer, operation: OperationPlan, model: strin
     const { why, wasSent } = answer;
     return wasSent ? { end: 'unknown', why } : { end: 'failed', why, isUnsent: true };
   }
+
   const { code, text, errors } = answer;
   const { name, ok, empty, mismatch, failed, unknown, output: field } = operation;
   const isHttp = operation.run === undefined;
+
   const isAmong = (patterns: readonly AnswerPattern[] = []) =>
     patterns.some(
       (pattern) =>
         (!pattern.code || testMatcher(pattern.code, code)) &&
         (!pattern.text || pattern.text.some((part) => matchesText(part, text + errors))),
     );
+
   const quoted = (errors || text).trim().replace(/\s+/g, ' ').slice(0, MAX_QUOTED_LENGTH);
   const why = `${isHttp ? 'status' : 'exit code'} ${code}${quoted && `: ${quoted}`}`;
   if (isAmong(unknown)) return { end: 'unknown', why };
   if (isAmong(failed)) return { end: 'failed', why };
   const isBuiltInWrite = !/[./\\]/.test(model) && WRITES.includes(name);
+
   // A compare-and-set whose response lacks the key or the field counts as not applied.
   const acknowledged = (output: unknown): Outcome => {
     if (isBuiltInWrite && name === 'cas') return { end: 'acknowledged', output: Boolean(output) };
@@ -45,13 +49,17 @@ export function outcomeOf(answer: Answer, operation: OperationPlan, model: strin
     if (values) return { end: 'acknowledged', output: values };
     return { end: 'unknown', why: `${why}, which is not a list of values` };
   };
+
   if (isAmong(empty)) return acknowledged(null);
   if (isAmong(mismatch)) return acknowledged(false);
+
   const isOk = ok ? isAmong(ok) : isHttp ? code >= 200 && code < 300 : code === 0;
   if (!isOk) return { end: 'unknown', why };
   if (field === undefined && isBuiltInWrite) return acknowledged(name === 'cas' || undefined);
+
   const content = parseIfJson(text);
   if (field === undefined) return acknowledged(singleValue(content));
+
   const found = field.split('.').reduce<unknown>((holder, key) => Object(holder)[key], content);
   // Taken for an empty list, a misspelt field would look like the loss of all data.
   const lacksList = found === undefined && isCollectionName(model) && !isBuiltInWrite;

@@ -46,10 +46,12 @@ async function sendRequest(
   const filled = Object.fromEntries(
     Object.entries(headers).map(([name, value]) => [name, fill(value)]),
   );
+
   const content = body === undefined ? undefined : fill(body);
   if (content !== undefined && !Object.keys(headers).some((name) => /^content-type$/i.test(name))) {
     filled['Content-Type'] = /^\s*[{[]/.test(content) ? 'application/json' : 'text/plain';
   }
+
   try {
     const options = { method, headers: filled, body: content, timeoutMs };
     const response = await request(sys, `http://${server}:${port}${path}`, options);
@@ -68,15 +70,18 @@ async function runCommand(sys: System, line: string, { timeoutMs }: Target): Pro
     stdout: { collect: (bytes) => stdout.push(bytes) },
     stderr: { collect: (bytes) => stderr.push(bytes) },
   });
+
   let hasTimedOut = false;
   const timer = sys.timer(timeoutMs, () => {
     hasTimedOut = true;
     killWithChildren(sys, pid);
   });
+
   const { code, signal } = await exited;
   timer.cancel();
   if (hasTimedOut) return { why: `no answer in ${timeoutMs} ms`, wasSent: true };
   if (signal) return { why: `ended by SIG${signal}`, wasSent: true };
+
   const textOf = (parts: Uint8Array[]) => asShownOnTerminal(Buffer.concat(parts).toString());
   return { code, text: textOf(stdout), errors: textOf(stderr) };
 }

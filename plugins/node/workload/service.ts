@@ -29,6 +29,7 @@ export function serviceOf(
 ): Pick<PluginDefinition, 'workloads' | 'service' | 'storms' | 'invariants'> {
   const served = programs.find(({ workload }) => workload);
   if (!served?.workload) return {};
+
   const { name, workload } = served;
   const adapter = programs.find((program) => program.name === workload.adapter);
   const masters = programs.filter(
@@ -36,6 +37,7 @@ export function serviceOf(
   );
   const entry = (cluster: ClusterPlan, options?: object) =>
     hostsWithRole(name, cluster).length > 0 ? { workload: WORKLOAD, ...options } : undefined;
+
   return {
     storms: {
       workloads: (cluster) => ({
@@ -74,6 +76,7 @@ function workloadOf(
       return outcomeOf(answer, operation, model);
     },
   });
+
   return {
     ...shared,
     ...(adapter && { prepare: (sys) => startAdapter(sys, adapter) }),
@@ -100,6 +103,7 @@ function handOver({ role, to }: HandOver, programs: readonly ProgramPlan[], clus
     { heal: 'everything' },
     { wait: '2s' },
   ];
+
   return [
     { repeat: ROUNDS_PER_HOST * hosts.length, steps },
     { expect: { any: states.map((is) => ({ role, host: to.name, is })) } },

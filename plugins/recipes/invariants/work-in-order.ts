@@ -18,6 +18,7 @@ export function defineWorkOrderInvariant(summary: string, event: string) {
         const token = data.token as bigint;
         const earlier = tokens.slice(0, number).findLast((candidate) => candidate !== undefined);
         const later = tokens.slice(number + 1).find((candidate) => candidate !== undefined);
+
         if (tokens[number] !== undefined)
           fail(msg`[does-piece-second] ${host} does piece ${number} a second time`);
         if (earlier !== undefined && earlier > token)

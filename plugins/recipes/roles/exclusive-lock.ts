@@ -27,6 +27,7 @@ async function takeTurns(sys: LockUserSys, zk: Client): Promise<never> {
   const { every, lock } = sys.conf('recipes.properties');
   const mutex = new (lock === 'naive' ? NaiveMutex : Mutex)(zk, LOCK);
   publishWaitingAsIdle(sys, zk);
+
   for (;;) {
     const held = await mutex.acquire(processName(sys));
     sys.state('holding');

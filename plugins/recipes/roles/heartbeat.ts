@@ -15,6 +15,7 @@ export const heartbeat = {
     const member = processName(sys);
     const path = `/members/${member}`;
     await zk.ensure('/members');
+
     for (;;) {
       sys.state('joining');
       const stat = await zk.tryCreate(path, member, { mode: 'ephemeral' });
@@ -40,6 +41,7 @@ export const heartbeatMonitor = {
         members.delete(member);
         sys.observe('member-missed', { member, session });
       }
+
       for (const member of names) {
         if (members.has(member)) continue;
         const node = await zk.tryGet(`/members/${member}`);

@@ -18,6 +18,7 @@ export const masterCandidate = {
     const { every, quorum } = sys.conf('recipes.properties');
     const zk = await connectToZooKeeper(sys);
     sys.publish({ peers: zooKeeperPeers(quorum) });
+
     const isCareless = () => sys.hook('careless');
     for (;;) {
       sys.state('backup');

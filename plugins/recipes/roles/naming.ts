@@ -11,6 +11,7 @@ export const idMaker = {
     const zk = await connectToZooKeeper(sys);
     await zk.ensure('/names');
     sys.state('naming');
+
     for (;;) {
       try {
         const path = await zk.create('/names/id-', null, { mode: 'persistentSequential' });

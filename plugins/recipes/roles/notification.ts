@@ -10,6 +10,7 @@ export const listener = {
     const zk = await connectToZooKeeper(sys);
     await zk.ensure('/messages');
     sys.state('listening');
+
     let next = 0;
     await followChildren(zk, '/messages', async (names) => {
       // Sort by sequence number, because the sender chooses the rest of the name.

@@ -17,9 +17,11 @@ export const taskWorker = {
     const zk = await connectToZooKeeper(sys);
     const path = `/tasks/${processName(sys)}`;
     await zk.ensure('/tasks');
+
     for (;;) {
       sys.state('working');
       await zk.tryCreate(path, '0', { mode: 'ephemeral' });
+
       try {
         for (let percent = STEP_PERCENT; percent <= 100; percent += STEP_PERCENT) {
           await sys.sleep(every);

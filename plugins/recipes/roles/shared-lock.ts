@@ -18,11 +18,13 @@ export const sharedReader = {
     const { every } = sys.conf('recipes.properties');
     const zk = await connectToZooKeeper(sys);
     publishWaitingAsIdle(sys, zk);
+
     const value = async () => Number((await zk.tryGet(VALUE))?.text ?? 0);
     for (;;) {
       sys.state('waiting');
       const held = await new ReadWriteLock(zk, LOCK).read.acquire(processName(sys));
       sys.state('holding');
+
       try {
         const first = await value();
         await sys.sleep(every);

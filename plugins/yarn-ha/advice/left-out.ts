@@ -19,8 +19,10 @@ export const unmodelledSettings: AdviceDefinition = {
           at: planned.at(ACLS),
         };
       }
+
       const scheduler = planned.get(SCHEDULER);
       if (scheduler === undefined || scheduler.endsWith('.CapacityScheduler')) continue;
+
       yield {
         reason: `\`${scheduler}\` is not simulated, so no ResourceManager starts`,
         facts: { variant: 'scheduler', scheduler },
@@ -44,6 +46,7 @@ export const queueCapacities: AdviceDefinition = {
       const keys = Object.entries(conf[FILE]?.keys ?? {});
       const found = keys.find(([key, value]) => LIMIT.test(key) && !NO_LIMIT.test(value));
       if (!found) continue;
+
       // One piece of advice is enough, even if each host has its own file.
       yield {
         reason: 'queues accept jobs, but their capacities and limits are not enforced',

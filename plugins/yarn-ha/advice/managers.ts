@@ -61,9 +61,11 @@ export const sameAddress: AdviceDefinition = {
           };
           continue;
         }
+
         const other = owners.get(address);
         owners.set(address, id);
         if (other === undefined) continue;
+
         yield {
           reason: `\`${other}\` and \`${id}\` are both at \`${address}\`, so there is only one ResourceManager`,
           facts: { variant: 'shared', id, otherId: other, address },
@@ -83,9 +85,11 @@ export const election: AdviceDefinition = {
       { key: yarnKeys['yarn.resourcemanager.cluster-id'], example: 'yarn-cluster' },
       { key: yarnKeys['hadoop.zk.address'], example: 'm1:2181,m2:2181,m3:2181' },
     ];
+
     for (const { planned } of haHosts(narrowedToRole(cluster, 'ResourceManager'))) {
       const automatic = yarnKeys['yarn.resourcemanager.ha.automatic-failover.enabled'];
       if (planned.get(automatic) === 'false') continue;
+
       for (const { key, example } of needed) {
         if (planned.get(key)) continue;
         yield {

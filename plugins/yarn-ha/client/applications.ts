@@ -42,10 +42,12 @@ export async function submitApplication(
     if (!report)
       log.info(LOG, `Re-submit application ${id}with the same ApplicationSubmissionContext`);
   }
+
   if (report.state === 'FAILED' || report.state === 'KILLED') {
     const text = `${YARN_EXCEPTIONS.yarn}: Failed to submit ${id} to YARN : ${report.diagnostics}`;
     throw new JavaException(JAVA.io, text);
   }
+
   log.info(LOG, `Submitted application ${id}`);
   return report;
 }

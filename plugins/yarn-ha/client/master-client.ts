@@ -91,6 +91,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
       const text = 'CONTAINER_ID is not set: YARN has not started this process';
       throw new JavaException(JAVA.illegalState, text);
     }
+
     const id = parseContainerId(containerId);
     this.applicationId = applicationIdText(id);
     this.attemptId = attemptIdText(id);
@@ -204,6 +205,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
     const asks = this.asks();
     const releases = [...this.releases];
     this.changed = new Set();
+
     try {
       const request = { attemptId, responseId, progress, asks, releases, blacklist };
       const answer = await this.manager.allocate(request);

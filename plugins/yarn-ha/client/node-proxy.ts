@@ -42,9 +42,11 @@ export function nodeProxy(
   const waitMs = conf.read(wait);
   const pause = yarnClientKeys['yarn.client.nodemanager-connect.retry-interval-ms'];
   const pauseMs = conf.read(pause);
+
   if (waitMs <= 0 && waitMs !== -1) refuse(`${wait.name} should be either positive value or -1.`);
   if (pauseMs <= 0) refuse(`${pause.name}should be a positive value.`);
   const maxRetries = waitMs < 0 ? Infinity : Math.floor(waitMs / pauseMs);
+
   return remoteOf(async (method, params) => {
     for (let retries = 0; ; retries++) {
       try {

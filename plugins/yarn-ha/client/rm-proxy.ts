@@ -28,12 +28,14 @@ export function rmProxy<P>(
 ): Remote<P> {
   const { conf, rpc, sys, log } = process;
   if (!isHaEnabled(conf)) return singleProxy(process, protocol, key);
+
   const connectRetries = conf.read(yarnKeys['yarn.client.failover-retries']);
   const onTimeouts = conf.read(yarnKeys['yarn.client.failover-retries-on-socket-timeouts']);
   const options = {
     connectRetries,
     connectRetriesOnTimeouts: onTimeouts,
   };
+
   const proxies = resourceManagerIds(conf).map((id = '') => ({
     name: id,
     className: clientClass(protocol),
@@ -41,6 +43,7 @@ export function rmProxy<P>(
   }));
   if (proxies.length === 0)
     throw new JavaException('java.lang.ArrayIndexOutOfBoundsException', '0');
+
   loadClass(conf, yarnKeys['yarn.client.failover-proxy-provider']);
   const provider = new ConfiguredFailoverProxyProvider(proxies);
   const logging = {
@@ -78,12 +81,14 @@ function singleProxy<P>(process: HAContext, protocol: string, key: AddressKey): 
   const address = addressOfRM(conf, key);
   const name = socketAddressText(sys, address);
   log.info('client.DefaultNoHARMFailoverProxyProvider', `Connecting to ResourceManager at ${name}`);
+
   const proxy = rpc.proxy<P>(protocol, address);
   const info: ProxyInfo<P> = { name, className: clientClass(protocol), proxy };
   const delayMs = conf.read(yarnKeys['yarn.resourcemanager.connect.retry-interval.ms']);
   const waitMs = conf.read(MAX_WAIT);
   const maxRetries = waitMs < 0 ? Number.MAX_SAFE_INTEGER : Math.floor(waitMs / delayMs);
   const provider = { getProxy: () => info, performFailover: () => {} };
+
   return retryProxy(sys, rpc, provider, (error, { retries }) => {
     if (error.remote || isDenied(error)) return { decision: 'fail' };
     if (retries < maxRetries) return { decision: 'retry', delayMs };

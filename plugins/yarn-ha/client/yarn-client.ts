@@ -51,6 +51,7 @@ export class YarnClient implements Yarn {
     const files = await statLocalResources(this.process, application);
     const tokens = application.tokens ?? (await this.newTokens());
     const master = launchContext(application, files, tokens);
+
     return submitApplication(this.process, this.manager, {
       applicationId: application.applicationId ?? (await this.newApplicationId()),
       ...(tags.length > 0 && { tags }),

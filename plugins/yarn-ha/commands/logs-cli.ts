@@ -44,16 +44,19 @@ export const logsCli = defineYarnTool({
       sys.stdout.write(HELP);
       return sys.fail(FAILED, INVALID_ATTEMPT);
     }
+
     const askedOnce = msg`[node-asked-once] each NodeManager is asked only once`;
     reportIgnoredOptions(sys, 'yarn logs', line, {
       size_limit_mb: msg`[output-without] it is ignored, so the output is unchanged`,
       client_max_retries: askedOnce,
       client_retry_interval_ms: askedOnce,
     });
+
     const id = line.has('applicationId')
       ? line.value('applicationId')
       : applicationIdText(parseContainerId(line.value('containerId')));
     const complain = (text: string) => void sys.stderr.write(`${text}\n`);
+
     const report = await findApplicationReport(context, id);
     if (!report) {
       complain(
@@ -62,9 +65,11 @@ export const logsCli = defineYarnTool({
       complain('Can not find the appOwner. Please specify the correct appOwner');
       return sys.fail(FAILED, `Could not locate application logs for ${id}`);
     }
+
     const owner = line.has('appOwner') ? line.value('appOwner') : report.user;
     if (line.has('am')) return printMasterLogs(context, report, owner, line);
     if (!hasEnded(report)) return printLogs(context, report, line, line.value('containerId'));
+
     const logs = await readAggregatedLogs(context, owner, id);
     if (logs) {
       if (printAggregatedLogs(sys, logs, line, wantedFiles(line))) return 0;
@@ -72,10 +77,12 @@ export const logsCli = defineYarnTool({
       const { older, current } = remoteLogFolders(context.conf, owner, id);
       complain(`File ${older} does not exist.\nFile ${current} does not exist.\n`);
     }
+
     const pattern = wantedFiles(line).join(', ') || 'ALL';
     complain(
       `Can not find any log file matching the pattern: [${pattern}] for the application: ${id}`,
     );
+
     const text = `Can not find the logs for the application: ${id} with the appOwner: ${owner}`;
     return sys.fail(FAILED, text);
   },
@@ -134,22 +141,26 @@ async function printLogs(
   const { sys } = context;
   const unmodelled = UNMODELLED.find((name) => line.has(name));
   if (unmodelled !== undefined) return notModelled(sys, `logs -${unmodelled}`);
+
   const running = await clientProxy(context).getContainers({ attemptId: currentAttemptId });
   const wanted = wantedFiles(line);
   for (const { container } of running) {
     const { containerId, nodeHttpAddress } = container;
     if (chosen !== '' && chosen !== containerId) continue;
+
     const url = `http://${nodeHttpAddress}/ws/v1/node/containers/${containerId}/logs`;
     const { containerLogsInfo } = JSON.parse(await page(context, url)) as Partial<LogsPage>;
     if (!containerLogsInfo) {
       sys.stderr.write(`Unable to fetch log files list\n`);
       continue;
     }
+
     for (const { fileName } of containerLogsInfo.containerLogInfo) {
       if (wanted.length > 0 && !wanted.includes(fileName)) continue;
       sys.print(await page(context, `${url}/${fileName}`));
     }
   }
+
   return 0;
 }
 

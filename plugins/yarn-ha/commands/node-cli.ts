@@ -33,12 +33,15 @@ export const nodeCli = defineYarnTool({
       return args.length === 2 ? printStatus(context, line.value('status')) : usage.print(FAILED);
     }
     if (line.has('help') || !line.has('list')) return usage.noAction(line, 0);
+
     const states = line.has('all') ? NODE_STATES : statesOf(sys, line.values('states'));
     if (!states) return FAILED;
+
     const nodes = await clientProxy(context).getClusterNodes({ states });
     sys.print(`Total Nodes:${nodes.length}`);
     const titles = ['Node-Id', 'Node-State', 'Node-Http-Address', 'Number-of-Running-Containers'];
     printRow(sys, COLUMNS, titles);
+
     for (const node of nodes) {
       printRow(sys, COLUMNS, [node.nodeId, node.state, node.httpAddress, node.containers]);
       if (line.has('showDetails')) printDetails(sys, node);
@@ -82,12 +85,14 @@ async function printStatus(context: ToolContext, nodeId: string): Promise<number
   if (!/^[^:]+:\d+$/.test(nodeId)) {
     throw illegalArgument(`Invalid NodeId [${nodeId}]. Expected host:port`);
   }
+
   const nodes = await clientProxy(context).getClusterNodes({});
   const node = nodes.find((report) => report.nodeId === nodeId);
   if (!node) {
     sys.print(`Could not find the node report for node id : ${nodeId}`);
     return 0;
   }
+
   logResourceTypesLookup(context);
   printReport(sys, 'Node Report : ', {
     'Node-Id': node.nodeId,

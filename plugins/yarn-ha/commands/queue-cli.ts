@@ -15,14 +15,17 @@ export const queueCli = defineYarnTool({
     if (typeof line === 'number') return line;
     if (!line.has('status')) return usage.noAction(line, FAILED);
     if (args.length !== 2) return usage.print(FAILED);
+
     const name = line.value('status');
     const queue = await clientProxy(context).getQueueInfo({ queue: name });
     if (!queue) {
       sys.print(`Cannot get queue from RM by queueName = ${name}, please check.`);
       return FAILED;
     }
+
     sys.print('Queue Information : ');
     sys.print(`Queue Name : ${queue.name}`);
+
     const values = {
       State: queue.state,
       Capacity: percent(queue.capacity),

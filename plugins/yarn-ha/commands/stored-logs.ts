@@ -17,6 +17,7 @@ export async function readAggregatedLogs(
   const folder = remoteLogFolders(conf, owner, applicationId).current;
   const fs = DistributedFileSystem.of(sys, conf);
   if (!(await fs.status(folder))) return undefined;
+
   const logs: ContainerLog[] = [];
   for (const { name } of await fs.list(folder)) {
     const bytes = await (await fs.open(`${folder}/${name}`)).read();
@@ -38,6 +39,7 @@ export function printAggregatedLogs(
       (chosen === '' || chosen === containerId) && (wanted.length === 0 || wanted.includes(name)),
   );
   if (logs.length === 0) return false;
+
   const titles = new Set(logs.map(({ containerId, nodeId }) => `${containerId} on ${nodeId}`));
   if (line.has('list_nodes')) {
     for (const node of new Set(logs.map(({ nodeId }) => nodeId))) sys.print(node);
@@ -54,6 +56,7 @@ export function printAggregatedLogs(
     const most = line.has('size') ? Number(line.value('size')) : undefined;
     for (const log of logs) sys.stdout.write(formatContainerLog(log, false, most));
   }
+
   return true;
 }
 

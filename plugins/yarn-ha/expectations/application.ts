@@ -59,6 +59,7 @@ export const application = defineExpectation({
       const saw = msg`[no-resourcemanager-answers] no active ResourceManager responds, so the result is unknown`;
       return render({ holds: 'unknown' as const, saw, absent: 'no ResourceManager was active' });
     }
+
     const all = world
       .eventsOfRun(CHANGED)
       .filter(({ data }) => data.name === wanted || data.application === wanted);
@@ -67,6 +68,7 @@ export const application = defineExpectation({
       .map(({ data }) => data.application)
       .toSorted()
       .at(-1);
+
     const last = known.findLast(({ data }) => data.application === newest);
     if (!last && all.length > 0) {
       const saw = msg`[application-forgotten] the active ResourceManager on ${manager.host} does not know \`${wanted}\``;
@@ -76,6 +78,7 @@ export const application = defineExpectation({
       const saw = msg`[no-application] no application \`${wanted}\``;
       return render({ holds: false, saw, absent: saw });
     }
+
     const state = String(last.data.state);
     const final = String(last.data.status || usualStatus(state));
     const meansStatus = is !== undefined && describeMatcher(is).includes('SUCCEEDED');
@@ -85,6 +88,7 @@ export const application = defineExpectation({
     const hasAttempts = !attempts || world.test(attempts, count);
     const holds =
       hasAttempts && (!is || world.test(is, shown)) && (!status || world.test(status, final));
+
     // Who tests only the state of a job that has failed probably means its status.
     const hidesFailure = is && !status && shown === 'FINISHED' && final !== 'SUCCEEDED';
     const meant = hidesFailure ? hasAttempts && world.test(is, final) : holds;
@@ -96,6 +100,7 @@ export const application = defineExpectation({
     const facts = { application: String(newest), status: final };
     const doubt =
       meant === holds ? undefined : ({ meant, code: 'check/job-failed', facts } as const);
+
     // A job moves on to its next state, and a newer one may take over its name. A further attempt is no such progress.
     const isRetried =
       attempts !== undefined &&
@@ -146,6 +151,7 @@ function knownTo(
     .eventsOfRun(REMOVED)
     .filter((event) => isFrom(manager, event) && isRecent(event))
     .map(({ data }) => data.application);
+
   return changes
     .filter((event) => isFrom(manager, event) && !removed.includes(event.data.application))
     .filter((event) => isRecent(event) || recovered.includes(event.data.application));

@@ -118,6 +118,7 @@ function addresses(cluster: DraftCluster): MissingConf[] {
   const hosts = hostsRunning(cluster, 'ResourceManager');
   const [first] = hosts;
   if (!first || !isWrittenElsewhere(cluster.source, 'yarn-site.xml', 'ResourceManager')) return [];
+
   const keys = writtenKeys(first);
   const planned = plannedManagers(first);
   const isKnown =
@@ -131,6 +132,7 @@ function addresses(cluster: DraftCluster): MissingConf[] {
     return address === undefined ? [] : [[key, address]];
   });
   const single = { [`${KEY}.hostname`]: first.name, ...Object.fromEntries(written) };
+
   const { placing, usual } = managerKeys(cluster);
   const several = { ...placing, ...unsetKeys(first, usual) };
   const hasQuorum =
@@ -139,6 +141,7 @@ function addresses(cluster: DraftCluster): MissingConf[] {
     ...(isKnown ? {} : hosts.length === 1 ? single : several),
     ...(!hasQuorum && { 'hadoop.zk.address': quorumOf(cluster) }),
   };
+
   return assumedConf(stated(assume('yarn-addresses')), {
     'yarn-site.xml': site,
   });
@@ -150,9 +153,11 @@ function hostLists(cluster: DraftCluster): MissingConf[] {
   return [LISTS.include, LISTS.exclude].flatMap((key): MissingConf[] => {
     const path = first && plannedKeys(first, RESOURCEMANAGER_FILES).get(key)?.trim();
     if (!path || first.conf[path]) return [];
+
     const statement = assume('empty-host-list', { path });
     const empty = EMPTY_HOST_LIST[plannedHostList(first, key, RESOURCEMANAGER_FILES).format];
     if (/^\/[^$]*$/.test(path)) return [{ ...weighedAsGuess(statement), conf: { [path]: empty } }];
+
     // Substitutes a fixed path, because a relative path or a path with a variable cannot be resolved.
     const conf = {
       'yarn-site.xml': { [key]: '/etc/no-hosts' },

@@ -56,10 +56,12 @@ function scheduler(host: HostPlan, { texts }: ImportSource): MissingConf[] {
   const configured = plannedKeys(host, RESOURCEMANAGER_FILES).get(SCHEDULER.name) ?? '';
   const [, kind] = /\.(Fair|Fifo)Scheduler\s*$/.exec(configured) ?? [];
   if (!kind && texts.has(CAPACITIES)) return [];
+
   const queue = keys.get(QUEUE)?.trim() ?? 'default';
   const statement = kind
     ? assume('other-scheduler', { kind })
     : assume('missing-queue', { file: CAPACITIES, queue });
+
   return assumedConf(
     { ...equivalent(statement), summary: 'one CapacityScheduler queue' },
     {
@@ -78,6 +80,7 @@ function stateStore(host: HostPlan): MissingConf[] {
     [STORE]: `${STORES}.FileSystemRMStateStore`,
     'yarn.resourcemanager.fs.state-store.uri': '/tmp/yarn-state',
   };
+
   return assumedConf(
     {
       ...assume('leveldb-state-store'),
@@ -102,6 +105,7 @@ function webAddresses(host: HostPlan, source: ImportSource): MissingConf[] {
 /** Adds the keys of NodeManagers, which client files lack and cluster managers set elsewhere. */
 function nodeManagerKeys(host: HostPlan, source: ImportSource): MissingConf[] {
   if (showsAllKeys(source, 'NodeManager')) return [];
+
   const { isManaged, texts } = source;
   const hdfs = texts.get('hdfs-site.xml') ?? '';
   const lacksEdits = hdfs.includes('dfs.ha.namenodes.') && !hdfs.includes('shared.edits.dir');
@@ -111,6 +115,7 @@ function nodeManagerKeys(host: HostPlan, source: ImportSource): MissingConf[] {
   const isOfClients =
     isClouderaClientConf(host, 'yarn-site.xml', OF_NODE_MANAGERS) || (lacksEdits && hasNone);
   if (!isOfClients && !isWrittenElsewhere(source, 'yarn-site.xml', 'ResourceManager')) return [];
+
   // A node must be as large as the largest container, or the ResourceManager refuses such containers.
   const sizes = NODE_SIZES.flatMap(([nodeKey, containerKey, defaultSize]) => {
     const value = writtenKeys(host).get(containerKey);
@@ -120,6 +125,7 @@ function nodeManagerKeys(host: HostPlan, source: ImportSource): MissingConf[] {
     'yarn.nodemanager.aux-services': 'mapreduce_shuffle',
     ...Object.fromEntries(sizes),
   };
+
   const statement = assume('nodemanager-properties');
   const nodes = assumedConf(weighedAsGuess(statement), { 'yarn-site.xml': unsetKeys(host, site) });
   return isOfClients && !isManaged ? [...nodes, ...election(host, source)] : nodes;
@@ -129,6 +135,7 @@ function nodeManagerKeys(host: HostPlan, source: ImportSource): MissingConf[] {
 function election(host: HostPlan, { named }: ImportSource): MissingConf[] {
   const servers = named.filter(({ role }) => role === 'QuorumPeerMain');
   if (plannedManagers(host).length < 2 || servers.length === 0) return [];
+
   const quorum = [...new Set(servers.map(({ name, port = 2181 }) => `${name}:${port}`))].join();
   const hasQuorum = writtenKeys(host).get('yarn.resourcemanager.zk-address') !== undefined;
   const site = {
@@ -138,6 +145,7 @@ function election(host: HostPlan, { named }: ImportSource): MissingConf[] {
     ...(!hasQuorum && { 'hadoop.zk.address': quorum }),
   };
   const guess = { roles: ['ResourceManager'], supply: 'the `yarn-site.xml` of a ResourceManager' };
+
   return assumedConf(
     {
       ...weighedAsGuess(assume('resourcemanager-election')),

@@ -53,6 +53,7 @@ export const resourceManagerPages: PublishedHints = {
       textOf(bean('name=RMInfo'), 'HostAndPort') ||
       writtenKeys(plan).get('yarn.resourcemanager.address');
     const lost = Number(bean('name=ClusterMetrics').NumLostNMs ?? 0);
+
     return {
       assumptions: lost > 0 ? [stated(assume('lost-nodemanagers', { count: lost }))] : [],
       host: hostOf(own ?? ''),

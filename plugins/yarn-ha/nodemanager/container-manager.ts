@@ -62,6 +62,7 @@ export class ContainerManager implements Protocol {
     if (this.containers.has(containerId)) {
       throw yarnException(`Container ${containerId} already is running on this node!!`);
     }
+
     const known = this.process.conf.read(yarnKeys['yarn.nodemanager.aux-services']);
     const missing = launch.services?.find((service) => !known.includes(service));
     if (missing !== undefined) {
@@ -70,13 +71,16 @@ export class ContainerManager implements Protocol {
         `The auxService:${missing} does not exist`,
       );
     }
+
     if (this.isStopping) {
       throw yarnException(
         'Container start failed as the NodeManager is in the process of shutting down',
       );
     }
+
     const text = `Start request for ${containerId} by user ${user} with resource ${resourceText(resource)}`;
     this.process.log.info(LOGGER, text);
+
     const own = new NodeContainer(this.process, container, launch, user, this.places);
     this.containers.set(containerId, own);
     this.applications.set(own.applicationId, user);
@@ -100,6 +104,7 @@ export class ContainerManager implements Protocol {
         log.info(LOGGER, `Recovering application ${own.applicationId}`);
         this.applications.set(own.applicationId, user);
       }
+
       const text = `Recovering ${containerId} in state LAUNCHED with exit code ${EXIT.invalid}`;
       log.info(LOGGER, text);
       this.containers.set(containerId, own);

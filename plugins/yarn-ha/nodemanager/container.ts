@@ -116,6 +116,7 @@ export class NodeContainer {
         },
       });
     }
+
     let running: Promise<void> | undefined;
     this.life.on('LOCALIZED', { launch: () => (running = this.runProcess()) });
     await running;
@@ -126,12 +127,14 @@ export class NodeContainer {
     const child = this.start();
     this.child = child;
     this.move('RUNNING');
+
     const { createdAt, container, launch, places, user } = this;
     if (child) {
       this.gone = child.exited;
       void this.watchMemory(child.pid);
       await places.store?.store({ container, launch, user, createdAt, pid: child.pid });
     }
+
     const { code } = child ? await child.exited : { code: 1 };
     if (this.exitStatus === EXIT.invalid) this.exitStatus = code;
     this.ended(code);
@@ -141,6 +144,7 @@ export class NodeContainer {
     const { conf, log, sys } = this.process;
     const overrun = virtualMemoryOverrun(conf, this.launch.command, this.container.resource);
     if (!overrun) return;
+
     await sys.sleep(overrun.afterMs);
     const text = `Container [pid=${pid},containerID=${this.container.containerId}] ${overrun.text}`;
     this.life.on('OVER_LIMIT', {
@@ -163,10 +167,12 @@ export class NodeContainer {
     this.child = { pid };
     this.gone = this.untilGone(pid);
     await this.gone;
+
     const file = this.places.store?.exitCodeFile(containerId) ?? '';
     const written = sys.disk.exists(file) ? sys.disk.readText(file).trim() : '';
     const code = /^-?\d+$/.test(written) ? Number(written) : LOST;
     if (this.exitStatus === EXIT.invalid) this.exitStatus = code;
+
     const text = `Recovered container ${containerId} succeeded`;
     if (code === 0) log.info('launcher.RecoveredContainerLaunch', text);
     this.ended(code);
@@ -202,6 +208,7 @@ export class NodeContainer {
       const container = this.container.containerId;
       this.process.sys.observe('yarn-ha/container-stopped', { container, why });
     };
+
     this.life.on('KILL', {
       // The localization may never end, so the container does not wait for it.
       abandon: () => {
@@ -229,12 +236,14 @@ export class NodeContainer {
     const { conf, sys } = this.process;
     const { child } = this;
     if (!child) return;
+
     // The members are remembered, because a shell that ends at SIGTERM leaves its children without a parent.
     const group = new Set([child.pid]);
     const alive = () => {
       for (const { pid, ppid } of sys.processes()) if (group.has(ppid)) group.add(pid);
       return sys.processes().filter(({ pid }) => group.has(pid));
     };
+
     if (alive().length > 0) sys.kill(child.pid, 'TERM');
     const delayMs = conf.read(yarnKeys['yarn.nodemanager.sleep-delay-before-sigkill.ms']);
     await sys.sleep(delayMs, this.gone);
@@ -256,14 +265,17 @@ export class NodeContainer {
       this.addDiagnostics(`mkdir of ${missing} failed`);
       return undefined;
     }
+
     const stderr = `${this.logFolder}/stderr`;
     const { tokens } = this.launch;
     if (tokens !== undefined) sys.disk.write(this.tokenFile, tokens);
+
     const refusal = argv.includes('bash') ? undefined : heapFlagError(this.launch.command);
     if (refusal !== undefined) {
       sys.disk.write(stderr, `${refusal}\n`);
       return undefined;
     }
+
     try {
       return sys.spawnProgram(program, argv, {
         cwd: this.folder,
@@ -297,6 +309,7 @@ export class NodeContainer {
       const value = sys.env.get(name);
       return value === undefined ? [] : [[name, value] as const];
     });
+
     return new Map([
       ...inherited,
       ['HOME', sys.env.get('HOME') ?? '/root'],
@@ -324,6 +337,7 @@ export class NodeContainer {
       if (code === 137) this.addDiagnostics('Killed by external signal');
       return;
     }
+
     const { containerId } = this.container;
     const errors = this.lastErrors();
     this.addDiagnostics(

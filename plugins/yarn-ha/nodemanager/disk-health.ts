@@ -89,6 +89,7 @@ export class DiskHealth {
         const text = `Directory ${path} error, ${failure.cause}, removing from list of valid directories`;
         log.warn(DIRECTORY, text);
       }
+
       if (failure) this.failures.set(path, failure);
       else if (this.failures.delete(path)) {
         hasRecovered = true;
@@ -96,6 +97,7 @@ export class DiskHealth {
         log.info(DIRECTORY, text);
       }
     }
+
     if (hasFailed) log.info(HANDLER, `Disk(s) failed: ${this.describeFailures()}`);
     if (hasRecovered) log.info(HANDLER, `Disk(s) turned good: ${this.describeGood()}`);
     if ((hasFailed || hasRecovered) && this.report !== '')

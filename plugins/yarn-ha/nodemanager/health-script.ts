@@ -78,6 +78,7 @@ export class HealthScript {
       log.warn(LOGGER, `Caught exception : ${message}`);
       return `java.io.IOException: ${message}\n`;
     }
+
     let output = '';
     const decoder = new TextDecoder();
     const collect = (bytes: Uint8Array) => {
@@ -86,16 +87,19 @@ export class HealthScript {
     // Run the script through bash, which resolves its `#!` line.
     const argv = ['bash', '-c', '"$0" "$@"', resolvePath(sys.cwd, path), ...args];
     const child = sys.spawn(argv, { stdin: 'null', stdout: { collect }, stderr: 'null' });
+
     let code: number | undefined;
     const ended = child.exited.then((status) => {
       code = status.code;
     });
     await sys.sleep(timeoutMs, ended);
+
     if (code === undefined) {
       sys.kill(child.pid, 'TERM');
       log.warn(LOGGER, 'Caught exception : Stream closed');
       return 'Node health script timed out';
     }
+
     // A script that fails says nothing about the node, whatever it has printed.
     const hasError = code === 0 && output.split('\n').some((line) => line.startsWith('ERROR'));
     return hasError ? output : '';
@@ -112,21 +116,25 @@ function obstacleTo({ sys }: DaemonProcess, path: string): 'missing' | 'forbidde
 /** Undefined, with a line in the log, if the script of this name cannot be run. @throws JavaException */
 function settingsOf(process: DaemonProcess, name: string): Settings | undefined {
   const { conf, log } = process;
+
   const own = <K extends { readonly name: string }>(key: K): K => ({
     ...key,
     name: key.name.replace('*', name),
   });
+
   const path = conf.read(own(yarnKeys['yarn.nodemanager.health-checker.*.path']));
   if (!path) {
     log.info(LOGGER, `Missing location for the node health check script "${name}".`);
     return undefined;
   }
+
   const obstacle = obstacleTo(process, path);
   if (obstacle !== undefined) {
     const why = obstacle === 'missing' ? 'does not exist' : 'can not be executed';
     log.warn(LOGGER, `File ${path} for script "${name}" ${why}.`);
     return undefined;
   }
+
   const intervalMs =
     conf.read(own(yarnKeys['yarn.nodemanager.health-checker.*.interval-ms'])) ||
     conf.read(yarnKeys['yarn.nodemanager.health-checker.interval-ms']);
@@ -135,6 +143,7 @@ function settingsOf(process: DaemonProcess, name: string): Settings | undefined 
       "The node health-checker's interval-ms can not be set to a negative number.",
     );
   }
+
   const timeoutMs =
     conf.read(own(yarnKeys['yarn.nodemanager.health-checker.*.timeout-ms'])) ||
     conf.read(yarnKeys['yarn.nodemanager.health-checker.timeout-ms']);
@@ -143,6 +152,7 @@ function settingsOf(process: DaemonProcess, name: string): Settings | undefined 
       "The node health-checker's timeout can only be set to a positive number.",
     );
   }
+
   const options = conf.read(own(yarnKeys['yarn.nodemanager.health-checker.*.opts'])) ?? '';
   return { path, args: options.split(',').filter((arg) => arg !== ''), intervalMs, timeoutMs };
 }

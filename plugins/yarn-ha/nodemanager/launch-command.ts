@@ -27,6 +27,7 @@ export function parseLaunchCommand(
     .split(/\s+/)
     .filter((word) => !/^\d?>/.test(word));
   if (!JAVA.test(words[0] ?? '')) return { program: 'bash', argv: ['bash', '-c', command] };
+
   const classAt = words.findIndex(
     (word, at) => at > 0 && !word.startsWith('-') && !CLASS_PATH_OPTIONS.includes(words[at - 1]!),
   );

@@ -19,11 +19,13 @@ export function logUploader(
   logDirs: readonly string[],
 ): LogUploader | undefined {
   if (!conf.read(yarnKeys['yarn.log-aggregation-enable'])) return undefined;
+
   return async (applicationId, user) => {
     const locals = logDirs
       .map((dir) => `${dir}/${applicationId}`)
       .filter((path) => sys.disk.exists(path));
     if (locals.length === 0) return;
+
     log.info(LOGGER, `Application just finished : ${applicationId}`);
     const node = nodeId.replace(':', '_');
     const containers = locals.flatMap((local) =>
@@ -40,6 +42,7 @@ export function logUploader(
         return { containerId, nodeId: node, name, modifiedMs, text };
       });
     });
+
     const remote = remoteLogFolders(conf, user, applicationId).current;
     try {
       const fs = DistributedFileSystem.of(sys, conf);

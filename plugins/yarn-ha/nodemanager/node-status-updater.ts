@@ -81,6 +81,7 @@ export class NodeStatusUpdater {
     const known = containers.map(describe).join(', ');
     log.info(LOGGER, `Registering with RM using containers :[${known}]`);
     this.callingSinceMs = this.process.sys.clock.monotonic();
+
     const { action, diagnostics, rmIdentifier } = await this.tracker.registerNodeManager({
       ...this.node,
       containers,
@@ -88,10 +89,12 @@ export class NodeStatusUpdater {
       ...this.health,
     });
     this.callingSinceMs = undefined;
+
     if (action === 'SHUTDOWN') {
       const text = `Recieved SHUTDOWN signal from Resourcemanager, Registration of NodeManager failed, Message from ResourceManager: ${diagnostics}`;
       throw yarnRuntimeException(text);
     }
+
     this.containers.rmIdentifier = rmIdentifier;
     const size = resourceText(resource);
     log.info(LOGGER, `Registered with ResourceManager as ${nodeId} with total resource of ${size}`);
@@ -108,6 +111,7 @@ export class NodeStatusUpdater {
       const containers = this.containers.statuses;
       const { nodeId } = this.node;
       let answer: Heartbeat;
+
       try {
         const status = { nodeId, responseId, containers, ...this.health };
         this.callingSinceMs ??= this.process.sys.clock.monotonic();
@@ -125,8 +129,10 @@ export class NodeStatusUpdater {
         return this.process.shutDown(255);
       }
       if (!this.loop.running) return;
+
       responseId = answer.responseId;
       if (answer.action === 'SHUTDOWN') return this.leave(answer.diagnostics);
+
       if (answer.action === 'RESYNC') await this.resync(answer.diagnostics);
       else {
         this.enter('registered');
@@ -156,12 +162,14 @@ export class NodeStatusUpdater {
     const { conf, log, sys } = this.process;
     log.warn(LOGGER, 'Node is out of sync with ResourceManager, hence resyncing.');
     log.warn(LOGGER, `Message from ResourceManager: ${message}`);
+
     const key = yarnKeys['yarn.resourcemanager.work-preserving-recovery.enabled'];
     if (conf.read(key)) log.info('nodemanager.NodeManager', 'Preserving containers on resync');
     else {
       log.info('nodemanager.NodeManager', 'Cleaning up running containers on resync');
       await this.revokeContainers();
     }
+
     if (isMutantOn(sys, 'kill-on-resync')) await this.containers.stopAll('resync');
     // The trace shows each registration, also if the node has never lost its connection.
     if (this.state !== 'stopping') this.state = 'connecting';

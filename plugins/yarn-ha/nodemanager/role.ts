@@ -85,24 +85,29 @@ export const nodeManager = daemon({
 async function startNodeManager(process: DaemonProcess): Promise<object> {
   const { conf, sys } = process;
   sys.state('connecting');
+
   const services = servicesOf(process);
   const { host, port } = parseAddress(conf.read(yarnKeys['yarn.nodemanager.address']));
   const server = new RpcServer(sys, { name: host, port, bind: host, handlers: 20 });
   const web = parseAddress(conf.read(yarnKeys['yarn.nodemanager.webapp.address']));
+
   const store = await NMStateStore.of(process);
   if (store && port === 0) {
     throw illegalArgument(
       'Cannot support recovery with an ephemeral server port. Check the setting of yarn.nodemanager.address',
     );
   }
+
   server.start();
   const localizer = startLocalizer(process);
   if (services.includes('mapreduce_shuffle')) startShuffleHandler(process);
+
   const nodeId = `${sys.host.name}:${server.port}`;
   const folders = foldersOf(process);
   const logs = folders.log;
   const disks = new DiskHealth(process, folders);
   const script = HealthScript.of(process);
+
   const environment = {
     NM_HOST: sys.host.name,
     NM_PORT: String(server.port),
@@ -112,6 +117,7 @@ async function startNodeManager(process: DaemonProcess): Promise<object> {
   const logHandler = new LogHandler(process, logUploader(process, nodeId, logs));
   const containers = new ContainerManager(process, places, logHandler);
   server.serve<ContainerManagementProtocol>(CONTAINER_MANAGEMENT_PROTOCOL, containers);
+
   const node: NodeIdentity = { nodeId, httpPort: web.port, resource: sizeOf(process) };
   const { resource } = node;
   const hostName = sys.host.name;
@@ -131,6 +137,7 @@ async function startNodeManager(process: DaemonProcess): Promise<object> {
     // After a restart, the next process takes over the uploads, but this one still waits for its deletions.
     if (!isRecoverable || !logHandler.aggregates) await logHandler.stop();
   });
+
   containers.recover();
   process.log.info('nodemanager.NodeStatusUpdaterImpl', `Node ID assigned is : ${nodeId}`);
   await script?.start();
@@ -147,11 +154,13 @@ function servicesOf({ conf }: DaemonProcess): readonly string[] {
     const text = `The auxiliary service name: ${invalid} is invalid. The valid service name should only contain a-zA-Z0-9_ and cannot start with numbers.`;
     throw illegalArgument(text);
   }
+
   // Accepts third-party services, such as Spark's shuffle, if their class is configured. They are not simulated.
   const unknown = services.find(
     (name) => !SERVICES.includes(name) && !conf.get(`yarn.nodemanager.aux-services.${name}.class`),
   );
   if (unknown !== undefined) throw yarnRuntimeException(`No class defined for ${unknown}`);
+
   if (services.includes('mapreduce_shuffle'))
     loadClass(conf, yarnKeys['yarn.nodemanager.aux-services.mapreduce_shuffle.class']);
   return services;

@@ -38,6 +38,7 @@ function partOf({ sys, conf }: HadoopProcess, attemptId: string, reduce: number)
     .map((folder) => mapOutputFiles(folder, attemptId))
     .find(({ index }) => disk.exists(index));
   if (!found) return { status: 404, reason: `no output of ${attemptId}` };
+
   const entry = new JuteReader(disk.read(found.index).subarray(reduce * INDEX_ENTRY_BYTES));
   const start = entry.longNumber();
   return { status: 200, body: disk.read(found.data).subarray(start, start + entry.longNumber()) };

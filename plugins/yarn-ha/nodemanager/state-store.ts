@@ -41,16 +41,20 @@ export class NMStateStore {
   static async of(process: HadoopProcess): Promise<NMStateStore | undefined> {
     const { conf, log, sys } = process;
     if (!conf.read(yarnKeys['yarn.nodemanager.recovery.enabled'])) return undefined;
+
     const root = conf.read(yarnKeys['yarn.nodemanager.recovery.dir']);
     const folder = `${root}/yarn-nm-state`;
     for (const path of [root, folder]) makePrivateFolder(sys, path, root);
     log.info(LOGGER, `Using state database at ${folder} for recovery`);
+
     const refusal = whyNotLocked(sys, root, folder);
     if (refusal) throw new JavaException(DB_EXCEPTION, `IO error: ${folder}/LOCK: ${refusal}`);
+
     if (!sys.disk.exists(`${folder}/CURRENT`)) {
       log.info(LOGGER, `Creating state database at ${folder}`);
       await createDatabase(sys, folder);
     }
+
     const damage = damageOf(sys, folder);
     if (damage) throw new JavaException(DB_EXCEPTION, damage);
     return new NMStateStore(process, folder);

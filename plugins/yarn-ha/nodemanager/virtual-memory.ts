@@ -33,12 +33,14 @@ export function virtualMemoryOverrun(
 ): { readonly afterMs: number; readonly text: string } | undefined {
   const heapMb = parseMaxHeapMb(command);
   if (heapMb === undefined || !isChecked(conf)) return undefined;
+
   const usedMb = RESERVED.reduce(
     (sum, [mb, option]) => (option.test(command) ? sum : sum + mb),
     heapMb,
   );
   const limitMb = memoryMb * conf.read(yarnKeys['yarn.nodemanager.vmem-pmem-ratio']);
   if (usedMb <= limitMb) return undefined;
+
   const size = (mb: number): string => `${binaryPrefix(Math.round(mb * MEGABYTE), '', 1)}B`;
   return {
     afterMs: usedMb > 2 * limitMb ? FIRST_LOOK_MS : SECOND_LOOK_MS,

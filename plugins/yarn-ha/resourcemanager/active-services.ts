@@ -91,6 +91,7 @@ export class ActiveServices {
       settings.queues,
       settings.limits,
     );
+
     const nodes = new Nodes(process, scheduler);
     const random = sys.random('RMContainerTokenSecretManager');
     const secrets = {
@@ -99,6 +100,7 @@ export class ActiveServices {
       password: () => random.bytes(20),
       addressOf: (host: string) => addressOf(sys, host) ?? host,
     };
+
     const store = new RMStateStore(process, backend, secrets, (why) =>
       options.storeFailed(this, why),
     );
@@ -123,6 +125,7 @@ export class ActiveServices {
       containerEnded: (live, status) => this.containerEnded(live, status),
       releaseContainer: (live) => this.releaseContainer(live),
     };
+
     const nodeKey = yarnKeys['yarn.nm.liveness-monitor.expiry-interval-ms'];
     this.nodeMonitor = new LivenessMonitor(process, nodeKey, (id) => this.tracker.expired(id));
     this.tracker = new ResourceTrackerService(this.context, {
@@ -140,9 +143,11 @@ export class ActiveServices {
   async start(): Promise<void> {
     const { conf, log, sys } = this.process;
     const { nodes, preservesWork, store } = this.context;
+
     if (this.options.id === undefined || !hasYarnBug(sys, 'YARN-10896')) {
       nodes.showExcluded(this.options.hosts.excluded);
     }
+
     const recovers = conf.read(yarnKeys['yarn.resourcemanager.recovery.enabled']);
     if (recovers) {
       log.info(LOGGER, 'Recovery started');
@@ -156,13 +161,16 @@ export class ActiveServices {
           log.error(LOGGER, 'Failed to load/recover state', error);
         throw error;
       }
+
       const wait = yarnKeys['yarn.resourcemanager.work-preserving-recovery.scheduling-wait-ms'];
       this.readyAt = sys.clock.monotonic() + (preservesWork ? conf.read(wait) : 0);
     } else this.readyAt = sys.clock.monotonic();
+
     const applications = [...this.applications.keys()];
     sys.observe('yarn-ha/activated', { epoch: this.context.epoch, recovers, applications });
     await sys.sleep(sys.random('RMActiveServices').int(STARTUP.minMs, STARTUP.maxMs));
     this.serve('yarn.resourcemanager.resource-tracker.address', RESOURCE_TRACKER, this.tracker);
+
     const masters = new ApplicationMasterService(this.context);
     this.serve('yarn.resourcemanager.scheduler.address', APPLICATION_MASTER_PROTOCOL, masters);
     this.serve('yarn.resourcemanager.address', APPLICATION_CLIENT_PROTOCOL, this.client);

@@ -31,6 +31,7 @@ function lastFailure({ context }: ActiveServices): Condition[] {
     ({ finalStatus }) => finalStatus === 'FAILED' || finalStatus === 'KILLED',
   );
   if (!last) return [];
+
   const { applicationId, name, finalStatus, diagnostics } = last;
   const reason =
     diagnostics
@@ -38,6 +39,7 @@ function lastFailure({ context }: ActiveServices): Condition[] {
       .replace(JAVA_PACKAGE, '')
       .trim()
       .replace(/\s+/g, ' ') || '-';
+
   return [
     {
       subject: msg`[app-subject] application \`${name}\``,
@@ -62,6 +64,7 @@ function ofApplications(read: AttemptReader): Reader {
         ids: [...(groups.get(text)?.ids ?? []), id],
       });
     }
+
     return [...groups.values()].map(({ condition, name, ids }) => ({
       ...condition,
       subject:
@@ -79,9 +82,11 @@ function masterLimit(
 ): Condition | false {
   const { attemptId, isActive, queue, submission } = scheduled;
   if (isActive || scheduler.nodes.size === 0 || !scheduler.attempts.has(attemptId)) return false;
+
   const neededMb = submission.resource.memoryMb;
   const usedMb = scheduler.mastersIn(queue).memoryMb;
   const limitMb = scheduler.masterLimit().memoryMb;
+
   return {
     message: msg`[app-am-limit] is held by the ApplicationMaster limit of queue ${queue}: ${usedMb} MB in use + ${neededMb} MB needed > ${limitMb} MB`,
     facts: { queue, neededMb, usedMb, limitMb },
@@ -115,13 +120,16 @@ function noRoom(attempt: Attempt, services: ActiveServices): Condition | false {
     nodes.some((node) => fits(wanted, node[room], countsCores));
   const unmet = pending.find(({ resource }) => !fitsSome(resource, 'available'))?.resource;
   if (!isActive || !unmet || nodes.length === 0) return false;
+
   const room = fitsSome(unmet, 'capability') ? 'available' : 'capability';
   // It is normal for the tasks of a large job to take turns.
   if (room === 'available' && containers.size > 1) return false;
+
   const best = nodes.toSorted((a, b) => b[room].memoryMb - a[room].memoryMb)[0]!;
   const size = ({ memoryMb, vcores }: Resource) =>
     countsCores ? `${memoryMb} MB/${vcores} vcores` : `${memoryMb} MB`;
   const { host, available, capability } = best;
+
   return {
     message:
       room === 'available'
@@ -161,6 +169,7 @@ function masterLaunch(
     context.process.sys.clock.wall() - live.startTime <= STALL_MS
   )
     return false;
+
   const [host = ''] = master.nodeId.split(':');
   return {
     message: msg`[app-am-launch] is waiting for the NodeManager on ${host} to start its ApplicationMaster`,

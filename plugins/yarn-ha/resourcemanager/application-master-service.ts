@@ -32,33 +32,41 @@ export class ApplicationMasterService implements Protocol {
     const { attemptId, responseId, progress, asks, releases, blacklist } = params;
     const { application, attempt } = this.find(attemptId);
     const { applicationId } = application;
+
     if (attempt.state !== 'RUNNING') {
       const message = `Application Master is not registered for known application: ${applicationId}. Let AM resync.`;
       this.context.process.log.info(LOGGER, message);
       throw new JavaException(YARN_EXCEPTIONS.notRegistered, message);
     }
+
     this.context.masters.renew(attemptId);
     const { sent } = attempt.scheduled;
     if (sent?.answer.responseId === responseId + 1) return sent.answer;
+
     for (const { nodeId, status } of sent?.ended ?? [])
       this.context.nodes.forget(nodeId, status.containerId);
     attempt.progress = progress;
     attempt.scheduled.blacklist = blacklist ?? [];
+
     const { scheduler } = this.context;
     const { sizes } = scheduler;
     attempt.scheduled.ask(asks.map((ask) => ({ ...ask, resource: sizes.normalize(ask.resource) })));
+
     for (const containerId of releases) {
       const live = scheduler.containerOf(containerId);
       if (live) this.context.releaseContainer(live);
       else attempt.scheduled.pendingReleases.add(containerId);
     }
+
     const allocated = attempt.scheduled.allocated.splice(0);
     const ended = attempt.scheduled.completed.splice(0);
+
     for (const { containerId, nodeId } of allocated) {
       const live = scheduler.containerOf(containerId);
       if (live) scheduler.acquire(live);
       application.ranOn.add(nodeId);
     }
+
     const completed = ended.map(({ status }) => status);
     const { headroom } = scheduler;
     const nodes = blacklist && scheduler.nodes.size;
@@ -74,12 +82,15 @@ export class ApplicationMasterService implements Protocol {
     if (ended?.isFinalStored) return { isUnregistered: true };
     if (ended?.current?.attemptId === attemptId && ended.current.final?.state === 'FINISHED')
       return { isUnregistered: false };
+
     const { application, attempt } = this.find(attemptId);
     this.context.masters.renew(attemptId);
+
     if (attempt.state !== 'RUNNING') {
       const message = `Application Master is trying to unregister before registering for: ${application.applicationId}`;
       throw new JavaException(YARN_EXCEPTIONS.notRegistered, message);
     }
+
     attempt.unregistered(finalStatus, diagnostics, trackingUrl);
     return { isUnregistered: false };
   };

@@ -35,6 +35,7 @@ export function applicationSummary({ attempts, current, report, submitTime }: Ap
       0,
     ),
   };
+
   return Object.entries(fields)
     .map(([name, value]) => `${name}=${escaped(String(value))}`)
     .join(',');

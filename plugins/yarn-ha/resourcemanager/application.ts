@@ -172,6 +172,7 @@ export class Application implements AttemptOwner {
   attemptFinished(attempt: Attempt): void {
     const event = `ATTEMPT_${attempt.state}`;
     const killed = () => this.end('KILLED', event, this.killedBecause ?? attempt.diagnostics);
+
     if (attempt.state === 'KILLED') this.life.on('ATTEMPT_KILLED', { killed });
     else if (attempt.state === 'FAILED')
       this.life.on('ATTEMPT_FAILED', { killed, retry: () => this.attemptFailed(attempt) });
@@ -196,10 +197,12 @@ export class Application implements AttemptOwner {
         ? `Max app attempts is 1 for ${applicationId}, preventing further attempts.`
         : `The number of failed attempts is ${failures}. The max attempts is ${most}`;
     process.log.info(LOGGER, text);
+
     if (!isLast || isMutantOn(process.sys, 'ignore-attempt-limit')) {
       this.move('ACCEPTED', 'ATTEMPT_FAILED');
       return this.startAttempt();
     }
+
     const limits =
       most === globalLimit ? '' : ` (global limit =${globalLimit}; local limit is =${most})`;
     const why = `Application ${applicationId} failed ${most} times${limits} due to ${attempt.diagnostics}. Failing the application.`;
@@ -269,22 +272,27 @@ export class Application implements AttemptOwner {
     const runsAgain = isMutantOn(sys, 'run-finished-again');
     this.final = runsAgain ? undefined : application.final;
     this.launchTime = application.launchTime ?? 0;
+
     const known = application.final?.state ?? 'NONE';
     const text = `Recovering app: ${this.applicationId} with ${attempts.length} attempts and final state = ${known}`;
     log.info(LOGGER, text);
+
     for (const stored of attempts) {
       const number = parseAttemptId(stored.attemptId).attempt;
       const attempt = new Attempt(this.context, this, number, stored.startTime);
       this.attempts.push(attempt);
       attempt.recover(stored, stored === attempts.at(-1) ? this.final?.state : 'FAILED');
     }
+
     if (this.final) {
       this.move(this.final.state, 'RECOVER');
       return this.context.applicationEnded(this.applicationId);
     }
+
     void this.context.tokens.recover(this.submission);
     const { current } = this;
     if (!current) return this.admit('RECOVER');
+
     const lost = this.lostQueue();
     this.move('ACCEPTED', 'RECOVER');
     if (current.final && !runsAgain) this.attemptFinished(current);
@@ -311,6 +319,7 @@ export class Application implements AttemptOwner {
   get report(): ApplicationReport {
     const { current, final, submission } = this;
     const state = this.isFinal ? (this.state as ApplicationState) : this.shown;
+
     return {
       applicationId: this.applicationId,
       currentAttemptId: current?.attemptId ?? '',
@@ -365,12 +374,14 @@ export class Application implements AttemptOwner {
     const { log, sys } = this.context.process;
     const text = `${this.applicationId} State change from ${this.state} to ${to} on event = ${event}`;
     log.info(LOGGER, text);
+
     const before = this.state === 'NEW' ? undefined : this.shown;
     this.life.state = to;
     this.context.scheduler.counts.application(this, to, event);
     if (to === 'FINISHING') this.shown = 'FINISHED';
     else if (to !== 'FINAL_SAVING' && to !== 'KILLING') this.shown = to;
     if (before === this.shown) return;
+
     const { applicationId: application, shown } = this;
     const { finalStatus: status } = this;
     const unusual = shown === 'FINISHED' && status !== 'SUCCEEDED' && { status };

@@ -127,6 +127,7 @@ export class Attempt {
     const { submission, submitTime, user } = application;
     this.move('ALLOCATED', 'ATTEMPT_NEW_SAVED');
     process.log.info('amlauncher.AMLauncher', `Launching master${attemptId}`);
+
     try {
       await launchMaster(process, container, { attemptId, submission, submitTime, user });
     } catch (error) {
@@ -136,6 +137,7 @@ export class Attempt {
         fail: () => this.end('FAILED', 'LAUNCH_FAILED', text),
       });
     }
+
     this.life.on('LAUNCHED', {
       note: () => application.launched(),
       watch: () => {
@@ -168,6 +170,7 @@ export class Attempt {
         this.final = { ...final, status, trackingUrl: trackingUrl || this.pageUrl };
         this.logFinal('FINISHING', EXIT.invalid);
         this.move('FINAL_SAVING', 'UNREGISTERED');
+
         const saved = this.save();
         this.application.attemptUnregistered(this);
         await saved;
@@ -262,9 +265,11 @@ export class Attempt {
     const final = stored.final ?? implied;
     this.master = stored.master;
     this.final = final;
+
     const known = stored.final?.state ?? 'NONE';
     const text = `Recovering attempt: ${this.attemptId} with final state = ${known}`;
     this.context.process.log.info(LOGGER, text);
+
     if (final) {
       this.life.state = final.state;
       this.progress = 1;
@@ -273,6 +278,7 @@ export class Attempt {
       this.scheduled.vcoreSeconds = final.usage.vcoreSeconds;
       return;
     }
+
     if (this.context.preservesWork) this.context.scheduler.addAttempt(this.scheduled);
     this.move('LAUNCHED', 'RECOVER');
     this.context.masters.renew(this.attemptId);

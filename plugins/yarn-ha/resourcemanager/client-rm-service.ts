@@ -41,6 +41,7 @@ export class ClientRMService implements Protocol {
       process.log.info(LOGGER, `This is an earlier submitted application: ${applicationId}`);
       return;
     }
+
     checkTags(submission.tags ?? []);
     const resource = scheduler.sizes.normalize(submission.resource);
     const now = process.sys.clock.wall();
@@ -49,6 +50,7 @@ export class ClientRMService implements Protocol {
     const { user } = call;
     const application = new Application(this.context, own, user, now, now);
     this.applications.set(applicationId, application);
+
     const id = Number(applicationId.slice(applicationId.lastIndexOf('_') + 1));
     process.log.info(LOGGER, `Application with id ${id} submitted by user ${user}`);
     void application.submit();
@@ -140,9 +142,11 @@ export class ClientRMService implements Protocol {
     const { scheduler } = this.context;
     const found = queueNamed(scheduler.currentQueues, queue);
     if (!found) return null;
+
     const cluster = scheduler.clusterResource.memoryMb;
     const used = scheduler.usedBy(found.path).memoryMb;
     const own = [...this.applications.values()].filter(({ queuePath }) => queuePath === found.path);
+
     return {
       name: found.name,
       path: found.path,

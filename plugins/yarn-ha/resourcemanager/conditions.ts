@@ -23,6 +23,7 @@ export function publishManagerConditions(sys: System, manager: ResourceManager):
       message: msg`[rm-no-zookeeper] has no connection to ZooKeeper, which it needs to become or stay active`,
     };
   });
+
   const readers = {
     'state-store': stateStore,
     'nodes-silent': silentNodes,
@@ -52,6 +53,7 @@ function stateStore({ context, readyAt }: ActiveServices): Condition | false {
     return {
       message: msg`[rm-loading-store] cannot become active until it has loaded its state store`,
     };
+
   const waitedMs = process.sys.clock.monotonic() - writingSinceMs;
   if (waitedMs > STALL_MS) {
     return {
@@ -60,6 +62,7 @@ function stateStore({ context, readyAt }: ActiveServices): Condition | false {
     };
   }
   if (!lostWrite) return false;
+
   return {
     message: msg`[rm-store-write-lost] has given up a write to its state store: ${briefReason(lostWrite)}`,
     facts: { error: lostWrite.text },
@@ -77,6 +80,7 @@ function silentNodes({ context, nodeMonitor, tracker }: ActiveServices): Conditi
     return context.scheduler.nodes.get(nodeId)?.containers.size ? nodeId : [];
   });
   if (nodes.length === 0) return false;
+
   const { termMs: limitMs, key } = nodeMonitor;
   return {
     message: msg`[rm-nodes-silent] is getting no heartbeats from ${briefList(nodes)}, and declares a node lost only after ${briefDuration(limitMs)}`,

@@ -39,6 +39,7 @@ export class EmbeddedElector {
       becomeActive: async () => {
         this.stepDown?.cancel();
         process.sys.observe('yarn-ha/lock-held', {});
+
         try {
           await service.transitionToActive();
         } catch (error) {
@@ -93,6 +94,7 @@ export class EmbeddedElector {
     this.stepDown?.cancel();
     sys.observe('yarn-ha/contact-lost', { limitMs: timeoutMs });
     if (hasYarnBug(sys, 'YARN-5677')) return;
+
     const origin = {
       label: 'no contact to ZooKeeper',
       description: msg`[no-zookeeper-contact] contact with ZooKeeper`,

@@ -34,11 +34,13 @@ export class HostLists {
   refresh(): void {
     const { log, sys } = this.process;
     const conf = Configuration.load(sys, ...RESOURCEMANAGER_FILES);
+
     const read = (key: typeof INCLUDE) =>
       readHostList(
         sys,
         hostListFile(key.name, () => conf.read(key)),
       ).entries;
+
     log.info(LOGGER, `refreshNodes excludesFile ${conf.read(EXCLUDE)}`);
     const [included, excluded] = [read(INCLUDE), read(EXCLUDE)];
     this.included = new Set(included.map(({ name }) => name));

@@ -45,6 +45,7 @@ export class LivenessMonitor {
         this.forget(name);
         const text = `Expired:${name} Timed out after ${Math.floor(limitMs / 1_000)} secs`;
         log.info('util.AbstractLivelinessMonitor', text);
+
         // Expires through a zero-delay timer, so that the trace shows the configuration key of the time-out.
         const awaits = name.includes(':') ? name.split(':')[0]! : [];
         sys.timer(0, () => this.expired(name), {

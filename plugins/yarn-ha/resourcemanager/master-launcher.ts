@@ -24,6 +24,7 @@ export async function launchMaster(
   const { log } = process;
   const text = `${describe(process, container)} for AM ${attemptId}`;
   log.info(LOGGER, `Setting up container ${text}`);
+
   const environment = {
     ...submission.master.environment,
     APPLICATION_WEB_PROXY_BASE: `/proxy/${submission.applicationId}`,

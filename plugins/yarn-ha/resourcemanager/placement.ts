@@ -23,10 +23,12 @@ export function plannedManagers(host: Host): PlannedManager[] {
   const keys = plannedKeys(host, RESOURCEMANAGER_FILES);
   const isHa = keys.get('yarn.resourcemanager.ha.enabled') === 'true';
   const ids = isHa ? readList(keys.get('yarn.resourcemanager.ha.rm-ids') ?? '') : [undefined];
+
   return ids.map((id) => {
     const get = (key: string) => keys.get(id === undefined ? key : `${key}.${id}`)?.trim() ?? '';
     const [first = '', ...others] = Object.keys(PORTS);
     const names = [first, HOSTNAME, ...others].map((key) => get(key).split(':')[0]!);
+
     return {
       id,
       host: names.find((name) => !ANYWHERE.includes(name)),

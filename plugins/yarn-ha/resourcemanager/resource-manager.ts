@@ -87,18 +87,22 @@ export class ResourceManager {
       });
       await this.elector.start();
     }
+
     sys.publish({ peers: this.elector ? zooKeeperPeers(requiredQuorum(conf)) : [] });
     sys.expose('running-nodes', () => this.active?.context.nodes.runningHosts ?? []);
     if (this.isHa) await this.transitionToStandby();
     else await this.transitionToActive();
+
     const { host, port } = addressOfRM(conf, 'yarn.resourcemanager.admin.address', this.id);
     const server = new RpcServer(sys, { name: host, port, bind: host, handlers: 1 });
     const admin = new AdminService(this, this.process);
     server.serve<ResourceManagerAdministrationProtocol>(ADMINISTRATION_PROTOCOL, admin);
     server.serve<HAServiceProtocol>(HA_SERVICE_PROTOCOL, admin);
     server.start();
+
     const name = 'ResourceManagerAdministrationProtocolService';
     this.adminActivity = rpcActivity('ResourceManager', name, server);
+
     const web = startWeb(this.process, this);
     this.process.beforeExit(async () => {
       await this.elector?.quit();
@@ -114,8 +118,10 @@ export class ResourceManager {
     return withLock(this.changing, async () => {
       const { conf, log, sys } = this.process;
       if (this.state === 'active') return log.info(LOGGER, 'Already in active state');
+
       if (this.isHa) this.refreshAll();
       log.info(LOGGER, 'Transitioning to active state');
+
       const { host } = addressOfRM(conf, 'yarn.resourcemanager.address', this.id);
       const backend = openBackend(this.process, host);
       const services = new ActiveServices(this.process, {
@@ -127,6 +133,7 @@ export class ResourceManager {
         storeFailed: (failed, why) => this.storeFailed(failed, why),
       });
       this.active = services;
+
       try {
         await services.start();
       } catch (error) {
@@ -139,9 +146,11 @@ export class ResourceManager {
         const text = `Error when transitioning to Active mode\n${why.text}`;
         throw new JavaException(JAVA.serviceFailed, text);
       }
+
       this.activationFailure = undefined;
       this.enter('active');
       log.info(LOGGER, 'Transitioned to active state');
+
       const forgotten = [...this.hosts.excluded].filter((host) => !this.excludedAtRest.has(host));
       if (forgotten.length > 0 && !hasYarnBug(sys, 'YARN-10896')) {
         const what = msg`[new-active-resourcemanager] the new active ResourceManager does not list the decommissioned ${forgotten.join(', ')}`;
@@ -248,6 +257,7 @@ export class ResourceManager {
   private fatal(services: ActiveServices | undefined, type: string, cause: string): void {
     const { conf, log } = this.process;
     log.error(LOGGER, `Received RMFatalEvent of type ${type}, caused by ${cause}`);
+
     if (!this.isHa) {
       if (type !== 'STATE_STORE_OP_FAILED') return this.process.terminate(1, cause);
       // `yarn.resourcemanager.fail-fast` defaults to the value of `yarn.fail-fast`.
@@ -257,10 +267,12 @@ export class ResourceManager {
         log.error(LOGGER, text);
         return this.process.terminate(1, cause);
       }
+
       const text =
         'Ignoring state store operation failure because the resource manager is not configured to fail fast.';
       return log.warn(LOGGER, text);
     }
+
     log.warn(LOGGER, 'Transitioning the resource manager to standby.');
     if (type === 'STATE_STORE_FENCED') {
       log.info('recovery.RMStateStore', 'RMStateStore state change from ACTIVE to FENCED');

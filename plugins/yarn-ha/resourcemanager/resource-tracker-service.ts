@@ -59,6 +59,7 @@ export class ResourceTrackerService implements Protocol {
     const { nodes, process, scheduler } = this.context;
     const host = nodeId.slice(0, nodeId.indexOf(':'));
     const { memoryMb, vcores } = scheduler.limits.minimum;
+
     const goAway = 'Sending SHUTDOWN signal to the NodeManager.';
     const diagnostics = !this.settings.hosts.isValid(host)
       ? `Disallowed NodeManager from  ${host}, ${goAway}`
@@ -68,32 +69,39 @@ export class ResourceTrackerService implements Protocol {
       process.log.info(LOGGER, diagnostics);
       return { action: 'SHUTDOWN', diagnostics };
     }
+
     const rmIdentifier = this.context.clusterTimestamp;
     const accepted = { action: 'NORMAL', diagnostics: '', rmIdentifier } as const;
     const old = nodes.active(nodeId);
     if (old) process.log.info(LOGGER, `Reconnect from the node at: ${host}`);
+
     // A NodeManager that has recovered its containers keeps them.
     const isSame = old !== undefined && applications.length > 0;
     if (old && !isSame) this.remove(old, 'REBOOTED');
+
     const now = process.sys.clock.wall();
     const node = isSame ? old : new RMNode(nodeId, `${host}:${httpPort}`, resource, now);
     node.rack = rack;
     if (!isSame) node.healthReport = params.healthReport ?? '';
     if (!isSame) nodes.add(node);
     this.settings.liveness.renew(nodeId);
+
     const port = nodeId.slice(host.length + 1);
     process.log.info(
       LOGGER,
       `NodeManager from node ${host}(cmPort: ${port} httpPort: ${httpPort}) registered with capability: ${resourceText(resource)}, assigned nodeId ${nodeId}`,
     );
+
     if (isSame) {
       for (const status of containers) if (status.state === 'COMPLETE') this.ended(status);
       return accepted;
     }
     if (node.state === 'UNHEALTHY') return accepted;
+
     const scheduled = new SchedulerNode(nodeId, node.httpAddress, resource);
     scheduler.addNode(scheduled);
     for (const container of containers) this.recover(node, scheduled, container);
+
     for (const id of applications) {
       const application = this.context.applications.get(id);
       if (application && !application.isFinal) application.ranOn.add(nodeId);
@@ -109,27 +117,32 @@ export class ResourceTrackerService implements Protocol {
     const id = parseContainerId(containerId);
     const application = applications.get(applicationIdText(id));
     const attempt = application?.attempt(attemptIdText(id));
+
     if (!this.context.preservesWork) {
       const isMaster = attempt?.master?.containerId === containerId;
       if (isMaster && status.state === 'COMPLETE') attempt.masterEnded(status);
       return;
     }
+
     if (!application || !attempt || !scheduler.attempts.has(attempt.attemptId)) {
       const text = `Skip recovering container ${containerId} for unknown application.`;
       process.log.info('scheduler.AbstractYarnScheduler', text);
       if (status.state === 'RUNNING') this.context.nodes.clean(node.nodeId, containerId);
       return;
     }
+
     const { nodeId, httpAddress } = node;
     const container = { containerId, nodeId, nodeHttpAddress: httpAddress, resource, priority };
     const { attemptId } = attempt;
     const live = { container, attemptId, startTime: creationTime, state: 'RUNNING' } as const;
     application.ranOn.add(node.nodeId);
+
     if (status.state === 'RUNNING') {
       const found = { container: containerId, node: node.nodeId, memory: resource.memoryMb };
       process.sys.observe('yarn-ha/container-recovered', found);
     }
     if (isMutantOn(process.sys, 'ignore-recovered')) return;
+
     scheduler.recover(scheduled, attempt.scheduled, { ...live });
     if (status.state === 'COMPLETE') this.ended(status);
     else if (attempt.scheduled.pendingReleases.delete(containerId))
@@ -139,32 +152,39 @@ export class ResourceTrackerService implements Protocol {
   nodeHeartbeat: Protocol['nodeHeartbeat'] = ({ nodeId, containers, healthReport }) => {
     const { nodes, process, scheduler } = this.context;
     const nextIntervalMs = this.settings.heartbeatMs;
+
     const refuse = (action: Heartbeat['action'], diagnostics: string): Heartbeat => {
       process.log.info(LOGGER, diagnostics);
       const nothing = { containersToClean: [], applicationsToClean: [], nextIntervalMs };
       return { ...nothing, responseId: 0, action, diagnostics };
     };
+
     const host = nodeId.slice(0, nodeId.indexOf(':'));
     const node = nodes.active(nodeId);
     if (node?.state !== 'DECOMMISSIONING' && !this.settings.hosts.isValid(host)) {
       return refuse('SHUTDOWN', `Disallowed NodeManager nodeId: ${nodeId} hostname: ${host}`);
     }
     if (!node) return refuse('RESYNC', `Node not found resyncing ${nodeId}`);
+
     this.settings.liveness.renew(nodeId);
     node.lastHealthUpdate = process.sys.clock.wall();
+
     for (const status of containers) {
       if (status.state === 'RUNNING') scheduler.started(status.containerId);
       else this.ended(status);
     }
     this.noteHealth(node, healthReport ?? '');
+
     if (this.decommissioning.isReady(node)) {
       const answer = refuse('SHUTDOWN', `DECOMMISSIONING ${nodeId} is ready to be decommissioned`);
       this.remove(node, 'DECOMMISSIONED');
       return answer;
     }
+
     const scheduled = node.state === 'RUNNING' ? scheduler.nodes.get(nodeId) : undefined;
     if (scheduled && this.settings.isReady()) scheduler.allocateOn(scheduled);
     const containersToForget = node.containersToForget.splice(0);
+
     return {
       responseId: ++node.responseId,
       action: 'NORMAL',

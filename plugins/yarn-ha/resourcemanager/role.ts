@@ -108,6 +108,7 @@ function storesInZooKeeper({ conf }: DaemonProcess): boolean {
 function checkConfiguration({ conf, sys }: DaemonProcess): void {
   checkLimits(conf);
   if (!isHaEnabled(conf)) return;
+
   const ids = conf.read(yarnKeys['yarn.resourcemanager.ha.rm-ids']);
   if (ids.length < 2) {
     const current = ids[0] ?? 'null';
@@ -115,6 +116,7 @@ function checkConfiguration({ conf, sys }: DaemonProcess): void {
       `Invalid configuration! Invalid value of yarn.resourcemanager.ha.rm-ids. Current value is ${current}\nHA mode requires atleast two RMs`,
     );
   }
+
   for (const id of ids) checkAddress(conf, id);
   const own = localManagerId(sys, conf);
   if (own === undefined) {
@@ -123,6 +125,7 @@ function checkConfiguration({ conf, sys }: DaemonProcess): void {
     );
   }
   if (ids.includes(own)) return;
+
   throw yarnRuntimeException(
     `Invalid configuration! yarn.resourcemanager.ha.rm-ids([${ids.join(', ')}]) need to contain yarn.resourcemanager.ha.id(${own}) in HA configuration.`,
   );
@@ -133,6 +136,7 @@ function checkLimits(conf: Configuration): void {
     'rm am': yarnKeys['yarn.resourcemanager.am.max-attempts'],
     global: yarnKeys['yarn.resourcemanager.am.global.max-attempts'],
   };
+
   for (const [what, key] of Object.entries(attempts)) {
     const count = conf.read<number | undefined>(key) ?? 1;
     if (count <= 0)
@@ -140,6 +144,7 @@ function checkLimits(conf: Configuration): void {
         `Invalid ${what} max attempts configuration, ${key.name}=${count}, it should be a positive integer.`,
       );
   }
+
   for (const [secret, who] of SECRETS) {
     const rolling = `yarn.resourcemanager.${secret}.master-key-rolling-interval-secs`;
     const expiry = yarnKeys[`yarn.${who}.liveness-monitor.expiry-interval-ms`];
@@ -147,9 +152,11 @@ function checkLimits(conf: Configuration): void {
       throw illegalArgument(`${rolling} should be more than 3 X ${expiry.name}`);
     }
   }
+
   const expiry = yarnKeys['yarn.nm.liveness-monitor.expiry-interval-ms'];
   const heartbeat = yarnKeys['yarn.resourcemanager.nodemanagers.heartbeat-interval-ms'];
   if (conf.read(expiry) >= conf.read(heartbeat)) return;
+
   const values = [expiry, heartbeat].map((key) => `${key.name}=${conf.read(key)}`).join(', ');
   throw yarnRuntimeException(
     `Nodemanager expiry interval should be no less than heartbeat interval, ${values}`,
@@ -170,6 +177,7 @@ async function formatStateStore(process: DaemonProcess): Promise<number> {
     const feature = `-format-state-store for ${name}`;
     throw hadoopIllegalArgument(recordRefusal(process.sys, 'ResourceManager', feature));
   }
+
   const store = new ZkBackend(process, process.sys.host.name);
   // Opening the store fences the active ResourceManager, and gives this process the permission to delete.
   await store.open();

@@ -74,9 +74,11 @@ export class TokenRenewer {
     const expiryMs = await this.client.namenode.renewDelegationToken({ identifier });
     const text = `${tokenText(token)};exp=${expiryMs}; apps=[${applicationId}]`;
     log.info(LOGGER, `Renewed delegation-token= [${text}]`);
+
     const timers = this.timers.get(applicationId);
     // The application has ended meanwhile, or this ResourceManager is no longer active.
     if (!timers) return;
+
     const lastsMs = expiryMs - sys.clock.wall();
     const timer = sys.timer(Math.floor(lastsMs * 0.9), () => {
       void this.logged(`Failed to renew token: ${tokenText(token)}`, () =>

@@ -35,11 +35,13 @@ class YarnScript extends StartScript {
       await this.onThisHost('resourcemanager');
       return;
     }
+
     const ids = await this.getconf('-confKey', 'yarn.resourcemanager.ha.rm-ids');
     let hosts = '';
     for (const id of ids.split(/[\s,]+/).filter((part) => part !== '')) {
       hosts += ` ${await this.getconf('-confKey', `yarn.resourcemanager.hostname.${id}`)}`;
     }
+
     this.say(`resourcemanagers on [${hosts}]`);
     await this.onHosts('resourcemanager', hosts);
   }

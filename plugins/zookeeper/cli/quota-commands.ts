@@ -95,6 +95,7 @@ async function createQuota(
   [key, limit]: readonly [QuotaKey, bigint],
 ): Promise<void> {
   if ((await zk.exists(path)) === undefined) throw new CliError(`${path} does not exist.`);
+
   const has = async (node: string) => (await zk.exists(node)) !== undefined;
   const below = (await has(QUOTA_ROOT + path)) ? await listSubTree(zk, QUOTA_ROOT + path) : [];
   const inner = below
@@ -104,6 +105,7 @@ async function createQuota(
     const child = inner.slice(QUOTA_ROOT.length, inner.lastIndexOf('/'));
     throw new CliError(`${path} has a child ${child} which has a quota`);
   }
+
   for (const step of stepsTo(path)) {
     if (step !== path && (await has(limitsPath(step))))
       throw new CliError(`${path} has a parent ${step} which has a quota`);
@@ -112,20 +114,24 @@ async function createQuota(
       if (!is(error, 'nodeExists')) throw error;
     });
   }
+
   const isNew = !below.includes(limitsPath(path));
   const limits: Numbers = {
     ...(isNew ? NO_LIMITS : await numbersAt(zk, limitsPath(path))),
     [key]: limit,
   };
+
   if (isNew) {
     await zk.create(limitsPath(path), textOf(limits));
     await zk.create(statsPath(path), textOf({ count: 0n, bytes: 0n }));
   } else await zk.setData(limitsPath(path), textOf(limits));
+
   const used = await numbersAt(zk, statsPath(path));
   const limitsOf = {
     count: [limits.count, limits.countHardLimit],
     bytes: [limits.bytes, limits.byteHardLimit],
   };
+
   for (const what of ['count', 'bytes'] as const) {
     if (!limitsOf[what].some((limit = -1n) => limit >= 0n && limit < used[what])) continue;
     out.write(

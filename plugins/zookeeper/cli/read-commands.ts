@@ -111,6 +111,7 @@ export const sync: CliCommand = {
       outcome.then(resolve, reject).finally(() => timer.cancel());
     });
     if (text === undefined) throw new CliError('null');
+
     out.write(`${text}\n`);
   },
 };

@@ -28,6 +28,7 @@ function changeOf(sys: System, options: CommandLine): ServerChange {
   const isWhole = options.has('file') || options.has('members');
   const isPartial = options.has('add') || options.has('remove');
   if (!isWhole && !isPartial) throw new CliError(`reconfig ${USAGE}`);
+
   const version = options.get('v');
   if (version !== undefined && !/^[+-]?[\da-f]+$/i.test(version)) {
     throw new CliError('-v must be followed by a long (configuration version)');
@@ -41,6 +42,7 @@ function changeOf(sys: System, options: CommandLine): ServerChange {
   if (options.has('file') && options.has('members')) {
     throw new CliError("Can't use -file and -members together (conflicting non-incremental modes)");
   }
+
   const list = (option: string) => options.get(option)?.toLowerCase().split(',');
   const file = options.get('file');
   const [joining, leaving] = [list('add'), list('remove')];

@@ -124,11 +124,13 @@ export class CliSession {
       reportUsageError(this.sys);
       throw new CliError(usage);
     }
+
     if (command.deprecated && options.args.length > 2) {
       const { old, now, watch } = command.deprecated;
       err.write(`'${old}' has been deprecated. Please use '${now}' instead.\n`);
       if (watch) options = parseCommandLine(syntax, words.with(2, '-w'));
     }
+
     if (!isCliQuery(command.name)) this.sys.reportChange?.();
     await command.run({ sys: this.sys, zk: this.zk, out, err, kept: this.kept }, options);
   }

@@ -10,6 +10,7 @@ export async function visitSubTree(
 ): Promise<void> {
   await zk.getData(root, watch);
   await visit(root);
+
   const open = [root];
   for (let path = open.pop(); path !== undefined; path = open.pop()) {
     const names = [...(await childrenOf(zk, path, watch))].sort();

@@ -21,6 +21,7 @@ export const addWatch: CliCommand = {
     if (options.args.length !== 2 || !Object.hasOwn(MODES, mode)) {
       throw new CliError(`addWatch ${ADD_WATCH_USAGE}`);
     }
+
     kept.set('addWatch', mode);
     try {
       await zk.addWatch(pathArgument(options), MODES[mode as keyof typeof MODES]);

@@ -38,10 +38,12 @@ function createMode(options: CommandLine): CreateOptions {
       '-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.',
     );
   }
+
   const text = options.get('t') ?? '0';
   if (!/^[+-]?\d+$/.test(text)) throw new CliError('-t argument must be a long value');
   if (t && e) throw new CliError('TTLs cannot be used with Ephemeral znodes');
   if (t && c) throw new CliError('TTLs cannot be used with Container znodes');
+
   const ttlMs = Number(text);
   if (t && (ttlMs <= 0 || ttlMs > TTL_MAX_MS)) {
     throw new CliError(`ttl must be positive and cannot be larger than: ${TTL_MAX_MS}`);
@@ -90,6 +92,7 @@ export const deleteall: CliCommand = {
   async run({ sys, zk, err }, options) {
     const text = options.get('b') ?? String(DELETE_BATCH);
     if (!/^[+-]?\d+$/.test(text)) throw new CliError('-b argument must be an int value');
+
     const leavesFirst = (await listSubTree(zk, pathArgument(options))).reverse();
     const batch = Math.max(1, Number(text));
     for (let at = 0; at < leavesFirst.length; at += batch) {
@@ -114,11 +117,13 @@ export const setAcl: CliCommand = {
   async run({ zk, out, err }, options) {
     const acl = parseAcl(options.args[2] ?? '', err);
     const version = versionOf(options);
+
     if (!options.has('R')) {
       const stat = await zk.setACL(pathArgument(options), acl, version);
       if (options.has('s')) printStat(out, stat);
       return;
     }
+
     await visitSubTree(zk, pathArgument(options), false, async (path) => {
       try {
         await zk.setACL(path, acl, version);

@@ -27,8 +27,10 @@ export const fourLetterWordMain = javaProgram({
       const why = `java.lang.NumberFormatException: For input string: "${port}"`;
       return sys.fail(1, `Exception in thread "main" ${why}`);
     }
+
     const answer = await ask(sys, connect(sys, { host, port: Number(port) }, secure), word);
     if (answer instanceof Error) return sys.fail(1, `Exception in thread "main" ${answer.message}`);
+
     // Every line of the text ends with a newline, and println adds another.
     sys.stdout.write(`${answer.replace(/\n?$/, '\n')}\n`);
     return 0;
@@ -52,13 +54,16 @@ function ask(sys: System, connection: Connection, word: string): Promise<string 
   return sys.promise((resolve) => {
     let answer = '';
     const decoder = new TextDecoder();
+
     const end = (result: string | Error) => {
       timer.cancel();
       connection.close();
       resolve(result);
     };
+
     const expire = () =>
       end(new Error(`java.io.IOException: Exception while executing four letter word: ${word}`));
+
     const waiting = () =>
       sys.timer(SOCKET_TIMEOUT_MS, expire, {
         label: `no answer to ${word}`,
@@ -66,6 +71,7 @@ function ask(sys: System, connection: Connection, word: string): Promise<string 
         key: 'socket timeout',
         awaits: connection,
       });
+
     let timer = waiting();
     connection.onOpen = () => connection.write(new TextEncoder().encode(word));
     connection.onData = (bytes) => {

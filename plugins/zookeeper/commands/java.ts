@@ -56,16 +56,20 @@ async function runClass(sys: System): Promise<number> {
     if (option === '-cp' || option === '-classpath') classPath = words.shift() ?? '';
     else options.push(option);
   }
+
   const [mainClass = ''] = words;
   if (mainClass !== CLIENT_CLASS && !MAIN_CLASSES.includes(mainClass)) {
     return refuse(sys, 'java', 'a class or a jar', 'the scripts of each program start them');
   }
+
   const jars = classPath.split(':').flatMap((entry) => jarsAt(sys, entry));
   if (!NEEDED_JARS.every((jar) => jars.some((name) => jar.test(name)))) {
     return refuse(sys, 'java', "a class path without ZooKeeper's jars", 'add "$ZK_HOME/lib/*"');
   }
+
   const env = new Map([...sys.env].filter(([name]) => !OF_SCRIPTS.includes(name)));
   env.set('CLASSPATH', classPath).set('JVMFLAGS', options.join(' '));
+
   const program =
     mainClass === CLIENT_CLASS ? 'zkCli.sh' : mainClass.slice(mainClass.lastIndexOf('.') + 1);
   const child = sys.spawnProgram(program, words, {

@@ -22,8 +22,10 @@ export function formatCertificate(certificate: Certificate): string | undefined 
   const { subject, issuer, serial, fromMs, untilMs } = certificate;
   const modulus = modulusOf(certificate);
   if (modulus === undefined) return undefined;
+
   const signature = derParts(certificate.der)[2]!.content.subarray(1);
   const bits = (modulus.length - 1) * 8;
+
   return `Certificate:
     Data:
         Version: 3 (0x2)

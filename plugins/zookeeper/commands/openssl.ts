@@ -53,15 +53,18 @@ const QUIET = ['-noout', '-sha1', '-sha256'];
 async function x509(sys: System, options: readonly string[]): Promise<number> {
   const valueAt = (name: string) => options[options.indexOf(name) + 1] ?? '';
   const has = (name: string) => options.includes(name);
+
   const unknown = options.find(
     (option, at) =>
       !(option in PRINTED || QUIET.includes(option)) &&
       !['-in', '-checkend'].some((name) => option === name || options[at - 1] === name),
   );
   if (unknown !== undefined) return refuse(sys, 'openssl x509', unknown);
+
   const path = has('-in') ? valueAt('-in') : undefined;
   const certificate = await readCertificate(sys, path);
   if (!certificate) return sys.fail(1, `Could not read certificate from ${path ?? '<stdin>'}`);
+
   const hash = has('-sha256') ? 'sha256' : 'sha1';
   for (const option of options) {
     const print = PRINTED[option];
@@ -70,8 +73,10 @@ async function x509(sys: System, options: readonly string[]): Promise<number> {
     if (printed === undefined) return refuse(sys, 'openssl x509', '-text of other keys than RSA');
     sys.print(printed);
   }
+
   if (!has('-noout')) sys.stdout.write(pemOf(certificate));
   if (!has('-checkend')) return 0;
+
   const isOver = certificate.untilMs < sys.clock.wall() + Number(valueAt('-checkend')) * 1_000;
   sys.stdout.write(`Certificate will ${isOver ? '' : 'not '}expire\n`);
   return isOver ? 1 : 0;
@@ -100,14 +105,17 @@ async function client(sys: System, options: readonly string[]): Promise<number> 
   const [host = '', port] = (options[options.indexOf('-connect') + 1] ?? '').split(':');
   if (!options.includes('-connect') || !/^\d+$/.test(port ?? ''))
     return sys.fail(1, `usage: ${USAGE}`);
+
   const chain = await fetchChain(sys, { host, port: Number(port) });
   if (typeof chain === 'string') return sys.fail(1, `${chain}\nconnect:errno=111`);
+
   sys.stdout.write('CONNECTED(00000003)\n---\n');
   const [own] = chain;
   if (own === undefined) {
     sys.stdout.write('no peer certificate available\n---\n');
     return 1;
   }
+
   const rows = chain.map(
     ({ subject, issuer }, at) => ` ${at} s:${opensslName(subject)}\n   i:${opensslName(issuer)}\n`,
   );

@@ -79,16 +79,19 @@ async function run(sys: System): Promise<number> {
       printDepth(depth++);
       continue;
     }
+
     sys.print(`Current depth is ${depth}\n${CHOICES}`);
     const typed = await sys.stdin.readLine();
     if (typed === undefined)
       throw new JavaException('java.util.NoSuchElementException', 'No line found');
+
     sys.print(thresholds);
     const number = typed === '' ? depth : javaInt(typed);
     if (number !== undefined && (number < 0 || number > deepest)) {
       sys.print(range);
       continue;
     }
+
     if (number !== undefined) {
       printDepth(number);
       depth = typed === '' ? number + 1 : number;
@@ -123,15 +126,18 @@ function load(sys: System, given: string): Sizes {
   const path = filePath(given);
   const { tree } = readUnsealed(new JuteReader(readFile(sys, path)));
   sys.print(`Deserialized snapshot in ${fileName(path)} in 0.000000 seconds`);
+
   const sizes = new Map(
     [...tree.entries()].map(([at, { data }]) => [at, { bytes: data?.length ?? 0, nodes: 0 }]),
   );
+
   // Iterates in reverse, children first, so that each size is complete when it is added to its parent.
   for (const [at, size] of [...sizes].slice(1).reverse()) {
     const parent = sizes.get(parentOf(at)) as Size;
     parent.bytes += size.bytes;
     parent.nodes += size.nodes + 1;
   }
+
   sys.print('Processed data tree in 0.000000 seconds');
   return sizes;
 }
@@ -158,10 +164,12 @@ function* differences(
       if (leftNext !== undefined && rightNext !== undefined)
         yield `Comparing ${leftNext} to ${rightNext}\n${order}`;
     }
+
     const change = (key: keyof Size) => (after?.[key] ?? 0) - (before?.[key] ?? 0);
     const [bytes, nodes] = [change('bytes'), change('nodes')];
     const isShown = Math.abs(bytes) > limit.bytes || Math.abs(nodes) > limit.nodes;
     if (!isShown && !options.has('d') && !options.has('i')) continue;
+
     const side = before ? 'left' : 'right';
     if (before && after) {
       yield isShown

@@ -43,13 +43,16 @@ function run(sys: System): number {
   const at = words.findIndex((word) => word !== '-d' && word !== '-json');
   const given = words[at];
   if (given === undefined || at !== words.length - 1) return refuse(USAGE);
+
   const path = filePath(given);
   const wrong = unreadable(sys, path);
   if (wrong !== undefined) return refuse(wrong);
+
   const withData = words.includes('-d');
   const asJson = words.includes('-json');
   if (withData && asJson)
     return refuse('Cannot specify both data dump (-d) and json mode (-json) in same call');
+
   const snapshot = readUnsealed(new JuteReader(readFile(sys, path)));
   if (asJson) sys.stdout.write(json(snapshot.tree, sys.clock.wall()));
   else sys.stdout.write(details(snapshot, zxidInName(fileName(path)), withData));
@@ -86,10 +89,12 @@ function details({ tree, sessions }: Snapshot, zxidOfFile: bigint, withData: boo
     for (const zxid of [stat.mzxid, stat.pzxid]) if (zxid > last) last = zxid;
   }
   lines.push('----', 'Session Details (sid, timeout, ephemeralCount):');
+
   for (const session of hashMapOrder([...sessions.keys()])) {
     const ephemerals = tree.ephemeralsOf(session).size;
     lines.push(`${padded(session)}, ${sessions.get(session)}, ${ephemerals}`);
   }
+
   lines.push('----', `Last zxid: 0x${last.toString(16)}`);
   return `${lines.join('\n')}\n`;
 }

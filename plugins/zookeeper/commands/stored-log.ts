@@ -36,6 +36,7 @@ export function readStoredLog(sys: System, file: Uint8Array): StoredLog {
   const input = new JuteReader(file, 0, fieldLimit(jvmFlags(sys, 'JVMFLAGS')));
   const header = readLogHeader(input);
   const records: StoredRecord[] = [];
+
   try {
     for (let read = readRecord(input); read; read = readRecord(input)) {
       const { bytes, checksum } = read;
@@ -48,6 +49,7 @@ export function readStoredLog(sys: System, file: Uint8Array): StoredLog {
       record.isWhole = readEndOfRecord(input);
       if (!record.isWhole) throw new JuteError(PARTIAL_TXN_MESSAGE);
     }
+
     return { header, records };
   } catch (flaw) {
     if (!(flaw instanceof JuteError)) throw flaw;

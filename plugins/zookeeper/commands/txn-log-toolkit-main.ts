@@ -79,6 +79,7 @@ async function run(sys: System): Promise<number> {
     sys.stdout.write(`usage: ${SYNTAX}\n${optionHelp(OPTIONS)}`);
     return code;
   };
+
   try {
     const options = parseCommandLine({ parser: 'default', options: OPTIONS }, sys.argv.slice(1));
     const [given] = options.args;
@@ -100,21 +101,27 @@ async function handle(sys: System, path: string, options: CommandLine): Promise<
   if (!exists(sys, path)) {
     throw new Refusal(1, `File doesn't exist or not readable: ${path}`);
   }
+
   const zxid = options.get('z');
   if (options.has('c') && zxid !== undefined) return chop(sys, path, decodedLong(zxid));
+
   const target = `${path}.fixed`;
   const isRepair = options.has('r');
   if (isRepair && exists(sys, target))
     throw new Refusal(1, `Recovery file ${target} already exists or not writable`);
+
   const file = readFile(sys, path);
   if (isRepair) createFile(sys, target);
+
   const log = readStoredLog(sys, file);
   if (log.header.magic !== LOG_MAGIC)
     throw new Refusal(2, `Invalid magic number for ${fileName(path)}`);
+
   sys.print(formatLogHeader(log.header));
   const fixedCount = isRepair ? await repair(sys, log, target, options) : show(sys, log);
   if (log.flaw)
     throw log.flaw.message === PARTIAL_TXN_MESSAGE ? new Refusal(1, PARTIAL_TXN_MESSAGE) : log.flaw;
+
   sys.print(`EOF reached after ${log.records.length} txns.`);
   if (isRepair)
     sys.print(`Recovery file ${target} has been written with ${fixedCount} fixed CRC error(s)`);
@@ -140,21 +147,26 @@ async function repair(
   const save = () => sys.disk.append(resolvePath(sys.cwd, target), output.take());
   writeLogHeader(output, log.header);
   save();
+
   let fixedCount = 0;
   for (const { bytes, checksum, isSound, isWhole } of log.records) {
     let answer = isSound ? 'N' : options.has('y') ? 'Y' : '';
     if (!isSound) sys.stdout.write(`CRC ${answer ? 'FIXED' : 'ERROR'} - ${formatTxn(bytes)}`);
+
     while (!/^[YNA]$/.test(answer)) {
       sys.stdout.write('Would you like to fix it (Yes/No/Abort) ? ');
       answer = (await answers.next()).charAt(0).toUpperCase();
     }
     if (answer === 'A') throw new Refusal(0, 'Recovery aborted.');
+
     if (answer === 'Y') fixedCount++;
     if (options.has('v')) sys.stdout.write(formatTxn(bytes));
     if (!isWhole) break;
+
     writeRecord(output, bytes, answer === 'Y' ? undefined : checksum);
     save();
   }
+
   return fixedCount;
 }
 
@@ -164,6 +176,7 @@ function chop(sys: System, path: string, zxid: bigint): void {
       'Cannot invoke "org.apache.jute.InputArchive.startRecord(String)" because "a_" is null';
     throw new JavaException('java.lang.NullPointerException', text);
   }
+
   const target = `${path}.chopped${zxid}`;
   try {
     const file = readFile(sys, path);
@@ -243,14 +256,17 @@ function gapsIn(zxids: readonly bigint[]): string[] {
 function decodedLong(text: string): bigint {
   const [, sign, prefix = '', digits = ''] = /^([+-]?)(0[xX]|#|0(?=.))?(.*)$/s.exec(text) ?? [];
   const radix = prefix === '' ? 10 : prefix === '0' ? 8 : 16;
+
   const refusal = (): JavaException => {
     const under = radix === 10 ? '' : ` under radix ${radix}`;
     const wrong = `For input string: "${sign === '-' ? '-' : ''}${digits}"${under}`;
     const message = text === '' ? 'Zero length string' : wrong;
     return new JavaException('java.lang.NumberFormatException', message);
   };
+
   const isNumber = { 8: /^[0-7]+$/, 10: /^[0-9]+$/, 16: /^[0-9a-fA-F]+$/ }[radix];
   if (!isNumber.test(digits)) throw refusal();
+
   const size = BigInt(`${{ 8: '0o', 10: '', 16: '0x' }[radix]}${digits}`);
   const value = sign === '-' ? -size : size;
   if (BigInt.asIntN(64, value) !== value) throw refusal();

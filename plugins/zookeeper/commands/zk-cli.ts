@@ -70,21 +70,26 @@ async function runClient(sys: System, args: readonly string[]): Promise<number> 
     sys.release.minimumJava,
   );
   if (refusal !== undefined) return sys.fail(1, refusal);
+
   sys.stdout.write(`Connecting to ${server}\n`);
   const properties = clientProperties(sys, invocation.clientConfiguration);
   if (properties === undefined) return EXIT_INVALID_INVOCATION;
+
   const timeoutMs = parseJavaInt(invocation.timeout);
   const { readOnly } = invocation;
+
   // Unlike the server, the client ends on a value such as `4m`.
   for (const key of ['jute.maxbuffer', 'zookeeper.request.timeout']) {
     const text = properties.get(key);
     if (text !== undefined && propertyInt(text) === undefined) parseJavaLong(text);
   }
+
   const options = { timeoutMs, readOnly, properties, logger: new Logger(sys) };
   const session = new CliSession(sys, server, options);
   if (invocation.waitForConnection) await connected(sys, session, timeoutMs);
   if (command.length > 0) await session.command(command);
   else await readCommands(sys, session);
+
   const { exitCode } = session;
   if (exitCode !== 0) options.logger.error('ServiceUtils', `Exiting JVM with code ${exitCode}`);
   return exitCode;
@@ -107,6 +112,7 @@ function parseArguments(sys: System, words: readonly string[]): Invocation {
     if (value !== undefined) values.set(word, value);
     else sys.stderr.write(`Error: no argument found for option ${word}\n`);
   }
+
   return {
     server: values.get('-server') ?? DEFAULT_SERVER,
     timeout: values.get('-timeout') ?? DEFAULT_TIMEOUT_MS,
@@ -124,6 +130,7 @@ function clientProperties(
 ): ReadonlyMap<string, string> | undefined {
   const properties = new Map(jvmFlags(sys, ...JAVA_VARIABLES));
   if (path === undefined) return properties;
+
   const file = resolvePath(sys.cwd, path);
   if (!sys.disk.exists(file)) {
     sys.stderr.write(
@@ -132,6 +139,7 @@ function clientProperties(
     );
     return undefined;
   }
+
   for (const [key, { value }] of lastOfEach(readProperties(sys.disk.readText(file))))
     properties.set(key, value.trim());
   return properties;
@@ -155,6 +163,7 @@ async function connected(sys: System, session: CliSession, timeoutMs: number): P
     });
   });
   if (arrived) return;
+
   await session.zk.close();
   const text =
     'org.apache.zookeeper.KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss';

@@ -83,12 +83,15 @@ export async function readEnvironment(
     source(sys, `${cfgDir()}/${name}`, variables, `${binDir}/zkEnv.sh: line ${line}`);
   variables.set('ZOOCFGDIR', configured || `${binDir}/../${hasConf ? 'conf' : 'etc/zookeeper'}`);
   let ended = await read('zookeeper-env.sh', 53);
+
   // `ZOOCFG` is a file name up to here, and a path for `java.env` and for any script that inherits it.
   variables.set('ZOOCFG', `${cfgDir()}/${variables.get('ZOOCFG') || 'zoo.cfg'}`);
   ended ??= await read('java.env', 65);
   if (ended !== undefined) return ended;
+
   applyVariables(sys, variables, ['ZOOCFG', 'ZOOCFGDIR']);
   variables.export('SERVER_JVMFLAGS');
+
   return {
     cfgDir: cfgDir(),
     cfg: variables.get('ZOOCFG') ?? '',
@@ -168,6 +171,7 @@ export function classPath(
       ? names.map((name) => `${directory}/${name}`)
       : [`${directory}/${text}`];
   };
+
   const entries = [
     `${cfgDir}:${sys.env.get('CLASSPATH') ?? ''}`,
     `${binDir}/../zookeeper-server/src/main/resources/lib/*.jar`,

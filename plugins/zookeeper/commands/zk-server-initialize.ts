@@ -44,6 +44,7 @@ function readOptions(sys: System, env: ZkEnv): Options | number | 'for ever' {
       return 1;
     }
   }
+
   return { cfg, myid, force };
 }
 
@@ -62,12 +63,15 @@ function initialize(sys: System, { cfg, myid, force }: Options): number {
     sys.stdout.write(`${text}\n`);
     return 1;
   };
+
   if (!sys.disk.exists(resolvePath(sys.cwd, cfg))) {
     return refuse(`Unable to find config file at ${cfg}`);
   }
+
   const dataDir = grepValues(sys, cfg, /^\s*dataDir/);
   const dataLogDir = grepValues(sys, cfg, /^\s*dataLogDir/);
   if (dataDir === '') return refuse(`Unable to determine dataDir from ${cfg}`);
+
   const directories = dataLogDir === '' ? [dataDir] : [dataDir, dataLogDir];
   if (force) {
     sys.stdout.write('Force enabled, data/txnlog directories will be re-initialized\n');
@@ -79,8 +83,10 @@ function initialize(sys: System, { cfg, myid, force }: Options): number {
       return refuse(`ZooKeeper ${what} directory already exists at ${directories[at]} ${hint}`);
     }
   }
+
   for (const directory of directories) emptyDirectory(sys, directory);
   const at = (name: string): string => resolvePath(sys.cwd, `${dataDir}/${name}`);
+
   if (myid !== '') {
     sys.stdout.write(`Using myid of ${myid}\n`);
     attempt(sys, `${sys.argv[0]}: line 103: ${dataDir}/myid`, () =>
@@ -92,6 +98,7 @@ function initialize(sys: System, { cfg, myid, force }: Options): number {
     );
   }
   if (sys.disk.exists(at('initialize'))) return 0;
+
   const touch = () => sys.disk.write(at('initialize'), '');
   return succeeds(sys, `touch: cannot touch '${dataDir}/initialize'`, touch) ? 0 : 1;
 }

@@ -19,8 +19,10 @@ export function prepareServerScript(sys: System, env: ZkEnv): ServerScript | num
   let cfg = name === '' ? env.cfg : `${env.cfgDir}/${name}`;
   if (dirname(cfg) !== env.cfgDir) cfg = name;
   sys.stderr.write(`Using config: ${cfg}\n`);
+
   const dataDir = grepValues(sys, cfg, /^\s*dataDir/).trim();
   const dataLogDir = grepValues(sys, cfg, /^\s*dataLogDir/);
+
   if (sys.env.get('ZOO_DATADIR_AUTOCREATE_DISABLE')) {
     for (const [what, directory] of Object.entries({ data: dataDir, txnlog: dataLogDir })) {
       if (directory === '' && what === 'txnlog') continue;
@@ -31,6 +33,7 @@ export function prepareServerScript(sys: System, env: ZkEnv): ServerScript | num
       return 1;
     }
   }
+
   const given = sys.env.get('ZOOPIDFILE') ?? '';
   const pidFile = given === '' ? `${dataDir}/zookeeper_server.pid` : given;
   if (given !== '') mkdirs(sys, dirname(given));

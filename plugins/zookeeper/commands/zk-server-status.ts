@@ -23,13 +23,16 @@ export async function serverStatus(sys: System, script: ServerScript): Promise<n
     );
     return 1;
   }
+
   const { port, address, ssl } = target;
   sys.stdout.write(`Client port found: ${port}. Client address: ${address}. Client SSL: ${ssl}.\n`);
+
   const mode = await askMode(sys, script, target);
   if (mode !== '') {
     sys.stdout.write(`${mode}\n`);
     return 0;
   }
+
   if (ssl) sys.stdout.write(sslNote(port));
   sys.stdout.write('Error contacting service. It is probably not running.\n');
   return 1;
@@ -57,6 +60,7 @@ async function askMode(
     stdout: { collect },
     java: clientJava(sys, script, 'server'),
   }).exited;
+
   const lines = output.split('\n').filter((line) => line.includes('Mode'));
   return lines.join(' ').split(/\s+/).filter(Boolean).join(' ');
 }

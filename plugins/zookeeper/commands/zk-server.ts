@@ -29,6 +29,7 @@ export const zkServer = shellScript({
 async function run(sys: System, env: ZkEnv): Promise<number> {
   const script = prepareServerScript(sys, env);
   if (typeof script === 'number') return script;
+
   switch (script.verb) {
     case 'start':
       return start(sys, script);
@@ -65,6 +66,7 @@ async function start(sys: System, script: ServerScript): Promise<number> {
     sys.stdout.write(`already running as process ${pid}.\n`);
     return 1;
   }
+
   const out = `${script.logDir}/${logName(sys, 'server')}.out`;
   const child = attempt(sys, `${at(script, 'java')}: ${out}`, () =>
     sys.spawnProgram('QuorumPeerMain', [MAIN_CLASS, script.cfg], {
@@ -76,6 +78,7 @@ async function start(sys: System, script: ServerScript): Promise<number> {
       java: serverJava(sys, script, script.jmx),
     }),
   );
+
   const isWritten = succeeds(sys, `${at(script, 'pidFile')}: ${script.pidFile}`, () => {
     // Without a JVM, the real script leaves a stale pid too: that of its subshell.
     sys.disk.write(resolvePath(sys.cwd, script.pidFile), String(child?.pid ?? sys.pid));
@@ -85,6 +88,7 @@ async function start(sys: System, script: ServerScript): Promise<number> {
     sys.stdout.write('FAILED TO WRITE PID\n');
     return 1;
   }
+
   await sys.sleep(START_CHECK_MS);
   const started = child && processesIn(sys, readTextIfExists(sys, script.pidFile) ?? '').length > 0;
   sys.stdout.write(started ? 'STARTED\n' : 'FAILED TO START\n');
@@ -115,6 +119,7 @@ async function stop(sys: System, script: ServerScript): Promise<number> {
     sys.print(`no zookeeper to stop (could not find file ${script.pidFile})`);
     return 0;
   }
+
   kill(sys, script, pid.match(/\S+/g) ?? []);
   attempt(sys, `rm: cannot remove '${script.pidFile}'`, () =>
     sys.disk.remove(resolvePath(sys.cwd, script.pidFile)),
@@ -167,6 +172,7 @@ function printedCommand(sys: System, script: ServerScript): string {
   const create = sys.env.get('ZOO_DATADIR_AUTOCREATE_DISABLE')
     ? '-Dzookeeper.datadir.autocreate=false'
     : '';
+
   return (
     `"${script.java}" ${create} -Dzookeeper.log.dir="${script.logDir}"     ` +
     `-Dzookeeper.log.file="${sys.env.get('ZOO_LOG_FILE') || `${name}.log`}"     ` +

@@ -22,8 +22,10 @@ export function describeOwnerMismatch(
     if (world.test(wanted.matcher, shown)) return undefined;
     return msg`[owner-expected] owner is ${shown} (expected ${matcherToMessage(wanted.matcher)})`;
   }
+
   const held = heldBy(wanted, world);
   if (held.some(({ data }) => data.session === owner)) return undefined;
+
   const who = wanted.kind === 'terminal' ? wanted.name : describeSelector(wanted.selector);
   const ids = held.map(({ data }) => hexId(data.session as bigint)).join(', ');
   const theirs =

@@ -97,8 +97,10 @@ export const znode = defineExpectation({
   check(options, world, answers) {
     const { znode, 'seen-from': from } = options;
     if (!from) return checkView(options, viewOfCluster(answers, world), world);
+
     const hosts = world.hosts(candidates(from));
     if (hosts.length === 1) return checkView(options, newestView(answers), world);
+
     const seen = hosts.map((host, at) => ({
       host,
       ...checkView(options, newestView([answers[at]!]), world),
@@ -107,6 +109,7 @@ export const znode = defineExpectation({
     const lines = decisiveResults(seen, result.holds).map(
       (one) => concat`${one.host}: ${messageAt(one, 'saw')}`,
     );
+
     return render({
       ...result,
       absent: seen.every(({ absent }) => absent) ? `${znode} never existed` : undefined,
@@ -145,6 +148,7 @@ function checkView(
     const saw = msg`[no-server-serves] no server is serving requests, so the state of ${znode} is unknown`;
     return render({ holds: 'unknown' as const, saw, absent: 'no server was serving requests' });
   }
+
   const absent = newest.exists ? undefined : `${znode} never existed`;
   const wrong = differences(options, newest, world);
   const there = newest.exists
@@ -207,6 +211,7 @@ type Wanted = { readonly [key: string]: unknown } & {
 function differences(wanted: Wanted, view: ZnodeView, world: CheckWorld): Text[] {
   if (wanted.exists === false) return view.exists ? [msg`[exists] ${view.path} exists`] : [];
   if (!view.exists) return [msg`[does-not-exist] ${view.path} does not exist`];
+
   const wrong: Text[] = [];
   const compare = (name: string, matcher: Matcher | undefined, seen: TraceValue) => {
     if (!matcher || world.test(matcher, seen)) return;
@@ -214,11 +219,14 @@ function differences(wanted: Wanted, view: ZnodeView, world: CheckWorld): Text[]
       msg`[is-expected] ${name} is ${textOf(seen)} (expected ${matcherToMessage(matcher)})`,
     );
   };
+
   compare('data', textMatcher(wanted), view.data);
   const owner = wanted.owner && describeOwnerMismatch(wanted.owner, view.ephemeralOwner, world);
   if (owner !== undefined) wrong.push(owner);
+
   const numbers = numbersOf(view);
   for (const name of NUMBERS) compare(name, wanted[name] as Matcher | undefined, numbers[name]);
+
   if (wanted.children) {
     const seen = [...view.children].sort().join(', ');
     const right = [...wanted.children].sort().join(', ');

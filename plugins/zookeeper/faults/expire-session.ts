@@ -49,8 +49,10 @@ export const expireSession = defineFault({
       if (findSessions(world, options).length > 0) return undefined;
       return msg`[selected-lack-session] the selected processes have no such open session`;
     }
+
     const id = findSession(world, session);
     if (id === undefined) return describeMissingSession(session);
+
     return isOver(world, id)
       ? msg`[session-already-ended] the session 0x${id.toString(16)} has already ended`
       : undefined;
@@ -91,10 +93,12 @@ function findSessions(
     ? world.targets(process, host)
     : hosts && world.processes().filter((view) => hosts.includes(view.host));
   if (!holders) return named === undefined ? [] : [named];
+
   const held = world
     .events(HELD)
     .filter((event) => holders.some((view) => view.host === event.host && view.pid === event.pid))
     .map(({ data }) => data.session as bigint);
+
   return [...new Set(held)].filter(
     (id) => !isOver(world, id) && (session === undefined || id === named),
   );

@@ -28,6 +28,7 @@ interface Answers {
 /** @returns how a reply about one node differs from that node, or undefined */
 function mismatch(answer: TracedReply, node: Node | undefined): Text | undefined {
   if (node === undefined) return msg`[missing-znode] it is not there`;
+
   const { stat, data, children } = answer;
   if (stat !== undefined) {
     for (const [field, value] of Object.entries(node.stat)) {
@@ -35,9 +36,11 @@ function mismatch(answer: TracedReply, node: Node | undefined): Text | undefined
       if (reply !== value) return msg`[is-not] ${field} is ${value}, not ${reply}`;
     }
   }
+
   if (data !== undefined && data !== node.data)
     return msg`[data-not] its data is ${node.data}, not ${data}`;
   if (children === undefined) return undefined;
+
   const names = node.names.join(' ');
   return children.join(' ') === names ? undefined : msg`[children] its children are ${names}`;
 }
@@ -52,23 +55,28 @@ function checkRead(
   const { zxid, err, body, identities } = answer;
   const at = msg`[at-zxid] ${path} at ${hex(zxid)}`;
   const node = tree.at(path, zxid);
+
   if (err === NO_NODE) {
     if (node !== undefined) fail(msg`[said-missing] ${at} is said to be missing, and is there`);
     return;
   }
   if (err !== 0 && err !== NO_AUTH) return;
+
   const needed = READS.get(op) ?? 0;
   const isAllowed = node === undefined || aclAllows(node.acl, needed, identities);
+
   if (err === NO_AUTH) {
     if (isAllowed)
       fail(msg`[refused-who-may] ${at} is refused to [${identities}], who may read it`);
     return;
   }
+
   // Exempts `exists`, because releases without ZOOKEEPER-2590 do not check its ACL.
   if (!isAllowed && op !== 'exists')
     fail(msg`[shown-who-may] ${at} is shown to [${identities}], who may not read it`);
   const counted = node && withQuotaCounts(tree, path, node, zxid);
   if (node !== undefined && counted === undefined) return;
+
   const why =
     mismatch(body, counted) ?? (op === 'getACL' ? aclMismatch(body, node, identities) : undefined);
   if (why !== undefined) fail(msg`[answer-about-wrong] the answer about ${at} is wrong: ${why}`);

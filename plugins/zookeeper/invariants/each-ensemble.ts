@@ -89,12 +89,14 @@ export function forEachEnsemble(invariant: InvariantDefinition): InvariantDefini
   const routes = Object.fromEntries(
     Object.entries(invariant.on).map(([kind, on]) => [kind, routed(kind, on)]),
   );
+
   const admit: Route = (ensembles, event, fail) => {
     const start = ensembles.processes.admit(event);
     if (!start) return;
     ensembles.recordStart(start, fail);
     routes.recovered?.(ensembles, start, fail);
   };
+
   return {
     summary: invariant.summary,
     start: (cluster) => new Ensembles(() => invariant.start(), cluster),

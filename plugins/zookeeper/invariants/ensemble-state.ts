@@ -68,9 +68,11 @@ export class EnsembleState {
     this.servers.set(server, event.host);
     if (isEmpty && this.filled.delete(server) && !wasDeleted) this.blank.add(event.host);
     if (!isEmpty || !(wasDeleted || isJoining)) return this.recordActivity(event, fail);
+
     this.fresh ??= { state: this.start(), emptied: new Set() };
     this.fresh.emptied.add(server);
     if (this.fresh.emptied.size < this.servers.size) return;
+
     this.state = this.fresh.state;
     this.fresh = undefined;
     this.lastDeletion = undefined;

@@ -33,6 +33,7 @@ export const integrity = defineWithLedger({
         fail(msg`[applied-again] ${host} applied ${hex(zxid)} again: it was at ${hex(end)}`);
       }
       if (servers.isAlone(event) || digests.isDropped(zxid)) return;
+
       const digest = digests.get(zxid);
       if (digest === undefined) {
         if (servers.histories.isEstablished(epochOf(zxid))) {

@@ -121,6 +121,7 @@ export function defineWithLedger<S>(invariant: {
 }): InvariantDefinition<StateWithProgress<S>> {
   const { summary, start, on } = invariant;
   const kinds = [...new Set([...Object.keys(PROGRESS), ...Object.keys(on)])];
+
   const handler = (kind: string): Handler<StateWithProgress<S>> => {
     const [first, then] = [PROGRESS[kind], on[kind]];
     return ({ progress, own }, event, fail) => {
@@ -128,6 +129,7 @@ export function defineWithLedger<S>(invariant: {
       then?.(own, event, fail);
     };
   };
+
   return {
     summary,
     start: () => {

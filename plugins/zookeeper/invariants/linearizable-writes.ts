@@ -55,11 +55,14 @@ export const linearizableWrites = defineInvariant({
     'client-answered': (state, event, fail) => {
       const request = state.waiting.get(messageKeyOf(event));
       if (request === undefined) return;
+
       state.waiting.delete(messageKeyOf(event));
       if (event.data.err !== 0) return;
+
       const isClose = request.asked.op === 'closeSession';
       if (isClose && !state.reference.isGlobal(sessionOf(event))) return;
       if (isWrite(request.asked)) return acknowledge(state, event, request, fail);
+
       // Compares only within one epoch, because a deposed leader that has not noticed replies with stale state.
       const zxid = zxidOf(event);
       if (zxid < request.after && epochOf(zxid) === epochOf(request.after)) {

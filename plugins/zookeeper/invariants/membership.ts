@@ -65,8 +65,10 @@ export const membership = defineInvariant({
           msg`[epoch-promise-no] epoch ${epoch} has the promise of [${[...servers]}], no quorum of [${members.text}]`,
         );
       }
+
       const begun = memberships.initialVersion(epoch);
       if (begun === undefined) return;
+
       checkNewest(state, begun, event.host, fail);
       inForce.add(begun);
     },

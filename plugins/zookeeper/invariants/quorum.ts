@@ -34,6 +34,7 @@ function checkQuorum(logs: Logs, event: TraceEvent, fail: Fail): void {
   const { memberships, quorums } = logs;
   const holding = holders(logs, zxid);
   const what = () => msg`[committed] ${event.host} committed ${hex(zxid)}`;
+
   const needed = memberships.needed(zxid);
   if (needed.length === 0) {
     const count = quorums.get(event.data.epoch as number) ?? 1;
@@ -44,6 +45,7 @@ function checkQuorum(logs: Logs, event: TraceEvent, fail: Fail): void {
     }
     return;
   }
+
   const servers = new Set(holding);
   for (const members of needed) {
     if (members.isQuorum(servers)) continue;

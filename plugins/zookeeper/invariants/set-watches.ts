@@ -23,16 +23,19 @@ export function expectedRestoredWatches(
   const events: string[] = [];
   const data: string[] = [];
   const children: string[] = [];
+
   for (const path of dataWatches) {
     const node = tree.at(path, zxid);
     if (node === undefined) events.push(`deleted ${path}`);
     else if (node.stat.mzxid > relative) events.push(`changed ${path}`);
     else data.push(path);
   }
+
   for (const path of existWatches) {
     if (tree.at(path, zxid) === undefined) data.push(path);
     else events.push(`created ${path}`);
   }
+
   for (const path of childWatches) {
     const node = tree.at(path, zxid);
     if (node === undefined) events.push(`deleted ${path}`);

@@ -17,8 +17,10 @@ export const totalOrder = defineWithLedger({
       const zxid = zxidOf(event);
       const end = servers.moveEnd(event);
       if (end === undefined) return;
+
       if (zxid <= end) fail(msg`[applied-after] ${host} applied ${hex(zxid)} after ${hex(end)}`);
       if (servers.isAlone(event) || !servers.histories.isKnown(end)) return;
+
       const first = before.get(zxid);
       if (first === undefined) before.set(zxid, end);
       else if (first !== end) {

@@ -76,12 +76,14 @@ function checkSetWatches(
   const { held } = connection;
   const received = connection.catchingUp ?? [];
   connection.catchingUp = undefined;
+
   const expected = expectedRestoredWatches(state.reference.tree, asked, zxid);
   if (received.join() !== expected.events.join()) {
     fail(
       msg`[setwatches-told-where] setWatches at ${hex(zxid)} told [${received}] where [${expected.events}] was due`,
     );
   }
+
   for (const path of expected.data) held.watch('data', path);
   for (const path of expected.children) held.watch('children', path);
   for (const path of asked.persistentWatches ?? []) addPersistent(held, path, 'persistent');
@@ -92,11 +94,13 @@ function checkNotification(state: WatchState, event: TraceEvent, fail: Fail): vo
   const { reference, connections } = state;
   const connection = connections.get(connectionOf(event));
   if (connection === undefined || reference.isTreeUnknown) return;
+
   const received = `${EVENT_TYPES[event.data.event as number]} ${event.data.path}`;
   if (connection.catchingUp !== undefined) {
     connection.catchingUp.push(received);
     return;
   }
+
   const due = connection.held.nextExpected(reference.identitiesOf(event));
   if (due === undefined)
     fail(

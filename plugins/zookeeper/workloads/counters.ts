@@ -42,12 +42,14 @@ export const counters = defineWorkload({
     const paths = Array.from({ length: options.counters }, (_, at) => `${options.path}/${at + 1}`);
     const first = new Session(open);
     for (const path of paths) await first.persistently((zk) => prepare(zk, path));
+
     const findings: IncrementCounts = { lost: 0, tookPlace: 0, unexplained: 0 };
     const owner = `${sys.host.name}${operations.keySuffix}`;
     const clients = Array.from(
       { length: options.clients },
       (_, at) => new CountingClient(`${owner}/${at + 1}`, new Session(open), findings),
     );
+
     await Promise.all(clients.map((client) => client.run(sys, operations, paths, options.every)));
     for (const client of clients) await client.verify(first, paths);
     operations.measure('took-place', findings.tookPlace);
@@ -115,6 +117,7 @@ class CountingClient {
         if (!isOutage(error)) throw error;
         return operation.failed(`not read: ${(error as Error).message}`);
       }
+
       const value = parseCounter(read.text);
       try {
         const next = formatCounter(withIncrement(value, this.name));
@@ -125,6 +128,7 @@ class CountingClient {
         own.unanswered();
         return operation.unknown((error as Error).message);
       }
+
       own.acknowledged(value.shares.get(this.name) ?? 0, operation);
       return operation.acknowledged();
     }

@@ -58,19 +58,24 @@ class IdleSessions {
     const { operations } = this;
     let waiting: Operation | undefined = operations.begin('connect', subject);
     const zk = await open();
+
     const connected = () => {
       waiting?.acknowledged();
       waiting = undefined;
       this.grantedMs = Math.min(this.grantedMs, zk.timeoutMs);
       operations.measure('granted', this.grantedMs * 1_000);
     };
+
     await zk.ensure(znode.slice(0, znode.lastIndexOf('/')));
     await zk.tryCreate(znode, null, { mode: 'ephemeral' });
     connected();
+
     const unsubscribe = zk.onSession(({ state }) => {
       if (state === KeeperState.syncConnected) return connected();
+
       waiting ??= operations.begin('reconnect', subject);
       if (state !== KeeperState.expired) return;
+
       this.expired++;
       this.reportExpired();
       // The first request after an expiry opens a new session.
@@ -78,6 +83,7 @@ class IdleSessions {
         if (!zk.isClosed) throw error;
       });
     });
+
     await operations.stopped;
     await this.untilAnswered(zk, znode);
     unsubscribe();

@@ -69,6 +69,7 @@ export class RandomSession {
     const zk = await connect(this.sys, quorum, { timeout });
     zk.addAuth('digest', `session${label}:secret`);
     await zk.ensure(path);
+
     while (await reports.pause(everyMs)) {
       const burst = Array.from({ length: random.int(1, 4) }, () =>
         this.operation(reports, zk, random),

@@ -18,13 +18,16 @@ export async function inspect(
   const { what, host, path } = request;
   if (what === 'file') return fileAt(host, path, look);
   if (what === 'log') return logOf(hosts.find(({ name }) => name === host)!, path, look);
+
   const { program, view } = VIEWS[what];
   const names = [host, ...hosts.map(({ name }) => name).filter((name) => name !== host)];
+
   const seen: Answer[] = [];
   for (const name of names) {
     const answer = await look(name, { kind: 'view', program, view, argument: path });
     if (answer !== null) seen.push(answer as Answer);
   }
+
   // Prefer a serving server: a standby, or a server outside the quorum, can have stale data.
   const best = seen.find(({ serving }) => serving === true) ?? seen[0];
   if (!best) throw new TranslatableError(msg`[no-runs] no ${program} is running`);
@@ -68,11 +71,14 @@ function formatPermissions(perms: number): string {
 async function fileAt(host: string, path: string, look: ProbeHost): Promise<InspectResult> {
   const names = await look(host, { kind: 'names', path });
   if (Array.isArray(names)) return { ...EMPTY, names: names as string[] };
+
   const file = (await look(host, { kind: 'file', path })) as Answer | null;
   if (!(file?.content instanceof Uint8Array))
     throw new TranslatableError(msg`[engine-no-file] ${host} has no file ${path}`);
+
   const { content, synced } = file;
   const lost = synced instanceof Uint8Array ? content.length - synced.length : 0;
+
   return {
     ...EMPTY,
     text: decodeOrHexDump(content),

@@ -91,8 +91,10 @@ export class LessonProgress {
         const [isBound] = yield { kind: 'bind', bindings };
         if (isBound) this.bound.add(step);
       }
+
       const last = this.entriesOf([step]).at(-1);
       if (!last) continue;
+
       if (isReached && step.verb === 'expect' && !this.isTicked(last)) {
         const hold = yield { kind: 'tasks', checks: step.checks };
         if (hold.every(Boolean)) this.tick(last);

@@ -78,6 +78,7 @@ export class LocalLab implements Lab {
     this.tutor = base.isExercise
       ? new Tutor({ scenario, registry, seed, language, style, run })
       : undefined;
+
     this.positions = new Map(
       scenario.cluster.hosts.map(({ name }) => [name, new LoginStack(name)]),
     );
@@ -97,6 +98,7 @@ export class LocalLab implements Lab {
       countSteps: () => this.live.steps.length,
       ready: (prompts) => this.ready(prompts),
     });
+
     this.live = new LiveSession({
       io: this.io,
       style,
@@ -137,6 +139,7 @@ export class LocalLab implements Lab {
     const { scenario, seed, sections } = this.base;
     this.steps = [];
     if (sections.length > 0) this.progress = new LessonProgress(sections, () => this.lineSource);
+
     const client = new TaskEvaluator(this.live, {
       review: (typed) => this.review(typed),
       onPlace: (place) => {
@@ -148,6 +151,7 @@ export class LocalLab implements Lab {
       },
     });
     this.finalCalls = undefined;
+
     const { result, reader, calls } = await runInline(scenario, {
       seed,
       collect: { calls: { withValues: true } },

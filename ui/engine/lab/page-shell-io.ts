@@ -177,15 +177,18 @@ export class PageShellIO extends ShellIO {
   private prompts(asked: string): Record<string, string | undefined> {
     const { place } = this;
     if (!place) return {};
+
     const own = (host: string) => {
       const seat = currentLocation(this.options.positions.get(host)!.seat, place);
       return place.dark.includes(seat.host) ? undefined : currentPrompt(seat, place);
     };
+
     const isQuestion = asked !== own(this.at) && !place.dark.includes(this.at);
     const promptAt = (host: string) => {
       if (isQuestion) return host === this.at ? asked : undefined;
       return own(host);
     };
+
     return Object.fromEntries(
       [...this.open].map(([host, { rest }]) => {
         const prompt = promptAt(host);

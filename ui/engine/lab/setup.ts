@@ -46,12 +46,14 @@ export async function prepareLab(chosen: LoadedModel, request: LabRequest): Prom
   const { files, model } = await modelForLab(chosen);
   const { seed = files.settings.seeds?.[0] } = request;
   if (!isScenario(model)) return prepareClusterLab(files, model, seed);
+
   const { exercise } = model;
   const source = files.loaded.sources.get(model.file) ?? '';
   const stops = stopsOf(model, request.at);
   const sections = lessonSections(model.timeline);
   const start = sections[0]?.path;
   const isLesson = start !== undefined && start === stops.path;
+
   return {
     scenario: model,
     registry: files.loaded.registries.get(model.cluster)!,
@@ -82,6 +84,7 @@ async function prepareClusterLab(
   const unsaved = `${folder}(typed).yaml`;
   const loaded = await loadExtraFile(files, unsaved, formatBaseScenario(file, source, choices));
   const scenario = loaded.scenarios[0]!;
+
   return {
     scenario,
     registry: loaded.registries.get(scenario.cluster)!,

@@ -24,11 +24,13 @@ export function classifyCalls(entries: DiagramEntries): DiagramEntries {
   const routine = new Set(periodic.flat().filter(isUneventful));
   const faultsMs = faultTimes(entries);
   const outages = periodic.flatMap((ofKind) => findOutages(ofKind, faultsMs));
+
   const bundles = new Map<CallEntry, Bundle>();
   const assign = (calls: readonly CallEntry[], bundle: Bundle) => {
     for (const call of calls) bundles.set(call, bundle);
   };
   for (const calls of outages) assign(calls, { kind: 'outage' });
+
   // A single failure says more next to the other servers' replies, so it stays in its quorum call.
   const repeatedFailures = new Set(outages.filter(({ length }) => length > 1).flat());
   for (const quorumCall of findQuorumCalls(entries.calls)) {
@@ -37,6 +39,7 @@ export function classifyCalls(entries: DiagramEntries): DiagramEntries {
     // If one server failed or stalled, keep the other servers' replies visible too.
     if (!calls.every(isUneventful)) for (const call of calls) routine.delete(call);
   }
+
   const calls = entries.calls.map((call) => ({
     ...call,
     isRoutine: routine.has(call),

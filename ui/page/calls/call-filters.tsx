@@ -19,6 +19,7 @@ interface CallFiltersProps {
 export function CallFilters({ entries, filter, children, onFilter }: CallFiltersProps) {
   const names = useHostNames();
   const choices = useMemo(() => choicesOf(entries), [entries]);
+
   const menu = (field: keyof typeof choices, label: string, everything: string) => (
     <select
       aria-label={label}
@@ -34,6 +35,7 @@ export function CallFilters({ entries, filter, children, onFilter }: CallFilters
       ))}
     </select>
   );
+
   return (
     <div class="call-filters">
       {menu('host', t('Host'), t('all hosts'))}

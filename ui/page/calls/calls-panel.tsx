@@ -19,6 +19,7 @@ export function CallsPanel({ loaded: { calls, error }, ...view }: CallsPanelProp
     return { log: { calls: failing, console: [], events: [] }, events: [] };
   }, [view.failure]);
   if (!calls && !error) return <BusyIndicator title={t('Collecting the calls …')} />;
+
   return (
     <div class="calls-panel">
       {error && (

@@ -31,6 +31,7 @@ export function ConsolePanel({ loaded: { calls, error }, momentMs, onMoment }: C
     const bottom = line.offsetTop + line.offsetHeight - frame.clientHeight;
     frame.scrollTop = Math.min(line.offsetTop, Math.max(frame.scrollTop, bottom));
   }, [current, calls]);
+
   if (error) {
     const why = translateField(error, 'message');
     return <Paragraph class="empty" text={t('The run cannot be replayed here: {why}', { why })} />;
@@ -38,8 +39,10 @@ export function ConsolePanel({ loaded: { calls, error }, momentMs, onMoment }: C
   if (!calls) return <BusyIndicator title={t('Collecting the calls …')} />;
   if (entries.length === 0)
     return <Paragraph class="empty" text={t('No plugin has called `console.log`.')} />;
+
   const first = Math.max(0, (Math.floor(current / BLOCK_ENTRIES) - 1) * BLOCK_ENTRIES);
   const shown = entries.slice(first, first + 3 * BLOCK_ENTRIES);
+
   const more = (index: number) =>
     entries[index] && (
       <li>
@@ -48,6 +51,7 @@ export function ConsolePanel({ loaded: { calls, error }, momentMs, onMoment }: C
         </button>
       </li>
     );
+
   return (
     <ol class="console" ref={list} aria-label={t('Console')}>
       {more(first - 1)}

@@ -56,6 +56,7 @@ export function DiagramLine(props: DiagramLineProps) {
   const text = describeRowInFull(row, useHostNames());
   const time = formatTimestamp(row.timeMs);
   const toggles = <Toggles row={row} onToggle={onToggle} />;
+
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list has the keys
     // biome-ignore lint/a11y/useFocusableInteractive: the list keeps the focus, and names its active option
@@ -105,6 +106,7 @@ function Call({ row, call, geometry, children }: Drawn & DrawnCall) {
   const names = useHostNames();
   const { xOf } = geometry;
   const lengthOf = ({ caller, callee }: CallEntry) => Math.abs(xOf(callee) - xOf(caller));
+
   // The longest arrow is drawn first, so that it covers no other.
   const arrows = uniqueBy(membersOf(call), ({ caller, callee }) => xOf(callee) - xOf(caller)).sort(
     (a, b) => lengthOf(b) - lengthOf(a),
@@ -114,6 +116,7 @@ function Call({ row, call, geometry, children }: Drawn & DrawnCall) {
   const args = describeArguments(row);
   const returned = describeReturned(row);
   const result = describeResult(row, call, names);
+
   return (
     <>
       {arrows.map((member, at) => (
@@ -155,6 +158,7 @@ function Exchange({ row, call, geometry }: DrawnCall) {
   const hasArrived = hasReply || call.isNotification || row.part === 'request';
   const tip = hasArrived ? 'arrives' : call.outcome === 'pending' ? 'waits' : 'breaks';
   const tone = `is-${toneOf(call)}`;
+
   return (
     <>
       {!isEnd && <Arrow from={from} to={to} class={`request ${tone} ${tip}`} />}
@@ -174,6 +178,7 @@ function endOf(paths: string): string {
 function Note({ entry, geometry, children }: Drawn & { entry: Exclude<DiagramEntry, CallEntry> }) {
   const names = useHostNames();
   const text = describeNote(entry, names);
+
   if (!('on' in entry)) {
     return (
       <Label x={geometry.left} isRightward geometry={geometry}>
@@ -181,9 +186,11 @@ function Note({ entry, geometry, children }: Drawn & { entry: Exclude<DiagramEnt
       </Label>
     );
   }
+
   const x = geometry.xOf(entry.on);
   const look =
     entry.kind === 'state' ? (entry.span.paused ? 'paused' : entry.span.standing) : entry.kind;
+
   return (
     <>
       <span class="dot" style={{ left: `${GUTTER_PX + x}px` }} />
@@ -219,6 +226,7 @@ function Label({
 }: Drawn & { x: number; isRightward: boolean }) {
   const { left, width } = geometry;
   const indent = Math.max(0, isRightward ? x - left : left + width - x) + LABEL_GAP_PX;
+
   return (
     <span
       class={`row-label ${isRightward ? '' : 'leftward'}`}
@@ -233,17 +241,20 @@ function Label({
 function Toggles({ row, onToggle }: Pick<DiagramLineProps, 'row' | 'onToggle'>) {
   const { entry, bundle, series, isFolded, part } = row;
   if (part === 'end') return null;
+
   const button = (fold: Fold, label: string, title: string) => {
     const onClick = (event: MouseEvent) => {
       event.stopPropagation();
       onToggle(fold);
     };
+
     return (
       <button type="button" class="repeats" tabIndex={-1} title={title} onClick={onClick}>
         {label || '−'}
       </button>
     );
   };
+
   const members = entry.kind === 'call' ? describeBundle(entry) : '';
   return (
     <>

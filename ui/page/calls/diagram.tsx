@@ -132,11 +132,13 @@ function keyAction(key: string, props: DiagramProps, pageRows: number): (() => v
   const go = (index: number) => () =>
     onSelect(rows[Math.max(0, Math.min(rows.length - 1, index))]!);
   const goToProblem = (index: number) => (index < 0 ? undefined : go(index));
+
   // If the row at the selected time is not selected yet, a key press selects it instead of moving.
   const by = (distance: number) => go(selected === current ? current + distance : current);
   const row = rows[selected];
   const fold = row && foldOf(row);
   if (rows.length === 0) return undefined;
+
   switch (key) {
     case 'ArrowDown':
       return by(1);

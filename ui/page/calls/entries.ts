@@ -148,6 +148,7 @@ function notesOf(
     const text = messageAt(entry, 'sentence') ?? '';
     return { kind: 'event', timeMs, on: lifelines.of(entry), text, event, place };
   });
+
   const printed = log.console.map((entry): NoteEntry => {
     const { timeMs, text, place } = entry;
     return { kind: 'console', timeMs, on: lifelines.of(entry), text, place };
@@ -166,6 +167,7 @@ function bannersOf({ chart, steps, failure }: DiagramInput): BannerEntry[] {
         step: spanOf(bar),
       }),
     );
+
   for (const fault of chart.faults) {
     const { fromMs, toMs } = fault;
     const text = messageAt(fault, 'title') ?? '';
@@ -175,6 +177,7 @@ function bannersOf({ chart, steps, failure }: DiagramInput): BannerEntry[] {
     banners.push({ kind: 'fault', timeMs: fromMs, text, step: bar && spanOf(bar) });
     if (toMs > fromMs && toMs < chart.endMs) banners.push({ kind: 'healed', timeMs: toMs, text });
   }
+
   if (failure) {
     const text = messageAt(failure, 'message') ?? '';
     banners.push({ kind: 'failure', timeMs: failure.atMs, text, place: failure.at });

@@ -44,12 +44,14 @@ export function filterEntries(entries: DiagramEntries, filter: DiagramFilter): D
       (method === '' || call.method === method) &&
       !(onlyProblems && call.outcome === 'answered'),
   );
+
   // A filter on calls hides all notes, and keeps only the lifelines of matching calls. The notes are selected before
   // callers and callees join `kept`, so filtering by a host does not show the notes of its peers.
   const isAboutCalls = method !== '' || path !== '' || onlyProblems;
   const kept = new Set(isAboutCalls ? [] : entries.lifelines.filter(isChosen));
   const notes = entries.notes.filter(({ on }) => kept.has(on));
   for (const { caller, callee } of calls) kept.add(caller).add(callee);
+
   return {
     ...entries,
     lifelines: entries.lifelines.filter((line) => kept.has(line)),

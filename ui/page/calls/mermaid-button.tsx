@@ -24,6 +24,7 @@ export function MermaidButton({ rows, lifelines, middle }: MermaidButtonProps) {
     const timer = setTimeout(() => setNotice(undefined), NOTICE_MS);
     return () => clearTimeout(timer);
   }, [notice]);
+
   const copy = async () => {
     const first = Math.max(
       0,
@@ -31,11 +32,13 @@ export function MermaidButton({ rows, lifelines, middle }: MermaidButtonProps) {
     );
     const copied = rows.slice(first, first + MAX_MERMAID_ROWS);
     await copyToClipboard(toMermaid(copied, lifelines, names));
+
     const counts = { count: copied.length, all: rows.length };
     setNotice(
       copied.length < rows.length ? t('Copied {count} of {all} rows', counts) : t('Copied'),
     );
   };
+
   return (
     <button
       type="button"

@@ -47,10 +47,12 @@ export function toMermaid(
     }
     if (entry.kind === 'call')
       return messagesOf(row, entry, idOf(entry.caller), idOf(entry.callee), names);
+
     const text = compact([describeNote(entry, names), describeRepeats(row)]).join(' ');
     if ('on' in entry) return `Note over ${idOf(entry.on)}: ${escaped(text)}`;
     return `Note over ${everyone}: ${escaped(`${formatTimestamp(row.timeMs)} s ${text}`)}`;
   });
+
   const participants = labels.map((label, at) => `participant P${at + 1} as ${escaped(label)}`);
   return `${['sequenceDiagram', ...participants, ...statements].join('\n  ')}\n`;
 }
@@ -77,6 +79,7 @@ function messagesOf(
     compact([describeReturned(row), describeResult(row, call, names)]).join(' ') ||
     describeOutcome(call);
   const sent = `${caller}->>${callee}: ${escaped(request)}`;
+
   if (call.isNotification) return [`${caller}--)${callee}: ${escaped(request)}`];
   if (row.part === 'request') return [sent];
   if (call.outcome === 'answered' || call.outcome === 'error') {
@@ -85,6 +88,7 @@ function messagesOf(
     return [sent, `${reply}: ${escaped(result)}`];
   }
   if (row.part === 'end') return [`Note over ${caller}: ${escaped(`${call.method} ${result}`)}`];
+
   const arrow = call.outcome === 'pending' ? '-)' : '-x';
   return [`${caller}${arrow}${callee}: ${escaped(`${request} (${result})`)}`];
 }

@@ -22,6 +22,7 @@ function quorumCallsOfCaller(calls: readonly CallEntry[]): CallEntry[][] {
     found[index]!.push(call);
     latest.set(call.callee, { call, index });
   };
+
   // The caller continues once a majority has replied, but sends a slower server its next request only after that server
   // replies. Add such a late request to the quorum call that it belongs to.
   const joinLate = (call: CallEntry): boolean => {
@@ -32,6 +33,7 @@ function quorumCallsOfCaller(calls: readonly CallEntry[]): CallEntry[][] {
     add(call, previous.index + 1);
     return true;
   };
+
   for (const simultaneous of runsOf(calls, ({ startMs }) => startMs)) {
     const fresh: CallEntry[] = [];
     for (const call of simultaneous) if (!joinLate(call)) fresh.push(call);
@@ -40,6 +42,7 @@ function quorumCallsOfCaller(calls: readonly CallEntry[]): CallEntry[][] {
       for (const call of alike) add(call, found.length - 1);
     }
   }
+
   return found;
 }
 

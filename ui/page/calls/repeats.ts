@@ -85,9 +85,11 @@ function responsesKey(quorumCall: CallEntry): string {
 /** The same call means something else after a fault, a pause, or a new state of either process. */
 function splitAtChanges(group: Series, faultsMs: readonly number[]): Series[] {
   if (group.length < MIN_REPEATS) return [group];
+
   const gapsMs = group.slice(1).map(({ timeMs }, at) => timeMs - group[at]!.timeMs);
   const usualGapMs = Float64Array.from(gapsMs).sort()[(gapsMs.length - 1) >> 1]!;
   const pauseMs = Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * usualGapMs);
+
   const parts: (CallEntry | NoteEntry)[][] = [];
   let changes = -1;
   for (const [at, entry] of group.entries()) {

@@ -38,6 +38,7 @@ export function RowDetails({ row, onCauses, onClose }: RowDetailsProps) {
       from: formatTimestamp(series[0]!.timeMs),
       to: formatTimestamp(series.at(-1)!.timeMs),
     });
+
   return (
     <section class="row-details" aria-label={t('Selected row')}>
       <div>
@@ -70,6 +71,7 @@ function CallDetails({ row, call }: { row: DiagramRow; call: CallEntry }) {
   const args = describeValues(valuesOf(row, 'args'));
   const returned = describeValues(valuesOf(row, 'result'));
   const problems = call.members && describeResult(row, call, names);
+
   return (
     <p>
       <code>{describeRequest(call)}</code>

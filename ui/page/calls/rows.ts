@@ -67,6 +67,7 @@ export function layOutDiagram(
     .flatMap((row) => rowsOfBundle(row, isOpen));
   const rows = [...single, ...repeatable].sort(byTime);
   const actions = actionsByLifeline(rows);
+
   const result: DiagramRow[] = [];
   for (const [at, row] of rows.entries()) {
     const nextMs = rows[at + 1]?.timeMs ?? Infinity;
@@ -148,8 +149,10 @@ function closingRow(
     return isRepeatedLater ? { ...row, entry: last, timeMs: last.timeMs, part: 'last' } : undefined;
   }
   if (entry.members) return undefined;
+
   const endMs = entry.endMs ?? runEndMs;
   if (nextMs >= endMs && entry.outcome === 'answered') return undefined;
+
   const isSplit = endMs - entry.startMs >= SLOW_MS || actsMeanwhile(entry, actions);
   return isSplit ? { ...row, timeMs: endMs, part: 'end' } : undefined;
 }

@@ -21,11 +21,13 @@ export function useCalls(
   const [loaded, setLoaded] = useState<LoadedCalls & { readonly version?: unknown }>({});
   useEffect(() => {
     if (!isNeeded || (loaded.calls && loaded.version === version)) return;
+
     let isCurrent = true;
     load().then(
       (calls) => isCurrent && setLoaded({ calls, version }),
       (error: Error) => isCurrent && setLoaded({ error }),
     );
+
     return () => {
       isCurrent = false;
     };

@@ -114,10 +114,12 @@ export function describeBundle({ members, bundle }: CallEntry): string {
 export function describeRowInFull(row: DiagramRow, names: ShortHostNames): string {
   const { entry } = row;
   const repeats = describeRepeats(row);
+
   if (entry.kind !== 'call') {
     const who = 'on' in entry && `${describeParty(entry.on, names)}:`;
     return compact([who, describeNote(entry, names), repeats]).join(' ');
   }
+
   const returned = describeReturned(row);
   return compact([
     `${describeParties(entry, names)}:`,

@@ -122,6 +122,7 @@ export function Chart(props: ChartProps) {
     const element = canvas.current;
     const context = element?.getContext('2d');
     if (!element || !context || !theme || width === 0) return;
+
     const ratio = devicePixelRatio;
     element.width = Math.round(width * ratio);
     element.height = Math.round(height * ratio);
@@ -141,6 +142,7 @@ export function Chart(props: ChartProps) {
     const row = y < HEADER_HEIGHT ? undefined : rowAt(rows, y - HEADER_HEIGHT + top);
     setCurrentName(row?.name);
     if (row?.fold && x < gutter) return toggle(row);
+
     if (row) props.onRow?.({ host: row.host.name, role: row.band?.role });
     const reachMs = scale.timeAt(x - gutter + REACH_PX) - scale.timeAt(x - gutter);
     const pick = row && eventAt(scene, row, timeMs, reachMs);

@@ -19,6 +19,7 @@ export function useEvents(
   useEffect(() => {
     const turn = ++last.current;
     if (!read) return setEvents([]);
+
     const timer = setTimeout(async () => {
       const queries = hosts.map((host) => read({ host, fromMs, toMs, most: MAX_PER_HOST }));
       const found = (await Promise.all(queries)).flat();

@@ -24,10 +24,12 @@ export function foldIdleTime(
   const times = [0];
   const shown = [0];
   const folds: number[] = [];
+
   const add = (timeMs: number, length: number) => {
     shown.push(shown.at(-1)! + length);
     times.push(timeMs);
   };
+
   // Leaves an unfolded margin on both sides, so that events do not touch the fold.
   const margin = quietMs / 4;
   for (let at = 1; at < sorted.length; at++) {
@@ -38,6 +40,7 @@ export function foldIdleTime(
     folds.push(times.length - 1);
     add(to, quietMs / 2);
   }
+
   add(endMs, endMs - times.at(-1)!);
   return { times, shown, folds };
 }

@@ -20,6 +20,7 @@ export function useGestures({ viewport, scale, gutter, onClick }: GestureOptions
   const pointers = useRef(new Map<number, { x: number; startX: number }>()).current;
   const xs = () => [...pointers.values()].map(({ x }) => x) as [number, number];
   const spread = () => Math.max(20, Math.abs(xs()[0] - xs()[1]));
+
   return {
     onPointerDown(event: PointerEvent) {
       const { clientX } = event;
@@ -28,13 +29,16 @@ export function useGestures({ viewport, scale, gutter, onClick }: GestureOptions
     onPointerMove(event: PointerEvent) {
       const pointer = pointers.get(event.pointerId);
       if (!pointer) return;
+
       const before = pointers.size === 2 ? spread() : 0;
       const by = event.clientX - pointer.x;
       if (Math.abs(event.clientX - pointer.startX) < CLICK_PX && pointers.size === 1) return;
+
       // Capture only once dragging has started, because a captured pointer does not click its target.
       (event.currentTarget as Element).setPointerCapture(event.pointerId);
       pointers.set(event.pointerId, { x: event.clientX, startX: Number.POSITIVE_INFINITY });
       if (pointers.size === 1) return viewport.pan(-by / scale.width);
+
       const middle = (xs()[0] + xs()[1]) / 2 - bounds(event).left - gutter;
       viewport.zoom(before / spread(), scale.timeAt(middle));
     },
@@ -52,6 +56,7 @@ export function useGestures({ viewport, scale, gutter, onClick }: GestureOptions
       const scrolls = frame.scrollHeight > frame.clientHeight;
       const sideways = Math.abs(event.deltaX) > Math.abs(event.deltaY) || event.shiftKey;
       const timeMs = scale.timeAt(event.clientX - bounds(event).left - gutter);
+
       // If the rows overflow, the plain wheel is left to scroll them, and zooming needs Ctrl or Cmd.
       if (sideways) viewport.pan((event.deltaX || event.deltaY) / scale.width);
       else if (scrolls && !event.ctrlKey && !event.metaKey) return;

@@ -20,11 +20,13 @@ export function useChartKeys(options: KeyOptions) {
   const { scene, viewport, setCurrent, toggle, onMoment, onPick } = options;
   const { chart, rows, current, momentMs } = scene;
   const at = current ? rows.indexOf(current) : 0;
+
   const go = (timeMs: number | undefined) => {
     if (timeMs === undefined) return;
     onMoment(timeMs);
     viewport.show({ fromMs: timeMs, toMs: timeMs });
   };
+
   const row = rows[at];
   const actions: Readonly<Record<string, () => void>> = {
     ArrowLeft: () => go(row && adjacentEventTime(scene, row, momentMs, -1)),
@@ -43,6 +45,7 @@ export function useChartKeys(options: KeyOptions) {
       if (pick) onPick(pick);
     },
   };
+
   return {
     onKeyDown(event: KeyboardEvent) {
       const action = actions[event.key];

@@ -28,20 +28,24 @@ export function visibleMarks<T extends ChartPeriod>(
   const { starts, ends } = edgesOf(periods);
   const startMs = scale.timeAt(0);
   const endMs = scale.timeAt(scale.width);
+
   let at = binarySearch(ends.length, (index) => ends[index]! >= startMs);
   while (at < ends.length && starts[at]! <= endMs) {
     const x0 = Math.max(-1, scale.x(starts[at]!));
     const x1 = scale.x(ends[at]!);
+
     let next = at + 1;
     if (x1 - x0 < MIN_PX) {
       const nextMs = scale.timeAt(x0 + MIN_PX);
       next = exponentialSearch(ends.length, (other) => ends[other]! > nextMs, next);
     }
+
     const end = next === at + 1 ? Math.max(x1, x0 + 1) : x0 + MIN_PX;
     const right = Math.min(scale.width + 1, end);
     found.push({ x0, x1: right, of: periods[next - 1]!, count: next - at });
     at = next;
   }
+
   return found;
 }
 

@@ -19,12 +19,14 @@ export function paintStateAtFailure(
   { gutter, scale, margin, names }: ChartScene,
 ): void {
   if (!band?.atFailure) return;
+
   const { isRunning, conditions } = band.atFailure;
   const { signal, signalWash } = pen.theme;
   const [x0, x1] = [scale.width + RIGHT_MARGIN, scale.width + margin];
   const label = `${DEFECT_MARK} ${t(isRunning ? 'impaired' : 'not running')}`;
   pen.box(x0, y + 1, x1, height - 1, signalWash);
   pen.textIn(label, x0, x1, y + height / 2 + 0.5, signal);
+
   for (const [at, condition] of conditions.entries()) {
     const sentence = `${band.role} ${names.inText(translateField(condition, 'message'))}`;
     // End the text left of the failure time, so that the cursor does not cross it.

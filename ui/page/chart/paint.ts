@@ -53,6 +53,7 @@ export function paintChart(pen: CanvasPen, scene: ChartScene): void {
     );
     for (const row of seen) paintName(pen, row, scene);
     context.translate(gutter, 0);
+
     pen.clipped(0, top, scale.width, height, () => {
       for (const { fromMs, toMs } of scale.folds())
         pen.box(scale.x(fromMs), top, scale.x(toMs), height, theme.sunken);
@@ -76,6 +77,7 @@ function paintHeading(
   { gutter, scale, margin }: ChartScene,
 ): void {
   if (!heading) return;
+
   const right = scale.width + margin;
   const text = heading === 'clients' ? t('Clients') : describePlace(heading) || t('Hosts');
   pen.box(-gutter, y - HEADING_HEIGHT, right, HEADING_HEIGHT, pen.theme.sunken);
@@ -98,6 +100,7 @@ function paintName(
   if (!band) pen.box(0, y, gutter + scale.width + margin, 1, theme.line);
   if (current === row) pen.box(0, y + 2, 2, height - 3, theme.accent);
   pen.font(!band);
+
   const indent = band ? 16 : 8;
   const room = gutter - indent - 4;
   const name = fold
@@ -119,6 +122,7 @@ function paintFaults(pen: CanvasPen, { host, y, height }: Row, scene: ChartScene
     pen.box(x0, y + height - 4, Math.max(x1, x0 + MIN_FAULT_WIDTH), 2, theme.signal);
     pen.box(x0, y + 3, x0 + MIN_FAULT_WIDTH, height - 5, theme.signal);
   }
+
   // Faults that begin close together share a label, which may extend up to the next one.
   const starts = faults.map(({ fromMs }) => Math.max(0, scale.x(fromMs)));
   let titles: string[] = [];
@@ -153,6 +157,7 @@ function paintRole(pen: CanvasPen, row: Row, { scale, events, names }: ChartScen
     if (band === host.bands[0]) pen.textIn(t('powered off'), x0, x1, y + height / 2, theme.dim);
   }
   for (const mark of visibleMarks(shownSpans(band!), scale)) state(pen, mark, y + 1, height - 2);
+
   if (row.outage) {
     const [x0, x1] = [scale.x(row.outage.fromMs), scale.x(row.outage.toMs)];
     pen.box(x0, y + 1, x1, height - 2, theme.signal);
@@ -162,6 +167,7 @@ function paintRole(pen: CanvasPen, row: Row, { scale, events, names }: ChartScen
     else if (scale.width - x1 > x0) pen.textIn(label, x1, scale.width, middle, theme.signal);
     else pen.textIn(label, x0 - pen.widthOf(label) - 8, x0, middle, theme.signal);
   }
+
   for (const { timeMs } of eventsInRow(events, row))
     pen.vertical(scale.x(timeMs), y + height - 5, y + height - 1, theme.dim);
 }
@@ -187,11 +193,13 @@ function paintHeader(pen: CanvasPen, { scale, steps, gutter, names }: ChartScene
     const fits = x + 3 + pen.widthOf(label) <= scale.width + RIGHT_MARGIN;
     if (fits) pen.text(label, x + 3, AXIS_HEIGHT / 2, theme.dim);
   }
+
   for (const { fromMs, toMs } of scale.folds()) {
     const [x0, x1] = [scale.x(fromMs), scale.x(toMs)];
     pen.box(x0, 2, x1, AXIS_HEIGHT - 4, theme.sunken);
     pen.textIn(`${Math.round((toMs - fromMs) / 1_000)} s`, x0, x1, AXIS_HEIGHT / 2, theme.dim);
   }
+
   pen.text(t('steps'), 8 - gutter, AXIS_HEIGHT + STEPS_HEIGHT / 2, theme.dim);
   pen.clipped(0, AXIS_HEIGHT, scale.width, STEPS_HEIGHT, () => {
     for (const { x0, x1, of } of visibleMarks(steps, scale)) {

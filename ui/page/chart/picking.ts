@@ -45,9 +45,11 @@ export function eventAt(
   if (nearest) {
     return { host: host.name, process: nearest.role, timeMs: nearest.timeMs, event: nearest.event };
   }
+
   const periods = band ? shownSpans(band) : faultsOnHost(chart, host.name);
   const last = periods.findLast(({ fromMs, toMs }) => fromMs <= timeMs && timeMs <= toMs);
   if (!last) return undefined;
+
   const where = band ? { host: host.name, process: band.role } : { host: '', process: '' };
   return { ...where, timeMs: last.fromMs, event: last.event };
 }
@@ -61,6 +63,7 @@ export function describeRow({ chart, events }: ChartData, row: Row, timeMs: numb
   const since = (what: string, { fromMs }: ChartPeriod) =>
     t('{what} since {time} s', { what, time: formatTimestamp(fromMs) });
   const dark = periodAt(host.dark, timeMs, chart.endMs);
+
   if (!band) {
     const faults = faultsOnHost(chart, host.name).filter(
       ({ fromMs, toMs }) => fromMs <= timeMs && timeMs <= toMs,
@@ -69,12 +72,16 @@ export function describeRow({ chart, events }: ChartData, row: Row, timeMs: numb
     if (dark && all.length === 0) all.push(since(t('powered off'), dark));
     return `${name}: ${all.join('; ') || t('no fault')}`;
   }
+
   const who = `${name} ${band.role}`;
   if (row.outage) return `${who}: ${since(`${outageLabel(row.outage)},`, row.outage)}`;
+
   const reasons = conditionsAt(chart, band, timeMs).map((one) => translateField(one, 'message'));
   if (reasons.length > 0) return `${who} ${reasons.join('; ')}`;
+
   const event = eventsInRow(events, row).find((chartEvent) => chartEvent.timeMs === timeMs);
   if (event) return `${who} ${translateField(event, 'sentence')}`;
+
   const span = periodAt(shownSpans(band), timeMs, chart.endMs);
   return `${who}: ${span ? since(describeState(span), span) : t(dark ? 'powered off' : 'not running')}`;
 }
@@ -99,6 +106,7 @@ export function adjacentEventTime(
     ...periods.slice(Math.max(0, at - 1), at + 2).flatMap(({ fromMs, toMs }) => [fromMs, toMs]),
     ...eventsInRow(events, row).map((event) => event.timeMs),
   ].sort((a, b) => a - b);
+
   return direction === 1
     ? times.find((time) => time > timeMs)
     : times.findLast((time) => time < timeMs);

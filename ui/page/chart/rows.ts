@@ -46,6 +46,7 @@ export function layOutRows(
     const rows = group.folds.flatMap((fold) => foldRows(fold, opened.includes(fold[0]!.name)));
     return needsHeadings ? withHeading(group, rows) : rows;
   });
+
   let end = 0;
   return [...clients, ...hosts].map((row) => {
     const y = end + (row.heading ? HEADING_HEIGHT : 0);

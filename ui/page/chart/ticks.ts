@@ -24,6 +24,7 @@ export function axisTicks(scale: TimeScale, roomPx: number): Tick[] {
   const step = STEPS_MS.find((ms) => ms >= minStepMs) ?? STEPS_MS.at(-1)!;
   const folds = scale.folds();
   const endMs = scale.timeAt(width);
+
   const found: Tick[] = [];
   for (let at = Math.ceil(scale.timeAt(0) / step); at * step <= endMs; at++) {
     const timeMs = at * step;

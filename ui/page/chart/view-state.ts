@@ -46,11 +46,13 @@ export function useChartView(
   const end = shown.at(-1)!;
   const toShown = (timeMs: number) => interpolate(times, shown, Math.min(timeMs, chart.endMs));
   const view = seen ? { from: toShown(seen.fromMs), to: toShown(seen.toMs) } : { from: 0, to: end };
+
   const set = ({ from, to }: VisibleRange) => {
     const fromMs = interpolate(shown, times, from);
     const toMs = to >= end ? Number.POSITIVE_INFINITY : interpolate(shown, times, to);
     setSeen(from <= 0 && to >= end ? undefined : { fromMs, toMs });
   };
+
   return {
     folding,
     view: view.to > view.from ? view : { from: 0, to: Math.max(end, 1) },

@@ -23,11 +23,13 @@ export function CourseScreen({ workspace, course }: { workspace: Workspace; cour
   const unread = useStore(workspace.readErrors);
   const { title, about } = course[language.value];
   useDocumentTitle(title);
+
   const all = listLessons(course);
   const found = all.filter((lesson) => matches(lesson, course, search));
   const next =
     all.find((lesson) => lessonStatus(lesson) === 'begun') ?? all.find((lesson) => !isDone(lesson));
   const isNew = all.every((lesson) => lessonStatus(lesson) === 'new');
+
   return (
     <main class="course">
       <nav>
@@ -99,6 +101,7 @@ function Chapter({ number, chapter, all, shown, isSearched }: ChapterProps) {
   const { title, about } = chapter[language.value];
   const done = all.filter(isDone).length;
   const isShort = all.filter(({ level }) => level !== 'lessons').length <= MAX_EXPANDED_EXERCISES;
+
   return (
     <section class="chapter" aria-labelledby={`chapter-${number}`}>
       <header>
@@ -112,6 +115,7 @@ function Chapter({ number, chapter, all, shown, isSearched }: ChapterProps) {
       {LESSON_LEVELS.map((level) => {
         const own = shown.filter((lesson) => lesson.level === level);
         if (own.length === 0) return null;
+
         const list = (
           <ul key={level}>
             {own.map((lesson) => (
@@ -120,6 +124,7 @@ function Chapter({ number, chapter, all, shown, isSearched }: ChapterProps) {
           </ul>
         );
         if (level === 'lessons') return list;
+
         const isBegun = !own.every(isDone) && own.some((lesson) => lessonStatus(lesson) !== 'new');
         return (
           <details key={level} open={isSearched || isShort || isBegun}>
@@ -148,6 +153,7 @@ function LessonRow({ lesson, isSearched }: { lesson: Lesson; isSearched: boolean
   const { title, about } = lesson[language.value];
   const standing = lessonStatus(lesson);
   const icon = lesson.kind === 'scenario' && !lesson.lessonStart ? 'play' : 'prompt';
+
   return (
     <li>
       <a class={`lesson ${standing}`} href={lessonLink(lesson)}>

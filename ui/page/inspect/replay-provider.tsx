@@ -22,10 +22,12 @@ export function ReplayProvider({ workspace, place, request, children }: ReplayPr
   useEffect(() => {
     let opened: Promise<Replay> | undefined;
     setReplay(undefined);
+
     const timer = setTimeout(() => {
       opened = workspace.replay(place, request);
       setReplay(opened);
     }, DEBOUNCE_MS);
+
     return () => {
       clearTimeout(timer);
       opened?.then((replay) => replay.close()).catch(() => {});

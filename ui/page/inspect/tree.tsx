@@ -40,6 +40,7 @@ function Branch({ path, name, isOpen: startsOpen = false, ...tree }: BranchProps
       () => setNames([]),
     );
   }, [isOpen, path, at]);
+
   return (
     <li>
       <button

@@ -32,6 +32,7 @@ export function availableFaultActions(chart: RunChart, { host, role }: FaultTarg
       ...(span.paused ? [] : [{ label: 'Freeze' as const, line: `:pause ${process}` }]),
     ];
   }
+
   const isAlone = chart.hosts.length === 1;
   return [
     { label: 'Power off', line: `:power-off ${host}` },

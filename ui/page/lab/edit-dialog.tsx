@@ -19,11 +19,13 @@ export function EditDialog({ file, suggested, onDraft, onClose }: EditDialogProp
   const area = useRef<HTMLTextAreaElement>(null);
   // A layout effect, because keys still go to the terminal until the dialog is open.
   useLayoutEffect(() => dialog.current!.showModal(), []);
+
   // Normalizes line endings before comparing, because a textarea converts them to LF.
   const isChanged = () => area.current!.value !== text.replace(/\r\n?/g, '\n');
   const save = () => dialog.current!.close('save');
   const discard = () =>
     (!isChanged() || confirm(t('Discard your changes?'))) && dialog.current!.close('discard');
+
   const insert = ({ text: added, isAppended }: NonNullable<LessonLine['edit']>) => {
     const editor = area.current!;
     const before = isAppended ? editor.value.replace(/(?<=[^\n])$/, '\n') : '';
@@ -31,18 +33,21 @@ export function EditDialog({ file, suggested, onDraft, onClose }: EditDialogProp
     editor.scrollTop = isAppended ? editor.scrollHeight : 0;
     onDraft(editor.value);
   };
+
   const onKeyDown = (event: KeyboardEvent) => {
     const isSave = event.key === 's' && (event.ctrlKey || event.metaKey);
     // Ignores Esc if there are unsaved changes, because vi users press it out of habit.
     if (isSave || (event.key === 'Escape' && isChanged())) event.preventDefault();
     if (isSave) save();
   };
+
   const closed = () => {
     const { returnValue } = dialog.current!;
     // A phone's back gesture also closes the dialog. Reopen it if there are unsaved changes.
     if (returnValue === '' && isChanged()) dialog.current!.showModal();
     else onClose(returnValue === 'save' && isChanged() ? area.current!.value : undefined);
   };
+
   return (
     <dialog
       ref={dialog}

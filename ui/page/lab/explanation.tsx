@@ -16,6 +16,7 @@ export function Explanation({ session, texts }: { session: LabSession; texts: Le
     session.lab.then((lab) => lab.repairs()).then(setRepairs, () => {});
   }, [typed]);
   const titles = EXERCISE_MESSAGES[language.value];
+
   return (
     <section class="explanation">
       {(['reason', 'cure'] as const)

@@ -25,6 +25,7 @@ export function LabHeader({ session, answer, onAgain }: LabHeaderProps) {
   const step = request.at?.stepPath;
   const place =
     step === undefined || session.isLesson ? file : t('{file}, before step {step}', { file, step });
+
   return (
     <Title
       workspace={workspace}

@@ -31,6 +31,7 @@ export function LabStage({ lab }: PanelProps) {
         <Starting lab={lab} />
       </div>
     );
+
   return (
     <ClusterPanel
       {...{ chart, story, momentMs, view, calls }}
@@ -56,6 +57,7 @@ export function LabCauses({ lab: { chain, setChain, setSelectedMs } }: PanelProp
 export function LabSidebar({ lab }: PanelProps) {
   const { session, isNarrow, own, chart, story, momentMs, isPast, setSelectedMs } = lab;
   const { info } = session.options;
+
   return (
     <aside class="why" aria-label={t('Tasks')}>
       {!isNarrow && <Notices session={session} />}
@@ -93,9 +95,11 @@ export function LabTerminals({ lab }: PanelProps) {
     ),
   }));
   const columns = <TerminalColumns columns={terminals} wanted={target.host} onWanted={atHost} />;
+
   if (!isNarrow) return columns;
   if (!chart) return <Starting lab={lab} />;
   if (!session.isLesson) return columns;
+
   return (
     <div class="lesson-above">
       <div class="why">

@@ -37,10 +37,12 @@ export function LabScreen({ workspace, address }: LabScreenProps) {
     // Without storage, carry the steps over from the previous session in memory.
     const unsaved = session &&
       !session.isSaved.value && { steps: session.typed.value, desk: session.desk };
+
     const open = async () => {
       const place = { file, index };
       const info = await workspace.infoOf(place);
       if (isClosed) return;
+
       const at = before === undefined ? undefined : { stepPath: before };
       const request = { seed, at, locale: language.value };
       opened = new LabSession({
@@ -54,14 +56,17 @@ export function LabScreen({ workspace, address }: LabScreenProps) {
       });
       setSession(opened);
     };
+
     // Pick up steps that the user has typed in another tab.
     const catchUp = () => {
       if (graded || !opened?.isSaved.value) return;
       if (JSON.stringify(work().steps) !== JSON.stringify(opened.typed.value)) setRound(round + 1);
     };
+
     setSession(undefined);
     open().catch(setError);
     addEventListener('focus', catchUp);
+
     return () => {
       isClosed = true;
       removeEventListener('focus', catchUp);

@@ -24,6 +24,7 @@ export function useLabState(session: LabSession) {
   const { chart, result } = run;
   const needsCalls = chart !== undefined && (navigation.isAtCalls || navigation.isAtConsole);
   const loaded = useCalls(async () => (await session.lab).calls(), result ?? chart, needsCalls);
+
   const [filter, onFilter] = useState(NO_FILTER);
   const calls = {
     loaded,
@@ -60,6 +61,7 @@ function useNavigation(session: LabSession) {
   const tabNames = tabsOfLab(isNarrow, workspace.hasUserPlugins);
   const showTab = (name: LabTab) => setTab(tabNames.indexOf(name));
   const sources = workspace.embedded.pluginSources ?? {};
+
   // A narrow page shows one tab, so selecting a call must not leave the diagram.
   const sourceViewer = useSourceViewer(
     sources,
@@ -67,10 +69,12 @@ function useNavigation(session: LabSession) {
   );
   const isAtCalls = view[0] === VIEWS.calls;
   const isAtConsole = tabNames[tab] === 'console';
+
   const showCalls = () => {
     view[1](VIEWS.calls);
     if (isNarrow) showTab('cluster');
   };
+
   useLayoutEffect(() => setTab(0), [isNarrow]);
   return {
     isNarrow,
@@ -92,11 +96,13 @@ function useMoment(session: LabSession) {
   const [selectedMs, setSelectedMs] = useState<number>();
   const [chain, setChain] = useState<readonly CauseLink[]>();
   const [listedStep, setListedStep] = useState<StepResult>();
+
   const selectStep = (step: StepResult) => {
     // A copy, so that the Calls view also reacts when the same step is clicked again.
     setListedStep({ ...step });
     setSelectedMs(step.endMs);
   };
+
   const isPast = selectedMs !== undefined && selectedMs < timeMs;
   const momentMs = isPast ? selectedMs : timeMs;
   useEffect(() => {

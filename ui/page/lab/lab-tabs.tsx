@@ -34,6 +34,7 @@ function tabsOf(lab: LabState, score: string): Record<LabTab, Tab> {
   const replayRequest = { ...request, earlier, timeMs: isPast ? momentMs : undefined };
   const copy = { workspace, place, request: replayRequest };
   const inspected = { hosts: info.hosts, at: momentMs };
+
   return {
     terminals: { title: t('Terminals'), content: () => <LabTerminals lab={lab} /> },
     tasks: {

@@ -42,6 +42,7 @@ function LabLayout({ session, answer, onAgain }: LabViewProps) {
   const height = useVisibleHeight();
   // Lessons and explanations need a wider panel than tasks do.
   const needsWidePanel = session.isLesson || verdict?.solved;
+
   return (
     <SourceViewerContext.Provider value={sourceViewer}>
       <main

@@ -28,6 +28,7 @@ export function LessonPanel({ session, onLine, onCalls }: LessonPanelProps) {
   // A finished section stays open until the next one is started, because its output is still on screen.
   const isBegun = sections[done]?.lines.some(({ isDone }) => isDone) ?? false;
   const firstOpen = isBegun ? done : Math.max(0, done - 1);
+
   // The line to suggest: the one after the last typed line, in the first open section that has one. Lines that the
   // student has skipped are not suggested again.
   const next = sections
@@ -41,12 +42,14 @@ export function LessonPanel({ session, onLine, onCalls }: LessonPanelProps) {
     const isFirst = sections.some(({ lines }) => next !== undefined && lines[0] === next);
     if (!isFirst) line?.scrollIntoView({ block: 'nearest' });
   }, [next?.host, next?.text, done]);
+
   const nameOf = (section: SectionState, at: number) => {
     const { name } = section[language.value];
     if (name === undefined) return t('Section {number}', { number: at + 1 });
     const isInCourse = language.value === 'zh' && Object.hasOwn(chineseNames, name);
     return isInCourse ? chineseNames[name] : name;
   };
+
   return (
     <section class="sections" aria-label={t('Lesson')} ref={panel}>
       <h2>

@@ -25,6 +25,7 @@ export function drawLine(
   const before = displayWidth(prompt + line.text.slice(0, line.cursor));
   const lastRow = Math.floor(all / columns);
   const atRow = Math.floor(before / columns);
+
   // After a full row the cursor does not wrap yet. A space and a backspace force it to.
   const full = all > 0 && all % columns === 0 ? ' \b' : '';
   const up = lastRow - atRow;

@@ -29,11 +29,13 @@ export function LiveTerminal({ state, host, isFocused, onFocus }: LiveTerminalPr
       theme: themeOf(element),
     });
     opened.current = terminal;
+
     const fit = new FitAddon();
     terminal.loadAddon(fit);
     terminal.open(element);
     terminal.textarea?.setAttribute('aria-label', t('Terminal of {host}', { host }));
     fit.fit();
+
     const detach = state.attach({
       get columns() {
         return terminal.cols;
@@ -43,12 +45,14 @@ export function LiveTerminal({ state, host, isFocused, onFocus }: LiveTerminalPr
       clear: () => terminal.write('\x1bc'),
     });
     terminal.onData((data) => state.receive(data));
+
     let isKeyDown = false;
     terminal.attachCustomKeyEventHandler(({ type, key, shiftKey }) => {
       isKeyDown = type !== 'keyup';
       // Tab completes the line. On an empty line it moves the focus out, as Shift-Tab always does.
       return key !== 'Tab' || !(shiftKey || state.isEmpty);
     });
+
     // Reset on blur, because the keyup event can go elsewhere, such as to an editor that the key opened.
     terminal.textarea?.addEventListener('blur', () => {
       isKeyDown = false;
@@ -58,6 +62,7 @@ export function LiveTerminal({ state, host, isFocused, onFocus }: LiveTerminalPr
       const { inputType, data } = event as InputEvent;
       if (inputType === 'insertText' && data && !isKeyDown) state.receive(data);
     });
+
     const observer = new ResizeObserver(() => {
       fit.fit();
       state.draw();
@@ -65,6 +70,7 @@ export function LiveTerminal({ state, host, isFocused, onFocus }: LiveTerminalPr
       terminal.scrollToBottom();
     });
     observer.observe(element);
+
     return () => {
       observer.disconnect();
       detach();

@@ -9,6 +9,7 @@ export function Notices({ session }: { session: LabSession }) {
   const problem = useStore(session.problem);
   const isKept = useStore(session.isSaved);
   const result = useStore(session.result);
+
   return (
     <>
       {problem && <p class="note bad">{translate(problem)}</p>}

@@ -20,6 +20,7 @@ export function SaveDialog({ session, onClose }: { session: LabSession; onClose(
   const [note, setNote] = useState('');
   const stem = name.trim().replace(/[^\p{L}\p{N}_-]+/gu, '-') || (isAnswer ? 'answer' : 'lab');
   const file = `${stem}.yaml`;
+
   useLayoutEffect(() => dialog.current!.showModal(), []);
   useEffect(() => {
     if (isAnswer) writeStored('name', name);
@@ -27,14 +28,17 @@ export function SaveDialog({ session, onClose }: { session: LabSession; onClose(
       .then((lab) => lab.toYaml(name || 'lab'))
       .then(setText, (error: Error) => setNote(translateField(error, 'message')));
   }, [name]);
+
   const copied = async (what: string | Promise<string>) => {
     await copyToClipboard(await what);
     setNote(t('Copied'));
   };
+
   const link = () => {
     const path = resolveRelativeTo(place.file, file);
     return createShareLink(path, { ...workspace.files.value, [path]: text });
   };
+
   return (
     <dialog ref={dialog} class="save" aria-labelledby="save" onClose={onClose}>
       <h2 id="save">{t(isAnswer ? 'Hand in your answer' : 'Save as a scenario')}</h2>

@@ -77,6 +77,7 @@ export class LabSession {
     );
     const { troubles } = workspace.embedded;
     const labRequest = { ...request, earlier: work.steps, desk: work.desk, troubles };
+
     this.desk = work.desk;
     this.typed = new Store(work.steps);
     this.hints = new Store(work.hints);
@@ -194,12 +195,14 @@ export class LabSession {
     const isFirst = this.prompts === undefined;
     this.prompts = prompts;
     if (this.options.info.exercise) this.grade().catch(this.fail);
+
     const chart = await (await this.lab).chart();
     if (isFirst) this.showEarlierOutput(chart);
     this.chart.set(chart);
     this.timeMs.set(timeMs);
     this.isReady.set(true);
     this.result.set(undefined);
+
     // Reopen the editor if it was open when the user left.
     if (isFirst && this.draft) this.terminals.get(this.draft.host)?.type(this.draft.line);
     else this.draft = undefined;
@@ -224,6 +227,7 @@ export class LabSession {
   private showEarlierOutput({ screens }: RunChart): void {
     const first = this.steps.value.find(({ setup }) => !setup);
     if (!first) return;
+
     // Stops at the first step that the user typed, because the replay has already printed the output from there on.
     const untilMs =
       this.steps.value.find(({ byHand }) => byHand)?.startMs ?? Number.POSITIVE_INFINITY;

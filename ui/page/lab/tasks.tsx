@@ -12,6 +12,7 @@ export function Tasks({ session }: { session: LabSession }) {
   const { exercise } = session.options.info;
   const tasks = useStore(session.tasks);
   const done = tasks.filter((task) => task.done).length;
+
   return (
     <>
       {exercise && <Goals session={session} exercise={exercise} />}
@@ -69,6 +70,7 @@ function Goals({ session, exercise }: { session: LabSession; exercise: ExerciseI
   const goals = texts.goals.map((title, at) => ({ title, done: verdict?.hold[at] === true }));
   const toReach = goals.filter((_, at) => exercise.points[at]! > 0);
   const toKeep = goals.filter((_, at) => exercise.points[at] === 0);
+
   return (
     <>
       <section class="goals">
@@ -105,6 +107,7 @@ export function GradeSummary({ session }: { session: LabSession }) {
   const verdict = useStore(session.verdict);
   const isGrading = useStore(session.isGrading);
   const sum = (points: readonly number[]) => points.reduce((a, b) => a + b, 0);
+
   if (isGrading || !verdict) {
     return (
       <p class="standing" role="status">
@@ -112,6 +115,7 @@ export function GradeSummary({ session }: { session: LabSession }) {
       </p>
     );
   }
+
   const all = sum(session.options.info.exercise!.points);
   return (
     <p class={verdict.solved ? 'standing solved' : 'standing'} role="status">
@@ -159,6 +163,7 @@ function Hints({ session, texts }: { session: LabSession; texts: LessonTexts }) 
     ...(cure ? [{ text: cure, title: t('Solution'), button: t('Show the solution') }] : []),
   ];
   if (all.length === 0) return null;
+
   return (
     <section class="hints">
       <div aria-live="polite">

@@ -142,8 +142,10 @@ export class TerminalState {
     const { text, cursor } = this.line;
     const typed = text.slice(0, cursor);
     this.isCompleting = true;
+
     const found = await this.actions.complete(typed).catch(() => []);
     this.isCompleting = false;
+
     const { rest, choices } = completeWord(typed, found);
     if (rest !== '') {
       this.line.insert(rest);

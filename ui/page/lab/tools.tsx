@@ -32,6 +32,7 @@ export function LabToolbar({ session, chart, target, onTarget }: ToolsProps) {
   const at = (role: string | undefined) =>
     targets.findIndex((candidate) => candidate.host === target.host && candidate.role === role);
   const chosen = at(target.role) >= 0 ? at(target.role) : at(undefined);
+
   const button = (label: PageText, line: string) => (
     <button
       key={line}
@@ -43,6 +44,7 @@ export function LabToolbar({ session, chart, target, onTarget }: ToolsProps) {
       {t(label)}
     </button>
   );
+
   return (
     <div class="tools" role="toolbar" aria-label={t('Lab')}>
       <output>{isReady || result ? '' : t('running …')}</output>

@@ -17,6 +17,7 @@ export function placeFaults(faults: readonly FaultBar[], scale: TimeScale): Plac
   const pen = document.createElement('canvas').getContext('2d')!;
   pen.font = `11px ${getComputedStyle(document.body).fontFamily}`;
   const rowEndsPx = new Array<number>(MAX_ROWS).fill(0);
+
   return faults
     .filter(({ toMs }) => scale.x(toMs) >= 0)
     .sort((a, b) => a.fromMs - b.fromMs)

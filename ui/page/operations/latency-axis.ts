@@ -13,6 +13,7 @@ export function latencyAxis(series: readonly OperationSeries[], topPx: number, b
   const lowest = Math.floor(powerOf(minMs));
   const decades = Math.max(1, Math.ceil(powerOf(maxMs)) - lowest);
   const y = (ms: number) => bottomPx - ((powerOf(ms) - lowest) / decades) * (bottomPx - topPx);
+
   const factors = (bottomPx - topPx) / decades > ROOMY_DECADE_PX ? [2, 5, 10] : [10];
   const powersMs = Array.from({ length: decades }, (_, at) => 10 ** (lowest + at));
   const ticksMs = [10 ** lowest, ...powersMs.flatMap((ms) => factors.map((by) => ms * by))];

@@ -40,6 +40,7 @@ export function LatencyPlot({ chart, series, lost, fromMs, momentMs, onMoment }:
     { from: fromMs, to: Math.max(endMs, fromMs + 1) },
     Math.max(1, width - MARGIN_PX.left - MARGIN_PX.right),
   );
+
   // Memoized, since playback moves only the cursor and need not redraw the plot.
   const drawing = useMemo(() => {
     const named = chart.faults.map((fault) => ({
@@ -48,10 +49,12 @@ export function LatencyPlot({ chart, series, lost, fromMs, momentMs, onMoment }:
     }));
     return <Drawing {...{ series, lost, scale, height }} faults={placeFaults(named, scale)} />;
   }, [chart, series, lost, fromMs, width, height, language.value]);
+
   const onClick = ({ clientX }: MouseEvent) => {
     const x = clientX - frame.current!.getBoundingClientRect().left - MARGIN_PX.left;
     onMoment(Math.max(fromMs, Math.min(endMs, scale.timeAt(x))));
   };
+
   return (
     // biome-ignore lint/a11y: the player's slider sets the same time from the keyboard
     <div class="latency-plot" ref={frame} onClick={onClick}>
@@ -83,6 +86,7 @@ function Drawing({ series, lost = [], faults, scale, height }: DrawingProps) {
       return lengthPx < MIN_WAIT_PX ? '' : `${moveTo(startMs, axis.y(ms))}h${lengthPx}`;
     });
   const summary = t('Latencies of up to {max}', { max: axis.max });
+
   return (
     <svg role="img" aria-label={[summary, ...faults.map(describeFault)].join('. ')}>
       <g transform={`translate(${MARGIN_PX.left})`}>
@@ -135,6 +139,7 @@ function Fault(props: { fault: PlacedFault; topPx: number; bottomPx: number }) {
   const y = label ? (label.row + 1) * ROW_PX : topPx;
   // The line skips the rows of other names, which it would cross out.
   const outline = `M${toPx} ${y}H${fromPx}v-4M${fromPx} ${topPx}V${bottomPx}`;
+
   return (
     <g class="plot-fault">
       <title>{describeFault(fault)}</title>

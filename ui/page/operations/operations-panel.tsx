@@ -23,11 +23,13 @@ export function OperationsPanel(props: OperationsPanelProps) {
   const fromMs = operations
     .flatMap(({ series }) => series)
     .reduce((ms, { points }) => Math.min(ms, ...points.map(([startMs]) => startMs)), setupEndMs);
+
   return (
     <div class="operations">
       {operations.map(({ workload, series }) => {
         const result = workloads?.find(({ name }) => name === workload);
         const lost = result?.history?.collection?.lost;
+
         return (
           <figure key={workload}>
             <figcaption>
@@ -59,6 +61,7 @@ function Counts({
   const shown = series.reduce((sum, { points }) => sum + points.length, 0);
   const marked = result?.history?.collection?.lost.length ?? 0;
   const lost = Math.max(marked, result?.measures.lost?.value ?? 0);
+
   const entries = (isFaint: boolean) =>
     MARK_ORDER.flatMap((mark) =>
       series
@@ -67,6 +70,7 @@ function Counts({
         )
         .map(({ count }) => <Count key={mark} {...{ mark, count, isFaint }} />),
     );
+
   const faint = entries(true);
   return (
     <ul class="symbols" aria-label={t('Legend')}>

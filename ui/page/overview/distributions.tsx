@@ -17,6 +17,7 @@ export function MeasureDistributions({ runs }: { runs: readonly Run[] }) {
     ([, { most }]) => most.value !== 0,
   );
   if (measured.length === 0) return null;
+
   const labels = Object.values(LABELS).map((label) => t(label));
   return (
     <table class="spread">
@@ -69,6 +70,7 @@ function Bars({ measure, runs }: { measure: string; runs: readonly Run[] }) {
   const bins = histogram(values, BINS);
   const most = Math.max(...bins.map(({ count }) => count));
   const tall = (count: number) => (count === 0 ? 0 : Math.max(2, (count / most) * HEIGHT));
+
   return (
     <svg class="bars" viewBox={`0 0 ${BINS * 4} ${HEIGHT}`} aria-hidden="true">
       {bins.map(({ count, failed }, at) => (

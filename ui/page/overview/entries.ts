@@ -31,6 +31,7 @@ export function buildOverviewEntries(
 ): OverviewEntry[] {
   const entries = new Map<string, OverviewEntry>();
   const keyOf = ({ file, index }: ScenarioLocation) => `${index} ${file}`;
+
   const perFile = new Map<string, number>();
   for (const info of scenarios) {
     const { file, line, isCluster, exercise } = info;
@@ -40,6 +41,7 @@ export function buildOverviewEntries(
     const kind = isCluster ? 'cluster' : exercise ? 'exercise' : 'scenario';
     entries.set(keyOf({ file, index }), { file, index, name, line, kind, runs: [] });
   }
+
   for (const run of runs) {
     const { file, index, result } = run;
     const { name, line } = result;
@@ -50,6 +52,7 @@ export function buildOverviewEntries(
     );
     entries.set(keyOf(run), { ...entry, runs: all });
   }
+
   return [...entries.values()].toSorted((a, b) => byName.compare(a.file, b.file));
 }
 
@@ -65,6 +68,7 @@ export function groupEntries(entries: readonly OverviewEntry[], filter: string):
   const passed = found.filter(
     (entry) => entry.runs.length > 0 && !failed.includes(entry) && !skipped.includes(entry),
   );
+
   const notRun = found.filter(({ runs }) => runs.length === 0);
   const ofKind = (kind: OverviewEntry['kind']) => notRun.filter((entry) => entry.kind === kind);
   const groups: EntryGroup[] = [
@@ -99,6 +103,7 @@ export function summarizeEntries(entries: readonly OverviewEntry[]): string {
   const failed = finished.filter(({ runs }) => runs.some(({ result }) => !result.passed));
   const all = finished.length || entries.filter(({ kind }) => kind !== 'cluster').length;
   if (finished.length === 0) return t(all === 1 ? '1 scenario' : '{all} scenarios', { all });
+
   const skipped = finished.filter(isSkipped).length;
   if (skipped > 0 && failed.length === 0) {
     if (all === 1) return t('The scenario was skipped');
@@ -106,6 +111,7 @@ export function summarizeEntries(entries: readonly OverviewEntry[]): string {
     return t('{passed} of {all} scenarios passed, {skipped} skipped', { passed, all, skipped });
   }
   if (all === 1) return t(failed.length > 0 ? 'The scenario failed' : 'The scenario passed');
+
   const text =
     failed.length > 0 ? '{failed} of {all} scenarios failed' : 'All {all} scenarios passed';
   return t(text, { failed: failed.length, all });

@@ -33,6 +33,7 @@ export function EntryRow({ entry, showsMeasures }: EntryRowProps) {
       <i>{t(progressOf(entry))}</i>
     );
   const seedsText = failed > 0 ? '{failed} of {all} seeds failed' : '{all} seeds passed';
+
   return (
     <li class="entry">
       <span class="result">{run ? <Badge result={run.result} /> : pending}</span>

@@ -18,12 +18,14 @@ export function GradesScreen({ workspace, grades }: { workspace: Workspace; grad
   const [titles = [], ...rows] = table;
   const solved = answers.filter((answer) => answer.solved).length;
   const unsure = answers.filter(({ review }) => review !== '').length;
+
   // The grades name the goals in English only. Load the exercise to translate them.
   const [info] = useLoaded(() => place && workspace.infoOf(place), []);
   const exercise = info?.exercise;
   const texts = exercise?.[language.value];
   const titleOf = (text: string) =>
     texts?.goals[exercise!.en.goals.indexOf(text)] ?? translateTerm(text);
+
   return (
     <main class="overview grades">
       <header class="title">

@@ -35,10 +35,12 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
   const isBusy = useStore(workspace.isRunningAll) || progress !== undefined;
   const runErrors = useStore(workspace.runErrors);
   const [filter, setFilter] = useState('');
+
   useEffect(() => {
     // A report lists only its runs, and so does not need the engine.
     if (embedded.mode !== 'report') workspace.list().then(setOpened);
   }, [files]);
+
   const scenarios = embedded.mode === 'report' ? undefined : opened?.scenarios;
   const entries = useMemo(
     () => buildOverviewEntries(scenarios ?? [], runs, course),
@@ -49,6 +51,7 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
   const runnable = shown.filter(({ kind }) => kind === 'scenario');
   const isShort = groups.length === 1 || shown.length <= MAX_EXPANDED_ENTRIES;
   const isLoading = entries.length === 0 && !opened;
+
   return (
     <main class="overview">
       <header class="title">
@@ -133,6 +136,7 @@ function RunAllForm({ workspace, entries }: { workspace: Workspace; entries: Ove
   const [typed, setTyped] = useState<string>();
   const usual = useStore(workspace.settings)?.seeds?.length ?? 1;
   if (entries.length === 0) return null;
+
   return (
     <form
       onSubmit={(event) => {

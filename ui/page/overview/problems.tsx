@@ -6,6 +6,7 @@ import { InlineMarkup } from '../parts/inline-markup.tsx';
 
 export function Problems({ problems }: { problems: readonly Problem[] }) {
   if (problems.length === 0) return null;
+
   return (
     <section class="problems" aria-labelledby="problems">
       <h2 id="problems">

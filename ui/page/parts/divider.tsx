@@ -32,23 +32,27 @@ export function Divider({ name, edge, area }: DividerProps) {
     setShown(Math.round((100 * panel()[side]) / whole()));
     return () => void style.removeProperty(`--${name}`);
   }, [percent]);
+
   const set = (px: number | undefined) => {
     const share = px === undefined ? undefined : (100 * px) / whole();
     const next = share === undefined ? share : Math.min(MAX_PERCENT, Math.max(MIN_PERCENT, share));
     setPercent(next);
     writeStored(`size ${name}`, next ?? null);
   };
+
   const onPointerMove = ({ clientX, clientY, pointerId }: PointerEvent) => {
     if (!own.current!.hasPointerCapture(pointerId)) return;
     const { left, right, top } = panel();
     set({ left: right - clientX, right: clientX - left, bottom: clientY - top }[edge]);
   };
+
   const onKeyDown = (event: KeyboardEvent) => {
     const by = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 }[event.key];
     if (by === undefined) return;
     event.preventDefault();
     set(panel()[side] + (edge === 'left' ? -by : by) * KEY_PX);
   };
+
   return (
     <hr
       ref={own}

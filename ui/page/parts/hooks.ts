@@ -30,6 +30,7 @@ export function useLoaded<T>(
       (value) => isCurrent && setOutcome([value]),
       (error: Error) => isCurrent && setOutcome([undefined, error]),
     );
+
     return () => {
       isCurrent = false;
     };

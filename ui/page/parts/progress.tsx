@@ -14,6 +14,7 @@ export function Progress({ workspace }: { workspace: Workspace }) {
     return <p class="problem">{t('The engine failed: {why}', { why: trouble })}</p>;
   }
   if (!progress) return <BusyIndicator title={t('Starting the engine …')} />;
+
   return (
     <BusyIndicator title={t('Running …')} {...progress}>
       <button type="button" onClick={() => workspace.stop()}>

@@ -21,6 +21,7 @@ export function Tabs({ label, tabs, choice, children }: TabsProps) {
   const own = useState(0);
   const [chosen, setChosen] = choice ?? own;
   const id = useId();
+
   const onKeyDown = (event: KeyboardEvent) => {
     const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (by === undefined) return;
@@ -28,6 +29,7 @@ export function Tabs({ label, tabs, choice, children }: TabsProps) {
     setChosen(next);
     (event.currentTarget as HTMLElement).querySelectorAll('button')[next]!.focus();
   };
+
   return (
     <div class="tabs">
       <div class="tab-bar">

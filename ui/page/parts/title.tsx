@@ -21,6 +21,7 @@ export function Title({ workspace, badge, name, place, children }: TitleProps) {
   const course = useStore(workspace.course);
   const list = grades ? 'Grades' : mode === 'report' ? 'All runs' : 'All scenarios';
   useDocumentTitle(`${name} · ${course?.[language.value].title ?? title}`);
+
   return (
     <header class="title">
       <Brand />

@@ -30,9 +30,11 @@ export function ClusterPanel(props: ClusterPanelProps) {
       ),
     },
   ];
+
   // The selected tab must remain when a lab replaces its chart.
   if (chart.operations || props.view[0] === VIEWS.operations)
     tabs.push({ title: t('Operations'), content: () => <OperationsPanel {...props} /> });
+
   return (
     <div class="stage">
       <Tabs label={t('Cluster')} tabs={tabs} choice={props.view}>

@@ -21,10 +21,12 @@ export function HostCard({ hosts, onPick, onRow }: { hosts: readonly HostScene[]
   const all = hosts.map((host) => host.name);
   const title = listHosts(all, names);
   const isFolded = hosts.length > 1;
+
   const choose = ({ role, span }: RoleScene) => {
     onRow?.({ host: name, role });
     if (span) onPick({ host: name, process: role, timeMs: span.fromMs, event: span.event });
   };
+
   return (
     <li class={`host ${isPoweredOff ? 'dark' : ''} ${isFolded ? 'folded' : ''}`}>
       <div class="host-title">
@@ -73,6 +75,7 @@ function Role({ host, scene, onClick }: { host: string; scene: RoleScene; onClic
   const state = span
     ? describeState({ state: span.state, paused: span.paused })
     : t(isTransient ? 'running' : 'not running');
+
   const look = span
     ? reasons.length > 0
       ? 'defect'
@@ -82,6 +85,7 @@ function Role({ host, scene, onClick }: { host: string; scene: RoleScene; onClic
       : 'gone';
   const held = locks.map(({ lock }) => t('holds the lock {lock}', { lock }));
   const label = [`${host} ${role}: ${state}`, ...reasons, ...held].join(', ');
+
   return (
     <button type="button" class={`role ${look}`} aria-label={label} title={label} onClick={onClick}>
       <span>{role}</span>

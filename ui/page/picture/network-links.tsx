@@ -23,6 +23,7 @@ const LABEL_OFFSET = 14;
 
 export function NetworkLinks({ hosts, width, height, links, flights }: NetworkLinksProps) {
   const names = useHostNames();
+
   const arcOf = (from: string, to: string) => {
     const [first, second] = [hosts.indexOf(from), hosts.indexOf(to)];
     const apart = Math.abs(first - second);
@@ -34,6 +35,7 @@ export function NetworkLinks({ hosts, width, height, links, flights }: NetworkLi
     // The arc is a cubic Bézier curve, which peaks at 3/4 of the height of its control points. `at` evaluates the same
     // curve for `s` from 0 to 1, so it must change together with `path`.
     const y = height - (rise * 4) / 3;
+
     return {
       path: `M${x0} ${height}C${x0} ${y} ${x1} ${y} ${x1} ${height}`,
       at: (s: number) => ({
@@ -42,6 +44,7 @@ export function NetworkLinks({ hosts, width, height, links, flights }: NetworkLi
       }),
     };
   };
+
   const pairs = hosts.flatMap((host, at) =>
     hosts.slice(at + 1).map((second) => ({ first: host, second })),
   );
@@ -53,6 +56,7 @@ export function NetworkLinks({ hosts, width, height, links, flights }: NetworkLi
     const isBack = hosts.indexOf(from) > hosts.indexOf(to);
     const isGone = isLost && share >= 0.5;
     const dot = arcOf(from, to).at(reach(share, isLost));
+
     return {
       dot,
       look: isGone ? 'lost' : '',
@@ -61,11 +65,13 @@ export function NetworkLinks({ hosts, width, height, links, flights }: NetworkLi
       y: dot.y + (isBack ? LABEL_OFFSET : -LABEL_OFFSET),
     };
   });
+
   const faults = links.map((link) => ({
     look: 'broken',
     text: names.inText(labelOf(link)),
     ...arcOf(link.first, link.second).at(0.5),
   }));
+
   return (
     <div class="wires">
       <svg width={width} height={height} aria-hidden="true">

@@ -8,12 +8,14 @@ import { type MessageInTransit, networkFaultsAt, wholePlaceOf } from './scene.ts
 
 export function NetworkFaultList({ chart, momentMs }: { chart: RunChart; momentMs: number }) {
   const names = useHostNames();
+
   const describeSide = (side: readonly string[], other: readonly string[]) => {
     const place = wholePlaceOf(chart, side);
     if (place) return describePlace(place);
     const isRest = side.length > other.length && side.length + other.length >= chart.hosts.length;
     return isRest ? t('all other hosts') : listHosts(side, names);
   };
+
   return (
     <ul class="network-faults">
       {networkFaultsAt(chart, momentMs).map(({ from, to, isCut, isMutual, ports }, at) => (
@@ -30,11 +32,13 @@ export function NetworkFaultList({ chart, momentMs }: { chart: RunChart; momentM
 export function MessageList({ flights }: { flights: readonly MessageInTransit[] }) {
   const names = useHostNames();
   const alike = groupBy(flights, ({ from, text, isLost }) => `${from} ${text} ${isLost}`);
+
   return (
     <ul class="messages">
       {alike.map((some, at) => {
         const flight = some[0]!;
         const receivers = some.map(({ to }) => to);
+
         return (
           <li key={at} class={flight.isLost ? 'lost' : ''}>
             {names.of(flight.from)} {flight.isLost ? '✕' : '→'} {listHosts(receivers, names)}:{' '}

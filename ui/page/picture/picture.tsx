@@ -46,6 +46,7 @@ export function ClusterDiagram(props: PictureProps) {
 function Outages({ chart, momentMs, onMoment }: PictureProps) {
   const names = useHostNames();
   if (!chart.outages?.length) return null;
+
   return (
     <p class="outages">
       {chart.outages.map((outage) => (
@@ -68,6 +69,7 @@ function HostsInRow({ chart, momentMs, groups, onPick, onRow }: LayoutProps) {
   const size = useSize(sky);
   const folds = groups.flatMap((group) => group.folds);
   const hosts = folds.flat().map(({ name }) => name);
+
   return (
     <div class="in-row" style={{ '--hosts': hosts.length }}>
       <div class="sky" ref={sky}>

@@ -24,12 +24,14 @@ export function playbackEvents(chart: RunChart): PlaybackEvent[] {
   const add = (timeMs: number, host: string, role: string, what: () => string) => {
     if (timeMs < endMs) story.push({ timeMs, host, role, what });
   };
+
   for (const fault of faults) {
     const { fromMs, toMs } = fault;
     const title = messageAt(fault, 'title');
     add(fromMs, '', '', () => t('fault: {title}', { title }));
     if (toMs > fromMs) add(toMs, '', '', () => t('healed: {title}', { title }));
   }
+
   for (const { name, bands } of hosts) {
     for (const { role, spans } of bands) {
       for (const [at, span] of spans.entries()) {
@@ -38,10 +40,12 @@ export function playbackEvents(chart: RunChart): PlaybackEvent[] {
       }
     }
   }
+
   for (const { host, role, lock, fromMs, toMs } of holds) {
     add(fromMs, host, role, () => t('acquires the lock {lock}', { lock: basename(lock) }));
     add(toMs, host, role, () => t('no longer holds the lock {lock}', { lock: basename(lock) }));
   }
+
   for (const flight of flights) {
     const { from, to, fromMs, toMs } = flight;
     add((fromMs + toMs) / 2, `${from} → ${to}`, '', () => translateField(flight, 'text'));
@@ -77,6 +81,7 @@ export function lastEvents(
     else if (entries.length < most) entries.push({ ...event, hosts: [host] });
     else if (open.length === 0) break;
   }
+
   return entries;
 }
 
@@ -118,6 +123,7 @@ export function playbackTiming(
     .filter((time) => time >= 0 && time <= endMs)
     .sort((a, b) => a - b);
   const shown = [0];
+
   let next = 0;
   for (let at = 1; at < times.length; at++) {
     const [fromMs, length] = [times[at - 1]!, times[at]! - times[at - 1]!];
@@ -129,5 +135,6 @@ export function playbackTiming(
         : Math.min(MAX_GAP_MS, Math.max(MIN_GAP_MS, length / GAP_SPEEDUP));
     shown.push(shown[at - 1]! + realMs);
   }
+
   return { times, shown };
 }

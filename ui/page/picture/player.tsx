@@ -38,6 +38,7 @@ export function Player({ chart, story, momentMs, fromMs, onMoment }: PlayerProps
 
   useEffect(() => {
     if (!isPlaying) return;
+
     let last = performance.now();
     let frame = requestAnimationFrame(function next() {
       const passed = Math.min(MAX_FRAME_MS, performance.now() - last);
@@ -61,6 +62,7 @@ export function Player({ chart, story, momentMs, fromMs, onMoment }: PlayerProps
       event.stopPropagation();
       button.current!.click();
     };
+
     // Listen in the capture phase, before a terminal consumes the key.
     addEventListener('keydown', onKeyDown, true);
     return () => removeEventListener('keydown', onKeyDown, true);

@@ -27,17 +27,20 @@ export function RecentEvents(props: RecentEventsProps) {
   const start = setupEndMs > 0 && momentMs >= setupEndMs ? firstAfter(setupEndMs) : 0;
   const end = firstAfter(momentMs);
   if (end <= start) return null;
+
   const last = lastEvents(
     story.slice(start, end),
     MAX_SHOWN,
     chart.hosts.length > MAX_UNFOLDED_HOSTS,
   );
   const order = chart.hosts.map(({ name }) => name);
+
   const who = (hosts: readonly string[]) =>
     listHosts(
       hosts.toSorted((a, b) => order.indexOf(a) - order.indexOf(b)),
       names,
     );
+
   return (
     <section>
       <h2>{t('Recent events')}</h2>

@@ -65,6 +65,7 @@ export function hostsAt(chart: RunChart, timeMs: number): HostScene[] {
   const faults = chart.faults.filter(
     (fault) => !fault.links && periodContains(fault, timeMs, endMs),
   );
+
   return chart.hosts.map(({ dark, bands, ...located }) => {
     const { name } = located;
     const isPoweredOff = periodAt(dark, timeMs, endMs) !== undefined;
@@ -74,11 +75,13 @@ export function hostsAt(chart: RunChart, timeMs: number): HostScene[] {
       span: periodAt(shownSpans(band), timeMs, endMs),
       conditions: conditionsAt(chart, band, timeMs),
     }));
+
     const roles = [...new Set([...all, ...own].map(({ role }) => role))].flatMap((role) => {
       const spans = all.flatMap((band) => (band.role === role && band.span ? [band.span] : []));
       const isTransient = !all.some((band) => band.role === role);
       const leader = spans.findIndex(({ standing }) => standing === 'leads');
       const holder = Math.max(0, leader);
+
       return (spans.length > 0 ? spans : [undefined]).map((span, at) => {
         const locks = at === holder ? own.filter((hold) => hold.role === role) : [];
         const conditions = (span && all.find((band) => band.span === span)?.conditions) ?? [];
@@ -138,17 +141,20 @@ export function brokenLinksAt(
 ): BrokenLink[] {
   const changes = changesAt(chart, timeMs);
   if (changes.length === 0) return [];
+
   return names.flatMap((name, at) =>
     names.slice(at + 1).flatMap((other) => {
       const both = changes.filter((link) => joins(link, name, other) || joins(link, other, name));
       const isCut = both.some((link) => link.isCut);
       const worst = both.filter((link) => link.isCut === isCut);
       if (worst.length === 0) return [];
+
       const there = worst.some((link) => joins(link, name, other));
       const back = worst.some((link) => joins(link, other, name));
       const sender = there ? name : other;
       const isWhole = worst.some(({ ports }) => ports.length === 0);
       const ports = isWhole ? [] : [...new Set(worst.flatMap((link) => link.ports))];
+
       return {
         first: name,
         second: other,

@@ -31,6 +31,7 @@ export function Comparison({ failure }: { failure: Compared }) {
       </>
     );
   }
+
   return (
     <dl class="facts">
       {expected !== undefined && (

@@ -15,6 +15,7 @@ const CONTEXT = 2;
 export function Excerpt({ text, at, remark }: ExcerptProps) {
   const lines = text.split(/\r?\n/);
   if (at.line < 1 || at.line > lines.length) return null;
+
   const first = Math.max(1, at.line - CONTEXT);
   return (
     <figure class="excerpt">
@@ -34,6 +35,7 @@ export function Excerpt({ text, at, remark }: ExcerptProps) {
 function Line({ line, number, at }: { line: string; number: number; at: Span }) {
   const isMeant = number === at.line;
   const start = at.column - 1;
+
   return (
     <span class={isMeant ? 'meant' : undefined}>
       <i>{String(number).padStart(4)} </i>

@@ -16,11 +16,13 @@ export function ExtendedRunNote({ extended, deadlineMs, isShown, onShow }: Exten
   if (!extended) {
     return <p class="note">{t('Running longer, to see whether the check would have passed …')}</p>;
   }
+
   const { passedAtMs, longerMs } = extended;
   if (passedAtMs === undefined) {
     const more = humanDuration(longerMs);
     return <p class="note">{t('It would still have failed {more} later.', { more })}</p>;
   }
+
   const times = { time: formatTimestamp(passedAtMs), late: humanDuration(passedAtMs - deadlineMs) };
   return (
     <p class="note">

@@ -33,6 +33,7 @@ function Fact({ fact, onMoment, onCall }: FactActions & { fact: ReportFact }) {
   const names = useHostNames();
   const whole = translate(fact.text);
   if (kind === 'log' || kind === 'stack') return <pre class="detail">{whole}</pre>;
+
   // Keep full host names in errors and warnings, which may be about the name itself.
   const text = kind === 'error' || kind === 'warning' ? whole : names.inText(whole);
   if (kind === 'state') {
@@ -43,6 +44,7 @@ function Fact({ fact, onMoment, onCall }: FactActions & { fact: ReportFact }) {
       </details>
     );
   }
+
   const words = (
     <span>
       {kind === 'fix' || kind === 'warning' ? <InlineMarkup text={text} /> : text}{' '}
@@ -50,6 +52,7 @@ function Fact({ fact, onMoment, onCall }: FactActions & { fact: ReportFact }) {
     </span>
   );
   if (atMs === undefined) return <p>{words}</p>;
+
   return (
     <button
       type="button"

@@ -43,6 +43,7 @@ export function FailurePanel({
       ? translateField(failure, 'remark')
       : t('an invariant was violated during this step');
   const names = useHostNames();
+
   const list = (facts: readonly ReportFact[]) => (
     <FactList
       facts={facts}
@@ -50,6 +51,7 @@ export function FailurePanel({
       onCall={onCall}
     />
   );
+
   const section = (title: PageText, facts: readonly ReportFact[]) =>
     facts.length > 0 && (
       <>
@@ -57,6 +59,7 @@ export function FailurePanel({
         {list(facts)}
       </>
     );
+
   return (
     <section class="failure" aria-labelledby="failure">
       <h2 id="failure">

@@ -58,6 +58,7 @@ export function MomentTabs(props: MomentTabsProps) {
       ),
     },
   ];
+
   if (props.workspace.hasUserPlugins)
     tabs.push({ title: t('Console'), content: () => <ConsolePanel {...props} /> });
   return <Tabs label={t('At this moment')} tabs={tabs} choice={choice} />;

@@ -10,6 +10,7 @@ export function OutageList({ outage }: { readonly outage: OutageResult }) {
   const { workload, subject, fromMs, toMs, isOpen, spent } = outage;
   const facts = { subject: useHostNames().inText(subject), time: humanDuration(toMs - fromMs) };
   const rest = outageRemainder(outage);
+
   return (
     <>
       <h3>{t('Outage of {workload}', { workload })}</h3>

@@ -29,16 +29,19 @@ export function RunHeader({ workspace, run }: RunHeaderProps) {
   const lesson = index === 0 ? findLessonByFile(course, file) : undefined;
   const next = lessonAfter(course, file);
   const [isCopied, setCopied] = useState(false);
+
   // Skip this for a run from a report, to avoid starting the engine just for the lesson link.
   const [info] = useLoaded(
     () => (run.engineId === undefined ? undefined : workspace.infoOf(run)),
     [],
   );
   const before = info?.lessonStart;
+
   const share = async () => {
     await copyToClipboard(await createShareLink(file, files.value, index));
     setCopied(true);
   };
+
   return (
     <Title
       workspace={workspace}

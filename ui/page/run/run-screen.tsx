@@ -21,20 +21,24 @@ interface RunScreenProps {
 export function RunScreen({ workspace, address }: RunScreenProps) {
   const { file, index, seed } = address;
   useStore(workspace.runs);
+
   const files = useStore(workspace.files);
   const lesson = findLessonByFile(useStore(workspace.course), file);
   const run = workspace.runAt({ file, index }, seed);
   const [error, setError] = useState<Error>();
   useEffect(() => {
     setError(undefined);
+
     const play = async () => {
       const { isCluster, exercise } = await workspace.infoOf({ file, index });
       if (isCluster || exercise) location.replace(toFragment({ ...address, screen: 'lab' }));
       else await workspace.open({ file, index }, seed);
     };
+
     if (!run?.chart) play().catch(setError);
     else if (lesson && !lesson.lessonStart) saveWork(lessonAddress(lesson), { isDone: true });
   }, [file, index, seed, files, run?.chart === undefined]);
+
   if (error) return <ErrorScreen workspace={workspace} error={error} />;
   if (!run?.chart) {
     return (
@@ -45,6 +49,7 @@ export function RunScreen({ workspace, address }: RunScreenProps) {
     );
   }
   if (run.chart.hosts.length === 0) return <TracelessRun workspace={workspace} run={run} />;
+
   return (
     <RunView key={run.result.traceHash} workspace={workspace} run={{ ...run, chart: run.chart }} />
   );

@@ -118,10 +118,12 @@ function RunPanels({ workspace, run }: RunViewProps) {
   const showLater = (isShown: boolean) => {
     setLater(isShown);
     setChosen(undefined);
+
     const passedAtMs = extended?.passedAtMs ?? 0;
     const deadlineMs = failure?.atMs ?? 0;
     if (isShown) goTo(passedAtMs, deadlineMs);
     else goTo(deadlineMs);
+
     const change =
       isShown && extended?.run.chart && lastStateChange(extended.run.chart, passedAtMs);
     if (change) workspace.causes(extended.run, change.event).then(setChosen, showError);

@@ -8,6 +8,7 @@ import { t } from '../language/language.ts';
 export function ShellLinks({ run, failure }: { run: Run; failure: Failure }) {
   const { file, index, seed } = run;
   const lab = { screen: 'lab', file, index, seed } as const;
+
   return (
     <p class="shell-links">
       {t('Open a shell:')}

@@ -27,6 +27,7 @@ export function StepList({ steps, momentMs, names = {}, onStep }: StepListProps)
   const [clicked, setClicked] = useState<StepResult>();
   const isClicked = clicked?.endMs === momentMs && steps.includes(clicked);
   const current = isClicked ? clicked : stepAt([...setup, ...own], momentMs);
+
   const listOf = (list: readonly StepResult[]) => (
     <ol onKeyDown={moveFocus}>
       {list.map((step) => (
@@ -44,6 +45,7 @@ export function StepList({ steps, momentMs, names = {}, onStep }: StepListProps)
       ))}
     </ol>
   );
+
   const setupMs = steps.findLast((step) => step.setup)?.endMs;
   return (
     <nav class="steps" aria-label={t('Steps')}>

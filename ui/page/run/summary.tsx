@@ -23,6 +23,7 @@ export function Summary({ result }: { result: ScenarioResult }) {
     ),
   ].filter(([, { value }]) => value !== 0);
   const verdict = skipped === undefined ? 'All checks passed' : 'Skipped';
+
   return (
     <section class="summary" aria-label={t('Result')}>
       <h2>{t(result.interrupted ? 'Interrupted' : verdict)}</h2>
@@ -109,6 +110,7 @@ function Caveats({ caveats }: { caveats: readonly CaveatResult[] }) {
     </p>
   ));
   if (caveats.length <= MAX_OPEN_CAVEATS) return <>{notes}</>;
+
   return (
     <details>
       <summary>

@@ -24,11 +24,13 @@ export function useSourceViewer(
   showTab: (isAsked: boolean) => void,
 ): SourceViewer {
   const [line, setLine] = useState<SourceLine>();
+
   const show = (place: SourceLine | undefined, isAsked: boolean) => {
     const file = place && findSourceFile(files, place.file);
     setLine(file === undefined ? undefined : { file, line: place!.line });
     if (file !== undefined) showTab(isAsked);
   };
+
   return {
     line,
     has: ({ file }) => findSourceFile(files, file) !== undefined,
@@ -41,8 +43,10 @@ export function useSourceViewer(
 export function SourceLink({ place }: { place: SourceLine | undefined }) {
   const viewer = useContext(SourceViewerContext);
   if (!place) return null;
+
   const text = `${place.file}:${place.line}`;
   if (!viewer?.has(place)) return <small class="source-link">{text}</small>;
+
   return (
     <button
       type="button"

@@ -16,6 +16,7 @@ export function Source({ files, step }: SourceProps) {
   const selected = useContext(SourceViewerContext)?.line;
   const [chosen, setChosen] = useState(selected?.file ?? Object.keys(files)[0] ?? '');
   useLayoutEffect(() => selected && setChosen(selected.file), [selected]);
+
   const frame = useRef<HTMLPreElement>(null);
   const line = [selected, step].find((place) => place?.file === chosen)?.line;
   useLayoutEffect(() => {
@@ -24,6 +25,7 @@ export function Source({ files, step }: SourceProps) {
     // Uses `scrollTo`, because `scrollIntoView` would scroll the whole page in the narrow layout.
     current?.scrollTo({ top: meant ? meant.offsetTop - current.clientHeight / 2.5 : 0 });
   }, [line, chosen, selected]);
+
   const text = files[chosen];
   const lines = useMemo(() => {
     const isScript = /\.[cm]?[jt]s$/.test(chosen);
@@ -31,6 +33,7 @@ export function Source({ files, step }: SourceProps) {
     return parts?.map((part, at) => <HighlightedLine key={at} text={part} isScript={isScript} />);
   }, [text, chosen]);
   if (!lines) return <p class="empty">{t('This page does not include the file.')}</p>;
+
   return (
     <div class="source">
       <select

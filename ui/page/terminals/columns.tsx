@@ -31,19 +31,23 @@ export function TerminalColumns({ columns, wanted, onWanted }: ColumnsProps) {
   const { width } = useSize(frame);
   const [chosenKey, setChosen] = useState(wanted);
   useLayoutEffect(() => setChosen(wanted), [wanted]);
+
   const room = Math.max(1, Math.min(columns.length, Math.floor(width / MIN_WIDTH)));
   const chosen = columns.findIndex(({ key }) => key === chosenKey);
   // Scroll only as far as needed to show the selected column.
   const first = useRef(0);
   const nearest = Math.min(Math.max(first.current, chosen - room + 1), chosen);
   first.current = Math.max(0, Math.min(nearest, columns.length - room));
+
   const shown = columns.slice(first.current, first.current + room);
   const sizeOf = (at: number) => `column-${at + 1}-of-${room}`;
   const sizes = shown.map((_, at) => `minmax(0, var(--${sizeOf(at)}, 1fr))`);
+
   const choose = (key: string) => {
     setChosen(key);
     onWanted?.(key);
   };
+
   return (
     <div class="columns" ref={frame}>
       {room < columns.length && (

@@ -20,6 +20,7 @@ export function RecordedTerminals({ chart, setupEndMs, momentMs }: RecordedTermi
   const hosts = chart.hosts.map(({ name }) => name);
   const all = useMemo(() => recordedTerminals(hosts, chart.screens), [chart]);
   if (all.length === 0) return <p class="empty">{t('This run has no commands.')}</p>;
+
   // Once the selected time is past the set-up, hide its output and the terminals that only it used.
   const fromMs = momentMs >= setupEndMs ? setupEndMs : 0;
   const used = all.filter(({ screens }) => screens.at(-1)!.timeMs > fromMs);
@@ -31,6 +32,7 @@ export function RecordedTerminals({ chart, setupEndMs, momentMs }: RecordedTermi
       content: () => <TerminalSnapshot recorded={recorded} period={{ fromMs, toMs: momentMs }} />,
     };
   });
+
   const { screens } = chart;
   // Bring the terminal with the most recent output into view.
   const last = screens[binarySearch(screens.length, (at) => screens[at]!.timeMs > momentMs) - 1];
@@ -49,6 +51,7 @@ function TerminalSnapshot({
   const [showsSetup, setShowsSetup] = useState(false);
   const hasSetup = recorded.screens[0]!.timeMs <= period.fromMs;
   const { parts, isTruncated } = screenIn(recorded, showsSetup ? { ...period, fromMs: 0 } : period);
+
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls is reached with the keyboard
     <div class="still-terminal" tabIndex={0}>

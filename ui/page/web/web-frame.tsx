@@ -14,12 +14,14 @@ export function WebFrame({ page, onLink }: { page: WebResponse; onLink(url: stri
       <pre tabIndex={0}>{page.body}</pre>
     );
   }
+
   const follow = (event: MouseEvent) => {
     const href = (event.target as Element).closest('a')?.getAttribute('href');
     if (href === null || href === undefined) return;
     event.preventDefault();
     onLink(URL.canParse(href, page.url) ? new URL(href, page.url).href : href);
   };
+
   return (
     <iframe
       title={page.url}

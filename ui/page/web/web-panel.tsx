@@ -29,6 +29,7 @@ export function WebPanel({ replay, sites, chart, momentMs }: WebPanelProps) {
     [replay, history],
   );
   const address = page?.url ?? wanted;
+
   return (
     <div class="web">
       <form

@@ -66,6 +66,7 @@ class Watch {
     stdin.setEncoding('utf8').on('data', onKeys);
     await this.files.ready();
     this.requested = this.base;
+
     while (this.exitCode === undefined) {
       this.words = this.requested ?? this.words;
       this.requested = undefined;
@@ -77,6 +78,7 @@ class Watch {
       this.round = undefined;
       if (this.exitCode === undefined && this.requested === undefined) await this.idle();
     }
+
     if (stdin.isTTY) stdin.setRawMode(false);
     stdin.off('data', onKeys).pause();
     await this.files.close();

@@ -36,6 +36,7 @@ export function findStaleReads(
   const known = history.elements
     .filter((element) => element.witness && !isLost(element))
     .sort((a, b) => byEnd(a.witness!, b.witness!));
+
   return history.reads.flatMap((indexed) => {
     const read = indexed.operation;
     const has = history.contentOf(indexed);

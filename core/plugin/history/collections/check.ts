@@ -75,6 +75,7 @@ function checkKey(
     : findStaleReads(history, (element) => lost.has(element));
   // A loss shifts the rest of a list, which is no second finding.
   const disorder = collection === 'append' && lost.size === 0 && findDisorder(history);
+
   return {
     lost: [...lost].map(([{ write }, reads]) => ({ write, reads })),
     anomalies: compact([...wrongValues, ...stale, disorder]),

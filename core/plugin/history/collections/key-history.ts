@@ -84,8 +84,10 @@ export class KeyHistory {
   private indexRead(read: KeyOperation): Read {
     const values = read.output ?? [];
     if (!Array.isArray(values)) throw new TypeError('the output of a `read` is not an array');
+
     const ids = new Int32Array(values.length);
     const pass = ++this.pass;
+
     let count = 0;
     let unexpected: ReadAnomaly | undefined;
     let duplicated: ReadAnomaly | undefined;
@@ -101,6 +103,7 @@ export class KeyHistory {
         if (!element.witness || byEnd(read, element.witness) < 0) element.witness = read;
       }
     }
+
     if (unexpected) this.anomalies.push(unexpected);
     if (duplicated) this.anomalies.push(duplicated);
     return { operation: read, ids: ids.subarray(0, count) };

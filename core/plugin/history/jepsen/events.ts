@@ -29,10 +29,12 @@ export function eventError(index: number, cause: string): TypeError {
 /** Returns the clients' events by their positions in a JSON array or in JSON lines. @throws TypeError */
 export function readEvents(text: string): Map<number, JepsenEvent> {
   if (typeof text !== 'string') throw new TypeError('the history must be a string');
+
   // This also removes a byte order mark.
   const json = text.trim();
   if (json === '') throw eventError(0, 'is missing: the text is empty');
   if (EDN.test(json)) throw eventError(0, 'is EDN; convert the history to JSON');
+
   const all = json.startsWith('[') ? parseArray(json) : json.split(/\n\s*/).map(parseEvent);
   const events = new Map<number, JepsenEvent>();
   for (const [index, event] of all.entries()) {
@@ -43,6 +45,7 @@ export function readEvents(text: string): Map<number, JepsenEvent> {
       throw eventError(index, 'needs a `process`: an integer or "nemesis"');
     events.set(index, event);
   }
+
   return events;
 }
 
@@ -71,6 +74,7 @@ function parseArray(json: string): JepsenEvent[] {
         start = index + 1;
       }
     }
+
     throw eventError(count, 'is truncated or is not JSON');
   }
 }

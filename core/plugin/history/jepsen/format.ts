@@ -47,6 +47,7 @@ export function formatJepsenHistory(
 
 function eventsOf(form: Form, operation: SavedOperation): ClientEvent[] {
   const { client, input, output, startMs, server, isFinal = false, completion } = operation;
+
   const eventAt = (ms: number, type: ClientEvent['type'], answer?: unknown): ClientEvent => ({
     type,
     ...encode(form, { input, output: answer }),
@@ -55,15 +56,19 @@ function eventsOf(form: Form, operation: SavedOperation): ClientEvent[] {
     client: String(client),
     'final?': isFinal,
   });
+
   const withExact = (event: ClientEvent, field: 'input' | 'output'): ClientEvent => {
     const call = decode(form, event);
     const isExact = typeof call !== 'string' && isEqual(call[field], operation[field]);
     return isExact ? event : { ...event, exact: { [field]: operation[field] } };
   };
+
   const invocation = withExact(eventAt(startMs, 'invoke'), 'input');
   if (!completion) return [invocation];
+
   const { outcome, atMs, error } = completion;
   if (outcome !== 'acknowledged') return [invocation, { ...eventAt(atMs, TYPES[outcome]), error }];
+
   // For Jepsen, a `cas` that finds another value has failed. Our checker also judges that answer, so `exact` keeps it.
   const isMismatch = form !== 'custom' && invocation.f === 'cas' && output === false;
   return [invocation, withExact(eventAt(atMs, isMismatch ? 'fail' : 'ok', output), 'output')];

@@ -30,6 +30,7 @@ export function parseJepsenHistory<Input = unknown, Output = unknown>(
   const isOurs = all.every((event) => typeof event.client === 'string' && 'final?' in event);
   const hasTimes = timesAgreeWithOrder(all, isOurs);
   const msAt = (index: number) => (hasTimes ? msOf(events.get(index)!) : index);
+
   const callAt = (index: number) => callOf(form, events.get(index)!, index, isOurs);
   const operations = [...pairsOf(events)].flatMap(([start, end]): HistoryOperation | [] => {
     const invocation = events.get(start)!;
@@ -41,14 +42,17 @@ export function parseJepsenHistory<Input = unknown, Output = unknown>(
       server: invocation.node ?? completion?.node,
       isFinal: Boolean(invocation['final?'] || completion?.['final?']),
     };
+
     if (!completion || completion.type === 'info') return sent;
     if (completion.type === 'fail' && !(isOurs && completion.exact)) return [];
+
     const { input, output } = callAt(end!);
     if (!isOurs && form !== 'custom' && !isEqual(input, sent.input))
       throw eventError(end!, `differs in key or value from its invocation, event ${start}`);
     return { ...sent, output, endMs: msAt(end!) };
   });
   const needsMarks = isCollectionName(form) && !all.some((event) => 'final?' in event);
+
   return (needsMarks ? withFinalReads(operations) : operations) as HistoryOperation<
     Input,
     Output
@@ -76,6 +80,7 @@ function pairsOf(events: Events): Map<number, number | undefined> {
       pairs.set(start, index);
     }
   }
+
   return pairs;
 }
 
@@ -123,6 +128,7 @@ function withFinalReads(operations: readonly HistoryOperation[]): HistoryOperati
     (one) =>
       isRead(one) && isComplete(one) && one.startMs > (writtenMs.get(keyOf(one)) ?? -Infinity),
   );
+
   const last = new Map(late.map((read) => [`${keyOf(read)} ${read.server ?? read.client}`, read]));
   const final = new Set(last.values());
   return operations.map((one) => ({ ...one, isFinal: final.has(one) }));

@@ -15,6 +15,7 @@ export function adviceFacts(failure: Failure): ReportFact[] {
   const timeouts = later?.timeOuts ?? [];
   const longest = longestTimeout(timeouts, MIN_TIMEOUT_MS);
   const limit = longest && eventFact({ ...longest, times: 1 }, 'detail').note;
+
   return compact<ReportFact>([
     warning && {
       kind: 'warning',
@@ -46,6 +47,7 @@ function describeLater(later: NonNullable<Failure['later']>, { hadHeld }: Failur
   // The check held earlier, so it asserts that nothing breaks. Do not suggest `within`, which would weaken that.
   if (hadHeld && !hadLimit)
     return msg`[report-later-again] it would have been true again ${duration(heldAfterMs)} after the step began`;
+
   const held = msg`[report-later-passes] it would have passed after ${duration(heldAfterMs)}`;
   if (hadLimit) return held;
   if (timesTyped === undefined)

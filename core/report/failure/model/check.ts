@@ -26,11 +26,14 @@ export function checkFacts(
     ...compact([attemptsFact(failure), historyFact(failure)]),
     ...otherFailures.map(otherFact),
   ];
+
   if (comparable && expected?.includes('\n') && actual?.includes('\n'))
     return { expected: [], saw: [diffFact(expected, actual), ...more] };
+
   const wanted = orNothing(messageAt(failure, 'expected'));
   // An expected exit status of 0 is only a detail: it is obvious, and the message has the actual status.
   const priority = wanted && identityOf(wanted) === 'exit(0)' ? 'detail' : 'essential';
+
   return {
     expected: wanted ? [{ kind: 'expected', priority, text: wanted }] : [],
     saw: compact([actualFact(failure, steps), ...more]),
@@ -52,6 +55,7 @@ function actualFact(failure: Failure, steps: readonly StepResult[]): ReportFact 
   const text = orNothing(messageAt(failure, seenField(failure)));
   // For a bug in code (exit code 3), `actual` holds only a host name, so omit it.
   if (text === undefined || (exit === 3 && expected === undefined)) return undefined;
+
   // The message of an invariant already has what it saw.
   const priority = isOfPluginInvariant(failure)
     ? 'detail'
@@ -110,6 +114,7 @@ function attemptsFact({ attempts, atMs, looks }: Failure): ReportFact | undefine
       ...about,
       text: msg`[report-attempts] checked ${attempts} times, last at ${formatTimestamp(atMs)} s`,
     };
+
   const [first, last] = [looks.firstMs, looks.lastMs].map(formatTimestamp);
   const result = looks.same
     ? msg`[report-same-result] always with the same result`

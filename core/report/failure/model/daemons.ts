@@ -16,6 +16,7 @@ export function daemonFacts(broken: readonly BrokenDaemon[], file: string): Repo
   // A powered-off host is reported once, without a role, however many daemons it has.
   const roleOf = ({ role, state }: BrokenDaemon) => (state === POWERED_OFF ? '' : role);
   const keyOf = (daemon: BrokenDaemon) => `${roleOf(daemon)} ${english(describe(daemon, file))}`;
+
   return groupBy(broken, keyOf).map((alike) => {
     const first = alike[0]!;
     const hosts = unique(alike.map(({ host }) => host));
@@ -23,11 +24,13 @@ export function daemonFacts(broken: readonly BrokenDaemon[], file: string): Repo
       first.state === POWERED_OFF && hosts.length > 1
         ? msg`[report-are-off] ${roleOn('', hosts)} are powered off`
         : concat`${eachRoleOn(roleOf(first), hosts)} ${describe(first, file)}`;
+
     // An echo repeats an earlier daemon's error, apart from paths and ids, as when several die of one cause. It ranks
     // lower, and its gist omits the error.
     const earlier = broken.slice(0, broken.indexOf(first));
     const isEcho =
       first.error && earlier.some(({ error }) => error && shapeOf(error) === shapeOf(first.error!));
+
     return {
       kind: 'daemon',
       priority: isEcho ? 'medium' : priorityOf(first),

@@ -32,11 +32,13 @@ export function errorFacts(failure: Failure): Pick<FailureReport, 'calls' | 'err
   const { calls = [], causes, said = [], daemonErrors = [], daemons, actual = '' } = failure;
   const ofDaemons = compact(daemons?.broken.map(({ error }) => error) ?? []);
   const told = [actual, ...ofDaemons];
+
   const tell = (error: string, priority: Priority): Priority => {
     if (told.some((text) => quotes(text, error))) return 'detail';
     told.push(error);
     return priority;
   };
+
   const errorFact = (link: CauseLink, priority: Priority): ReportFact => {
     const error = quotedError(link) ?? link.sentence;
     // An unresponsive peer is expected after a fault or a stop, so rank such errors lower then.
@@ -46,12 +48,14 @@ export function errorFacts(failure: Failure): Pick<FailureReport, 'calls' | 'err
       kind: 'error',
     };
   };
+
   const callFacts = calls.map((call, at) => {
     const usual = isExplained(call, failure) ? 'low' : priorityOfCall(call, at);
     const priority = call.outcome === 'error' && call.error ? tell(call.error, usual) : usual;
     // A call from user code keeps its priority even if the error is a repeat, since it adds a source location.
     return callFact(call, call.place ? usual : priority);
   });
+
   const inChain = causes.filter((link) => {
     const error = quotedError(link);
     return (
@@ -60,10 +64,12 @@ export function errorFacts(failure: Failure): Pick<FailureReport, 'calls' | 'err
       (link.place || !ofDaemons.includes(error))
     );
   });
+
   const isListed = ({ host, process, sentence }: CauseLink) =>
     daemons?.broken.some(
       (one) => one.host === host && one.role === process && one.error === sentence,
     ) || causes.some((link) => link.host === host && quotedError(link) === sentence);
+
   const errors = [
     ...inChain.map((link) => errorFact(link, 'high')),
     ...said.map((link, at) => errorFact(link, at === 0 ? 'high' : 'low')),
@@ -117,6 +123,7 @@ function callFact(call: FailingCall, priority: Priority): ReportFact {
     mapText(concat`${parties}: ${request}: ${describeResult(call)}`, sanitizeLine);
   const [whole, short] = [formatRequest(call), formatRequest(call, MAX_PATH_LENGTH)];
   const isRepeated = count > Math.max(fromHosts?.length ?? 1, toHosts?.length ?? 1);
+
   return {
     kind: 'call',
     priority,

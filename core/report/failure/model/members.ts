@@ -23,8 +23,10 @@ export function memberFacts(members: readonly MemberResult[]): ReportFact[] {
       text: quote ? concat`${head}: ${quote}` : head,
       gist: quote && evidence?.source === 'printed' ? withLogLine(head, quote) : undefined,
     };
+
     const last = output.at(-1)?.trim();
     if (last === undefined) return [state];
+
     const printed = msg`[report-printed] ${who} printed`;
     return [
       state,

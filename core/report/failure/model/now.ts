@@ -28,12 +28,14 @@ export function nowFacts(failure: Failure, members: readonly MemberResult[]): Re
   const { conditions = [], awaits = [], pendingTimeouts = [], daemons, stateAtMs } = failure;
   // The daemons whose state is already described, by a blocking condition or as a real process (a member).
   const speakers = [...conditions.filter((one) => !one.subject && !one.isDegraded), ...members];
+
   // Omit a daemon's bare state, such as `looking`, if another fact already describes that daemon.
   const isNews = ({ host, role, error, hasDefect, ending }: BrokenDaemon) =>
     (error && !conditions.some((one) => one.host === host && quotes(one.message, error))) ||
     hasDefect ||
     ending?.sender ||
     !speakers.some((one) => one.host === host && one.role === role);
+
   const broken = daemonFacts(daemons?.broken.filter(isNews) ?? [], markedPlace(failure).at.file);
   const published = conditionFacts(conditions, daemons?.broken.filter(isDown) ?? []);
   // These facts describe the end of the run. They get a timestamp only if the run went on after the failure.
@@ -44,6 +46,7 @@ export function nowFacts(failure: Failure, members: readonly MemberResult[]): Re
       .map(pendingFact),
     ...compact([unstartedFact(failure)]),
   ];
+
   return [
     ...ofEnd.map((fact) => ({ ...fact, atMs: stateAtMs })),
     ...awaits.map((wait) => awaitFact(wait, failure.calls?.[0])),
@@ -60,6 +63,7 @@ function conditionFacts(
   const sorted = conditions.toSorted(
     (a, b) => Number(a.isDegraded ?? 0) - Number(b.isDegraded ?? 0),
   );
+
   const priorityOf = (condition: HostCondition): Priority => {
     const { waitsFor, isDegraded } = condition;
     // Waiting for a daemon that is down is a mere consequence. Without a host, any daemon of the role matches.
@@ -69,6 +73,7 @@ function conditionFacts(
       return isDegraded ? 'low' : 'medium';
     return isDegraded ? 'medium' : 'high';
   };
+
   return groupBy(sorted, ({ role, subject, message }) => `${subject ?? role} ${message}`).map(
     (alike) => {
       const first = alike[0]!;
@@ -78,10 +83,12 @@ function conditionFacts(
           first.role,
           alike.map(({ host }) => host),
         );
+
       // Name the reporting daemon only for a plugin's subject, which is a plain string. The built-in subjects, jobs and
       // regions, are translatable messages and belong to the whole cluster.
       const isOfPlugin = first.subject !== undefined && !first.messages?.subject;
       const text = concat`${who} ${messageAt(first, 'message')}`;
+
       return {
         kind: 'condition',
         priority: priorityOf(first),

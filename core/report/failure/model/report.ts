@@ -46,6 +46,7 @@ function withHostNames(fact: ReportFact, hosts: ReadonlyMap<string, string>): Re
     return { ...fact, text: mapText(text, (part) => part.replace(JAVA_ADDRESS, name)) };
   }
   if (!QUOTING_KINDS.includes(kind)) return fact;
+
   const words = english(text).replaceAll('/', ' ');
   const names = [...hosts]
     .filter(([address, host]) => hasToken(words, address) && !hasToken(words, host))

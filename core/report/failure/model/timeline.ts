@@ -69,6 +69,7 @@ export function timelineFacts(
     root?.isCause && !hasEnded(root, failure) && !causes.some(({ isInferred }) => isInferred);
   const thrown = thrownCause(failure);
   const cause = thrown ? eventFact(thrown, 'essential') : isTraced && steps.get(stepKey(root));
+
   return {
     timeline: inOrder(
       [...steps.values(), ...builder.otherEvents()].filter((fact) => fact !== cause),
@@ -143,6 +144,7 @@ class TimelineBuilder {
     const title = concat`${messageAt(step, 'sentence')}${result ? hitRemark(result) : ''}`;
     const at = chain.findIndex((link) => stepKey(link) === stepKey(step));
     const inferred = chain.findIndex((link, other) => other >= at && link.isInferred);
+
     // `isInferred` qualifies the connection from a link to the next newer one, so the marked link itself is still an
     // effect (`+ 1`). If the step itself is marked, none of the chain is traced to it.
     const traced = at < 0 ? [] : chain.slice(at + 1, inferred < 0 ? undefined : inferred + 1);
@@ -153,6 +155,7 @@ class TimelineBuilder {
     );
     const actions = failure.actions?.filter((action) => result && this.resultOf(action) === result);
     this.listed.add(eventKey(step));
+
     return {
       kind: 'step',
       priority: this.priorityOfStep(step, result, at >= 0),
@@ -178,6 +181,7 @@ class TimelineBuilder {
     const own = ownEvents.filter(({ kind }) => kind !== 'fault');
     const latestOwn = uniqueBy(own.toReversed(), ({ kind }) => kind);
     const joint = evidence.filter((link) => !isStep(link));
+
     return [
       ...facts(compact([lastChange]), 'high'),
       ...facts(actions, this.priorityOfActions),
@@ -229,6 +233,7 @@ class TimelineBuilder {
     // If the report already breaks down the time spent waiting, the longest timeout is only a detail here.
     const isAccounted = [...(waits ?? []), ...(outages?.[0]?.spent ?? [])].length > 0;
     const nearest = this.nearestEvent();
+
     return this.take(links).map((link) => {
       if (this.isNamedEdit(link)) return namedInError(eventFact(link, 'high'));
       if (link === timeout) return eventFact(link, isAccounted ? 'detail' : 'high');
@@ -265,6 +270,7 @@ class TimelineBuilder {
       ({ owner, process, sentence, timeMs }) =>
         `${Math.floor(timeMs / 1_000)} ${owner?.role ?? `${process} ${sentence}`}`,
     );
+
     return groups.map((alike) => {
       const first = alike[0]!;
       const isFirst = effects.find(({ kind }) => kind === first.kind) === first;
@@ -274,11 +280,14 @@ class TimelineBuilder {
       const priority = isKnown ? 'detail' : isFirst ? usual : 'low';
       const hosts = alike.map(({ owner, host }) => owner?.host ?? host);
       const fact = eventFact(first, priority, hosts);
+
       if (alike.some((effect) => this.isNamedEdit(effect))) return namedInError(fact);
       if (!first.owner) return fact;
+
       const deletion = this.deletionBy(first);
       if (deletion && alike.length === 1)
         return eventFact(this.take([deletion])[0] ?? deletion, 'high');
+
       return {
         ...fact,
         text: msg`[report-session-expired] ${roleOn(first.owner.role, hosts)}: its ZooKeeper session expires`,

@@ -17,6 +17,7 @@ export function waitFacts(failure: Failure): ReportFact[] {
   // failure has its own `waits`, those are shown instead.
   const failed = waits.length > 0 ? undefined : (outages.find(isChecked) ?? outages[0]);
   const asDetail = (fact: ReportFact): ReportFact => ({ ...fact, priority: 'detail' });
+
   return [
     ...timeoutFacts(waits),
     ...(failed ? outageFacts(failed) : []),
@@ -34,6 +35,7 @@ function outageFacts(outage: OutageResult): ReportFact[] {
     ? msg`[report-still-unserved] ${workload}: ${subject} is still unserved after ${length}`
     : msg`[report-unserved] ${workload}: ${subject} went unserved for ${length}, from ${formatTimestamp(fromMs)} s`;
   const rest = outageRemainder(outage);
+
   return compact<ReportFact>([
     { kind: 'outage', priority: 'high', text },
     ...timeoutFacts(spent),

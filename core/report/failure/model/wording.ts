@@ -54,6 +54,7 @@ export function eventFact(link: CauseLink, priority: Priority, hosts = [link.hos
   const sentence = messageAt(link, 'sentence');
   const timeout = timeoutOf(link);
   const key = timeout ? limitNote(timeout.key, timeout.ms) : link.key && `(${link.key})`;
+
   return {
     kind: timeout ? 'timeout' : 'event',
     priority,

@@ -33,6 +33,7 @@ export class ArmedFaults {
     place?: string,
   ): void {
     if (!this.hasTraps) return;
+
     for (const armed of [...this.traps]) {
       const { trap } = armed;
       if (trap.when !== when || trap.subject !== subject) continue;

@@ -47,23 +47,29 @@ export class CallFaults {
   /** @returns false if a fault has reset the connection */
   pass(process: Process, stage: Stage, call: RemoteCall, connection: Connection): boolean {
     if (this.waiting.size === 0) return true;
+
     const socket = socketUnder(connection, process);
     if (!socket) return true;
+
     const name = `${call.protocol}/${call.method}`;
     const names = [name, this.aliasOf(name) ?? name];
     for (const [id, armed] of this.waiting) {
       if (!matches(armed.fault, process, stage, call, names)) continue;
+
       armed.left--;
       // A call fails only once. A second fault for it takes the next call.
       if (armed.left > 0 || socket.state === 'closed') continue;
+
       this.waiting.delete(id);
       const paths = maskPaths(call.method, call.paths());
       this.onFired(id, process, { name, paths, place: call.origin?.place ?? '' });
+
       if (armed.fault.effect === 'hold') {
         this.held.set(id, socket);
         socket.setHeld(true);
       } else socket.resetBothEnds();
     }
+
     return socket.state !== 'closed';
   }
 }

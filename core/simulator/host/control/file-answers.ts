@@ -46,6 +46,7 @@ export function withGrowth(
     0,
     size,
   );
+
   if (!hasRoom) content.set(before.content);
   content.set(appended, before.content.length);
   const synced = syncedPrefix === null ? before.synced : content.subarray(0, syncedPrefix);

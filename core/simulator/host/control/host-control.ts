@@ -51,6 +51,7 @@ export class HostControl {
     const { machine } = this;
     const { net, table } = machine;
     mirrorNetworkCommand(machine, control);
+
     switch (control.verb) {
       case 'type':
         return this.type(control);
@@ -118,6 +119,7 @@ export class HostControl {
     const certain = 'bug' in caveat && !caveat.isPossible ? [CERTAIN_BUG] : [];
     const words = [kind, name, english(text), process.program.name, ...certain];
     lane.annotateOnce(`${kind} ${name}`, [...words, ...messageToNotes(text)]);
+
     if ('notModelled' in caveat && caveat.isRefused) {
       const terminal = this.terminalOf(process) ?? '';
       const { harm } = caveat;
@@ -187,12 +189,14 @@ export class HostControl {
   private edit(edit: Extract<HostCommand, { verb: 'edit' }>): void {
     const { audit, disk, lane, powered } = this.machine;
     let error = powered ? '' : 'the host is powered off';
+
     const save = () => {
       if (edit.append) disk.append(edit.path, edit.content);
       else disk.write(edit.path, edit.content);
       // An editor syncs what it saves.
       disk.writeBackNow(edit.path);
     };
+
     try {
       if (powered) audit.change(undefined, edit.path, 'written', save);
     } catch (refused) {
@@ -244,6 +248,7 @@ export class HostControl {
     if (probe.kind === 'awaits') return table.living.get(probe.pid)?.pendingAwaits?.records ?? [];
     if (probe.kind === 'conditions') return this.conditionsAt(probe.timeUs);
     if (probe.kind === 'errors') return this.machine.logWarnings.errors;
+
     if (probe.kind === 'time-outs') return [...table.living.values()].flatMap(runningTimeouts);
     if (!powered && probe.kind !== 'complaints') return null;
     if (probe.kind === 'file') return this.fileAnswer(probe.path, this.writtenBackOf(probe)?.count);
@@ -252,9 +257,11 @@ export class HostControl {
       const shell = this.terminals.get(probe.terminal)?.shell;
       return shell ? waitingPrograms(shell, [...table.living.values()]) : [];
     }
+
     const found = this.processOf(probe.program);
     const path = found?.logFile ?? table.logs.get(probe.program);
     const { logWarnings } = this.machine;
+
     if (probe.kind === 'complaints')
       return logWarnings.ofSyslog(probe.program) ?? logWarnings.ofFile(path);
     if (probe.kind === 'minor-exceptions') return logWarnings.minorOfFile(path);
@@ -283,10 +290,12 @@ export class HostControl {
     const view = process.views.get(name);
     if (view === undefined) return null;
     if (!process.program.isUserCode) return view(argument);
+
     const { lane } = this.machine;
     const title = `a view of ${process.title}`;
     lane.progress?.enter(lane.index, -process.pid, title, 0);
     process.hasReadClock = false;
+
     try {
       const answer = view(argument);
       if (process.hasReadClock) this.probes.noteClockRead();

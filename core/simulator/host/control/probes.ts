@@ -83,8 +83,10 @@ export class Probes {
     const { query } = monitor;
     const file = this.fileOf(query.probe);
     this.followWriteBack(monitor);
+
     const change = monitor.mark?.changeOf(file) ?? 'replaced';
     if (change === 'none') return;
+
     monitor.mark = file && new FileMark(file);
     if (
       change !== 'replaced' &&
@@ -94,12 +96,14 @@ export class Probes {
       monitor.last = undefined;
       return this.report(query, change);
     }
+
     const answer = this.answer(query.probe);
     const before = monitor.copy;
     if (before !== undefined && isSameAnswer(answer, before)) {
       if (isImmutable(answer)) monitor.copy = answer;
       return;
     }
+
     monitor.copy = file ? undefined : copyOf(answer);
     const splice =
       before && monitor.sentBytes > WHOLE_ANSWERS_BYTES && spliceBetween(before, answer);
@@ -107,8 +111,10 @@ export class Probes {
       monitor.last = undefined;
       return this.report(query, splice);
     }
+
     const now = fingerprint(answer);
     if (now === monitor.last) return;
+
     monitor.last = now;
     monitor.sentBytes += now.length;
     this.report(query, answer);

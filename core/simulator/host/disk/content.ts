@@ -67,6 +67,7 @@ export class PagedContent {
       this.pages[index] = bytes;
       return;
     }
+
     const end = start + bytes.length;
     if (!page || page !== this.writablePage || end > page.length) {
       const wanted = Math.max(end, 2 * (page?.length ?? 0), MIN_PAGE_BYTES);

@@ -119,15 +119,18 @@ export class DiskDevice {
     if (id === undefined) device.faults.clear();
     if (fault) device.faults.set(id ?? '', fault);
     else device.faults.delete(id ?? '');
+
     const full = faultOf(device, 'full');
     if (full !== wasFull) device.freeBytes = full?.freeBytes;
     if (fault?.kind === 'failing') device.failedBy = this.lane.cause;
     if (wasFailing) this.missWriteBack(device);
+
     const isStalled = faultOf(device, 'hung') || faultOf(device, 'failing');
     device.stalledSinceUs = isStalled && (device.stalledSinceUs ?? this.lane.now);
     if (directory !== undefined && device.faults.size === 0) this.mounts.delete(directory);
     this.changedBy = this.lane.cause;
     if (faultOf(device, 'hung')) return;
+
     for (const start of device.waiting.splice(0)) start();
   }
 
@@ -349,10 +352,12 @@ export class DiskDevice {
     let bytes = typeof content === 'string' ? encodeUtf8(content) : content;
     if (bytes === content && !reserved && file.keepsAppended(bytes.length))
       bytes = immutableCopy(bytes);
+
     const isFull = faultOf(this.deviceOf(path), 'full');
     const free = reserved && isFull ? bytes.length : Math.max(0, this.freeBytes(path));
     const fits = Math.min(bytes.length, free);
     file.modifiedMs = this.options.wallMs();
+
     const taken = fits < bytes.length ? bytes.subarray(0, fits) : bytes;
     file.write({ kind: 'data', offset: file.size, bytes: taken }, this.dueUs);
     this.account(path, fits);
@@ -479,13 +484,16 @@ export class DiskDevice {
       device.busyUntil = 0;
     }
     this.used = this.systemBytes;
+
     const draw = (max: number) => this.losses.int(0, max);
     const damaged: [string, File][] = [];
     const deviceOf = this.devicesOfFiles();
+
     const loses = (file: File) => {
       const { count } = file.writtenBack(deviceOf(file).stalledSinceUs ?? this.lane.now);
       return (tears && file.tearLastAppend(count)) || file.crash(draw, draw, count);
     };
+
     for (const [name, file] of this.tree.files()) {
       if (file instanceof File && loses(file) && !file.isDisposable) damaged.push([name, file]);
       this.used += chargedBytes(file);
@@ -500,6 +508,7 @@ export class DiskDevice {
       device.waiting.push(() => this.queue(complete, path));
       return;
     }
+
     const { powerEpoch } = this;
     const slow = faultOf(device, 'slow')?.factor ?? 1;
     const spread = Math.floor(this.options.fsync / 2);

@@ -174,9 +174,11 @@ export class File {
       assert(this.durableSize <= this.cached.size, 'only written bytes are synced');
       return;
     }
+
     this.rewrites++;
     for (const write of this.dirty.splice(0, count)) this.durable.apply(write);
     if (this.dirty.length > 0 || this.hasLost) return;
+
     assert(this.durable.size === this.cached.size, 'a synced file has the size of its cache');
     this.durable = undefined;
     this.durableSize = this.cached.size;
@@ -210,19 +212,23 @@ export class File {
   ): boolean {
     this.changes++;
     this.rewrites++;
+
     const count = this.dirtyCount;
     // Draws for old writes too, so that a seed loses the same young data with any setting of write-back.
     const picked = count === 0 ? 0 : keep(count);
     assert(picked >= 0 && picked <= count, 'a power loss keeps a prefix of the unsynced writes');
     if (picked < count) this.separateDurable();
+
     const torn = this.dirty[picked];
     const kept = Math.max(picked, writtenBack);
     this.sync(kept);
+
     if (torn?.kind === 'data') {
       const length = Math.floor(tear(torn.bytes.length) / SECTOR_BYTES) * SECTOR_BYTES;
       if (length > 0 && kept === picked)
         this.durable?.apply({ ...torn, bytes: torn.bytes.subarray(0, length) });
     }
+
     this.dropCache();
     return kept < count;
   }
@@ -254,9 +260,11 @@ export class File {
   private separateDurable(): void {
     this.rewrites++;
     if (this.durable) return;
+
     const start = this.durableSize;
     const unsynced = this.cached.read(start);
     this.durable = this.cached.upTo(start);
+
     let offset = start;
     for (const size of this.sizes) {
       if (size < 0) this.dirty.push({ kind: 'size', size: ~size });
@@ -266,6 +274,7 @@ export class File {
       }
       offset = size < 0 ? ~size : size;
     }
+
     assert(offset === this.cached.size, 'the unsynced writes of a file add up to its size');
     this.sizes = [];
   }

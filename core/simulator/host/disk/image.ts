@@ -52,8 +52,10 @@ export function installImage(disk: DiskDevice, trees: readonly FileTree[], host:
       throw new QuorateError('cluster/file-not-placed', { path, host, why: error.message });
     }
   };
+
   const files = new Map<string, FileContent>();
   for (const tree of trees) for (const path in tree) files.set(path, tree[path]!);
+
   const mounts: [string, string][] = [];
   // A file that comes after the mount of its folder waits for it, since a folder that exists is not mounted.
   const mounted: [string, OwnContent][] = [];
@@ -63,6 +65,7 @@ export function installImage(disk: DiskDevice, trees: readonly FileTree[], host:
       mounted.push([path, content]);
     else place(path, content);
   }
+
   for (const [path, source] of mounts) disk.mount(path, source);
   for (const [path, content] of mounted) place(path, content);
 }
@@ -77,6 +80,7 @@ function install(disk: DiskDevice, path: string, written: OwnContent): void {
     if (disk.exists(path) && disk.stat(path).kind === 'file') disk.remove(path, false);
     return disk.symlink(content.linkTo, path);
   }
+
   if ('directory' in content) {
     disk.mkdir(path, true);
     if (content.shared) disk.chmod(path, 0o1777);

@@ -122,6 +122,7 @@ export class DirectoryTree {
     const node = this.link(from) ?? this.get(from);
     const target = this.link(to) ?? this.find(to);
     if (target === node) return;
+
     if (node instanceof Directory) {
       if (to.startsWith(`${from}/`)) fail('EINVAL', to);
       if (target && !(target instanceof Directory)) fail('ENOTDIR', to);
@@ -130,6 +131,7 @@ export class DirectoryTree {
       if (!(node instanceof Directory)) fail('EISDIR', to);
       if (target.entries.size > 0) fail('ENOTEMPTY', to);
     }
+
     const { parent, name } = this.split(to);
     this.delete(from);
     this.set(parent, name, node);
@@ -227,6 +229,7 @@ export class DirectoryTree {
     let node: Directory | File | undefined = this.root;
     for (let at = 0; at < count; at++) {
       if (!(node instanceof Directory)) return undefined;
+
       const entry: Entry | undefined = node.entries.get(names[at]!);
       if (entry instanceof ImageFile) node = this.unpack(node, names[at]!, entry);
       else if (entry instanceof Link) {
@@ -240,6 +243,7 @@ export class DirectoryTree {
         return this.walk(to, to.length, linksLeft - 1);
       } else node = entry;
     }
+
     return node;
   }
 

@@ -107,6 +107,7 @@ export function acceptTicket(
   const all = keytab === undefined ? [] : keysIn(sys, keytab);
   const keys = all.filter(({ principal }) => principal === ticket.server);
   if (keys.length === 0) throw new JavaLoginError(NO_KEY);
+
   const own = keys.find(({ kvno }) => kvno === ticket.kvno);
   if (!own) throw new JavaLoginError('Specified version of key is not available (44)');
   if (own.key !== ticket.key) throw new JavaLoginError('Checksum failed');

@@ -50,6 +50,7 @@ export async function requestTicket(
     const mit = `Cannot find KDC for ${realm === '' ? 'invalid realm name' : 'realm'} "${realm}"`;
     throw new KerberosError('unknown-realm', mit, `Cannot locate KDC for realm ${realm}`);
   }
+
   let why = '';
   for (const host of hosts) {
     for (let attempt = 0; attempt < timeouts.attempts; attempt++) {
@@ -59,6 +60,7 @@ export async function requestTicket(
       if (!why.endsWith('timed out')) break;
     }
   }
+
   throw new KerberosError('unreachable', `Cannot contact any KDC for realm '${realm}'`, why);
 }
 
@@ -81,15 +83,18 @@ function exchange(
     const options = { timeoutMs: connectMs, timeoutKey: 'kdc_timeout' };
     const connection = sys.net.connect(host, Number(port ?? KDC_PORT), options);
     const lines = new KdcMessageReader<KdcReply>();
+
     let timer: Timer | undefined;
     const end = (result: KdcReply | string) => {
       timer?.cancel();
       if (connection.state !== 'closed') connection.close();
       resolve(result);
     };
+
     connection.onOpen = () => {
       connection.write(encodeKdcMessage(request));
       if (answerMs === undefined) return;
+
       const origin = {
         label: `no answer from the KDC ${kdc}`,
         description: msg`[kdc] the KDC ${kdc}`,
@@ -97,6 +102,7 @@ function exchange(
       };
       timer = sys.timer(answerMs, () => end('Read timed out'), origin);
     };
+
     connection.onData = (bytes) => {
       const reply = lines.push(bytes);
       if (reply !== undefined) end(reply ?? 'Connection reset');

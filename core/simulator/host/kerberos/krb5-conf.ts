@@ -37,13 +37,16 @@ export class Krb5Conf {
       this.isMalformed = true;
       return;
     }
+
     const text = readOrEmpty(disk, path);
     let scope: string[] = [];
     for (const line of text.split(/\r?\n|\r/).map((part) => part.trim())) {
       if (line === '' || /^[#;]/.test(line)) continue;
+
       const include = /^include(dir)?\s+(\S+)/.exec(line);
       const section = /^\[\s*([^\]]+?)\s*\]\*?$/.exec(line);
       const setting = /^([^={}]+?)\*?\s*=\s*(.*)$/.exec(line);
+
       if (include?.[2] !== undefined) {
         for (const file of filesAt(disk, include[2])) this.read(disk, file, [...includers, path]);
       } else if (section?.[1] !== undefined) scope = [section[1]];

@@ -53,6 +53,7 @@ export class Datagrams {
   bind(wanted: Omit<DatagramSocket, 'groups' | 'bufferedBytes'>): DatagramSocket {
     const { address, isShared } = wanted;
     const port = wanted.port || this.freePort();
+
     if (
       !isGroupAddress(address) &&
       this.stack.names.hostAt(address)?.lane !== this.stack.lane.index
@@ -62,6 +63,7 @@ export class Datagrams {
     if (this.socketsAt({ address, port }).some((other) => !isShared || !other.isShared)) {
       throw new SystemError('EADDRINUSE', `${address}:${port}`);
     }
+
     const socket = { ...wanted, port, groups: new Set<string>(), bufferedBytes: 0 };
     this.sockets.add(socket);
     return socket;
@@ -96,6 +98,7 @@ export class Datagrams {
     const { to, bytes } = datagram;
     const { lane, machine, names } = this.stack;
     if (names.isFormer(to.address)) return;
+
     const bound = this.socketsAt(to);
     const listening = isMulticast(to.address)
       ? bound.filter(({ groups }) => groups.has(to.address))

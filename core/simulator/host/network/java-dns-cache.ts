@@ -61,6 +61,7 @@ export class JavaDnsCache {
 function readPolicy(settings: JvmSettings): CachePolicy {
   const system = javaProperties(settings.options);
   const security = securityProperties(settings, system.get('java.security.properties'));
+
   const ttlMs = (suffix: string, defaultSeconds: number) => {
     const values = [
       security.get(`networkaddress.cache.${suffix}`),
@@ -69,6 +70,7 @@ function readPolicy(settings: JvmSettings): CachePolicy {
     const seconds = Number(values.find((text) => /^[+-]?\d+$/.test(text ?? '')) ?? defaultSeconds);
     return seconds < 0 ? Number.POSITIVE_INFINITY : seconds * 1_000;
   };
+
   const hasSecurityManager = !/^(dis)?allow$/.test(system.get('java.security.manager') ?? 'allow');
   return {
     positiveMs: ttlMs('ttl', hasSecurityManager ? -1 : DEFAULT_TTL_SECONDS),

@@ -71,6 +71,7 @@ export class Socket implements Connection {
     this.isLoopback = options.isLoopback;
     this.remotePid = options.farPid;
     this.announcedState = owner.lastStateEvent;
+
     const mine = options.initiator ? options.sourcePort : options.port;
     const theirs = options.initiator ? options.port : options.sourcePort;
     this.local = { host: stack.hostName, address: stack.address, port: mine };
@@ -205,6 +206,7 @@ export class Socket implements Connection {
 
   arrived(packet: Packet): void {
     if (this.state === 'closed') return this.arrivedAfterClose(packet);
+
     switch (packet.kind) {
       case 'syn-ack':
         return this.opened(packet.pid);
@@ -293,6 +295,7 @@ export class Socket implements Connection {
     this.isDeliveryScheduled = false;
     let pending: unknown;
     const wasFull = this.unreadBytes > RECEIVE_BUFFER_BYTES;
+
     while (this.unread.length > 0 && !this.paused && this.isOpen() && !this.owner.stopped) {
       const bytes = this.unread.shift()!;
       this.unreadBytes -= bytes.length;
@@ -304,9 +307,11 @@ export class Socket implements Connection {
       const result: unknown = this.onData?.(bytes);
       if (result instanceof Promise) pending = pending ? Promise.all([pending, result]) : result;
     }
+
     if (wasFull && this.unreadBytes <= RECEIVE_BUFFER_BYTES && this.isOpen()) {
       this.stack.sendControl(this.peer, this.packet('ready'));
     }
+
     // A fault may have paused the process in its handler.
     if (this.owner.stopped) this.scheduleDelivery();
     else if (this.endArrived && this.unread.length === 0 && !this.paused && this.isOpen()) {

@@ -109,6 +109,7 @@ export class NetworkStack implements LocalNetwork {
   ): Listener {
     const bound = port === 0 ? this.freePort() : port;
     if (this.listeners.get(bound)) throw new SystemError('EADDRINUSE', `${this.hostName}:${bound}`);
+
     const { backlog = DEFAULT_BACKLOG } = options;
     const address =
       options.address === undefined ? undefined : this.resolve(owner, options.address);
@@ -141,12 +142,14 @@ export class NetworkStack implements LocalNetwork {
       port,
       sourcePort,
     });
+
     if (!peer) {
       const isResolved = address !== undefined;
       const failsAt = this.lane.now + (isResolved ? NO_ROUTE_AFTER : MILLISECOND);
       this.lane.at(failsAt, () => socket.fail(isResolved ? 'EHOSTUNREACH' : 'ENOTFOUND'));
       return socket;
     }
+
     if (options.timeoutMs !== undefined) this.armConnectTimeout(owner, socket, options);
     socket.sendPacket('syn');
     return socket;
@@ -224,6 +227,7 @@ export class NetworkStack implements LocalNetwork {
       isLoopback: to.destination.startsWith('127.'),
       ...to,
     });
+
     assert(this.powered, 'only a host with power opens connections');
     this.initiators.set(id, socket);
     owner.sockets.add(socket);
@@ -266,6 +270,7 @@ export class NetworkStack implements LocalNetwork {
     const listening = this.listeners.get(packet.port);
     if (!listening || !acceptsAddress(listening.address, packet.to)) return this.refuse(packet);
     if (listening.waiting >= listening.backlog) return this.notAcknowledged(packet, 'backlog');
+
     this.attachReason(this.listeners.reopenedBy(packet.port, packet.from));
     const peer = this.peer(packet.from);
     const socket = new Socket(this, listening.owner, peer, {
@@ -279,6 +284,7 @@ export class NetworkStack implements LocalNetwork {
       destination: peer.address,
       isLoopback: packet.to.startsWith('127.'),
     });
+
     socket.state = 'open';
     assert(listening.owner.alive, 'a listener ends with its process');
     assert(!this.acceptors.has(socket.id), 'a connection is accepted once');

@@ -127,15 +127,18 @@ export class Transmitter {
   private retransmit(syn: boolean): void {
     this.retry = undefined;
     this.attempt++;
+
     const maxRetries = syn ? RETRIES.syn : this.orphan ? RETRIES.orphan : RETRIES.data;
     if (this.attempt > maxRetries) {
       this.stop();
       this.options.onGiveUp(this.why);
       return;
     }
+
     const [head] = this.waiting;
     if (!head) return;
     if (!this.transmit(head)) return this.armRetry();
+
     this.dequeue(head);
     this.awaitConfirmation();
   }
@@ -171,14 +174,17 @@ export class Transmitter {
     const { stack, peer } = this;
     const { port, identity } = this.options;
     const size = packet.bytes?.length ?? 0;
+
     const forward = stack.links.state(stack.hostName, peer.name, port);
     if (forward.cut || this.isLost(forward.lossPpm, packet)) return false;
     if (forward.blocksNew && packet.kind === 'syn') return false;
+
     const reverse = stack.links.state(peer.name, stack.hostName, port);
     if (reverse.cut) {
       if (this.unacknowledged + size > WINDOW_BYTES) return false;
       this.unacknowledged += size;
     } else this.unacknowledged = 0;
+
     const jitter = stack.options.jitter + millisToMicros(forward.jitterMs);
     const extra =
       jitter > 0 ? hashToInt(jitter + 1, stack.options.seed, identity, packet.number, 1) : 0;

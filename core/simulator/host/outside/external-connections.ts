@@ -104,6 +104,7 @@ export class ExternalConnections {
       entry.sum = updateChecksum(entry.sum, bytes);
       relay.fromServer(bytes);
     };
+
     socket.onEnd = () => {
       relay.onLost('closed without an answer');
       this.gate?.ended(connection);
@@ -114,6 +115,7 @@ export class ExternalConnections {
       this.closed(connection, code);
     };
     socket.onDrain = () => this.setCongested(connection, entry, false);
+
     // Clear congestion here, because `onDrain` is not called for data that was written during the handshake.
     socket.onOpen = () => {
       relay.onOpen();
@@ -124,6 +126,7 @@ export class ExternalConnections {
   handle(input: StreamInput): void {
     const entry = this.open.get(input.connection);
     if (!entry) return;
+
     switch (input.kind) {
       case 'data':
         return this.send(input.connection, entry, input.bytes);

@@ -71,6 +71,7 @@ export class OutsideHost {
       lookahead: options.lookahead,
       limits: LIMITS,
     });
+
     this.connections = new ExternalConnections(this.gate, (kind, data) =>
       this.lane.emit(kind, data),
     );

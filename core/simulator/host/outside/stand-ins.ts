@@ -175,6 +175,7 @@ class StandIn {
     const { variables, hasDirectory } = process.launchContext;
     const isDaemon = this.isDaemon();
     const input = this.input.first();
+
     this.listener = listener;
     this.request({
       kind: 'start',
@@ -188,6 +189,7 @@ class StandIn {
       isDaemon,
       ...(input && { input }),
     });
+
     if (input && !input.isLast)
       this.input.follow((more) => this.request({ kind: 'input', name, pid, input: more }));
     if (hasDirectory)
@@ -251,16 +253,19 @@ class StandIn {
     if (event.kind === 'exited') {
       this.hasExited = true;
       this.input.giveBack(event.readBytes ?? 0);
+
       if (!this.isDaemon() && CANNOT_RUN.includes(event.code))
         sys.machine.control.recordGap(sys.process, {
           kind: 'missing',
           name: sys.process.program.name,
         });
+
       if (this.isDaemon() && !this.wasAskedToEnd(event.signal))
         this.listener?.onUnexpectedExit(event.code);
       const signal = FATAL_SIGNALS.find((known) => known === event.signal);
       return sys.machine.table.end(sys.process, { code: event.code, ...(signal && { signal }) });
     }
+
     if (event.bytes) sys[event.stream].write(event.bytes);
     for (const line of event.lines) {
       if (!event.bytes) sys[event.stream].write(`${line}\n`);

@@ -154,17 +154,21 @@ export class ProcessDisk implements Disk {
     if (disk.fileAt(path)) this.access.checkWrite(path);
     else this.append(path, '');
     this.process.held.beforeRead(path);
+
     const held = new HeldFile(disk, path);
     held.hold();
     files.add(held);
+
     const opened = () => {
       if (this.process.alive && !files.has(held)) throw new SystemError('EBADF', path);
       return held;
     };
+
     const fsync = (done?: DiskCallback) => {
       const file = opened();
       return this.asyncCall('fsync', done, (complete) => file.fsync(complete));
     };
+
     return {
       write: (content) => this.call('write', path, () => opened().write(content)),
       append: (content) => this.call('write', path, () => opened().append(content)),
@@ -259,8 +263,10 @@ export class ProcessDisk implements Disk {
     const { machine, process } = this;
     process.enterSyscall(name);
     machine.audit.changesDisk(process, name);
+
     const { armed } = machine.control;
     const place = armed.hasTraps ? process.program.callOrigin?.().place : '';
+
     const begin = (complete: DiskCallback) =>
       process.whenRunning(() =>
         start((error) => {
@@ -268,6 +274,7 @@ export class ProcessDisk implements Disk {
           machine.enter(process, () => complete(error));
         }),
       );
+
     if (done) return begin(done);
     return machine.promise<void>(process, (resolve, reject) =>
       begin((error) => (error ? reject(error) : resolve())),

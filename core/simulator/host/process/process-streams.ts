@@ -51,6 +51,7 @@ export function childStreams(
     target === 'inherit' ? inherited : sinkOf(machine, parent, target);
   const early = stdout === 'stderr' ? undefined : resolve(stdout, inherited.stdout);
   const errors = stderr === 'stdout' ? early! : resolve(stderr, inherited.stderr);
+
   return {
     stdin: descriptors?.get(0)?.source ?? sourceOf(machine, inherited, stdin),
     stdout: descriptors?.get(1)?.sink ?? early ?? errors,
@@ -112,14 +113,17 @@ export function sinkOf(machine: Host, parent: Process, target: StreamTarget): Si
       close: () => {},
     };
   }
+
   const { file } = target;
   const access = new DiskAccess(machine.disk, parent.user);
   access.checkWrite(file);
+
   const open = () => (target.append ? machine.disk.append(file, '') : machine.disk.write(file, ''));
   machine.audit.change(parent, file, 'written', () =>
     access.createAsUser(file, parent.launchContext.umask, open),
   );
   const held = new HeldFile(machine.disk, file);
+
   return {
     held,
     write: (data) => {

@@ -101,10 +101,12 @@ export class ProcessSystem implements System {
       this.checkTraps('after', call);
     };
     this.host = { name: machine.net.hostName, address: machine.net.address };
+
     const { jvm, cachesDns = jvm, javaVariables = [] } = process.program;
     // Read at the first look-up, because the script sets variables first.
     const scriptOptions = () =>
       javaVariables.flatMap((name) => this.env.get(name)?.split(/\s+/) ?? []);
+
     if (cachesDns) process.dnsCache = createDnsCache(machine, process, options, scriptOptions);
     this.env = new Map(options.env);
     this.cwd = options.cwd;
@@ -113,6 +115,7 @@ export class ProcessSystem implements System {
     this.stdout = new ProcessOutput(process, this.streams.stdout, false, (pipe) =>
       this.checkPipe(pipe),
     );
+
     this.stderr = new ProcessOutput(process, this.streams.stderr, true);
     this.terminal = options.terminal?.serve(process);
     this.clock = createClock(machine, process);
@@ -323,13 +326,16 @@ export class ProcessSystem implements System {
       // Daemons publish the same values with every heartbeat.
       const { lastPublish } = this;
       if (lastPublish?.names === names.version && isSameJson(values, lastPublish.values)) return;
+
       const kept = isImmutable(values) ? values : JSON.parse(JSON.stringify(values));
       this.lastPublish = { values: kept, names: names.version };
       const text = JSON.stringify({ ...process.published, ...withHostNames(values, nameOf) });
       if (!process.alive || text === JSON.stringify(process.published)) return;
+
       // This drops undefined values.
       const published = JSON.parse(text) as Published;
       process.published = published;
+
       const reason = values.defect ? process.lastObserved : undefined;
       const event = reason ?? process.lastStateEvent ?? process.startEvent!;
       sendPublished(machine.lane, { pid: this.pid, role: process.program.name, event }, published);
@@ -500,6 +506,7 @@ export class ProcessSystem implements System {
     const { machine, process } = this;
     const { user = process.user, gapOwner = process.gapOwner } = options;
     if (user !== process.user && !process.isPrivileged) throw new SystemError('EPERM', user);
+
     const child = machine.table.start(program, argv, {
       ppid: options.detached ? 1 : process.pid,
       user,
@@ -512,6 +519,7 @@ export class ProcessSystem implements System {
     child.launchContext = { ...process.launchContext, gapOwner };
     child.missing = options.missing ?? process.missing;
     if (options.takesSignals) process.successor = child;
+
     const exited = machine.table.exitOf(child, process);
     process.leaveSyscall('spawn');
     return { pid: child.pid, exited };

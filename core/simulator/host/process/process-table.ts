@@ -46,6 +46,7 @@ export class ProcessTable implements HostProcesses {
     const { machine } = this;
     const program = machine.options.programs.get(name);
     if (!program) throw new SystemError('ENOEXEC', name);
+
     assert(machine.powered, 'only a host with power starts processes');
     const { ppid, user = ROOT } = options;
     const process = new Process(this.nextPid++, ppid, program, argv, user);
@@ -55,16 +56,20 @@ export class ProcessTable implements HostProcesses {
     process.startedMicros = machine.lane.now;
     for (const hook of this.hooks.get(name) ?? []) process.setHook(hook, true);
     this.living.set(process.pid, process);
+
     const { jvm, kind } = program;
     const terminal = options.terminal?.name ?? '';
     const data = { program: name, role: kind === 'role', jvm, ppid, argv: [...argv], terminal };
     process.startEvent = machine.lane.emit(EVENT_KIND.started, data, process.pid);
+
     const sys = new ProcessSystem(machine, process, options);
     if (options.terminal) process.workingDirectory = () => sys.cwd;
+
     const load = () =>
       machine.lane.at(machine.lane.now + (options.startsAtOnce ? 0 : this.startupOf(program)), () =>
         machine.enter(process, () => this.runMain(process, sys)),
       );
+
     const parent = this.living.get(ppid);
     if (parent?.stopped && machine.lane.current === parent) this.holdChild(parent, process, load);
     else load();
@@ -111,16 +116,20 @@ export class ProcessTable implements HostProcesses {
   /** @param cause the signal that killed the process, or `POWER` for a power loss */
   end(process: Process, status: ExitStatus, cause: string = status.signal ?? ''): void {
     if (!process.alive) return;
+
     const { lane, net } = this.machine;
     const isOwnExit = cause === '' && lane.current === process;
     if (isOwnExit && process.stopped) return process.held.add(() => this.end(process, status));
+
     process.alive = false;
     const data = { program: process.program.name, code: status.code, signal: cause };
     lane.emit(EVENT_KIND.exited, data, process.pid, this.machine.audit.takeDeletion(process));
+
     for (const timer of process.timers.all) {
       process.timers.remove(timer);
       lane.cancel(timer.event);
     }
+
     process.deferred.length = 0;
     this.machine.callLog.processEnded(process);
     if (cause !== 'POWER') net.release(process);
@@ -248,15 +257,19 @@ export class ProcessTable implements HostProcesses {
 
   private continue(process: Process): void {
     if (!process.stopped) return;
+
     const { machine } = this;
     process.stopped = false;
     machine.lane.emit(EVENT_KIND.continued, { program: process.program.name }, process.pid);
     if (!process.held.isEmpty) machine.wake(process, () => this.runHeldEffects(process));
+
     const pausedMs = machine.clock.monotonicMicros(machine.lane.now) / 1_000 - process.stoppedMs;
     for (const handler of process.pauseHandlers) machine.post(process, () => handler(pausedMs));
+
     for (const signal of process.pendingSignals.splice(0)) {
       machine.lane.at(machine.lane.now, () => process.alive && this.deliver(process, signal));
     }
+
     for (const { run, cause } of process.deferred.splice(0)) {
       machine.lane.at(machine.lane.now, () => machine.enter(process, run), cause);
     }

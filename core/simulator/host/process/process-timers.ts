@@ -16,13 +16,16 @@ export function armTimer(
 ): Timer {
   if (process.stopped)
     return heldTimer(process, () => armTimer(machine, process, ms, fire, origin));
+
   const { lane, clock } = machine;
   // Round tiny positive delays up to 1 µs, so that a program cannot loop without time passing.
   const delay = Math.max(ms > 0 ? 1 : 0, millisToMicros(ms));
   const deadline = clock.monotonicMicros(lane.now) + delay;
+
   let isCancelled = false;
   const due = () => {
     process.timers.remove(timer);
+
     // Decided now, since a paused process learns of a later failure only after this timer.
     const isTimeout = origin && !origin.isInterim && isAwaited(origin);
     machine.enter(process, () => {
@@ -32,12 +35,14 @@ export function armTimer(
       return fire();
     });
   };
+
   // Drop the cause's `reason`, which explains the current event and not the timer's expiry.
   const cause = lane.cause?.reason
     ? { lane: lane.cause.lane, sequence: lane.cause.sequence }
     : lane.cause;
   const event = lane.at(clock.runTimeOfDeadline(deadline), due, cause, deadline);
   const timer = process.timers.add(event, ms, origin);
+
   return {
     cancel: () => {
       isCancelled = true;

@@ -10,6 +10,7 @@ export function createClock({ lane, clock, control, table }: Host, process: Proc
     process.hasReadClock = true;
     return lane.now;
   };
+
   const wall = () => clock.wallMs(readNow());
   return {
     wall,
@@ -71,6 +72,7 @@ function socketsOf({ net, table }: Host): readonly SocketInfo[] {
     const local = { address: address ?? '0.0.0.0', port };
     return { state: 'LISTEN', local, remote: undefined, pid: owner.pid, backlog };
   });
+
   const connected = [...table.living.values()].flatMap(({ pid, sockets }) =>
     [...sockets].flatMap(({ state, local, remote }): SocketInfo[] =>
       state === 'open' ? [{ state: 'ESTABLISHED', local, remote, pid, backlog: 0 }] : [],

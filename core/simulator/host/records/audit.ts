@@ -104,14 +104,17 @@ export class HostAudit {
       this.usesPath(process, path);
       return make();
     }
+
     const { now: time, cause: event } = this.lane;
     const pid = process?.pid ?? 0;
     const last = this.changes.at(-1);
     if (last?.time === time && last.path === path && last.action === action) return make();
+
     const before = this.textOf(path);
     const oldFile = this.disk.fileAt(path);
     if (process && action === 'removed') this.removeFile(process, path, make);
     else make();
+
     const cause = event ? { lane: event.lane, sequence: event.sequence } : null;
     const file = oldFile ?? this.disk.fileAt(path);
     pushBounded(this.changes, { time, pid, path, action, cause, before, file });
@@ -191,6 +194,7 @@ export class HostAudit {
       const next = this.changes.slice(at + 1).find(({ path }) => path === change.path);
       return { ...change, after: next ? next.before : this.textOf(change.path) };
     });
+
     const uses = [...this.uses].map(
       ([program, { paths, connections, listensOn, changesDisk }]) => ({
         program,

@@ -226,6 +226,7 @@ export class CallRecorder {
       error: '',
       hasCallerEnded: false,
     };
+
     if (masked !== paths) recorded.unmasked = { paths: bounded(paths), error: '' };
     return recorded;
   }

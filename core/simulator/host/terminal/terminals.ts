@@ -144,6 +144,7 @@ export class HostTerminal implements ShellTerminal {
     this.state = undefined;
     this.original?.guests.delete(this);
     for (const id of lost) this.emitLineEnded(id, code);
+
     for (const guest of [...this.guests]) {
       if (guest.shell) this.machine.table.end(guest.shell, { code });
       else guest.shellEnded(code);

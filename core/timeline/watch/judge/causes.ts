@@ -71,12 +71,14 @@ export function interferenceWith(
     .slice(0, hasCrashed ? 0 : actionCount)
     .filter(({ beganUs, endedUs }) => endedUs > passedUs && beganUs <= fall.time)
     .filter(({ beganUs, endedUs }) => beganUs >= passedUs || fall.time <= endedUs + INSTANT_US);
+
   const faultChangesUs = hasCrashed
     ? []
     : record.faultChangesUs.filter((timeUs) => timeUs > passedUs && timeUs <= fall.time);
   const actions = [...parallel, ...actionsBefore(fall, check, record)];
   const timesUs = [...actions.map(({ beganUs }) => beganUs), ...faultChangesUs];
   if (timesUs.length === 0) return undefined;
+
   const variation = {
     ...(parallel.length > 0 && { omitted: parallel.map(({ step }) => step) }),
     ...(faultChangesUs.length > 0 && { freezesFaultsUs: passedUs }),

@@ -72,12 +72,14 @@ export function* isExpected(watched: Watched, fall: Fall): Inquiry<boolean> {
 function laterChecks({ check, record }: Recorded, fall: Fall): RecordedCheck[] {
   // queries.ts has the rule for a query.
   if (fall.truth !== false || check.owner === 'query') return [];
+
   const nextHarm = record.actions.find(
     (action) =>
       action.harmUs !== undefined &&
       action.beganUs >= fall.time &&
       mayAffect(action, check, record),
   );
+
   return record.checks.filter(({ owner, passedUs }) => {
     const isStep = owner === 'expect' || owner === 'wait';
     if (!isStep || passedUs <= check.passedUs || passedUs > (nextHarm?.beganUs ?? NEVER))
@@ -179,6 +181,7 @@ function* haveCommonCause(
   const earlier = record.actions
     .slice(0, check.actionCount)
     .filter(({ beganUs }) => beganUs <= turnedTrueUs(check)!);
+
   const laterHarm: StepId[] = [];
   for (const { step, harmUs } of earlier.reverse()) {
     const result = yield { ...recordTogether(check, successors), omitted: [step, ...laterHarm] };
@@ -188,6 +191,7 @@ function* haveCommonCause(
       return successors.some((later) => !turnsTrueOnTime(later, record, result));
     if (harmUs !== undefined) laterHarm.push(step);
   }
+
   return false;
 }
 

@@ -50,6 +50,7 @@ function* judgeByRun(watched: Watched): Inquiry<Outcome | undefined> {
   const { check, record, rules } = watched;
   const ownFall = fallInRun(watched);
   if (ownFall && isExpectedInRun(watched, ownFall)) return { kind: 'expected' };
+
   const fall = rules.hasShortWatch ? firstFalseOrLost(check, SHORT_WATCH_US) : undefined;
   if (
     !fall ||
@@ -58,6 +59,7 @@ function* judgeByRun(watched: Watched): Inquiry<Outcome | undefined> {
     fellAfterWorkloads(check, record, fall)
   )
     return repairInRun(watched);
+
   return (yield* isExpected(watched, fall))
     ? { kind: 'expected' }
     : { kind: 'failed', watch: 'short', fall };

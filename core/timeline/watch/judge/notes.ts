@@ -83,6 +83,7 @@ export function settledNotes(
       ? { ...note, isMinor: true }
       : withMeasuredAdvice(note, judged),
   );
+
   const added = [
     ...(rules.longWatch === 'too-soon'
       ? []
@@ -101,10 +102,12 @@ function isDismissed(
   { expectsFailure, level }: NoteSettings,
 ): boolean {
   if (!isOpen(note)) return false;
+
   const own = judged.filter(({ check }) => isAbout(note, check));
   const hasSurvived = (one: JudgedCheck) => isSurvival(outcomeAt(level, one), one.check);
   // What a scenario with `fails` does after its expected failure is no part of its claim.
   if (note.code === TOO_SOON) return expectsFailure || own.every(hasSurvived);
+
   return (
     own.length > 0 &&
     own.every((one) => one.watch.early && one.check.claimsSurvival && hasSurvived(one))

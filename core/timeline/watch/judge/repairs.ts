@@ -20,9 +20,11 @@ export function repairInRun(watched: Watched): Outcome | undefined {
   const { check, record, watch, canReplay } = watched;
   const endedUs = outagesEndedUs(watched);
   if (endedUs === undefined || endedUs === NEVER) return undefined;
+
   const fall = firstFalse(check, watch.forUs);
   // Even after the repair, a fall may be a late effect of the outage.
   if (fall && canReplay && !isActOfLaterStep(check, record, fall)) return undefined;
+
   const nextHarm =
     fall &&
     record.actions.find(({ beganUs, harmUs }) => harmUs !== undefined && beganUs >= endedUs);
@@ -47,6 +49,7 @@ export function* repairInReplay(watched: Watched, fall: Fall): Inquiry<Outcome |
     .map(({ endedUs }) => record.actions.filter(({ beganUs }) => beganUs <= endedUs).length)
     .filter((count) => count > check.actionCount);
   if (counts.length === 0 || !(yield* hasWaitedForCause(watched, fall))) return undefined;
+
   for (const count of unique(counts).sort((a, b) => b - a)) {
     const replayed = yield* watchUnderLoad(watched, { actionCount: count });
     if (replayed.isComplete && !replayed.fall)

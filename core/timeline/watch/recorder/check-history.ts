@@ -35,6 +35,7 @@ export class CheckHistory {
     for (const watchable of checks) {
       const { check, step } = watchable;
       if (step?.verb !== 'expect' || this.pastByCheck.has(watchable)) continue;
+
       const past = getOrCreate(shared, JSON.stringify(check), () => ({
         check,
         isFromNow: step.within?.since !== undefined,
@@ -52,6 +53,7 @@ export class CheckHistory {
     for (const past of this.pasts) {
       const values = names.valuesOf(past.usedNames);
       if (values === undefined || (values === past.values && past.recording)) continue;
+
       if (values !== past.values) past.unselectedUs = undefined;
       past.values = values;
       past.recording?.close();

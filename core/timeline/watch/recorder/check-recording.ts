@@ -41,6 +41,7 @@ export class CheckRecording {
   ) {
     this.samples = [...earlier];
     world.measuring = 'so far';
+
     const onQuietAnswer = () => this.recording.sample();
     const run = new CheckRun(context, [check], world, world.isQuiet ? { onQuietAnswer } : {});
     this.recording = new SignalRecording(context.timeline, run, {

@@ -48,6 +48,7 @@ export class OutageLog {
       if (steps.actions.length > 0) this.addDamage(`data ${lane}`, timeline.now);
     };
     timeline.on(EVENT_KIND.started, (event) => this.onStart(event));
+
     timeline.on(EVENT_KIND.continued, (event) => this.onReturn(event));
     timeline.on(EVENT_KIND.stopped, (event) => this.onEnd(event));
     timeline.on(EVENT_KIND.exited, (event) => this.onEnd(event));
@@ -71,6 +72,7 @@ export class OutageLog {
         getOrCreate(this.open, keyOf(daemon), () => ({ kind: 'daemon' as const, endedUs: NEVER })),
       );
     const damage = [...this.open.values()].filter(({ kind }) => kind === 'damage');
+
     return {
       ...this.last,
       outages: [...this.faults.values(), ...down, ...damage],

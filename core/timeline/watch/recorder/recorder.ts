@@ -143,6 +143,7 @@ export class Recorder {
   ): CheckRecording {
     const world = passed.viewOf(check);
     world.isQuiet = !asksClients;
+
     const lapse = passed.lapseOf?.(check);
     const recording = new CheckRecording(
       this.context,

@@ -56,6 +56,7 @@ export class ReplayWatch {
     const { timeline, faultState, armed } = context;
     const { checks, freezesFaultsUs } = experiment;
     this.recorder = new Recorder(context);
+
     const { watchable } = this.recorder;
     const queries = checks.filter(({ id }) => !watchable[id]);
     this.unopenedQueries = new Map(queries.map((one) => [one.id, one]));
@@ -63,6 +64,7 @@ export class ReplayWatch {
       checks.flatMap((one) => (watchable[one.id] ? [[watchable[one.id]!, one]] : [])),
     );
     timeline.on(FAILED_EVENT, ({ data }) => this.abort(errorOfFailedEvent(data)));
+
     // `+ 1` lets whatever was due at that very instant happen as it did in the run.
     if (freezesFaultsUs !== undefined)
       timeline.lane.at(freezesFaultsUs + 1, () => {
@@ -134,10 +136,12 @@ export class ReplayWatch {
     const { timeline } = this.context;
     const { beganUs = 0, endedUs = 0 } = this.stepsOfRun[id] ?? {};
     if (timeline.now < beganUs) await timeline.sleepUntil(beganUs);
+
     if (this.experiment.omitted!.includes(id)) {
       if (step.verb === 'fault') this.skipFault(step, names);
       return timeline.sleepUntil(endedUs);
     }
+
     const timeout = timeline.sleepUntil(timeline.now + endedUs - beganUs + REPLAY_JITTER_US);
     try {
       return await Promise.race([dispatch(this.withoutOtherChecks(step)), timeout]);
@@ -185,6 +189,7 @@ export class ReplayWatch {
     const request = this.unopened.get(watchable);
     this.unopened.delete(watchable);
     if (!request || !passed) return;
+
     this.recorder.add(watchable, names, passed);
     try {
       const close = () => {
@@ -226,6 +231,7 @@ export class ReplayWatch {
       recorder.steps.actions.length < experiment.actionCount
     )
       return;
+
     this.suspension = new Promise(() => {});
     const { slowsWorkloads } = experiment;
     if (slowsWorkloads === 'always' || (slowsWorkloads && !context.faultState.hasFillingDisk)) {

@@ -116,8 +116,10 @@ export class RunWatch {
     for (const watchable of recorder.checksOf(step)) {
       const check = recorder.add(watchable, names, passed);
       if (!this.recordsSignals || check.owner === 'wait' || check.forUs !== undefined) continue;
+
       const watch = selectWatch(check, recorder.recordWithoutSignals, rules);
       if (watch.kind === 'none') continue;
+
       const onError = (error: unknown) =>
         this.noteFailure(messageAt(error as Error, 'message'), check);
       try {

@@ -20,10 +20,12 @@ export function slowDownWorkloads(
 ): void {
   const beganUs = timeline.now;
   const measures = leaves(watched).map(({ options }) => options.measure);
+
   const longestPauseMs = (workload: string) =>
     PACE_MEASURES.some((name) => measures.includes(`${workload}.${name}`))
       ? MIN_PAUSE_MS
       : Math.min(MAX_PAUSE_MS, PAUSE_PER_LATENCY * workloads.medianLatencyMs(workload));
+
   const slowDownAfter = (elapsedUs: number): void => {
     timeline.lane.at(beganUs + elapsedUs, () => {
       workloads.setMinPause((workload) =>
@@ -32,5 +34,6 @@ export function slowDownWorkloads(
       slowDownAfter(2 * elapsedUs);
     });
   };
+
   slowDownAfter(FULL_PACE_US);
 }

@@ -60,9 +60,11 @@ export class StepLog {
   begins(step: Step, path: string): void {
     const id = this.ids.get(step);
     if (id === undefined) return;
+
     this.idsByPath.set(path, id);
     if (step.notBefore !== undefined) this.waited();
     if (!changesCluster(step)) return;
+
     const { now } = this.context.timeline;
     const isFault = step.verb === 'fault';
     const harmUs = isFault ? now : undefined;
@@ -85,6 +87,7 @@ export class StepLog {
   ends(step: Step, beganUs: number, { hit, passed, commands = [] }: StepOutcome): void {
     const id = this.ids.get(step);
     if (id === undefined) return;
+
     const { now } = this.context.timeline;
     const hasWithin = 'within' in step && step.within !== undefined;
     const isSleep = isAction(step) && !changesCluster(step);
@@ -96,8 +99,10 @@ export class StepLog {
       sleptThroughSignal: isSleep && this.lastSignalUs > beganUs,
     };
     if (statesDuration(step)) this.waited();
+
     const action = this.running.get(step);
     if (!action) return;
+
     this.running.delete(step);
     action.endedUs = now;
     action.hosts = hit ?? commands.map(({ host }) => host);

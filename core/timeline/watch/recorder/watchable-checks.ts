@@ -115,11 +115,13 @@ export function subjectsOf(check: Check, world: StepView, registry: Registry): R
   return leaves([check]).flatMap(({ expectation, options: written }) => {
     const { definition, plugin } = registry.expectations.get(expectation)!;
     const options = expandOptionPlaceholders(written as Values<Options>, world.names.text);
+
     if (definition.subjects)
       return definition.subjects(
         bindMatchers(definition.options, options, world),
         world.forPlugin(plugin),
       );
+
     const name = JSON.stringify([
       options[unqualifiedName(expectation)],
       options.host,

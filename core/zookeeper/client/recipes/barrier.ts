@@ -81,6 +81,7 @@ export class DoubleBarrier {
       if (opened === 'open') {
         return { lost, leave: (limitMs) => this.#leave(own, limitMs) };
       }
+
       lost.settle('it never came inside');
       if (opened === 'late') {
         await deleteOwnEphemeral(this.#zk, own.path, own.session);
@@ -94,6 +95,7 @@ export class DoubleBarrier {
       const ready = new AwaitableWatcher(this.#zk.sys);
       if (await retrying(this.#zk, () => this.#zk.exists(this.#ready, ready.watcher)))
         return 'open';
+
       const inside = await listNodes(this.#zk, this.#path);
       if (!this.#has(inside, own)) return 'gone';
       if (inside.length >= this.#parties) {
@@ -101,6 +103,7 @@ export class DoubleBarrier {
         return 'open';
       }
       if (deadline.isOver) return 'late';
+
       // Trust the watch event instead of reading the ready znode, which may already have been deleted.
       const event = await deadline.wait(ready);
       if (event?.type === EventType.nodeCreated) return 'open';
@@ -109,6 +112,7 @@ export class DoubleBarrier {
 
   async #leave(own: ProtectedNode, waitMs: number | undefined): Promise<boolean> {
     const deadline = new Deadline(this.#zk.sys, waitMs);
+
     // Members that enter later belong to the next round.
     const round = new Set((await listNodes(this.#zk, this.#path)).map(({ name }) => name));
     for (;;) {
@@ -116,11 +120,13 @@ export class DoubleBarrier {
       const [first, last] = [inside[0], inside.at(-1)];
       const isLast = inside.length === 1 && this.#has(inside, own);
       if (isLast) await deleteOwnEphemeral(this.#zk, own.path, own.session);
+
       if (!first || !last || isLast) {
         await deleteIfExists(this.#zk, this.#ready);
         return true;
       }
       if (deadline.isOver) return false;
+
       // The first participant leaves last. It watches the last participant, and everyone else watches the first.
       const isFirst = own.path === `${this.#path}/${first.name}`;
       if (!isFirst) await deleteOwnEphemeral(this.#zk, own.path, own.session);

@@ -23,6 +23,7 @@ export class NaiveMutex {
     const zk = this.#zk;
     const path = `${this.#path}/lock`;
     await zk.ensure(this.#path);
+
     for (;;) {
       const own = await zk.tryCreate(path, data, { mode: 'ephemeral' });
       if (own) {

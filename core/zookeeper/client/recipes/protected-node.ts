@@ -68,6 +68,7 @@ export async function createProtected(
       }
       if (!isOutcomeUnknown(error)) throw error;
     }
+
     const found = await retrying(zk, () => findOwn(zk, parent, prefix, mode));
     if (found) return found;
   }
@@ -84,6 +85,7 @@ async function findOwn(
   const { children } = await zk.getChildren(parent);
   const name = children.find((child) => child.startsWith(prefix));
   if (name === undefined) return undefined;
+
   const path = `${parent}/${name}`;
   const stat = await zk.exists(path);
   const isOwn = mode === 'persistentSequential' || stat?.ephemeralOwner === zk.sessionId;

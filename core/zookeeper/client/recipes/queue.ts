@@ -78,6 +78,7 @@ export class Queue {
           await this.#zk.getChildren(this.#claims, changed.watcher),
         ] as const,
     );
+
     const claimed = new Set(claims.children);
     return parseSequentialNodes(items.children)
       .toSorted((a, b) => Number(a.kind) - Number(b.kind))
@@ -134,6 +135,7 @@ export class Taken {
   async done(): Promise<boolean | undefined> {
     this.lost.settle('it is done');
     const { item, claim, session } = this.#claim;
+
     let isInDoubt = false;
     // Retry only within the session that made the claim, since the claim expires with that session.
     while (this.#zk.isAlive && this.#zk.sessionId === session) {
@@ -148,6 +150,7 @@ export class Taken {
       }
       await this.#zk.connected();
     }
+
     return isInDoubt && !(await statAfterSync(this.#zk, item)) ? undefined : false;
   }
 

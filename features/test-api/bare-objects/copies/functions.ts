@@ -123,6 +123,7 @@ export class FunctionRecipes {
           variablesRecipe({ name, variables: one.variables }, equal[0]?.variables),
         );
     }
+
     if (position) scope.positions.add(position);
     return scope.variables;
   }
@@ -134,10 +135,12 @@ export class FunctionRecipes {
     inspector: Inspector,
   ): Map<string, unknown> {
     const names = [...new Set(source.match(IDENTIFIERS))];
+
     const named = (scope: Scope) =>
       names
         .filter((name) => Object.hasOwn(scope.variables, name))
         .map((name) => [keyOf(scope, name), scope.variables[name]] as const);
+
     const captured = [...scopes, this.globals].flatMap(named);
     // Vitest rewrites each import as a property of a `Module` object, so treat those objects as scopes too.
     const modules = captured
@@ -214,6 +217,7 @@ function compile(source: string, scopeCount: number): Factory | undefined {
     .map((scope) => `with (${scope})`)
     .reverse()
     .join(' ');
+
   // A method or an accessor is valid only in an object literal.
   const asMember = `(({ value, get, set }) => value ?? get ?? set)(Object.values(Object.getOwnPropertyDescriptors({ ${source} }))[0])`;
   for (const expression of [source, asMember]) {
@@ -224,6 +228,7 @@ function compile(source: string, scopeCount: number): Factory | undefined {
       // A syntax error: try the next form.
     }
   }
+
   return undefined;
 }
 
@@ -274,9 +279,11 @@ function withPatches(recipe: Recipe, prototype: object, source: string): Recipe 
  */
 function variablesRecipe(scope: Scope, firstTwin?: Variables): Recipe {
   const { variables } = scope;
+
   const create = (copyOf: CopyOf) => {
     const { usage } = copyOf;
     if (usage.joinsTwins && firstTwin && firstTwin !== variables) return copyOf(firstTwin);
+
     const copy: Variables = Object.create(null);
     for (const name of Object.keys(variables)) {
       const key = keyOf(scope, name);
@@ -297,8 +304,10 @@ function variablesRecipe(scope: Scope, firstTwin?: Variables): Recipe {
         },
       });
     }
+
     return copy;
   };
+
   return { parts: [], create };
 }
 

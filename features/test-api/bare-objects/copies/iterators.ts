@@ -44,6 +44,7 @@ export class IteratorLog {
       ...Object.values(own?.variables ?? {}),
     ];
     const prototype = Object.getPrototypeOf(this.iterator);
+
     return {
       parts,
       pinned: parts,
@@ -62,16 +63,19 @@ export class IteratorLog {
     const read = (name: string, method: Method, ...args: unknown[]) => {
       const input = [name, args];
       this.calls[position] ??= { input, answer: this.ask(method, args) };
+
       const call = this.calls[position++]!;
       if (!isDeepStrictEqual(call.input, input)) {
         if (copyOf) copyOf.usage.hasStrayed = true;
         return method(...args);
       }
+
       const result = call.answer();
       return copyOf && !types.isPromise(result)
         ? { ...result, value: copyOf(result.value) }
         : result;
     };
+
     return Object.fromEntries(
       this.methods.map(([name, method]) => [
         name,

@@ -32,17 +32,20 @@ export function isSelfContainedMock(target: object): boolean {
 /** A stand-in for a mock of node:test, Jest or Vitest 3, which gives the same answers and records nothing. */
 export function mockRecipe(target: object, inspector: Inspector): Recipe | undefined {
   if (types.isProxy(target)) return nodeMockRecipe(target, inspector);
+
   const getMockImplementation = inspector.peek(
     target,
     'getMockImplementation',
   ) as Mock['getMockImplementation'];
   if (!getMockImplementation || isSelfContainedMock(target)) return undefined;
+
   const { mocker, implementation, onceImplementations } = mockVariables(
     getMockImplementation,
     inspector,
   );
   if (onceImplementations?.length)
     return standIn(implementation, new Map(onceImplementations.entries()));
+
   const once = mocker?._ensureMockConfig?.(target).specificMockImpls ?? [];
   return standIn(getMockImplementation(), new Map(once.entries()));
 }

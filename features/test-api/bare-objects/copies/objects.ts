@@ -76,6 +76,7 @@ function contentsRecipe(value: object, inspector: Inspector): Recipe | undefined
     const saved = value.slice(0);
     return { parts: [], create: () => saved.slice(0) };
   }
+
   if (types.isNativeError(value)) return { parts: [], create: () => new Error() };
   if (types.isRegExp(value)) return { parts: [], create: () => new RegExp(value) };
   if (types.isDate(value)) {
@@ -93,6 +94,7 @@ function contentsRecipe(value: object, inspector: Inspector): Recipe | undefined
       },
     };
   }
+
   if (types.isSet(value) || types.isWeakSet(value)) {
     const items = types.isSet(value)
       ? [...value]
@@ -105,6 +107,7 @@ function contentsRecipe(value: object, inspector: Inspector): Recipe | undefined
       },
     };
   }
+
   const isOrdinary = (tag === undefined || tag === 'EventTarget') && !types.isBoxedPrimitive(value);
   const isGlobal = [process.env, Object.prototype].includes(value);
   return isOrdinary && !isGlobal ? { parts: [], create: () => ({}) } : undefined;
@@ -126,6 +129,7 @@ function createSignal(): AbortSignal {
 /** Only the original of a pending promise can be settled, so a copy that waits for it shares it. */
 function promiseRecipe(promise: Promise<unknown>, inspector: Inspector): Recipe {
   const [state, result] = inspector.slotsOf(promise, ['PromiseState', 'PromiseResult']);
+
   const create = (copyOf: CopyOf) => {
     if (state === 'pending') {
       const then: typeof promise.then = (...handlers) => {
@@ -136,10 +140,12 @@ function promiseRecipe(promise: Promise<unknown>, inspector: Inspector): Recipe 
     }
     // The result may refer to the promise, but objects are filled only after this returns.
     if (state === 'fulfilled') return Promise.resolve(copyOf(result));
+
     const copy = Promise.reject(copyOf(result));
     copy.catch(() => {});
     return copy;
   };
+
   return { parts: [state, result], create };
 }
 
@@ -149,6 +155,7 @@ function viewRecipe(view: ArrayBufferView): Recipe {
   // later.
   const type = Reflect.get(globalThis, Reflect.get(view, Symbol.toStringTag));
   const length = byteLength / (type.BYTES_PER_ELEMENT ?? 1);
+
   return {
     // The bytes are included as a string, so that `Snapshot.hasChanged` notices a write.
     parts: [buffer, Buffer.from(buffer, byteOffset, byteLength).toString('latin1')],
@@ -171,6 +178,7 @@ export function wrapperRecipe(value: object, inspector: Inspector): Recipe | und
       create: (copyOf) => new Proxy(copyOf(target), copyOf(handler)),
     };
   }
+
   type Binding = [(...args: unknown[]) => unknown, unknown, unknown[]];
   const [target, self, args = []] = inspector.slotsOf<Binding>(value, [
     'TargetFunction',
@@ -178,6 +186,7 @@ export function wrapperRecipe(value: object, inspector: Inspector): Recipe | und
     'BoundArgs',
   ]);
   if (!target) return undefined;
+
   return {
     parts: [target, self, ...args],
     create: (copyOf) => copyOf(target).bind(copyOf(self), ...args.map(copyOf)),

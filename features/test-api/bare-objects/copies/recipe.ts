@@ -55,6 +55,7 @@ export function shared(value: object, parts: readonly unknown[]): Recipe {
 export function withProperties(base: Recipe, properties: PropertyDescriptorMap): Recipe {
   const keys = Reflect.ownKeys(properties);
   const values = keys.flatMap((key) => Object.values(properties[key]!));
+
   return {
     ...base,
     parts: [...base.parts, ...values],

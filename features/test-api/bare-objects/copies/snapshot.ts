@@ -54,6 +54,7 @@ export class Snapshot<T extends object> {
         return value;
       }
       if (copies.has(value)) return copies.get(value) as V;
+
       depth++;
       const copy = recipe.create(copyOf);
       copies.set(value, copy);
@@ -62,6 +63,7 @@ export class Snapshot<T extends object> {
       depth--;
       return copy as V;
     };
+
     copyOf.usage = usage;
     usage.twins = [];
     return copyOf(this.root);

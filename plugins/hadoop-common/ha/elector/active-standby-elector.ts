@@ -190,6 +190,7 @@ export class ActiveStandbyElector {
     if (type !== EventType.none) {
       return this.act(session, type === EventType.nodeDeleted ? 'deleted' : 'unclear');
     }
+
     if (state === KeeperState.expired) {
       this.say('Session expired. Entering neutral mode and rejoining...');
       await this.act(session, 'expired');
@@ -217,8 +218,10 @@ export class ActiveStandbyElector {
     if (request === 'look' && started.has('look')) {
       return this.say('Ignore duplicate monitor lock-node request.');
     }
+
     started.add(request);
     const { client } = session;
+
     const reply = (task: () => Promise<void>) =>
       session.inTurn(() =>
         this.inSession(session, () => {
@@ -226,12 +229,14 @@ export class ActiveStandbyElector {
           return task();
         }),
       );
+
     const found = (finding: Finding) => reply(() => this.act(session, finding));
     const refused = (error: unknown) => {
       if (!(error instanceof KeeperException)) throw error;
       if (error.code === Code.nodeExists) found(repeats === 0 ? 'taken' : 'unclear');
       else reply(() => this.failed(request, error.code, repeats));
     };
+
     if (request === 'claim') {
       const options = { mode: 'ephemeral', acl: this.settings.acl } as const;
       client.create(lockPath, this.name ?? null, options).then(() => found('granted'), refused);
@@ -245,6 +250,7 @@ export class ActiveStandbyElector {
 
   private async failed(request: Request, code: number, repeats: number): Promise<void> {
     const { call, purpose, activity } = WORDS[request];
+
     // No need to recover here: the session-expired event follows, and its handler opens a new session.
     if (code === Code.sessionExpired) {
       return this.context.log.warn(ELECTOR_LOG, `Lock ${purpose} failed because session was lost`);
@@ -252,6 +258,7 @@ export class ActiveStandbyElector {
     if (isUncertain(code) && repeats < this.settings.maxRetries) {
       return this.send(request, repeats + 1);
     }
+
     if (isUncertain(code)) this.noteLastRetry();
     const where = request === 'claim' ? ` for path ${this.lockPath}` : '';
     const end = isUncertain(code)
@@ -297,6 +304,7 @@ export class ActiveStandbyElector {
       context.sys.show({ takes: won.path, session: won.session });
     }
     if (this.notified === 'lead') return true;
+
     try {
       await inheritBreadcrumb(context, this.crumb, service.fenceOldActive?.bind(service));
       await service.becomeActive();
@@ -309,6 +317,7 @@ export class ActiveStandbyElector {
         toJavaException(error),
       );
     }
+
     return this.notified === 'lead';
   }
 
@@ -335,6 +344,7 @@ export class ActiveStandbyElector {
         this.noteLastRetry();
         return this.giveUp('Failed to reEstablish connection with ZooKeeper');
       }
+
       try {
         await this.connect();
       } catch (error) {

@@ -61,6 +61,7 @@ export async function inheritBreadcrumb(
 export async function removeBreadcrumb({ log }: HAContext, crumb: Crumb): Promise<void> {
   const { session, path, own } = crumb;
   log.info(ELECTOR_LOG, 'Deleting bread-crumb of active node...');
+
   let problem: JavaException;
   try {
     const { data, stat } = await session.client.getData(path);
@@ -75,6 +76,7 @@ export async function removeBreadcrumb({ log }: HAContext, crumb: Crumb): Promis
     if (!isException(error)) throw error;
     problem = toJavaException(error);
   }
+
   const text = `Unable to delete our own bread-crumb of being active at ${path}.. Expecting to be fenced by the next active.`;
   log.warn(ELECTOR_LOG, text, problem);
 }

@@ -69,6 +69,7 @@ export class ParentZnode {
           const { children } = await client.getChildren(node);
           tree.push(...children.map((name) => `${node}/${name}`));
         }
+
         await client.multi(tree.reverse().map((node) => ({ delete: node }))).catch((error) => {
           if (!(error instanceof KeeperException)) throw error;
         });

@@ -57,6 +57,7 @@ export async function openSession(
     CLIENT_LOG,
     `Initiating client connection, connectString=${quorum} sessionTimeout=${timeoutMs} watcher=org.apache.hadoop.ha.ActiveStandbyElector$WatcherWithClientRef`,
   );
+
   const thread = sys.thread('main-EventThread');
   let events = 0;
   let watcher = (_: WatchedEvent) => {};
@@ -67,6 +68,7 @@ export async function openSession(
       thread.run(() => onEvent(session, event));
     };
   });
+
   const client = newClient(sys, quorum, { timeoutMs, watcher, logger: zooKeeperLoggerOf(sys) });
   const session: Session = {
     client,
@@ -80,6 +82,7 @@ export async function openSession(
           if (!isUncertain(code) && code !== alsoCode) throw error;
         }
       }
+
       return call(client);
     },
     async close() {
@@ -88,6 +91,7 @@ export async function openSession(
     },
   };
   for (const { scheme, auth } of settings.auth) client.addAuth(scheme, auth);
+
   const origin = {
     label: 'not connected to ZooKeeper',
     description: msg`[awaits-zookeeper] a connection to ZooKeeper`,
@@ -96,6 +100,7 @@ export async function openSession(
   };
   await sys.sleep(timeoutMs, firstEvent, origin);
   if (events > 0) return session;
+
   const text = `Connection timed out: couldn't connect to ZooKeeper in ${timeoutMs} milliseconds`;
   log.error(ELECTOR_LOG, text);
   await client.close();

@@ -61,6 +61,7 @@ export class JSchSession {
   execute(command: string, out: LinePump, err: LinePump): Promise<number> {
     const request: ExecRequest = { user: this.user, command, stdin: '' };
     this.channel.send('x', JSON.stringify(request));
+
     return throwingJSch(async () => {
       for (;;) {
         const frame = await this.channel.receive();

@@ -25,6 +25,7 @@ export function fencerFor(context: HAContext, text: string): Fencer {
   const { log, sys } = context;
   const lines = text.split('\n').map((line) => line.replace(/#.*/, '').trim());
   const methods = lines.filter(Boolean).map(readLine);
+
   return {
     methods: methods.map(({ name }) => name),
     async fence(old, next) {
@@ -32,6 +33,7 @@ export function fencerFor(context: HAContext, text: string): Fencer {
       for (const [at, { name, label, fence }] of methods.entries()) {
         log.info(LOGGER, `Trying method ${at + 1}/${methods.length}: ${label}`);
         sys.show({ to: old.address.host, text: msg`[fence] fence: ${name}` });
+
         const result = await resultOrException(async () => {
           if (!next || (await fence(context, next))) return fence(context, old);
           log.error(LOGGER, '====== Fencing on target failed, skipping fencing on source ======');
@@ -40,12 +42,15 @@ export function fencerFor(context: HAContext, text: string): Fencer {
         if (result instanceof JavaException) {
           log.error(LOGGER, `Fencing method ${label} failed with an unexpected error.`, result);
         } else if (!result) log.warn(LOGGER, `Fencing method ${label} was unsuccessful.`);
+
         const outcome = result === true ? 'fenced' : 'failed';
         sys.observe('hadoop-common/fencing', { target: String(old), method: label, outcome });
         if (result !== true) continue;
+
         log.info(LOGGER, `====== Fencing successful by method ${label} ======`);
         return true;
       }
+
       log.error(LOGGER, 'Unable to fence service by any configured method.');
       return false;
     },

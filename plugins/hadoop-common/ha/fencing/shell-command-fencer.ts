@@ -13,10 +13,12 @@ const LOGGER = 'ha.ShellCommandFencer';
 
 export const shellFence: FenceMethod = (argument) => {
   if (!argument) throw badFencingConfiguration("No argument passed to 'shell' fencing method");
+
   const commands = argument.split(',');
   return async ({ conf, log, sys }, target) => {
     const { transitionTargetState: becomes } = target;
     const isOld = becomes === 'standby';
+
     if (commands.length > (becomes ? 2 : 1)) {
       throw illegalArgument(
         commands.length > 2
@@ -24,14 +26,17 @@ export const shellFence: FenceMethod = (argument) => {
           : 'Unexpected HA service state: null',
       );
     }
+
     const command = commands.at(isOld ? -1 : 0)!;
     const env = new Map(sys.env);
     const variables = [...target.fencingParameters()].map(
       ([name, value]) => [`${isOld ? 'source' : 'target'}_${name}`, value] as const,
     );
+
     for (const [name, value] of [...conf.entries(), ...variables]) {
       env.set(name.replaceAll('.', '_'), value);
     }
+
     let prefix = '';
     const stdout = new LinePump((line) => log.info(LOGGER, prefix + line));
     const stderr = new LinePump((line) => log.warn(LOGGER, prefix + line));
@@ -43,9 +48,11 @@ export const shellFence: FenceMethod = (argument) => {
         stderr,
       });
       log.info(LOGGER, `Launched fencing command '${command}' with pid ${child.pid}`);
+
       // The log abbreviates the command to 20 characters.
       const short = command.replace(/^(.{8}).{4,}(.{9})$/s, '$1...$2');
       prefix = `[PID ${child.pid}] ${short}: `;
+
       const { code } = await child.exited;
       for (const pump of [stdout, stderr]) pump.end();
       return code === 0;

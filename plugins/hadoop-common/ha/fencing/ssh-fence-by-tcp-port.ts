@@ -20,6 +20,7 @@ export const sshFence: FenceMethod = (argument = '') => {
   if (isValid === undefined) {
     throw badFencingConfiguration(`Unable to parse user and SSH port: ${argument}`);
   }
+
   return async (context, { address }) => {
     const { conf, log, sys } = context;
     const { host } = address;
@@ -30,10 +31,12 @@ export const sshFence: FenceMethod = (argument = '') => {
       log.warn(LOGGER, 'Unable to create SSH session', keys);
       return false;
     }
+
     log.info(LOGGER, `Connecting to ${host}...`);
     const server = { host, address: '', port: Number(digits) };
     const attempt = sys.logCall({ protocol: 'ssh', method: 'sshfence', paths: () => [] });
     attempt.to(server);
+
     const session = await resultOrException(() => {
       const key = commonKeys['dfs.ha.fencing.ssh.connect-timeout'];
       const limit = { timeoutMs: conf.read(key), timeoutKey: key.name };
@@ -44,14 +47,17 @@ export const sshFence: FenceMethod = (argument = '') => {
       log.warn(LOGGER, `Unable to connect to ${host} as user ${user}`, session);
       return false;
     }
+
     attempt.sent(server);
     log.info(LOGGER, `Connected to ${host}`);
+
     const isFenced = await resultOrException(() => clearPort(context, session, address));
     if (isFenced instanceof JavaException) {
       log.warn(LOGGER, 'Unknown failure while trying to fence via ssh', isFenced);
       attempt.end('lost', isFenced.message);
     } else if (isFenced) attempt.end('answered');
     else attempt.end('error', 'Unable to fence');
+
     session.disconnect();
     return isFenced === true;
   };
@@ -69,6 +75,7 @@ async function clearPort(
       new LinePump((line) => log.info(LOGGER, `${command} via ssh: ${line}`)),
       new LinePump((line) => log.warn(LOGGER, `${command} via ssh: ${line}`)),
     );
+
   log.info(LOGGER, `Looking for process running on port ${port}`);
   const code = await run(`PATH=$PATH:/sbin:/usr/sbin fuser -v -k -n tcp ${port}`);
   if (code !== 1) {
@@ -76,10 +83,12 @@ async function clearPort(
     log.info(LOGGER, code === 0 ? killed : `rc: ${code}`);
     return code === 0;
   }
+
   log.info(
     LOGGER,
     'Indeterminate response from trying to kill service. Verifying whether it is running using nc...',
   );
+
   const isRunning = (await run(`nc -z ${host} ${port}`)) === 0;
   if (isRunning) log.warn(LOGGER, 'Unable to fence - it is running but we cannot kill it');
   else log.info(LOGGER, 'Verified that the service is down.');

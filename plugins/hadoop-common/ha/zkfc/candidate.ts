@@ -85,9 +85,11 @@ export class Candidate implements HealthListener {
       const { expectedState, trust } = this;
       if (!expectedState) return trust === 'expelled' ? this.enrolOrLeave() : undefined;
       if (found === 'observer') return this.leave({ isStandby: false, as: 'observer' });
+
       const isSurprise = found !== expectedState && !haMutant(sys, 'hadoop-10251');
       this.trust = !isSurprise ? 'full' : trust === 'surprised' ? 'expelled' : 'surprised';
       if (this.trust !== 'expelled') return;
+
       log.error(
         ZKFC_LOG,
         `Local service ${this.target} has changed the serviceState to ${found}. Expected was ${expectedState}. Quitting election marking fencing necessary.`,
@@ -103,8 +105,10 @@ export class Candidate implements HealthListener {
         this.bannedUntilMs = 0;
         return;
       }
+
       const { log } = this.context;
       this.say(`Requested by ${user} (auth:SIMPLE) at ${address} to cede active role.`);
+
       const error = await this.order('standby');
       if (error) {
         log.warn(ZKFC_LOG, `Unable to transition local node to standby: ${error.message}`);
@@ -150,6 +154,7 @@ export class Candidate implements HealthListener {
     const { lastHealth, target } = this;
     const banMs = this.bannedUntilMs - sys.clock.monotonic();
     if (banMs > 0) sys.timer(banMs, () => void this.review());
+
     if (lastHealth === 'SERVICE_HEALTHY') {
       if (banMs > 0) {
         const rest = `${Math.floor(banMs)} more ms`;
@@ -186,17 +191,21 @@ export class Candidate implements HealthListener {
   private async promote(): Promise<void> {
     const { target } = this;
     this.say(`Trying to make ${target} active...`);
+
     const failure = `Couldn't make ${target} active`;
     this.unfenced = undefined;
     this.isPromoting = true;
+
     const error = await this.transition('active', failure);
     this.isPromoting = false;
     this.promotionError = error;
+
     if (error) {
       this.announce(false, `${failure}\n${error.text}`);
       if (error.javaClass === JAVA.serviceFailed) throw error;
       throw new JavaException(JAVA.serviceFailed, "Couldn't transition to active");
     }
+
     this.announce(true, `Successfully transitioned ${target} to active state`);
   }
 
@@ -212,6 +221,7 @@ export class Candidate implements HealthListener {
     const target = String(this.target);
     sys.observe('hadoop-common/transition-asked', { target, state });
     sys.show({ to: this.target.address.host, text: msg`[become] become ${state}` });
+
     const error = await this.order(state);
     if (error) {
       log.error(ZKFC_LOG, failure, error);
@@ -225,6 +235,7 @@ export class Candidate implements HealthListener {
         { target },
       );
     }
+
     return error;
   }
 
@@ -244,6 +255,7 @@ export class Candidate implements HealthListener {
       const old = this.service.named(name);
       this.fencing = old;
       this.say(`Should fence: ${old}`);
+
       const obeys = await askToStepDown(context, old, BY_CONTROLLER.source);
       const outcome = obeys ? 'fenced' : 'failed';
       context.sys.observe('hadoop-common/fencing', {
@@ -253,6 +265,7 @@ export class Candidate implements HealthListener {
       });
       if (obeys)
         return this.say(`Successfully transitioned ${old} to standby state without fencing`);
+
       const { fencer, fencingProblem } = old;
       if (fencingProblem)
         context.log.error(ZKFC_LOG, `Couldn't fence old active ${old}`, fencingProblem);
@@ -262,6 +275,7 @@ export class Candidate implements HealthListener {
     this.unfenced = error && this.fencing;
     this.fencing = undefined;
     if (!error) return;
+
     this.announce(false, `Unable to fence old active: ${error.text}`);
     throw error;
   }

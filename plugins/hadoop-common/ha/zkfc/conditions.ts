@@ -17,6 +17,7 @@ export function publishControllerConditions(
   publishCondition(sys, 'fencing', () => {
     const old = candidate.unfenced ?? candidate.fencing;
     if (!old) return false;
+
     const { host } = old.address;
     const methods = old.fencer?.methods ?? [];
     const message = candidate.unfenced
@@ -24,12 +25,14 @@ export function publishControllerConditions(
       : msg`[zkfc-fencing] is fencing the NameNode on ${host} before it takes over`;
     return { message, facts: { host, methods }, key: 'dfs.ha.fencing.methods' };
   });
+
   publishCondition(sys, 'promotion', () => {
     const { isPromoting, promotionError: error } = candidate;
     if (error)
       return {
         message: msg`[zkfc-cannot-promote] could not make its NameNode active: ${briefReason(error)}`,
       };
+
     return (
       isPromoting && { message: msg`[zkfc-promoting] is waiting for its NameNode to become active` }
     );

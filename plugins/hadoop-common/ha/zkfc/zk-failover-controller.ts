@@ -96,13 +96,16 @@ function startRpcServer(context: HAContext, candidate: Candidate): RpcServer {
   const { service } = candidate;
   const { host: bind, port } = service.bind;
   context.log.info(ZKFC_LOG, `ZKFC RpcServer binding to /${bind}:${port}`);
+
   const name = service.target.address.host;
   const server = new RpcServer(context.sys, { name, port, bind, handlers: 3 });
+
   const obey = async (call: RpcCall, order: () => Promise<void>) => {
     service.admit(call);
     await order();
     return null;
   };
+
   server.serve<ZKFCProtocol>(ZKFC_PROTOCOL, {
     cedeActive: ({ millisToCede }, call) => obey(call, () => candidate.cede(millisToCede, call)),
     gracefulFailover: (_, call) => obey(call, () => gracefulFailover(context, candidate)),
@@ -136,8 +139,10 @@ async function format(
     );
     return confirmPrompt(sys, `Proceed formatting ${znode.path}?`);
   };
+
   const exists = await znode.exists();
   if (exists && !(await mayReplace())) return EXIT.declined;
+
   if (exists && flags.includes('-force')) notePossibleHang(sys);
   const error = exists && (await exceptionOf(() => znode.clear()));
   if (error) log.error(ZKFC_LOG, 'Unable to clear zk parent znode', error);

@@ -25,17 +25,21 @@ export function electorSettings(
     const value = conf.read(key, ...suffixes) ?? '';
     return value.startsWith('@') ? sys.disk.readText(value.slice(1)).trim() : value;
   };
+
   const quorum = text(commonKeys['ha.zookeeper.quorum']);
   if (quorum === '') {
     throw illegalArgument(
       "Missing required configuration 'ha.zookeeper.quorum' for ZooKeeper quorum",
     );
   }
+
   const sessionTimeoutMs = conf.read(commonKeys['ha.zookeeper.session-timeout.ms'], ...suffixes);
   if (sessionTimeoutMs <= 0)
     throw illegalArgument(`Invalid ZK session timeout ${sessionTimeoutMs}`);
+
   const parent = conf.read(commonKeys['ha.zookeeper.parent-znode'], ...suffixes);
   const acl = parseAcls(text(commonKeys['ha.zookeeper.acl']));
+
   return {
     quorum,
     sessionTimeoutMs,
@@ -72,6 +76,7 @@ function aclOf(text: string): Acl {
   const last = text.lastIndexOf(':');
   if (first < 0 || first === last)
     throw badFormat(`ACL '${text}' not of expected form scheme:id:perm`);
+
   let perms = 0;
   const letters = text.slice(last + 1);
   for (const letter of letters) {

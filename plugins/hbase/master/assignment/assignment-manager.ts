@@ -86,10 +86,12 @@ export class AssignmentManager {
     node.state = state;
     node.openSeqNum = openSeqNum;
     node.sinceMs = sys.clock.wall();
+
     const { info } = node;
     const region = this.server.regionKey(info);
     sys.observe('region-state', { region, table: info.tableName, state, server: server ?? '' });
     if (info.tableName === META_TABLE) return this.changeMeta(node);
+
     await this.meta.put(info.regionName, columnsOf(node, this.contentOf(info)));
   }
 

@@ -60,6 +60,7 @@ export class RegionStates {
   add(info: RegionInfo, state: RegionState, sinceMs: number): RegionNode {
     const present = this.nodes.get(info.encodedName);
     if (present) return present;
+
     const node: RegionNode = {
       info,
       state,

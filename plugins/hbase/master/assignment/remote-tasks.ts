@@ -40,16 +40,19 @@ export class RemoteTasks {
 
   run(server: ServerName, task: Task): Promise<TaskResult> {
     const { sys } = this.server;
+
     // Fail the task at once if the server is already dead, because it would never report back.
     const hasEnded =
       task.kind === 'split' ? !this.servers.isOnline(server) : this.servers.isGone(server);
     if (hasEnded) return Promise.resolve({ code: 'CRASHED' });
+
     const queue = this.queues.get(server);
     if (queue) queue.push(task);
     else {
       this.queues.set(server, [task]);
       sys.timer(DELAY_MS, () => void this.send(server));
     }
+
     return sys.promise((resolve) => {
       const tasks = this.waiting.get(server) ?? new Map<number, PendingTask>();
       this.waiting.set(server, tasks.set(task.procId, { kind: task.kind, end: resolve }));

@@ -137,23 +137,28 @@ async function splitLogs(
   if (isFencing && (await renameFolder(master, folder))) {
     sys.observe('server-fenced', { server });
   }
+
   const splitting = isFencing ? folder + SPLITTING_SUFFIX : folder;
   const names = await fs.names(splitting);
   const wals = names.filter((name) => isMetaWal(name) === isMeta);
   log.info('master.SplitWALManager', `${server} WAL count=${wals.length}, meta=${isMeta}`);
+
   if (wals.length === 0) {
     // With no split to wait for, this is the time in which the loss of the master leaves regions closed.
     await sys.sleep(sys.random('reopen').int(REOPEN_MS.min, REOPEN_MS.max));
     return undefined;
   }
+
   const paths = wals.map((name) => `${splitting}/${name}`);
   if (!master.server.read('hbase.split.wal.zk.coordinated')) {
     return {
       children: paths.map((path) => ({ type: 'SplitWALProcedure', data: { path, server } })),
     };
   }
+
   const failed = await master.splitLogManager.split(paths);
   if (failed === 0) return undefined;
+
   const state = isMeta ? 'SERVER_CRASH_SPLIT_META_LOGS' : 'SERVER_CRASH_SPLIT_LOGS';
   const counts = `installed = ${paths.length} done = ${paths.length - failed} error = ${failed}`;
   const text = `error or interrupted while splitting logs in [${fs.qualify(splitting)}] Task = ${counts}`;

@@ -92,6 +92,7 @@ export const restoreSnapshot = procedureType<RestoreData>({
         await assignment.meta.deleteRow(node.info.regionName);
         assignment.states.remove(node);
       }
+
       const missing = wanted.filter(({ encodedName }) => !assignment.states.find(encodedName));
       if (missing.length > 0) await addToMeta(master, missing);
     },

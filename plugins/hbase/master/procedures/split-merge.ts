@@ -31,6 +31,7 @@ export const splitRegion = procedureType<Split>({
         (master.tables.descriptor(table).values.SPLIT_ENABLED === 'false' &&
           'as region split is disabled for the table');
       if (off) throw new JavaException(JAVA.io, `Split region ${info.regionName} failed ${off}`);
+
       const regionId = Math.max(master.server.sys.clock.wall(), info.regionId + 1);
       const { startKey, endKey } = info;
       const daughters = [
@@ -87,15 +88,18 @@ export const mergeRegions = procedureType<Merge>({
         (master.tables.descriptor(table).values.MERGE_ENABLED === 'false' &&
           'as region merge is disabled for the table');
       if (off) throw new JavaException(JAVA.io, `Merge of [${regions.join(', ')}] failed ${off}`);
+
       const parents = regions
         .map((region) => openRegion(master, region, 'mergeable').info)
         .sort((a, b) => (a.startKey < b.startKey ? -1 : 1));
+
       for (const parent of parents) {
         if (!(await hasReferences(master.server.fs, parent, master.tables.descriptor(table))))
           continue;
         const why = `because a parent, ${parent.encodedName}, is not mergeable`;
         throw hbaseException('mergeRegion', `Skip merging [${regions.join(', ')}], ${why}`);
       }
+
       const regionId = Math.max(...parents.map((parent) => parent.regionId)) + 1;
       const startKey = parents[0]?.startKey ?? '';
       const endKey = parents.at(-1)?.endKey ?? '';

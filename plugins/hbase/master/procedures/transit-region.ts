@@ -38,6 +38,7 @@ export function regionTransition(
     ...(kind === 'MOVE' && node.server !== undefined && { from: node.server }),
   };
   const isOpening = kind === 'ASSIGN';
+
   return {
     type: 'TransitRegionStateProcedure',
     data: { ...data },
@@ -55,9 +56,11 @@ export const transitRegion = procedureType<Transit>({
     async REGION_STATE_TRANSITION_CLOSE(master, data, id) {
       const node = findRegion(master, data);
       if (!node) return { isOver: true };
+
       node.procedure = id;
       const { server, state } = node;
       if (server === undefined || (state !== 'OPEN' && state !== 'CLOSING')) return;
+
       await master.assignment.change(node, 'CLOSING');
       const { regionName } = node.info;
       const anywhere = data.kind === 'MOVE' ? ({ isMove: true } as const) : {};
@@ -65,8 +68,10 @@ export const transitRegion = procedureType<Transit>({
       const task = { kind: 'close', procId: id, regionName, ...destination } as const;
       const { code } = await master.assignment.tasks.run(server, task);
       if (code !== 'CRASHED') return;
+
       await master.assignment.change(node, 'ABNORMALLY_CLOSED', undefined);
       if (data.kind !== 'UNASSIGN') return;
+
       const next = 'REGION_STATE_TRANSITION_GET_ASSIGN_CANDIDATE';
       return { next, data: { mustReopen: true } };
     },
@@ -94,16 +99,20 @@ export const transitRegion = procedureType<Transit>({
     async REGION_STATE_TRANSITION_OPEN(master, data, id) {
       const node = master.assignment.states.find(data.region);
       if (!node) return { isOver: true };
+
       const server = await chooseServer(master, node, data);
       await master.assignment.change(node, 'OPENING', server);
+
       const descriptor = master.tables.descriptor(node.info.tableName);
       const task = { kind: 'open', procId: id, region: node.info, descriptor } as const;
       const how = await master.assignment.tasks.run(server, task);
       node.hasFailedToOpen = how.code === 'FAILED_OPEN';
+
       if (how.code === 'OPENED') {
         await master.assignment.change(node, 'OPEN', server, how.openSeqNum);
         return;
       }
+
       master.assignment.states.place(node, undefined);
       node.lastServer = undefined;
       node.state = 'OFFLINE';

@@ -46,10 +46,12 @@ export class Coordinator {
     const members = [...waiting];
     this.startedMs = sys.clock.wall();
     const timeoutMs = server.read(TIMEOUT_KEY);
+
     const late = (): void => {
       this.isLate = true;
       nodes.wake();
     };
+
     const label = `not all RegionServers take part in the snapshot ${snapshot.name}`;
     const timer = sys.timer(timeoutMs, late, { label, key: TIMEOUT_KEY });
     try {
@@ -59,6 +61,7 @@ export class Coordinator {
       if (await nodes.exists(nodes.acquired)) await nodes.clear();
       await zk.create(nodes.acquired, encodeSnapshotZnode(snapshot));
       for (const member of members) void this.invite(member);
+
       await this.until(nodes.acquired, (present) => {
         for (const member of present) if (waiting.delete(member)) inBarrier.add(member);
         return waiting.size === 0;

@@ -33,6 +33,7 @@ export async function restoreRegions(
   const { log, sys } = master.server;
   const table = descriptor.tableName;
   log.info(LOG, `starting restore table regions using snapshot=name: "${name}"`);
+
   const present = new Set(
     master.assignment.states.ofTable(table).map(({ info }) => info.encodedName),
   );
@@ -44,6 +45,7 @@ export async function restoreRegions(
     if (!isPresent) await master.tables.createRegion(target, descriptor);
     await restoreFiles(master, source, target);
   }
+
   const regions = targets.map(({ encodedName }) => encodedName);
   for (const region of regions) master.servers.restored.add(region);
   sys.observe('snapshot-restored', { snapshot: name, table, regions });
@@ -67,6 +69,7 @@ async function restoreFiles(
     await archiveFiles(fs, target, family, newer);
     for (const name of wanted) if (!present.has(name)) await createLink(fs, target, family, name);
   }
+
   const kept = new Set(families.map(({ name }) => name));
   const others = (await fs.names(fs.layout.region(target))).filter(isFamilyFolder);
   for (const family of others) if (!kept.has(family)) await archiveFamily(fs, target, family);

@@ -55,21 +55,25 @@ export class SnapshotManager {
     const creationTime = server.sys.clock.wall();
     const wanted = { ...given, ttlSeconds, creationTime };
     server.log.info('master.MasterRpcServices', `snapshot request for:${snapshotText(wanted)}`);
+
     if (await this.files.exists(name)) {
       throw hbaseException(
         'snapshotExists',
         `Snapshot '${name}' already stored on the filesystem.`,
       );
     }
+
     this.refuseSecond(wanted);
     if (!tables.descriptors.has(table)) {
       const text = `Table '${table}' doesn't exist, can't take snapshot.`;
       throw hbaseException('snapshotCreation', text);
     }
+
     const state = tables.states.get(table) ?? 'ENABLED';
     if (state === 'DISABLING' || state === 'ENABLING') {
       throw hbaseException('snapshotCreation', 'Table is not entirely open or closed');
     }
+
     const isOnline = state === 'ENABLED';
     const type = isOnline ? wanted.type : 'DISABLED';
     const taking = new TakeSnapshot(this.master, { ...wanted, type });
@@ -154,10 +158,12 @@ export class SnapshotManager {
     this.requireEnabled();
     const { server, tables, executor, namespaces } = this.master;
     namespaces.find(tableParts(table)[0]);
+
     const snapshot = await this.find(name);
     if (isExpired(snapshot, server.sys.clock.wall())) {
       throw hbaseException('snapshotExpired', `TTL for snapshot '${name}' has already expired.`);
     }
+
     // A damaged manifest fails the request here. The procedure would try again for ever.
     const { regions } = await this.files.manifest(name);
     const verb = tables.descriptors.has(table) ? 'Restore' : 'Clone';

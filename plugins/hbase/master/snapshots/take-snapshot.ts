@@ -37,14 +37,17 @@ export class TakeSnapshot {
     const { name, table, type } = snapshot;
     const files = new SnapshotFiles(fs);
     log.info(LOG, `Running ${type} table snapshot ${name} C_M_SNAPSHOT_TABLE on table ${table}`);
+
     try {
       const descriptor = master.tables.descriptor(table);
       const regions = master.assignment.states.ofTable(table).map(({ info }) => info);
+
       // Delete any unfinished snapshot of the same name that an earlier master left.
       await fs.delete(files.working(name));
       await files.begin(snapshot);
       if (type === 'DISABLED') await this.addOffline(files, regions, descriptor);
       else await this.addOnline();
+
       const added = await files.addedRegions(name);
       this.verify(regions, added);
       await files.finish(name, { descriptor, regions: added });

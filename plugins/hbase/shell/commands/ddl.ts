@@ -28,10 +28,12 @@ export const ddl: CommandGroup = {
       shell.console.header(`Table ${name} is ${state === 'ENABLED' ? 'ENABLED' : 'DISABLED'}`);
       shell.console.row(tableAttributesText(descriptor));
       shell.console.header('COLUMN FAMILIES DESCRIPTION');
+
       for (const family of descriptor.families) {
         shell.console.row(familyText(family));
         shell.console.line();
       }
+
       shell.console.footer();
       await printQuotasOf(shell, { table: name });
     },
@@ -193,12 +195,15 @@ function onAll(
     async run(shell, pattern) {
       const names = await userTables(shell, pattern);
       for (const name of names) shell.console.row(name);
+
       if (names.length === 0) {
         return shell.console.line(`No tables matched the regex ${toStringBinary(String(pattern))}`);
       }
+
       shell.console.line(`\n${verb} the above ${names.length} tables (y/n)?`);
       const answer = await shell.sys.stdin.readLine();
       if (!/y/i.test(answer ?? '')) return;
+
       for (const name of names) await act(shell, name);
       shell.console.line(`${names.length} tables successfully ${done}`);
     },

@@ -187,6 +187,7 @@ async function eachRow(
   const limit = options.has('LIMIT') ? integer(options.get('LIMIT'), 'LIMIT') : -1;
   const target = shell.connection.table(table);
   const scanner = target.scan(scanFromOptions(options), limit > 0 ? limit : undefined);
+
   let count = 0;
   for (let rows = await scanner.next(); rows.length > 0; rows = await scanner.next()) {
     rows.forEach(visit);
@@ -224,6 +225,7 @@ async function deleteCells(
   [ofColumn, ofFamily]: readonly [CellType, CellType],
 ): Promise<void> {
   const target = shell.connection.table(tableName(table));
+
   const deletion = (at: Bytes): Mutation => {
     if (!column) return { kind: 'DELETE', row: at, cells: [] };
     const { family, qualifier } = columnArgument(column);
@@ -231,11 +233,13 @@ async function deleteCells(
     const cell = { family, qualifier: qualifier ?? '', type, value: '', ...stamp(timestamp) };
     return { kind: 'DELETE', row: at, cells: [cell] };
   };
+
   if (!isHash(row)) {
     await target.mutate(deletion(bytesArgument(row)));
     return;
   }
   if (!row.has('ROWPREFIXFILTER')) throw argumentError('ROWPREFIXFILTER is missing');
+
   const rows = await target.scan(scanFromOptions(row)).all();
   for (const found of rows) await target.mutate(deletion(found.row));
 }

@@ -35,6 +35,7 @@ export const general: CommandGroup = {
     async run(shell, format?: Value, side?: Value) {
       const wanted = rubyToString(format ?? 'summary');
       const status = await shell.clusterStatus();
+
       if (wanted === 'simple') shell.console.line(simpleText(status));
       else if (wanted === 'replication') {
         if (side === 'source' || side === 'sink') {
@@ -46,6 +47,7 @@ export const general: CommandGroup = {
         shell.console.line(detailedText(status));
         return javaObject(shell, 'JavaUtil::Collections::UnmodifiableRandomAccessList');
       } else shell.console.line(summaryText(status));
+
       return null;
     },
   },
@@ -105,10 +107,12 @@ function detailedText(status: ClusterStatus): string {
   const moving = status.regionsInTransition.map(({ region, state, since, serverName }) => {
     return `    {${region.encodedName} state=${state}, ts=${since}, server=${serverName}}`;
   });
+
   const ofRegion = (load: RegionLoad) => [
     `        "${toStringBinary(load.regionName)}"`,
     `            ${regionLoadText(load)}`,
   ];
+
   return [
     `version ${status.hbaseVersion}`,
     `${moving.length} regionsInTransition`,
@@ -142,6 +146,7 @@ function serversText(
     `        ${serverLoadText(server)}`,
     ...details(server),
   ]);
+
   return [
     `${liveServers.length} live servers`,
     ...live,
@@ -169,6 +174,7 @@ const INDEXES = {
 function serverLoadText(load: ServerLoad): string {
   const sum = (figure: (region: RegionLoad) => number) =>
     load.regions.reduce((total, region) => total + figure(region), 0);
+
   return fieldsText({
     requestsPerSecond: doubleText(Math.floor(load.requestsPerSecond)),
     numberOfOnlineRegions: load.regions.length,

@@ -33,6 +33,7 @@ export const listRegions: ShellCommand = {
     if ((await admin.tableState(name)) !== 'ENABLED') {
       throw argumentError(`Table ${name} must be enabled.`);
     }
+
     const server = rubyToString((isHash(options) ? options.get('SERVER_NAME') : options) ?? null);
     const threshold = isHash(options) ? Number(options.get('LOCALITY_THRESHOLD') ?? 1) : 1;
     const { liveServers } = await admin.clusterStatus();
@@ -41,15 +42,18 @@ export const listRegions: ShellCommand = {
         regions.map((load) => [`${serverName} ${load.regionName}`, load] as const),
       ),
     );
+
     const rows: Readonly<Record<string, string>>[] = [];
     for (const { region, serverName } of await admin.regions(name)) {
       if (!serverName.startsWith(server)) continue;
+
       const regionName = toStringBinary(region.regionName);
       const load = loads.get(`${serverName} ${region.regionName}`);
       if (!load) {
         const problem = `Can not find all details for region: ${regionName} ,`;
         shell.console.line(`${problem} it may be disabled or in transition`);
       } else if (load.dataLocality > threshold) continue;
+
       rows.push({
         SERVER_NAME: serverName,
         REGION_NAME: regionName,
@@ -60,6 +64,7 @@ export const listRegions: ShellCommand = {
         LOCALITY: load ? doubleText(load.dataLocality) : '',
       });
     }
+
     const widths = columns.map((column) =>
       Math.max(COLUMNS[column] ?? 0, ...rows.map((row) => (row[column] ?? '').length)),
     );

@@ -41,9 +41,11 @@ export const peers: CommandGroup = {
     async run(shell, id, given?: Value) {
       const options = optionsArgument(given);
       refuseOptions(options, REFUSED);
+
       if (!options.has('CLUSTER_KEY')) {
         throw argumentError('Either ENDPOINT_CLASSNAME or CLUSTER_KEY must be specified.');
       }
+
       const isChosen = options.has('TABLE_CFS') || options.has('NAMESPACES');
       const peer: ReplicationPeer = {
         id: rubyToString(id),

@@ -27,16 +27,19 @@ export const procedures: CommandGroup = {
       for (const lock of locks) {
         const { exclusiveLockOwnerProcedure: owner, waitingProcedures: waiting } = lock;
         shell.console.line(`${lock.resourceType}(${lock.resourceName})`);
+
         const held = owner
           ? `procedure: ${inspect(hashOf(owner))}`
           : `count: ${lock.sharedLockCount}`;
         shell.console.line(`Lock type: ${lock.lockType}, ${held}`);
+
         if (waiting.length > 0) {
           shell.console.header('Waiting procedures');
           shell.console.list(waiting.map((procedure) => inspect(hashOf(procedure))));
         }
         shell.console.line();
       }
+
       return locks.map(lockHash);
     },
   },

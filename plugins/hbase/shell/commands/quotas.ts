@@ -32,12 +32,14 @@ export const quotas: CommandGroup = {
     async run(shell, given?: Value) {
       const options = optionsArgument(given);
       refuseOptions(options, ['GLOBAL_BYPASS']);
+
       const type = options.get('TYPE');
       if (type === undefined) throw new RubyError('RuntimeError', 'Expected TYPE argument');
       if (rubyToString(type) === 'SPACE') throw notModelled('Quotas for space are');
       if (rubyToString(type) !== 'THROTTLE') {
         throw new RubyError('RuntimeError', `Invalid TYPE argument. got ${rubyToString(type)}`);
       }
+
       const owner = ownerOf(options);
       const kind = options.get('THROTTLE_TYPE');
       const limit = rubyToString(options.get('LIMIT') ?? null);
@@ -45,6 +47,7 @@ export const quotas: CommandGroup = {
         const only = kind === undefined ? {} : { type: throttleType(rubyToString(kind)) };
         return shell.ask((master) => master.removeQuota({ owner, ...only }));
       }
+
       const throttle = throttleOf(limit, rubyToString(kind ?? 'REQUEST'), options);
       await shell.ask((master) => master.setQuota({ owner, throttle }));
     },
@@ -56,6 +59,7 @@ export const quotas: CommandGroup = {
     async run(shell, given?: Value) {
       const options = optionsArgument(given);
       shell.console.header('OWNER', 'QUOTAS');
+
       const isUser = patternMatcher(options.get('USER'));
       const isTable = patternMatcher(options.get('TABLE'));
       const isNamespace = patternMatcher(options.get('NAMESPACE'));
@@ -65,6 +69,7 @@ export const quotas: CommandGroup = {
           isTable(owner.table ?? '') &&
           isNamespace(owner.namespace ?? ''),
       );
+
       const lines = found.flatMap(({ owner, throttles }) =>
         throttles.map((throttle) => [ownerText(owner), throttleText(throttle)] as const),
       );

@@ -135,6 +135,7 @@ function compact(
     const what = msg`[normal-compaction] a normal compaction runs`;
     shell.sys.caveat({ notModelled: `compact TABLE, FAMILY, '${rubyToString(type)}'`, what });
   }
+
   const options = { major, ...(family && { family: rubyToString(family) }) };
   return onRegions(shell, name, (server, regionName) =>
     server.compactRegion({ regionName, ...options }),

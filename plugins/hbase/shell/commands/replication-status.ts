@@ -18,6 +18,7 @@ function queueText(load: ReplicationLoad, now: number): string {
     sentAt === 0
       ? 'No Ops shipped since last restart'
       : `AgeOfLastShippedOp=0, TimeStampOfLastShippedOp=${javaDate(sentAt)}`;
+
   const next =
     editsRead === 0
       ? 'No edits for this source since it started'
@@ -30,6 +31,7 @@ function queueText(load: ReplicationLoad, now: number): string {
     next,
     `Replication Lag=${nextAt === 0 ? 0 : now - nextAt}`,
   ];
+
   const title = `${isRecovered ? 'Recovered' : 'Normal'} Queue: ${queue}`;
   return ` PeerID=${peer}\n         ${title}\n           ${figures.join(', ')}`;
 }

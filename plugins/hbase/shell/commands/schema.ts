@@ -37,6 +37,7 @@ export const schema: CommandGroup = {
       let families: readonly ColumnFamilyDescriptor[] = [];
       let values: TableDescriptor['values'] = { IS_META: 'false' };
       let splits: readonly string[] = [];
+
       for (const argument of given.flat().filter((item) => item !== null) as Value[]) {
         const options = optionsIn(argument);
         if (options.has('NAME')) {
@@ -49,14 +50,17 @@ export const schema: CommandGroup = {
           families = withFamily(families, family);
           continue;
         }
+
         splits = splitKeys(options, (path) => linesOf(shell, path)) ?? splits;
         const attributes = tableAttributes(options, SPLIT_OPTIONS);
         values = { ...values, ...attributes.values, ...attributes.configuration };
+
         for (const key of attributes.unknown) {
           shell.console.line(`An argument ignored (unknown or overridden): ${key}`);
         }
       }
       if (families.length === 0) throw argumentError('Table must have at least one column family');
+
       const admin = await shell.admin();
       await admin.createTable({ tableName: name, values, families }, splits);
       shell.console.line(`Created table ${name}`);
@@ -133,6 +137,7 @@ function changed(shell: Shell, before: TableDescriptor, options: Hash): TableDes
     ? 'delete'
     : options.get('METHOD') && rubyToString(options.get('METHOD') ?? null);
   const name = rubyToString(deleted ?? options.get('NAME') ?? null);
+
   if (method === undefined && options.has('NAME')) {
     const known = before.families.find((family) => family.name === name);
     return { ...before, families: withFamily(before.families, readFamily(shell, options, known)) };
@@ -142,6 +147,7 @@ function changed(shell: Shell, before: TableDescriptor, options: Hash): TableDes
     for (const key of unknown) shell.console.line(`Unknown argument ignored: ${key}`);
     return { ...before, values: { ...before.values, ...values, ...configuration } };
   }
+
   if (name === '') throw argumentError(`NAME parameter missing for ${method} method`);
   if (method === 'delete') {
     return { ...before, families: before.families.filter((family) => family.name !== name) };
@@ -149,6 +155,7 @@ function changed(shell: Shell, before: TableDescriptor, options: Hash): TableDes
   if (method !== 'table_att_unset' && method !== 'table_conf_unset') {
     throw argumentError(`Unknown method: ${method}`);
   }
+
   const { [name]: value, ...values } = before.values;
   if (value === undefined) throw argumentError(`Could not find attribute: ${name}`);
   return { ...before, values };

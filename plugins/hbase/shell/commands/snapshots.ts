@@ -117,12 +117,14 @@ export const snapshots: CommandGroup = {
     async run(shell, tables, pattern?: Value) {
       const list = await snapshotsOfTables(shell, tables, pattern);
       const agreed = await confirmDeletion(shell, list);
+
       if (list.length === 0) {
         const names = `the snapshot name regular expression ${rubyToString(pattern ?? '.*')}`;
         const expressions = `the table name regular expression ${rubyToString(tables)} and ${names}`;
         shell.console.line(`No snapshots matched ${expressions}`);
       }
       if (!agreed) return;
+
       const { snapshots } = await shell.admin();
       for (const { name } of list) {
         try {

@@ -79,6 +79,7 @@ async function createOn(
   const keys = (await shell.connection.admin.regions(descriptor.tableName))
     .map(({ region }) => region.startKey)
     .filter((key) => key !== '');
+
   try {
     await connection.admin.createTable(descriptor, keys);
   } catch (error) {

@@ -27,6 +27,7 @@ export const zkDump: ShellCommand = {
       ...(await registry.names('rs')).map((name) => ` ${name}`),
       'Quorum Server Statistics:',
     ];
+
     for (const server of quorumOf(shell.conf).split(',')) {
       const answer = await stat(shell.sys, server);
       lines.push(` ${server}`, ...answer.map((line) => `  ${line}`));
@@ -41,6 +42,7 @@ async function stat(sys: System, server: string): Promise<readonly string[]> {
   const text = await sys.promise<string>((resolve) => {
     const connection = sys.net.connect(host, Number(port), { timeoutMs: STAT_TIMEOUT_MS });
     let received = '';
+
     connection.onOpen = () => connection.write(new TextEncoder().encode('stat'));
     connection.onData = (bytes) => {
       received += textOfBytes(bytesOf(bytes));

@@ -86,6 +86,7 @@ export class Evaluator {
   private async call({ receiver, name, args: nodes, block }: Call): Promise<Value> {
     const target = receiver && (await this.evaluate(receiver));
     const args = await this.all(nodes);
+
     if (target === undefined) {
       if (block) throw notModelled(`A block after ${name} is`);
       return this.names.call(name, args);
@@ -94,6 +95,7 @@ export class Evaluator {
       await this.repeat(block, valuesFor(name, target, args));
       return target;
     }
+
     if (target !== null && typeof target === 'object' && 'inspected' in target && target.call) {
       return target.call(name, args);
     }
@@ -133,6 +135,7 @@ function rangeOf(from: Value, to: Value, isOpen: boolean): readonly Value[] {
     }
     values.push(value);
   };
+
   if (typeof from === 'bigint' && typeof to === 'bigint') {
     for (let value = from; value < to || (!isOpen && value === to); value++) add(value);
     return values;
@@ -140,6 +143,7 @@ function rangeOf(from: Value, to: Value, isOpen: boolean): readonly Value[] {
   if (typeof from !== 'string' || typeof to !== 'string') {
     throw new RubyError('ArgumentError', 'bad value for range');
   }
+
   for (let text = from; text.length <= to.length; text = successorOf(text)) {
     if (text === to && isOpen) break;
     add(text);
@@ -177,6 +181,7 @@ function operate(operator: string, left: Value, right: Value): Value {
     const type = right === null ? 'nil' : rubyClassName(right);
     throw new RubyError('TypeError', `no implicit conversion of ${type} into String`);
   }
+
   if (typeof left === 'bigint' && typeof right === 'bigint') {
     if (operator === '+') return left + right;
     if (operator === '-') return left - right;
@@ -186,6 +191,7 @@ function operate(operator: string, left: Value, right: Value): Value {
     if (operator === '/') return floored(left, right);
     if (operator === '%') return left - floored(left, right) * right;
   }
+
   throw notModelled(`The method ${rubyClassName(left)}#${operator} with ${inspect(right)} is`);
 }
 

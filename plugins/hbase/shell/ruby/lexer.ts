@@ -44,6 +44,7 @@ export function tokenize(source: string, firstLine: number): readonly Token[] {
   let at = 0;
   let line = firstLine;
   let depth = 0;
+
   const match = (pattern: RegExp): string => {
     pattern.lastIndex = at;
     const text = pattern.exec(source)?.[0] ?? '';
@@ -51,10 +52,12 @@ export function tokenize(source: string, firstLine: number): readonly Token[] {
     line += text.split('\n').length - 1;
     return text;
   };
+
   const add = (kind: Token['kind'], text: string, afterSpace: boolean, parts?: Token['parts']) => {
     const beforeSpace = /^[ \t]/.test(source.slice(at, at + 1));
     tokens.push({ kind, text, line, afterSpace, beforeSpace, ...(parts && { parts }) });
   };
+
   for (;;) {
     const afterSpace = match(BLANKS) !== '';
     const character = source[at];
@@ -69,23 +72,29 @@ export function tokenize(source: string, firstLine: number): readonly Token[] {
     if (character === '/' && startsValue(tokens.at(-1), afterSpace, source[at + 1])) {
       throw notModelled('Regular expressions are');
     }
+
     const words = match(/%[wi]([([{])([^\])}]*)[\])}]/y);
     if (words !== '') {
       const parts = words.slice(3, -1).match(/\S+/g) ?? [];
       add('words', words, afterSpace, parts.map(bytesOfText));
       continue;
     }
+
     const start = at;
     const kind = TOKENS.find(([, pattern]) => match(pattern) !== '')?.[0];
     if (!kind) throw unknownCharacter(String.fromCodePoint(source.codePointAt(start) ?? 0), line);
+
     const text = source.slice(start, at);
     if (OPENING.includes(text)) depth += 1;
     if (CLOSING.includes(text)) depth -= 1;
     if (text === '\n' && isContinued(tokens.at(-1))) continue;
+
     add(kind, text, afterSpace);
   }
+
   if (isContinued(tokens.at(-1))) throw new UnfinishedStatement('expression', depth);
   if (depth > 0) throw new UnfinishedStatement('bracket', depth);
+
   add('end', 'end-of-input', true);
   return tokens;
 }
@@ -159,10 +168,12 @@ function readText(
   const parts: (Bytes | { readonly source: string })[] = [];
   let bytes: Bytes = '';
   let at = start + 1;
+
   for (;;) {
     const [character] = source.slice(at, at + 2);
     if (character === undefined) throw new UnfinishedStatement(quote, depth);
     if (character === quote) break;
+
     if (character === '\\') {
       const [written, escaped] =
         quote === '"' ? readEscape(source, at) : readPlainEscape(source, at);
@@ -180,6 +191,7 @@ function readText(
       at += character.length;
     }
   }
+
   return { parts: [...parts, bytes], end: at + 1 };
 }
 

@@ -128,6 +128,7 @@ class Parser {
     if (kind === 'constant') {
       return this.startsArgument() ? this.call(text) : { kind: 'constant', name: text };
     }
+
     if (kind === 'name') return this.named(token);
     if (text === '[') return { kind: 'list', items: this.items(']') };
     if (text === '{') return { kind: 'hash', pairs: this.pairs() };
@@ -137,6 +138,7 @@ class Parser {
       this.expect(')');
       return inside.at(-1) ?? (LITERALS.nil as Node);
     }
+
     this.at -= 1;
     if (text === '/') throw notModelled('Regular expressions are');
     throw this.refusal();
@@ -247,6 +249,7 @@ class Parser {
   private block(): Block | undefined {
     const closing = this.isSign('{') ? '}' : this.token.text === 'do' ? 'end' : undefined;
     if (!closing) return undefined;
+
     this.advance();
     const parameters: string[] = [];
     if (this.take('|')) {
@@ -257,6 +260,7 @@ class Parser {
         else if (text !== ',') throw this.unexpected(this.at - 1);
       }
     }
+
     return { parameters, body: this.body(closing, parameters) };
   }
 

@@ -42,6 +42,7 @@ export async function readBlockRange(
     const what = `for file ${src}, for pool ${block.poolId} block ${block.id}_${block.stamp}`;
     checkStatus(response.header, `for OP_READ_BLOCK, ${ends}, ${what}`);
     onAccepted?.();
+
     const bytes = new Uint8Array(length);
     let at = 0;
     for (;;) {
@@ -54,6 +55,7 @@ export async function readBlockRange(
       at += data.length;
     }
     if (at < length) throw ioError('Unexpected EOS from the reader');
+
     channel.send({ status: 'CHECKSUM_OK' } satisfies ClientReadStatus);
     return bytes;
   } finally {

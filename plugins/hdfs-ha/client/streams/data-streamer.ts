@@ -119,6 +119,7 @@ export class DataStreamer {
   private async advance(): Promise<void> {
     const { client, pipeline, sent, window } = this;
     const next = window[sent];
+
     if (pipeline.stage === 'PIPELINE_CLOSE') {
       return sent > 0 ? this.change.wait() : pipeline.endBlock();
     }
@@ -128,6 +129,7 @@ export class DataStreamer {
       return fatal ? this.close(fatal) : this.listen();
     }
     if (next) return next.last && sent > 0 ? this.change.wait() : this.send(next);
+
     const idleMs = client.sys.clock.monotonic() - this.quietSinceMs;
     const restMs = client.conf.read(hdfsKeys['dfs.client.socket-timeout']) / 2 - idleMs;
     return restMs < 1 ? this.send(HEARTBEAT) : this.change.wait(restMs);
@@ -138,6 +140,7 @@ export class DataStreamer {
     const { seqno, offset, data, last, sync } = packet;
     if (last) pipeline.stage = 'PIPELINE_CLOSE';
     if (packet !== HEARTBEAT) this.sent += 1;
+
     const header: PacketHeader = { seqno, offset, last, sync, checksum: crc32c(data) };
     const channel = pipeline.channel!;
     try {
@@ -147,6 +150,7 @@ export class DataStreamer {
       pipeline.suspect ??= 0;
       throw error;
     }
+
     this.quietSinceMs = client.sys.clock.monotonic();
     pipeline.bytesSent = Math.max(pipeline.bytesSent, offset + data.length);
   }
@@ -155,6 +159,7 @@ export class DataStreamer {
     const { client, pipeline } = this;
     pipeline.disconnect();
     this.sent = 0;
+
     if (this.repairsLeft-- === 0) {
       const block = pipeline.block && extendedName(pipeline.block);
       const text = `Error recovering pipeline for writing ${block}. Already retried 5 times for the same packet.`;
@@ -162,8 +167,10 @@ export class DataStreamer {
       const why = 'Failing write. Tried pipeline recovery 5 times without success.';
       return this.close(ioError(why));
     }
+
     const fatal = await pipeline.rebuild();
     if (fatal || this.isClosed) return this.close(fatal);
+
     // In the close stage, the recovery has already finalized the replicas, so the last packet is done.
     if (pipeline.stage === 'PIPELINE_CLOSE') this.slide();
     else this.listen();
@@ -184,6 +191,7 @@ export class DataStreamer {
     const name = extendedName(pipeline.block!);
     pipeline.stage = 'DATA_STREAMING';
     this.quietSinceMs = client.sys.clock.monotonic();
+
     const isCurrent = () => pipeline.channel === channel;
     client.sys.thread(`ResponseProcessor for block ${name}`).run(async () => {
       const error = await exceptionOf(async () => {
@@ -193,6 +201,7 @@ export class DataStreamer {
         }
       });
       if (!error || !isCurrent()) return;
+
       this.error = error;
       pipeline.suspect ??= 0;
       client.log.warn(STREAMER_LOG, `Exception for ${name}`, error);
@@ -211,11 +220,13 @@ export class DataStreamer {
       throw ioError(text);
     }
     if (seqno === HEARTBEAT_SEQNO) return false;
+
     const oldest = this.sent > 0 ? this.window[0] : undefined;
     if (oldest?.seqno !== seqno) {
       const text = `ResponseProcessor: Expecting seqno ${oldest?.seqno} for block ${name} but received ${seqno}`;
       throw ioError(text);
     }
+
     pipeline.block = { ...pipeline.block!, bytes: oldest.offset + oldest.data.length };
     this.slide();
     return oldest.last;

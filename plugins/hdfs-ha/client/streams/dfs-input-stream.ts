@@ -67,6 +67,7 @@ export class DFSInputStream {
         const last = Math.min(end - located.offset, located.block.bytes);
         return reader.read(from - located.offset, last);
       }
+
       const offset = from - located.offset;
       const length = Math.min(located.block.bytes, end - located.offset) - offset;
       for (const node of located.locations.filter(({ uuid }) => !this.deadNodes.has(uuid))) {
@@ -87,6 +88,7 @@ export class DFSInputStream {
     const { client, src } = this;
     const { block } = located;
     const name = extendedName(block);
+
     let isConnected = false;
     try {
       return await readBlockRange(client, node, { src, block, offset, length }, () => {
@@ -94,6 +96,7 @@ export class DFSInputStream {
       });
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
+
       if (!isConnected) {
         const what = `/${xferAddress(node)} for file ${src} for block ${name}`;
         client.log.warn(
@@ -110,6 +113,7 @@ export class DFSInputStream {
         const what = `${name} of ${src} from ${datanodeName(node)}`;
         client.log.warn(LOG, `Exception while reading from ${what}`, error);
       }
+
       return undefined;
     }
   }
@@ -130,18 +134,22 @@ export class DFSInputStream {
     const list = (nodes: Iterable<DatanodeInfo>) =>
       [...nodes].map((node) => ` ${datanodeName(node)}`).join('');
     const seen = ` No live nodes contain current block Block locations:${list(locations)} Dead nodes: ${list(deadNodes.values())}`;
+
     log.warn(
       LOG,
       `No live nodes contain block ${name} after checking nodes = ${datanodeNames(locations)}, ignoredNodes = null`,
     );
+
     if (round >= conf.read(hdfsKeys['dfs.client.max.block.acquire.failures'])) {
       const why = `Could not obtain block: ${name} file=${src}${seen}`;
       log.warn(LOG, `${why}. Throwing a BlockMissingException`);
       throw new JavaException(BLOCK_MISSING, why);
     }
+
     if (locations.length === 0) log.info(LOG, `No node available for ${name} file=${src}`);
     const plan = 'Will get new block locations from namenode and retry...';
     log.info(LOG, `Could not obtain ${name} from any node: ${seen}. ${plan}`);
+
     const stepMs = conf.read(hdfsKeys['dfs.client.retry.window.base']);
     const chance = sys.random('DFSInputStream').int(0, 999_999) / 1_000_000;
     const waitMs = stepMs * round + stepMs * (round + 1) * chance;

@@ -79,6 +79,7 @@ export class DFSOutputStream implements FileOutput {
     const file = { ...fileOf(src, status), favoredNodes };
     const policy = ecPolicyById(status.ecPolicy ?? 0);
     const previous = lastBlock?.block ?? null;
+
     if (policy) return new DFSStripedOutputStream(client, file, policy, previous);
     if (newBlock) return new DFSOutputStream(client, file, null, previous);
     if (lastBlock && lastBlock.block.bytes === status.blockSize) {
@@ -107,6 +108,7 @@ export class DFSOutputStream implements FileOutput {
 
   async close(): Promise<void> {
     if (!this.isOpen) return;
+
     this.isOpen = false;
     try {
       if (this.streamer.isClosed && this.streamer.error) throw this.streamer.error;

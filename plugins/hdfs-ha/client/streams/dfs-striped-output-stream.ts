@@ -93,6 +93,7 @@ export class DFSStripedOutputStream implements FileOutput {
     this.isGroupOpen = true;
     this.groups += 1;
     this.writers = [];
+
     for (let unit = 0; unit < policy.dataUnits + policy.parityUnits; unit += 1) {
       const node = locations[striped!.units.indexOf(unit)];
       if (node) {
@@ -126,6 +127,7 @@ export class DFSStripedOutputStream implements FileOutput {
     const { policy } = this;
     const working = this.writers.map(async (writer, unit) => {
       if (!writer) return;
+
       try {
         await body(writer, unit);
       } catch (error) {
@@ -136,8 +138,10 @@ export class DFSStripedOutputStream implements FileOutput {
       }
     });
     await Promise.all(working);
+
     const failed = this.failedUnits;
     if (failed <= policy.parityUnits) return;
+
     const limit = `the number of parity blocks = ${policy.parityUnits}`;
     throw ioError(`Failed: the number of failed blocks = ${failed} > ${limit}`);
   }

@@ -67,8 +67,10 @@ export class LeaseRenewer {
       return true;
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
+
       const seconds = Math.floor(elapsedMs() / 1_000);
       const hardLimitMs = conf.read(hdfsKeys['dfs.namenode.lease-hard-limit-sec']);
+
       if (isJava(error, JAVA.socketTimeout)) {
         const text = `Failed to renew lease for [${clientName}] for ${seconds} seconds.  Aborting ...`;
         log.warn('impl.LeaseRenewer', text, error);
@@ -82,6 +84,7 @@ export class LeaseRenewer {
         const text = `Failed to renew lease for [${clientName}] for ${seconds} seconds.  Will retry shortly ...`;
         log.warn('impl.LeaseRenewer', text, error);
       }
+
       return false;
     }
   }

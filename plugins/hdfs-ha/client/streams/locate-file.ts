@@ -25,20 +25,24 @@ export async function locateFile(client: DFSClient, src: string): Promise<Locate
   for (let left = RETRIES; left > 0; left--) {
     const located = await client.locateBlocks(src);
     if (located === null) throw ioError(`Cannot open filename ${src}`);
+
     const { blocks, fileLength, lastBlockComplete } = located;
     const open = lastBlockComplete ? undefined : blocks.at(-1);
     if (!open) return { length: fileLength, blocks };
+
     const isUnreported = open.locations.length === 0 && open.block.bytes > 0;
     if (!isUnreported) {
       const bytes = await visibleBytes(client, src, open);
       const measured = { ...open, block: { ...open.block, bytes } };
       return { length: open.offset + bytes, blocks: blocks.with(-1, measured) };
     }
+
     const why =
       'Last block locations not available. Datanodes might not have reported blocks completely.';
     client.log.warn('hdfs.DFSClient', `${why} Will retry for ${left} times`);
     await client.sys.sleep(RETRY_MS);
   }
+
   throw ioError('Could not obtain the last block locations.');
 }
 
@@ -53,10 +57,12 @@ async function visibleBytes(client: DFSClient, src: string, open: LocatedBlock):
     if (typeof answer === 'number') return answer;
     errors.push(answer);
   }
+
   // No DataNode has the replica yet: the pipeline is still being set up.
   if (errors.every(({ javaClass }) => javaClass === REPLICA_NOT_FOUND)) return 0;
   const size = `getBlockSize()=${block.bytes}; corrupt=${corrupt}; offset=${offset}`;
   const where = `locs=[${locations.map(datanodeName).join(', ')}]`;
+
   throw new JavaException(
     'org.apache.hadoop.hdfs.CannotObtainBlockLengthException',
     `Cannot obtain block length for LocatedBlock{${extendedName(block)}; ${size}; ${where}} of ${src}`,

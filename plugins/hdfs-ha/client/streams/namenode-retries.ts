@@ -51,6 +51,7 @@ export async function allocateBlock(
     log.warn(LOG, `NotReplicatedYetException sleeping ${src} retries left ${retriesLeft}`);
     await sys.sleep(pauseMs);
   }
+
   return ask();
 }
 
@@ -70,6 +71,7 @@ export async function completeFile(
     if (isLate) log.info(LOG, `Could not complete ${src} retrying...`);
   }
   if (await ask()) return;
+
   const why = `Unable to close file because the last block ${last && extendedName(last)} does not have enough number of replicas.`;
   throw ioError(why);
 }

@@ -42,10 +42,12 @@ export async function replaceLostDataNode(pipeline: Pipeline): Promise<readonly 
     policy === 'ALWAYS' || (policy === 'DEFAULT' && file.replication >= 3 && isAtRisk);
   if (!isWanted || nodes.length >= file.replication || pipeline.stage === 'PIPELINE_CLOSE')
     return nodes;
+
   const found = await resultOrException(() => addDataNode(pipeline, pipeline.failed));
   if (!(found instanceof JavaException)) return found;
   if (!conf.read(hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.best-effort']))
     throw found;
+
   const text = `Failed to replace datanode. Continue with the remaining datanodes since ${KEYS}.best-effort is set to true.`;
   log.warn(STREAMER_LOG, text, found);
   return nodes;
@@ -71,6 +73,7 @@ async function addDataNode(
     if (tried + 1 === TRIES) throw error;
     return addDataNode(pipeline, [...excluded, newcomer]);
   }
+
   const least = conf.read(
     hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.min-replication'],
   );
@@ -79,6 +82,7 @@ async function addDataNode(
     log.warn(STREAMER_LOG, text);
     return existing;
   }
+
   throw ioError(
     `Failed to replace a bad datanode on the existing pipeline due to no more good datanodes being available to try. (Nodes: current=${datanodeNames(locations)}, original=${datanodeNames(existing)}). The current failed datanode replacement policy is ${conf.read(hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.policy'])}, and a client may configure this via '${KEYS}.policy' in its configuration.`,
   );

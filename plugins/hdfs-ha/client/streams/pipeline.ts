@@ -111,6 +111,7 @@ export class Pipeline {
   /** Sets up the pipeline for the next packet. Returns a fatal error, if there is one. @throws JavaException */
   async begin(): Promise<JavaException | undefined> {
     if (this.stage === 'PIPELINE_SETUP_APPEND') return this.rebuild();
+
     const { client, file, excludedUntilMs, block: previous } = this;
     const { clientName, conf, namenode, sys } = client;
     const retries = hdfsKeys['dfs.client.block.write.retries'];
@@ -118,6 +119,7 @@ export class Pipeline {
     const exclusionMs = conf.read(
       hdfsKeys['dfs.client.write.exclude.nodes.cache.expiry.interval.millis'],
     );
+
     for (let tried = 0; tried < tries; tried++) {
       this.suspect = undefined;
       const excluded = [...excludedUntilMs.keys()].filter(
@@ -125,8 +127,10 @@ export class Pipeline {
       );
       const located = await allocateBlock(client, file, previous, excluded);
       this.take(located, 0);
+
       const bad = await this.connect(this.stage, 0);
       if (!bad) return undefined;
+
       const { block } = located;
       this.warn(`Abandoning ${extendedName(block)}`);
       await namenode.abandonBlock({ block, fileId: file.fileId, src: file.src, clientName });
@@ -135,6 +139,7 @@ export class Pipeline {
       excludedUntilMs.set(bad.uuid, sys.clock.monotonic() + exclusionMs);
       this.block = null;
     }
+
     sys.ranOut(retries.name, tries - 1);
     throw ioError('Unable to create new block.');
   }
@@ -160,6 +165,7 @@ export class Pipeline {
       this.warn(why);
       return ioError(why);
     }
+
     if (suspect !== undefined && this.awaitsRestartOf(suspect)) {
       const { conf, sys } = this.client;
       await sys.sleep(Math.min(conf.read(RESTART_TIMEOUT), RESTART_POLL_MS));
@@ -167,9 +173,11 @@ export class Pipeline {
     } else if (suspect !== undefined) {
       const [all, bad] = [datanodeNames(nodes), nodes[suspect]!];
       this.nodes = nodes.filter((node) => node !== bad);
+
       if (this.nodes.length === 0) {
         return ioError(`All datanodes ${all} are bad. Aborting...`);
       }
+
       this.warn(
         `Error Recovery for ${extendedName(oldBlock)} in pipeline ${all}: datanode ${suspect}(${datanodeName(bad)}) is ${this.restart?.node === bad ? 'restarting' : 'bad'}.`,
       );
@@ -178,10 +186,12 @@ export class Pipeline {
       this.suspect = undefined;
     }
     this.nodes = await replaceLostDataNode(this);
+
     const { stamp } = (await namenode.updateBlockForPipeline({ block: oldBlock, clientName }))
       .block;
     const stage = suspect === undefined ? this.stage : RECOVERY[this.stage];
     if (await this.connect(stage, stamp)) return this.rebuild();
+
     this.restart = undefined;
     const newBlock = { ...oldBlock, stamp };
     const storageIds = this.nodes.map((node) => node.storageIds[0] ?? '');
@@ -239,6 +249,7 @@ export class Pipeline {
       maxBytesRcvd: this.bytesSent,
       newStamp,
     };
+
     let [channel, blamed]: [DataChannel | undefined, string] = [undefined, ''];
     const error = await exceptionOf(async () => {
       channel = await DataChannel.connect(client.sys, address, xferPort, readTimeout(client, 0));
@@ -247,8 +258,10 @@ export class Pipeline {
       blamed = header.firstBadLink;
       checkStatus(header, `ack with firstBadLink as ${blamed}`);
     });
+
     this.channel = channel;
     if (!error) return undefined;
+
     this.disconnect();
     this.warn(`Exception in createBlockOutputStream ${this}`, error);
     this.suspect = Math.max(0, nodes.map(xferAddress).indexOf(blamed));

@@ -55,11 +55,13 @@ export class StripedReader {
     const { client, src, group, dead } = this;
     const node = group.locations[group.striped!.units.indexOf(unit)];
     if (!node || dead.has(node.uuid)) return undefined;
+
     const block = { ...group.block, id: group.block.id + unit };
     try {
       return await readBlockRange(client, node, { src, block, offset, length });
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
+
       dead.set(node.uuid, node);
       if (isJava(error, CHECKSUM_EXCEPTION)) {
         const where = `${extendedName(block)} from ${datanodeName(node)} at ${offset}`;
@@ -67,8 +69,10 @@ export class StripedReader {
         await this.namenode?.reportBadBlocks({ blocks: [{ ...group, block, locations: [node] }] });
         return undefined;
       }
+
       const what = `/${xferAddress(node)} for block${extendedName(block)}`;
       client.log.warn(LOG, `Failed to connect to ${what}`, error);
+
       const lost = 'are unavailable and all striping blocks on them are lost.';
       client.log.warn(LOG, `${datanodeNames([node])} ${lost} IgnoredNodes = null`);
       return undefined;

@@ -66,6 +66,7 @@ export class UnitWriter {
       maxBytesRcvd: 0,
       newStamp: block.stamp,
     };
+
     try {
       channel.send(request);
       const { header } = await channel.receive<BlockOpResponse>(patience);

@@ -86,12 +86,14 @@ async function run(process: HadoopProcess, args: readonly string[], tool: AdminT
   const [name, ...rest] = args;
   if (name === undefined) return usage(sys, tool);
   if (name === '-help') return help(sys, tool, rest);
+
   const command = Object.hasOwn(tool.commands, name) && tool.commands[name];
   if (!command) {
     sys.stderr.write(`Can't understand command '${name}'\n`);
     if (!name.startsWith('-')) sys.stderr.write('Command names must start with dashes.\n');
     return usage(sys, tool);
   }
+
   try {
     const help = formatHelp(tool.help.get(name.slice(1))!);
     return await command(new AdminCall(process, name, help, rest));

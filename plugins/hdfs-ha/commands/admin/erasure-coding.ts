@@ -136,10 +136,12 @@ async function setPolicy(call: AdminCall): Promise<number> {
   const policy = takeOption('-policy', call.rest);
   const isReplicated = call.has('-replicate');
   call.refuseRest();
+
   if (policy !== undefined && isReplicated) {
     const why = '-replicate and -policy cannot been used at the same time';
     return call.sys.fail(2, `-setPolicy: ${why}`);
   }
+
   const set = async (namenode: NameNode, src: string) => {
     const name = isReplicated ? REPLICATION : (policy ?? null);
     await namenode.setErasureCodingPolicy({ src, policy: name });
@@ -149,12 +151,14 @@ async function setPolicy(call: AdminCall): Promise<number> {
     const warning = `setting erasure coding policy ${NOT_CONVERTED} ${what}`;
     call.sys.print(`Warning: ${warning} erasure coding policy`);
   };
+
   return call.onNameNode(path, set, 3);
 }
 
 function unsetPolicy(call: AdminCall): Promise<number> {
   const path = call.required('-path', 'Please specify a path.');
   call.refuseRest();
+
   return call.onNameNode(path, async (namenode, src) => {
     try {
       await namenode.unsetErasureCodingPolicy({ src });
@@ -162,8 +166,10 @@ function unsetPolicy(call: AdminCall): Promise<number> {
       if (!isJava(error, HDFS_EXCEPTION.noEcPolicySet)) throw error;
       return call.sys.fail(2, `NoECPolicySetException: ${error.message}\n${REPLICATE_HINT}`);
     }
+
     call.sys.print(`Unset erasure coding policy from ${path}`);
     if (await isEmpty(namenode, src)) return;
+
     call.sys.print(`Warning: unsetting erasure coding policy ${NOT_CONVERTED} replicated data.`);
   });
 }

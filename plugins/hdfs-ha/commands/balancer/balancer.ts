@@ -48,6 +48,7 @@ async function run({ sys, conf, log }: HadoopProcess, args: readonly string[]): 
 async function serve(run: BalancerRun): Promise<number> {
   const { sys, conf, log, parameters } = run;
   if (!parameters.isService) return balance(run);
+
   // Installs signal handlers now, because with `-asService` a round can fail before it connects and then sleep.
   cleanUpOnSignals(sys, []);
   const intervalMs = conf.read(hdfsKeys['dfs.balancer.service.interval']);
@@ -63,6 +64,7 @@ async function serve(run: BalancerRun): Promise<number> {
       const text = `Encounter exception while do balance work. Already tried ${failures} times`;
       log.warn(BALANCER_LOG, text, error);
     }
+
     const wait = `will wait for ${elapsedText(intervalMs)} for next round`;
     log.info(BALANCER_LOG, `Finished one round, ${wait}`);
     await sys.sleep(intervalMs);
@@ -77,12 +79,15 @@ async function balance(run: BalancerRun): Promise<number> {
   const { blockPools, excluded, included, sources, maxIdleIterations } = parameters;
   say(`namenodes  = [${uris.join(', ')}]`);
   say(`parameters = ${parameters}`);
+
   for (const [name, hosts] of Object.entries({ included, excluded, source: sources })) {
     say(`${name} nodes = [${[...hosts].join(', ')}]`);
   }
+
   sys.print(
     'Time Stamp               Iteration#  Bytes Already Moved  Bytes Left To Move  Bytes Being Moved  NameNode',
   );
+
   return withConnectors(run, 'Balancer', uris, maxIdleIterations, async (connectors) => {
     for (let iteration = 0, isDone = false; !isDone; iteration++) {
       isDone = true;
@@ -98,6 +103,7 @@ async function balance(run: BalancerRun): Promise<number> {
       }
       if (!isDone) await sys.sleep(iterationPauseMs(conf));
     }
+
     return EXIT.success;
   });
 }

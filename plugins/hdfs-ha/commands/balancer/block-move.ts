@@ -38,6 +38,7 @@ export async function moveBlock(
     log.info(DISPATCHER_LOG, `Cancel moving ${moveText(move)} as ${why}`);
     throw ioError('Block move cancelled.');
   }
+
   log.info(DISPATCHER_LOG, `Start moving ${moveText(move)}`);
   const timeout = hdfsKeys['dfs.balancer.block-move.timeout'];
   const key = timeout.name;
@@ -45,6 +46,7 @@ export async function moveBlock(
   const { address, xferPort } = move.target.datanode;
   const channel = await DataChannel.connect(sys, address, xferPort, { ms: CONNECT_MS, key });
   const beganMs = sys.clock.monotonic();
+
   try {
     const request: ReplaceBlock = {
       op: 'REPLACE_BLOCK',
@@ -54,6 +56,7 @@ export async function moveBlock(
       proxySource: move.proxy.datanode,
     };
     channel.send(request);
+
     for (;;) {
       const { header } = await channel.receive<BlockOpResponse>({ ms: 5 * CONNECT_MS, key });
       if (header.status !== 'IN_PROGRESS') {

@@ -54,16 +54,19 @@ export class Dispatcher {
     const { clock } = sys;
     const offer = new Set<MovableBlock>();
     const isWanted = () => source.scheduledBytes > 0 && !this.isOver;
+
     let movedMs = clock.monotonic();
     const startWhatFits = () => {
       while (isWanted() && this.startOne(source, offer)) movedMs = clock.monotonic();
       for (const block of this.moved) offer.delete(block);
     };
+
     for (let unlisted = 2 * source.scheduledBytes; unlisted > 0 && isWanted(); startWhatFits()) {
       const bytes = await this.list(source, unlisted, offer);
       if (bytes === 0) return;
       unlisted -= bytes;
     }
+
     // Keeps retrying the remaining blocks, whose DataNodes are backed off after an error.
     for (; offer.size > 0 && isWanted(); startWhatFits()) {
       const idleMs = Math.trunc(clock.monotonic() - movedMs);
@@ -75,6 +78,7 @@ export class Dispatcher {
       await sys.sleep(CHOICE_PAUSE_MS);
     }
     if (!this.isOver) return;
+
     const seconds = Math.trunc(this.maxMs / 1_000);
     this.info(
       `The maximum iteration time (${seconds} seconds) has been reached. Stopping ${source}`,
@@ -97,6 +101,7 @@ export class Dispatcher {
       log.warn(DISPATCHER_LOG, 'Exception while getting reportedBlock list', listed);
       return 0;
     }
+
     for (const { block, datanodes, types } of listed) {
       const known = this.blocks.get(block.id) ?? { block, locations: [] };
       known.locations = datanodes.flatMap(
@@ -105,6 +110,7 @@ export class Dispatcher {
       this.blocks.set(block.id, known);
       if (source.tasks.some(({ target }) => this.canMove(known, source, target))) offer.add(known);
     }
+
     return listed.reduce((sum, { block }) => sum + block.bytes, 0);
   }
 
@@ -114,14 +120,17 @@ export class Dispatcher {
       !this.executor.isDelayed(target) &&
       this.canMove(block, source, target) &&
       this.proxyFor(block, target);
+
     const task = source.tasks.find(({ target }) => [...offer].some(fits(target)));
     if (!task) return false;
+
     const { target } = task;
     const chosen = [...offer].find(fits(target))!;
     this.moved.add(chosen);
     source.scheduledBytes -= chosen.block.bytes;
     task.bytes -= chosen.block.bytes;
     if (task.bytes <= 0) source.tasks.splice(source.tasks.indexOf(task), 1);
+
     const proxy = this.proxyFor(chosen, target)!;
     this.executor.execute({ block: chosen.block, source, target, proxy });
     return true;

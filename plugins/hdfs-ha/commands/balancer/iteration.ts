@@ -62,6 +62,7 @@ export async function runBalancerIteration(
 ): Promise<number> {
   const { sys } = run;
   checkLimits(run);
+
   const { exit, bytesLeftToMove, bytesBeingMoved } = await move(run, connector).catch((error) => {
     if (!isIoException(error)) throw error;
     sys.print(`${exceptionText(error)}.  Exiting ...`);
@@ -97,20 +98,24 @@ async function move(run: BalancerRun, connector: NameNodeConnector): Promise<Out
   const { bytesLeftToMove } = plan;
   if (bytesLeftToMove === 0) return { exit: EXIT.success, bytesLeftToMove, bytesBeingMoved: 0 };
   say(`Need to move ${byteDesc(bytesLeftToMove)} to make the cluster balanced.`);
+
   // During an upgrade, DataNodes keep deleted replicas, so a move frees no space.
   if (!run.parameters.runsDuringUpgrade && (await connector.isUpgrading())) {
     sys.stderr.write(`${NOT_FINALIZED}\n`);
     log.error(BALANCER_LOG, NOT_FINALIZED);
     return { exit: EXIT.unfinalizedUpgrade, bytesLeftToMove, bytesBeingMoved: -1 };
   }
+
   const bytesBeingMoved = plan.choose();
   if (bytesBeingMoved === 0) {
     sys.print('No block can be moved. Exiting...');
     return { exit: EXIT.noMoveBlock, bytesLeftToMove, bytesBeingMoved };
   }
+
   const tasks = [...plan.sources].reduce((count, source) => count + source.tasks.length, 0);
   say(`Will move ${byteDesc(bytesBeingMoved)}  in this iteration for ${connector}`);
   say(`Total target DataNodes in this iteration: ${tasks}`);
+
   const moved = await new Dispatcher(connector, plan).run();
   const exit = connector.shouldContinue(moved) ? EXIT.inProgress : EXIT.noMoveProgress;
   return { exit, bytesLeftToMove, bytesBeingMoved };
@@ -126,6 +131,7 @@ async function planFor(run: BalancerRun, { client }: NameNodeConnector): Promise
     return datanode.adminState === 'Normal' && isIncluded && !isDataNodeListed(excluded, datanode);
   });
   const shuffled = sys.random('Balancer').shuffle(used);
+
   for (const { datanode } of shuffled) {
     const path = `${datanode.rack ?? DEFAULT_RACK}/${xferAddress(datanode)}`;
     log.info('net.NetworkTopology', `Adding a new node: ${path}`);

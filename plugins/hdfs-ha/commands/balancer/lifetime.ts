@@ -33,6 +33,7 @@ export async function withConnectors(
 ): Promise<number> {
   const connectors = new Set<NameNodeConnector>();
   cleanUpOnSignals(sys, connectors);
+
   try {
     for (const uri of uris) {
       connectors.add(await NameNodeConnector.open(sys, conf, uri, maxIdleIterations, tool));

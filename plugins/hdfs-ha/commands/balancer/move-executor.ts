@@ -62,6 +62,7 @@ export class MoveExecutor {
       executor = { threads, running: 0, queue: [] };
       this.executors.set(move.target, executor);
     }
+
     executor.queue.push(move);
     if (executor.running < executor.threads) void this.work(executor);
   }

@@ -53,6 +53,7 @@ export class NameNodeConnector {
     const qps = conf.read(hdfsKeys['dfs.namenode.get-blocks.max-qps']);
     const limit = `will be rate-limited to ${qps} per second`;
     if (qps > 0) fs.client.log.info(LOGGER, `getBlocks calls for ${uri} ${limit}`);
+
     const namenode = createProxy<NamenodeProtocol>(
       fs.client,
       fs.client.authority,
@@ -60,6 +61,7 @@ export class NameNodeConnector {
     );
     const { blockPoolId } = await namenode.versionRequest({});
     await namenode.getBlockKeys({});
+
     const idFile = await markRunning(fs, tool);
     return new NameNodeConnector(tool, fs, namenode, blockPoolId, idFile, maxIdleIterations);
   }

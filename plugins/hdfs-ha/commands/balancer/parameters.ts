@@ -62,11 +62,13 @@ function parse(sys: System, log: Logger, args: readonly string[]): BalancerParam
   const say = (text: string) => log.info(BALANCER_LOG, text);
   const all = `[${args.join(', ')}]`;
   const words = [...args];
+
   const next = (missing: string): string => {
     const word = words.shift();
     if (word === undefined) throw illegalArgument(missing);
     return word;
   };
+
   const hosts = (type: string): ReadonlySet<string> => {
     const word = next(`List of ${type} nodes | -f <filename> is missing: args=${all}`);
     if (word.toLowerCase() !== '-f') return listOf(word);
@@ -76,6 +78,7 @@ function parse(sys: System, log: Logger, args: readonly string[]): BalancerParam
       return new Set(readHostList(sys, { path, format: 'text' }).entries.map(({ name }) => name));
     throw illegalArgument(`Failed to read ${type} node list from file: ${file}`);
   };
+
   const options: Readonly<Record<string, () => void>> = {
     '-threshold': () => {
       parameters.threshold = thresholdOf(sys, next(`Threshold value is missing: args = ${all}`));
@@ -115,6 +118,7 @@ function parse(sys: System, log: Logger, args: readonly string[]): BalancerParam
       say('Balancer will run as a long running service');
     },
   };
+
   const given = new Set<string>();
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     const name = word.toLowerCase();
@@ -123,6 +127,7 @@ function parse(sys: System, log: Logger, args: readonly string[]): BalancerParam
     read();
     given.add(name);
   }
+
   if (given.has('-exclude') && given.has('-include')) {
     throw illegalArgument('-exclude and -include options cannot be specified together.');
   }

@@ -65,6 +65,7 @@ export class MovePlan {
     const averages = new Map(
       STORAGE_TYPES.map((type) => [type, utilization(nodes.filter((node) => node.type === type))]),
     );
+
     for (const node of nodes) {
       const { type } = node;
       const average = averages.get(type)!;
@@ -75,17 +76,20 @@ export class MovePlan {
         this.say(`${name} has ${level} but it is not specified as a source; skipping it.`);
         continue;
       }
+
       const apart = Math.abs(own - average);
       const bytesOf = (percent: number) => Math.trunc((percent * node.capacity) / 100);
       const isSource = own > average;
       const room = isSource ? maxBytes : Math.min(maxBytes, node.free);
       const group = new StorageGroup(node.datanode, Math.min(room, bytesOf(apart)), type);
       this.groups.set(groupKey(node.datanode.uuid, type), group);
+
       const within = isSource ? 'aboveAvgUtilized' : 'belowAvgUtilized';
       const beyond = isSource ? 'overUtilized' : 'underUtilized';
       const level = apart > threshold ? beyond : within;
       this.rated.push({ group, level, excessBytes: bytesOf(apart - threshold) });
     }
+
     const outliers = Object.entries({
       'over-utilized': 'overUtilized',
       underutilized: 'underUtilized',
@@ -114,6 +118,7 @@ export class MovePlan {
         }
       }
     }
+
     return sum([...this.sources].map(({ scheduledBytes }) => scheduledBytes));
   }
 
@@ -156,6 +161,7 @@ function usageByType(
 ): readonly Usage[] {
   const usedIn = ({ dfsUsed, blockPoolUsed }: StorageReport) =>
     policy === 'Pool' ? blockPoolUsed : dfsUsed;
+
   return reports.flatMap(({ datanode, storages }) =>
     STORAGE_TYPES.flatMap((type) => {
       const own = storages.filter((storage) => (storage.type ?? 'DISK') === type);

@@ -36,6 +36,7 @@ async function run({ sys, conf }: HadoopProcess, [word = '', ...args]: readonly 
     sys.print(`${command.usage}\n${command.help}\n`);
     return name === 'help' ? 0 : 1;
   }
+
   try {
     return await command.run(sys, args, conf);
   } catch (error) {

@@ -14,6 +14,7 @@ export const recoverLease: DebugCommand = {
   async run(sys, args, conf) {
     const typed = takeOption('-path', args);
     const retries = takeOption('-retries', args) ?? '1';
+
     if (typed === undefined) {
       return sys.fail(1, 'You must supply a -path argument to recoverLease.');
     }
@@ -21,11 +22,13 @@ export const recoverLease: DebugCommand = {
       const why = `java.lang.NumberFormatException: For input string: "${retries}"\n`;
       return sys.fail(1, `Failed to parse the argument to -retries: ${why}`);
     }
+
     const { scheme, authority, path: src } = parsePath(typed);
     if (scheme !== undefined && scheme !== 'hdfs') {
       const needed = `needed scheme hdfs, but got: ${scheme}`;
       return sys.fail(1, `Invalid filesystem for path ${typed}: ${needed}`);
     }
+
     const { client } = DistributedFileSystem.of(sys, conf, authority && `hdfs://${authority}`);
     const most = Number(retries);
     for (let tries = 1; ; tries++) {
@@ -44,10 +47,12 @@ export const recoverLease: DebugCommand = {
         }
       }
       if (tries >= most) break;
+
       sys.fail(1, `Retrying in ${PAUSE_MS} ms...`);
       await sys.sleep(PAUSE_MS);
       sys.fail(1, `Retry #${tries}`);
     }
+
     const after = most === 1 ? '1 try.' : `${most} tries.`;
     return sys.fail(1, `Giving up on recoverLease for ${typed} after ${after}`);
   },

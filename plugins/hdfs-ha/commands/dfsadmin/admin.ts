@@ -55,6 +55,7 @@ export async function onAllNameNodes<T>(
   const { sys, client } = context;
   const nameNodes = allNameNodes(context);
   if (!nameNodes) return sys.print(succeeded(await call(client.namenode)));
+
   const failures: JavaException[] = [];
   for (const { name, proxy } of nameNodes) {
     const result = await resultOrException(() => call(proxy));

@@ -34,11 +34,13 @@ const saveNamespace: AdminCommand = {
     const txGap = isShutdown
       ? conf.read(hdfsKeys['dfs.namenode.checkpoint.txns']) * WINDOW_PERIODS
       : 0;
+
     if (isShutdown) {
       sys.print(
         `Do checkpoint if necessary before stopping namenode. The time window is ${timeWindow} seconds, and the transaction gap is ${txGap}`,
       );
     }
+
     await onAllNameNodes(
       context,
       'Save namespace',
@@ -78,11 +80,13 @@ const metasave: AdminCommand = {
     const { sys, client } = context;
     const created = `Created metasave file ${filename} in the log directory of namenode`;
     const failures: JavaException[] = [];
+
     const nameNodes = allNameNodes(context);
     if (!nameNodes) {
       await client.namenode.metaSave({ filename });
       sys.print(`${created} ${context.fs.uri}`);
     }
+
     for (const { name, proxy } of nameNodes ?? []) {
       const error = await exceptionOf(() => proxy.metaSave({ filename }));
       if (error?.javaClass === JAVA.standby) {

@@ -91,9 +91,11 @@ const triggerBlockReport: AdminCommand = {
     const at = words.indexOf('-namenode');
     const [, namenode] = at < 0 ? [] : words.splice(at, 2);
     const incremental = words.includes('-incremental');
+
     const [datanode, ...others] = words.filter((word) => word !== '-incremental');
     if (datanode === undefined) return sys.fail(1, 'You must specify a host:port pair.');
     if (others.length > 0) return sys.fail(1, `Can't understand arguments: ${others.join(' ')}`);
+
     const error = await exceptionOf(() =>
       proxyOf(client, datanode).triggerBlockReport({
         incremental,
@@ -101,6 +103,7 @@ const triggerBlockReport: AdminCommand = {
       }),
     );
     if (error) return sys.fail(1, `triggerBlockReport error: ${error.text}`);
+
     const kind = incremental ? 'an incremental' : 'a full';
     const to = namenode === undefined ? '' : ` to namenode ${namenode}`;
     sys.print(`Triggering ${kind} block report on ${datanode}${to}.`);

@@ -18,20 +18,24 @@ async function run({ sys, conf }: HadoopProcess, [word, ...words]: readonly stri
     sys.stderr.write(usageOfAll());
     return FAILED;
   }
+
   const name = word.slice(1);
   if (usageOf(name) === undefined) {
     reportUsageError(sys);
     sys.stderr.write(`${name}: Unknown command\n${usageOfAll()}`);
     return FAILED;
   }
+
   const command = ADMIN_COMMANDS[name];
   if (!command) return sys.fail(FAILED, recordRefusal(sys, 'hdfs dfsadmin', name));
+
   const usage = `Usage: hdfs dfsadmin ${command.usage ?? usageOf(name)}`;
   const [min, max] = command.arity;
   if (words.length < min || words.length > max) {
     reportUsageError(sys);
     return sys.fail(FAILED, usage);
   }
+
   try {
     const fs = DistributedFileSystem.of(sys, conf);
     return (await command.run({ sys, conf, fs, client: fs.client }, words)) ?? 0;

@@ -28,6 +28,7 @@ export const fetchImage: AdminCommand = {
     const { log } = client;
     // Waits for an active NameNode, as every client does.
     await client.namenode.getFileInfo({ src: '/' });
+
     const address = await webAddress(context);
     const { url, name, image } = await downloadLatestImage(sys, log, conf, address);
     const local = resolvePath(sys.cwd, target);
@@ -39,15 +40,18 @@ export const fetchImage: AdminCommand = {
       const text = `Overwriting existing file ${shown} with file downloaded from ${url}`;
       log.warn('common.Util', text);
     }
+
     const error = await exceptionOf(() => withJavaIo(() => sys.disk.write(path, '')));
     if (error) {
       log.warn('common.Util', `Unable to download file ${shown}`, error);
       throw ioError('Unable to download to any storage directory');
     }
+
     await withJavaIo(() => {
       sys.disk.write(path, image);
       return sys.disk.fsync(path);
     });
+
     const speed = (image.length >> 10) * 1_000;
     log.info(
       'common.Util',

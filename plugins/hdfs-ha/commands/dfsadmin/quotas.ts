@@ -56,6 +56,7 @@ async function setAll(
       exit = sys.fail(255, `${name}: ${error.message.split('\n')[0]}`);
     }
   }
+
   return exit;
 }
 

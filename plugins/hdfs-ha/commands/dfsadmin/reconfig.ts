@@ -67,6 +67,7 @@ export const reconfig: AdminCommand = {
   async run(context, [nodeType = '', address = '', name = '']) {
     const { sys, client } = context;
     if (!Object.hasOwn(OPERATIONS, name)) return sys.fail(FAILED, `Unknown operation: ${name}`);
+
     const operation = OPERATIONS[name]!;
     const isBulk = address === 'livenodes' && operation.summary !== undefined;
     if (isBulk && nodeType !== 'datanode') {
@@ -76,6 +77,7 @@ export const reconfig: AdminCommand = {
       return sys.fail(1, `Node type ${nodeType} does not support reconfiguration.`);
     }
     if (!isBulk) return runOn(context, operation, nodeType, address);
+
     const nodes = await client.namenode.getDatanodeReport({ type: 'LIVE' });
     const codes = await Promise.all(
       nodes.map((node) => runOn(context, operation, nodeType, `${node.address}:${node.ipcPort}`)),
@@ -102,6 +104,7 @@ async function runOn(
   if (output instanceof JavaException) {
     return sys.fail(1, `Node [${address}] ${operation.activity}: ${describeException(output)}.`);
   }
+
   sys.print(output);
   return 0;
 }

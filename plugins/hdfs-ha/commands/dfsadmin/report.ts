@@ -27,6 +27,7 @@ export const report: AdminCommand = {
       if (stats.bytesInFuture) sys.print(newerBlocksWarning(stats.bytesInFuture));
     }
     for (const line of summary(stats)) sys.print(line);
+
     const chosen = LISTS.filter(([flag]) => args.includes(flag));
     for (const [, type, title] of chosen.length > 0 ? chosen : LISTS) {
       const nodes = type ? await namenode.getDatanodeReport({ type }) : [];
@@ -52,6 +53,7 @@ function summary(stats: FsStats): string[] {
   const { capacity, used, remaining } = stats;
   const present = used + remaining;
   const { lowRedundancy = 0, corrupt = 0, missing = 0, highestPriority = 0 } = stats.groups ?? {};
+
   return [
     `Configured Capacity: ${size(capacity)}`,
     `Present Capacity: ${size(present)}`,

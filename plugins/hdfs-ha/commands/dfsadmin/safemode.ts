@@ -24,6 +24,7 @@ export const safemode: AdminCommand = {
     const { sys, client } = context;
     const action = ACTIONS[word.toLowerCase()];
     if (!action) return sys.fail(0, `Usage: hdfs dfsadmin ${USAGE}`);
+
     for (const { name, proxy } of allNameNodes(context) ?? [{ name: '', proxy: client.namenode }]) {
       let isOn = await proxy.setSafeMode({ action, isChecked: false });
       while (isOn && word.toLowerCase() === 'wait') {

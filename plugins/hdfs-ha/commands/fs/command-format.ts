@@ -23,6 +23,7 @@ export function parseOptions(
   const options = new Set<string>();
   const values = new Map<string, string>();
   let at = 0;
+
   for (; at < args.length; at++) {
     const arg = args[at] as string;
     if (!arg.startsWith('-') || arg === '-') break;
@@ -30,6 +31,7 @@ export function parseOptions(
       at++;
       break;
     }
+
     const option = arg.slice(1);
     if (flags.includes(option)) {
       options.add(option);
@@ -40,6 +42,7 @@ export function parseOptions(
       throw illegalArgument(`Illegal option ${arg}`);
     }
   }
+
   const rest = args.slice(at);
   if (rest.length < min) {
     throw illegalArgument(`Not enough arguments: expected ${min} but got ${rest.length}`);

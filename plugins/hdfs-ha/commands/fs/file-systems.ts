@@ -30,6 +30,7 @@ export class FileSystems {
     const isDefault = scheme === this.defaultFs.scheme;
     const authority = path.authority ?? (isDefault ? this.defaultFs.authority : undefined);
     if (scheme === undefined || scheme === 'file') return this.local;
+
     refuseViewFs(this.sys, scheme);
     if (scheme === 'webhdfs') {
       return this.cached(`webhdfs://${authority}`, () => this.openWebHdfs(authority, path.path));
@@ -42,8 +43,10 @@ export class FileSystems {
           : `No FileSystem for scheme "${scheme}"`,
       );
     }
+
     const isOfDefault = authority !== undefined && path.authority === undefined;
     checkHasHost(authority, isOfDefault ? '' : path.path);
+
     const isView = this.hasView && path.authority === undefined;
     const name = isView ? 'viewfs:' : authority;
     return this.cached(name, () => this.openHdfs(authority, isView));

@@ -8,14 +8,18 @@ const PREFIXES = ['K', 'M', 'G', 'T', 'P', 'E'] as const;
 export function binaryPrefix(count: number | bigint, unit: string, decimals: number): string {
   if (count < 0) return `-${binaryPrefix(-count, unit, decimals)}`;
   if (count < 1024) return unit === '' ? String(count) : `${count} ${unit}`;
+
   let at = 0;
   while (at < PREFIXES.length - 1 && count >= 1024 ** (at + 2)) at++;
+
   const value = Number(count) / 1024 ** (at + 1);
   // The conversion can round a bigint to a whole number of units.
   if (Number.isInteger(value) && BigInt(Number(count)) === BigInt(count))
     return `${value} ${PREFIXES[at]}${unit}`;
+
   const text = value.toFixed(decimals);
   const roundedUp = text.startsWith('1024') && at < PREFIXES.length - 1;
+
   return roundedUp
     ? `${(value / 1024).toFixed(decimals)} ${PREFIXES[at + 1]}${unit}`
     : `${text} ${PREFIXES[at]}${unit}`;

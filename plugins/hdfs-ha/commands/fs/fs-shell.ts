@@ -45,17 +45,21 @@ async function run(process: HadoopProcess, [word, ...words]: readonly string[]):
     sys.stderr.write(usageOfAll());
     return FAILED;
   }
+
   const name = word.slice(1);
   const former = Object.hasOwn(FORMER, name) ? FORMER[name] : undefined;
   if (!word.startsWith('-') || !(former || usageOf(name))) {
     return wrongCall(sys, word, 'Unknown command', '');
   }
+
   if (former) {
     sys.stderr.write(`${name}: DEPRECATED: Please use '${former[2]}' instead.\n`);
     words.unshift(former[1]);
   }
+
   const command = COMMANDS[former?.[0] ?? name];
   if (!command) return sys.fail(FAILED, recordRefusal(sys, 'hdfs dfs', word));
+
   try {
     const context = contextOf(process);
     const { min = 1, flags = [], valued } = command;
@@ -86,6 +90,7 @@ function contextOf({ sys, conf, log, rpc }: HadoopProcess): ShellContext {
     WebHdfsFileSystem.of(sys, conf, authority, path);
   const hasView = replacedView(conf) !== undefined;
   const defaultFs = parsePath(conf.read(commonKeys['fs.defaultFS']));
+
   return {
     sys,
     systems: new FileSystems(

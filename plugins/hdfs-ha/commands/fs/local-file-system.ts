@@ -37,8 +37,10 @@ export class LocalFileSystem implements FileSystem {
 
   async status(path: string): Promise<FileStatus | undefined> {
     if (!this.sys.disk.exists(path)) return undefined;
+
     const { kind, size, modifiedMs, executable } = this.sys.disk.stat(path);
     const isDirectory = kind === 'directory';
+
     return {
       name: nameOf(path),
       isDirectory,
@@ -65,6 +67,7 @@ export class LocalFileSystem implements FileSystem {
     const status = await this.status(path);
     if (!status) throw new JavaException(JAVA.fileNotFound, `File ${path} does not exist`);
     const total = { length: 0, fileCount: 0, directoryCount: 0 };
+
     const add = async (at: string, { isDirectory, length }: FileStatus): Promise<void> => {
       if (!isDirectory) {
         total.length += length;
@@ -74,6 +77,7 @@ export class LocalFileSystem implements FileSystem {
       total.directoryCount++;
       for (const child of await this.list(at)) await add(childOf(at, child.name), child);
     };
+
     await add(path, status);
     return { ...total, spaceConsumed: total.length, quota: -1, spaceQuota: -1 };
   }

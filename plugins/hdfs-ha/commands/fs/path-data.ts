@@ -36,6 +36,7 @@ export class PathData {
   static async glob(systems: Pick<FileSystems, 'of'>, pattern: string): Promise<PathData[]> {
     const parsed = parseOperand(pattern);
     const fs = systems.of(parsed);
+
     const items: PathData[] = [];
     let isPattern = false;
     for (const brace of expandBraces(parsed.path)) {
@@ -47,6 +48,7 @@ export class PathData {
         items.push(new PathData(fs, path, shown(fs, parsed, path), status));
       }
     }
+
     if (items.length === 0 && !isPattern) {
       const path = absolutePath(fs, unquoted(pattern));
       return [new PathData(fs, path, unquoted(pattern), undefined)];
@@ -146,6 +148,7 @@ async function matches(
     }
     found = next;
   }
+
   const existing: [string, FileStatus][] = [];
   for (const path of found) {
     const status = await fs.status(path);

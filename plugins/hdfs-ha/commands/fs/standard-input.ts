@@ -42,6 +42,7 @@ export class StandardInput implements FileReader {
     await this.change();
     timer.cancel();
     this.isGathering = false;
+
     for (const signal of this.isEnded ? [] : (['INT', 'TERM'] as const)) {
       sys.onSignal(signal, () => {
         if (this.isEnded) sys.exit(EXIT_CODES[signal]);

@@ -8,6 +8,7 @@ export function table(
   for (const row of rows) {
     for (const [at, cell] of row.entries()) widths[at] = Math.max(widths[at] ?? 0, cell.length);
   }
+
   return rows.map((row) =>
     row
       .map((cell, at) => {

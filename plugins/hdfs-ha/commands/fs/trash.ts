@@ -14,16 +14,19 @@ const ONLY_OWNER = 0o700;
 export async function moveToTrash(context: ShellContext, item: PathData): Promise<boolean> {
   const { fs, path } = item;
   if (!(await hasTrash(context, fs))) return false;
+
   const root = childOf(fs.workingDirectory, '.Trash');
   const current = childOf(root, 'Current');
   if (path.startsWith(root)) return false;
   if (childOf(root, '').startsWith(childOf(path, ''))) {
     throw illegalArgument(`Cannot move "${item.qualified}" to the trash, as it contains the trash`);
   }
+
   let target = `${current}${path}`;
   await fs.mkdirs(parentOf(target) as string, ONLY_OWNER);
   if (await fs.status(target)) target += String(context.sys.clock.wall());
   if (!(await fs.rename(path, target))) return false;
+
   item.reportDeletion(context.sys);
   context.log.info(TRASH_LOGGER, `Moved: '${item.qualified}' to trash at: ${fs.qualify(target)}`);
   return true;
@@ -50,18 +53,22 @@ export const expunge: FsCommand = {
   async run(call) {
     const { systems, trashIntervalMs } = call.context;
     if (trashIntervalMs <= 0) return;
+
     const { fs } = await PathData.of(systems, call.line.values.get('fs') || '.');
     const root = childOf(fs.workingDirectory, '.Trash');
     if (!(await fs.status(root))) return;
     const checkpoints = new TrashCheckpoints(call.context, fs, root);
+
     const createCheckpoint = () => {
       checkpoints.announce('createCheckpoint');
       return checkpoints.create();
     };
+
     const deleteCheckpoints = () => {
       checkpoints.announce('deleteCheckpoint');
       return checkpoints.deleteOlderThan(call.has('immediate') ? 0 : trashIntervalMs);
     };
+
     const steps = [deleteCheckpoints, createCheckpoint];
     if (call.has('immediate')) steps.reverse();
     for (const step of steps) await step();

@@ -72,6 +72,7 @@ type Query = [name: string, value: string][];
 
 async function run({ sys, conf }: HadoopProcess, words: readonly string[]): Promise<number> {
   if (words.length === 0) return wrongCall(sys, undefined);
+
   let path: string | undefined;
   const query: Query = [];
   const rest = [...words];
@@ -84,6 +85,7 @@ async function run({ sys, conf }: HadoopProcess, words: readonly string[]): Prom
     else if (path === undefined) path = word;
     else return wrongCall(sys, `fsck: can only operate on one path at a time '${word}'`);
   }
+
   return check(sys, conf, path ?? '/', query);
 }
 
@@ -105,17 +107,20 @@ async function check(sys: System, conf: Configuration, path: string, query: Quer
   if (url instanceof JavaException) {
     return sys.fail(0, `FileSystem is inaccessible due to:\n${url.text}\nDFSck exiting.`);
   }
+
   sys.stderr.write(`Connecting to namenode via ${url}\n`);
   const page = await resultOrException(() => httpGet(sys, url));
   if (page instanceof JavaException) {
     return sys.fail(FAILED, `Exception in thread "main" ${page.text}`);
   }
+
   const text = new TextDecoder().decode(page.body);
   const listsCorrupt = query.some(([option]) => option === 'listcorruptfileblocks');
   const hasCorrupt = listsCorrupt && text.startsWith('blk_');
   if (hasCorrupt) sys.print(`The list of corrupt files under path '${path}' are:`);
   sys.stdout.write(text);
   if (listsCorrupt) return hasCorrupt ? FAILED : 0;
+
   const last = text.trimEnd().slice(text.trimEnd().lastIndexOf('\n') + 1);
   if (last.includes('Incorrect blockId format:')) return 0;
   return Object.entries(EXIT_CODES).find(([ending]) => last.endsWith(ending))?.[1] ?? FAILED;
@@ -127,6 +132,7 @@ async function reportUrl(sys: System, conf: Configuration, typed: string, query:
   const path = parsePath(typed);
   refuseViewFs(sys, path.scheme ?? usual.scheme);
   refuseWebHdfs(sys, path.scheme ?? usual.scheme);
+
   const client = new DFSClient(
     sys,
     conf,
@@ -138,6 +144,7 @@ async function reportUrl(sys: System, conf: Configuration, typed: string, query:
   if (!(await client.namenode.getFileInfo({ src }))) {
     throw new JavaException(JAVA.fileNotFound, `File does not exist: ${src}`);
   }
+
   const { host, port } = await activeInfoServer(client);
   const options = query.map(([option, value]) => `&${option}=${value}`).join('');
   return `http://${host}:${port}/fsck?ugi=${userOf(sys)}${options}&path=${encodeURIComponent(src)}`;

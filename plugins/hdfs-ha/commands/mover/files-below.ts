@@ -19,16 +19,19 @@ export async function* filesBelow(
 ): AsyncGenerator<File> {
   const { namenode, log } = fs.client;
   const snapshottable = (await namenode.getSnapshottableDirListing({})).map(({ path }) => path);
+
   // A stack of files to yield and of directory listing pages to fetch.
   const work: (File | { readonly src: string; readonly startAfter: string })[] = [];
   const firstPage = (src: string) => ({ src, startAfter: '' });
   work.push(...paths.map(firstPage).reverse());
+
   for (let next = work.pop(); next; next = work.pop()) {
     if ('status' in next) {
       const current = next.path.replace(/\/\.snapshot\/[^/]+(?=\/)/, '');
       if (current === next.path || !(await fs.status(current))) yield next;
       continue;
     }
+
     const request = next;
     const { src } = request;
     const page = await resultOrException(() => namenode.getListing(request));
@@ -37,6 +40,7 @@ export async function* filesBelow(
       log.warn(MOVER_LOG, text, page);
       continue;
     }
+
     if (page?.remaining) work.push({ src, startAfter: page.entries.at(-1)?.name ?? '' });
     for (const status of page?.entries.toReversed() ?? []) {
       const path = status.name === '' ? src : childOf(src, status.name);

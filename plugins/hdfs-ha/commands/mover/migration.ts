@@ -48,9 +48,11 @@ export class Migration {
         this.groups.set(groupKey(datanode.uuid, type), group);
       }
     }
+
     for await (const { path, status } of filesBelow(this.connector.fs, paths)) {
       await this.checkFile(path, status);
     }
+
     await this.executor.finish();
     if (this.moves.failed > 0) this.hasRemaining = true;
   }
@@ -98,12 +100,15 @@ export class Migration {
         .shuffle([...this.groups.values()])
         .filter((group) => wanted.includes(group.type) && group.availableBytes >= block.bytes)
         .filter((group) => isFree(group) && !this.executor.isDelayed(group));
+
       const distance = ({ datanode, rack }: StorageGroup) => {
         if (datanode.uuid === source.datanode.uuid) return 0;
         return rack === source.rack ? 1 : 2;
       };
+
       const [target] = targets.sort((a, b) => distance(a) - distance(b));
       if (!target) continue;
+
       target.scheduledBytes += block.bytes;
       const near = holders.filter(({ rack }) => rack === target.rack);
       const isLocal = source.datanode.uuid === target.datanode.uuid;
@@ -111,6 +116,7 @@ export class Migration {
       this.executor.execute({ block, source, target, proxy });
       return true;
     }
+
     return false;
   }
 }

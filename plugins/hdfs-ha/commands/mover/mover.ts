@@ -57,6 +57,7 @@ function migrate(process: HadoopProcess, paths: Paths): Promise<number> {
     ([uri, list]) => `${uri}=${list.length > 0 ? `[${list.join(', ')}]` : null}`,
   );
   log.info(MOVER_LOG, `namenodes = {${shown.join(', ')}}`);
+
   const retries = conf.read(hdfsKeys['dfs.mover.retry.max.attempts']);
   let failures = 0;
   return withConnectors(process, 'Mover', paths.keys(), MAX_IDLE_ITERATIONS, async (connectors) => {
@@ -65,12 +66,15 @@ function migrate(process: HadoopProcess, paths: Paths): Promise<number> {
         const round = new Migration(connector);
         const own = paths.get(connector.fs.uri) ?? [];
         await round.run(own.length > 0 ? own : ['/']);
+
         const { failed, succeeded } = round.moves;
         failures = failed > 0 && succeeded === 0 ? failures + 1 : 0;
+
         if (failures > retries) {
           const what = `Failed to move some blocks after ${retries} retries.`;
           return sys.fail(EXIT.noMoveProgress, `${what} Exiting...`);
         }
+
         if (!round.hasRemaining) {
           sys.print(
             'Mover Successful: all blocks satisfy the specified storage policy. Exiting...',
@@ -83,6 +87,7 @@ function migrate(process: HadoopProcess, paths: Paths): Promise<number> {
       }
       await sys.sleep(iterationPauseMs(conf));
     }
+
     return EXIT.success;
   });
 }

@@ -38,6 +38,7 @@ export function shownInodes(image: ImageContent): readonly ShownInode[] {
   const root = { id: ROOT_INODE_ID, path: '/', mtime, permissions, isFile: false, file: undefined };
   const inodes = [root, ...image.inodes];
   const tail = image.tail();
+
   const quotas = new Map(tail.quotas.map(({ path, ...quota }) => [path, quota]));
   const attributes = new Map(tail.attributes.map((attribute) => [attribute.path, attribute]));
   const ids = new Map(inodes.map(({ id, path }) => [path, id]));
@@ -61,6 +62,7 @@ export function quotaOf({ id, quota }: ShownInode): readonly [names: string, spa
 export function imageXml(image: ImageContent, namespaceId: string, txid: number): string {
   const { stamp, lastBlockId, lastInodeId } = image.header;
   const inodes = shownInodes(image);
+
   // Omits the default policy, which is enabled by the configuration rather than stored in the image.
   const enabled = (image.tail().erasure[0]?.enabled ?? []).filter((id) => id !== DEFAULT_EC_POLICY);
   const version = { layoutVersion: -66, onDiskVersion: 1, oivRevision: REVISION };
@@ -74,6 +76,7 @@ export function imageXml(image: ImageContent, namespaceId: string, txid: number)
   };
   const open = inodes.filter(({ file }) => file?.writer);
   const openXml = open.map(({ id, path }) => line({ inode: { id, path } })).join('');
+
   return `<?xml version="1.0"?>
 <fsimage><version>${inline(version)}</version>
 <NameSection>${inline(names)}</NameSection>
@@ -130,11 +133,13 @@ function inodeXml(inode: ShownInode): string {
   const { file, id, mtime, name, permissions, storagePolicy } = inode;
   const { owner, group, mode } = permissions;
   const permission = `${owner}:${group}:${mode.toString(8).padStart(4, '0')}`;
+
   if (!file) {
     const [nsquota, dsquota] = quotaOf(inode);
     const start = inline({ id, type: 'DIRECTORY', name, mtime, permission });
     return `<inode>${start}${xattrsXml(inode)}${inline({ nsquota, dsquota })}</inode>\n`;
   }
+
   const { atime, blocks, blockSize: preferredBlockSize, writer } = file;
   const { replication, ecPolicy } = decodeReplication(file.replication);
   const start = inline({
@@ -147,6 +152,7 @@ function inodeXml(inode: ShownInode): string {
     preferredBlockSize,
     permission,
   });
+
   const lines = blocks.map(({ id, bytes, stamp }) =>
     line({ block: { id: blockIdText(id), genstamp: stamp, numBytes: bytes } }),
   );

@@ -86,13 +86,16 @@ function fileDistribution({ image, options: { more } }: Processed): string {
   const maxSize = Number(more.get('maxSize') ?? USUAL_MAX_SIZE);
   const inodes = shownInodes(image);
   const files = inodes.filter(({ file }) => file);
+
   const counts = new Map<number, number>();
   for (const file of files) {
     const bucket = Math.ceil(Math.min(sizeOf(file), maxSize + step) / step) * step;
     counts.set(bucket, (counts.get(bucket) ?? 0) + 1);
   }
+
   const sum = (of: (inode: ShownInode) => number) =>
     files.reduce((total, file) => total + of(file), 0);
+
   return [
     'Processed 0 inodes.',
     'Size\tNumFiles',

@@ -48,10 +48,12 @@ export function viewerCommand(viewer: Viewer): CommandDefinition {
   function run(sys: System, args: readonly string[]): number {
     const options = { ...SHARED, ...viewer.options };
     const help = () => sys.stdout.write(`Usage: ${viewer.synopsis}\n${optionHelp(options)}`);
+
     if (args.length === 0 || args.some((word) => /^--?h(elp)?$/.test(word))) {
       help();
       return 0;
     }
+
     const given = tryCommandLine({ parser: 'gnu', options }, args);
     const [input, output] = [given?.get('i'), given?.get('o')];
     if (!given || input === undefined || (viewer.needsOutput && output === undefined)) {
@@ -59,6 +61,7 @@ export function viewerCommand(viewer: Viewer): CommandDefinition {
       help();
       return FAILED;
     }
+
     for (const [spec, about] of Object.entries(options)) {
       const name = /^-(\w+)/.exec(spec)![1]!;
       if (about !== 'without effect' || !given.has(name)) continue;
@@ -67,6 +70,7 @@ export function viewerCommand(viewer: Viewer): CommandDefinition {
         what: msg`[output-without] it is ignored, so the output is unchanged`,
       });
     }
+
     const processor = given.get('p') ?? viewer.usualProcessor;
     try {
       const path = resolvePath(sys.cwd, input);

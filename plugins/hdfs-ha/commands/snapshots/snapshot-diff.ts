@@ -24,19 +24,24 @@ export const snapshotDiff = hdfsTool({
 
 async function run({ sys, conf }: HadoopProcess, args: readonly string[]): Promise<number> {
   if (args.length !== 3) return sys.fail(1, USAGE);
+
   const [directory = '', from = '', to = ''] = args;
   refuseWebHdfs(sys, parsePath(directory).scheme);
+
   const fs = DistributedFileSystem.of(sys, conf);
   const { namenode } = fs.client;
   const src = absolutePath(fs, directory);
   const names = { from: nameOf(from), to: nameOf(to) };
   const entries = await resultOrException(() => namenode.getSnapshotDiffReport({ src, ...names }));
   if (entries instanceof JavaException) return sys.fail(1, `snapshotDiff: ${entries.message}`);
+
   const states = `${described(names.from)} and ${described(names.to)}`;
   sys.print(`Difference between ${states} under directory ${src}:`);
+
   for (const { type, path, target } of entries) {
     sys.print(`${type}\t${path}${target === undefined ? '' : ` -> ${target}`}`);
   }
+
   sys.print('');
   return 0;
 }

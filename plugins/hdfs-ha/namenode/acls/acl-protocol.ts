@@ -23,6 +23,7 @@ export function serveAcls(ns: Namesystem) {
     await ns.mutate(method, `Cannot change the ACL of ${src}`, () => {
       const inode = ns.dir.existing(src, `Directory/File does not exist ${src}`);
       checkOwner(ns, call, src);
+
       const entries = withPath(src, () => {
         const changed = after(fullAclEntries(inode));
         if (inode.kind === 'directory' || !changed.some(({ isDefault }) => isDefault))
@@ -34,6 +35,7 @@ export function serveAcls(ns: Namesystem) {
     });
     return null;
   };
+
   return {
     async getAclStatus({ src }, call) {
       checkEnabled(ns);

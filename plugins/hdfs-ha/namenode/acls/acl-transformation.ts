@@ -80,6 +80,7 @@ function checked(sorted: Acl): Acl {
       throw invalidAcl(`this entry type must not have a name: ${formatAclEntry(entry)}.`);
     }
   }
+
   for (const isDefault of [false, true]) {
     const scope = sorted.filter((entry) => entry.isDefault === isDefault);
     const kind = isDefault ? 'default' : 'access';
@@ -92,6 +93,7 @@ function checked(sorted: Acl): Acl {
       throw invalidAcl('the user, group and other entries are required.');
     }
   }
+
   return sorted;
 }
 

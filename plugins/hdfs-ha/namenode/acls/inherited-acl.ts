@@ -10,12 +10,14 @@ export function inheritedAcl(
   kind: INode['kind'],
 ): ModeAndAcl {
   const hasMask = defaults.some(({ type }) => type === 'mask');
+
   const limitFor = ({ type, name }: AclEntry): number => {
     if (name !== '') return 7;
     if (type === 'user') return mode >> 6;
     if (type === 'other') return mode;
     return type === 'mask' || !hasMask ? mode >> 3 : 7;
   };
+
   const access = defaults.map((entry) => ({
     ...entry,
     isDefault: false,

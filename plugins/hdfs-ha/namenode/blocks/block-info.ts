@@ -280,6 +280,7 @@ export class DatanodeDescriptor {
       };
       this.storages.set(storageId, storage);
     }
+
     return storage;
   }
 
@@ -293,6 +294,7 @@ export class DatanodeDescriptor {
     this.lastUpdateWall = wall;
     this.xceivers = xceivers;
     this.onChange?.();
+
     for (const { type = 'DISK', ...report } of reports) {
       Object.assign(this.storage(report.storageId), report, {
         type,
@@ -335,6 +337,7 @@ export class DatanodeDescriptor {
     const { uuid, hostName, address, xferPort, infoPort, ipcPort } = this.registration;
     const { capacity, remaining } = this;
     const dfsUsed = this.sum((storage) => storage.dfsUsed);
+
     return {
       uuid,
       hostName,

@@ -68,6 +68,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
       this.delete(block);
       return;
     }
+
     this.redundancy.deleteReplicas(block);
     for (const storage of block.storages) storage.blocks.delete(block);
     block.storages.clear();
@@ -81,6 +82,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
   count(block: BlockInfo): ReplicaCount {
     if (block.units)
       return countInternalBlocks(usedInternalBlocks(block).map((unit) => this.count(unit)));
+
     const count = { live: 0, decommissioning: 0, maintenance: 0, corrupt: 0, excess: 0, stale: 0 };
     for (const storage of block.storages) {
       const { node } = storage;
@@ -93,6 +95,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
         if (storage.contentsStale) count.stale += 1;
       }
     }
+
     return count;
   }
 
@@ -120,6 +123,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
   /** Completes a block regardless of its replica count, as a standby must when it replays edits. */
   complete(block: BlockInfo): void {
     if (isComplete(block)) return;
+
     const awaited = block.expected
       .map(({ storage }) => storage)
       .filter((storage) => !block.storages.has(storage) && storage.node.alive);
@@ -130,6 +134,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
     block.recoveryId = 0;
     block.truncateTo = null;
     if (block.group) return;
+
     // A complete block counts for safe mode even if no replica is known yet.
     this.countSafe(block, 1);
   }
@@ -146,13 +151,16 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
       const text = `Commit block with mismatching GS. NN has ${blockName(block)}, client submits ${blockName(committed)}`;
       throw ioError(text);
     }
+
     block.bytes = committed.bytes;
     block.state = 'COMMITTED';
+
     if (block.units) {
       updateInternalBlocks(block, committed);
       for (const unit of block.units.blocks.values()) this.commit(unit, unit);
       return;
     }
+
     const stale = block.expected.filter(({ stamp }) => stamp !== committed.stamp);
     block.expected = block.expected.filter((replica) => !stale.includes(replica));
     for (const { storage } of stale) this.removeStored(block, storage.node);
@@ -166,16 +174,20 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
     for (const other of block.storages) {
       if (other.node === storage.node && other !== storage) this.detach(block, other);
     }
+
     block.storages.add(storage);
     storage.blocks.add(block);
     if (known) this.corrupt.remove(block, storage.node);
+
     const count = this.count(block);
     const whole = block.group ?? block;
     if (whole.state === 'COMMITTED' && this.hasMinStorage(whole)) this.complete(whole);
     else if (isComplete(block) && !known) this.countSafe(whole);
     if (!isCompleteOrCommitted(block) || !this.redundancy.populating) return;
+
     this.redundancy.updateNeeded(block);
     this.redundancy.processExtra(block, hint, storage.node);
+
     if (count.corrupt > 0 && count.live >= expectedReplicas(block)) {
       for (const node of this.corrupt.of(block)) this.redundancy.invalidate(block, node, block);
     }
@@ -233,6 +245,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
   ): void {
     block.storages.add(storage);
     storage.blocks.add(block);
+
     if (!this.corrupt.has(block, storage.node)) {
       this.host.log.info(
         'BlockStateChange',
@@ -246,6 +259,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
       });
     }
     this.corrupt.add(block, storage.node);
+
     // Keeps a corrupt replica until there are enough good ones. An outdated or excess replica is deleted sooner.
     const { live, corrupt } = this.count(block);
     const expected = expectedReplicas(block);

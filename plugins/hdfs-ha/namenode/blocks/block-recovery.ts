@@ -24,6 +24,7 @@ export function startBlockRecovery(
   block.state = 'UNDER_RECOVERY';
   block.recoveryId = recoveryId;
   if (!blocks.active) return;
+
   const { log } = blocks.host;
   if (block.expected.length === 0) {
     log.warn(
@@ -32,15 +33,18 @@ export function startBlockRecovery(
     );
     return;
   }
+
   const living = block.expected.filter(({ storage }) => storage.node.alive);
   if (living.every(({ chosenAsPrimary }) => chosenAsPrimary)) {
     for (const replica of block.expected) replica.chosenAsPrimary = false;
   }
+
   // Of the nodes not tried yet, the one with the latest heartbeat becomes the primary.
   const [primary] = living
     .filter(({ chosenAsPrimary }) => !chosenAsPrimary)
     .sort((a, b) => b.storage.node.lastUpdateMs - a.storage.node.lastUpdateMs);
   if (!primary) return;
+
   primary.chosenAsPrimary = true;
   primary.storage.node.toRecover.push(block);
   log.info(
@@ -61,6 +65,7 @@ export function takeCommands(
     .filter(({ state, file }) => file && state === 'UNDER_RECOVERY')
     .map((block) => recovering(blocks, block, poolId));
   if (recover.length > 0) commands.push({ action: 'recover', blocks: recover });
+
   const { maxStreams, invalidateLimit } = blocks.host.settings;
   const room = Math.max(0, maxStreams - node.xceivers);
   const transfers = node.toReplicate.splice(0, Math.max(1, room)).map(({ block, targets }) => ({
@@ -68,13 +73,16 @@ export function takeCommands(
     targets: targets.map((target) => target.node.info(target)),
   }));
   if (transfers.length > 0) commands.push({ action: 'transfer', poolId, blocks: transfers });
+
   const tasks = node.toReconstruct
     .splice(0)
     .filter(({ block }) => block.file)
     .map(({ block, target }) => reconstruction(blocks, block, target, poolId));
   if (tasks.length > 0) commands.push({ action: 'reconstruct', tasks });
+
   const invalid = node.toInvalidate.splice(0, invalidateLimit);
   if (invalid.length > 0) commands.push({ action: 'invalidate', poolId, blocks: invalid });
+
   if (node.balancerBandwidth > 0) {
     commands.push({ action: 'bandwidth', bytesPerSecond: node.balancerBandwidth });
     node.balancerBandwidth = 0;

@@ -37,6 +37,7 @@ export class BlockReports {
     const storage = node.storage(storageId);
     const reported = new Set(blocks.map(({ block }) => block.id));
     const gone = [...storage.blocks].filter(({ id }) => !reported.has(id));
+
     for (const { block, state } of blocks) {
       // A replica without a file is deleted only after a later report, which can be hours away.
       const isIgnored = storage.reports === 0 && !this.postponing && !this.blocks.get(block.id);
@@ -44,6 +45,7 @@ export class BlockReports {
       else this.replica({ storage, block, state });
     }
     for (const block of gone) this.blocks.removeStored(block, node);
+
     const stale = storage.contentsStale;
     if (storage.heartbeatedSinceFailover) storage.contentsStale = false;
     storage.reports += 1;
@@ -93,6 +95,7 @@ export class BlockReports {
       `Processing ${count} messages from DataNodes that were previously queued during standby state`,
     );
     for (const message of all) this.replica(message);
+
     if ([...this.queued.outdated].some((id) => this.blocks.get(id))) {
       this.blocks.host.sys.caveat({
         bug: 'HDFS-16987',
@@ -117,6 +120,7 @@ export class BlockReports {
     const { storage, block, state } = message;
     const stored = this.blocks.get(block.id);
     this.queued.supersede(storage, block, stored?.stamp);
+
     if (this.postponing && block.stamp > this.blocks.host.generationStamp()) {
       this.queued.enqueue(message);
       return;
@@ -126,20 +130,24 @@ export class BlockReports {
       if (stored) this.deleted(stored, storage);
       return;
     }
+
     if (!stored) {
       if (this.blocks.redundancy.populating)
         this.blocks.redundancy.invalidates.add(block, storage.node);
       return;
     }
     if (this.blocks.redundancy.invalidates.has(block, storage.node)) return;
+
     const wrong = whyCorrupt(stored, block, state);
     if (wrong !== undefined) {
       if (this.postponing) this.queued.enqueue(message);
       else this.blocks.markCorrupt(stored, block, storage, wrong);
       return;
     }
+
     if (WRITTEN_IN[state]?.includes(stored.state)) this.expect(stored, storage, block, state);
     if (state !== 'FINALIZED') return;
+
     if (!stored.storages.has(storage) || this.blocks.corrupt.has(stored, storage.node)) {
       this.blocks.addStored(stored, storage, hint);
     }
@@ -177,19 +185,23 @@ const WRITTEN_IN: Partial<Record<ReplicaState, readonly BlockState[]>> = {
 function whyCorrupt(stored: BlockInfo, replica: Block, state: ReplicaState): string | undefined {
   const writtenIn = WRITTEN_IN[state];
   if (!writtenIn) return `Unexpected replica state ${state} for block: ${blockName(stored)}`;
+
   const differs = (what: string, field: 'stamp' | 'bytes', whose = '') =>
     replica[field] === stored[field]
       ? undefined
       : `${what} ${replica[field]} does not match ${whose}${what} in block map ${stored[field]}`;
+
   const after = (start: string, text: string | undefined) => text && `${start} ${text}`;
   const known = `block is ${stored.state} and reported`;
   const stamps = differs('genstamp', 'stamp');
+
   if (writtenIn.includes(stored.state)) {
     const isLeftBehind =
       state === 'FINALIZED' && stored.state !== 'UNDER_RECOVERY' && replica.stamp < stored.stamp;
     return isLeftBehind ? `${known} state ${state}, But reported ${stamps}` : undefined;
   }
   if (state === 'FINALIZED') return after(known, stamps ?? differs('length', 'bytes'));
+
   const late = after(
     `reported ${state} replica with`,
     differs('genstamp', 'stamp', "Stored block's "),

@@ -13,10 +13,12 @@ export function blocksWithLocations(
 ): readonly BlockWithLocations[] {
   const node = blocks.datanodes.get(datanode.uuid);
   if (!node) throw hadoopIllegalArgument(`Datanode ${xferAddress(datanode)} not found.`);
+
   // Skips stale storages, whose replicas may already have been deleted before a failover.
   const known = [...node.storages.values()].filter(({ contentsStale }) => !contentsStale);
   const all = known.flatMap((storage) => [...storage.blocks]);
   if (all.length === 0) return [];
+
   const start = blocks.host.sys.random('getBlocks').int(0, all.length - 1);
   const found: BlockWithLocations[] = [];
   let total = 0;
@@ -24,15 +26,18 @@ export function blocksWithLocations(
     if (total >= size) break;
     // Skips erasure-coded blocks, because a move could put two blocks of one group on the same DataNode.
     if (!isComplete(block) || block.group || block.bytes < minBlockSize) continue;
+
     const storages = [...block.storages].filter(
       ({ node }) => !blocks.redundancy.invalidates.has(block, node),
     );
     if (storages.length === 0) continue;
+
     const datanodes = storages.map(({ node }) => node.uuid);
     const types = storages.map(({ type }) => type);
     const hasOther = types.some((type) => type !== 'DISK');
     found.push({ block: plainBlock(block), datanodes, ...(hasOther && { types }) });
     total += block.bytes;
   }
+
   return found;
 }

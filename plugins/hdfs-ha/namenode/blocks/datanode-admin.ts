@@ -118,6 +118,7 @@ export class DatanodeAdmin {
     const state = ADMIN_STATES[node.adminState];
     const waiting = this.updateBlockers(node).length;
     const isHealthy = this.checkHealth(node);
+
     if (waiting > 0) {
       const text = `Node ${name} still has ${waiting} blocks to replicate before it is a candidate to finish ${state}.`;
       log.info(MONITOR, text);
@@ -155,6 +156,7 @@ export class DatanodeAdmin {
       storages.size > 0 && [...storages.values()].every(({ reports }) => reports > 0);
     if (!hasReported) log.info(BLOCK_MANAGER, `Node ${name} hasn't sent its first block report.`);
     if (!hasReported || alive) return hasReported;
+
     const isSafe = needed.size + pending.size === 0;
     if (isSafe) log.info(BLOCK_MANAGER, `Node ${name} is dead and ${DEAD_BUT_SAFE}`);
     else

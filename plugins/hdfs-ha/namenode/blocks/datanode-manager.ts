@@ -166,14 +166,17 @@ export class DatanodeManager {
     readonly isFirstOfSecondRack: boolean;
   } {
     if (!this.hosts.allows(registration)) throw disallowedDatanode(NOT_INCLUDED, registration);
+
     this.log.info(
       'hdfs.StateChange',
       `BLOCK* registerDatanode: from ${describeRegistration(registration)} storage ${registration.uuid}`,
     );
+
     const name = xferAddress(registration);
     const replaced = this.all.filter(
       (node) => isAt(node.registration, registration) && node.uuid !== registration.uuid,
     );
+
     for (const old of replaced) {
       this.log.info('hdfs.StateChange', `BLOCK* registerDatanode: ${old.name}`);
       this.nodes.delete(old.uuid);
@@ -181,9 +184,11 @@ export class DatanodeManager {
       this.registrations++;
     }
     checkRack(rack, name, this.live, this.log);
+
     const known = this.nodes.get(registration.uuid);
     if (known?.name !== name || known.registration.hostName !== registration.hostName)
       this.registrations++;
+
     const node = known ?? new DatanodeDescriptor(registration);
     node.onChange ??= () => {
       for (const changed of this.changedNodes) changed.add(node);
@@ -191,10 +196,12 @@ export class DatanodeManager {
     };
     this.nodes.set(registration.uuid, node);
     if (!node.alive) this.log.info('net.NetworkTopology', `Adding a new node: ${rack}/${name}`);
+
     if (!known) {
       const text = `Registered DN ${node.uuid} (${name}).`;
       this.log.info('blockmanagement.BlockReportLeaseManager', text);
     }
+
     node.rack = rack;
     node.registration = registration;
     node.alive = true;
@@ -204,6 +211,7 @@ export class DatanodeManager {
     node.markStale();
     for (const storage of node.storages.values()) storage.reports = 0;
     node.onChange?.();
+
     const isFirstOfSecondRack = !this.hadRacks && this.racks > 1;
     this.hadRacks ||= isFirstOfSecondRack;
     return { node, replaced, isFirstOfSecondRack };

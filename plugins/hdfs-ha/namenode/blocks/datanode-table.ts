@@ -53,6 +53,7 @@ export class DatanodeTable<Row> {
       listedAt.refreshes === hosts.refreshes &&
       listedAt.expiryMs === expiryMs;
     if (isSame) return;
+
     this.listedAt = { registrations, refreshes: hosts.refreshes, expiryMs };
     this.nodes = this.source.nodes();
     this.places = new Map(this.nodes.map((node, at) => [node, at]));

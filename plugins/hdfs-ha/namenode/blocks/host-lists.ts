@@ -54,6 +54,7 @@ export class HostLists {
   refresh(): void {
     const { includeFile, excludeFile } = this.settings;
     this.refreshes++;
+
     if (includeFile.format === 'json') {
       this.included = this.readJson(includeFile);
       this.excluded = this.included.filter(({ state }) => state === 'DECOMMISSIONED');
@@ -64,6 +65,7 @@ export class HostLists {
       ];
     }
     if (excludeFile.path === '') return;
+
     const nodes = this.excluded.map(({ name }) => name).join(',');
     this.sys.observe('exclusions-read', { nodes });
   }
@@ -101,6 +103,7 @@ export class HostLists {
     for (const mistake of mistakesIn(list)) this.note(file, mistake);
     if (file.path !== '' && !sys.disk.exists(file.path)) this.note(file, MISTAKE.missing);
     if (flaw) log.warn('util.CombinedHostsFileReader', `${file.path} ${FLAWS[flaw]} ${SEE_GUIDE}`);
+
     return entries.flatMap((entry) => {
       const address = addressOf(sys, entry.name);
       if (address) return { ...entry, address };
@@ -118,15 +121,18 @@ export class HostLists {
       if (word.includes('"hostName"')) this.note(file, MISTAKE.readAsText);
       const adding = `Adding a node "${word}" to the list of ${kind} hosts from ${file.path}`;
       log.info('util.HostsFileReader', adding);
+
       const [name = '', portText] = word.split(':');
       const address = addressOf(sys, name);
       const port = Number(portText) || undefined;
+
       if (address) entries.set(`${address}:${port}`, { name, address, port });
       else {
         const text = `Failed to resolve address \`${word}\` in \`${file.path}\`. Ignoring in the ${kind} list.`;
         log.warn('blockmanagement.HostFileManager', text);
       }
     }
+
     return [...entries.values()];
   }
 

@@ -50,6 +50,7 @@ export function chooseTargets(
   const first = chooseAmong(preferred, random, request, maxLoad);
   const replicas = request.replicas - first.length;
   if (replicas <= 0 || preferred.length === writable.length) return first;
+
   // Falls back to stale DataNodes rather than return too few targets, although the writer may then stall.
   const chosen = [...request.chosen, ...first];
   const rest = chooseAmong(writable, random, { ...request, replicas, chosen }, maxLoad);
@@ -68,6 +69,7 @@ export function chooseFavoredTargets(
     const nodes = candidates.preferred.filter((node) => node.registration.address === address);
     chosen.push(...chooseAmong(nodes, random, { ...request, replicas: 1, chosen }, Infinity));
   }
+
   const replicas = request.replicas - chosen.length;
   if (replicas === 0) return chosen;
   return [...chosen, ...chooseTargets(candidates, random, { ...request, replicas, chosen })];
@@ -124,6 +126,7 @@ function chooseNodes(
     wanted.found.sort((a, b) => order.indexOf(a.node) - order.indexOf(b.node));
     return;
   }
+
   const local = good.filter(isLocal).slice(0, 1);
   const others = random.shuffle(good.filter((node) => !local.includes(node)));
   for (const node of [...local, ...others]) wanted.take(node);
@@ -141,6 +144,7 @@ export function chooseReplicaToDelete(
   const keepsRacks = (node: DatanodeDescriptor) =>
     isShared(node) || (added !== undefined && !isShared(added));
   if (hint && candidates.includes(hint) && keepsRacks(hint)) return hint;
+
   const spare = racks.size === 2 ? candidates.filter(isShared) : [];
   return (spare.length > 0 ? spare : candidates).reduce((worst, node) =>
     share(node) < share(worst) ? node : worst,

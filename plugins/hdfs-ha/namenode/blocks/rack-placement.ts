@@ -31,6 +31,7 @@ export function chooseInRacks(
   const total = Math.min(all.length, chosen.length + wanted.types.length);
   const rackLimit = maxPerRack(total, new Set(all.map(({ rack }) => rack)).size);
   const results = [...chosen];
+
   const free = (scope: Scope) =>
     good.filter(
       (node) =>
@@ -39,6 +40,7 @@ export function chooseInRacks(
         !results.includes(node) &&
         results.filter(({ rack }) => rack === node.rack).length < rackLimit,
     );
+
   while (results.length < total) {
     const scopes = scopesFor(results, chosen.length === 0, local);
     const nodes = scopes.map(free).find(({ length }) => length > 0);
@@ -47,6 +49,7 @@ export function chooseInRacks(
     wanted.take(node);
     results.push(node);
   }
+
   return pipeline(results.slice(chosen.length), local);
 }
 
@@ -84,16 +87,20 @@ function scopesFor(
   local: DatanodeDescriptor | undefined,
 ): readonly Scope[] {
   const anywhere: Scope = () => true;
+
   const beside =
     (descriptor: DatanodeDescriptor | undefined): Scope =>
     ({ rack }) =>
       rack === descriptor?.rack;
+
   const [first, second] = results;
   if (!first) return [(node) => node === local, beside(local), anywhere];
+
   const elsewhere: readonly Scope[] = [({ rack }) => rack !== first.rack, beside(first)];
   if (!second) return elsewhere;
   if (results.length > 2) return [anywhere];
   if (first.rack === second.rack) return elsewhere;
+
   const mate = isNew ? second : (local ?? first);
   return [beside(mate), beside(results.find((node) => node !== mate)), anywhere];
 }
@@ -121,15 +128,18 @@ export function checkRack(
   if (!rack.startsWith('/')) {
     throw illegalArgument(`Network Location path does not start with /: ${rack}`);
   }
+
   const depth = rack.split('/').length;
   // All live nodes have passed this check, so the first stands for the others.
   if (!live[0] || live[0].rack.split('/').length === depth) return;
+
   const racks = new Set(live.map((node) => node.rack)).size;
   const leaves = live.map(({ path }) => `${path}\n`).join('');
   log.error(
     'net.NetworkTopology',
     `Error: can't add leaf node ${rack}/${name} at depth ${depth} to topology:Number of racks: ${racks}\nExpected number of leaves:${live.length}\n${leaves}\n`,
   );
+
   throw new JavaException(
     HDFS_EXCEPTION.invalidTopology,
     `Failed to add ${rack}/${name}: You cannot have a rack and a non-rack node at the same level of the network topology.`,

@@ -44,9 +44,11 @@ export class RedundancyMonitor {
       needed.remove(block);
       return;
     }
+
     const source = this.source(block);
     const isLost = [...block.storages].every(({ node }) => this.blocks.corrupt.has(block, node));
     if (!source && !(block.group && isLost)) return;
+
     const holders = [...block.storages];
     const siblings = nodesOfSiblings(block, pending);
     const taken = [...holders.map(({ node }) => node), ...siblings];
@@ -61,9 +63,11 @@ export class RedundancyMonitor {
       ...(block.group && { siblings }),
     });
     if (targets.length === 0) return;
+
     // A block that only lacks a rack is copied only if the target is in a new rack.
     const { rack } = targets[0]!.node;
     if (isBadlyDistributed && holders.some(({ node }) => node.rack === rack)) return;
+
     const nodes = targets.map(({ node }) => node);
     if (source) {
       source.toReplicate.push({ block: plainBlock(block), targets });
@@ -75,6 +79,7 @@ export class RedundancyMonitor {
       target.node.toReconstruct.push({ block, target });
       this.logOrder(`ask ${target.node.name} to reconstruct ${blockName(block)}`);
     }
+
     pending.add(block, source ? nodes : nodes.slice(0, 1), this.blocks.now);
     this.blocks.redundancy.updateNeeded(block);
   }

@@ -113,6 +113,7 @@ export class Redundancy {
   processExtra(block: BlockInfo, hint?: DatanodeDescriptor, added?: DatanodeDescriptor): void {
     this.postponed.delete(block);
     if (!this.populating || !isComplete(block) || !block.file) return;
+
     const { corrupt } = this.blocks;
     let good = [...block.storages].filter(
       ({ node }) => node.inService && !corrupt.has(block, node) && !this.excess.has(block, node),
@@ -124,6 +125,7 @@ export class Redundancy {
       this.postponed.add(block);
       return;
     }
+
     const policy = storagePolicyOf(block.file);
     for (let left = surplus; left > 0; left -= 1) {
       const existing = good.map(({ type }) => type);
@@ -197,6 +199,7 @@ export class Redundancy {
     const info = (text: string) => log.info('blockmanagement.BlockManager', text);
     info('initializing replication queues');
     this.ready = true;
+
     let total = 0;
     let written = 0;
     for (const blockInfo of this.blocks.all) {
@@ -207,11 +210,13 @@ export class Redundancy {
       if (!isCompleteOrCommitted(block)) written += 1;
       this.review(block);
     }
+
     const postponed = this.postponed.size;
     const over = this.invalidates.size + postponed;
     info(`Total number of blocks            = ${total}`);
     info('Number of invalid blocks          = 0');
     info(`Number of under-replicated blocks = ${this.needed.size}`);
+
     info(
       `Number of  over-replicated blocks = ${over}${postponed > 0 ? ` (${postponed} postponed)` : ''}`,
     );

@@ -48,11 +48,13 @@ export function underReplicatedBlocks(ns: Namesystem): Condition | undefined {
 export function leavingNodes(ns: Namesystem): Condition[] {
   const { admin, datanodes } = ns.blocks;
   const leaving = datanodes.all.filter(({ isLeaving }) => isLeaving);
+
   return groupBy(leaving, ({ adminState }) => adminState).map((nodes) => {
     const hosts = hostsOf(nodes);
     const doing = nodes[0]!.isMaintained
       ? msg`[hdfs-entering-maintenance] is preparing ${briefList(hosts)} for maintenance`
       : msg`[hdfs-decommissioning] is decommissioning ${briefList(hosts)}`;
+
     const blockers = nodes.flatMap((node) => admin.blockersOf(node)).filter(({ file }) => file);
     if (!blockers[0]) {
       const message = msg`[hdfs-leaving-check] ${doing}, and checks the progress every ${briefDuration(ns.settings.adminIntervalMs)}`;
@@ -63,6 +65,7 @@ export function leavingNodes(ns: Namesystem): Condition[] {
         isDegraded: true,
       };
     }
+
     const facts = { ...factsOf(blockers), hosts };
     const message = msg`[hdfs-leaving-blocked] ${doing}, held up by ${countBlocks(facts)}: ${describeReplicas(ns, blockers[0])}`;
     return { message, facts };
@@ -116,11 +119,13 @@ function whyNotCopied({ blocks, inSafeMode }: Namesystem, block: BlockInfo): Tex
     return msg`[hdfs-copy-pending] a copy to ${briefList(targets)} is pending`;
   if (inSafeMode) return msg`[hdfs-no-copies-in-safe-mode] safe mode prevents copying`;
   if (!isComplete(block)) return msg`[hdfs-block-open] the file is open for writing`;
+
   const holders = [...block.storages]
     .map(({ node }) => node)
     .concat(nodesOfSiblings(block, pending));
   const others = blocks.datanodes.writable.filter((node) => !holders.includes(node));
   if (others.length === 0) return msg`[hdfs-no-other-datanode] no DataNode is left to take a copy`;
+
   const areFull = others.every((node) => lacksRoom(node, block.bytes));
   return areFull ? msg`[hdfs-others-full] the other DataNodes are full` : undefined;
 }

@@ -30,9 +30,11 @@ export function staleNodes({ blocks: { datanodes, now } }: Namesystem): Conditio
     (node) => isExpected(node) && datanodes.stale(node) && !datanodes.isDead(node),
   );
   if (stale.length === 0) return false;
+
   const hosts = hostsOf(stale);
   const silentMs = Math.round(now - Math.max(...stale.map(({ lastUpdateMs }) => lastUpdateMs)));
   const deadAfterMs = datanodes.expiryMs;
+
   return {
     message: msg`[hdfs-stale-datanodes] has had no heartbeat from ${briefList(hosts)} for ${briefDuration(silentMs)}; a DataNode counts as dead after ${briefDuration(deadAfterMs)}`,
     facts: { hosts, silentMs, deadAfterMs },

@@ -25,8 +25,10 @@ export function expiredLeases(ns: Namesystem): Condition | undefined {
     (file) => !isRecovering(file) && leases.pastSoftLimit(leases.of(file.id)!),
   );
   if (!files[0]) return undefined;
+
   const silentMs = Math.round(leases.ageMs(leases.of(files[0].id)!));
   const limitMs = settings.leaseHardLimitMs;
+
   return {
     message: msg`[hdfs-expired-lease] keeps ${nameFiles(files)} open for a writer that has not renewed its lease for ${briefDuration(silentMs)} (limit: ${briefDuration(limitMs)})`,
     facts: { files: files.length, path: pathOf(files[0]), silentMs, limitMs },

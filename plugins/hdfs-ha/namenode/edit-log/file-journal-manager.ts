@@ -117,6 +117,7 @@ export class FileJournalManager implements JournalManager {
       log.info(LOGGER, `Deleting zero-length edit log file ${path}`);
       return sys.disk.remove(path);
     }
+
     const scan = scanEditLog(sys, file);
     if (scan.hasCorruptHeader) await sys.disk.rename(path, `${path}.corrupt`);
     else if (scan.lastTxId === INVALID_TXID) {

@@ -125,6 +125,7 @@ export class FSEditLog {
     const first = this.lastWrittenTxId + 1;
     this.options.log.info(LOGGER, `Starting log segment at ${first}`);
     this.options.beforeSegment?.();
+
     const error = await exceptionOf(() =>
       this.inEach(`starting log segment ${first}`, async (journal) => {
         journal.disabled = false;
@@ -138,6 +139,7 @@ export class FSEditLog {
       await this.options.terminate(text);
       throw ioError(text);
     }
+
     this.segment = { first, isOpen: true, batched: 0, syncs: 0, syncMs: 0 };
     this.logEdit({ op: 'OP_START_LOG_SEGMENT' });
     await this.logSync();
@@ -148,6 +150,7 @@ export class FSEditLog {
     const { segment } = this;
     const { first } = segment;
     log.info(LOGGER, `Ending log segment ${first}, ${this.lastWrittenTxId}`);
+
     const { txid: last } = this.logEdit({ op: 'OP_END_LOG_SEGMENT' });
     await this.logSync();
     log.info(
@@ -155,6 +158,7 @@ export class FSEditLog {
       `Number of transactions: ${last - first + 1} Total time for transactions(ms): 0 Number of transactions batched in Syncs: ${segment.batched} Number of syncs: ${segment.syncs} SyncTimes(ms): ${Math.round(segment.syncMs)} `,
     );
     segment.isOpen = false;
+
     // Ignores a failure here: if too few journals are left, the process exits when it starts the next segment.
     await exceptionOf(() =>
       this.inEach(`finalize log segment ${first}, ${last}`, (journal) => {
@@ -191,6 +195,7 @@ export class FSEditLog {
       return Math.max(next, isInProgress ? Number.POSITIVE_INFINITY : lastTxId + 1);
     }, wanted.fromTxId);
     if (missing > toAtLeastTxId) return streams;
+
     throw ioError(
       `Gap in transactions. Expected to be able to read up until at least txid ${toAtLeastTxId} but unable to find any edit logs containing txid ${missing}`,
     );
@@ -208,6 +213,7 @@ export class FSEditLog {
     const batch = this.waiting;
     this.waiting = [];
     const startMs = sys.clock.monotonic();
+
     const error = await exceptionOf(() =>
       this.inEach('flush', async ({ segment: own }) => {
         const sinceMs = sys.clock.monotonic();
@@ -220,6 +226,7 @@ export class FSEditLog {
       this.options.log.error(LOGGER, text, error);
       await this.options.terminate(text);
     }
+
     this.unsynced -= batch.length;
     this.underWay = undefined;
     segment.syncs += 1;

@@ -53,14 +53,17 @@ export async function inEachJournal(
       await terminate(text);
     } else failed.add(journal);
   }
+
   for (const journal of failed) {
     log.error(LOGGER, `Disabling journal ${textOf(journal)}`);
     dropSegment(journal);
     journal.disabled = true;
   }
+
   const optional = journals.filter(({ required }) => !required);
   const left = optional.filter(({ disabled }) => !disabled);
   if (optional.length === 0 || left.length >= minimum) return;
+
   log.error(LOGGER, `Error: ${what} failed for too many journals`);
   throw ioError(`${what} failed for too many journals`);
 }
@@ -81,6 +84,7 @@ export async function readJournals(
       log.warn(LOGGER, `Unable to determine input streams from ${manager}. Skipping.`, error);
     else journal.hasAnswered = true;
   }
+
   return chainStreams(copies, selection.fromTxId, log);
 }
 

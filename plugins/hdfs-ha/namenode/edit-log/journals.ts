@@ -40,15 +40,18 @@ export function createJournalSets(
   const { sys, log, node, terminate } = options;
   const minimum = node.conf.read(hdfsKeys['dfs.namenode.edits.dir.minimum']);
   const setOf = (journals: readonly Journal[]) => ({ journals, minimum, terminate, log });
+
   const shared = (): Journal[] => {
     const manager = sharedJournal(options);
     return manager ? [{ manager, required: true }] : [];
   };
+
   const own = (): Journal[] =>
     node.editsDirs.map((dir) => ({
       manager: new FileJournalManager(sys, log, dir),
       required: node.requiredEditsDirs.includes(dir),
     }));
+
   return {
     read: () => setOf(shared()),
     write: () => setOf([...shared(), ...own()]),

@@ -39,33 +39,40 @@ export class BlockChecks {
     const away = countAway(this.namesystem.blocks, block.block.id);
     const total = block.corrupt ? 0 : block.locations.length + away;
     result.replicas += total;
+
     if (block.corrupt) {
       result.corruptBlocks++;
       result.corruptSize += block.block.bytes;
       this.text += `\n${path}: CORRUPT blockpool ${block.block.poolId} block blk_${blockIdText(block.block.id)}\n`;
       return false;
     }
+
     if (this.isMissing(block)) {
       result.missingBlocks++;
       result.missingSize += block.block.bytes;
       return false;
     }
+
     const target = this.targetOf(block);
     result.expectedReplicas += target;
     if (total >= (block.striped ? 1 : this.namesystem.minReplication)) result.minReplicated++;
+
     // Replicas on leaving nodes keep a block from being under-replicated, but never make it over-replicated.
     const live = countReplicas(block, 'Normal');
     const decommissioned = countReplicas(block, 'Decommissioned');
     const decommissioning = countReplicas(block, 'Decommission in progress');
     const entering = countReplicas(block, 'Entering maintenance');
+
     result.outOfService.Decommissioned += decommissioned;
     result.outOfService.Decommissioning += decommissioning;
     result.outOfService.EnteringMaintenance += entering;
     result.outOfService.InMaintenance += away;
     if (live > target) result.overReplicated++;
     if (total >= target) return false;
+
     result.underReplicated++;
     result.missingReplicas += target - total;
+
     const where = this.options.has('files') ? '' : `\n${path}: `;
     // The misplaced comma is Hadoop's.
     const maintained = this.options.has('maintenance')

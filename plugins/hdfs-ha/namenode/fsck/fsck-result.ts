@@ -114,6 +114,7 @@ export class FsckResult {
     const { words } = this;
     const under = this.blocks - this.minReplicated - this.unfinishedBlocks;
     if (this.corruptFiles === 0 && under === 0) return [];
+
     const lines = [STARS];
     if (under > 0) {
       lines.push(`  ${words.unreadable}:\t${this.of(under)}`);
@@ -130,6 +131,7 @@ export class FsckResult {
         lines.push(`  CORRUPT SIZE:\t\t${this.corruptSize} B`);
       }
     }
+
     return [...lines, STARS];
   }
 

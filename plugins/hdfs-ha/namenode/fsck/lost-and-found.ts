@@ -20,6 +20,7 @@ export async function copyToLostAndFound(
   const target = `${FOLDER}${path}`;
   let chain: FileOutput | undefined;
   let chains = 0;
+
   try {
     if (!(await fs.status(FOLDER))) await fs.mkdirs(FOLDER);
     if (await fs.status(target)) {
@@ -27,6 +28,7 @@ export async function copyToLostAndFound(
       client.log.warn(LOG, `Fsck: can't copy the remains of ${path} to lost+found, ${why}`);
       return;
     }
+
     await fs.mkdirs(target, permission);
     const source = await DFSInputStream.open(client, path);
     for (const { locations, corrupt, offset, block } of blocks) {
@@ -38,6 +40,7 @@ export async function copyToLostAndFound(
       chain ??= await fs.create(`${target}/${chains++}`);
       await chain.write(await source.read(offset, block.bytes));
     }
+
     await chain?.close();
     const what = `Fsck: copied the remains of the corrupted file ${path} to ${FOLDER}`;
     client.log.info(LOG, what);

@@ -73,9 +73,11 @@ class NamenodeFsck {
     const date = () => javaDate(this.sys.clock.wall());
     const ids = this.options.get('blockId');
     if (ids !== undefined) return this.blocksById(ids, date());
+
     if (!this.options.has('listcorruptfileblocks')) {
       this.out += `FSCK started by ${this.call.user} (auth:SIMPLE) from /${this.call.address} for path ${path} at ${date()}\n\n`;
     }
+
     try {
       const status = await this.protocol.getFileInfo({ src: path }, this.call);
       if (!status) return `${this.out}\n\nFsck on path '${path}' does not exist`;
@@ -86,6 +88,7 @@ class NamenodeFsck {
       return `${this.out}${error.message}\n\n\nFsck on path '${path}' FAILED`;
     }
     if (this.options.has('listcorruptfileblocks')) return this.corruptList(path);
+
     const took = Math.floor(this.sys.clock.monotonic() - began);
     this.out += `\n${await this.summary()}`;
     if (this.options.has('storagepolicies')) this.out += this.policies;
@@ -150,19 +153,23 @@ class NamenodeFsck {
     const result = this.resultOf(status);
     const located = await this.namesystem.blocksOf(this.call, path);
     const { blocks } = located;
+
     if (located.underConstruction && !this.options.has('openforwrite')) {
       result.openFiles++;
       result.openSize += located.fileLength;
       result.openBlocks += blocks.length;
       return;
     }
+
     result.files++;
     result.size += located.fileLength;
     result.blocks += blocks.length;
+
     for (const { locations } of blocks) {
       const types = locations.map(({ storageType = 'DISK' }) => storageType);
       this.policies.add(types, policyById(status.storagePolicy ?? 0) ?? HOT);
     }
+
     if (this.options.has('files') || located.underConstruction) {
       const policy = ecPolicyById(status.ecPolicy);
       const redundancy = policy
@@ -182,12 +189,14 @@ class NamenodeFsck {
     const result = this.resultOf(status);
     const unfinished = underConstruction && !lastBlockComplete ? all.at(-1) : undefined;
     if (unfinished) result.unfinishedBlocks++;
+
     const blocks = all.filter((block) => block !== unfinished);
     const checks = new BlockChecks(this.namesystem, this.options, path, status, result);
     const missing = blocks.filter((block) => checks.isMissing(block));
     const corrupt = blocks.filter((block) => block.corrupt);
     const isUnder = blocks.map((block) => checks.check(block)).some(Boolean);
     this.out += checks.text;
+
     const state = [damage('MISSING', missing), damage('CORRUPT', corrupt)].filter(Boolean);
     if (state.length > 0) {
       result.corruptFiles++;
@@ -200,9 +209,11 @@ class NamenodeFsck {
       if (!underConstruction) await this.repair(path, status.permission, blocks);
     }
     if (!this.options.has('files')) return;
+
     if (state.length > 0) this.out += state.map((text) => ` ${text}\n`).join('');
     else if (!isUnder) this.out += ' OK\n';
     if (!this.options.has('blocks')) return;
+
     const { namesystem, options } = this;
     const describe = (block: LocatedBlock) =>
       blockLine(namesystem.blocks, options, block, all.indexOf(block), block === unfinished);

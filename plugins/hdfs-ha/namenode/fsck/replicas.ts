@@ -37,6 +37,7 @@ export function blockLine(
         const unit = isUnfinished ? undefined : striped?.units[index];
         return `${unit === undefined ? '' : internal(block.id + unit)}${nameFor(options, node)}`;
       });
+
   const isShown = ['locations', 'racks', 'replicadetails', 'upgradedomains'].some((option) =>
     options.has(option),
   );
@@ -97,6 +98,7 @@ function adminState(node: DatanodeDescriptor, options: FsckOptions): string | un
 export function describeBlock(blocks: BlockManager, name: string, options: FsckOptions): string {
   const block = blocks.get(parseBlockId(/^blk_(-?\d+)/.exec(name)?.[1] ?? ''));
   if (!block?.file) return `Block ${name} does not exist\n`;
+
   const { live, excess, stale, corrupt, maintenance } = blocks.count(block);
   const away = countAway(blocks, block.id);
   const nodes = [...block.storages].map(({ node }) => node);

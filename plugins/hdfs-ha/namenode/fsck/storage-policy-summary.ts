@@ -43,6 +43,7 @@ export class StoragePolicySummary {
       if (actual === specified) good.push(`${name.padEnd(25)} ${figures}`);
       else bad.push(`${name.padEnd(35)} ${specified.name.padEnd(20)} ${figures}`);
     }
+
     return `
 Blocks satisfying the specified storage policy:
 Storage Policy                  # of blocks       % of blocks

@@ -97,6 +97,7 @@ export class EditLogTailer {
     const backOffMs = node.conf.read(hdfsKeys['dfs.ha.tail-edits.period.backoff-max']);
     const isBusy = shortestMs === 0 && backOffMs <= 0;
     const longestMs = isBusy ? BUSY_POLL_MS : backOffMs;
+
     log.info(
       LOGGER,
       rollPeriodMs < 0
@@ -104,6 +105,7 @@ export class EditLogTailer {
         : `Will roll logs on active node every ${Math.floor(rollPeriodMs / 1_000)} seconds.`,
     );
     publishCondition(sys, 'tailing', () => this.loop.running && this.condition);
+
     const mayAsk = rollPeriodMs >= 0 && this.peers.length > 0;
     let rolledAt: number | undefined;
     for (let pauseMs = shortestMs; this.loop.running; ) {
@@ -112,6 +114,7 @@ export class EditLogTailer {
       pauseMs = Math.max(shortestMs, isIdle ? Math.min(2 * (pauseMs || 1), longestMs) : 0);
       if (heldRead) await sys.sleep(pauseMs, heldRead);
       else if (this.loop.running) await this.loop.sleep(pauseMs);
+
       const position = namesystem.lastAppliedTxId;
       const isDue = mayAsk && this.waitedForRollMs > rollPeriodMs && rolledAt !== position;
       if (this.loop.running && isDue && (await this.askForRoll())) {
@@ -137,6 +140,7 @@ export class EditLogTailer {
     const hadLaggard = (image.editLog.quorum?.endsFound.size ?? 0) > 1;
     const readsCaches = node.conf.read(hdfsKeys['dfs.ha.tail-edits.in-progress']);
     if (isOld || count === 0 || !hadLaggard || !readsCaches) return;
+
     sys.caveat({
       bug: 'HDFS-16689',
       release: releaseName(sys),
@@ -174,12 +178,14 @@ export class EditLogTailer {
       inProgressOk: readsOpen || readsUndurable,
       onlyDurableTxns: !readsUndurable,
     });
+
     const count = await loadEdits(sys, log, namesystem, streams);
     if (count > 0) {
       this.newsMs = sys.clock.monotonic();
       this.loadError = undefined;
       this.failedRoll = undefined;
     }
+
     this.stateIds.releaseReads();
     return count;
   }
@@ -217,6 +223,7 @@ export class EditLogTailer {
       log.warn(LOGGER, text, error);
       peers.push(peers.shift()!);
     }
+
     return false;
   }
 }

@@ -124,6 +124,7 @@ export class HAContext {
     const { sys, node, image, namesystem } = this.core;
     this.state = next;
     const nn = node.nameNodeId ?? '';
+
     if (next === 'active') {
       await this.startActiveServices();
       const { epoch, segment } = image.editLog;
@@ -142,6 +143,7 @@ export class HAContext {
     const { sys, log, image, namesystem, node } = this.core;
     const { editLog } = image;
     log.info(LOGGER, 'Starting services required for active state');
+
     if (editLog.mode !== 'write') {
       await editLog.openForWrite(!isMutantOn(sys, 'activate-without-recovery'));
       log.info(
@@ -151,6 +153,7 @@ export class HAContext {
       if (!isMutantOn(sys, 'activate-without-catch-up')) await this.tailer?.catchUp();
     }
     namesystem.catchUpWithDatanodes();
+
     const next = namesystem.lastAppliedTxId + 1;
     log.info(LOGGER, `Will take over writing edit logs at txnid ${next}`);
     await editLog.continueAfter(next - 1);

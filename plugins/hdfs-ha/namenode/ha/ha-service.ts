@@ -52,9 +52,11 @@ export class HAService implements RpcImplementation<HAServiceProtocol> {
     return async ({ source }: { source: RequestSource }, call: RpcCall): Promise<null> => {
       if (next === 'standby' && source === 'REQUEST_BY_ZKFC') this.checkNotObserver(call);
       this.checkHaStateChange(source, call);
+
       if (source !== 'REQUEST_BY_ZKFC' && !this.isPrivileged(call)) {
         checkSuperuser(this.core.namesystem, call);
       }
+
       return withLock(this.monitor, async () => {
         this.checkHaEnabled();
         if (this.context.state === forbiddenFrom) {
@@ -64,6 +66,7 @@ export class HAService implements RpcImplementation<HAServiceProtocol> {
         if (next === 'active' && this.mustLeaveSafeModeFirst) {
           throw new JavaException(JAVA.serviceFailed, 'NameNode still not leave safemode');
         }
+
         await this.context.changeTo(next);
         return null;
       });
@@ -114,12 +117,14 @@ export class HAService implements RpcImplementation<HAServiceProtocol> {
         'Manual HA control for this NameNode is disallowed, because automatic HA is enabled.',
       );
     }
+
     if (source === 'REQUEST_BY_USER_FORCED' && autoFailover) {
       this.core.log.warn(
         'namenode.NameNode',
         `Allowing manual HA control from ${address} even though automatic HA is enabled, because the user specified the force flag`,
       );
     }
+
     if (source === 'REQUEST_BY_ZKFC' && !autoFailover) {
       throw new JavaException(
         JAVA.accessControl,

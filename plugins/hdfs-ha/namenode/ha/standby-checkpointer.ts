@@ -59,20 +59,25 @@ export class StandbyCheckpointer implements Canceler {
       `Starting standby checkpoint thread...\nCheckpointing active NN to possible NNs: [${others.join(', ')}]\nServing checkpoints at ${own}`,
     );
     publishCondition(sys, 'checkpoint', () => this.isRunning && this.failure);
+
     const everyMs = checkPeriodMs(node.conf);
     const { upgrade } = namesystem;
     upgrade.onImageNeeded = () => this.alarm.stop();
+
     for (let lastMs = sys.clock.monotonic(); this.isRunning; ) {
       if (!this.alarm.running) this.alarm = new DaemonLoop(sys);
       await this.alarm.sleep(upgrade.needsRollbackImage ? ROLLBACK_PAUSE_MS : everyMs);
+
       const { needsRollbackImage } = upgrade;
       const trigger = this.isRunning && this.occasion(lastMs);
       if (!trigger) continue;
+
       this.say(`Triggering ${trigger}`);
       if (this.cancelled) {
         this.say('But skipping this checkpoint since we are about to failover!');
         continue;
       }
+
       const startMs = sys.clock.monotonic();
       const error = await exceptionOf(() => withJavaIo(() => this.checkpoint()));
       if (!error) {
@@ -120,11 +125,13 @@ export class StandbyCheckpointer implements Canceler {
       return kind;
     });
     const { txid } = storage.mostRecentCheckpoint;
+
     if (!kind) {
       return this.say(
         `A checkpoint was triggered but the Standby Node has not received any transactions since the last checkpoint at txid ${txid}. Skipping...`,
       );
     }
+
     const bytes = sys.disk.read(storage.imagePath(storage.imageDirs[0]!, txid, kind));
     const errors: JavaException[] = [];
     for (const peer of node.others) {
@@ -135,6 +142,7 @@ export class StandbyCheckpointer implements Canceler {
       errors.unshift(error);
       this.failure = failedUpload(peer.http.host, error);
     }
+
     if (!errors[0]) return;
     throw ioError(`Exception during image upload\nCaused by: ${errors[0].text}`);
   }
@@ -144,6 +152,7 @@ export class StandbyCheckpointer implements Canceler {
     const to = { http: peer.http, info: image.storage.namespaceInfo };
     const result = await resultOrException(() => uploadImage(this.core, to, txid, bytes, kind));
     if (result instanceof JavaException) return result;
+
     if (result === 'SUCCESS') this.acceptedMs.set(peer, sys.clock.monotonic());
     else {
       this.say(`Image upload rejected by the other NameNode: ${result}`);
@@ -152,6 +161,7 @@ export class StandbyCheckpointer implements Canceler {
         node.conf.read(hdfsKeys['dfs.namenode.checkpoint.check.quiet-multiplier']);
       this.notBeforeMs.set(peer, (this.acceptedMs.get(peer) ?? 0) + quietMs);
     }
+
     return undefined;
   }
 

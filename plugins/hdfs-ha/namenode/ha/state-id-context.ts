@@ -30,6 +30,7 @@ export class StateIdContext implements ServerAlignment {
   admit(call: AlignedCall, start: () => void): void {
     const { namesystem, sys } = this.core;
     if (!namesystem.settings.hasStateIds || !isCoordinated(call)) return start();
+
     const request = call.state as RequestState | undefined;
     if (!request && namesystem.context.state() === 'observer') {
       throw new JavaException(
@@ -37,8 +38,10 @@ export class StateIdContext implements ServerAlignment {
         'Observer Node received request without stateId. This mostly likely is because client is not configured with ObserverReadProxyProvider',
       );
     }
+
     const stateId = request?.stateId ?? 0;
     if (this.hasReached(stateId) || isMutantOn(sys, 'ignore-state-id')) return start();
+
     this.held.push({ stateId, start });
     this.onHeld();
   }

@@ -28,10 +28,12 @@ export async function loadEdits(
   const before = namesystem.lastAppliedTxId;
   const start = sys.clock.monotonic();
   let size = 0;
+
   for (const stream of streams) {
     const expected = namesystem.lastAppliedTxId + 1;
     log.info(LOGGER, `Reading ${stream.name} expecting start txid #${expected}`);
     log.info(LOGGER, `Start loading edits file ${stream.name} maxTxnsToRead = 9223372036854775807`);
+
     const records = await recordsOf(stream, expected);
     const fresh = records.filter(({ txid }) => txid >= expected);
     for (const record of fresh) {
@@ -41,22 +43,27 @@ export async function loadEdits(
           `There appears to be a gap in the edit log.  We expected txid ${next}, but got txid ${record.txid}.`,
         );
       }
+
       const op = decodeOp(record);
       if (!op) throw ioError(`Read invalid opcode ${record.opcode}`);
+
       replayOp(namesystem, op);
       namesystem.lastAppliedTxId = record.txid;
       if (op.op === 'OP_ROLLING_UPGRADE_FINALIZE') await namesystem.context.rollbackImage.release();
     }
     size += encodedLength(records);
+
     if (fresh.length > 0) {
       const last = namesystem.lastAppliedTxId;
       const digest = digestOf(fresh);
       const { namespaceId } = namesystem.context.namespaceInfo();
       sys.observe('edits-applied', { first: expected, last, digest, namespaceId });
     }
+
     if (!stream.isInProgress && namesystem.lastAppliedTxId < stream.lastTxId)
       throw replayError(HEADER_LENGTH + encodedLength(records), namesystem.lastAppliedTxId + 1);
   }
+
   const loaded = namesystem.lastAppliedTxId - before;
   if (streams.length > 0) {
     const elapsed = sys.clock.monotonic() - start;

@@ -67,15 +67,19 @@ export class FSImage {
     const newest = imageTxId ?? images[0]?.txid;
     if (newest === undefined)
       throw new JavaException(JAVA.fileNotFound, 'No valid image files found');
+
     const streams = await this.editLog.selectFinalized(newest + 1, toAtLeastTxId);
     if (streams.length === 0) this.log.info(LOGGER, 'No edit log streams selected.');
+
     for (const stream of streams) {
       this.log.info(LOGGER, `Planning to load edit log stream: ${stream.name}`);
     }
+
     const candidates = images.filter(({ txid }) => txid === newest);
     if (!candidates.some(({ path, txid }) => this.loadImage(namesystem, path, txid))) {
       throw ioError('Failed to load FSImage file, see error(s) above for more info.');
     }
+
     const wallMs = this.sys.disk.stat(candidates[0]!.path).modifiedMs;
     this.storage.mostRecentCheckpoint = { txid: newest, wallMs };
     await loadEdits(this.sys, this.log, namesystem, streams);
@@ -96,6 +100,7 @@ export class FSImage {
     this.storage.restoreRemovedDirs();
     const isWriting = this.editLog.mode === 'write';
     if (isWriting) await this.editLog.endSegment();
+
     const txid = this.lastAppliedOrWritten(namesystem);
     try {
       await this.saveImage(namesystem, txid, options);
@@ -114,6 +119,7 @@ export class FSImage {
     { kind, canceler }: SaveOptions = {},
   ): Promise<void> {
     if (this.storage.imageDirs.length === 0) throw ioError('No image directories available!');
+
     const image = writeImage(namesystem);
     const digest = md5Of(image);
     await this.storage.inEveryImageDir(async (dir) => {
@@ -121,10 +127,12 @@ export class FSImage {
       this.log.info(PROTOBUF, `Saving image file ${path} using no compression`);
       this.sys.disk.write(path, image);
       await this.sys.disk.fsync(path);
+
       if (canceler?.cancelled !== undefined) {
         this.sys.disk.remove(path);
         throw new JavaException(SAVE_CANCELLED_EXCEPTION, canceler.cancelled);
       }
+
       const text = `Image file ${path} of size ${image.length} bytes saved in 0 seconds .`;
       this.log.info(PROTOBUF, text);
     });
@@ -179,12 +187,14 @@ export class FSImage {
     const retained = txids.slice(0, conf.read(hdfsKeys['dfs.namenode.num.checkpoints.retained']));
     const oldest = retained.at(-1) ?? 0;
     log.info(RETENTION, `Going to retain ${retained.length} images with txid >= ${oldest}`);
+
     for (const { path, txid } of images) {
       if (txid >= oldest) continue;
       log.info(RETENTION, `Purging old image ${describeImage(path, txid)}`);
       sys.disk.remove(path);
       if (sys.disk.exists(`${path}.md5`)) sys.disk.remove(`${path}.md5`);
     }
+
     const purgeBelow = oldest + 1 - conf.read(hdfsKeys['dfs.namenode.num.extra.edits.retained']);
     if (purgeBelow > 0) await this.editLog.purgeLogsOlderThan(purgeBelow);
   }
@@ -196,12 +206,14 @@ export class FSImage {
   private loadImage(namesystem: Namesystem, path: string, txid: number): boolean {
     const file = describeImage(path, txid);
     this.log.info(LOGGER, `Planning to load image: ${file}`);
+
     const image = this.sys.disk.read(path);
     const why = md5Mismatch(this.sys, path, image);
     if (why) {
       this.log.error(LOGGER, `Failed to load image from ${file}`, ioError(why));
       return false;
     }
+
     readImage(namesystem, image);
     namesystem.lastAppliedTxId = txid;
     this.log.info(PROTOBUF, 'Loaded FSImage in 0 seconds.');

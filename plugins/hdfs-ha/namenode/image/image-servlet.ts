@@ -46,8 +46,10 @@ export class ImageServlet {
 
   handle(request: HttpRequest): HttpResponse | Promise<HttpResponse> {
     if (!this.image.isLoaded) return this.refusalAtStart(request);
+
     const stranger = this.refusalOfStranger(request);
     if (stranger) return stranger;
+
     const mine = storageInfoParameter(this.image.storage.namespaceInfo);
     const theirs = request.query.get('storageInfo');
     if (theirs !== undefined && theirs !== mine) {
@@ -87,6 +89,7 @@ export class ImageServlet {
 
   private get(request: HttpRequest): HttpResponse {
     if (request.query.has('getedit')) return this.getEdits(request);
+
     const wanted = request.query.get('txid');
     const images = this.image.storage.images();
     const found =
@@ -97,6 +100,7 @@ export class ImageServlet {
         wanted === 'latest' ? { 'X-Image-Edits-Name': name } : {};
       return { status: 200, headers, body: this.sys.disk.read(found.path) };
     }
+
     const reason = `GetImage failed. java.io.IOException: Could not find image with txid ${wanted}`;
     return { status: GONE, reason };
   }
@@ -117,6 +121,7 @@ export class ImageServlet {
     const kind = query.get('imageFile') === 'IMAGE_ROLLBACK' ? 'IMAGE_ROLLBACK' : 'IMAGE';
     const refusal = !isMutantOn(this.sys, 'accept-any-image') && this.refusal(txid, kind, address);
     if (refusal) return refusal;
+
     this.uploads.add(txid);
     try {
       await this.image.storage.writeCheckpoint(txid, body);
@@ -139,12 +144,14 @@ export class ImageServlet {
       const reason = `Nameode ${this.sys.host.address} is currently not in a state which can accept uploads of new fsimages. State: ${state}`;
       return { status: EXPECTATION_FAILED, reason };
     }
+
     const newest = Math.max(...this.uploads);
     if (newest >= txid) {
       const other = `ImageRequest{txId=${newest}, address='${address}'}`;
       const reason = `Another checkpointer is already in the process of uploading a checkpoint made up to transaction ID ${other}`;
       return { status: CONFLICT, reason };
     }
+
     const last = this.image.storage.mostRecentCheckpoint;
     const periodMs = this.conf.read(hdfsKeys['dfs.namenode.checkpoint.period']);
     const expected = Math.round((periodMs / 1_000) * RECENT_IMAGE_PRECISION);
@@ -155,6 +162,7 @@ export class ImageServlet {
       this.log.info(LOGGER, reason);
       return { status: CONFLICT, reason };
     }
+
     if (this.image.storage.images().some((image) => image.txid === txid && image.kind === kind)) {
       const reason = `Either current namenode has checkpointed or another checkpointer already uploaded an checkpoint for txid ${txid}`;
       this.log.info(LOGGER, reason);

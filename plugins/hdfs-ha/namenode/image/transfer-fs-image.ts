@@ -100,6 +100,7 @@ export async function uploadImage(
     );
   }
   if (result !== 'SUCCESS') return result;
+
   const seconds = (sys.clock.monotonic() - start) / 1_000;
   log.info(
     LOGGER,

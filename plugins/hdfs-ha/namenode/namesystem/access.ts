@@ -23,6 +23,7 @@ export function checkLease(
   if (!inode) throw new JavaException(JAVA.fileNotFound, `File does not exist: ${where}`);
   if (inode.kind === 'directory') throw leaseExpired(`INode is not a regular file: ${where}`);
   if (!inode.writer) throw leaseExpired(`File is not open for writing: ${where}`);
+
   const owner = inode.writer.clientName;
   if (owner === clientName) return inode;
   throw leaseExpired(`Client (=${clientName}) is not the lease owner (=${owner}: ${where}`);
@@ -41,6 +42,7 @@ export function checkPipeline(
       `Unexpected BlockUCState: ${extendedName(block)} is ${stored.state} but not UNDER_CONSTRUCTION`,
     );
   }
+
   const { file } = stored;
   if (!file?.writer) {
     throw ioError(
@@ -48,6 +50,7 @@ export function checkPipeline(
     );
   }
   if (file.writer.clientName === clientName) return { file, stored };
+
   throw leaseExpired(
     `Lease mismatch: ${extendedName(block)} is accessed by a non lease holder ${clientName}`,
   );

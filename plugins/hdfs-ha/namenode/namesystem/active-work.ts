@@ -7,17 +7,20 @@ import type { Namesystem } from './namesystem.ts';
 export function startActiveWork(ns: Namesystem): () => void {
   const { blocks, settings, sys } = ns;
   const leases = new LeaseMonitor(ns);
+
   let isActive = true;
   const every = (periodMs: number, work: () => Promise<void>): void => {
     sys.timer(periodMs, () => {
       if (isActive) void work().then(() => every(periodMs, work));
     });
   };
+
   blocks.inTransition = false;
   blocks.safeMode.review();
   ns.leases.renewAll();
   every(settings.redundancyIntervalMs, () => ns.locked(() => blocks.monitor.work()));
   every(settings.leaseRecheckMs, () => leases.check());
+
   return () => {
     isActive = false;
     blocks.active = false;

@@ -21,12 +21,14 @@ export function commitSynchronization(ns: Namesystem, params: Params): void {
   log(
     `commitBlockSynchronization(oldBlock=${name}, newgenerationstamp=${newStamp}, newlength=${newLength}, newtargets=[${targets}], closeFile=${closeFile}, deleteBlock=${deleteBlock})`,
   );
+
   const stored = ns.blocks.ofFile(block.id);
   if (!stored?.file) {
     // The block is already deleted, so this is a retry of a call whose response was lost.
     if (deleteBlock) return;
     throw ioError(`Block (=${name}) not found`);
   }
+
   const { file } = stored;
   if (!file.writer || isComplete(stored)) return;
   if (stored.recoveryId !== newStamp) {
@@ -34,6 +36,7 @@ export function commitSynchronization(ns: Namesystem, params: Params): void {
       `The recovery id ${newStamp} does not match current recovery id ${stored.recoveryId} for block ${name}`,
     );
   }
+
   if (deleteBlock) {
     removeLastBlock(ns, file);
   } else {
@@ -45,11 +48,13 @@ export function commitSynchronization(ns: Namesystem, params: Params): void {
     if (closeFile) for (const storage of storages) ns.blocks.addStored(stored, storage);
   }
   ns.blocks.recoveries.succeeded(stored);
+
   if (!closeFile) {
     persistBlocks(ns, file);
     log(`commitBlockSynchronization(${name}) successful`);
     return;
   }
+
   if (!deleteBlock) ns.blocks.commitOrComplete(stored, stored);
   finalizeFile(ns, file);
   log(

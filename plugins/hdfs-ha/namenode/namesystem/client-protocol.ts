@@ -93,6 +93,7 @@ export function serveClients(ns: Namesystem): RpcImplementation<ClientProtocol> 
           space: space ?? old.space,
         };
         if (quota.names === old.names && quota.space === old.space) return;
+
         directory.quota = quota;
         ns.logEdit({ op: 'OP_SET_QUOTA', path: src, ...quota });
       });

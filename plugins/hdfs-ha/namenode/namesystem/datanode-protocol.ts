@@ -40,6 +40,7 @@ export function serveDatanodes(ns: Namesystem): RpcImplementation<DatanodeProtoc
       return ns.locked(() => {
         checkStorage(ns, registration);
         blocks.datanodes.checkHostName(registration, call);
+
         const added = registerInRack(ns, registration, rack);
         blocks.admin.onRegistered(added.node);
         for (const old of added.replaced) blocks.removeNode(old);
@@ -55,6 +56,7 @@ export function serveDatanodes(ns: Namesystem): RpcImplementation<DatanodeProtoc
         const node = blocks.datanodes.registered(registration);
         const state = ns.context.state();
         const txid = lastTxId(ns);
+
         if (node?.disallowed) {
           blocks.retire(node);
           throw disallowedDatanode(NOT_INCLUDED, node.registration);
@@ -63,8 +65,10 @@ export function serveDatanodes(ns: Namesystem): RpcImplementation<DatanodeProtoc
           checkStorage(ns, registration);
           return { commands: [REGISTER], state, txid, fullBlockReportLeaseId: 0 };
         }
+
         recordStatus(ns, node, request);
         const working = blocks.active && !ns.inSafeMode;
+
         return {
           commands: working ? takeCommands(blocks, node, ns.poolId) : [],
           state,
@@ -88,6 +92,7 @@ export function serveDatanodes(ns: Namesystem): RpcImplementation<DatanodeProtoc
           return REGISTER;
         }
         if (!blocks.datanodes.leases.holds(node, leaseId, blocks.now)) return null;
+
         for (const report of reports) reportStorage(ns, node, report);
         blocks.datanodes.leases.release(node);
         const settled = [...node.storages.values()].every(({ contentsStale }) => !contentsStale);
@@ -106,6 +111,7 @@ export function serveDatanodes(ns: Namesystem): RpcImplementation<DatanodeProtoc
           );
           throw ioError('Got incremental block report from unregistered or dead node');
         }
+
         for (const report of reports) blocks.reports.incremental(node, report);
       });
       return null;
@@ -115,6 +121,7 @@ export function serveDatanodes(ns: Namesystem): RpcImplementation<DatanodeProtoc
       await ns.locked(() => {
         const node = blocks.datanodes.registered(registration);
         const name = node?.name ?? 'Unknown DataNode';
+
         if (code === 'FATAL_DISK_ERROR') {
           log.warn('namenode.NameNode', `Fatal disk error on ${name}: ${message}`);
           if (node) blocks.retire(node);

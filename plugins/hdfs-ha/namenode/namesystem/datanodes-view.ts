@@ -27,12 +27,14 @@ export type BlockersView = readonly { readonly address: string; readonly blocks:
 export function exposeDataNodes(ns: Namesystem, isServing: () => boolean): void {
   const notServing = immutable({ serving: false, nodes: [] });
   const viewOf = memoize((nodes: readonly NodeView[]) => immutable({ serving: true, nodes }));
+
   let table: DatanodeTable<NodeView> | undefined;
   ns.sys.expose('datanodes', (): DataNodesView => {
     if (!isServing()) return notServing;
     table ??= createTable(ns);
     return viewOf(table.rows);
   });
+
   ns.sys.expose('blockers', (): BlockersView => {
     if (!isServing()) return [];
     return [...ns.blocks.admin.allBlockers].map(([{ registration }, { length }]) => ({

@@ -48,6 +48,7 @@ export function mkdirs(
   if (inode?.kind === 'file')
     throw new JavaException(HDFS_EXCEPTION.fileExists, `Path is not a directory: ${path}`);
   if (inode) return true;
+
   checkAccess(ns, call, path, { ancestor: 'WRITE' });
   if (!createParent) ns.dir.parent(path);
   createAncestors(ns, call.user, path, modes);
@@ -95,6 +96,7 @@ export function verifyLimits(ns: Namesystem, path: string): void {
       `The maximum path component name limit of ${name} in directory ${parent} is exceeded: limit=${maxComponentLength} length=${length}`,
     );
   }
+
   const items = ns.dir.parent(path).children.size;
   if (items >= maxDirectoryItems) {
     throw new JavaException(
@@ -121,6 +123,7 @@ export function remove(ns: Namesystem, call: RpcCall, path: string, recursive: b
     );
     return false;
   }
+
   checkHasNoSnapshots(ns, inode);
   const timestamp = ns.wall;
   deleteAndCount(ns, inode, timestamp);
@@ -133,14 +136,17 @@ export function rename(ns: Namesystem, call: RpcCall, src: string, target: strin
   for (const path of [src, target]) componentsOf(path);
   const inode = ns.dir.lookup(src);
   if (!inode || inode === ns.dir.root) return false;
+
   const into = ns.dir.lookup(target);
   const dst =
     into?.kind === 'directory' ? `${target === '/' ? '' : target}/${nameOf(src)}` : target;
   checkAccess(ns, call, src, { parent: 'WRITE' });
   checkAccess(ns, call, dst, { ancestor: 'WRITE' });
   if (dst === src) return true;
+
   checkHasNoSnapshots(ns, inode);
   if (dst.startsWith(`${src}/`)) return false;
+
   const refuse = (why: string) => {
     ns.log.warn(
       'hdfs.StateChange',
@@ -148,10 +154,13 @@ export function rename(ns: Namesystem, call: RpcCall, src: string, target: strin
     );
     return false;
   };
+
   if (ns.dir.lookup(dst)) return refuse('destination exists');
   if (!ns.dir.lookup(parentOf(dst))) return refuse("destination's parent does not exist");
+
   verifyLimits(ns, dst);
   verifyQuota(ns.dir.parent(dst), usageOf(inode), inode);
+
   const timestamp = ns.wall;
   ns.dir.rename(inode, dst, timestamp);
   ns.logEdit({ op: 'OP_RENAME_OLD', src, dst, timestamp, ...rpcIds(call) });
@@ -167,11 +176,13 @@ export function setReplication(ns: Namesystem, path: string, replication: number
   verifyReplication(ns, path, replication);
   const inode = ns.dir.lookup(path);
   if (inode?.kind !== 'file') return false;
+
   const before = inode.replication;
   const change =
     before === replication
       ? `Replication remains unchanged at ${before} for ${path}`
       : `${before > replication ? 'Decreasing' : 'Increasing'} replication from ${before} to ${replication} for ${path}`;
+
   const space = (usageOf(inode).space / before) * (replication - before);
   verifyQuota(inode.parent!, { names: 0, space });
   applyReplication(ns, inode, replication);

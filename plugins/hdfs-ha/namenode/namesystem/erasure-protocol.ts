@@ -40,20 +40,25 @@ export function serveErasureCoding(ns: Namesystem) {
       return null;
     });
   };
+
   const toggle = (verb: 'enable' | 'disable', policy: string, call: RpcCall) => {
     const refusal = `Cannot ${verb} erasure coding policy ${policy}`;
     const isEnabled = verb === 'enable';
+
     return ns.mutateOnce(call, `${verb}ErasureCodingPolicy`, refusal, () => {
       checkSuperuser(ns, call);
       const { id } = ecPolicyByName(policy);
       if (ns.ecPolicies.has(id) === isEnabled) return null;
+
       if (isEnabled) ns.ecPolicies.add(id);
       else ns.ecPolicies.delete(id);
+
       const op = isEnabled ? 'OP_ENABLE_ERASURE_CODING_POLICY' : 'OP_DISABLE_ERASURE_CODING_POLICY';
       ns.logEdit({ op, policy, ...rpcIds(call) });
       return null;
     });
   };
+
   return {
     async getErasureCodingPolicies() {
       ns.checkOperation('READ');

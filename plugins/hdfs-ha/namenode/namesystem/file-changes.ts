@@ -102,8 +102,10 @@ export function truncateFile(
     length += file.blocks[kept]!.bytes;
     kept += 1;
   }
+
   while (file.blocks.length > kept) removeLastBlock(ns, file);
   file.mtime = mtime;
+
   const last = file.blocks.at(-1) ?? null;
   const lastLength = (last?.bytes ?? 0) - (length - newLength);
   return { last, onBoundary: length === newLength, lastLength };
@@ -150,6 +152,7 @@ export function updateBlocks(
         : `Mismatched block IDs or generation stamps, attempting to replace block ${blockName(known[wrong]!)} with ${blockName(listed[wrong]!)} as block # ${wrong}/${listed.length} of ${pathOf(file)}`,
     );
   }
+
   const touched = listed.flatMap((block, at) => {
     const old = known[at];
     const blockInfo = old ?? addBlockTo(ns, file, block);
@@ -162,6 +165,7 @@ export function updateBlocks(
     else update(blockInfo, block);
     return blockInfo;
   });
+
   if (listed.length < known.length) removeLastBlock(ns, file);
   for (const block of touched) onBlockReplayed(ns, block);
 }

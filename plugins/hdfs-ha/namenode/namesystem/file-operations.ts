@@ -41,14 +41,18 @@ export function create(ns: Namesystem, call: RpcCall, params: Params<'create'>):
       `Specified block size is less than configured minimum value (dfs.namenode.fs-limits.min-block-size): ${blockSize} < ${minimum}`,
     );
   }
+
   verifyReplication(ns, src, replication);
   checkAccess(ns, call, src, { ancestor: 'WRITE' });
+
   const old = ns.dir.lookup(src);
   if (old?.kind === 'directory') {
     throw new JavaException(HDFS_EXCEPTION.fileExists, `${src} already exists as a directory`);
   }
+
   if (overwrite) checkAccess(ns, call, src, { self: 'WRITE' });
   if (!old && !params.createParent) ns.dir.parent(src);
+
   if (old && !overwrite) {
     recoverLease(ns, 'CREATE_FILE', old, { src, holder: clientName, machine: call.address });
     throw new JavaException(
@@ -56,12 +60,14 @@ export function create(ns: Namesystem, call: RpcCall, params: Params<'create'>):
       `${src} for client ${call.address} already exists`,
     );
   }
+
   const mtime = ns.wall;
   if (old) deleteAndCount(ns, old, mtime);
   createAncestors(ns, call.user, src, addModeBits(params, 'file', 0o111));
   verifyLimits(ns, src);
   // Overwriting an existing file uses no additional name quota.
   if (!old) verifyQuota(ns.dir.parent(src), ONE_INODE_USAGE);
+
   const parent = ns.dir.parent(src);
   const op: EditOpOf<'OP_ADD'> = {
     op: 'OP_ADD',
@@ -90,6 +96,7 @@ type Appended = ReturnType<ClientProtocol['append']>;
 export function append(ns: Namesystem, call: RpcCall, params: Params<'append'>): Appended {
   const { src, clientName, newBlock = false } = params;
   checkAccess(ns, call, src, { self: 'WRITE' });
+
   const file = ns.dir.existing(
     src,
     `Failed to append to non-existent file ${src} for client ${call.address}`,
@@ -100,11 +107,13 @@ export function append(ns: Namesystem, call: RpcCall, params: Params<'append'>):
       `Cannot append to directory ${src}; already exists as a directory.`,
     );
   }
+
   if (file.ecPolicy && !newBlock) {
     const hint = 'Use NEW_BLOCK create flag while appending file.';
     const text = `Append on EC file without new block is not supported. ${hint}`;
     throw new JavaException(JAVA.unsupported, text);
   }
+
   recoverLease(ns, 'APPEND_FILE', file, { src, holder: clientName, machine: call.address });
   const last = file.blocks.at(-1);
   if (last?.state === 'COMMITTED') {
@@ -113,20 +122,24 @@ export function append(ns: Namesystem, call: RpcCall, params: Params<'append'>):
       `${HDFS_EXCEPTION.notReplicatedYet}: append: lastBlock=${blockName(last)} of src=${src} is COMMITTED but not yet COMPLETE.`,
     );
   }
+
   const enough = Math.min(ns.settings.minReplication, ns.blocks.datanodes.live.length);
   if (last && isComplete(last) && ns.blocks.count(last).live < enough) {
     throw ioError(
       `append: lastBlock=${blockName(last)} of src=${src} is not sufficiently replicated yet.`,
     );
   }
+
   if (last && !newBlock) {
     const space = (file.blockSize - last.bytes) * file.replication;
     verifyQuota(file.parent!, { names: 0, space });
   }
+
   const writer = { clientName, clientMachine: call.address };
   openFile(ns, file, writer);
   const reopened = newBlock ? last : reopenLastBlock(ns, file);
   ns.logEdit({ op: 'OP_APPEND', path: src, ...writer, newBlock, ...rpcIds(call) });
+
   return {
     lastBlock: reopened ? appendedBlock(ns, file, reopened) : null,
     status: statusOf(file, ''),
@@ -139,12 +152,14 @@ export function truncate(ns: Namesystem, call: RpcCall, params: Params<'truncate
   if (newLength < 0) {
     throw hadoopIllegalArgument(`Cannot truncate to a negative file size: ${newLength}.`);
   }
+
   checkAccess(ns, call, src, { self: 'WRITE' });
   const file = ns.dir.file(src);
   if (file.ecPolicy) {
     const text = `Cannot truncate file with striped block ${src}`;
     throw new JavaException(JAVA.unsupported, text);
   }
+
   const claim = { src, holder: clientName, machine: call.address };
   const last = file.blocks.at(-1);
   if (last?.truncateTo != null && last.state === 'UNDER_RECOVERY') {
@@ -155,6 +170,7 @@ export function truncate(ns: Namesystem, call: RpcCall, params: Params<'truncate
       leaseRefusal('TRUNCATE_FILE', claim, why),
     );
   }
+
   recoverLease(ns, 'TRUNCATE_FILE', file, claim);
   const length = lengthOf(file);
   if (length === newLength) return true;
@@ -166,9 +182,11 @@ export function truncate(ns: Namesystem, call: RpcCall, params: Params<'truncate
     const text = recordRefusal(ns.sys, 'NameNode', 'truncating a file that is in a snapshot');
     throw new JavaException(JAVA.unsupported, text);
   }
+
   const timestamp = ns.wall;
   const cut = truncateFile(ns, file, newLength, timestamp);
   const writer = { clientName, clientMachine: call.address };
+
   let truncateBlock = null;
   if (cut.last && !cut.onBoundary) {
     openFile(ns, file, writer);
@@ -178,6 +196,7 @@ export function truncate(ns: Namesystem, call: RpcCall, params: Params<'truncate
     truncateBlock = { ...plainBlock(cut.last), stamp };
     startBlockRecovery(ns.blocks, cut.last, stamp);
   }
+
   const fields = { path: src, ...writer, newLength, timestamp, truncateBlock };
   ns.logEdit({ op: 'OP_TRUNCATE', ...fields, ...rpcIds(call) });
   return cut.onBoundary;

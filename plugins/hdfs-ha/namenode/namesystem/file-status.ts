@@ -23,6 +23,7 @@ export function statusOf(inode: INode, name: string): FileStatus {
   const file = inode.kind === 'file' ? inode : undefined;
   const storagePolicy = storagePolicyId(inode);
   const ecPolicy = file ? (file.ecPolicy ?? 0) : ecPolicyId(inode);
+
   return {
     name,
     isDirectory: file === undefined,
@@ -74,10 +75,12 @@ export function locatedBlocks(
     }
     offset = end;
   }
+
   const last = file.blocks.at(-1);
   const unfinished = last && !isComplete(last);
   // Includes an unfinished last block even at length 0, since only the DataNodes know its real length.
   if (unfinished && last.bytes === 0) blocks.push(locate(ns, last, offset, client));
+
   return {
     fileLength: lengthOf(file),
     underConstruction: file.writer !== null,
@@ -90,6 +93,7 @@ function locate(ns: Namesystem, block: BlockInfo, offset: number, client: string
   const { poolId } = ns;
   const { corrupt } = ns.blocks;
   if (block.units) return locateGroup(block, corrupt, poolId, offset);
+
   const all = isComplete(block) ? [...block.storages] : expectedStorages(block);
   const good = all.filter(({ node }) => !corrupt.has(block, node));
   // A block with only corrupt replicas is returned and marked as corrupt.
@@ -98,6 +102,7 @@ function locate(ns: Namesystem, block: BlockInfo, offset: number, client: string
     ({ node }) => !(node.isAway && isComplete(block)),
   );
   const storages = sortByDistance(ns, offered, client);
+
   return {
     ...locatedBlock({ ...plainBlock(block), poolId }, offset, storages),
     corrupt: isCorrupt,
@@ -114,11 +119,13 @@ function sortByDistance(
   const isOwn = ({ registration }: DatanodeDescriptor) => registration.address === client;
   const rack = datanodes.hadRacks ? datanodes.live.find(isOwn)?.rack : undefined;
   const shuffled = ns.sys.random('NetworkTopology').shuffle([...storages]);
+
   const rank = ({ node }: StorageInfo) => {
     if (!node.inService) return 4;
     if (ns.settings.avoidReadStale && datanodes.stale(node)) return 3;
     if (isOwn(node)) return 0;
     return node.rack === rack ? 1 : 2;
   };
+
   return shuffled.sort((a, b) => rank(a) - rank(b));
 }

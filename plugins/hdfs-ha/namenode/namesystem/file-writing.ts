@@ -100,6 +100,7 @@ export function createWriteHandlers(ns: Namesystem) {
 function addBlock(ns: Namesystem, call: RpcCall, params: Params<'addBlock'>): LocatedBlock {
   const { src, clientName, previous, fileId } = params;
   checkPool(ns, previous);
+
   const file = checkLease(ns, src, clientName, fileId);
   const last = file.blocks.at(-1);
   if (!sameBlock(previous, last)) {
@@ -111,22 +112,27 @@ function addBlock(ns: Namesystem, call: RpcCall, params: Params<'addBlock'>): Lo
       `File has reached the limit on maximum number of blocks (dfs.namenode.fs-limits.max-blocks-per-file): ${file.blocks.length} >= ${ns.settings.maxBlocksPerFile}`,
     );
   }
+
   const targets = targetsFor(ns, call, file, params);
   if (previous && last) ns.blocks.commitOrComplete(last, previous);
+
   const penultimate = file.blocks.at(-2);
   if (penultimate && !blocksComplete(ns, src, [penultimate])) {
     throw new JavaException(HDFS_EXCEPTION.notReplicatedYet, `Not replicated yet: ${src}`);
   }
+
   const offset = lengthOf(file);
   const id = file.ecPolicy ? ns.nextGroupId() : ns.nextBlockId();
   const allocated = { id, bytes: 0, stamp: ns.nextStamp() };
   verifyQuota(file.parent!, { names: 0, space: spaceOfBlock(file) });
+
   const block = addBlockTo(ns, file, allocated);
   setExpectedLocations(block, targets);
   ns.log.info(
     'hdfs.StateChange',
     `BLOCK* allocate ${blockName(block)}, replicas=${targets.map(({ node }) => node.name).join(', ')} for ${src}`,
   );
+
   ns.logEdit({
     op: 'OP_ADD_BLOCK',
     path: pathOf(file),
@@ -150,15 +156,18 @@ function retriedBlock(
       `Cannot allocate block in ${src}: passed 'previous' block ${previous ? blockName(previous) : null} does not match actual last block in file ${last ? blockName(last) : null}`,
     );
   }
+
   if (last.bytes !== 0 || isComplete(last)) {
     throw ioError(
       `Request looked like a retry to allocate block ${blockName(last)} but it already contains ${last.bytes} bytes`,
     );
   }
+
   ns.log.info(
     'hdfs.StateChange',
     `BLOCK* allocateBlock: caught retry for allocation of a new block in ${src}. Returning previously allocated block ${blockName(last)}`,
   );
+
   if (storedBlocksOf(last).every(({ expected }) => expected.length === 0)) {
     // Chooses new locations after a failover, because the edit log does not record locations.
     setExpectedLocations(last, targetsFor(ns, call, file, params));
@@ -184,12 +193,14 @@ function targetsFor(
     policy: storagePolicyOf(file),
     ...(policy && { siblings: [] }),
   };
+
   const random = ns.sys.random('BlockPlacementPolicyDefault');
   const targets = chooseFavoredTargets(datanodes, random, request, favoredNodes);
   const minimum = policy?.dataUnits ?? ns.settings.minReplication;
   const wanted = policy
     ? `${minimum} required nodes for ${policy.name}`
     : `${minimum} minReplication nodes`;
+
   if (targets.length < minimum) {
     // As in Hadoop, the message counts every node that was considered as excluded.
     const looked = new Set([...excluded, ...datanodes.live.map(({ uuid }) => uuid)]);
@@ -204,6 +215,7 @@ function targetsFor(
 function complete(ns: Namesystem, params: Params<'complete'>): boolean {
   const { src, clientName, last, fileId } = params;
   checkPool(ns, last);
+
   const closed = ns.dir.inode(fileId);
   if (closed?.kind === 'file' && !closed.writer && sameBlock(last, closed.blocks.at(-1))) {
     ns.log.info(
@@ -212,12 +224,15 @@ function complete(ns: Namesystem, params: Params<'complete'>): boolean {
     );
     return true;
   }
+
   const file = checkLease(ns, src, clientName, fileId);
   const penultimate = file.blocks.at(-2);
   if (penultimate && !blocksComplete(ns, src, [penultimate])) return false;
+
   const block = file.blocks.at(-1);
   if (last && block) ns.blocks.commitOrComplete(block, last);
   if (!blocksComplete(ns, src, file.blocks)) return false;
+
   finalizeFile(ns, file);
   ns.log.info('hdfs.StateChange', `DIR* completeFile: ${src} is closed by ${clientName}`);
   return true;
@@ -261,17 +276,20 @@ function updatePipeline(ns: Namesystem, call: RpcCall, params: Params<'updatePip
   log(
     `updatePipeline(${blockName(oldBlock)}, newGS=${newBlock.stamp}, newLength=${newBlock.bytes}, newNodes=[${newNodes.map(xferAddress).join(', ')}], client=${clientName})`,
   );
+
   const { file, stored } = checkPipeline(ns, oldBlock, clientName);
   if (newBlock.stamp <= stored.stamp) {
     throw ioError(
       `Update ${blockName(oldBlock)} but the new block ${blockName(newBlock)} does not have a larger generation stamp than the last block ${blockName(stored)}`,
     );
   }
+
   if (newBlock.bytes < stored.bytes) {
     throw ioError(
       `Update ${blockName(oldBlock)} (size=${stored.bytes}) to a smaller size block ${blockName(newBlock)} (size=${newBlock.bytes})`,
     );
   }
+
   updateBlockStamp(ns, stored, newBlock);
   setExpectedLocations(stored, ns.blocks.datanodes.storagesOf(newNodes, storageIds));
   persistBlocks(ns, file, rpcIds(call));

@@ -73,6 +73,7 @@ export class FSDirectory {
     const above = path.slice(0, path.length - last.length);
     const directory = this.known.get(above);
     if (directory && isValidName(last)) return childOf(directory, last) ?? null;
+
     const components = componentsOf(path);
     let at: INode = this.root;
     for (const [index, name] of components.entries()) {
@@ -87,6 +88,7 @@ export class FSDirectory {
       if (!child) return null;
       at = child;
     }
+
     return at;
   }
 

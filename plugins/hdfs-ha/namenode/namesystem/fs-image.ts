@@ -38,11 +38,13 @@ export function writeImage(
     rootPermissions: permissionsOf(root),
     inodes: ns.dir.size - 1,
   });
+
   for (const inode of walk(root)) {
     if (inode === root) continue;
     inodeField.write(out, inodeRecord(inode));
     if (inode.kind === 'file') fileField.write(out, fileData(inode, options.durable ?? false));
   }
+
   writeTail(out, {
     quotas: quotasBelow(root),
     snapshots: snapshotRecords(ns),
@@ -59,24 +61,29 @@ export function readImage(ns: Namesystem, image: Uint8Array): void {
   const { header: start, inodes, tail } = decodeImage(image);
   const { root } = ns.dir;
   Object.assign(root, start.rootPermissions);
+
   const directories: (readonly [INodeDirectory, number])[] = [[root, start.rootMtime]];
   for (const { id, path, file, ...inode } of inodes) {
     if (file) restoreBlocks(ns, ns.dir.addFile(path, id, { ...inode, ...file }), file);
     else directories.push([ns.dir.addDirectory(path, id, inode), inode.mtime]);
   }
+
   const { quotas, snapshots, attributes, erasure, tokens, upgrades } = tail();
   for (const { path, names, space } of quotas) ns.dir.directory(path).quota = { names, space };
   readSnapshots(ns, snapshots);
+
   for (const { path, storagePolicy, xattrs } of attributes) {
     const inode = ns.dir.lookup(path)!;
     setStoragePolicy(inode, storagePolicy);
     if (xattrs.length > 0) inode.xattrs = xattrs;
   }
+
   for (const { lastGroupId, enabled } of erasure) {
     ns.lastGroupId = lastGroupId;
     ns.ecPolicies.clear();
     for (const id of enabled) ns.ecPolicies.add(id);
   }
+
   for (const token of tokens) ns.tokens.add(token);
   // Without the image for a rollback, a NameNode forgets that an upgrade is running.
   if (upgrades[0] && ns.context.rollbackImage.exists()) ns.upgrade.start(upgrades[0].startMs);

@@ -58,16 +58,19 @@ export function recoverLease(
   claim: Claim,
 ): boolean {
   if (!file.writer) return true;
+
   const { clientName: owner, clientMachine } = file.writer;
   const refused = (why: string, javaClass: string = HDFS_EXCEPTION.alreadyBeingCreated) =>
     new JavaException(javaClass, leaseRefusal(op, claim, why));
   const lease = ns.leases.of(file.id);
   if (lease?.holder !== owner) throw refused('the file is under construction but no leases found.');
+
   const say = (start: string, end: string) =>
     ns.log.info(
       'namenode.FSNamesystem',
       `${start} ${describeLease(lease)}, src=${claim.src} ${end} ${owner}`,
     );
+
   if (op === 'RECOVER_LEASE') {
     say('recoverLease:', 'from client');
     return releaseLease(ns, file, claim.holder);
@@ -79,8 +82,10 @@ export function recoverLease(
       ? refused(`another recovery is in progress ${by}`, HDFS_EXCEPTION.recoveryInProgress)
       : refused(`this file lease is currently owned ${by}`);
   }
+
   say('startFile: recover', 'client');
   if (releaseLease(ns, file, null)) return true;
+
   throw refused(
     'lease recovery is in progress. Try again later.',
     HDFS_EXCEPTION.recoveryInProgress,
@@ -118,6 +123,7 @@ export function releaseLease(ns: Namesystem, file: INodeFile, newHolder: string 
       warn(text);
       throw new JavaException(HDFS_EXCEPTION.alreadyBeingCreated, text);
     }
+
     finalizeFile(ns, file);
     warn(`BLOCK* internalReleaseLease: ${how}`);
     return true;

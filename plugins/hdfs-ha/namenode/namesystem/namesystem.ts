@@ -72,6 +72,7 @@ export class Namesystem {
     this.dir = new FSDirectory({ owner: this.superuser, group: settings.superGroup, mode: 0o755 });
     this.leases = new LeaseManager(sys, settings.leaseHardLimitMs);
     this.retryCache = new RetryCache(sys, settings.retryCacheExpiryMs);
+
     this.blocks = new BlockManager({
       sys,
       settings,
@@ -213,6 +214,7 @@ export class Namesystem {
   async mutate<T>(method: string, refusal: string, body: () => T): Promise<T> {
     this.counts.arrived(method);
     this.checkOperation('WRITE');
+
     const done = await this.locked(() => {
       this.checkOperation('WRITE');
       this.checkSafeMode(refusal);
@@ -223,6 +225,7 @@ export class Namesystem {
       if (!isMutantOn(this.sys, 'acknowledge-before-sync')) await synced;
     }
     if ('error' in done) throw done.error;
+
     this.counts.done(method, done.value);
     if (done.logged.length > 0) {
       const digest = done.logged.join('');

@@ -64,6 +64,7 @@ function reportersOf({ blocks }: Namesystem): string[] {
 function layoutView(ns: Namesystem, path: string): LayoutView | null {
   const file = find(ns.dir, path);
   if (file?.kind !== 'file') return null;
+
   const { ecPolicy = 0, frozenLength = null } = file;
   const blocks = file.blocks.map((block) => ({
     id: block.id,
@@ -98,6 +99,7 @@ function locationsOf(
 function pathView(dir: FSDirectory, path: string, serving: boolean): Record<string, TraceValue> {
   const inode = find(dir, path);
   if (!inode) return { path, serving, exists: false };
+
   const { owner, group, mode } = inode;
   const permission = permissionText(mode);
   // It is read after every heartbeat, and assigning fields is much faster than spreading them.
@@ -109,12 +111,14 @@ function pathView(dir: FSDirectory, path: string, serving: boolean): Record<stri
     group,
     permission,
   };
+
   if (inode.kind === 'directory') {
     view.children = childNames(inode).map((name) =>
       inode.children.get(name)!.kind === 'directory' ? `${name}/` : name,
     );
     return view;
   }
+
   view.length = lengthOf(inode);
   view.replication = inode.replication;
   view.blocks = inode.blocks.map(({ id }) => `blk_${blockIdText(id)}`).join(', ');

@@ -74,6 +74,7 @@ function checkPermissions(
   demands: RequiredAccess,
 ): void {
   if (isSuperuser(ns, caller)) return;
+
   const { above, inode } = resolve(ns, path);
   const demand = (access: FsAction | undefined, target: INode | undefined) => {
     if (access && target && !isAllowed(ns, caller.user, access, target)) {
@@ -82,6 +83,7 @@ function checkPermissions(
       );
     }
   };
+
   for (const directory of above) {
     if (directory.kind === 'file') {
       throw new JavaException(
@@ -91,11 +93,13 @@ function checkPermissions(
     }
     demand('EXECUTE', directory);
   }
+
   if (demands.parent && inode) checkSticky(caller, inode);
   demand(demands.ancestor, above.at(-1));
   if (inode) demand(demands.parent, above.at(-1));
   demand(demands.self, inode);
   if (!demands.below || !inode) return;
+
   for (const descendant of walk(inode)) {
     const isDemanded =
       descendant.kind === 'directory' && !(demands.exceptEmpty && descendant.children.size === 0);
@@ -122,6 +126,7 @@ export function checkNewOwner(
 ): void {
   const { user } = caller;
   if (isSuperuser(ns, caller)) return;
+
   if (owner !== null && owner !== user) {
     denyAccess(`User ${user} is not a super user (non-super user cannot change owner).`);
   }

@@ -31,6 +31,7 @@ export function verifyQuota(parent: INodeDirectory, more: TreeSize, moved?: INod
   for (let at: INodeDirectory | null = parent; at; at = at.parent) {
     if (moved && contains(at, moved)) return;
     if (!hasOwnQuota(at)) continue;
+
     const { quota } = at;
     const used = usageOf(at);
     const names = used.names + more.names;
@@ -40,6 +41,7 @@ export function verifyQuota(parent: INodeDirectory, more: TreeSize, moved?: INod
         `The NameSpace quota (directories and files) of directory ${pathOf(at)} is exceeded: quota=${quota.names} file count=${names}`,
       );
     }
+
     const space = used.space + more.space;
     if (isExceeded(quota.space, space, more.space)) {
       throw new JavaException(

@@ -28,6 +28,7 @@ export function createReadHandlers(ns: Namesystem) {
       ns.checkOperation('READ');
       const { blockSize, bytesPerChecksum, writePacketSize, replication, fileBufferSize } =
         settings;
+
       return {
         blockSize,
         bytesPerChecksum,
@@ -180,6 +181,7 @@ export function statistics(ns: Namesystem) {
   const { bytesInFuture } = ns.blocks.safeMode;
   const replicated = (blocks: readonly BlockInfo[]) => blocks.filter(({ group }) => !group);
   const missing = replicated(needed.missing);
+
   return {
     capacity: sum(({ capacity }) => capacity),
     used: sum(({ dfsUsed }) => dfsUsed),

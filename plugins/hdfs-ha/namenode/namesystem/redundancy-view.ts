@@ -39,6 +39,7 @@ export function exposeRedundancy(
     const { populating } = blocks.redundancy;
     const neededNode = populating && findNeededNode(ns, outOfService());
     const exposedFile = populating && findExposedFile(ns);
+
     return {
       isInSafeMode: safeMode.on,
       reported: reported(),

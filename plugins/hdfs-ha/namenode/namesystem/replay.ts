@@ -166,6 +166,7 @@ function close(ns: Namesystem, op: EditOpOf<'OP_CLOSE'>): void {
 function addBlock(ns: Namesystem, op: EditOpOf<'OP_ADD_BLOCK'>): void {
   const file = ns.dir.file(op.path);
   const last = file.blocks.at(-1);
+
   if (op.penultimateBlock) {
     if (last?.id !== op.penultimateBlock.id || last.stamp !== op.penultimateBlock.stamp) {
       throw ioError(

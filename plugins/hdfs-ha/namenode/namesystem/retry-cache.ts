@@ -26,11 +26,13 @@ export class RetryCache {
   async once<T>(call: RpcCall, run: () => Promise<T>): Promise<T> {
     // Calls over HTTP have no client id, so they bypass the cache.
     if (call.clientId === '' || isMutantOn(this.sys, 'forget-retry-cache')) return run();
+
     const key = keyOf(call.clientId, call.callId);
     for (let known = this.find(key); known; known = this.find(key)) {
       if (known.answer) return known.answer.value as T;
       await known.done;
     }
+
     let settle = (): void => undefined;
     const entry: CacheEntry = {
       expiresMs: this.sys.clock.monotonic() + this.expiryMs,
@@ -39,6 +41,7 @@ export class RetryCache {
       }),
     };
     this.entries.set(key, entry);
+
     try {
       entry.answer = { value: await run() };
       return entry.answer.value as T;

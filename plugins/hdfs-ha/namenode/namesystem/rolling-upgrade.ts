@@ -39,6 +39,7 @@ async function prepare(ns: Namesystem): Promise<void> {
     );
     await ns.locked(() => ns.safeMode.leave({ force: false }));
   }
+
   await ns.mutate('rollingUpgrade', 'Failed to start rolling upgrade', () => {
     if (upgrade.isRunning) return;
     upgrade.start(startMs);

@@ -20,6 +20,7 @@ export function readSettings(conf: Configuration, ...suffixes: readonly string[]
       hdfsKeys['dfs.namenode.hosts.provider.classname'],
     ),
   };
+
   return {
     replication: read(hdfsKeys['dfs.replication']),
     minReplication: read(hdfsKeys['dfs.namenode.replication.min']),

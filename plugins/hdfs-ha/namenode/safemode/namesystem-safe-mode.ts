@@ -72,10 +72,12 @@ export class NamesystemSafeMode {
       this.log.info('hdfs.StateChange', 'STATE* Safe mode is already OFF');
       return;
     }
+
     const startup = this.starting.on;
     if (force) this.starting.acceptDataLoss();
     this.starting.end();
     if (this.starting.on) return;
+
     this.manual = false;
     this.resourcesLow = false;
     this.publishDefect();

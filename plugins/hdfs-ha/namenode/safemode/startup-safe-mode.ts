@@ -69,15 +69,18 @@ export class StartupSafeMode {
   review(): void {
     const { wait, host } = this;
     if (!wait || host.isInTransition()) return;
+
     if (wait.endMs === undefined && this.isReady) {
       const extensionMs = wait.total > 0 ? host.settings.safeModeExtensionMs : 0;
       if (extensionMs === 0) return this.end();
       wait.endMs = this.now + extensionMs;
+
       const tick = () => {
         if (!this.on) return;
         if (this.extensionLeftMs <= 0 && this.isReady && !host.isInTransition()) this.end();
         else host.sys.timer(TICK_MS, tick);
       };
+
       host.sys.timer(TICK_MS, tick);
       if (!host.haEnabled) host.blocksKnown();
       this.announce('extension entered.');
@@ -93,9 +96,11 @@ export class StartupSafeMode {
         `Refusing to leave safe mode without a force flag. Exiting safe mode will cause a deletion of ${this.bytesInFuture} byte(s). Please use -forceExit flag to exit safe mode forcefully if data loss is acceptable.`,
       );
     }
+
     const wasOn = this.on;
     this.host.blocksKnown();
     this.wait = undefined;
+
     const { datanodes, racks, lowBlocks } = this.host.census();
     const lines = [
       ...(wasOn ? ['Safe mode is OFF'] : []),
@@ -135,10 +140,12 @@ export class StartupSafeMode {
   /** The first thing that keeps safe mode on. */
   get condition(): Condition | undefined {
     if (!this.wait) return undefined;
+
     const { safe: reported, total } = this.wait;
     const { safeModeThreshold: threshold, safeModeMinDatanodes: minimum } = this.host.settings;
     const { bytesInFuture, missingBlocks } = this;
     const live = this.host.census().datanodes;
+
     if (bytesInFuture > 0) {
       const message = msg`[safe-mode-future] is in safe mode until \`forceExit\`: DataNodes hold ${bytesInFuture} bytes that are newer than its metadata`;
       return { message, facts: { bytesInFuture } };
@@ -151,6 +158,7 @@ export class StartupSafeMode {
         key: 'dfs.namenode.safemode.threshold-pct',
       };
     }
+
     if (live < minimum) {
       const message = msg`[safe-mode-datanodes] is in safe mode: it has ${live} of ${minimum} required live DataNodes`;
       return {
@@ -159,9 +167,11 @@ export class StartupSafeMode {
         key: 'dfs.namenode.safemode.min.datanodes',
       };
     }
+
     const leftMs = Math.max(0, Math.round(this.extensionLeftMs));
     if (leftMs === 0 && this.host.isInTransition())
       return { message: msg`[safe-mode-transition] is in safe mode during its HA transition` };
+
     const message = msg`[safe-mode-extension] is in safe mode for another ${briefDuration(leftMs)}, although enough blocks are reported`;
     return { message, facts: { leftMs }, key: 'dfs.namenode.safemode.extension' };
   }
@@ -187,10 +197,12 @@ export class StartupSafeMode {
   private get goals(): readonly Goal[] {
     const { safeModeThreshold, safeModeMinDatanodes: minimum } = this.host.settings;
     const { safe, total } = this.wait!;
+
     const goal = (subject: string, missing: number, needs: string, mark: string): Goal => ({
       missing,
       text: `${subject} ${missing > 0 ? `needs ${needs} to reach` : 'has reached'} the ${mark}`,
     });
+
     const { missingBlocks } = this;
     const blocks = goal(
       `The reported blocks ${safe}`,
@@ -198,9 +210,11 @@ export class StartupSafeMode {
       `additional ${missingBlocks} blocks`,
       `threshold ${Math.fround(safeModeThreshold).toFixed(4)} of total blocks ${total}`,
     );
+
     if (minimum === 0) {
       return [blocks, { missing: 0, text: 'The minimum number of live datanodes is not required' }];
     }
+
     const live = this.host.census().datanodes;
     const more = `an additional ${minimum - live} live datanodes`;
     const subject = `The number of live datanodes ${live}`;

@@ -23,11 +23,13 @@ export function serveTokens(ns: Namesystem) {
         ns.log.warn('namenode.FSNamesystem', text);
         return null;
       }
+
       const owner = call.principal;
       if (owner === undefined) {
         const way = 'only with kerberos or web authentication';
         throw ioError(`Delegation Token can be issued ${way}`);
       }
+
       const renewer = principal === '' ? '' : self.shortNameOf(principal);
       return ns.mutate('getDelegationToken', 'Cannot issue delegation token', () => {
         const issuedMs = ns.wall;
@@ -57,6 +59,7 @@ export function serveTokens(ns: Namesystem) {
           const text = `${call.user} is not authorized to cancel the token ${formatTokenIdentifier(identifier)}`;
           throw new JavaException(JAVA.accessControl, text);
         }
+
         ns.tokens.check(identifier, 0);
         ns.tokens.remove(identifier);
         ns.logEdit({ op: 'OP_CANCEL_DELEGATION_TOKEN', ...identifier });

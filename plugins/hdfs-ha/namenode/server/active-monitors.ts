@@ -38,6 +38,7 @@ export class ActiveMonitors {
       node.conf.read(hdfsKeys['dfs.namenode.edit.log.autoroll.multiplier.threshold']) *
         node.conf.read(hdfsKeys['dfs.namenode.checkpoint.txns']),
     );
+
     while (this.loop.running) {
       const { lastWrittenTxId, segment } = image.editLog;
       if (lastWrittenTxId - segment.first > threshold) {
@@ -51,6 +52,7 @@ export class ActiveMonitors {
           log.error(LOGGER, 'Swallowing exception in NameNodeEditLogRoller:', ioException(error));
         }
       }
+
       await this.loop.sleep(
         node.conf.read(hdfsKeys['dfs.namenode.edit.log.autoroll.check.interval.ms']),
       );

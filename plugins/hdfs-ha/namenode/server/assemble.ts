@@ -33,16 +33,19 @@ export function createNameNodeParts(
       'Invalid configuration: a shared edits dir must not be specified if HA is not enabled.',
     );
   }
+
   const { sys, log, rpc } = daemon;
   const storage = new NNStorage(sys, log, { images: node.nameDirs, edits: node.editsDirs });
   if (node.conf.read(hdfsKeys['dfs.namenode.name.dir.restore'])) storage.setRestoring(true);
   daemon.atExit(() => storage.unlock());
   const journalNodes = node.sharedEdits?.match(/[\w.-]+:\d+/g) ?? [];
+
   const abort: NameNodeCore['abort'] = (why) => {
     sys.observe('aborted', { why: typeof why === 'string' ? why : why.text }, journalNodes);
     sys.soon(() => daemon.terminate(1, why));
     return sys.forever();
   };
+
   const onLostJournal = async (why: string): Promise<void> => {
     if (!isMutantOn(sys, 'ignore-lost-journal')) await abort(why);
   };
@@ -54,6 +57,7 @@ export function createNameNodeParts(
     terminate: onLostJournal,
     namespaceInfo: () => storage.namespaceInfo,
   });
+
   const editLog = new FSEditLog(sys, {
     journals:
       options.reads === 'local' ? { read: journals.local, write: journals.local } : journals,
@@ -81,6 +85,7 @@ export function createNameNodeParts(
     groupsOf: (user) => groups.groupsOf(user),
     forgetGroups: () => groups.clear(),
   });
+
   const core: NameNodeCore = { sys, log, rpc, node, image, namesystem, abort };
   const context = new HAContext(core);
   const isServing = () => context.state === 'active';

@@ -23,13 +23,16 @@ export function startLifelineServer(
   service: HAService,
 ): RpcServer | undefined {
   if (!node.lifelineRpc) return undefined;
+
   const { host, port } = node.lifelineRpc;
   const bind = node.lifelineRpcBind || host;
   log.info(NAMENODE_LOGGER, `Lifeline RPC server is binding to ${bind}:${port}`);
+
   const server = new RpcServer(sys, { name: host, port, bind, handlers: handlerCount(node.conf) });
   server.serve<HAServiceProtocol>(HA_SERVICE_PROTOCOL, service);
   server.serve<DatanodeLifelineProtocol>(DATANODE_LIFELINE_PROTOCOL, serveLifelines(namesystem));
   server.start();
+
   const address = socketAddressText(sys, node.lifelineRpc);
   log.info(NAMENODE_LOGGER, `Setting lifeline RPC address ${address}`);
   return server;

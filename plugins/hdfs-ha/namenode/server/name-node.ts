@@ -49,11 +49,14 @@ export async function startNameNode(
   const { log, node, namesystem } = core;
   core.sys.publish(publishedBy(node));
   core.sys.state('initializing');
+
   const uri = node.conf.read(commonKeys['fs.defaultFS']) ?? 'file:///';
   log.info('namenode.NameNodeUtils', `fs.defaultFS is ${uri}`);
+
   const service = node.nameserviceId ?? uri.replace('hdfs://', '');
   log.info(NAMENODE_LOGGER, `Clients should use ${service} to access this namenode/service.`);
   startHttpServer(parts);
+
   try {
     await loadNamesystem(parts, first, isUpgrade);
   } catch (error) {
@@ -61,6 +64,7 @@ export async function startNameNode(
     log.warn(FSNAMESYSTEM, 'Encountered exception loading fsimage', thrown);
     throw thrown;
   }
+
   namesystem.startCommonServices();
   publishNameNodeConditions(core);
   startRpc(parts);
@@ -83,34 +87,42 @@ async function loadNamesystem(
 ): Promise<void> {
   const { sys, log, node, image, namesystem } = core;
   const { storage, editLog } = image;
+
   if (node.nameDirs.length === 1) {
     log.warn(
       FSNAMESYSTEM,
       'Only one image storage directory (dfs.namenode.name.dir) configured. Beware of data loss due to lack of redundant storage directories!',
     );
   }
+
   log.info('namenode.FSEditLog', 'Edit logging is async:true');
   log.info(FSNAMESYSTEM, 'fsOwner                = root (auth:SIMPLE)');
+
   if (node.nameserviceId !== undefined) {
     log.info(FSNAMESYSTEM, `Determined nameservice ID: ${node.nameserviceId}`);
   }
   log.info(FSNAMESYSTEM, `HA Enabled: ${node.haEnabled}`);
+
   const start = sys.clock.monotonic();
   const hasNewDirs = await storage.open(isUpgrade);
   if (first === 'active') await editLog.openForWrite();
   else editLog.openForRead();
+
   const toAtLeastTxId = first === 'active' ? storage.maxSeenTxId() : 0;
   await image.load(namesystem, { toAtLeastTxId });
   observeStorageIds(sys, storage.namespaceInfo);
+
   const mustSave = hasNewDirs && !node.haEnabled && !namesystem.upgrade.isRunning;
   log.info(
     FSNAMESYSTEM,
     `Need to save fs image? ${mustSave} (staleImage=${hasNewDirs}, haEnabled=${node.haEnabled}, isRollingUpgrade=${namesystem.upgrade.isRunning})`,
   );
+
   if (mustSave) {
     await image.saveImage(namesystem, namesystem.lastAppliedTxId);
     await storage.writeSeenTxId(namesystem.lastAppliedTxId);
   }
+
   const elapsed = Math.round(sys.clock.monotonic() - start);
   log.info(FSNAMESYSTEM, `Finished loading FSImage in ${elapsed} msecs`);
 }
@@ -121,6 +133,7 @@ function startRpc(parts: NameNodeParts): void {
   const { sys, log, namesystem, node } = core;
   log.info(NAMENODE_LOGGER, `RPC server is binding to ${node.rpc.host}:${node.rpc.port}`);
   log.info(NAMENODE_LOGGER, `Enable NameNode state context:${namesystem.settings.hasStateIds}`);
+
   const service = new HAService(core, context);
   const handlers = node.conf.read(hdfsKeys['dfs.namenode.handler.count']);
   const reconfiguration = serveReconfiguration({
@@ -131,6 +144,7 @@ function startRpc(parts: NameNodeParts): void {
     keys: nameNodeKeys(namesystem.settings, node.rpc.port),
     checkSuperuser: (call) => checkSuperuser(namesystem, call),
   });
+
   const serve = (
     { host, port }: NetAddress,
     bindHost: string | undefined,
@@ -146,6 +160,7 @@ function startRpc(parts: NameNodeParts): void {
       resolvesCallers: true,
       checkToken: (token) => checkLoginToken(parts, token),
     });
+
     server.serve<HAServiceProtocol>(HA_SERVICE_PROTOCOL, service);
     server.serve<NamenodeProtocol>(NAMENODE_PROTOCOL, serveNameNodes(core, context));
     server.serve<ClientProtocol>(CLIENT_PROTOCOL, serveClients(namesystem));
@@ -154,6 +169,7 @@ function startRpc(parts: NameNodeParts): void {
     server.start();
     rpcServers.push(server);
   };
+
   serve(node.rpc, node.rpcBind, handlers, context.stateIds);
   if (node.serviceRpc) {
     const count = node.conf.read(hdfsKeys['dfs.namenode.service.handler.count']);
@@ -161,6 +177,7 @@ function startRpc(parts: NameNodeParts): void {
     const text = socketAddressText(sys, node.serviceRpc);
     log.info(NAMENODE_LOGGER, `NameNode service RPC up at: ${text}`);
   }
+
   const lifeline = startLifelineServer(core, service);
   if (lifeline) rpcServers.push(lifeline);
   log.info(NAMENODE_LOGGER, `NameNode RPC up at: ${socketAddressText(sys, node.rpc)}`);

@@ -22,6 +22,7 @@ export function serveNameNodes(
   const checkActive = (category: OperationCategory) => {
     if (context.state !== 'active') throw standbyException(category, context.state);
   };
+
   return {
     versionRequest: () => versionInfo(namesystem),
     isUpgradeFinalized: () => true,
@@ -43,12 +44,14 @@ export function serveNameNodes(
         const text = `Log not rolled. Name node is in safe mode.\n${namesystem.safeMode.tip}`;
         throw new JavaException(HDFS_EXCEPTION.safeMode, text);
       }
+
       log.info('namenode.FSNamesystem', `Roll Edit Log from ${address}`);
       const curSegmentTxId = await context.rollEditLog();
       const isUnchanged = editLog.lastWrittenTxId === curSegmentTxId;
       if (isUnchanged && !node.haEnabled) {
         traceNamespaceDigest(namesystem, storage.namespaceInfo.namespaceId, curSegmentTxId - 1);
       }
+
       const mostRecentCheckpointTxId = storage.mostRecentCheckpoint.txid;
       return { ...storage.namespaceInfo, mostRecentCheckpointTxId, curSegmentTxId };
     },

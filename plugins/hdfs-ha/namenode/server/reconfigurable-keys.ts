@@ -15,6 +15,7 @@ export function nameNodeKeys(
         `${name} = '${value}' is invalid. It should be a positive, non-zero integer value.`,
       (value) => Object.assign(settings, { [LIMITS[name]]: value }),
     );
+
   return {
     'dfs.block.invalidate.limit': (next) => {
       settings.invalidateLimit = next.read(hdfsKeys['dfs.block.invalidate.limit']);

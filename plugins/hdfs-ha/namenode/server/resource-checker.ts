@@ -14,6 +14,7 @@ export function hasAvailableDiskSpace({ sys, log, node, namesystem }: NameNodeCo
   const isGone = watched !== undefined && !sys.disk.exists(watched);
   const freeIn = (dir: string) => (isGone ? 0 : sys.disk.freeBytes(dir));
   const full = node.editsDirs.filter((dir) => freeIn(dir) < reserved);
+
   for (const free of new Set(full.map(freeIn))) {
     namesystem.safeMode.shortage = { freeBytes: free, neededBytes: reserved };
     log.warn(
@@ -21,6 +22,7 @@ export function hasAvailableDiskSpace({ sys, log, node, namesystem }: NameNodeCo
       `Space available on volume '${VOLUME}' is ${free}, which is below the configured reserved amount ${reserved}`,
     );
   }
+
   const available =
     full.length === 0 ||
     (full.length < node.editsDirs.length &&

@@ -21,12 +21,14 @@ export function startTrashEmptier(core: NameNodeCore, loop: DaemonLoop): void {
       'Cannot start trash emptier with negative interval. Set fs.trash.interval to a positive value.',
     );
   }
+
   const wishedMinutes = node.conf.read(commonKeys['fs.trash.checkpoint.interval']);
   const periodMinutes = wishedMinutes > 0 ? Math.min(wishedMinutes, keptMinutes) : keptMinutes;
   if (periodMinutes !== wishedMinutes) {
     const text = `The configured checkpoint interval is ${Math.trunc(wishedMinutes)} minutes. Using an interval of ${keptMinutes} minutes that is used for deletion instead`;
     log.info(TRASH_LOGGER, text);
   }
+
   const text = `Namenode trash configuration: Deletion interval = ${keptMinutes} minutes, Emptier interval = ${Math.trunc(periodMinutes)} minutes.`;
   log.info(TRASH_LOGGER, text);
   void emptyEachPeriod(core, loop, Math.ceil(periodMinutes * MINUTE_MS), keptMinutes * MINUTE_MS);
@@ -44,6 +46,7 @@ async function emptyEachPeriod(
     // The rounds fall on multiples of the period by the wall clock, whenever the NameNode became active.
     await loop.sleep(periodMs - (sys.clock.wall() % periodMs));
     if (!loop.running) return;
+
     try {
       fs ??= new DistributedFileSystem(
         new DFSClient(sys, node.conf, `${node.rpc.host}:${node.rpc.port}`, rpc),

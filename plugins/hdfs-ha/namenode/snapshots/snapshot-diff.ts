@@ -15,26 +15,31 @@ export function snapshotDiff(
 ): SnapshotDiffEntry[] {
   const from = pathsById(before);
   const to = pathsById(after);
+
   const entries: SnapshotDiffEntry[] = [];
   const add = (type: Type, path: string, target?: string) => {
     if (target === undefined) entries.push({ type, path });
     else if (isReversed) entries.push({ type, path: target, target: path });
     else entries.push({ type, path, target });
   };
+
   const compare = (old: INodeDirectory, now: INodeDirectory, path: string): void => {
     const created = childNames(now).filter((name) => !isSame(old, now, name));
     const deleted = childNames(old).filter((name) => !isSame(old, now, name));
     const hasOther = created.length + deleted.length > 0 || attributes(old) !== attributes(now);
     if (hasOther) add('M', path);
+
     for (const name of created) {
       // A renamed entry is reported below, under its old path.
       if (!from.has(now.children.get(name)!.id)) add(isReversed ? '-' : '+', `${path}/${name}`);
     }
+
     for (const name of deleted) {
       const target = to.get(old.children.get(name)!.id);
       if (target === undefined) add(isReversed ? '+' : '-', `${path}/${name}`);
       else add('R', `${path}/${name}`, target.path);
     }
+
     for (const name of childNames(old)) {
       const child = old.children.get(name)!;
       const same = to.get(child.id)?.inode;
@@ -45,6 +50,7 @@ export function snapshotDiff(
       }
     }
   };
+
   compare(before, after, '.');
   return entries;
 }

@@ -74,6 +74,7 @@ function addEntry(
         frozenLength: sizeOf(file.blocks),
       }
     : { kind: 'directory', ...fields, quota: NO_QUOTA, children: new Map() };
+
   parent.children.set(added.name, added);
   if (added.kind === 'directory') known.set(path, added);
   else for (const block of file!.blocks) added.blocks.push(shared(ns, block, added));

@@ -50,12 +50,14 @@ export function serveSnapshots(ns: Namesystem) {
           const text = `Invalid path name Invalid snapshot name: ${chosen}`;
           throw new JavaException(HDFS_EXCEPTION.invalidPath, text);
         }
+
         checkName(chosen);
         const directory = snapshottable(ns, src);
         if (directory.snapshots!.children.has(chosen)) {
           const text = `there is already a snapshot with the same name "${chosen}".`;
           throw refused(`Failed to add snapshot: ${text}`);
         }
+
         const fields = { path: src, name: chosen, mtime: ns.wall, ...rpcIds(call) };
         const path = createSnapshot(ns, fields);
         ns.logEdit({ op: 'OP_CREATE_SNAPSHOT', ...fields });
@@ -69,6 +71,7 @@ export function serveSnapshots(ns: Namesystem) {
           const text = `Cannot delete snapshot ${name} from path ${src}`;
           throw refused(`${text}: the snapshot does not exist.`);
         }
+
         const fields = { path: src, name, mtime: ns.wall, ...rpcIds(call) };
         deleteSnapshot(ns, fields);
         ns.logEdit({ op: 'OP_DELETE_SNAPSHOT', ...fields });
@@ -79,6 +82,7 @@ export function serveSnapshots(ns: Namesystem) {
       await ns.mutateOnce(call, 'renameSnapshot', `Cannot rename snapshot for ${src}`, () => {
         checkOwner(ns, call, src);
         checkName(newName);
+
         const { children } = snapshottable(ns, src).snapshots!;
         if (!children.has(oldName)) {
           throw refused(`The snapshot ${oldName} does not exist for directory ${src}`);
@@ -87,6 +91,7 @@ export function serveSnapshots(ns: Namesystem) {
         if (children.has(newName)) {
           throw refused(`The snapshot ${newName} already exists for directory ${src}`);
         }
+
         const fields = { path: src, oldName, newName, mtime: ns.wall, ...rpcIds(call) };
         renameSnapshot(ns, fields);
         ns.logEdit({ op: 'OP_RENAME_SNAPSHOT', ...fields });
@@ -116,8 +121,10 @@ export function serveSnapshots(ns: Namesystem) {
         if (!directory.snapshots) {
           throw refused('Directory is neither snapshottable nor under a snap root!');
         }
+
         const names = [...directory.snapshots.children.keys()];
         const [first, second] = [from, to].map((name) => stateOf(directory, name));
+
         // `names` is in order of creation, and the current state is the newest.
         const age = (name: string) => (name === '' ? names.length : names.indexOf(name));
         if (age(from) > age(to)) return snapshotDiff(second!, first!, true);

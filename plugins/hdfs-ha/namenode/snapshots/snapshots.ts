@@ -104,6 +104,7 @@ function frozen(inode: INode, name: string, parent: INodeDirectory): INode {
     const length = lengthOf(inode);
     return { ...inode, parent, blocks: [...inode.blocks], writer: null, frozenLength: length };
   }
+
   const copy: INodeDirectory = {
     ...inode,
     name,
@@ -111,6 +112,7 @@ function frozen(inode: INode, name: string, parent: INodeDirectory): INode {
     children: new Map(),
     snapshots: undefined,
   };
+
   for (const child of inode.children.values()) {
     copy.children.set(child.name, frozen(child, child.name, copy));
   }

@@ -81,10 +81,12 @@ async function describeSource({ sys, log, rpc, node }: NameNodeCore): Promise<So
     log.info(LOGGER, `Found nn: ${id}, ipc: ${socketAddressText(sys, ipc)}`);
     if (!addressOf(sys, ipc.host)) throw new JavaException('java.lang.NullPointerException');
   }
+
   for (const peer of node.others) {
     const namenode = rpc.proxy<NamenodeProtocol>(NAMENODE_PROTOCOL, peer.ipc);
     const info = await resultOrException(() => namenode.versionRequest({}));
     const address = socketAddressText(sys, peer.ipc);
+
     if (info instanceof JavaException) {
       const text = `Unable to fetch namespace information from remote NN at ${address}`;
       log.warn(LOGGER, `${text}: ${info.message}`);
@@ -94,6 +96,7 @@ async function describeSource({ sys, log, rpc, node }: NameNodeCore): Promise<So
       const logLine = `Layout version on remote node (${info.layoutVersion}) does not match this node's layout version (${LAYOUT_VERSION})`;
       return { reason: 'otherLayout', logLine };
     }
+
     const rule = '='.repeat(53);
     sys.stdout.write(`${rule}
 About to bootstrap Standby ID ${node.nameNodeId} from:
@@ -108,9 +111,11 @@ About to bootstrap Standby ID ${node.nameNodeId} from:
        isUpgradeFinalized: ${await namenode.isUpgradeFinalized({})}
 ${rule}
 `);
+
     const image = await namenode.getMostRecentCheckpointTxId({});
     return { peer, info, txids: { image, log: await namenode.getTransactionId({}) } };
   }
+
   const names = node.others.map((peer) => describePeer(sys, peer)).join(', ');
   const logLine = `Unable to fetch namespace information from any remote NN. Possible NameNodes: [${names}]`;
   return { reason: 'noPeer', logLine };

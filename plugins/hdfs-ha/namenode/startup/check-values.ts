@@ -96,12 +96,14 @@ export function checkValues(process: HadoopProcess, node: NodeConf): void {
   checkNumbers(process, { keys: KEYS, ranges: RANGES });
   // Clients accept a fraction of a minute, but the NameNode does not.
   readLong(conf.get('fs.trash.interval') ?? '0');
+
   const number = (term: string | number) =>
     Number(typeof term === 'number' ? term : conf.get(term));
   const text = (term: string | number) =>
     typeof term === 'number' ? term : `${term} = ${number(term)}`;
   const unexpected = (what: string) => ioError(`Unexpected configuration parameters: ${what}`);
   if (number(MIN) <= 0) throw unexpected(`${text(MIN)} <= 0`);
+
   for (const [less, more] of ORDERS) {
     if (number(less) > number(more)) throw unexpected(`${text(less)} > ${text(more)}`);
   }

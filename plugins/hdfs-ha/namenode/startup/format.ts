@@ -29,6 +29,7 @@ export async function format(
   const clusterId = option.clusterId ?? newClusterId(sys);
   log.info(NAMENODE_LOGGER, `Formatting using clusterid: ${clusterId}`);
   log.info('namenode.FSEditLog', 'Edit logging is async:true');
+
   try {
     const shared = sharedJournal({ sys, log, rpc, node, namespaceInfo: () => NO_NAMESPACE });
     const items = [...image.storage.formattables, ...(shared ? [shared] : [])];

@@ -20,6 +20,7 @@ export async function initializeSharedEdits(
 ): Promise<number> {
   const { core } = createNameNodeParts(daemon, node, { reads: 'local' });
   const { sys, log, rpc, image, namesystem } = core;
+
   if (node.sharedEdits === undefined) {
     const name = node.nameserviceId ?? 'null';
     const namenode = node.nameNodeId === undefined ? '' : ` namenode ${node.nameNodeId}`;
@@ -27,20 +28,25 @@ export async function initializeSharedEdits(
     log.error(NAMENODE_LOGGER, text);
     return 1;
   }
+
   try {
     await image.storage.open();
     image.editLog.openForRead();
     await image.load(namesystem, { toAtLeastTxId: 0 });
+
     const info = image.storage.namespaceInfo;
     const shared = sharedJournal({ sys, log, rpc, node, namespaceInfo: () => info })!;
     if (!(await confirmFormat(sys, [shared], option))) return 1;
+
     await shared.format(info, option.force);
     await shared.recoverUnfinalizedSegments();
     // This finalizes the last local segment, which a stopped NameNode leaves open.
     await image.editLog.openForWrite();
+
     const streams = await image.editLog.selectFinalized(
       image.storage.mostRecentCheckpoint.txid + 1,
     );
+
     for (const stream of streams) {
       log.info(NAMENODE_LOGGER, `Beginning to copy stream ${stream.name} to shared edits`);
       await copySegment(stream, shared);

@@ -43,9 +43,11 @@ async function run(daemon: DaemonProcess, option: StartupOption): Promise<number
     log.info(NAMENODE_LOGGER, `Generated new cluster id: ${newClusterId(sys)}`);
     return 0;
   }
+
   const node = readNodeConf(sys, daemon.conf);
   checkJournalSchemes(node);
   if (option.name !== 'bootstrapStandby') checkValues(daemon, node);
+
   switch (option.name) {
     case 'metadataVersion':
       sys.print(`HDFS Image Version: ${LAYOUT_VERSION}`);

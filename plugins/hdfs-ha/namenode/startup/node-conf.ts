@@ -66,6 +66,7 @@ export function readNodeConf(sys: System, conf: Configuration): NodeConf {
       ? ownNameNodeId(conf, nameserviceId, isLocal)
       : undefined;
   const ids = [nameserviceId, nameNodeId].filter((id) => id !== undefined);
+
   const others =
     nameserviceId !== undefined && nameNodeId !== undefined
       ? otherNameNodeIds(conf, nameserviceId, nameNodeId)
@@ -76,9 +77,11 @@ export function readNodeConf(sys: System, conf: Configuration): NodeConf {
       `Expected exactly 2 NameNodes in namespace '${nameserviceId}'. Instead, got only ${all.length} (NN ids were '${all.join("','")}'`,
     );
   }
+
   const nameDirs = pathsOf(conf.read(hdfsKeys['dfs.namenode.name.dir'], ...ids));
   const service = conf.read(hdfsKeys['dfs.namenode.servicerpc-address'], ...ids);
   const lifeline = conf.read(hdfsKeys['dfs.namenode.lifeline.rpc-address'], ...ids);
+
   return {
     conf,
     nameserviceId,

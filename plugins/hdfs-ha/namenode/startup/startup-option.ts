@@ -37,6 +37,7 @@ export function parseStartupOption(
 ): StartupOption | undefined {
   const [first, ...rest] = args;
   if (first === undefined) return { name: 'regular' };
+
   switch (first.toLowerCase()) {
     case '-regular':
       return rest.length === 0 ? { name: 'regular' } : undefined;
@@ -73,6 +74,7 @@ function parseRollingUpgrade(
   }
   if (step.toLowerCase() === 'started')
     return rest.length === 0 ? { name: 'rollingUpgrade' } : undefined;
+
   throw illegalArgument(
     step.toLowerCase() === 'downgrade'
       ? 'The "downgrade" option is no longer supported since it may incorrectly finalize an ongoing rolling upgrade. For downgrade instruction, please see the documentation (http://hadoop.apache.org/docs/current/hadoop-project-dist/hadoop-hdfs/HdfsRollingUpgrade.html#Downgrade).'
@@ -96,6 +98,7 @@ function parseFormat(log: Logger, args: readonly string[]): StartupOption | unde
       }
     } else return undefined;
   }
+
   return { name: 'format', clusterId, force, interactive };
 }
 

@@ -27,6 +27,7 @@ export function serveStoragePolicies(ns: Namesystem) {
     });
     return null;
   };
+
   return {
     async getStoragePolicies() {
       ns.checkOperation('READ');

@@ -18,6 +18,7 @@ export async function confirmFormat(
 ): Promise<boolean> {
   for (const item of items) {
     if (!(await item.hasSomeData())) continue;
+
     if (options.force) {
       sys.stderr.write(`Data exists in ${item}. Formatting anyway.\n`);
     } else if (!options.interactive) {
@@ -30,5 +31,6 @@ export async function confirmFormat(
       return false;
     }
   }
+
   return true;
 }

@@ -114,10 +114,12 @@ export class NNStorage {
       this.checkAccess(dir, 'storage');
       await withJavaIo(() => this.lock(dir));
     }
+
     const empty = await withJavaIo(() => this.dirs.filter((dir) => !this.readVersion(dir)));
     if (!this.storedInfo) throw ioError('NameNode is not formatted.');
     if (isUpgrade && this.storedInfo.layoutVersion !== LAYOUT_VERSION)
       throw ioError(recordRefusal(this.sys, 'hdfs namenode', 'an upgrade of the layout version'));
+
     checkUpgraded(this.storedInfo);
     for (const dir of empty) {
       this.log.info('namenode.FSImage', `Storage directory ${dir} is not formatted.`);
@@ -208,12 +210,14 @@ export class NNStorage {
         this.log.warn('namenode.FSImageTransactionalStorageInspector', text);
         continue;
       }
+
       for (const name of this.sys.disk.list(current)) {
         const [, rollback, txid] = /^fsimage_(rollback_)?(\d{19})$/.exec(name) ?? [];
         const kind = rollback ? 'IMAGE_ROLLBACK' : 'IMAGE';
         if (txid) found.push({ kind, path: `${current}/${name}`, txid: Number(txid) });
       }
     }
+
     return found.sort((a, b) => b.txid - a.txid);
   }
 

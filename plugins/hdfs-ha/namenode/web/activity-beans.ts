@@ -17,6 +17,7 @@ export function activityBean({ core, namesystem }: NameNodeParts): Bean {
     FilesDeleted: counts.deleted,
     FilesInGetListingOps: counts.listed,
   });
+
   const counters = {
     ...Object.fromEntries(operations.sort(([a], [b]) => (a < b ? -1 : 1))),
     SuccessfulReReplications: replicas.arrived,
@@ -26,6 +27,7 @@ export function activityBean({ core, namesystem }: NameNodeParts): Bean {
     TransactionsBatchedInSync: totals.batched,
   };
   const record = { name: 'namenode', counters: Object.keys(counters) };
+
   return metricsBean('Hadoop:service=NameNode,name=NameNodeActivity', record, () => ({
     'tag.ProcessName': 'NameNode',
     'tag.SessionId': null,

@@ -15,11 +15,13 @@ const NAMESYSTEM = { name: 'FSNamesystem', counters: ['ExpiredHeartbeats'] };
 /** Returns no beans until the image is loaded. */
 export function nameNodeBeans(parts: NameNodeParts): readonly Bean[] {
   if (parts.context.state === 'initializing') return [];
+
   const bean = (name: string, modelerType: string, attributes: Bean['attributes']): Bean => ({
     name: `${PREFIX}${name}`,
     modelerType,
     attributes,
   });
+
   return [
     metricsBean(`${PREFIX}FSNamesystem`, NAMESYSTEM, () => namesystemMetrics(parts)),
     bean('NameNodeStatus', 'org.apache.hadoop.hdfs.server.namenode.NameNode', () => status(parts)),

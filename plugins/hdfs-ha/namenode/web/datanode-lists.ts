@@ -14,6 +14,7 @@ export function liveNodes(parts: NameNodeParts): string {
     const { address, infoPort, softwareVersion } = node.registration;
     const { capacity, dfsUsed, nonDfsUsed, remaining, blockPoolUsed, lastBlockReport, blocks } =
       node.info();
+
     return {
       infoAddr: `${address}:${infoPort}`,
       infoSecureAddr: `${address}:0`,
@@ -82,6 +83,7 @@ export function nodeUsage({ namesystem }: NameNodeParts): string {
   const mean = usages.reduce((sum, usage) => sum + usage, 0) / usages.length;
   const variance = usages.reduce((sum, usage) => sum + (usage - mean) ** 2, 0) / usages.length;
   const text = (share: number | undefined) => `${(share || 0).toFixed(2)}%`;
+
   return json({
     nodeUsage: {
       min: text(usages[0]),

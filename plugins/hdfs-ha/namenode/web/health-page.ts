@@ -13,6 +13,7 @@ const size = (bytes: number): string => binaryPrefix(bytes, 'B', 2);
 export function healthPage(parts: NameNodeParts): string {
   const { core, context } = parts;
   if (context.state === 'initializing') return '<h1>The NameNode is starting</h1>\n';
+
   const { host, port } = core.node.rpc;
   const info = nameNodeInfo(parts);
   const overview = tableRows([
@@ -21,6 +22,7 @@ export function healthPage(parts: NameNodeParts): string {
     ['Cluster ID', info.ClusterId],
     ['Block Pool ID', info.BlockPoolId],
   ]);
+
   return [
     `<h1>Overview '${host}:${port}' <small>(${context.state})</small></h1>\n`,
     `<table>\n${overview}</table>\n`,

@@ -31,6 +31,7 @@ export function startHttpServer(parts: NameNodeParts): void {
   const { host, port } = node.http;
   log.info('hdfs.DFSUtil', `Starting Web-server for hdfs at: http://${host}:${port}`);
   checkWebKeytab({ sys, log, conf: node.conf }, spnegoKeytabOf(node.conf));
+
   const server = new HttpServer(sys, {
     port,
     bind: node.httpBind,
@@ -39,12 +40,14 @@ export function startHttpServer(parts: NameNodeParts): void {
   });
   const servlet = new ImageServlet(sys, log, node.conf, image, () => context.state);
   server.handle('/imagetransfer', (request) => servlet.handle(request), ['GET', 'PUT']);
+
   const clientProtocol = serveClients(namesystem);
   const minReplication = node.conf.read(hdfsKeys['dfs.namenode.replication.min']);
   const { blocks } = parts.namesystem;
   const fileSystem = () => DistributedFileSystem.of(sys, node.conf);
   const blocksOf = (call: RpcCall, path: string) => blocksForFsck(namesystem, call, path);
   const checked = { clientProtocol, minReplication, blocks, blocksOf, fileSystem };
+
   server.handle('/fsck', (request) => serveFsck(sys, checked, request));
   server.handle(`${WEBHDFS}/*`, (request) => serveWebHdfs(parts, request), ALL_METHODS);
   server.handle(EXPLORER, () => explorerPage(sys));
@@ -52,6 +55,7 @@ export function startHttpServer(parts: NameNodeParts): void {
   server.handle('/isActive', (request) =>
     isActivePage(sys, request, context.state === 'active', FRAMES),
   );
+
   addDefaultPages(server, sys, {
     conf: node.conf,
     beans: () => nameNodeBeans(parts),

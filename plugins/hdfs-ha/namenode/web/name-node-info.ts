@@ -25,11 +25,13 @@ export function nameNodeInfo(parts: NameNodeParts) {
   const { live } = blocks.datanodes;
   const poolUsed = live.reduce((sum, node) => sum + node.info().blockPoolUsed, 0);
   const corrupt = corruptFiles(parts);
+
   const versions = new Map<string, number>();
   for (const { registration } of live) {
     const { softwareVersion } = registration;
     versions.set(softwareVersion, (versions.get(softwareVersion) ?? 0) + 1);
   }
+
   return {
     Version: `${VERSION}, r${REVISION}`,
     UpgradeFinalized: true,

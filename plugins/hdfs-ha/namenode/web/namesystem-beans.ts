@@ -18,6 +18,7 @@ export function namesystemMetrics(parts: NameNodeParts) {
   const { editLog, storage } = core.image;
   const { capacity, used, remaining, ...stats } = statistics(namesystem);
   const lastTxId = core.image.lastAppliedOrWritten(namesystem);
+
   const writers = new Set(leases.openFiles.map((file) => leases.of(file)));
   return {
     'tag.Context': 'dfs',
@@ -81,6 +82,7 @@ function syncTimes({ core }: NameNodeParts): string {
 export function namesystemState(parts: NameNodeParts) {
   const { namesystem, startedMs } = parts;
   const { capacity, used, remaining, pendingDeletionBlocks } = statistics(namesystem);
+
   return {
     CapacityTotal: capacity,
     CapacityUsed: used,
@@ -142,6 +144,7 @@ function countDatanodes({ namesystem }: NameNodeParts) {
   const dead = datanodes.report('DEAD');
   const isGone = ({ adminState }: DatanodeDescriptor) => adminState === 'Decommissioned';
   const gone = live.filter(isGone).length;
+
   return {
     NumLiveDataNodes: live.length,
     NumDeadDataNodes: dead.length,

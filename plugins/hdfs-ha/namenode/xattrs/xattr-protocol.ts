@@ -21,6 +21,7 @@ export function serveXAttrs(ns: Namesystem) {
     async setXAttr({ src, xattr, flags }, call) {
       checkEnabled(ns);
       checkSize(ns, xattr);
+
       return change(ns, call, 'setXAttr', src, () => {
         checkName(ns, call, xattr);
         const inode = changeable(ns, call, src, xattr);
@@ -33,12 +34,15 @@ export function serveXAttrs(ns: Namesystem) {
       return change(ns, call, 'removeXAttr', src, () => {
         const xattr = { name, value: '' };
         checkName(ns, call, xattr);
+
         const inode = changeable(ns, call, src, xattr);
         if (name === UNREADABLE && inode.xattrs)
           denyAccess(`The xattr '${name}' can not be deleted.`);
+
         if (!inode.xattrs?.some((candidate) => candidate.name === name)) {
           throw ioError('No matching attributes found for remove operation');
         }
+
         inode.xattrs = withoutXAttr(inode, name);
         ns.logEdit({ op: 'OP_REMOVE_XATTR', path: src, xattrs: [xattr], ...rpcIds(call) });
       });
@@ -50,6 +54,7 @@ export function serveXAttrs(ns: Namesystem) {
         checkAccess(ns, call, src, { self: 'READ' });
         const visible = visibleXAttrs(ns, call, existing(ns, src));
         if (names.length === 0) return visible;
+
         return names.map((name) => {
           const found = visible.find((xattr) => xattr.name === name);
           if (found) return found;
@@ -118,6 +123,7 @@ function withXAttr(
   if (name === UNREADABLE && inode.kind === 'directory') {
     throw ioError(`Can only set '${name}' on a file.`);
   }
+
   const after = withXAttrs(inode, [xattr]);
   const { maxXAttrs } = ns.settings;
   if (after.filter((candidate) => /^(user|trusted)\./.test(candidate.name)).length > maxXAttrs) {

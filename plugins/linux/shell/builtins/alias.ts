@@ -10,6 +10,7 @@ export const alias: Builtin = ({ shell, args, print, fail }) => {
   if (operands.length === 0) {
     for (const [name, text] of aliases.entries().sort()) show(name, text);
   }
+
   let status = 0;
   for (const operand of operands) {
     const equals = operand.indexOf('=');
@@ -19,6 +20,7 @@ export const alias: Builtin = ({ shell, args, print, fail }) => {
     else if (known !== undefined) show(name, known);
     else status = fail(1, `${name}: not found`);
   }
+
   return status;
 };
 
@@ -31,6 +33,7 @@ export const unalias: Builtin = ({ shell, args, fail, usage }) => {
     for (const [name] of shell.aliases.entries()) shell.aliases.set(name, undefined);
     return 0;
   }
+
   refuseOptions(args);
   const missing = args.filter((name) => !shell.aliases.has(name));
   for (const name of args) shell.aliases.set(name, undefined);

@@ -36,6 +36,7 @@ export const exportNames: Builtin = (call) => {
       status = fail(1, `\`${operand}': not a valid identifier`);
       continue;
     }
+
     const value = operand.slice(equals + 1);
     if (equals >= 0)
       variables.set(name, appends ? variables.appended(name, variables.get(name), value) : value);
@@ -121,8 +122,10 @@ export const source: Builtin = async (call) => {
     call.usage(`${call.name} filename [arguments]`);
     return 2;
   }
+
   const found = file.includes('/') ? undefined : lookUpSourced(shell, file);
   const path = found ?? resolvePath(shell.sys.cwd, file);
+
   let text: string;
   try {
     text = shell.sys.disk.readText(path);
@@ -135,10 +138,12 @@ export const source: Builtin = async (call) => {
     return 1;
   }
   if (text.startsWith('#!quorate ')) throw new NotModelled(`${file} as a text: it is a program`);
+
   const outer = shell.positional;
   // After `source /etc/profile`, the simulated JAVA_HOME must still not reach a real client.
   const restorePresets = path.startsWith('/etc/profile') && shell.variables.rememberPresets();
   if (parameters.length > 0) shell.positional = parameters;
+
   try {
     return await runSourced(shell, found ?? file, text, call.streams);
   } finally {

@@ -22,6 +22,7 @@ export const printf: Builtin = async ({ shell, args, streams, print, fail, usage
   const target = variable === undefined ? undefined : parseReference(variable);
   if (variable !== undefined && !NAME.test(target?.name ?? ''))
     return fail(2, `\`${variable}': not a valid identifier`);
+
   const words = variable === undefined ? args : args.slice(2);
   const [format, ...rest] = words[0] === '--' ? words.slice(1) : words;
   if (format === undefined) {
@@ -29,6 +30,7 @@ export const printf: Builtin = async ({ shell, args, streams, print, fail, usage
     return 2;
   }
   if (words[0] !== '--' && /^-./.test(format)) throw new NotModelled(`option ${format}`);
+
   // Only the program printf stops at `\c`.
   const builtinFormat = format.replace(/\\./gs, (sequence) =>
     sequence === '\\c' ? '\\\\c' : sequence,
@@ -78,10 +80,13 @@ export const history: Builtin = ({ shell, args, print, fail }) => {
     shell.history.length = 0;
     return 0;
   }
+
   refuseOptions(args.slice(0, 1));
   if (rest.length > 0) return fail(1, 'too many arguments');
+
   const count = option === undefined ? shell.history.length : parseShellInteger(option);
   if (count === undefined) return fail(1, `${option}: numeric argument required`);
+
   const first = Math.max(0, shell.history.length - count);
   for (const [at, line] of shell.history.slice(first).entries()) {
     print(`${String(first + at + 1).padStart(5)}  ${line}\n`);

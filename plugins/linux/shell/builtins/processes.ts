@@ -89,6 +89,7 @@ export const kill: Builtin = (call) => {
   const { args, fail, usage } = call;
   const [first = '', second] = args;
   if (first === '-l' || first === '-L') return listSignals(call, args.slice(1));
+
   let signal = 'TERM';
   let targets = args;
   if (first === '-s' || first === '-n') {
@@ -100,6 +101,7 @@ export const kill: Builtin = (call) => {
     targets = args.slice(1);
   }
   if (targets[0] === '--') targets = targets.slice(1);
+
   const choice = parseSignal(signal);
   if ('unknown' in choice) return fail(1, `${signal}: invalid signal specification`);
   if (targets.length === 0) {
@@ -107,6 +109,7 @@ export const kill: Builtin = (call) => {
     return 2;
   }
   if ('notModelled' in choice) throw new NotModelled(`signal ${choice.notModelled}`);
+
   const codes = targets.map((target) => send(call, target, choice));
   return Math.max(...codes);
 };

@@ -10,11 +10,13 @@ export function shellFunction({ body, source }: ShellFunction): Builtin {
   return async ({ shell, name, args, streams }) => {
     const { positional: outer, frames, line, loopDepth } = shell;
     const restoreTrap = suspendErrorTrap(shell);
+
     const locals = new Map<string, () => void>();
     shell.positional = args;
     shell.frames = [{ kind: 'function', name, source, line }, ...frames];
     shell.loopDepth = 0;
     shell.calls.push(locals);
+
     try {
       return await shell.runner.runCommand(body, streams);
     } catch (error) {

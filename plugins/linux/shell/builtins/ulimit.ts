@@ -77,6 +77,7 @@ function parseArguments(args: readonly string[]): { requests: Request[]; sides: 
       else throw new NotModelled(`option -${letter}`);
     }
     if (!value) continue;
+
     if (requests.length === 0) requests.push({ letter: 'f' });
     if (!args.includes('-a')) requests.at(-1)!.value ??= value;
   }

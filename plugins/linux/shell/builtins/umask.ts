@@ -51,6 +51,7 @@ function applySymbolic(text: string, mask: number): number | string {
     if (operator === '-') allowed &= ~(affected & bitsOf(rights));
     else allowed |= affected & bitsOf(rights);
   }
+
   return ~allowed & ALL_BITS;
 }
 

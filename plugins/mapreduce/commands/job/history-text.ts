@@ -93,6 +93,7 @@ function summaryLine(kind: string, tasks: readonly TaskReport[]): string {
 /** The analysis section. Covers only map tasks, because the shuffle finish time of reduce tasks is not recorded. */
 function analysisLines({ state, tasks, startedAt }: JobRecord): string[] {
   if (state !== 'SUCCEEDED') return ['No Analysis available as job did not finish'];
+
   const maps = tasks.filter(isMap).flatMap(({ taskId, attempts }) => {
     const successful = attempts.filter((attempt) => attempt.state === 'SUCCEEDED');
     return successful.map(({ startedAt, endedAt }) => ({
@@ -102,10 +103,13 @@ function analysisLines({ state, tasks, startedAt }: JobRecord): string[] {
     }));
   });
   maps.sort((a, b) => b.ms - a.ms);
+
   const best = maps.at(-1);
   if (!best) return ['', 'Analysis', '=========', '========='];
+
   const last = maps.reduce((latest, task) => (task.endedAt > latest.endedAt ? task : latest));
   const average = maps.reduce((sum, { ms }) => sum + ms, 0) / maps.length;
+
   return [
     '',
     'Analysis',
@@ -133,6 +137,7 @@ function failedLines({ jobId, tasks, startedAt }: JobRecord): string[] {
       const failed = task.attempts.findLast(({ state }) => state === 'FAILED');
       const error = failed?.diagnostics.join(', ');
       const times = `${timeText(start)}\t${endText(Math.max(start, task.endedAt), start)}`;
+
       return [
         '',
         `FAILED ${kind} task list for ${jobId}`,
@@ -152,6 +157,7 @@ function nodeLines({ tasks }: JobRecord, state: Attempt['state']): string[] {
     }
   }
   if (nodes.size === 0) return [];
+
   const rows = [...nodes].map(
     ([host, ids]) => `${host}\t${[...ids].map((id) => `${id}, `).join('')}`,
   );

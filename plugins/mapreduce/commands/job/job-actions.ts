@@ -28,6 +28,7 @@ const STATES: Readonly<Record<string, TaskReport['state']>> = {
 export async function showStatus(client: JobClient, [text = '']: readonly string[]) {
   const job = await findJob(client, text);
   if (!job) return FAILED;
+
   const { remote, report } = job;
   const counters = await remote.ask.getCounters({});
   const maps = await remote.ask.getTaskReports({ type: 'm' });
@@ -45,6 +46,7 @@ export async function showStatus(client: JobClient, [text = '']: readonly string
     'retired: ': false,
     'reason for failure: ': report.state === 'FAILED' ? await failureOf(remote) : ' ',
   };
+
   client.sys.print('');
   for (const [title, value] of Object.entries(lines)) client.sys.print(`${title}${value}`);
   client.sys.print(counters ? formatCounters(counters) : 'Counters not available. Job is retired.');
@@ -88,8 +90,10 @@ export async function listAttempts(client: JobClient, args: readonly string[]): 
     printJobUsage(sys, 'list-attempt-ids');
     return FAILED;
   }
+
   const job = await findJob(client, text);
   if (!job) return FAILED;
+
   const taskType = type.toUpperCase() === 'MAP' ? 'm' : 'r';
   const tasks = await job.remote.ask.getTaskReports({ type: taskType });
   // Hadoop prints attempts only for running and completed tasks.
@@ -115,6 +119,7 @@ export async function killJob(client: JobClient, [text = '']: readonly string[])
   const { sys } = client;
   const job = await findJob(client, text);
   if (!job) return FAILED;
+
   const { remote, report } = job;
   const { jobId } = remote;
   const tooLate = TOO_LATE[report.state];
@@ -122,6 +127,7 @@ export async function killJob(client: JobClient, [text = '']: readonly string[])
     sys.print(`Could not kill the job ${jobId}, as it has ${tooLate}.`);
     return FAILED;
   }
+
   const hasEnded = report.state === 'RUNNING' && (await killGracefully(sys, remote));
   if (!hasEnded) await new YarnClient(client).kill(applicationIdOf(jobId));
   sys.print(`Killed job ${jobId}`);
@@ -174,6 +180,7 @@ async function findJob(client: JobClient, text: string) {
   const { sys, log } = client;
   const jobId = parseJobId(text);
   client.requireYarn();
+
   const remote = new RemoteJob(client, jobId, new YarnClient(client));
   for (let tries = 1; ; tries++) {
     const report = await remote.ask.getJobReport({});
@@ -183,6 +190,7 @@ async function findJob(client: JobClient, text: string) {
     log.info('tools.CLI', `Could not obtain job info after ${tries} attempt(s). ${pause}`);
     await sys.sleep(RETRY_MS);
   }
+
   sys.print(`Could not find job ${text}`);
   return undefined;
 }

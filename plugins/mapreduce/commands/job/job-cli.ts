@@ -42,11 +42,13 @@ async function main(sys: System, words: readonly string[]): Promise<number> {
     const hint = `modelled are ${modelled.join(', ')}`;
     return refuse(sys, 'mapred job', [word, ...args].join(' '), hint);
   }
+
   const isWrong = name === 'list' && args.length === 1 && args[0] !== 'all';
   if (!action?.takes.includes(args.length) || isWrong) {
     printJobUsage(sys, name);
     return FAILED;
   }
+
   try {
     return await action.run(client, args);
   } catch (error) {

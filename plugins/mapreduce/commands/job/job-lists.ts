@@ -51,6 +51,7 @@ function rowOf(application: ApplicationReport): (string | number)[] {
   const { applicationId, name, startTime, finishTime, user, queue, priority, usage } = application;
   const isLive = finishTime === 0;
   const memory = isLive ? `${usage.used.memoryMb}M` : UNAVAILABLE;
+
   return [
     jobIdOf(applicationId),
     name.slice(0, NAME_LENGTH),

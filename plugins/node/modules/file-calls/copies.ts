@@ -35,6 +35,7 @@ export function copyCalls(
       );
       if (part === ONLY_OPEN && source?.ino !== target?.ino)
         return descriptors.withFile(to, flag, () => {});
+
       basic.writeFile(to, bytes, { flag });
       const [wanted, found] = [from, to].map(
         (path) => basic.stat(path, { throwIfNoEntry: false })?.mode,
@@ -49,11 +50,13 @@ export function copyCalls(
         throw refusal(runtime, 'an asynchronous filter of fs.cp');
       }
       if (!isWanted) return;
+
       const stats = (options.dereference ? basic.stat : basic.lstat)(from)!;
       if (`${paths.resolve(to)}/`.startsWith(`${paths.resolve(from)}/`)) {
         const message = `Invalid src or dest: cannot copy ${from} to itself, ${to}`;
         throw errorWithCode('ERR_FS_CP_EINVAL', message);
       }
+
       if (stats.isDirectory()) {
         if (!recursive) throw isDirectoryError('cp', `${from} is a directory (not copied)`, from);
         basic.mkdir(to, { recursive });

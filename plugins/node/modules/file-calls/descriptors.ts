@@ -52,6 +52,7 @@ export class Descriptors {
       process[fd === 1 ? 'stdout' : 'stderr'].write(bytes);
       return bytes.length;
     }
+
     const file = this.fileOf(fd, O_RDONLY);
     const isPlaced = typeof position === 'number' && position >= 0;
     const wanted = isPlaced ? position : file.position;
@@ -82,8 +83,10 @@ export class Descriptors {
   private prepare(typedPath: string, flags: number, mode?: Mode): string {
     const { runtime, disk, paths } = this.context;
     if (typedPath === NULL_DEVICE) return typedPath;
+
     if (flags & O_EXCL && (paths.isLink(typedPath) || disk.exists(typedPath))) fail('EEXIST');
     if (flags & O_NOFOLLOW && paths.isLink(typedPath)) fail('ELOOP');
+
     const path = paths.targetOf(typedPath);
     if (!disk.exists(path) && flags & O_CREAT) {
       disk.change(path).append(path, '');
@@ -93,6 +96,7 @@ export class Descriptors {
     } else if (flags & O_DIRECTORY) fail('ENOTDIR');
     else if (flags & O_TRUNC) disk.change(path).truncate(path, 0);
     else if (flags & 3) disk.change(path);
+
     return path;
   }
 }

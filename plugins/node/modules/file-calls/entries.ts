@@ -11,6 +11,7 @@ import type { statCalls } from './metadata.ts';
 export function entryCalls({ runtime, disk, paths, slow }: FileContext) {
   const remove = (path: string, recursive: boolean) =>
     disk.removal(path).remove(path, { recursive });
+
   return {
     link(source: Path, target: Path): void {
       disk.change(paths.resolve(source), paths.resolve(target));
@@ -49,14 +50,17 @@ export function directoryCalls(
       const below = recursive && paths.isDirectory(path) ? namesIn(path, true) : [];
       return [name, ...below.map((child) => `${name}/${child}`)];
     });
+
   const calls = {
     mkdir(name: Path, given?: Options | Mode): string | undefined {
       const path = paths.resolve(name);
       const options = (typeof given === 'object' ? given : { mode: given }) as Options | null;
       if (paths.isLink(path) && !disk.exists(path)) fail('EEXIST');
+
       const parents = options?.recursive === true;
       if (disk.exists(path))
         return parents && disk.stat(path).kind === 'directory' ? undefined : fail('EEXIST');
+
       let first = path;
       while (!disk.exists(posix.dirname(first))) first = posix.dirname(first);
       if (disk.stat(posix.dirname(first)).kind === 'file') fail('ENOTDIR');
@@ -73,11 +77,13 @@ export function directoryCalls(
     readdir(folder: Path, options?: Options): (string | Buffer | Dirent)[] {
       const { recursive, withFileTypes } = optionsOf(options);
       const names = namesIn(paths.resolve(folder), recursive);
+
       const entryOf = (name: string) => {
         const path = posix.join(paths.asTyped(folder), name);
         const place = { name: posix.basename(path), parentPath: posix.dirname(path) };
         return Object.assign(new Dirent(lstat(path)!.mode), place);
       };
+
       return runtime.global.Array.from(names, (name) =>
         withFileTypes ? entryOf(name) : encoded(name, options),
       );

@@ -16,6 +16,7 @@ export function fileCalls(runtime: Runtime, slow: DiskWait): object {
   const descriptors = new Descriptors(context);
   const stats = statCalls(context);
   const ofContents = { ...descriptorCalls(descriptors), ...wholeFileCalls(descriptors) };
+
   const ofTree = {
     ...entryCalls(context),
     ...directoryCalls(context, stats),

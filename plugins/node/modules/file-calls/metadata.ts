@@ -24,6 +24,7 @@ export function statCalls({ runtime, disk, paths }: FileContext) {
       disk.stat(paths.resolve(path));
       const blocks = Math.floor(runtime.sys.disk.totalBytes() / BLOCK_BYTES);
       const free = Math.floor(runtime.sys.disk.freeBytes() / BLOCK_BYTES);
+
       return {
         type: EXT4_MAGIC,
         bsize: BLOCK_BYTES,
@@ -63,11 +64,13 @@ export function attributeCalls({ runtime, disk, paths }: FileContext, descriptor
     chown(name: Path, uid: number, gid: number): void {
       const path = paths.resolve(name);
       const { owner, group } = disk.stat(path);
+
       const nameOf = (id: number, current: string) => {
         if (id === -1 || id === idOf(current)) return current;
         if (id === USER_ID && runtime.sys.user !== 'root') return runtime.sys.user;
         return id === 0 ? 'root' : `${id}`;
       };
+
       disk.change(path).chown(path, nameOf(uid, owner), nameOf(gid, group));
     },
     fchown: (fd: number, uid: number, gid: number): void =>

@@ -36,12 +36,15 @@ export const applicationCli = defineYarnTool({
     const title = word === 'app' ? 'application' : word;
     const subject = Object.hasOwn(SUBJECTS, title) ? SUBJECTS[title] : undefined;
     if (!subject) return notModelled(context.sys, `ApplicationCLI ${word}`);
+
     const usage = new Usage(context.sys, title, subject.options);
     const line = usage.parse(args);
     if (typeof line === 'number') return line;
     if (line.args.length > 0) return usage.print(FAILED);
+
     const chosen = Object.entries(subject.actions).find(([name]) => line.has(name));
     if (!chosen) return usage.noAction(line, 0);
+
     const [name, { beside, needs, run }] = chosen;
     const isComplete = needs === undefined || line.has(needs);
     const isWrong = !isComplete || (beside !== undefined && line.hasOtherThan(name, ...beside));

@@ -56,6 +56,7 @@ async function list(context: ToolContext, line: CommandLine): Promise<number> {
     sys.print(VALID_STATES);
     return FAILED;
   }
+
   const defaultStates: readonly ApplicationState[] = ['SUBMITTED', 'ACCEPTED', 'RUNNING'];
   const chosen = named.length === 0 ? defaultStates : named.map(stateOf);
   const states = APPLICATION_STATES.filter((state) => isAll || chosen.includes(state));
@@ -66,10 +67,12 @@ async function list(context: ToolContext, line: CommandLine): Promise<number> {
     types,
     ...(tags.length > 0 && { tags }),
   });
+
   const filters = `application-types: [${types.join(', ')}], states: [${states.join(', ')}] and tags: [${tags.join(', ')}]`;
   sys.print(`Total number of applications (${filters}):${shown.length}`);
   const titles = ['Application-Id', 'Application-Name', 'Application-Type', 'User', 'Queue'];
   printRow(sys, COLUMNS, [...titles, 'State', 'Final-State', 'Progress', 'Tracking-URL']);
+
   for (const report of shown) {
     const { applicationId, name, type, user, queue, state, finalStatus } = report;
     reportIfUnfinished(sys, state);
@@ -97,13 +100,16 @@ async function status(context: ToolContext, line: CommandLine): Promise<number> 
   if (!isValidId(parseApplicationId, applicationId)) {
     return notModelled(sys, `application -status of the service ${applicationId}`);
   }
+
   const report = await findApplicationReport(context, applicationId);
   if (!report) {
     sys.print(`Application with id '${applicationId}' doesn't exist in RM or Timeline Server.`);
     return FAILED;
   }
+
   logResourceTypesLookup(context);
   reportIfUnfinished(sys, report.state);
+
   const { memorySeconds, vcoreSeconds } = report.usage;
   printReport(sys, 'Application Report : ', {
     'Application-Id': applicationId,
@@ -162,14 +168,17 @@ async function killAll(context: ToolContext, line: CommandLine): Promise<number>
       sys.print(`Application with id '${applicationId}' doesn't exist in RM.`);
       continue;
     }
+
     code = 0;
     if (hasEnded(report)) {
       sys.print(`Application ${applicationId} has already finished `);
       continue;
     }
+
     sys.print(`Killing application ${applicationId}`);
     await killApplication(context, clientProxy(context), applicationId);
   }
+
   return code;
 }
 

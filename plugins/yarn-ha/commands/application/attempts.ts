@@ -31,6 +31,7 @@ async function list(context: ToolContext, applicationId: string): Promise<number
 async function status(context: ToolContext, attemptId: string): Promise<number> {
   const { sys } = context;
   parseAttemptId(attemptId);
+
   try {
     const attempt = await clientProxy(context).getApplicationAttemptReport({ attemptId });
     printReport(sys, 'Application Attempt Report : ', {

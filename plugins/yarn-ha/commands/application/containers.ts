@@ -23,10 +23,12 @@ async function list(context: ToolContext, attemptId: string): Promise<number> {
   if (!isValidId(parseAttemptId, attemptId)) {
     return notModelled(sys, `container -list of the service ${attemptId}`);
   }
+
   const containers = await clientProxy(context).getContainers({ attemptId });
   sys.print(`Total number of containers :${containers.length}`);
   const titles = ['Container-Id', 'Start Time', 'Finish Time', 'State', 'Host'];
   printRow(sys, COLUMNS, [...titles, 'Node Http Address', 'LOG-URL']);
+
   for (const report of containers) {
     const { container, state, startTime, finishTime } = report;
     const times = [startTime, finishTime].map(timeText);
@@ -39,6 +41,7 @@ async function list(context: ToolContext, attemptId: string): Promise<number> {
 async function status(context: ToolContext, containerId: string): Promise<number> {
   const { sys } = context;
   parseContainerId(containerId);
+
   try {
     const report = await clientProxy(context).getContainerReport({ containerId });
     printReport(sys, 'Container Report : ', {

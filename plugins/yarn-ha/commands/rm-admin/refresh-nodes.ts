@@ -37,6 +37,7 @@ export async function refreshGracefully(
 ): Promise<void> {
   await proxy.refreshNodes({ gracefulSeconds: seconds });
   if (!waits) return;
+
   for (let waited = 0; seconds === NO_LIMIT || waited < seconds + GRACE_SECONDS; waited++) {
     await sys.sleep(1_000);
     const nodes = await proxy.checkForDecommissioningNodes({});
@@ -45,6 +46,7 @@ export async function refreshGracefully(
     }
     sys.print(`Nodes '${nodes.join(',')}' are still decommissioning.`);
   }
+
   const late = `Graceful decommissioning not completed in ${seconds} seconds`;
   sys.print(`${late}, issuing forceful decommissioning command.`);
   await proxy.refreshNodes({});

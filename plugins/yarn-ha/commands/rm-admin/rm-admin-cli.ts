@@ -50,17 +50,20 @@ class RMAdminCLI extends HAAdmin {
     const { conf, sys } = this.context;
     const isHa = isHaEnabled(conf);
     const [command, ...words] = args;
+
     const usage = (of: string, code: number): number => {
       if (code !== 0) reportUsageError(sys);
       sys.stderr.write(rmAdminUsage(of, isHa));
       return code;
     };
+
     if (command === undefined) return usage('', FAILED);
     if (command === '-help') {
       if (words[0] !== undefined) return usage(words[0], 0);
       sys.stdout.write(rmAdminHelp(isHa));
       return 0;
     }
+
     if (Object.hasOwn(HA_USAGE, command)) {
       if (isHa) return super.runCommand(args);
       sys.print(`Cannot run ${command} when ResourceManager HA is not enabled`);
@@ -70,9 +73,11 @@ class RMAdminCLI extends HAAdmin {
       sys.stderr.write(`${command.slice(1)}: Unknown command\n`);
       return usage('', FAILED);
     }
+
     const refresh = REFRESH[command];
     if (refresh && words.length > 0 && command !== '-refreshNodes') return usage(command, 0);
     if (!refresh && command !== '-getGroups') return notModelled(sys, `rmadmin ${command}`);
+
     try {
       const graceful = command === '-refreshNodes' ? parseRefresh(words) : undefined;
       if (graceful) await refreshGracefully(sys, adminProxy(this.context), graceful);

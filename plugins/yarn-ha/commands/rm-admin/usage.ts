@@ -64,6 +64,7 @@ export function rmAdminUsage(command: string, hasSeveral: boolean): string {
     const limit = isForSeveral ? `${command} can only be used when RM HA is enabled` : '';
     return `Usage: yarn rmadmin [${command}${args}]\n${limit}\n${GENERIC_USAGE}`;
   }
+
   const lines = entries(hasSeveral).map(([name, { args }]) => {
     const isShort = args === undefined && Object.hasOwn(HA_USAGE, name);
     return `   ${name}${isShort ? '' : ` ${args ?? ''}`}\n`;

@@ -25,6 +25,7 @@ export function nodeManagerBeans(node: Node): readonly Bean[] {
     const live = containers.live;
     const allocated = sumResources(live.map(({ container }) => container.resource));
     const available = subtractResources(resource, allocated);
+
     return {
       'tag.Context': 'yarn',
       'tag.Hostname': hostName,
@@ -41,6 +42,7 @@ export function nodeManagerBeans(node: Node): readonly Bean[] {
       ContainersRunning: live.filter(({ isRunning }) => isRunning).length,
     };
   });
+
   return [
     own,
     rpcActivity('NodeManager', 'ContainerManagementProtocolService', server),

@@ -44,12 +44,14 @@ export function startNodeWeb(process: DaemonProcess, view: NodeView): HttpServer
   const { conf, sys } = process;
   const { host, port } = parseAddress(conf.read(yarnKeys['yarn.nodemanager.webapp.address']));
   checkWebKeytab(process);
+
   const server = new HttpServer(sys, {
     port,
     bind: host,
     daemon: 'NodeManager',
     absent: ABSENT_ROUTES.NodeManager,
   });
+
   const startedOn = sys.clock.wall();
   const info = (request: HttpRequest) =>
     restResponse(sys, request, { nodeInfo: infoOf(process, view, startedOn) });
@@ -61,6 +63,7 @@ export function startNodeWeb(process: DaemonProcess, view: NodeView): HttpServer
     const records = infoOf(process, view, startedOn);
     return tablesPage(sys, 'NodeManager information', [{ title: 'NodeManager', records }]);
   });
+
   server.handleOthers((request) => {
     try {
       return logsPage(process, view, request);
@@ -103,33 +106,41 @@ function logsPage({ sys }: DaemonProcess, view: NodeView, request: HttpRequest):
   if (!isLink && !path.startsWith(CONTAINERS)) {
     return refusalPage(sys, 'NodeManager', path, `see ${NODE}/info`);
   }
+
   // Skips the second path segment, which is `logs` in a REST path and the user name in a link.
   const [containerId = '', , name] = path.slice((isLink ? LINKS : CONTAINERS).length).split('/');
   const own = `${applicationIdText(parseContainerId(containerId))}/${containerId}`;
   const folder = view.logs.map((dir) => `${dir}/${own}`).find((path) => sys.disk.exists(path));
   if (folder === undefined) throw notFound(`container with id: ${containerId} not found`);
+
   const files = sys.disk
     .list(folder)
     .map((file) => ({ file, stat: sys.disk.stat(`${folder}/${file}`) }));
+
   if (name) {
     const found = files.find(({ file }) => file === name);
     if (!found) throw notFound(`Cannot find this log on the local disk: ${name}`);
+
     const text = sys.disk.readText(`${folder}/${name}`);
     if (isLink) return plainText(sys, 200, text);
+
     const { nodeId } = view;
     const { modifiedMs } = found.stat;
+
     return plainText(
       sys,
       200,
       formatContainerLog({ containerId, nodeId, name, modifiedMs, text }, true),
     );
   }
+
   if (isLink) {
     const lines = files.map(
       ({ file, stat }) => `${file} : Total file length is ${stat.size} bytes.\n`,
     );
     return plainText(sys, 200, lines.join(''));
   }
+
   return restResponse(sys, request, {
     containerLogsInfo: {
       containerLogInfo: files.map(({ file, stat }) => ({

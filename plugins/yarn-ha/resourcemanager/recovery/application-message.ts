@@ -30,6 +30,7 @@ const LOCAL_RESOURCE = { file: 2, pattern: 3, forApplication: 3 } as const;
 function localResource({ name, url, size, timestamp, pattern }: LocalResource) {
   const [, scheme = 'hdfs', host = '', port = '8020', file = url] =
     /^(\w+):\/\/([^/:]+)(?::(\d+))?(\/.*)$/.exec(url) ?? [];
+
   return {
     key: name,
     value: {
@@ -118,6 +119,7 @@ const FINAL_STATES = { 8: 'FINISHED', 9: 'FAILED', 10: 'KILLED' } as const;
 export function decodeApplication(bytes: Uint8Array): StoredApplication {
   const message = parseRecord(ApplicationStateDataSchema, bytes);
   if (!message.applicationSubmissionContext) throw new JavaException(NULL_POINTER);
+
   const state = FINAL_STATES[message.applicationState as keyof typeof FINAL_STATES];
   return {
     submission: submissionOf(message),

@@ -85,6 +85,7 @@ function masterContainer(container: Container, user: string, time: number, secre
     version: 0,
     allocationRequestId: -1n,
   });
+
   return {
     id: containerIdMessage(container.containerId),
     nodeId: { host, port: Number(port) },
@@ -108,9 +109,11 @@ const STATUSES = { 1: 'SUCCEEDED', 2: 'FAILED', 3: 'KILLED' } as const;
 export function decodeAttempt(bytes: Uint8Array): StoredAttempt {
   const message = parseRecord(ApplicationAttemptStateDataSchema, bytes);
   if (!message.attemptId) throw new JavaException(NULL_POINTER);
+
   const { attemptId: id, masterContainer: master } = message;
   const parts = { ...readApplicationId(id?.applicationId), attempt: id?.attemptId ?? 0 };
   const state = ATTEMPT_STATES[message.appAttemptState as keyof typeof ATTEMPT_STATES];
+
   return {
     attemptId: attemptIdText(parts),
     master: master && {

@@ -77,6 +77,7 @@ function hdfsFiles(fs: DistributedFileSystem): Files {
     await fs.delete(path, false);
     await fs.rename(`${path}.new`, path);
   };
+
   return {
     async read(path) {
       // A ResourceManager may have ended in the middle of a replacement.
@@ -86,9 +87,11 @@ function hdfsFiles(fs: DistributedFileSystem): Files {
     async write(path, data) {
       const part = `${path}.tmp`;
       await fs.mkdirs(folderOf(path));
+
       const stream = await fs.create(part);
       await stream.write(data);
       await stream.close();
+
       const isUpdate = Boolean(await fs.status(path));
       await fs.rename(part, isUpdate ? `${path}.new` : path);
       if (isUpdate) await replace(path);

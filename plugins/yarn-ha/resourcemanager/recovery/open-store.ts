@@ -18,6 +18,7 @@ export function openBackend(process: HadoopProcess, owner: string): StateBackend
     ? conf.read(yarnKeys['yarn.resourcemanager.store.class'])
     : `${PACKAGE}NullRMStateStore`;
   log.info('recovery.RMStateStoreFactory', `Using RMStateStore implementation - class ${name}`);
+
   switch (name) {
     case `${PACKAGE}ZKRMStateStore`:
       return new ZkBackend(process, owner);

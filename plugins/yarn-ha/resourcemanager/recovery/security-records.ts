@@ -33,6 +33,7 @@ export async function storeKeys(
 ): Promise<void> {
   const random = sys.random('security-records');
   if (backend.isFileSystem) await checkKeyFiles(backend);
+
   const stored = await backend.read(AMRM);
   if (!stored || !parseRecord(AMRMTokenSecretManagerStateSchema, stored).currentMasterKey) {
     // In ZooKeeper, the znode exists before it has a key.
@@ -45,6 +46,7 @@ export async function storeKeys(
     });
     await backend.write(AMRM, toBinary(AMRMTokenSecretManagerStateSchema, state));
   }
+
   const known = (await backend.list(MASTER_KEYS)).map((name) => Number(name.split('_')[1]));
   const newest = Math.max(0, ...known);
   for (let id = newest + 1; id <= newest + KEYS_PER_ACTIVATION; id++) {
@@ -52,6 +54,7 @@ export async function storeKeys(
     const key = Uint8Array.of(id, ...javaLong(expiryTime), KEY_BYTES, ...random.bytes(KEY_BYTES));
     await backend.write(`${MASTER_KEYS}/DelegationKey_${id}`, key);
   }
+
   for (const [name, length] of Object.entries(CERTIFICATE_BYTES)) {
     await backend.write(`${CERTIFICATE}/${name}`, random.bytes(length));
   }
@@ -63,6 +66,7 @@ async function checkKeyFiles(backend: StateBackend): Promise<void> {
     const key = await backend.read(`${MASTER_KEYS}/${name}`);
     if (key && key.length < MASTER_KEY_BYTES) throw new JavaException(JAVA.eof);
   }
+
   const certificate = await backend.read(`${CERTIFICATE}/caCert`);
   const key = await backend.read(`${CERTIFICATE}/caPrivateKey`);
   if (!certificate || !key) return;
@@ -71,6 +75,7 @@ async function checkKeyFiles(backend: StateBackend): Promise<void> {
     const text = `Could not parse certificate: java.io.IOException: ${why}`;
     throw new JavaException('java.security.cert.CertificateException', text);
   }
+
   if (key.length < CERTIFICATE_BYTES.caPrivateKey) {
     const why = key.length === 0 ? 'Missing key encoding' : 'IOException : null';
     const text = `java.security.InvalidKeyException: ${why}`;

@@ -55,23 +55,28 @@ export class RMStateStore {
     const { log } = this.process;
     const own = { majorVersion: 1, minorVersion: backend.isFileSystem ? 3 : 5 };
     await backend.open();
+
     const version = await backend.read('RMVersionNode');
     const { majorVersion, minorVersion } = version ? parseRecord(VersionSchema, version) : own;
+
     if (version) log.info(LOGGER, `Loaded RM state version info ${majorVersion}.${minorVersion}`);
     else {
       log.info(LOGGER, `Storing RM state version info ${majorVersion}.${minorVersion}`);
       await backend.write('RMVersionNode', toBinary(VersionSchema, create(VersionSchema, own)));
     }
+
     if (majorVersion !== own.majorVersion) {
       throw new JavaException(
         'org.apache.hadoop.yarn.server.resourcemanager.recovery.RMStateVersionIncompatibleException',
         `Expecting RM state version ${own.majorVersion}.${own.minorVersion}, but loading version ${majorVersion}.${minorVersion}`,
       );
     }
+
     const stored = await backend.read('EpochNode');
     const next = Number(stored ? parseRecord(EpochSchema, stored).epoch : 0n);
     const epoch = isMutantOn(this.process.sys, 'keep-epoch') ? Math.max(0, next - 1) : next;
     this.epoch = epoch;
+
     const data = create(EpochSchema, { epoch: BigInt(epoch + 1) });
     await backend.write('EpochNode', toBinary(EpochSchema, data));
     return epoch;
@@ -83,16 +88,20 @@ export class RMStateStore {
     for (const name of await backend.list(APPLICATIONS)) {
       const path = `${APPLICATIONS}/${name}`;
       if (!name.startsWith('application_')) continue;
+
       const bytes = await backend.read(path);
       if (!bytes && !backend.isFileSystem) continue;
+
       const attempts: StoredAttempt[] = [];
       for (const attempt of await backend.list(path)) {
         const data = await backend.read(`${path}/${attempt}`);
         if (data) attempts.push(decodeAttempt(data));
       }
+
       if (bytes) found.push({ application: decodeApplication(bytes), attempts });
       else if (attempts.length > 0) throw new JavaException(NULL_POINTER);
     }
+
     this.hasLiveAttempt = found.some(({ attempts }) => attempts.some(({ final }) => !final));
     return found;
   }

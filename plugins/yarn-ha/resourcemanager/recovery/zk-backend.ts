@@ -84,6 +84,7 @@ export class ZkBackend implements StateBackend {
       onDemand: true,
       logger: zooKeeperLoggerOf(sys),
     });
+
     for (const { scheme, auth } of parseAuths(conf.read(yarnKeys['hadoop.zk.auth']) ?? '')) {
       this.client.addAuth(scheme, auth);
     }

@@ -49,6 +49,7 @@ export class ContainerSizes {
       const message = `Invalid resource request! Cannot allocate containers as requested resource is greater than maximum allowed allocation. Requested resource type=[${kind}], Requested resource=${asked}, maximum allowed allocation=${resourceText(most)}, please note that maximum allowed allocation is calculated by scheduler based on maximum resource of registered NodeManagers, which might be less than configured maximum allocation=${resourceText(maximum)}`;
       throw new JavaException(YARN_EXCEPTIONS.invalidResourceRequest, message);
     }
+
     const step = minimum.memoryMb;
     return {
       memoryMb: Math.min(most.memoryMb, Math.max(step, Math.ceil(memoryMb / step) * step)),

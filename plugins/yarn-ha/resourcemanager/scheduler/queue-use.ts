@@ -15,6 +15,7 @@ export function queueUsage(scheduler: Scheduler | undefined, queue: Queue) {
   const asks = attempts.flatMap(({ pending }) => pending);
   // An application counts as running from its first container on.
   const running = attempts.filter((attempt) => attempt.started + attempt.containers.size > 0);
+
   return {
     ...(scheduler?.counts ?? new QueueCounts()).of(queue),
     appsRunning: running.length,

@@ -39,6 +39,7 @@ export function readQueues(conf: Configuration, before?: Queue): Queue {
     const text = 'Queue configuration missing child queue names for root';
     throw new JavaException(JAVA.illegalState, text);
   }
+
   const root = readQueue(conf, 'root', { capacity: 1, most: 1, isStopped: false }, before);
   for (const { path, state, children } of before ? allOf(before) : []) {
     if (state === 'STOPPED' || conf.get(KEYS.state.replace('root.*', path)) === 'STOPPED') continue;
@@ -51,6 +52,7 @@ export function readQueues(conf: Configuration, before?: Queue): Queue {
         `Can not convert the leaf queue: ${path} to parent queue since it is not ${running}`;
     if (problem) throw new JavaException(JAVA.io, problem);
   }
+
   return root;
 }
 
@@ -80,6 +82,7 @@ function readQueue(
   const maximum = setting(path, 'maximum-capacity');
   const maximumCapacity = Number(maximum) === -1 ? 1 : partIn(maximum, 1);
   const written = setting(path, 'state')?.toUpperCase();
+
   // An existing queue keeps its state unless the file sets a state for it.
   const old = before && queueNamed(before, path);
   const wasStopped = old ? old.state !== 'RUNNING' : above.isStopped;
@@ -89,6 +92,7 @@ function readQueue(
     most: above.most * maximumCapacity,
     isStopped: state === 'STOPPED',
   };
+
   const paths = readList(setting(path, 'queues') ?? '').map((child) => `${path}.${child}`);
   const children = paths.map((child) => readQueue(conf, child, own, before));
   const sum = children.reduce((total, child) => total + child.part, 0);
@@ -110,6 +114,7 @@ function readQueue(
       !isWhole &&
       `Illegal capacity of ${floatText(sum)} for children of queue ${name}`);
   if (problem) throw illegalArgument(problem);
+
   return {
     name,
     path,

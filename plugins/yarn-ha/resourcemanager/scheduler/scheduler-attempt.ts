@@ -74,6 +74,7 @@ export class SchedulerAttempt {
     countsCores: boolean,
   ): (WantedContainer & { isLocal: boolean }) | undefined {
     if (this.blacklist.includes(node.host)) return undefined;
+
     const urgent = this.pending.toSorted((a, b) => a.priority - b.priority);
     for (const { priority, resource } of urgent) {
       if (!fits(resource, node.available, countsCores)) continue;
@@ -85,6 +86,7 @@ export class SchedulerAttempt {
       this.missed++;
       if (this.missed > patience) return { priority, resource, isLocal };
     }
+
     return undefined;
   }
 

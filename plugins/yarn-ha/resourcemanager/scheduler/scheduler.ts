@@ -127,12 +127,14 @@ export class Scheduler {
   /** The diagnostics for an attempt that is waiting to be activated. Undefined for an active attempt. */
   waitingReason(attempt: SchedulerAttempt): string | undefined {
     if (attempt.isActive) return undefined;
+
     const limit = this.masterLimit();
     const used = this.mastersIn(attempt.queue);
     const why =
       this.nodes.size === 0
         ? 'Skipping AM assignment as cluster resource is empty.'
         : "Queue's AM resource limit exceeded.";
+
     const details = [
       'AM Partition = <DEFAULT_PARTITION>',
       `AM Resource Request = ${resourceText(attempt.submission.resource)}`,
@@ -146,10 +148,12 @@ export class Scheduler {
   /** `activateApplications`: the first application of a queue always runs. */
   private activate(): void {
     if (this.nodes.size === 0) return;
+
     // Recovered attempts come first, since their ApplicationMasters run already.
     const waiting = [...this.attempts.values()]
       .filter(({ isActive }) => !isActive)
       .sort((a, b) => Number(a.needsMaster) - Number(b.needsMaster) || b.priority - a.priority);
+
     for (const attempt of waiting) {
       const used = this.mastersIn(attempt.queue);
       const wouldUse = used.memoryMb + attempt.submission.resource.memoryMb;
@@ -198,10 +202,12 @@ export class Scheduler {
 
   private nextFor(node: SchedulerNode) {
     if (this.attempts.size === 0) return undefined;
+
     const patience = Math.min(this.limits.localityDelay, this.nodes.size);
     const queues = leavesOf(this.queues)
       .map((queue) => ({ queue, load: this.usedBy(queue.path).memoryMb / (queue.capacity || 1) }))
       .toSorted((a, b) => a.load - b.load);
+
     for (const { queue } of queues) {
       const waiting = [...this.attempts.values()]
         .filter((attempt) => attempt.isActive && attempt.queue === queue.path)
@@ -211,6 +217,7 @@ export class Scheduler {
         if (wanted) return { attempt, wanted };
       }
     }
+
     return undefined;
   }
 
@@ -228,6 +235,7 @@ export class Scheduler {
       rmIdentifier: this.context.rmIdentifier,
     };
     const { containerId } = container;
+
     const live: LiveContainer = {
       container,
       attemptId: attempt.attemptId,
@@ -239,6 +247,7 @@ export class Scheduler {
     attempt.serve(node, priority);
     this.counts.add(attempt.queue, 'containersAllocated');
     this.transition(containerId, 'NEW', 'ALLOCATED');
+
     log.info(
       'fica.FiCaSchedulerNode',
       `Assigned container ${containerId} of capacity ${resourceText(resource)} on host ${node.nodeId}, which has ${node.containers.size} containers, ${resourceText(node.used)} used and ${resourceText(node.available)} available after allocation`,
@@ -249,6 +258,7 @@ export class Scheduler {
       memory: resource.memoryMb,
       capacity: node.capability.memoryMb,
     });
+
     if (isMaster) {
       attempt.needsMaster = false;
       this.acquire(live);

@@ -54,6 +54,7 @@ export interface SchedulerSettings {
 export function readSchedulerSettings(sys: System, before?: SchedulerSettings): SchedulerSettings {
   const conf = Configuration.load(sys, ...RESOURCEMANAGER_FILES, CAPACITY_SCHEDULER);
   if (!before) loadClass(conf, capacityKeys['yarn.scheduler.capacity.resource-calculator']);
+
   const memory = rangeOf(conf, 'memory');
   const cores = rangeOf(conf, 'vcores');
   const limits = {
@@ -71,6 +72,7 @@ export function readSchedulerSettings(sys: System, before?: SchedulerSettings): 
     failsFast: conf.read(capacityKeys['yarn.scheduler.capacity.application.fail-fast']),
   };
   noteUnenforced(sys, conf);
+
   try {
     return { limits, queues: readQueues(conf, before?.queues) };
   } catch (error) {

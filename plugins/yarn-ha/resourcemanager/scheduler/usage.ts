@@ -13,10 +13,12 @@ export function resourceUsage(attempts: readonly SchedulerAttempt[], now: number
     memorySeconds += seconds * container.resource.memoryMb;
     vcoreSeconds += seconds * container.resource.vcores;
   }
+
   for (const attempt of attempts) {
     memorySeconds += attempt.memorySeconds;
     vcoreSeconds += attempt.vcoreSeconds;
   }
+
   return {
     memorySeconds: Math.floor(memorySeconds),
     vcoreSeconds: Math.floor(vcoreSeconds),

@@ -25,22 +25,27 @@ export function putAppState(
 ): HttpResponse {
   if (hasKdc(sys.disk))
     return refusalPage(sys, 'ResourceManager', 'a kill over REST with Kerberos');
+
   const type = request.headers.get('content-type') ?? '';
   if (!/^application\/(json|xml)\b/.test(type)) return REST_ERROR;
+
   const { state, diagnostics } = fieldsOf(new TextDecoder().decode(request.body), type);
   const application = context.applications.get(id);
   if (!application) throw notFound(`app with id: ${id} not found`);
+
   const current = () => restResponse(sys, request, { state: application.report.state });
   if (state === application.report.state) return current();
   if (state !== 'KILLED') {
     const message = "java.lang.Exception: Only 'KILLED' is allowed as a target state.";
     throw new JavaException(BAD_REQUEST, message);
   }
+
   const user =
     request.query.get('user.name') ?? conf.get('hadoop.http.staticuser.user') ?? STATIC_USER;
   const isDone = client.kill(application, `by user ${user}`, diagnostics);
   const response = current();
   if (isDone) return response;
+
   const url = `http://${request.headers.get('host')}${request.path}`;
   return { ...response, status: 202, headers: { ...response.headers, Location: url } };
 }

@@ -34,6 +34,7 @@ export function browserPage(
 ): HttpResponse | undefined {
   const { path, query } = request;
   if (path === '/') return toStartPage(sys, request, '/cluster');
+
   const ask = (page: string): Answers => clusterPage(active, page, query) ?? {};
   const [, root, page = 'apps', id] = path.split('/');
   if (root !== 'cluster') return undefined;
@@ -43,6 +44,7 @@ export function browserPage(
     const sections = [overview, { title: 'Attempts', records: attempts, fields: ATTEMPT }];
     return tablesPage(sys, `Application ${id}`, sections, LINKS);
   }
+
   const metrics = { title: 'Cluster Metrics', records: ask('metrics').clusterMetrics ?? {} };
   if (page === 'apps') {
     const records = ask('apps').apps?.app ?? [];
@@ -50,6 +52,7 @@ export function browserPage(
     return tablesPage(sys, 'All Applications', [all, metrics], LINKS);
   }
   if (page !== 'nodes') return undefined;
+
   const nodes = { title: 'Nodes', records: ask('nodes').nodes?.node ?? [], fields: NODE };
   return tablesPage(sys, 'Nodes of the cluster', [nodes, metrics], LINKS);
 }

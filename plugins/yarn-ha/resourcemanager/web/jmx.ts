@@ -22,11 +22,13 @@ const CLASSES = 'org.apache.hadoop.yarn.server.resourcemanager.';
 export function resourceManagerBeans(process: DaemonProcess, view: ClusterView): readonly Bean[] {
   const { sys } = process;
   const scheduler = view.active?.context.scheduler;
+
   const info = (name: string, attributes: Bean['attributes']): Bean => ({
     name: `${PREFIX}${name}`,
     modelerType: `${CLASSES}${name}`,
     attributes,
   });
+
   return [
     metricsBean(`${PREFIX}ClusterMetrics`, { name: 'ClusterMetrics' }, () =>
       clusterMetrics(sys.host.name, view),
@@ -50,6 +52,7 @@ function clusterMetrics(hostName: string, view: ClusterView) {
   const nodes = nodesOf(view);
   const count = (state: string) => nodes.filter((node) => node.state === state).length;
   const { memoryMb, vcores } = view.active?.context.scheduler.clusterResource ?? NO_RESOURCES;
+
   return {
     'tag.ClusterMetrics': 'ResourceManager',
     'tag.Context': 'yarn',

@@ -24,11 +24,13 @@ export function clusterPage(
   if (page === 'nodes') return id === undefined ? nodes(active, query) : node(active, id);
   if (page !== 'apps') return undefined;
   if (id === undefined) return applications(active, query);
+
   const application = active.context.applications.get(id);
   if (!application) throw notFound(`app with id: ${id} not found`);
   if (part === undefined) return { app: shown(active, application) };
   if (part === 'state') return { state: application.report.state };
   if (part !== 'appattempts') return undefined;
+
   const attempts = application.attempts.map(({ report }) => attemptInfo(report, application.user));
   return { appAttempts: { appAttempt: attempts } };
 }
@@ -60,10 +62,12 @@ function applications(active: ActiveServices, query: Query): object {
       fits(wanted('user'), report.user) &&
       fits(wanted('queue'), report.queue),
   );
+
   const limit = query.get('limit');
   if (limit !== undefined && !/^[1-9]\d*$/.test(limit)) {
     throw illegalArgument('limit value must be greater then 0');
   }
+
   const most = found.slice(0, limit === undefined ? undefined : Number(limit));
   if (most.length === 0) return { apps: {} };
   return { apps: { app: most.map((application) => shown(active, application)) } };
@@ -91,6 +95,7 @@ function metrics({ context }: ActiveServices): object {
   const all = scheduler.clusterResource;
   const use = queueUsage(scheduler, scheduler.queues);
   const { allocated: used, containers, pending } = use;
+
   return {
     appsSubmitted: use.appsSubmitted,
     appsCompleted: use.appsCompleted,
@@ -135,6 +140,7 @@ function scheduler(active: ActiveServices): object {
   const used = sumResources(
     leavesOf(queues).map((queue) => active.context.scheduler.usedBy(queue.path)),
   );
+
   return {
     schedulerInfo: {
       type: 'capacityScheduler',
@@ -157,6 +163,7 @@ function queueInfo(active: ActiveServices, queue: Queue, above: number): object 
   const own = [...applications.values()].filter(
     ({ isFinal, queuePath }) => !isFinal && leaves.some((leaf) => leaf.path === queuePath),
   );
+
   return {
     type: children.length === 0 ? 'capacitySchedulerLeafQueueInfo' : undefined,
     capacity: javaFloat((100 * capacity) / above),

@@ -47,6 +47,7 @@ export function queueBeans(
     );
     return [bean, ...queue.children.flatMap((child) => beansOf(child, share))];
   };
+
   return beansOf(root, { capacity: 1, most: 1 });
 }
 
@@ -60,6 +61,7 @@ function figures(
   const { allocated, pending } = use;
   const cluster = scheduler?.clusterResource ?? NO_RESOURCES;
   const part = (of: number, whole: number) => javaFloat(whole === 0 ? 0 : of / whole);
+
   return {
     AbsoluteUsedCapacity: part(allocated.memoryMb, cluster.memoryMb),
     GuaranteedAbsoluteCapacity: javaFloat(capacity),

@@ -41,6 +41,7 @@ export function applicationInfo(
     { key: 'memory-mb', value: String(usage.memorySeconds) },
     { key: 'vcores', value: String(usage.vcoreSeconds) },
   ];
+
   return {
     id: applicationId,
     user,
@@ -125,6 +126,7 @@ export function nodeInfo(node: NodeReport): object {
   const { capability, nodeId, state, used } = node;
   const isRunning = state === 'RUNNING';
   const free = isRunning ? subtractResources(capability, used) : { memoryMb: 0, vcores: 0 };
+
   return {
     rack: node.rack ?? DEFAULT_RACK,
     state,

@@ -43,12 +43,14 @@ export function startWeb(process: DaemonProcess, view: ClusterView): HttpServer 
   const { conf, sys } = process;
   const { host, port } = addressOfRM(conf, 'yarn.resourcemanager.webapp.address', view.id);
   checkWebKeytabIfFiltered(process);
+
   const server = new HttpServer(sys, {
     port,
     bind: host,
     daemon: 'ResourceManager',
     absent: ABSENT_ROUTES.ResourceManager,
   });
+
   const info = (request: HttpRequest) =>
     restResponse(sys, request, { clusterInfo: infoOf(process, view) });
   server.handle(CLUSTER, info);
@@ -57,14 +59,17 @@ export function startWeb(process: DaemonProcess, view: ClusterView): HttpServer 
     const overview = { title: 'Cluster overview', records: infoOf(process, view) };
     return tablesPage(sys, 'About the Cluster', [overview]);
   });
+
   const beans = () => resourceManagerBeans(process, view);
   addMonitoringPages(server, sys, { conf, beans, headers: FRAME_OPTIONS_HEADER });
   server.handle('/isActive', (request) =>
     isActivePage(sys, request, view.active !== undefined, FRAME_OPTIONS_HEADER),
   );
+
   server.handleOthers((request) => {
     const { path, query } = request;
     if (!view.active) return redirect(process, view, request);
+
     const page = path.startsWith(`${CLUSTER}/`) ? path.slice(CLUSTER.length + 1) : undefined;
     try {
       if (request.method !== 'GET') return change(process, view.active, request);
@@ -125,6 +130,7 @@ async function redirect(
     const text = `This is standby RM. The redirect url is: ${target}\n`;
     return plainText(sys, 307, text, { Location: `http://${host}:${port}${target}` });
   }
+
   const tries = Math.min(Number(query.get('next.refresh.interval') ?? 0) || 0, 6);
   const chance = sys.random('RMWebAppFilter').int(50, 149) / 100;
   const seconds = Math.floor(RETRY_SECONDS * 2 ** tries * chance);

@@ -28,12 +28,15 @@ const genkeypair: Run = async (sys, options) => {
   if (store.find(alias)) {
     throw new KeytoolError(`Key pair not generated, alias <${alias}> already exists`);
   }
+
   const algorithm = options.get('keyalg');
   if (algorithm === undefined) throw new KeytoolError('The -keyalg option must be specified.');
+
   const subject = options.get('dname') ?? (await askName(sys));
   if (encodeName(subject) === undefined) {
     throw new KeytoolError('Incorrect AVA format', 'java.io.IOException');
   }
+
   const { publicKey, key } = simulatedKeys(hexOf(sys.random('keytool').bytes(16)));
   const certificate = simulatedCertificate({ subject, publicKey, ...validity(sys, options) });
   const days = options.int('validity', VALID_DAYS);
@@ -82,6 +85,7 @@ const importcert: Run = async (sys, options) => {
   const store = await Store.open(sys, options, true);
   const alias = aliasOf(options);
   const given = parseCertificates(await readInput(sys, options.get('file')));
+
   const entry = store.find(alias);
   if (entry?.key !== undefined) {
     const trusted = store.entries.filter(({ key }) => !key).map(({ chain }) => chain[0]!);
@@ -90,6 +94,7 @@ const importcert: Run = async (sys, options) => {
     return;
   }
   if (entry) throw new KeytoolError(`Certificate not imported, alias <${alias}> already exists`);
+
   if (!options.has('noprompt')) {
     sys.stdout.write(describeCertificate(given[0]!));
     if (!/^y/i.test(await ask(sys, 'Trust this certificate? [no]:  '))) {
@@ -97,6 +102,7 @@ const importcert: Run = async (sys, options) => {
       return;
     }
   }
+
   store.put({ alias, chain: given.slice(0, 1), madeMs: sys.clock.wall() });
   sys.stderr.write('Certificate was added to keystore\n');
 };
@@ -110,11 +116,13 @@ function replyChain(
   if (hexOf(given[0]!.publicKey) !== hexOf(own.publicKey)) {
     throw new KeytoolError("Public keys in reply and keystore don't match");
   }
+
   const { issuer, subject } = given.at(-1)!;
   if (issuer === subject) return given;
   if (refusalOf(given, trusted, given[0]!.fromMs)) {
     throw new KeytoolError('Failed to establish chain from reply');
   }
+
   const above = trusted.find((certificate) => certificate.subject === issuer);
   return above ? [...given, above] : given;
 }
@@ -153,10 +161,12 @@ const list: Run = async (sys, options) => {
   const entries = alias === undefined ? store.entries : [store.get(alias)];
   if (options.has('rfc'))
     return sys.stdout.write(entries.flatMap(({ chain }) => chain.map(pemOf)).join(''));
+
   const isLong = options.has('v');
   const count = `${entries.length} ${entries.length === 1 ? 'entry' : 'entries'}`;
   const head = `Keystore type: PKCS12\nKeystore provider: SUN\n\nYour keystore contains ${count}\n\n`;
   if (alias === undefined) sys.stdout.write(head);
+
   const stars = '*******************************************\n';
   const end = alias === undefined ? `\n\n${stars}${stars}\n\n` : '';
   for (const entry of entries)
@@ -176,6 +186,7 @@ const printcert: Run = async (sys, options) => {
 const importkeystore: Run = async (sys, options) => {
   const [from, to] = [options.get('srckeystore') ?? '', options.get('destkeystore') ?? ''];
   sys.stderr.write(`Importing keystore ${from} to ${to}...\n`);
+
   const source = await Store.open(sys, options, false, 'src');
   const target = await Store.open(sys, options, true, 'dest');
   const only = options.get('srcalias');
@@ -184,6 +195,7 @@ const importkeystore: Run = async (sys, options) => {
     target.put({ ...entry, alias: (only && options.get('destalias')) ?? entry.alias });
     sys.stderr.write(`Entry for alias ${entry.alias} successfully imported.\n`);
   }
+
   sys.stderr.write(
     `Import command completed:  ${entries.length} entries successfully imported, 0 entries failed or cancelled\n`,
   );

@@ -24,9 +24,11 @@ export const keytool: Command = javaProgram({
       sys.stderr.write(`Key and Certificate Management Tool\n\nCommands:\n\n`);
       return sys.fail(1, `${NAMES.map((name) => ` -${name}`).join('\n')}\n`);
     }
+
     const options = new Options(rest);
     noteIgnoredOptions(sys, options);
     if (options.wrong[0]) return sys.fail(1, options.wrong[0]);
+
     try {
       await run(sys, options);
       return 0;

@@ -116,5 +116,6 @@ export function parseExtensions(
       throw new KeytoolError(`Illegal extension ${text}`);
     }
   }
+
   return { names, isAuthority };
 }

@@ -36,6 +36,7 @@ export class Store {
     const path = resolvePath(sys.cwd, name);
     const isThere = sys.disk.exists(path);
     if (!isThere && !mayCreate) throw new KeytoolError(`Keystore file does not exist: ${name}`);
+
     const given = options.get(`${prefix}storepass`);
     const password = given ?? (await ask(sys, 'Enter keystore password:  '));
     if (isThere) return new Store(sys, path, password, read(sys, path, password));

@@ -38,12 +38,14 @@ function extensions({ issuerKeyId, isAuthority, names, keyId }: Certificate): st
   if (issuerKeyId) add('2.5.29.35', false, `AuthorityKeyIdentifier [\n${keyText(issuerKeyId)}]\n`);
   if (isAuthority)
     add('2.5.29.19', true, 'BasicConstraints:[\n  CA:true\n  PathLen: no limit\n]\n');
+
   if (names.length > 0) {
     const lines = names.map((name) =>
       name.replace(/^dns:/, '  DNSName: ').replace(/^ip:/, '  IPAddress: '),
     );
     add('2.5.29.17', false, `SubjectAlternativeName [\n${lines.join('\n')}\n]\n`);
   }
+
   if (keyId) add('2.5.29.14', false, `SubjectKeyIdentifier [\n${keyText(keyId)}]\n`);
   return all;
 }

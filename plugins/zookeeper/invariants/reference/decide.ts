@@ -58,14 +58,17 @@ function decideCreate(view: TreeView, asked: TracedRequest): Change | number {
   const { path = '', mode: flags = 0, ttlMs } = asked;
   const acl = storedAcl(asked.acl, view.identities);
   if (acl === undefined) return INVALID_ACL;
+
   const parent = view.now(parentOf(path));
   if (parent === undefined) return NO_NODE;
   if (!isAllowed(view, parent, CREATE)) return NO_AUTH;
+
   const { sequential, mode } = decodeCreateFlags(flags);
   const whole = sequential ? path + String(parent.createdChildren).padStart(10, '0') : path;
   if (view.now(whole) !== undefined) return NODE_EXISTS;
   if (parent.stat.owner !== '0') return NO_CHILDREN_FOR_EPHEMERALS;
   if (view.exceedsQuota(whole, asked.length ?? 0, 1)) return QUOTA_EXCEEDED;
+
   const life = { mode, ...(ttlMs !== undefined && { ttlMs }) };
   return { create: whole, ...written(asked), ...life, ...aclField(acl) };
 }

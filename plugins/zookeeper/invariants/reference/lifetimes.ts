@@ -20,6 +20,7 @@ export function checkAutomaticDeletion(
   if (node === undefined) return `deletes ${path}, which is not there`;
   if (node.names.length > 0) return `deletes ${path}, which has children`;
   if (node.stat.owner !== '0') return `deletes ${path}, which belongs to a session`;
+
   const ttlMs = typeof node.life === 'number' ? node.life : 0;
   const checkedMs = time - Math.max(ttlMs, MAX_MS_SINCE_CHECK);
   if (tree.since(path, checkedMs, applied).some((state) => isExpired(state, time)))

@@ -47,12 +47,15 @@ export function exceedsQuota(
   if (subtree === undefined || tree.at(`${ROOT}${subtree}${COUNTS}`, applied) === undefined) {
     return false;
   }
+
   const limits = tree.at(`${ROOT}${subtree}/zookeeper_limits`, applied)?.limits ?? '';
   const now = usageOf(tree, subtree, applied);
+
   const isOver = (name: string, value: number) => {
     const limit = Number(new RegExp(`(?:^|[,;])${name}=(-?\\d+)`).exec(limits)?.[1] ?? -1);
     return limit > -1 && value > limit;
   };
+
   if (count !== 0 && isOver('countHardLimit', now.count + count)) return true;
   return bytes !== 0 && isOver('byteHardLimit', now.bytes + bytes);
 }
@@ -68,9 +71,11 @@ export function withQuotaCounts(
   zxid: number,
 ): Node | undefined {
   if (!path.startsWith(`${ROOT}/`) || !path.endsWith(COUNTS)) return node;
+
   const subtree = path.slice(ROOT.length, -COUNTS.length);
   const limits = tree.at(`${ROOT}${subtree}/zookeeper_limits`, zxid);
   if (limits === undefined || limits.stat.czxid > node.stat.czxid) return undefined;
+
   const { count, bytes } = usageOf(tree, subtree, zxid);
   const text = Buffer.from(`count=${count},bytes=${bytes}`);
   const data = crc32(text).toString(16);

@@ -153,19 +153,24 @@ export class ReferenceModel {
     const { zxid, session, cxid, changes } = contents;
     const [first] = changes;
     if (first && 'openSession' in first) this.resetSession(session);
+
     if (session === NO_SESSION && first && 'delete' in first) {
       const why = checkAutomaticDeletion(this.tree, first.delete, contents);
       if (why !== undefined) fail(`${hex(zxid)} ${why}`);
     }
+
     const key = requestKey(session, cxid);
     const request = this.requests.get(key);
     if (request === undefined) return;
+
     const before = this.done.get(key);
     if (before !== undefined) fail(`${hex(zxid)} does what ${hex(before)} had done already`);
     this.done.set(key, zxid);
+
     const expected = this.expected(request, contents);
     if (first && 'refused' in first && SESSION_OR_SERVER_ERRORS.has(first.refused)) return;
     if (expected === undefined || JSON.stringify(expected) === JSON.stringify(changes)) return;
+
     const is = JSON.stringify(changes);
     fail(`${hex(zxid)} is ${is} where ${JSON.stringify(expected)} was due`);
   }

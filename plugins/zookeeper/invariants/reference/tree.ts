@@ -166,6 +166,7 @@ export class ReferenceTree {
       createdChildren: parent.createdChildren + 1,
     }));
     if (owner === NO_OWNER) return;
+
     const paths = this.owned.get(owner) ?? new Set();
     this.owned.set(owner, paths.add(path));
   }

@@ -54,14 +54,18 @@ export const setfacl: FsCommand = {
     );
     if (other) throw illegalArgument('Specified flags contains both remove and modify flags');
     if (!method) throw illegalArgument('Expected one of -b, -k, -m, -x or --set options');
+
     const isWhole = method === 'removeAcl' || method === 'removeDefaultAcl';
     if (!isWhole && call.args.length < 2)
       throw illegalArgument('Missing either <acl_spec> or <path>');
+
     const spec = isWhole ? [] : parseAclSpec(call.args[0]!, !call.has('x'));
     if (!isWhole && spec.length === 0) throw illegalArgument('Missing <acl_spec> entry');
+
     const paths = call.args.slice(isWhole ? 0 : 1);
     if (paths.length !== 1)
       throw illegalArgument(paths[0] ? 'Too many arguments' : '<path> is missing');
+
     return call.walk(paths, async (item) => {
       const namenode = namenodeOf(item, call.name);
       // With `-R`, default ACL entries are applied only to directories.

@@ -28,10 +28,12 @@ export const getfattr: FsCommand = {
     if (!CODECS.includes(codec)) {
       throw illegalArgument(`Invalid/unsupported encoding option specified: ${given}`);
     }
+
     const wanted = call.has('d') ? undefined : call.line.values.get('n');
     if (!call.has('d') && wanted === undefined) {
       throw hadoopIllegalArgument("Must specify '-n name' or '-d' option.");
     }
+
     return call.walk(onePath(call), async (item) => {
       call.sys.print(`# file: ${item.text}`);
       const names = wanted === undefined ? [] : [nameToSend(item, wanted)];
@@ -48,12 +50,14 @@ export const setfattr: FsCommand = {
   run(call) {
     const { values } = call.line;
     const value = decodeXAttrValue(values.get('v') ?? '');
+
     if (values.has('n') === values.has('x')) {
       const rule = values.has('n')
         ? "Can not specify both '-n name' and"
         : "Must specify '-n name' or";
       throw hadoopIllegalArgument(`${rule} '-x name' option.`);
     }
+
     return call.walk(onePath(call), (item) => {
       const [src, name] = [item.path, nameToSend(item, values.get('n') ?? values.get('x')!)];
       if (values.has('x')) return namenodeOf(item, 'removeXAttr').removeXAttr({ src, name });
@@ -85,10 +89,12 @@ function popOptions(
   for (let at = 0; at < words.length; at += 1) {
     const word = words[at]!;
     const name = word.slice(1);
+
     if (word === '--') {
       args.push(...words.slice(at + 1));
       break;
     }
+
     if (word.startsWith('-') && flags.includes(name)) options.add(name);
     else if (word.startsWith('-') && valued.includes(name)) {
       const value = words[++at];
@@ -96,5 +102,6 @@ function popOptions(
       values.set(name, value);
     } else args.push(word);
   }
+
   return { options, values, args };
 }

@@ -70,6 +70,7 @@ export const truncate: FsCommand = {
     const { sys } = call;
     const length = leadingNumber(call, 'length', 0);
     const done = ({ text }: PathData) => sys.print(`Truncated ${text} to length: ${length}`);
+
     const recovering: PathData[] = [];
     await call.walk(call.args.slice(1), async (item, status) => {
       if (item.isDirectory) throw isDirectory(item.text);
@@ -79,9 +80,11 @@ export const truncate: FsCommand = {
       }
       if (await item.fs.truncate(item.path, length)) return done(item);
       if (call.has('w')) return recovering.push(item);
+
       const advice = 'Wait for block recovery to complete before further updating this file.';
       return sys.print(`Truncating ${item.text} to length: ${length}. ${advice}`);
     });
+
     for (const item of recovering) {
       sys.print(`Waiting for ${item.text} ...`);
       while ((await item.fs.status(item.path))?.length !== length)
@@ -100,6 +103,7 @@ export const setrep: FsCommand = {
   async run(call) {
     const { sys } = call;
     const wanted = leadingNumber(call, 'replication', 1);
+
     const changed: PathData[] = [];
     const change = async (item: PathData) => {
       const { fs, path, text, status } = item;
@@ -111,9 +115,11 @@ export const setrep: FsCommand = {
       }
       if (!(await fs.setReplication(path, wanted)))
         throw pathIO(text, `Could not set replication for: ${text}`);
+
       sys.print(`Replication ${wanted} set: ${text}`);
       changed.push(item);
     };
+
     await call.walk(call.args.slice(1), change, true);
     for (const { fs, path, text } of call.has('w') ? changed : []) {
       const odd = async () => (await fs.blockReplicas(path)).find((count) => count !== wanted);
@@ -121,6 +127,7 @@ export const setrep: FsCommand = {
         '\nWARNING: the waiting time may be long for DECREASING the number of replications.\n',
       ];
       sys.stdout.write(`Waiting for ${text} ...`);
+
       for (let count = await odd(); count !== undefined; count = await odd()) {
         if (count > wanted && warnings.length > 0) sys.stdout.write(warnings.pop()!);
         sys.stdout.write('.');

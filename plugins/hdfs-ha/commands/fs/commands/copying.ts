@@ -103,12 +103,15 @@ export const appendToFile: FsCommand = {
   flags: ['n'],
   async run(call) {
     if (call.args.length < 2) throw ioError('missing destination argument');
+
     const { sources, destination } = await findOperands(call, 'local');
     const { fs, path } = destination;
     if (!destination.exists) await (await fs.create(path)).close();
+
     if (sources.length > 1 && sources.some(({ text }) => text === STDIN)) {
       throw ioError('stdin (-) must be the sole input argument when present');
     }
+
     const writer = await fs.append(path, call.has('n'));
     const input = sources[0]?.text === STDIN ? await StandardInput.open(call.sys) : undefined;
     try {
@@ -132,11 +135,13 @@ export const getmerge: FsCommand = {
     const [words, last] = split(call);
     const { fs, path, text, status } = await PathData.local(call.context.systems, last!);
     if (status?.isDirectory) throw isDirectory(text);
+
     const found: PathData[] = [];
     await call.walk(words, async (item) =>
       found.push(...(item.isDirectory ? await item.children() : [item])),
     );
     if (call.exitCode !== 0) return;
+
     const writer = await fs.create(path, { overwrite: true });
     for (const file of found.filter((item) => !item.isDirectory)) {
       const isEmpty = (await copyBytes(await file.fs.open(file.path), writer)) === 0;
@@ -176,6 +181,7 @@ async function transferAll(
   if (!status && (isSeveral || !(await destination.parentExists()))) {
     throw notFound(text, isSeveral ? undefined : destination.qualified);
   }
+
   await call.visit(sources, async (source) => {
     const mayNest = source.isDirectory && source.fs === destination.fs;
     const target = mayNest && (await targetOf(source, destination));
@@ -184,6 +190,7 @@ async function transferAll(
         ? pathIO(source.text, 'are identical', { target: target.qualified })
         : pathIO(source.text, 'is a subdirectory of itself', { target: target.text });
     }
+
     await transfer(source);
   });
 }
@@ -209,6 +216,7 @@ async function copyTree(
     if (!target.isDirectory) throw isNotDirectory(target.text);
     await call.each(await source.children(), (child) => copyTree(call, child, target));
   } else await writeCopy(call, await source.fs.open(source.path), target);
+
   await keepAttributes(call, source, target);
   if (call.name === 'moveFromLocal') await source.fs.delete(source.path, false);
 }
@@ -216,17 +224,20 @@ async function copyTree(
 async function writeCopy(call: FsInvocation, reader: FileReader, target: PathData): Promise<void> {
   const { fs, path, text, status } = target;
   if (status && (status.isDirectory || !call.has('f'))) throw exists(text);
+
   const fill = async (file: string) => {
     const writer = await fs.create(file, { overwrite: true });
     await copyBytes(reader, writer);
     await writer.close();
     reader.onWritten?.();
   };
+
   if (call.has('d')) {
     await fill(path);
     if (status) target.reportDeletion(call.sys);
     return;
   }
+
   const draft = await target.suffixed('._COPYING_');
   const error = await exceptionOf(async () => {
     await fill(draft.path);
@@ -237,6 +248,7 @@ async function writeCopy(call: FsInvocation, reader: FileReader, target: PathDat
     throw pathIO(draft.text, undefined, { operation: 'rename', target: text });
   });
   if (!error) return;
+
   if (await exceptionOf(async () => (await fs.status(draft.path)) && fs.delete(draft.path, true))) {
     const ignoring = `Ignoring failure to deleteOnExit for path ${draft.path}`;
     call.context.log.info('fs.FileSystem', ignoring);
@@ -261,11 +273,13 @@ async function keepAttributes(
   if (/t/.test(kept)) await fs.setTimes(path, modificationTime, accessTime);
   if (/o/.test(kept)) await fs.setOwner(path, owner, group);
   if (/[pa]/.test(kept)) await fs.setPermission(path, permission);
+
   if (/a/.test(kept) && hasAcl) {
     const entries = fullAclEntries(await from().getAclStatus({ src: source.path }));
     await to().setAcl({ src: path, entries });
   }
   if (!/x/.test(kept)) return;
+
   for (const xattr of await from().getXAttrs({ src: source.path, names: [] })) {
     await to().setXAttr({ src: path, xattr, flags: ['CREATE', 'REPLACE'] });
   }

@@ -47,8 +47,10 @@ export const ls: FsCommand = {
         const width = widest((status) => status[name]);
         widths[name] = Math.max(widths[name], width);
       }
+
       widths.policy = widest(ecPolicyName);
       const sorted = items.toSorted((a, b) => (call.has('r') ? order(b, a) : order(a, b)));
+
       return call.visit(sorted, async (item, status) => {
         const text = call.has('q') ? item.text.replace(/[^\x20-\x7e]/g, '?') : item.text;
         call.sys.print(call.has('C') ? text : `${columns(status)} ${text}`);
@@ -73,18 +75,21 @@ export const find: FsCommand = {
   run(call) {
     const end = [...call.args, '-'].findIndex((word) => word.startsWith('-'));
     const words = call.args.slice(end);
+
     const steps: (string | ((name: string) => boolean))[] = [];
     for (let word = words.shift(); word !== undefined; word = words.shift()) {
       if (/^-print0?$/.test(word)) steps.push(word === '-print' ? '\n' : '\0');
       else if (!/^-a(nd)?$/.test(word)) steps.push(nameTest(word, words.shift()));
     }
     if (!steps.some((step) => typeof step === 'string')) steps.push('\n');
+
     const visit = ({ name, text }: PathData) => {
       for (const step of steps) {
         if (typeof step === 'string') call.sys.stdout.write(text + step);
         else if (!step(name)) return;
       }
     };
+
     return call.walk(end > 0 ? call.args.slice(0, end) : ['.'], visit, true);
   },
 };

@@ -87,6 +87,7 @@ export const touch: FsCommand = {
       const form = 'The expected format is yyyyMMdd:HHmmss';
       throw illegalArgument(`Unable to parse the specified timestamp ${text}. ${form}`);
     }
+
     const time = (own: string, other: string) =>
       call.has(other) && !call.has(own) ? KEEP : (givenMs ?? call.sys.clock.wall());
     await call.each(await call.find(), async (item) => {

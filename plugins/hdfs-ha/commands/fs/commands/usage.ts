@@ -49,10 +49,12 @@ export const count: FsCommand = {
       ...((call.has('q') || call.has('u')) && QUOTAS),
       ...(!call.has('u') && COUNTS),
     };
+
     const print = (cell: (name: string) => string, policy: string, path: string) => {
       const cells = Object.entries(shown).map(([name, width]) => cell(name).padStart(width));
       call.sys.print([...cells, ...(call.has('e') ? [policy] : []), path].join(' '));
     };
+
     if (call.has('v')) print((name) => name, 'ERASURECODING_POLICY', 'PATHNAME');
     return call.walk(call.args, async ({ fs, path, text }, status) => {
       const { quota, spaceQuota, fileCount, directoryCount, spaceConsumed, length } =
