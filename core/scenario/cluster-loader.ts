@@ -116,8 +116,8 @@ export class ClusterLoader {
   /** Loads the value of `cluster:` in a scenario: a path, or a map with `extends:` and changes. */
   async clusterOf(file: string, node: SourceNode): Promise<LoadedCluster | undefined> {
     if (node.kind === 'scalar') {
-      const found = this.#clusterFile(node, [file]);
-      return found && this.#named(found.file, found.root, file);
+      const clusterFile = this.#clusterFile(node, [file]);
+      return clusterFile && this.#named(clusterFile.file, clusterFile.root, file);
     }
     const wanted = msg`[path-map-extends] a path, or a map with \`extends:\` or \`hosts:\``;
     const map = expectMap(node, '`cluster`', this, wanted);
@@ -125,8 +125,8 @@ export class ClusterLoader {
   }
 
   async #named(file: string, root: MapNode, from: string): Promise<LoadedCluster | undefined> {
-    const known = this.context.known.loaded.get(file);
-    if (known) return known;
+    const cached = this.context.known.loaded.get(file);
+    if (cached) return cached;
     const problems = this.problems.length;
     const cluster = await this.loadCluster(file, root, [from, file]);
     // An invalid cluster is not cached, so that each scenario reports its problems.
@@ -171,13 +171,13 @@ export class ClusterLoader {
       const voters = addedVoters(model, layers.added, registry, origins, isClaimed);
       const dropped = droppedDaemons(model, layers.replaced, registry);
       const defaults = droppedDefaults(model, layers, { ...source, ...plugins });
-      for (const found of [
+      for (const clusterWarning of [
         ...pluginsWithoutDaemons(model, named),
         ...voters,
         ...dropped,
         ...defaults,
       ])
-        warnings.warning(found);
+        warnings.warning(clusterWarning);
 
       const tooLarge = findUnstartableEnsemble(model.hosts, { registry, root, origins });
       if (!tooLarge) warnings.advise(model, origins);
@@ -188,7 +188,7 @@ export class ClusterLoader {
         this.problems,
       );
 
-      const found = warnings.found.filter(({ at }) => !imported?.isAtStandIn(at));
+      const shownWarnings = warnings.found.filter(({ at }) => !imported?.isAtStandIn(at));
       const { without } = warnings;
       const cluster = {
         model: {
@@ -205,7 +205,7 @@ export class ClusterLoader {
         written,
         tooLarge,
       };
-      return { ...cluster, warnings: found, ...(imported && { imported }) };
+      return { ...cluster, warnings: shownWarnings, ...(imported && { imported }) };
     } catch (error) {
       if (error instanceof ClusterTooLarge) return void this.problem(error.problem);
       if (!(error instanceof InvalidConfValue)) throw error;
@@ -272,16 +272,16 @@ export class ClusterLoader {
       into: resolve(sources.cwd, importedDirectoryOf(at.file)),
       corrections: readCorrections(maps, software),
     };
-    const found = await getOrCreate(known.imports, JSON.stringify(request), () =>
+    const imported = await getOrCreate(known.imports, JSON.stringify(request), () =>
       importSource(request),
     ).catch((error) => this.#reportError(error, at));
-    if (!found) return undefined;
+    if (!imported) return undefined;
 
-    for (const [name, content] of 'problems' in found ? found.sources : found.files)
+    for (const [name, content] of 'problems' in imported ? imported.sources : imported.files)
       sources.texts.set(name, content);
-    if (!('problems' in found)) return found;
+    if (!('problems' in imported)) return imported;
 
-    for (const problem of found.problems) this.problem(problem);
+    for (const problem of imported.problems) this.problem(problem);
     return undefined;
   }
 

@@ -41,8 +41,9 @@ export function drawStep(step: Step, seed: number, path: string): Step {
   }
   if (step.verb === 'wait' && 'duration' in step.until && step.until.range) {
     const { drawnUs, text } = draw(step.until.range, seed, path);
-    const own = stepTitle('wait', text);
-    const title = step.messages?.title?.code === 'eventually' ? finalTitle(own.title) : own;
+    const waitTitle = stepTitle('wait', text);
+    const title =
+      step.messages?.title?.code === 'eventually' ? finalTitle(waitTitle.title) : waitTitle;
     return { ...step, ...title, until: { duration: drawnUs }, drawnUs };
   }
   if (step.verb !== 'fault' || !step.lastsRange) return step;

@@ -53,9 +53,9 @@ export function findFiles(
     else if (kind === 'directory') add(glob(YAML_FILES, resolve(sources.cwd, path)), false);
     else if (kind) add([path], true);
     else if (tinyglobby().isDynamicPattern(path)) {
-      const found = glob(path, sources.cwd);
-      add(found, false);
-      if (found.length > 0) continue;
+      const matchingFiles = glob(path, sources.cwd);
+      add(matchingFiles, false);
+      if (matchingFiles.length > 0) continue;
       const paths = `\`${path}\``;
       problems.push(problem('input/nothing-matched', { paths }, syntheticSpan(path)));
     } else problems.push(missingFileProblem(path, sources));
@@ -65,13 +65,13 @@ export function findFiles(
 }
 
 function glob(pattern: string, cwd: string): string[] {
-  const found = tinyglobby().globSync(pattern, {
+  const absolutePaths = tinyglobby().globSync(pattern, {
     cwd,
     absolute: true,
     ignore: IGNORED,
     onlyFiles: true,
   });
-  return found.sort((a, b) => (a < b ? -1 : 1));
+  return absolutePaths.sort((a, b) => (a < b ? -1 : 1));
 }
 
 function missingFileProblem(path: string, sources: Sources): Problem {
@@ -85,9 +85,11 @@ function missingFileProblem(path: string, sources: Sources): Problem {
   const file = path.slice(path.lastIndexOf('/') + 1);
   const directory = path.slice(0, path.length - file.length);
   // Exclude the path itself from the suggestions: a broken symlink still appears in the folder listing.
-  const others = siblings.map((name) => `${directory}${name}`).filter((name) => name !== path);
+  const siblingPaths = siblings
+    .map((name) => `${directory}${name}`)
+    .filter((name) => name !== path);
   const packaged = listPackagedClusters(path, sources.cwd, sources.files);
-  const hint = didYouMean(path, [...others, ...packaged, ...CLUSTER_NAMES]);
+  const hint = didYouMean(path, [...siblingPaths, ...packaged, ...CLUSTER_NAMES]);
   return problem('input/no-such-file', { path }, syntheticSpan(path), hint);
 }
 

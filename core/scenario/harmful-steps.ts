@@ -19,7 +19,7 @@ export const HARM_REFUSED = 'check/harm-refused' satisfies WarningCode;
 export function harmfulSteps({ model, cluster }: LoadedScenario): Problem[] {
   if (cluster.without.has(HARM_REFUSED)) return [];
   const isUserCommand = (name: string) => cluster.registry.commands.get(name)?.plugin !== 'linux';
-  const found = allSteps(model.timeline)
+  const harmfulCommands = allSteps(model.timeline)
     .filter((step) => step.skip === undefined && !acceptsRefusal(step))
     .flatMap((step) =>
       shellTextsOf(step)
@@ -27,7 +27,7 @@ export function harmfulSteps({ model, cluster }: LoadedScenario): Problem[] {
         .filter(({ command }) => !isUserCommand(command))
         .map((facts) => warning(HARM_REFUSED, facts, step.at)),
     );
-  return uniqueBy(found, ({ at, message }) => `${at.file}:${at.line} ${message}`);
+  return uniqueBy(harmfulCommands, ({ at, message }) => `${at.file}:${at.line} ${message}`);
 }
 
 /** Whether the step is there to show the refusal. */

@@ -122,8 +122,8 @@ export async function loadFiles(
   const clusters = details.flatMap((loaded) => ('cluster' in loaded ? [] : loaded.model));
   const used = details.map((loaded) => ('cluster' in loaded ? loaded.cluster : loaded));
 
-  const found = details.length + stepsFiles.length + problems.length;
-  if (found + unread.length === 0) {
+  const loadedCount = details.length + stepsFiles.length + problems.length;
+  if (loadedCount + unread.length === 0) {
     const where =
       paths.length === 0
         ? msg`[folder] this directory`
@@ -189,12 +189,17 @@ function unknownParams(
 ): Problem[] {
   const names = unique(declared.map(({ name }) => name));
   const none = msg`[none-them-declares] none of them declares \`params:\``;
-  const known =
+  const availableHint =
     names.length === 0 ? none : msg`[parameters] available parameters: ${formatList(names)}`;
   return [...given.keys()].flatMap((name) => {
     if (names.includes(name)) return [];
-    const hint = didYouMean(name, names) ?? known;
-    return problem('command-line/no-such-param', { name, names: known }, syntheticSpan('.'), hint);
+    const hint = didYouMean(name, names) ?? availableHint;
+    return problem(
+      'command-line/no-such-param',
+      { name, names: availableHint },
+      syntheticSpan('.'),
+      hint,
+    );
   });
 }
 
@@ -244,8 +249,8 @@ async function loadFile(
 
   if (isStepsFile(root)) {
     if (checkSteps && (named || isQuorateStepsFile(root))) {
-      const own = await checkStepsFile(name, root, context);
-      return { ...failed(...problems, ...own), isSteps: true };
+      const stepProblems = await checkStepsFile(name, root, context);
+      return { ...failed(...problems, ...stepProblems), isSteps: true };
     }
     return named ? failed(problem('input/only-steps', { path: name }, root.at)) : failed();
   }

@@ -41,10 +41,10 @@ export function hintForNotFound(output = '', registry: Registry): Text | undefin
 
 /** For a failed `systemctl start hadoop-hdfs-namenode`, returns the command that starts the role in the simulation. */
 function commandOfService(output: string, registry: Registry): string | undefined {
-  const found = /Failed to (start|stop|restart) (\S+): Unit/.exec(output);
-  if (!found) return undefined;
+  const unitError = /Failed to (start|stop|restart) (\S+): Unit/.exec(output);
+  if (!unitError) return undefined;
 
-  const [, action = '', unit = ''] = found;
+  const [, action = '', unit = ''] = unitError;
   const words = unit
     .replace(/\.service$/, '')
     .toLowerCase()

@@ -78,9 +78,11 @@ export function testLimit(
   { measure, statistic, is }: SeedLimit,
   runs: readonly Measured[],
 ): boolean {
-  const found = runs.map((run) => resultOf(measure, run));
-  const lowest = found.map((one) => one?.value ?? 0);
-  const highest = found.map((one) => (one && !one.isOpen ? one.value : Number.MAX_SAFE_INTEGER));
+  const measurements = runs.map((run) => resultOf(measure, run));
+  const lowest = measurements.map((measurement) => measurement?.value ?? 0);
+  const highest = measurements.map((measurement) =>
+    measurement && !measurement.isOpen ? measurement.value : Number.MAX_SAFE_INTEGER,
+  );
 
   const quantile = (values: number[]) =>
     nearestRank(
@@ -89,7 +91,8 @@ export function testLimit(
     );
 
   return (
-    found.some(Boolean) && [lowest, highest].every((values) => testMatcher(is, quantile(values)))
+    measurements.some(Boolean) &&
+    [lowest, highest].every((values) => testMatcher(is, quantile(values)))
   );
 }
 

@@ -46,8 +46,8 @@ export class RealMembers {
 
   findMissedEffects(effects: readonly FaultEffect[]): MissedEffect[] {
     const links = effects.filter((effect) => effect.kind === 'link');
-    const others = effects.filter((effect) => effect.kind !== 'link');
-    const missed = [this.judgeLinks(links), ...others.map((effect) => this.judgeHost(effect))];
+    const hostEffects = effects.filter((effect) => effect.kind !== 'link');
+    const missed = [this.judgeLinks(links), ...hostEffects.map((effect) => this.judgeHost(effect))];
     return missed.filter((effect) => effect !== undefined);
   }
 

@@ -38,14 +38,14 @@ export async function loadScenarioFile(
 ): Promise<LoadedScenarioFile> {
   const problems: Problem[] = [];
   const reporter = collectInto(problems);
-  const first = root.entries[0]?.keyAt ?? root.at;
+  const firstKeyAt = root.entries[0]?.keyAt ?? root.at;
   for (const [key, example] of [
     ['timeline', '[…]'],
     ['cluster', './cluster.yaml'],
   ] as const) {
     if (entryOf(root, key)) continue;
     const parameters = { where: msg`[scenario] a scenario`, key, example };
-    problems.push(problem('language/missing-key', parameters, first));
+    problems.push(problem('language/missing-key', parameters, firstKeyAt));
   }
 
   const params = readParams(root, reporter);
@@ -82,17 +82,21 @@ export async function loadScenarioFile(
 
   const scenarios: LoadedScenario[] = [];
   const results = cells.map((cell) => ({ cell, problems: [] as Problem[] }));
-  for (const { cell, problems: own } of results) {
+  for (const { cell, problems: cellProblems } of results) {
     const substitutions = new Map(Object.entries({ params: values, matrix: cell.values }));
-    const expanded = substituteInMap({ ...root, entries }, substitutions, collectInto(own));
+    const expanded = substituteInMap(
+      { ...root, entries },
+      substitutions,
+      collectInto(cellProblems),
+    );
     const node = entryOf(expanded, 'cluster')?.value;
-    const cluster = node && (await loadCluster(node, own));
+    const cluster = node && (await loadCluster(node, cellProblems));
     if (!cluster) continue;
     const written: StepSources = new Map();
     const scenario = { root: expanded, cluster, params, values, written };
     const title = cellTitle(cell, matrixNamesInTitle(root));
-    const model = readScenario({ ...shared, ...scenario, cell: cell.texts, title }, own);
-    if (own.length === 0 && problems.length === 0) scenarios.push({ model, ...scenario });
+    const model = readScenario({ ...shared, ...scenario, cell: cell.texts, title }, cellProblems);
+    if (cellProblems.length === 0 && problems.length === 0) scenarios.push({ model, ...scenario });
   }
 
   return { params, scenarios, problems: [...problems, ...mergeProblems(results)] };
@@ -107,16 +111,19 @@ function lastTimelineLine({ entries }: MapNode, text: string): number {
 
 /** Returns a loader that loads a cluster once for all matrix cells, but reports its problems to every cell. */
 function cachedClusterLoader(file: string, context: LoadContext) {
-  const loaded = new Map<SourceNode, { cluster: LoadedCluster | undefined; own: Problem[] }>();
+  const loaded = new Map<
+    SourceNode,
+    { cluster: LoadedCluster | undefined; clusterProblems: Problem[] }
+  >();
   return async (node: SourceNode, problems: Problem[]) => {
     if (!loaded.has(node)) {
-      const own: Problem[] = [];
-      const cluster = await new ClusterLoader(context, own).clusterOf(file, node);
+      const clusterProblems: Problem[] = [];
+      const cluster = await new ClusterLoader(context, clusterProblems).clusterOf(file, node);
       const text = context.sources.texts.get(file) ?? '';
-      loaded.set(node, { cluster: cluster && withFindingFormat(cluster, text), own });
+      loaded.set(node, { cluster: cluster && withFindingFormat(cluster, text), clusterProblems });
     }
-    const { cluster, own } = loaded.get(node)!;
-    problems.push(...own);
+    const { cluster, clusterProblems } = loaded.get(node)!;
+    problems.push(...clusterProblems);
     return cluster;
   };
 }

@@ -70,26 +70,26 @@ export function findSinglePoints(
       }),
     );
 
-    const all = votes.filter(({ weight }) => weight > 0);
-    const lost = all.flatMap(({ host, isLeft }) => (isLeft ? [] : host));
+    const voters = votes.filter(({ weight }) => weight > 0);
+    const lost = voters.flatMap(({ host, isLeft }) => (isLeft ? [] : host));
     if (lost.length === 0) return [];
     if (needs === 'all') {
       const advice = msg`[needs-every-daemon] The service needs every ${role}, so no configuration change helps.`;
       return [render({ role, advice })];
     }
-    if (needs === 'one' ? lost.length < all.length : hasQuorum(all)) return [];
+    if (needs === 'one' ? lost.length < voters.length : hasQuorum(voters)) return [];
 
     const where = unique(lost);
-    if (all.some(({ group }) => group !== undefined)) {
+    if (voters.some(({ group }) => group !== undefined)) {
       const hosts = joinTexts(where, concat` ${term('and')} `);
       const advice = msg`[weights-leave-no-quorum] Without ${hosts}, the groups and weights of ${role} leave no quorum. Spread the weight across more hosts.`;
       return [render({ role, advice })];
     }
 
     const share =
-      all.length === 1
+      voters.length === 1
         ? msg`[the-only] the only ${role}`
-        : msg`[some-of-role] ${lost.length} of the ${all.length} ${role}s`;
+        : msg`[some-of-role] ${lost.length} of the ${voters.length} ${role}s`;
     const what = msg`[hosts-have] ${joinTexts(where, concat` ${term('and')} `)} ${where.length > 1 ? 'have' : 'has'} ${share}`;
     const more =
       needs === 'one'

@@ -31,13 +31,13 @@ export async function checkStepsFile(
   if (!cluster || !body) return problems;
 
   const values = params.map((param) => ({ key: param.name, keyAt: at, value: sampleValue(param) }));
-  const own: Problem[] = [];
-  const scope = new Scope(cluster.model, cluster.registry, own, {
+  const stepProblems: Problem[] = [];
+  const scope = new Scope(cluster.model, cluster.registry, stepProblems, {
     use: context.use,
     chain: [file],
   });
   readSteps(substituteParams(body.value, values, scope), scope);
-  return [...problems, ...own.filter(({ code }) => !CALLER_DEPENDENT_CODES.test(code))];
+  return [...problems, ...stepProblems.filter(({ code }) => !CALLER_DEPENDENT_CODES.test(code))];
 }
 
 /**

@@ -25,11 +25,11 @@ export function combinations(
   if (count > max)
     return report(reporter, 'language/too-many', { what, count, things, limit: max }, keyAt);
 
-  let found: AxisValue[][] = [[]];
+  let rows: AxisValue[][] = [[]];
   for (const { name, at, values } of axes) {
     const texts = uniqueValueNames(values);
     const choices = values.map((value, i) => ({ key: name, keyAt: at, value, text: texts[i]! }));
-    found = found.flatMap((before) => choices.map((choice) => [...before, choice]));
+    rows = rows.flatMap((before) => choices.map((choice) => [...before, choice]));
   }
-  return found;
+  return rows;
 }

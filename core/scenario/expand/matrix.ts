@@ -95,9 +95,9 @@ export function mergeProblems(
   const owners = new Map<string, { problem: Problem; cells: MatrixCell[] }>();
   for (const { cell, problems } of cells) {
     for (const problem of problems) {
-      const found = owners.get(identity(problem));
-      if (!found) owners.set(identity(problem), { problem, cells: [cell] });
-      else if (!found.cells.includes(cell)) found.cells.push(cell);
+      const occurrence = owners.get(identity(problem));
+      if (!occurrence) owners.set(identity(problem), { problem, cells: [cell] });
+      else if (!occurrence.cells.includes(cell)) occurrence.cells.push(cell);
     }
   }
 
@@ -111,15 +111,19 @@ export function mergeProblems(
 
 /** Describes cells by the values that they share, or by the first cell's values if they share none. */
 function describeCells(cells: readonly MatrixCell[]): Text {
-  const first = Object.entries(cells[0]!.texts);
-  const shared = first.filter(([name, text]) => cells.every((cell) => cell.texts[name] === text));
-  const shown = (shared.length > 0 ? shared : first).map(([name, text]) => `\`${name}: ${text}\``);
+  const firstCellValues = Object.entries(cells[0]!.texts);
+  const shared = firstCellValues.filter(([name, text]) =>
+    cells.every((cell) => cell.texts[name] === text),
+  );
+  const shown = (shared.length > 0 ? shared : firstCellValues).map(
+    ([name, text]) => `\`${name}: ${text}\``,
+  );
   return joinTexts(shown, concat` ${term('and')} `);
 }
 
 /** Returns a title suffix such as `[hit: pause, n: 3]`, omitting the variables already `mentioned` in the title. */
 export function cellTitle({ texts }: MatrixCell, mentioned: readonly string[]): string {
-  const rest = Object.entries(texts).filter(([name]) => !mentioned.includes(name));
-  if (rest.length === 0) return '';
-  return ` [${rest.map(([name, text]) => `${name}: ${text}`).join(', ')}]`;
+  const unmentioned = Object.entries(texts).filter(([name]) => !mentioned.includes(name));
+  if (unmentioned.length === 0) return '';
+  return ` [${unmentioned.map(([name, text]) => `${name}: ${text}`).join(', ')}]`;
 }

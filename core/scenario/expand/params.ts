@@ -71,9 +71,9 @@ function readParam(entry: MapEntry, reporter: ProblemSink): Param | undefined {
 }
 
 function readType(node: ScalarNode | undefined, reporter: ProblemSink): ParamType {
-  const known = PARAM_TYPES.find((paramType) => paramType === node?.text);
-  if (node && !known) reportInvalidChoice(reporter, node, PARAM_TYPES);
-  return known ?? 'text';
+  const declaredType = PARAM_TYPES.find((paramType) => paramType === node?.text);
+  if (node && !declaredType) reportInvalidChoice(reporter, node, PARAM_TYPES);
+  return declaredType ?? 'text';
 }
 
 function validateDefault(param: Param, reporter: ProblemSink): Param {
@@ -118,9 +118,9 @@ export function paramValues(
   reporter: ProblemSink,
 ): MapNode {
   const entries = params.map((param): MapEntry => {
-    const own = given(param);
-    const isValid = !own || checkParamValue(param, own, reporter);
-    const value = isValid ? (own ?? param.default) : errorPlaceholder(param);
+    const givenValue = given(param);
+    const isValid = !givenValue || checkParamValue(param, givenValue, reporter);
+    const value = isValid ? (givenValue ?? param.default) : errorPlaceholder(param);
     if (!value) report(reporter, 'language/missing-param', { name: param.name }, param.at);
     return { key: param.name, keyAt: param.at, value: value ?? errorPlaceholder(param) };
   });

@@ -41,8 +41,8 @@ export function substitute(
 
 /** The names after `params.` or `matrix.` in the placeholders of a text. */
 export function namesUsedIn(text: string, namespace: 'params' | 'matrix'): string[] {
-  const own = [...text.matchAll(PLACEHOLDER)].filter(([, name]) => name === namespace);
-  return own.map(([, , path = '']) => path.split('.')[1] ?? '');
+  const placeholders = [...text.matchAll(PLACEHOLDER)].filter(([, name]) => name === namespace);
+  return placeholders.map(([, , path = '']) => path.split('.')[1] ?? '');
 }
 
 /** Fills in the parameters of a steps file. Such a file has no matrix. */
@@ -61,9 +61,9 @@ export function substituteInMap(
   if (entries.every((entry, at) => entry === node.entries[at])) return node;
 
   const kept = entries.filter(({ key, keyAt }, at) => {
-    const first = entries.findIndex((other) => other.key === key);
-    if (first === at) return true;
-    const line = entries[first]?.keyAt.line ?? 0;
+    const firstIndex = entries.findIndex((other) => other.key === key);
+    if (firstIndex === at) return true;
+    const line = entries[firstIndex]?.keyAt.line ?? 0;
     report(reporter, 'yaml/duplicate-key', { key, line }, keyAt);
     return false;
   });
@@ -94,15 +94,17 @@ function substituteInScalar(
   values: Substitutions,
   reporter: ProblemSink,
 ): SourceNode {
-  const found = [...node.text.matchAll(PLACEHOLDER)].filter(([, name = '']) => values.has(name));
-  if (found.length === 0) return node;
+  const placeholders = [...node.text.matchAll(PLACEHOLDER)].filter(([, name = '']) =>
+    values.has(name),
+  );
+  if (placeholders.length === 0) return node;
 
   const notes: string[] = [];
   let text = '';
   let from = 0;
   let hasError = false;
 
-  for (const match of found) {
+  for (const match of placeholders) {
     const [written] = match;
     const place = substringSpan(node, match.index, written.length);
     const value = valueAt(values, match, place, reporter);
@@ -168,17 +170,17 @@ function valueAt(
   if (path !== '' && values.has(name + path)) return values.get(name + path);
 
   let value = values.get(name);
-  let known = name;
+  let resolvedPath = name;
   for (const field of path.split('.').slice(1)) {
     const fields: readonly MapEntry[] = value?.kind === 'map' ? value.entries : [];
     const next = fields.find((entry) => entry.key === field);
     if (!next) {
       const names = fields.map((entry) => entry.key);
-      const hint = didYouMean(field, names) ?? describeFields(known, names);
+      const hint = didYouMean(field, names) ?? describeFields(resolvedPath, names);
       return report(reporter, 'language/unknown-value', { written }, at, hint);
     }
     value = next.value;
-    known = `${known}.${field}`;
+    resolvedPath = `${resolvedPath}.${field}`;
   }
   if (path !== '' || !isNamespace(name)) return value;
 

@@ -17,8 +17,8 @@ export function uniqueValueNames(values: readonly SourceNode[]): string[] {
 }
 
 function shortName(value: SourceNode): string {
-  const own = value.kind === 'map' ? (scalarAt(value, 'name') ?? verbOf(value)) : undefined;
-  return own ?? formatOneLine(value);
+  const shortName = value.kind === 'map' ? (scalarAt(value, 'name') ?? verbOf(value)) : undefined;
+  return shortName ?? formatOneLine(value);
 }
 
 /** Returns `pause` for `{ fault: pause, host: old }`. */

@@ -131,10 +131,15 @@ function checksOf(model: ScenarioModel): ExplainedCheck[] {
     );
     return { title: `${first}, then within ${formatDuration(within.max)}: ${second}`, at };
   });
-  const all = { ...model, eventually, whenever };
+  const checksByKeyword = { ...model, eventually, whenever };
 
   return [...MONITOR_KEYWORDS, 'eventually' as const].flatMap((when) =>
-    all[when].map(({ title, at }) => ({ when, check: title, file: at.file, line: at.line })),
+    checksByKeyword[when].map(({ title, at }) => ({
+      when,
+      check: title,
+      file: at.file,
+      line: at.line,
+    })),
   );
 }
 

@@ -39,10 +39,10 @@ function defaultKeys(
 ): ExplainedKey[] {
   const piece = registry.configurationFiles.get(file.name);
   return Object.entries(piece?.definition.keys ?? {}).flatMap(([key, type]): ExplainedKey[] => {
-    const ofRelease = release?.defaults[key];
-    const value = ofRelease ?? type.default;
+    const releaseDefault = release?.defaults[key];
+    const value = releaseDefault ?? type.default;
     if (value === undefined || key.includes('*') || key in file.keys) return [];
-    const owner = ofRelease === undefined ? piece?.plugin : 'this release';
+    const owner = releaseDefault === undefined ? piece?.plugin : 'this release';
     return [{ key, value, kind: 'unwritten', origin: `default of ${owner}, in no file` }];
   });
 }
@@ -51,8 +51,8 @@ function describeOrigin(origin: KeyOrigin, file: string, { registry }: LoadedClu
   const plugin = registry.configurationFiles.get(file)?.plugin ?? 'a plugin';
   if (origin.kind === 'base') return `default of ${plugin}`;
   if (origin.kind === 'computed') return 'from the roles';
-  const own = origin.host === undefined ? '' : `, for ${origin.host}`;
-  return `${formatLocation(origin.at)}${own}${origin.at.via ? `, where ${origin.at.via}` : ''}`;
+  const hostSuffix = origin.host === undefined ? '' : `, for ${origin.host}`;
+  return `${formatLocation(origin.at)}${hostSuffix}${origin.at.via ? `, where ${origin.at.via}` : ''}`;
 }
 
 export function formatLocation({ file, line }: Span): string {

@@ -12,15 +12,15 @@ export function explainSelectors(
   scenario: ScenarioModel,
 ): { readonly text: string; readonly meaning: string }[] {
   const { cluster } = scenario;
-  const found = new Map<string, string>();
+  const meanings = new Map<string, string>();
   const { bindings, workloads, timeline, eventually } = scenario;
   const parts = [bindings, workloads, timeline, monitoredChecks(scenario), eventually];
   for (const selector of selectorsIn(parts)) {
     const meaning = meaningOf(selector, cluster);
     const text = describeSelector(selector);
-    if (meaning !== undefined && !found.has(text)) found.set(text, meaning);
+    if (meaning !== undefined && !meanings.has(text)) meanings.set(text, meaning);
   }
-  return [...found].map(([text, meaning]) => ({ text, meaning }));
+  return [...meanings].map(([text, meaning]) => ({ text, meaning }));
 }
 
 function selectorsIn(value: unknown): Selector[] {

@@ -49,11 +49,11 @@ function groupYaml(step: Step<'steps'> | Step<'parallel'>, map: MapNode | undefi
   const named = beside.some(({ key }) => key === 'name');
   const { name, at } = step;
   // Add the group's name if the step's map lacks it, as when it comes from an included file.
-  const own: MapEntry[] =
+  const nameEntries: MapEntry[] =
     name === undefined || named
       ? []
       : [{ key: 'name', keyAt: at, value: { kind: 'scalar', text: name, at } }];
-  const head = [...own, ...beside].flatMap((entry) => formatMapEntry(entry, WIDTH));
+  const head = [...nameEntries, ...beside].flatMap((entry) => formatMapEntry(entry, WIDTH));
   const isBare = head.length === 0 && headingOf(step) !== undefined;
   return isBare ? [] : [...head, `${step.verb}:`];
 }

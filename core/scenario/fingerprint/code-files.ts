@@ -63,10 +63,10 @@ export class CodeFiles {
       if (named.has(file)) continue;
       const source = sourceOf(file);
       addAll(possible, this.computedImportsOf(source, file));
-      for (const found of this.referencesOf(source, file)) {
-        const [installed] = INSTALLED_PACKAGE.exec(found) ?? [];
+      for (const reference of this.referencesOf(source, file)) {
+        const [installed] = INSTALLED_PACKAGE.exec(reference) ?? [];
         if (installed && !file.startsWith(installed)) manifests.add(join(installed, MANIFEST));
-        else possible.add(found);
+        else possible.add(reference);
       }
     }
 
@@ -137,8 +137,10 @@ function dependencyManifests(manifest: string): string[] {
     attempt(() => JSON.parse(readFileSync(manifest, 'utf8'))) ?? {};
   return Object.keys({ ...dependencies, ...peerDependencies }).flatMap((name) => {
     const directories = createRequire(manifest).resolve.paths(name) ?? [];
-    const found = directories.map((directory) => join(directory, name, MANIFEST)).find(existsSync);
-    return found ? realpathSync(found) : [];
+    const nearest = directories
+      .map((directory) => join(directory, name, MANIFEST))
+      .find(existsSync);
+    return nearest ? realpathSync(nearest) : [];
   });
 }
 

@@ -63,8 +63,8 @@ export function findWrongIndent(
 }
 
 function firstOf(errors: readonly YAMLError[]): YAMLError | undefined {
-  const own = errors.filter(({ code }) => code !== 'MULTIPLE_DOCS');
-  return own.sort((a, b) => a.pos[0] - b.pos[0])[0];
+  const syntaxErrors = errors.filter(({ code }) => code !== 'MULTIPLE_DOCS');
+  return syntaxErrors.sort((a, b) => a.pos[0] - b.pos[0])[0];
 }
 
 function errorsIn(text: string): readonly YAMLError[] {
@@ -129,13 +129,13 @@ function movesOf(line: Line, lines: readonly Line[], text: string): Move[] {
 function placesFor(line: Line, lines: readonly Line[]): Map<number, Line | undefined> {
   const at = lines.indexOf(line);
   const places = new Map<number, Line | undefined>();
-  for (const others of [lines.slice(0, at).reverse(), lines.slice(at + 1)]) {
+  for (const neighbours of [lines.slice(0, at).reverse(), lines.slice(at + 1)]) {
     let outermost = Number.POSITIVE_INFINITY;
-    for (const other of others.filter(({ hasTab }) => !hasTab)) {
-      if (other.indent > outermost) continue;
-      outermost = other.indent;
-      const indent = indentBeside(other, line.kind, other.index < line.index);
-      if (indent !== undefined && !places.has(indent)) places.set(indent, other);
+    for (const neighbour of neighbours.filter(({ hasTab }) => !hasTab)) {
+      if (neighbour.indent > outermost) continue;
+      outermost = neighbour.indent;
+      const indent = indentBeside(neighbour, line.kind, neighbour.index < line.index);
+      if (indent !== undefined && !places.has(indent)) places.set(indent, neighbour);
     }
   }
 
@@ -152,8 +152,10 @@ function placesFor(line: Line, lines: readonly Line[]): Map<number, Line | undef
 function indentBeside(other: Line, kind: Line['kind'], isAfter: boolean): number | undefined {
   if (other.kind === kind) return other.indent;
   if (other.kind !== 'item' || kind !== 'key' || !isAfter) return undefined;
-  const first = other.content.slice(1).trimStart();
-  return kindOf(first) === 'key' ? other.indent + other.content.length - first.length : undefined;
+  const itemContent = other.content.slice(1).trimStart();
+  return kindOf(itemContent) === 'key'
+    ? other.indent + other.content.length - itemContent.length
+    : undefined;
 }
 
 function shifted(text: string, group: readonly Line[], shift: number): string {

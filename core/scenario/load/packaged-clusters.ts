@@ -17,23 +17,23 @@ export function findPackagedCluster(
   baseDir: string,
   files: Files,
 ): string | undefined {
-  const found = findPackage(name, baseDir, files);
-  if (!found || files.kindOf(resolve(baseDir, name))) return undefined;
-  const { folder, rest } = found;
+  const installed = findPackage(name, baseDir, files);
+  if (!installed || files.kindOf(resolve(baseDir, name))) return undefined;
+  const { folder, rest } = installed;
   const paths = [join(folder, DIRECTORY, rest + EXTENSION), join(folder, rest)];
   return paths.find((path) => files.kindOf(path) === 'file');
 }
 
 /** The names of all clusters of the package with which `name` begins. */
 export function listPackagedClusters(name: string, baseDir: string, files: Files): string[] {
-  const found = findPackage(name, baseDir, files);
-  if (!found) return [];
-  const directory = join(found.folder, DIRECTORY);
+  const installed = findPackage(name, baseDir, files);
+  if (!installed) return [];
+  const directory = join(installed.folder, DIRECTORY);
   if (files.kindOf(directory) !== 'directory') return [];
   return files
     .listRecursively(directory)
     .files.filter((path) => resolve(dirname(path)) === directory && extname(path) === EXTENSION)
-    .map((path) => `${found.specifier}/${basename(path, EXTENSION)}`)
+    .map((path) => `${installed.specifier}/${basename(path, EXTENSION)}`)
     .sort();
 }
 

@@ -68,15 +68,15 @@ function readAfterCorrections(file: string, source: string, corrections: number)
     return { root: undefined, problems: [indent.problem, ...problems] };
   }
 
-  const first = syntaxProblems(documents[0]?.errors ?? [], places);
-  let { problems, trustworthy } = first;
-  if (first.repaired !== text) {
-    documents = parse(first.repaired, new LineCounter());
+  const firstPass = syntaxProblems(documents[0]?.errors ?? [], places);
+  let { problems, trustworthy } = firstPass;
+  if (firstPass.repaired !== text) {
+    documents = parse(firstPass.repaired, new LineCounter());
     const second = syntaxProblems(documents[0]?.errors ?? [], places);
-    const repairedLines = new Set(first.repairedLines);
-    const own = problems.filter((candidate) => repairedLines.has(candidate.at.line));
+    const repairedLines = new Set(firstPass.repairedLines);
+    const repairedProblems = problems.filter((candidate) => repairedLines.has(candidate.at.line));
     problems = [
-      ...own,
+      ...repairedProblems,
       ...second.problems.filter((candidate) => !repairedLines.has(candidate.at.line)),
     ];
     trustworthy = second.trustworthy;
@@ -195,9 +195,9 @@ class NodeConverter {
         continue;
       }
 
-      const first = entries.get(key.name);
-      if (first) {
-        const parameters = { key: key.name, line: first.keyAt.line };
+      const earlierEntry = entries.get(key.name);
+      if (earlierEntry) {
+        const parameters = { key: key.name, line: earlierEntry.keyAt.line };
         this.problems.push(problem('yaml/duplicate-key', parameters, key.at));
         continue;
       }

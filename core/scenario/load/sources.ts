@@ -47,8 +47,8 @@ export class Sources {
 
   /** Returns the text, or why it cannot be read; `undefined` if there is no such file. */
   read(name: string): DecodeResult | undefined {
-    const known = this.texts.get(name);
-    if (known !== undefined) return { text: known };
+    const cached = this.texts.get(name);
+    if (cached !== undefined) return { text: cached };
 
     const path = resolve(this.cwd, name);
     const kind = this.files.kindOf(path);

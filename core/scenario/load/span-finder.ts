@@ -52,11 +52,11 @@ export class SpanFinder {
   #ofBlock(start: number, end: number, literal: boolean) {
     const headerEnd = this.text.indexOf('\n', start) + 1;
     const body = headerEnd === 0 ? '' : this.text.slice(headerEnd, end);
-    const first = /^(?:[ \t]*\n)*( *)(\S[^\r\n]*)/.exec(body);
-    if (!first) return { at: this.span(start, 1), origin: undefined };
-    const indent = first[1]?.length ?? 0;
-    const offset = headerEnd + first[0].length - (first[2]?.length ?? 0);
-    const at = this.span(offset, first[2]?.length ?? 1);
+    const firstContent = /^(?:[ \t]*\n)*( *)(\S[^\r\n]*)/.exec(body);
+    if (!firstContent) return { at: this.span(start, 1), origin: undefined };
+    const indent = firstContent[1]?.length ?? 0;
+    const offset = headerEnd + firstContent[0].length - (firstContent[2]?.length ?? 0);
+    const at = this.span(offset, firstContent[2]?.length ?? 1);
     const firstLine = this.lines.linePos(headerEnd).line;
     return { at, origin: literal ? { line: firstLine, column: indent + 1 } : undefined };
   }

@@ -22,8 +22,8 @@ const KEYS = Object.keys(STEPS_FILE_KEYWORDS);
 /** Whether a file with `steps:` uses Quorate's keywords, as opposed to belonging to another tool. */
 export function isQuorateStepsFile(root: MapNode): boolean {
   const steps = entryOf(root, 'steps')?.value;
-  const first = steps?.kind === 'list' ? steps.items[0] : undefined;
-  const verb = first?.kind === 'map' && first.entries.some(({ key }) => isVerb(key));
+  const firstStep = steps?.kind === 'list' ? steps.items[0] : undefined;
+  const verb = firstStep?.kind === 'map' && firstStep.entries.some(({ key }) => isVerb(key));
   return verb === true && root.entries.every(({ key }) => KEYS.includes(key));
 }
 
@@ -51,7 +51,7 @@ export function createStepsLoader(sources: Sources): ScopeContext['use'] {
     if ('why' in read) return report(reporter, 'input/unreadable', { path, why: read.why }, at);
 
     const yaml = getOrCreate(parsed, file, () => readYaml(file, read.text));
-    for (const found of yaml.problems) reporter.problem(found);
+    for (const syntaxProblem of yaml.problems) reporter.problem(syntaxProblem);
 
     const what = msg`[file-steps] a steps file`;
     const wanted = msg`[map-steps] a map with \`steps:\``;

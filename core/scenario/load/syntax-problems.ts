@@ -73,8 +73,8 @@ function diagnose(error: YAMLParseError, places: SpanFinder): Diagnosis {
   const lineStart = places.text.lastIndexOf('\n', start - 1) + 1;
   const lineEnd = places.text.indexOf('\n', start);
   const line = places.text.slice(lineStart, lineEnd < 0 ? undefined : lineEnd);
-  const found = diagnoseByLine(error, line, lineStart, places);
-  if (found) return found;
+  const lineDiagnosis = diagnoseByLine(error, line, lineStart, places);
+  if (lineDiagnosis) return lineDiagnosis;
 
   const neverClosed = diagnoseUnclosed(error, places);
   if (neverClosed) return { problem: neverClosed, harmless: false, isUnclosed: true };
@@ -148,16 +148,17 @@ function diagnoseByLine(
 
 function diagnoseBraces(line: string, lineStart: number, places: SpanFinder): Diagnosis {
   const braces = line.indexOf('{{');
-  const first = line[braces - 1] === '$' ? braces - 1 : braces;
+  const startColumn = line[braces - 1] === '$' ? braces - 1 : braces;
   const close = line.indexOf('}}', braces);
-  const length = (close < 0 ? line.length : close + 2) - first;
+  const length = (close < 0 ? line.length : close + 2) - startColumn;
   const hint = bracesHint(line);
-  const from = lineStart + first;
+  const from = lineStart + startColumn;
   const at = places.span(from, length);
 
   // Repair only a placeholder that is a whole value, since a quoted filler cannot stand for a part of one.
   const whole =
-    /[:,[{]\s*$/.test(line.slice(0, first)) && /^\s*([,}\]]|$)/.test(line.slice(first + length));
+    /[:,[{]\s*$/.test(line.slice(0, startColumn)) &&
+    /^\s*([,}\]]|$)/.test(line.slice(startColumn + length));
 
   return {
     problem: problem('yaml/braces', {}, at, hint),

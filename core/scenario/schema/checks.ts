@@ -112,8 +112,8 @@ function wheneverSchema(): JsonSchema {
   const message = '`whenever` takes `when`, `then` and `within`.';
   const properties = mapValues(WHENEVER_KEYWORDS, (word, key) => keywordSchema(key, word));
   const rule = { ...closedObject(properties, message), required: Object.keys(properties) };
-  const one = mapOrPlaceholderSchema(rule, message);
-  return ifThenElse({ type: 'array' }, { minItems: 1, items: one }, one);
+  const singleCheck = mapOrPlaceholderSchema(rule, message);
+  return ifThenElse({ type: 'array' }, { minItems: 1, items: singleCheck }, singleCheck);
 }
 
 /** Returns the keys that can be the subject of a check, in order of precedence. */
@@ -224,13 +224,13 @@ function eventCheck({ events }: Registry, name: string, definition: ExpectationD
  */
 function fieldsSchema({ expectations }: Registry, kind: string, fields: Options): JsonSchema {
   const options = expectations.get('event')?.definition.options ?? {};
-  const own = Object.entries(fields).filter(([name]) => !(name in options));
+  const eventFields = Object.entries(fields).filter(([name]) => !(name in options));
   const properties: Record<string, unknown> = mapValues({ ...options, ...EXCUSES }, () => true);
-  for (const [name, type] of own) {
+  for (const [name, type] of eventFields) {
     const about = type.about === '' ? `Its ${name}` : type.about;
     properties[name] = withDescription(optionSchema(name, t.matcher(type)), about);
   }
-  const others = Object.keys(options).filter((name) => name !== 'event');
-  const names = [...own.map(([name]) => name), ...others];
+  const optionNames = Object.keys(options).filter((name) => name !== 'event');
+  const names = [...eventFields.map(([name]) => name), ...optionNames];
   return closedObject(properties, `\`event: ${kind}\` takes ${quotedList(names)}.`);
 }

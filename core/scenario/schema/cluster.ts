@@ -157,9 +157,9 @@ function fileName(name: string): string {
 
 function warningSchema({ advice }: Registry): JsonSchema {
   const names = withWildcards([...Object.keys(WARNINGS), ...advice.keys()]);
-  const own = Object.values(WARNINGS).map(({ message }) => asSentence(message));
+  const builtInDescriptions = Object.values(WARNINGS).map(({ message }) => asSentence(message));
   const code = withDescription(
-    choiceSchema(names, [...own, ...summarySentences(advice)]),
+    choiceSchema(names, [...builtInDescriptions, ...summarySentences(advice)]),
     'The code of the warning',
   );
   return exemptionSchema('warning', code, 'conf/deprecated');
@@ -230,8 +230,8 @@ function fileSchema(name: string, file: ConfigurationFile): JsonSchema {
 /** Converts `server.*` to `^server\..+$`, excluding names that are declared separately. */
 function patternOf(key: string, names: readonly string[]): string {
   const parts = key.split('*').map(escapeRegExp);
-  const others = names.filter((name) => matchesNamePattern(key, name)).map(escapeRegExp);
-  const but = others.length === 0 ? '' : `(?!(${others.join('|')})$)`;
+  const exactNames = names.filter((name) => matchesNamePattern(key, name)).map(escapeRegExp);
+  const but = exactNames.length === 0 ? '' : `(?!(${exactNames.join('|')})$)`;
   return `^${but}${parts.join('.+')}$`;
 }
 

@@ -86,7 +86,7 @@ function definitionsOf(registry: Registry): Readonly<Record<string, JsonSchema>>
 
 /** Returns the definitions that a schema refers to, directly or indirectly. */
 function reachable(roots: readonly JsonSchema[], all: Readonly<Record<string, JsonSchema>>) {
-  const found = new Set<string>();
+  const referenced = new Set<string>();
 
   const walk = (value: unknown): void => {
     if (typeof value !== 'object' || value === null) return;
@@ -97,13 +97,13 @@ function reachable(roots: readonly JsonSchema[], all: Readonly<Record<string, Js
   };
 
   const follow = (name: string): void => {
-    if (found.has(name)) return;
-    found.add(name);
+    if (referenced.has(name)) return;
+    referenced.add(name);
     walk(all[name]);
   };
 
   walk(roots);
-  const names = [...found].sort();
+  const names = [...referenced].sort();
   return Object.fromEntries(names.map((name) => [name, all[name]!]));
 }
 
@@ -112,6 +112,6 @@ export function shapesWithoutDefinition(
   registry: Registry,
   shapes: readonly ValueShape[],
 ): ValueShape[] {
-  const all = definitionsOf(registry);
-  return shapes.filter((shape) => all[shapeName(shape)] === undefined);
+  const definitions = definitionsOf(registry);
+  return shapes.filter((shape) => definitions[shapeName(shape)] === undefined);
 }

@@ -35,10 +35,15 @@ export function describeDamage(
 ): string | undefined {
   if (!checks.has(name))
     checks.set(name, compileSchema(JSON.parse(readFileSync(schemaPath(name), 'utf8'))));
-  const found = checks.get(name)!(value).map(({ path, why }) => `${formatPath(path)} ${why}`);
-  const more = found.length - MAX_NAMED_FIELDS;
-  const named = [...found.slice(0, MAX_NAMED_FIELDS), ...(more > 0 ? [`and ${more} more`] : [])];
-  return found.length > 0 ? named.join('; ') : undefined;
+  const descriptions = checks.get(name)!(value).map(
+    ({ path, why }) => `${formatPath(path)} ${why}`,
+  );
+  const more = descriptions.length - MAX_NAMED_FIELDS;
+  const named = [
+    ...descriptions.slice(0, MAX_NAMED_FIELDS),
+    ...(more > 0 ? [`and ${more} more`] : []),
+  ];
+  return descriptions.length > 0 ? named.join('; ') : undefined;
 }
 
 /** Formats a path as `rows[2].cells`. */
@@ -97,18 +102,20 @@ function pathOf({ params, instancePath }: ErrorObject): string {
 
 /** Each branch of an `anyOf` fails in its own way. The errors deepest in the value are from the branch that was meant. */
 function mismatchesOf(errors: readonly ErrorObject[]): readonly SchemaMismatch[] {
-  const all = errors
+  const mismatches = errors
     .map(
       (error): ErrorObject => ({ ...(error.params.inner ?? error), instancePath: pathOf(error) }),
     )
     .filter(({ keyword }) => !/^(anyOf|oneOf|allOf|if)$/.test(keyword))
     .map(toMismatch);
   const above = new Set(
-    all.flatMap(({ path }) => path.map((_, length) => JSON.stringify(path.slice(0, length)))),
+    mismatches.flatMap(({ path }) =>
+      path.map((_, length) => JSON.stringify(path.slice(0, length))),
+    ),
   );
-  const deepest = all.filter(({ path }) => !above.has(JSON.stringify(path)));
-  const found = uniqueBy(deepest, ({ path }) => JSON.stringify(path));
-  return found.length > 0 ? found : [{ path: [], why: 'is not allowed' }];
+  const deepest = mismatches.filter(({ path }) => !above.has(JSON.stringify(path)));
+  const onePerPath = uniqueBy(deepest, ({ path }) => JSON.stringify(path));
+  return onePerPath.length > 0 ? onePerPath : [{ path: [], why: 'is not allowed' }];
 }
 
 function toMismatch(error: ErrorObject): SchemaMismatch {

@@ -111,8 +111,8 @@ function nemesisSchema(): JsonSchema {
   const cause = withDescription(TEXT_SCHEMA, 'The name of the cause, as the report prints it');
   const accepted = exemptionSchema('cause', cause, 'hdfs-ha/stale-read');
   const accept = withDescription(oneOrManySchema(accepted), 'Known causes, which are no failure');
-  const all = { ...optionsSchema(NEMESIS_OPTIONS), accept };
-  return closedObject(all, `\`nemesis\` has ${quotedList(Object.keys(all))}.`);
+  const properties = { ...optionsSchema(NEMESIS_OPTIONS), accept };
+  return closedObject(properties, `\`nemesis\` has ${quotedList(Object.keys(properties))}.`);
 }
 
 function invariantSchema({ invariants }: Registry): JsonSchema {

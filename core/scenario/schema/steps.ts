@@ -92,13 +92,13 @@ function noVerb(): JsonSchema {
   };
   const verbs = quotedList(VERB_NAMES, 'or');
   const message = `Unknown word. A step has one verb: ${verbs}.`;
-  const known = { propertyNames: { enum: Object.keys(properties) } };
+  const onlyKnownKeys = { propertyNames: { enum: Object.keys(properties) } };
 
   return {
     ...closedObject(properties, message),
     allOf: [
       ...commonMistakes([]),
-      ifThenElse(known, requiredKeys(['run'], `A step needs a verb: ${verbs}.`)),
+      ifThenElse(onlyKnownKeys, requiredKeys(['run'], `A step needs a verb: ${verbs}.`)),
     ],
   };
 }
@@ -112,12 +112,12 @@ function noVerb(): JsonSchema {
 function verbSchema(verb: Verb, registry: Registry, instead: JsonSchema = {}): JsonSchema {
   const definition = verbDefinition(verb);
   const words = verbModifiers(verb);
-  const own = Object.keys(words);
-  const rivals = VERB_NAMES.filter((other) => other !== verb && !own.includes(other));
+  const verbKeys = Object.keys(words);
+  const rivals = VERB_NAMES.filter((other) => other !== verb && !verbKeys.includes(other));
   const hints = Object.entries(definition.instead ?? {});
-  const checkedElsewhere = [...rivals, ...hints.map(([key]) => key), ...mistakenKeys(own)];
-  const all = [
-    ...commonMistakes(own),
+  const checkedElsewhere = [...rivals, ...hints.map(([key]) => key), ...mistakenKeys(verbKeys)];
+  const mistakeRules = [
+    ...commonMistakes(verbKeys),
     ...hints.map(([key, hint]) => forbiddenKeys([key], asSentence(hint))),
     forbiddenKeys(
       rivals,
@@ -139,13 +139,13 @@ function verbSchema(verb: Verb, registry: Registry, instead: JsonSchema = {}): J
         schemaRef(definitionName('fault', name)),
       ),
     );
-    return { type: 'object', properties, allOf: [...all, ...kinds] };
+    return { type: 'object', properties, allOf: [...mistakeRules, ...kinds] };
   }
 
-  const message = `\`${verb}\` takes ${quotedList(own)}.`;
+  const message = `\`${verb}\` takes ${quotedList(verbKeys)}.`;
   return {
     ...closedObject({ ...properties, ...allowKeys(checkedElsewhere) }, message),
-    allOf: all,
+    allOf: mistakeRules,
   };
 }
 
@@ -154,12 +154,12 @@ function allowKeys(keys: readonly string[]): JsonSchema {
   return Object.fromEntries(keys.map((key) => [key, true]));
 }
 
-function mistakenKeys(own: readonly string[]): string[] {
-  return Object.keys(WRONG_KEY_HINTS).filter((key) => !own.includes(key));
+function mistakenKeys(verbKeys: readonly string[]): string[] {
+  return Object.keys(WRONG_KEY_HINTS).filter((key) => !verbKeys.includes(key));
 }
 
-function commonMistakes(own: readonly string[]): JsonSchema[] {
-  return mistakenKeys(own).map((key) =>
+function commonMistakes(verbKeys: readonly string[]): JsonSchema[] {
+  return mistakenKeys(verbKeys).map((key) =>
     forbiddenKeys([key], asSentence(WRONG_KEY_HINTS[key] ?? '')),
   );
 }
@@ -204,8 +204,8 @@ function oneOf(keys: readonly string[], message: string): JsonSchema {
 function faultSchema(name: string, fault: FaultDefinition): JsonSchema {
   const { options, example } = fault;
   const modifiers = Object.keys(verbModifiers('fault')).filter((key) => !(key in options));
-  const others = VERB_NAMES.filter((key) => !(key in options));
-  const known = [...modifiers, ...others, ...mistakenKeys(Object.keys(options))];
+  const verbNames = VERB_NAMES.filter((key) => !(key in options));
+  const checkedElsewhere = [...modifiers, ...verbNames, ...mistakenKeys(Object.keys(options))];
   const names = Object.keys(options);
   const listed = names.length === 0 ? 'It has no options' : `Its options are ${quotedList(names)}`;
   const message = `Unknown option of the fault \`${name}\`. ${listed}: \`${toFlowYaml(example)}\`.`;
@@ -217,6 +217,6 @@ function faultSchema(name: string, fault: FaultDefinition): JsonSchema {
     rules.unshift(forbiddenKeys(['for'], 'This fault does not last. Undo it with another step.'));
   }
 
-  const properties = { ...optionsSchema(options), ...allowKeys(known) };
+  const properties = { ...optionsSchema(options), ...allowKeys(checkedElsewhere) };
   return { ...closedObject(properties, message), ...allOfRules(rules) };
 }

@@ -45,8 +45,9 @@ export function readChecks(node: SourceNode, scope: Scope): Check[] {
 
 /** Reads a check with its `without`, unless that is an option of a plugin's check. */
 function readExcusedCheck(map: MapNode, scope: Scope): Check | undefined {
-  const own = scope.registry.expectations.get(map.entries[0]?.key ?? '')?.definition.options;
-  if (!entryOf(map, 'without') || own?.without) return readCheck(map, scope);
+  const subjectOptions = scope.registry.expectations.get(map.entries[0]?.key ?? '')?.definition
+    .options;
+  if (!entryOf(map, 'without') || subjectOptions?.without) return readCheck(map, scope);
   const excused = readExemptions(map, 'warning', 'check/unknown', scope).flatMap(({ name }) => {
     if (CHECK_NOTE_CODES.includes(name.text)) return name.text;
     const hint = unknownWarningHint(name.text, CHECK_NOTE_CODES);
@@ -162,11 +163,11 @@ function ambiguousCount({ key, value }: MapEntry, scope: Scope): Text | undefine
 const isBlank = (part: unknown): boolean => typeof part === 'string' && part.trim() === '';
 
 function unknownHint(key: string, others: readonly MapEntry[], scope: Scope): Text {
-  const known = scope.registry.expectations;
-  const misplaced = others.find((entry) => known.has(entry.key));
+  const expectations = scope.registry.expectations;
+  const misplaced = others.find((entry) => expectations.has(entry.key));
   if (misplaced)
     return msg`[first-key-subject] the first key is the check's subject, so put \`${misplaced.key}\` first`;
-  const names = [...known.keys(), ...COMBINATORS];
+  const names = [...expectations.keys(), ...COMBINATORS];
   return unknownNameHint(key === 'metric' ? 'measure' : key, names, 'expectations');
 }
 

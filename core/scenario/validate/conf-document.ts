@@ -89,9 +89,9 @@ function describeSchemaError(error: ErrorObject): SchemaError {
 
   if (keyword === 'additionalProperties') {
     const key = String(params.additionalProperty);
-    const known = Object.keys((parentSchema?.properties as object) ?? {});
+    const knownKeys = Object.keys((parentSchema?.properties as object) ?? {});
     const why = msg`[not-known-key] \`${key}\` is not a known key`;
-    return { path, key, why, hint: didYouMean(key, known) };
+    return { path, key, why, hint: didYouMean(key, knownKeys) };
   }
   if (keyword === 'required')
     return { path, why: msg`[lacks-key] ${what} has no \`${params.missingProperty}\`` };
@@ -147,13 +147,13 @@ function readText({ text, placeAt }: TextLayer): ParsedText {
 }
 
 function findUnresolvedAlias(document: Document): Alias | undefined {
-  let found: Alias | undefined;
+  let unresolved: Alias | undefined;
   visit(document, {
     Alias(_, alias) {
-      if (!alias.resolve(document)) found ??= alias;
+      if (!alias.resolve(document)) unresolved ??= alias;
     },
   });
-  return found;
+  return unresolved;
 }
 
 /** Parses a scalar's text as YAML, so that `3` becomes a number. `*abc` would be a broken alias, and stays a string. */

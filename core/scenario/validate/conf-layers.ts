@@ -91,8 +91,8 @@ function readFiles(map: MapNode, context: ConfContext, host: string | undefined)
   const files: Files = new Map();
   for (const entry of map.entries) {
     const { key, keyAt, value } = entry;
-    const known = context.registry.configurationFiles.has(key) || key.startsWith('/');
-    if (!known) {
+    const isFileName = context.registry.configurationFiles.has(key) || key.startsWith('/');
+    if (!isFileName) {
       const names = [...context.registry.configurationFiles.keys()];
       const hint =
         knownKeyHint(entry, context.registry) ??
@@ -123,13 +123,13 @@ function readDirectory(node: SourceNode, context: ConfContext, host: string | un
   }
 
   const directory = sources.resolveFrom(node.at.file, node.text);
-  const found = sources.filesIn(directory);
-  for (const entry of found.unreadable) reportUnreadable(entry, node, context);
+  const listing = sources.filesIn(directory);
+  for (const entry of listing.unreadable) reportUnreadable(entry, node, context);
   const names = [...registry.configurationFiles.keys()];
 
   // A folder often has one copy of a file per product. Track the first copy, since all copies must be identical.
   const firsts = new Map<string, { path: string; text: string }>();
-  for (const path of found.files) {
+  for (const path of listing.files) {
     const name = path.slice(path.lastIndexOf('/') + 1);
     if (!registry.configurationFiles.has(name)) {
       const similar = names.filter((known) => isMisspelt(name, known));
@@ -141,12 +141,12 @@ function readDirectory(node: SourceNode, context: ConfContext, host: string | un
     const layer = readPath(name, path, node, context);
     if (!layer || !('text' in layer)) continue;
 
-    const first = firsts.get(name);
-    if (!first) {
+    const firstCopy = firsts.get(name);
+    if (!firstCopy) {
       firsts.set(name, { path, text: layer.text });
       files.set(name, { layers: [{ ...layer, host }], at: node.at });
-    } else if (first.text !== layer.text) {
-      const parameters = { name, folder: node.text, first: first.path, other: path };
+    } else if (firstCopy.text !== layer.text) {
+      const parameters = { name, folder: node.text, first: firstCopy.path, other: path };
       report(reporter, 'cluster/conf-twice', parameters, node.at);
     }
   }
@@ -222,10 +222,10 @@ function readPath(
   const path = node.text;
   const read = sources.read(file);
   if (!read) {
-    const own = /[\s=]/.test(path)
+    const contentsHint = /[\s=]/.test(path)
       ? msg`[text-file-block] to give the file's contents, write \`|\` and continue on the next line`
       : undefined;
-    return report(reporter, 'cluster/conf-not-found', { path, name }, node.at, own);
+    return report(reporter, 'cluster/conf-not-found', { path, name }, node.at, contentsHint);
   }
   if ('why' in read) return report(reporter, 'input/unreadable', { path, why: read.why }, node.at);
   return textLayer(read.text, node.at, { line: 1, column: 1 }, file);
@@ -243,8 +243,8 @@ export function referencedConfKeys(layers: readonly Layer[]): ReadonlySet<string
   const texts = layers.flatMap((layer) => {
     return 'text' in layer ? [layer.text] : layer.keys.map(([, value]) => value);
   });
-  const found = texts.flatMap((text) => [...text.matchAll(/\$\{([^}$\s]+)\}/g)]);
-  return new Set(found.map(([, name = '']) => name));
+  const references = texts.flatMap((text) => [...text.matchAll(/\$\{([^}$\s]+)\}/g)]);
+  return new Set(references.map(([, name = '']) => name));
 }
 
 /** Whether `name` is a typo of `known`. Allows few edits, so that `zoo_sample.cfg` is not taken for `zoo.cfg`. */

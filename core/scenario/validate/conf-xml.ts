@@ -41,8 +41,8 @@ export function buildXmlFile(
   const top = flattenLayers(layers, declared.base);
   const text =
     top.text === undefined ? writeHadoopXml(top.keys) : addToHadoopXml(top.text, top.keys);
-  const own = layers.findLast((layer) => 'text' in layer);
-  const read = readHadoopXml(text, includeFor(own));
+  const textLayer = layers.findLast((layer) => 'text' in layer);
+  const read = readHadoopXml(text, includeFor(textLayer));
   const keys = 'failure' in read ? {} : effectiveKeys(declared, read.properties);
   const hasIncludes = Object.keys(includes).length > 0;
   return { name, path: declared.path, text, keys, ...(hasIncludes && { includes }) };
@@ -76,14 +76,17 @@ function includesBeside(
 /** Returns `file`, extended by the keys declared for the files that are loaded together with it (`readWith`). */
 function withSiblingKeys(file: ConfigurationFile, registry: Registry): ConfigurationFile {
   const names = file.readWith ?? [];
-  const others = names.flatMap((name) => registry.configurationFiles.get(name)?.definition ?? []);
+  const sharingFiles = names.flatMap(
+    (name) => registry.configurationFiles.get(name)?.definition ?? [],
+  );
   const { known } = file;
-  let all: readonly string[] | undefined;
+  let cachedKeys: readonly string[] | undefined;
   return {
     ...file,
-    keys: Object.assign({}, ...others.map(({ keys }) => keys), file.keys),
+    keys: Object.assign({}, ...sharingFiles.map(({ keys }) => keys), file.keys),
     ...(known && {
-      known: () => (all ??= [...known(), ...others.flatMap((other) => other.known?.() ?? [])]),
+      known: () =>
+        (cachedKeys ??= [...known(), ...sharingFiles.flatMap((other) => other.known?.() ?? [])]),
     }),
   };
 }
@@ -178,15 +181,15 @@ export function checkXmlKeys(
   written: readonly LocatedProperty[],
   { registry, reporter, placeholders, release }: Omit<ConfContext, 'sources'>,
 ): void {
-  const ofRelease = new KeysOfRelease(name, registry, release);
-  const { file, names } = indexOfKeys(name, declared, registry, ofRelease.added);
+  const releaseKeys = new KeysOfRelease(name, registry, release);
+  const { file, names } = indexOfKeys(name, declared, registry, releaseKeys.added);
   const { renamed = {} } = file;
 
   const finals = new Map<string, string | undefined>();
   for (const { name: old, value, final, keyAt, at } of written) {
     const isRenamed = Object.hasOwn(renamed, old);
     const key = isRenamed ? renamed[old]! : old;
-    if (isRenamed && !ofRelease.lacks(key))
+    if (isRenamed && !releaseKeys.lacks(key))
       reporter.warning(warning('conf/deprecated', { old, current: key }, keyAt));
 
     if (finals.has(key) && finals.get(key) !== value) {
@@ -196,7 +199,7 @@ export function checkXmlKeys(
     if (placeholders?.has(old)) continue;
 
     const type = names.typeOf(key) ?? typeInLaterFile(name, key, registry);
-    const missing = ofRelease.warnIfMissing(old, value, keyAt);
+    const missing = releaseKeys.warnIfMissing(old, value, keyAt);
     const unread = readersThatSkipFile(name, key, registry);
 
     if (missing) reporter.warning(missing);
@@ -211,7 +214,7 @@ export function checkXmlKeys(
       if (type.inert) reporter.warning(notModelledWarning(file, old, keyAt, value));
     } else if (names.isKnown(key)) reporter.warning(notModelledWarning(file, old, keyAt, value));
     else if (file.known) {
-      const hint = ofRelease.hintAtOthers(key) ?? formatSuggestion(names.suggest(key));
+      const hint = releaseKeys.hintAtOthers(key) ?? formatSuggestion(names.suggest(key));
       const unknown = warning('conf/unknown-key', { key: old, name }, keyAt, hint);
       reporter.warning(file.bearsOnRecovery?.(old) ? { ...unknown, recoveryKey: old } : unknown);
     }

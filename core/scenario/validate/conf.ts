@@ -56,13 +56,13 @@ function propertiesText(file: ConfigurationFile, layers: readonly Layer[]): stri
 
 /** Formats the file like a shipped sample: each key has its description, and default values are commented out. */
 function commentedLines(file: ConfigurationFile, keys: ReadonlyMap<string, string>): string[] {
-  const others = [...keys].filter(([key]) => !Object.hasOwn(file.keys, key)).map(propertyLine);
+  const undeclared = [...keys].filter(([key]) => !Object.hasOwn(file.keys, key)).map(propertyLine);
   const declared = Object.entries(file.keys).map(([key, { about, default: fallback = '' }]) => {
     const help = about === '' ? '' : `# ${about}\n`;
     const value = keys.get(key);
     return `${help}${value === undefined ? '#' : ''}${propertyLine([key, value ?? fallback])}`;
   });
-  return [...declared, ...others];
+  return [...declared, ...undeclared];
 }
 
 function checkValues(
@@ -108,8 +108,8 @@ export function checkChangedKeys(
   }
 
   for (const { key, value } of literal) {
-    const known = value?.text.includes('${{') ? undefined : value;
-    checkProperty(name, file, key.text, key.at, known, { reporter, release });
+    const literalValue = value?.text.includes('${{') ? undefined : value;
+    checkProperty(name, file, key.text, key.at, literalValue, { reporter, release });
   }
 }
 
@@ -155,10 +155,10 @@ function intendedKey(file: ConfigurationFile, key: string): string | undefined {
   const same = names.find((name) => letters(name) === letters(key));
   // Compare part by part, so that a long common prefix does not make two keys alike.
   const isAlike = (name: string) => {
-    const own = name.split('.');
-    const differing = own.filter((part, at) => part !== parts[at]);
+    const nameParts = name.split('.');
+    const differing = nameParts.filter((part, at) => part !== parts[at]);
     const isTypo = (part: string, at: number) => nearestStrictly(parts[at]!, [part]) !== undefined;
-    return own.length === parts.length && differing.length === 1 && own.every(isTypo);
+    return nameParts.length === parts.length && differing.length === 1 && nameParts.every(isTypo);
   };
   return same ?? nearestStrictly(key, names.filter(isAlike));
 }

@@ -15,11 +15,11 @@ export function droppedDaemons(
   replaced: readonly ReplacedRoles[],
   registry: Registry,
 ): Problem[] {
-  const known = roleIndex(registry.roles);
+  const rolesByName = roleIndex(registry.roles);
   const losses = replaced.flatMap(({ host, earlier, at }) => {
     const plan = hosts.find(({ name }) => name === host);
     const dropped = earlier
-      .map((word) => known.get(word.toLowerCase())?.role ?? word)
+      .map((word) => rolesByName.get(word.toLowerCase())?.role ?? word)
       .filter((role) => plan && !plan.roles.includes(role));
     return dropped.length > 0 ? { host, roles: unique(dropped), at } : [];
   });

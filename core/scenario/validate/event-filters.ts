@@ -43,6 +43,8 @@ function namesOf(
   const { roles, commands, workloads } = registry;
   if (list === 'roles') return [...roles.keys()];
   if (list === 'programs') return [...roles.keys(), ...commands.keys(), ...workloads.keys()];
-  const own = roles.get(role ?? '');
-  return unique((own ? [own] : [...roles.values()]).flatMap(({ definition }) => definition.states));
+  const namedRole = roles.get(role ?? '');
+  return unique(
+    (namedRole ? [namedRole] : [...roles.values()]).flatMap(({ definition }) => definition.states),
+  );
 }

@@ -91,12 +91,12 @@ function readChinese(exercise: MapNode, texts: ExerciseTexts, scope: Scope) {
   const map = mapAt(exercise, 'zh', scope, wanted);
   if (!map) return undefined;
   checkKeys(map, TEXT_KEYS, '`zh`', scope);
-  const own = readTexts(map, scope);
+  const overrides = readTexts(map, scope);
   return {
-    task: own.task || texts.task,
-    hints: own.hints.length > 0 ? own.hints : texts.hints,
-    reason: own.reason ?? texts.reason,
-    cure: own.cure ?? texts.cure,
+    task: overrides.task || texts.task,
+    hints: overrides.hints.length > 0 ? overrides.hints : texts.hints,
+    reason: overrides.reason ?? texts.reason,
+    cure: overrides.cure ?? texts.cure,
   };
 }
 

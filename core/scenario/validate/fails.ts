@@ -66,9 +66,9 @@ function readStepName(map: MapNode, source: FailsSource, scope: Scope): string |
   const names = stepNames(source);
   if (!name || names.includes(name.text)) return name?.text;
   const none = msg`[give-step-breaks] name the step that must fail: \`as: hit\``;
-  const known =
+  const availableHint =
     names.length === 0 ? none : msg`[steps-called] available steps: ${formatList(names)}`;
-  const hint = didYouMean(name.text, names) ?? known;
+  const hint = didYouMean(name.text, names) ?? availableHint;
   return scope.report('language/unknown-step', { name: name.text }, name.at, hint);
 }
 
@@ -106,6 +106,6 @@ function cellValue(node: SourceNode, values: readonly string[], scope: Scope): s
 }
 
 function stepNames({ steps, eventually }: FailsSource): string[] {
-  const all = allSteps([...steps, ...eventually.flatMap((goal) => goal.steps)]);
-  return unique([...all, ...eventually].flatMap(labelsOf));
+  const flattened = allSteps([...steps, ...eventually.flatMap((goal) => goal.steps)]);
+  return unique([...flattened, ...eventually].flatMap(labelsOf));
 }

@@ -116,8 +116,9 @@ export class HostLayers {
   private noteFirstRoles(extension: MapNode): void {
     const hasRoles = ({ value }: MapEntry) => writtenRoles(value).length > 0;
     const hosts = [...this.hosts.values()];
-    const first = hostEntries(extension).find(hasRoles);
-    if (first && !hosts.some(hasRoles)) this.firstRoles = { hosts, at: first.keyAt };
+    const firstWithRoles = hostEntries(extension).find(hasRoles);
+    if (firstWithRoles && !hosts.some(hasRoles))
+      this.firstRoles = { hosts, at: firstWithRoles.keyAt };
   }
 
   private change(earlier: MapEntry, entry: MapEntry): void {
@@ -137,8 +138,8 @@ export class HostLayers {
   private canBeNew({ key: host, keyAt, value }: MapEntry): boolean {
     const onlyAdds = fieldOf(value, 'add-roles') && !fieldOf(value, 'roles');
     if (!onlyAdds && !isRemoval(value)) return true;
-    const known = [...this.hosts.keys()];
-    const hint = known.length > 0 ? unknownNameHint(host, known, 'hosts') : undefined;
+    const hostNames = [...this.hosts.keys()];
+    const hint = hostNames.length > 0 ? unknownNameHint(host, hostNames, 'hosts') : undefined;
     const word = onlyAdds ? 'add-roles' : REMOVED;
     report(this.reporter, 'cluster/no-such-host', { host, word }, keyAt, hint);
     return false;
@@ -152,9 +153,9 @@ export class HostLayers {
     const ip = fieldOf(value, 'ip');
     if (!ip || value.kind !== 'map') return names.map((key) => ({ ...entry, key }));
     const addresses = this.expandAddresses(ip, names.length);
-    const others = value.entries.filter((field) => field !== ip);
+    const sharedFields = value.entries.filter((field) => field !== ip);
     return names.map((key, index) => {
-      const entries = others.concat(addresses[index] ?? []);
+      const entries = sharedFields.concat(addresses[index] ?? []);
       return { ...entry, key, value: { ...value, entries } };
     });
   }

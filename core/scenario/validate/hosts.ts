@@ -119,9 +119,9 @@ function assignAddresses(
     }
 
     const host = entries[at]!.key;
-    const other = owners.get(scalar.text);
-    if (other !== undefined) {
-      const parameters = { host, other, address: scalar.text };
+    const earlierOwner = owners.get(scalar.text);
+    if (earlierOwner !== undefined) {
+      const parameters = { host, other: earlierOwner, address: scalar.text };
       report(reporter, 'cluster/same-address', parameters, scalar.at);
     }
 
@@ -160,8 +160,8 @@ function withAdded(listed: HostSource['claims'], added: HostSource['claims']) {
 function readClaims(host: MapNode, key: string, registry: Registry, reporter: ProblemSink) {
   const roles = roleIndex(registry.roles);
   return scalarsAt(host, key, reporter).flatMap((node) => {
-    const known = roles.get(node.text.toLowerCase());
-    if (known) return [{ role: known.role, node }];
+    const declared = roles.get(node.text.toLowerCase());
+    if (declared) return [{ role: declared.role, node }];
     const names = [...registry.roles.keys()];
     const hint = didYouMean(node.text, names) ?? msg`[roles] available roles: ${formatList(names)}`;
     return report(reporter, 'language/unknown-role', { role: node.text }, node.at, hint) ?? [];

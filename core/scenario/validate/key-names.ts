@@ -122,9 +122,9 @@ function instantiate(pattern: string, key: string): readonly string[] {
 function fillByPosition(before: string, after: string, key: string): string[] {
   const parts = key.split('.');
   const behind = after.split('.').length - 1;
-  const own = parts.slice(before.split('.').length - 1, parts.length - behind);
-  if (own.length === 0) return [];
-  const name = `${before}${own.join('.')}${after}`;
+  const wildcardParts = parts.slice(before.split('.').length - 1, parts.length - behind);
+  if (wildcardParts.length === 0) return [];
+  const name = `${before}${wildcardParts.join('.')}${after}`;
   // What fills the `*` always matches, so each other part must be a plausible typo by itself.
   const isTypo = name.split('.').every((part, at) => isSpellingOf(parts[at] ?? '', part));
   return isTypo ? [name] : [];

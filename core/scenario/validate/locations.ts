@@ -25,9 +25,9 @@ export function readLocations(hosts: readonly MapNode[], reporter: ProblemSink):
     if (!written) return site ? { site } : {};
     const rack = rackPath(written.text);
     if (!site) return { rack };
-    const other = getOrCreate(sitesOfRacks, rack, () => site);
-    if (other !== site)
-      report(reporter, 'cluster/rack-in-two-sites', { rack, site, other }, written.at);
+    const earlierSite = getOrCreate(sitesOfRacks, rack, () => site);
+    if (earlierSite !== site)
+      report(reporter, 'cluster/rack-in-two-sites', { rack, site, other: earlierSite }, written.at);
     return { rack, site };
   });
 }
@@ -80,9 +80,9 @@ function checkSiteLatencies(
 
   const usual = written.find(({ key }) => key === 'site-latency');
   const pairs = written.find(({ key }) => key === 'site-pairs');
-  const first = usual ?? pairs;
-  if (first && sites.length < 2) {
-    report(reporter, 'cluster/no-sites', { key: first.key }, first.keyAt);
+  const siteSetting = usual ?? pairs;
+  if (siteSetting && sites.length < 2) {
+    report(reporter, 'cluster/no-sites', { key: siteSetting.key }, siteSetting.keyAt);
     return;
   }
 

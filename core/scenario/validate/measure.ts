@@ -37,10 +37,10 @@ export function measureOptions(
   if (period && period.key !== 'since' && !isFault(period, scope)) return undefined;
 
   // `own` is `p99` in `writer.p99`. `isOwn` means that the workload defines this metric itself.
-  const own = name.slice(name.indexOf('.') + 1);
+  const shortName = name.slice(name.indexOf('.') + 1);
   const workload = scope.workloads.get(name.split('.')[0]!);
-  const isOwn = workload !== undefined && !isStandardMeasure(own, workload.measures);
-  if (period && (WHOLE_RUN_MEASURES.includes(own) || isOwn)) {
+  const isOwn = workload !== undefined && !isStandardMeasure(shortName, workload.measures);
+  if (period && (WHOLE_RUN_MEASURES.includes(shortName) || isOwn)) {
     const owners = msg`[measures-made-single] measures that are computed from single operations`;
     const parameters = { key: period.key, verb: `\`${name}\``, owners };
     return scope.report('language/misplaced', parameters, period.keyAt);
@@ -72,26 +72,26 @@ export function readMeasure(node: SourceNode, scope: Scope): NamedMeasure | unde
 
   const names = [...measures.keys()];
   const none = msg`[give-scenario-workloads] add \`workloads:\` to the scenario, or load a plugin with metrics`;
-  const known =
+  const availableHint =
     names.length === 0 ? none : msg`[measures] available measures: ${formatList(names)}`;
 
   // Compare names without the workload or plugin prefix, which would make all its metrics look similar.
   const [owner, ...rest] = name.text.split('.');
-  const own = names.flatMap((full) =>
+  const ownerMeasures = names.flatMap((full) =>
     full.startsWith(`${owner}.`) ? full.slice(owner!.length + 1) : [],
   );
-  const meant = nearest(rest.join('.').replace(/^failures?$/, 'errors'), own);
-  const ofOwner =
+  const meant = nearest(rest.join('.').replace(/^failures?$/, 'errors'), ownerMeasures);
+  const ownerHint =
     formatSuggestion(meant && `${owner}.${meant}`) ??
-    msg`[measures] available measures: ${formatList(own, 'and', own.length)}`;
+    msg`[measures] available measures: ${formatList(ownerMeasures, 'and', ownerMeasures.length)}`;
   const withOwner = names.find((full) => full.endsWith(`.${name.text}`));
 
   // If the prefix is known, the hint stays among its metrics. Otherwise try a forgotten prefix (`p99` for
   // `writer.p99`), then a misspelling of the full name, and finally list the metrics.
   const hint =
-    own.length > 0
-      ? ofOwner
-      : (formatSuggestion(withOwner) ?? didYouMean(name.text, names) ?? known);
+    ownerMeasures.length > 0
+      ? ownerHint
+      : (formatSuggestion(withOwner) ?? didYouMean(name.text, names) ?? availableHint);
   return scope.report('language/unknown-measure', { name: name.text }, name.at, hint);
 }
 
@@ -105,12 +105,13 @@ function isFault({ value }: MapEntry, scope: Scope): boolean {
 }
 
 function measuresOf(scope: Scope): ReadonlyMap<string, MeasureUnit> {
-  const found = new Map<string, MeasureUnit>();
+  const unitsByMeasure = new Map<string, MeasureUnit>();
   for (const [workload, { measures = {} }] of scope.workloads) {
     for (const [name, { unit }] of Object.entries({ ...STANDARD_MEASURES, ...measures })) {
-      found.set(`${workload}.${name}`, unit);
+      unitsByMeasure.set(`${workload}.${name}`, unit);
     }
   }
-  for (const [name, { definition }] of scope.registry.measures) found.set(name, definition.unit);
-  return found;
+  for (const [name, { definition }] of scope.registry.measures)
+    unitsByMeasure.set(name, definition.unit);
+  return unitsByMeasure;
 }

@@ -62,9 +62,9 @@ export function planHosts(
 ): { plans: HostPlan[]; essentialKeys: readonly string[] } {
   const { registry } = source;
   const shared = readConf(entryOf(source.root, 'conf'), source);
-  const own = hosts.map((host) => readConf(host.conf, source, host.name));
-  const defaults = defaultFiles(hosts, shared, own, source);
-  const given = own.map((files) => [defaults, shared, files]);
+  const filesByHost = hosts.map((host) => readConf(host.conf, source, host.name));
+  const defaults = defaultFiles(hosts, shared, filesByHost, source);
+  const given = filesByHost.map((files) => [defaults, shared, files]);
   const below = (more: WiredCluster['layers'] = []) =>
     given.map((stack, at) => [...stack, ...(more[at] ?? [])]);
 
@@ -81,10 +81,13 @@ export function planHosts(
     },
   });
   const layers = below(wired?.layers);
-  const first = planEach(hosts, layers, source, wired);
-  const derived = derivedFiles(first, source);
-  const all = first.map((host, at) => [filesNeededOn(derived, host, registry), ...layers[at]!]);
-  const plans = derived.size === 0 ? first : planEach(hosts, all, source, wired);
+  const draftPlans = planEach(hosts, layers, source, wired);
+  const derived = derivedFiles(draftPlans, source);
+  const completeLayers = draftPlans.map((host, at) => [
+    filesNeededOn(derived, host, registry),
+    ...layers[at]!,
+  ]);
+  const plans = derived.size === 0 ? draftPlans : planEach(hosts, completeLayers, source, wired);
 
   return {
     plans: withImpliedRoles(plans, hosts, source),
@@ -101,12 +104,12 @@ function withImpliedRoles(
   { registry, reporter, root, claims }: ClusterSource,
 ): HostPlan[] {
   const claimed = new Set(hosts.flatMap((host) => host.claims.map(({ role }) => role)));
-  let all = plans;
+  let completed = plans;
   for (const [role, { definition }] of registry.roles) {
-    const open = all.filter((_, at) => !hosts[at]!.isExact);
+    const open = completed.filter((_, at) => !hosts[at]!.isExact);
     const host = claimed.has(role) ? undefined : definition.impliedOn?.(open);
     if (host === undefined) continue;
-    all = all.map((plan) =>
+    completed = completed.map((plan) =>
       plan.name === host ? { ...plan, roles: [...plan.roles, role] } : plan,
     );
     const at = entryOf(root, 'hosts')?.keyAt ?? root.at;
@@ -114,7 +117,7 @@ function withImpliedRoles(
     reporter.warning(warning('cluster/role-assumed', { role, host }, at));
   }
 
-  return all;
+  return completed;
 }
 
 /**
@@ -210,11 +213,11 @@ function memoizePlans(source: ClusterSource, hasRoles: boolean) {
   return (host: string, stack: readonly LayeredFiles[]): HostPlan['conf'] => {
     const files = stack.flatMap((layered) => [...layered]);
     const key = files.map(([name, { layers }]) => `${name} ${layers.map(idOf)}`).join('\n');
-    const first = planned.get(key) ?? { name: host, conf: planFiles(host, stack, source) };
-    if (!planned.has(key)) checkEnsembleSize(first, hasRoles, source);
-    planned.set(key, first);
-    source.origins.set(host, source.origins.get(first.name)!);
-    return first.conf;
+    const representative = planned.get(key) ?? { name: host, conf: planFiles(host, stack, source) };
+    if (!planned.has(key)) checkEnsembleSize(representative, hasRoles, source);
+    planned.set(key, representative);
+    source.origins.set(host, source.origins.get(representative.name)!);
+    return representative.conf;
   };
 }
 
@@ -227,12 +230,12 @@ function planFiles(
   context.origins.set(host, origins);
 
   const names = new Set(stack.flatMap((files) => [...files.keys()]));
-  const all = stack.flatMap((files) => [...files.values()]).flatMap(({ layers }) => layers);
-  const readContext = { ...context, placeholders: referencedConfKeys(all) };
+  const allLayers = stack.flatMap((files) => [...files.values()]).flatMap(({ layers }) => layers);
+  const readContext = { ...context, placeholders: referencedConfKeys(allLayers) };
   const plans = [...names].map((name) => {
-    const found = stack.flatMap((files) => files.get(name) ?? []);
-    const layers: readonly Layer[] = found.flatMap((file) => file.layers);
-    const at = found.at(-1)?.at as Span;
+    const versions = stack.flatMap((files) => files.get(name) ?? []);
+    const layers: readonly Layer[] = versions.flatMap((file) => file.layers);
+    const at = versions.at(-1)?.at as Span;
     origins.set(
       name,
       traceKeyOrigins(context.registry.configurationFiles.get(name)?.definition, layers),
@@ -246,17 +249,17 @@ function planFiles(
 function defaultFiles(
   hosts: readonly HostSource[],
   shared: LayeredFiles,
-  own: readonly LayeredFiles[],
+  filesByHost: readonly LayeredFiles[],
   { registry, root, fallbackName }: ClusterSource,
 ): LayeredFiles {
   const plan: ClusterPlan = {
     name: fallbackName,
     hosts: hosts.map(({ name, address, location, index, claims }, at) => {
-      const conf = keysByFile([shared, own[at]!], registry);
+      const conf = keysByFile([shared, filesByHost[at]!], registry);
       return { name, address, ...location, index, conf, roles: claims.map(({ role }) => role) };
     }),
   };
-  const written = writtenKeys([shared, ...own]);
+  const written = writtenKeys([shared, ...filesByHost]);
 
   const files = new Map<string, { layers: readonly Layer[]; at: Span }>();
   for (const plugin of registry.plugins) {

@@ -18,9 +18,9 @@ export function findPortConflicts(host: HostPlan, { roles }: Registry): PortConf
     const ports = definition.ports?.(host) ?? [definition.port?.(host)];
     const web = definition.webPort?.(host);
     // If the role declares no `ports`, its client port and web port may be one listener, so deduplicate them.
-    const all = definition.ports ? [...ports, web] : new Set([...ports, web]);
+    const listeningPorts = definition.ports ? [...ports, web] : new Set([...ports, web]);
 
-    return [...all].flatMap((port) => {
+    return [...listeningPorts].flatMap((port) => {
       if (!port) return [];
       const owner = owners.get(port);
       owners.set(port, role);

@@ -20,11 +20,11 @@ export function checkAdapter(
   context: ProblemSink & { readonly cluster: MapNode; readonly program: MapNode },
 ): void {
   const programs = entryOf(context.cluster, 'programs')!.value as MapNode;
-  const others = programs.entries.filter(({ value }) => value !== context.program);
-  const adapter = others.find(({ key }) => key === name);
+  const otherPrograms = programs.entries.filter(({ value }) => value !== context.program);
+  const adapter = otherPrograms.find(({ key }) => key === name);
   if (!adapter) {
     const what = msg`[another-program] another program under \`programs\``;
-    const names = others.map(({ key }) => key);
+    const names = otherPrograms.map(({ key }) => key);
     return report(context, 'cluster/undeclared', { name, what }, at, didYouMean(name, names));
   }
   if (adapter.value.kind !== 'map') return;

@@ -37,11 +37,11 @@ export function readWithLaunchNames<T>(
   node: SourceNode,
   step: ReadContext,
 ): T | undefined {
-  const ofLaunch = PLACEHOLDERS.filter((name) => !step.bound.has(name));
-  for (const text of scalarsIn(node)) checkPlaceholders(text, true, step, ofLaunch);
+  const launchPlaceholders = PLACEHOLDERS.filter((name) => !step.bound.has(name));
+  for (const text of scalarsIn(node)) checkPlaceholders(text, true, step, launchPlaceholders);
   return type.read(node, {
     ...plainContext(step),
-    bound: new Set([...step.bound, ...ofLaunch]),
+    bound: new Set([...step.bound, ...launchPlaceholders]),
     boundKind: (name) => step.boundKind?.(name),
   });
 }

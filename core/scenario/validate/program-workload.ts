@@ -128,9 +128,9 @@ export function planWorkload(written: WorkloadOptions, context: Context): Worklo
     return report(context, 'cluster/unknown-model', parameters, modelNode.at, hint);
   }
 
-  const known = isBuiltIn ? MODEL_OPERATIONS[written.model as BuiltInModel] : undefined;
+  const modelOperations = isBuiltIn ? MODEL_OPERATIONS[written.model as BuiltInModel] : undefined;
   // This relies on each built-in model listing its read operation first.
-  const [readOperation] = Object.keys(known ?? {});
+  const [readOperation] = Object.keys(modelOperations ?? {});
   const { keyAt, value } = entryOf(node, 'operations')!;
   const { entries } = value as MapNode;
   const operations = entries.map((entry): OperationPlan => {
@@ -143,8 +143,8 @@ export function planWorkload(written: WorkloadOptions, context: Context): Worklo
 
     if (checkRequest(entry, request, context) && http !== undefined)
       checkRecipient(entry, written, used, context);
-    if (known) checkFields(entry, fields, known, context);
-    return { ...request, name, fields, isFinal: !known || name === readOperation };
+    if (modelOperations) checkFields(entry, fields, modelOperations, context);
+    return { ...request, name, fields, isFinal: !modelOperations || name === readOperation };
   });
   if (!operations.some(({ isFinal }) => isFinal)) {
     const parameters = { where: '`operations`', key: readOperation ?? 'read', example: '' };
@@ -172,9 +172,10 @@ function checkCollectionKeys(
     return report(reporter, 'language/missing-key', parameters, entryOf(node, 'operations')!.keyAt);
   }
 
-  const other = formatList(['model: set', 'model: append'], 'or');
+  const collectionModels = formatList(['model: set', 'model: append'], 'or');
   for (const { key, keyAt } of node.entries) {
-    if (key in COLLECTION_OPTIONS) report(reporter, 'language/needs', { key, other }, keyAt);
+    if (key in COLLECTION_OPTIONS)
+      report(reporter, 'language/needs', { key, other: collectionModels }, keyAt);
   }
 }
 

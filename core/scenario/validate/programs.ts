@@ -153,9 +153,9 @@ function readProgram(
   checkDeclared(described, states, msg`[state] a state of \`${name}\``, context);
 
   const hosts = entryOf(context.cluster, 'hosts');
-  const known = hosts && toHostMap(hosts.value);
-  if (known?.kind === 'map')
-    checkDeclared(keysOf(value, 'hosts'), known.entries, msg`[a-host] a host`, context);
+  const declaredHosts = hosts && toHostMap(hosts.value);
+  if (declaredHosts?.kind === 'map')
+    checkDeclared(keysOf(value, 'hosts'), declaredHosts.entries, msg`[a-host] a host`, context);
 
   const written = entryOf(value, 'script')?.value;
   const script = written && findScript(written, context);
@@ -272,7 +272,14 @@ function checkDeclared(
   const names = known.map(({ key }) => key);
   for (const { key: name, keyAt } of used) {
     if (names.includes(name)) continue;
-    const all = names.length > 0 ? msg`[there-are] available: ${formatList(names)}` : undefined;
-    report(reporter, 'cluster/undeclared', { name, what }, keyAt, didYouMean(name, names) ?? all);
+    const availableHint =
+      names.length > 0 ? msg`[there-are] available: ${formatList(names)}` : undefined;
+    report(
+      reporter,
+      'cluster/undeclared',
+      { name, what },
+      keyAt,
+      didYouMean(name, names) ?? availableHint,
+    );
   }
 }

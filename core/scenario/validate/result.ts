@@ -76,14 +76,14 @@ export function readResult(
 function reportTooDeep(matcher: SourceNode, parent: string, scope: Scope): boolean {
   const entries = matcher.kind === 'map' ? matcher.entries : [];
   if (entries.some(({ key }) => scope.registry.expectations.has(key))) return false;
-  const found = entries.flatMap(({ key, keyAt }) => {
+  const misplacedKeys = entries.flatMap(({ key, keyAt }) => {
     const hint =
       tooDeepHint(key, { key: parent, siblings: RESULTS }) ?? tooDeepHint(key, scope.enclosing);
     return hint ? { key, keyAt, hint } : [];
   });
-  for (const { key, keyAt, hint } of found)
+  for (const { key, keyAt, hint } of misplacedKeys)
     scope.report('language/unknown-key', { key, where: `\`${parent}\`` }, keyAt, hint);
-  return found.length > 0;
+  return misplacedKeys.length > 0;
 }
 
 function reportUnknownResult(

@@ -180,12 +180,15 @@ function readUptime(
   start: string,
   scope: Scope,
 ): ScenarioModel['uptime'] {
-  const own = readKeyword(SCENARIO_KEYWORDS, 'uptime', root, scope);
+  const writtenUptime = readKeyword(SCENARIO_KEYWORDS, 'uptime', root, scope);
   if (STAGES_BEFORE_RUNNING.includes(start)) {
-    if (own?.max) scope.report('cluster/not-running', { start }, entryOf(root, 'uptime')!.keyAt);
+    if (writtenUptime?.max)
+      scope.report('cluster/not-running', { start }, entryOf(root, 'uptime')!.keyAt);
     return undefined;
   }
-  return setting?.overrides ? setting.range : (own ?? cluster.model.uptime ?? setting?.range);
+  return setting?.overrides
+    ? setting.range
+    : (writtenUptime ?? cluster.model.uptime ?? setting?.range);
 }
 
 function readDisabledInvariants(root: MapNode, scope: Scope): ScenarioModel['without'] {

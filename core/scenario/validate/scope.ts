@@ -196,8 +196,10 @@ export class Scope implements ReadContext {
   /** Like {@link titled}, for a step. `build` returns what follows the verb. */
   titledStep(verb: string, build: Parameters<Scope['titled']>[0]): Titled & StepTitle {
     const { title: subject, writtenTitle: written } = this.titled(build);
-    const own = stepTitle(verb, subject);
-    return written === undefined ? own : { ...own, writtenTitle: stepTitle(verb, written).title };
+    const resolvedTitle = stepTitle(verb, subject);
+    return written === undefined
+      ? resolvedTitle
+      : { ...resolvedTitle, writtenTitle: stepTitle(verb, written).title };
   }
 
   #withHosts(node: SourceNode): SourceNode {
@@ -383,8 +385,8 @@ export class Scope implements ReadContext {
 
   /** Looks up a definition by name, or reports `code`. `things` is the plural noun used when listing valid names. */
   lookUp<D>(entries: Entries<D>, { text, at }: ScalarNode, code: ErrorCode, things: string) {
-    const found = entries.get(text);
-    if (found) return found.definition;
+    const entry = entries.get(text);
+    if (entry) return entry.definition;
     return this.report(
       code,
       { name: text },

@@ -51,12 +51,12 @@ export function noteSingleBraces(
 /** Finds each `${name}` with a name that the file declares. */
 function findSuspects(file: MapNode, scope: Scope) {
   const texts = textsIn(file);
-  const found = texts.flatMap((text) =>
+  const occurrences = texts.flatMap((text) =>
     [...text.node.text.matchAll(SINGLE_BRACES)].map((match) => ({ text, match })),
   );
-  if (found.length === 0) return [];
+  if (occurrences.length === 0) return [];
   const paths = placeholderPaths(file, texts, scope);
-  return found.flatMap(({ text, match }) => {
+  return occurrences.flatMap(({ text, match }) => {
     const [written, name = ''] = match;
     const path = paths.get(name);
     return path ? { name, meant: `\${{ ${path} }}`, text, index: match.index, written } : [];

@@ -28,8 +28,8 @@ interface SizeContext {
  * @throws {@link ClusterTooLarge} if the files of this host list more servers than an ensemble may have
  */
 export function checkEnsembleSize(host: HostFiles, hasRoles: boolean, context: SizeContext): void {
-  const found = findLargeEnsemble(host, context);
-  if (found && (found.isWritten || hasRoles)) throw new ClusterTooLarge(found.problem);
+  const oversized = findLargeEnsemble(host, context);
+  if (oversized && (oversized.isWritten || hasRoles)) throw new ClusterTooLarge(oversized.problem);
 }
 
 /**
@@ -42,8 +42,8 @@ export function findUnstartableEnsemble(
 ): Problem | undefined {
   if (hosts.length <= SIZE_LIMITS.ensemble.most) return undefined;
   for (const host of hosts) {
-    const found = findLargeEnsemble(host, context);
-    if (found) return found.problem;
+    const oversized = findLargeEnsemble(host, context);
+    if (oversized) return oversized.problem;
   }
   return undefined;
 }
@@ -62,8 +62,8 @@ function findLargeEnsemble(
   for (const name of Object.keys(conf)) {
     const listed = registry.configurationFiles.get(name)?.definition.ensemble?.(conf);
     if (!listed || listed.keys.length <= limit) continue;
-    const ofFile = origins.get(host)?.get(listed.file);
-    const origin = ofFile?.get(listed.keys[limit]!) ?? ofFile?.get('');
+    const keyOrigins = origins.get(host)?.get(listed.file);
+    const origin = keyOrigins?.get(listed.keys[limit]!) ?? keyOrigins?.get('');
     const facts = { count: listed.keys.length, limit };
     if (origin?.kind === 'written')
       return { problem: problem('cluster/too-many-servers', facts, origin.at), isWritten: true };

@@ -29,9 +29,12 @@ export function overrideProductVersions(
   { plugins }: Registry,
 ): MapNode {
   const names = softwareNames(plugins);
-  const own = Object.entries(given).filter(([name]) => names.includes(name));
-  if (own.length === 0) return root;
-  const layer = toSourceNode({ software: Object.fromEntries(own) }, syntheticSpan('--software'));
+  const overrides = Object.entries(given).filter(([name]) => names.includes(name));
+  if (overrides.length === 0) return root;
+  const layer = toSourceNode(
+    { software: Object.fromEntries(overrides) },
+    syntheticSpan('--software'),
+  );
   return { ...mergeClusters(root, layer as MapNode), at: root.at };
 }
 

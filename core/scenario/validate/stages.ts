@@ -56,10 +56,12 @@ export function readStages(source: StagesSource, problems: Problem[]): Stages {
   const stages = new Map(builtInStages(source, problems).map((stage) => [stage.name, stage]));
   const wanted = msg`[map-loaded-from] a map, such as \`{ loaded: { from: running, steps: [{ wait: 1s }] } }\``;
   const map = mapAt(source.root, 'stages', collectInto(problems), wanted);
-  const own = (map?.entries ?? []).flatMap((entry) => readStage(entry, source, problems) ?? []);
-  for (const { stage } of own) stages.set(stage.name, stage);
+  const writtenStages = (map?.entries ?? []).flatMap(
+    (entry) => readStage(entry, source, problems) ?? [],
+  );
+  for (const { stage } of writtenStages) stages.set(stage.name, stage);
 
-  for (const { stage, fromAt } of own) {
+  for (const { stage, fromAt } of writtenStages) {
     const why = checkReachable(stages, stage, fromAt);
     if (why) problems.push(why);
   }
@@ -70,7 +72,7 @@ export function readStages(source: StagesSource, problems: Problem[]): Stages {
 
   // A stage without `from` follows the default stage, which is now `formed`. Skip those on the way to `formed`, or they
   // would form a cycle.
-  for (const { stage, hasFrom } of own) {
+  for (const { stage, hasFrom } of writtenStages) {
     if (!hasFrom && stage.from === 'running' && !buildsOn(formed, stage.name, stages))
       stages.set(stage.name, { ...stage, from: formed });
   }
@@ -101,8 +103,9 @@ function addReadinessWaits(
     if (!stage || !stagePath(name, stages)) continue;
 
     const isEarlier = last !== undefined && buildsOn(last, name, stages);
-    const other = isEarlier ? 'running' : (last ?? 'running');
-    if (!buildsOn(name, other, stages)) scope.report('cluster/forming-order', { name, other }, at);
+    const prerequisite = isEarlier ? 'running' : (last ?? 'running');
+    if (!buildsOn(name, prerequisite, stages))
+      scope.report('cluster/forming-order', { name, other: prerequisite }, at);
     else if (!isEarlier) last = name;
 
     const waits = formedSteps(program, registry.roles.get(program)!.definition, cluster);
@@ -145,8 +148,8 @@ function pluginSteps(
   return startOrder(cluster, registry).flatMap((plugin: PluginDefinition) => {
     const defaults = stage === 'running' ? defaultStartSteps(plugin, cluster) : [];
     const { hosts } = cluster;
-    const own = locateConfErrors(hosts, (hosts) => plugin[stage]?.({ ...cluster, hosts }));
-    const steps = own ?? defaults;
+    const pluginSteps = locateConfErrors(hosts, (hosts) => plugin[stage]?.({ ...cluster, hosts }));
+    const steps = pluginSteps ?? defaults;
     const node = toSourceNode(steps, pluginSpan(rootPluginOf(plugin.name)));
     return readSteps(node, scope, msg`[key-of] \`${stage}\` of ${plugin.name}`);
   });

@@ -15,8 +15,8 @@ export function sortByDependencies(
     if (visited.has(plugin)) return;
     visited.add(plugin);
     for (const needed of Object.keys(plugin.requires ?? {})) {
-      const found = plugins.find(({ name }) => name === needed);
-      if (found) add(found);
+      const dependency = plugins.find(({ name }) => name === needed);
+      if (dependency) add(dependency);
     }
     sorted.add(plugin);
   };
@@ -46,7 +46,9 @@ export function defaultStartSteps(
     }
 
     // With `formed-by`, any known state will do for now. `formedSteps` waits for readiness later.
-    const isFormedLater = cluster.programs?.some((it) => it.name === name && it.formedBy);
+    const isFormedLater = cluster.programs?.some(
+      (program) => program.name === name && program.formedBy,
+    );
     const expect = isFormedLater
       ? anyStateCheck(name, role, hosts)
       : (role.ready ?? readyCheck(name, role, hosts));

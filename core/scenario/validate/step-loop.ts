@@ -77,10 +77,10 @@ export function readLoop(
     const before = scope.problemCount;
     const filled = new Map<string, SourceNode>(values.map(({ key, value }) => [key, value]));
     const fields = values.flatMap((value) => hostFields(value, over, scope));
-    const own = substituteInMap(body, new Map([...filled, ...fields]), scope);
+    const filledBody = substituteInMap(body, new Map([...filled, ...fields]), scope);
     const round = {
-      verb: entryOf(own, 'steps') ?? verb,
-      map: own,
+      verb: entryOf(filledBody, 'steps') ?? verb,
+      map: filledBody,
       base: { ...blankStep(base.at, title), note: title, ...(number && { round: number }) },
     };
 
@@ -159,9 +159,9 @@ function readLists(entries: readonly MapEntry[], at: Span, scope: Scope): Loop |
 }
 
 function readHostRounds({ key, keyAt, value }: MapEntry, scope: Scope): Loop | undefined {
-  const found = readLoopHosts(value, scope);
-  if (!scope.isFreeForLoop(key, keyAt) || !found) return undefined;
-  const { hosts, over } = found;
+  const loopHosts = readLoopHosts(value, scope);
+  if (!scope.isFreeForLoop(key, keyAt) || !loopHosts) return undefined;
+  const { hosts, over } = loopHosts;
   const rounds = hosts.map((host) => ({
     title: `${key}: ${host}`,
     values: [{ key, keyAt, value: createScalarNode(host, value.at) }],

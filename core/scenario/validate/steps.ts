@@ -63,10 +63,10 @@ function readMap(map: MapNode, scope: Scope): Step | undefined {
   const verbs = map.entries.filter(({ key }) => isVerb(key));
   // In a `run` or `type` step, `expect` is not a second verb but the expected output.
   const prints = verbs.some(({ key }) => key === 'run' || key === 'type');
-  const own = verbs.filter(({ key }) => !(key === 'expect' && prints));
-  const [verb, second] = own;
+  const actualVerbs = verbs.filter(({ key }) => !(key === 'expect' && prints));
+  const [verb, second] = actualVerbs;
   if (second) {
-    const written = own.map(({ key }) => key);
+    const written = actualVerbs.map(({ key }) => key);
     const hint = twoVerbsHint(written);
     return scope.report('language/two-verbs', { verbs: formatList(written) }, second.keyAt, hint);
   }
@@ -116,11 +116,11 @@ function readValues({ verb, map, base }: RawStep, scope: Scope): Step | undefine
     readSteps,
     readStep,
   };
-  const own = read(source, scope);
+  const verbFields = read(source, scope);
 
   // Build the title after parsing, which determines the loop variables that are to be shown as host names.
   const titled = takes !== 'steps' && scope.titledStep(name, (format) => format(verb.value));
-  return own && ({ ...base, ...titled, verb: name, ...own } as Step);
+  return verbFields && ({ ...base, ...titled, verb: name, ...verbFields } as Step);
 }
 
 function isStepKey(key: string): boolean {

@@ -46,11 +46,11 @@ export function readRestartPolicies(
 }
 
 function checkNames(map: MapNode, planned: ClusterModel['hosts'], readContext: ReadContext): void {
-  const known = {
+  const validNames = {
     hosts: planned.map(({ name }) => name),
     roles: [...new Set(planned.flatMap(({ roles }) => roles))],
   };
-  for (const [key, names] of Object.entries(known)) {
+  for (const [key, names] of Object.entries(validNames)) {
     for (const name of scalarsAt(map, key, readContext)) {
       if (!names.includes(name.text)) reportInvalidChoice(readContext, name, names);
     }

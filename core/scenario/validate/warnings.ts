@@ -54,11 +54,11 @@ export class Warnings implements ConfReporter {
 
     for (const [code, { definition }] of this.registry.advice) {
       const { hosts } = cluster;
-      const found = locateConfErrors(hosts, (hosts) => [
+      const findings = locateConfErrors(hosts, (hosts) => [
         ...definition.check({ ...cluster, hosts }),
       ]);
 
-      for (const { reason, facts, mode = '', fix, cure, at } of found) {
+      for (const { reason, facts, mode = '', fix, cure, at } of findings) {
         const hint = fix ?? cure ?? this.registry.failureModes.get(mode)?.definition.fix;
         this.warning({
           code,

@@ -54,29 +54,29 @@ export class WiredHostFiles {
   /** The plugin's settings that the user has not set. If one is both computed and shared, the shared value wins. */
   unset(): WiredSetting[] {
     const byName = [...this.computed, ...this.shared].map(
-      (one) => [`${one.file} ${one.key}`, one] as const,
+      (computed) => [`${computed.file} ${computed.key}`, computed] as const,
     );
     return [...new Map(byName).values()].filter(
-      (one) => !this.written.some((own) => this.#replaces(own, one)),
+      (computed) => !this.written.some((written) => this.#replaces(written, computed)),
     );
   }
 
   /** Whether the user has replaced a computed text, or given a computed key another value. */
   hasOverrides(): boolean {
-    return this.written.some((own) => {
-      const value = this.#computedValue(own);
-      return value !== undefined && (own.key === WHOLE_FILE || value !== own.value);
+    return this.written.some((written) => {
+      const value = this.#computedValue(written);
+      return value !== undefined && (written.key === WHOLE_FILE || value !== written.value);
     });
   }
 
   /** Returns the host as it would be if the user had not written this setting. */
-  without(own: WiredSetting, host: HostPlan): HostPlan {
-    const value = this.#computedValue(own);
-    const file = host.conf[own.file]!;
-    const { [own.key]: _, ...others } = file.keys;
-    const keys = value === undefined ? others : { ...others, [own.key]: value };
-    const changed = own.key === WHOLE_FILE ? { text: value ?? file.text } : { keys };
-    return { ...host, conf: { ...host.conf, [own.file]: { ...file, ...changed } } };
+  without(written: WiredSetting, host: HostPlan): HostPlan {
+    const value = this.#computedValue(written);
+    const file = host.conf[written.file]!;
+    const { [written.key]: _, ...others } = file.keys;
+    const keys = value === undefined ? others : { ...others, [written.key]: value };
+    const changed = written.key === WHOLE_FILE ? { text: value ?? file.text } : { keys };
+    return { ...host, conf: { ...host.conf, [written.file]: { ...file, ...changed } } };
   }
 
   /** Turns settings into layers. A key gets the name that it has in the host's release. */
@@ -84,11 +84,11 @@ export class WiredHostFiles {
     const formerNames = this.host.release?.formerNames ?? {};
     const files = new Map<string, { layers: Layer[]; at: Span }>();
     for (const name of new Set(settings.map(({ file }) => file))) {
-      const own = settings.filter(({ file }) => file === name);
-      const whole = own.find(({ key }) => key === WHOLE_FILE);
+      const fileSettings = settings.filter(({ file }) => file === name);
+      const whole = fileSettings.find(({ key }) => key === WHOLE_FILE);
       const layer: Layer = whole
         ? { text: whole.value, at, placeAt: () => at, isComputed: true }
-        : { keys: own.map(({ key, value }) => [formerNames[key] ?? key, value]) };
+        : { keys: fileSettings.map(({ key, value }) => [formerNames[key] ?? key, value]) };
       files.set(name, { layers: [layer], at });
     }
     return files;
@@ -102,17 +102,17 @@ export class WiredHostFiles {
     });
   }
 
-  #computedValue(own: WiredSetting): string | undefined {
-    return this.computed.find((one) => this.#replaces(own, one))?.value;
+  #computedValue(written: WiredSetting): string | undefined {
+    return this.computed.find((computed) => this.#replaces(written, computed))?.value;
   }
 
   /** Whether the user's setting `own` overrides the computed setting for every daemon that loads the computed file. */
-  #replaces(own: WiredSetting, { file, key }: WiredSetting): boolean {
-    if (own.key !== key) return false;
-    if (own.file === file) return true;
-    const conf = { [own.file]: this.host.conf[own.file]! };
+  #replaces(written: WiredSetting, { file, key }: WiredSetting): boolean {
+    if (written.key !== key) return false;
+    if (written.file === file) return true;
+    const conf = { [written.file]: this.host.conf[written.file]! };
     const orders = loadOrdersWith(file, this.registry);
-    return orders.every((files) => fileThatSets(conf, files, key) === own.file);
+    return orders.every((files) => fileThatSets(conf, files, key) === written.file);
   }
 
   #isLoadedWith(file: string, computed: string): boolean {

@@ -38,20 +38,25 @@ export class WiringProblems {
   }
 
   conflict({ key, role }: KeyConflict, files: readonly WiredHostFiles[]): void {
-    const own = files.flatMap(({ written }) => written).find((setting) => setting.key === key);
+    const writtenSetting = files
+      .flatMap(({ written }) => written)
+      .find((setting) => setting.key === key);
     const having = this.hosts.filter(({ claims }) => claims.some((claim) => claim.role === role));
     const facts = { key, role, hosts: formatList(having.map(({ name }) => name)) };
-    report(this.reporter, 'cluster/key-against-roles', facts, own?.at ?? this.anywhere);
+    report(this.reporter, 'cluster/key-against-roles', facts, writtenSetting?.at ?? this.anywhere);
     this.hasErrors = true;
   }
 
   /** Reports each setting once, with the first daemon that it misplaces. */
   misplaced(all: readonly Misplacement[]): void {
     for (const group of groupBy(all, ({ cause }) => JSON.stringify(cause.at))) {
-      const { cause, role, isExtra } = group.find((one) => !one.isExtra) ?? group[0]!;
+      const { cause, role, isExtra } =
+        group.find((misplacement) => !misplacement.isExtra) ?? group[0]!;
       if (this.#reported.has(cause.at)) continue;
       this.#reported.add(cause.at);
-      const alike = group.filter((one) => one.role === role && one.isExtra === isExtra);
+      const alike = group.filter(
+        (misplacement) => misplacement.role === role && misplacement.isExtra === isExtra,
+      );
       const hosts = formatList(alike.map(({ host }) => host));
       const code = isExtra ? 'cluster/key-adds-daemon' : 'cluster/key-drops-daemon';
       report(this.reporter, code, { name: cause.key || cause.file, role, hosts }, cause.at);

@@ -115,12 +115,12 @@ class ClusterWiring {
 
   /** Returns false, and adds nothing, if the user's files decide for this system. */
   #apply(wiring: Wiring, roles: readonly string[], hosts: readonly HostPlan[]): boolean {
-    const ofHosts = this.#filesOf(wiring, hosts);
-    const files = [...new Set(ofHosts)];
+    const filesByHost = this.#filesOf(wiring, hosts);
+    const files = [...new Set(filesByHost)];
     const mode = WIRING_MODES[wiringModeOf(this.#describe(wiring, roles, hosts, files))];
     if (mode.adds === 'none') return false;
 
-    const added = this.#addLayers(ofHosts, (setting, own) => {
+    const added = this.#addLayers(filesByHost, (setting, own) => {
       if (!mode.addsToWholeFiles && own.wholeFileAt(setting.file)) return false;
       const isEssential = own.shared.includes(setting) || wiring.essential?.includes(setting.key);
       return mode.adds === 'all' || isEssential === true;
@@ -135,7 +135,7 @@ class ClusterWiring {
     for (const conflict of conflicts) this.#problems.conflict(conflict, files);
     if (conflicts.length > 0) return true;
     for (const role of missing) this.#problems.missing(role);
-    if (missing.every(({ isOptional }) => isOptional)) this.#checkPlacement(roles, ofHosts);
+    if (missing.every(({ isOptional }) => isOptional)) this.#checkPlacement(roles, filesByHost);
     return true;
   }
 
@@ -151,66 +151,67 @@ class ClusterWiring {
 
     return {
       namesMasters,
-      hasRealFiles: placedIn.some((name) => files.some((own) => own.wholeFileAt(name))),
+      hasRealFiles: placedIn.some((name) => files.some((hostFiles) => hostFiles.wholeFileAt(name))),
       placesUnlisted: namesMasters && this.#placesUnlisted(roles),
       placesExactly: this.#placesExactly(roles, hosts),
-      hasOwnValues: sharesOwnFiles || files.some((own) => own.hasOverrides()),
+      hasOwnValues: sharesOwnFiles || files.some((hostFiles) => hostFiles.hasOverrides()),
     };
   }
 
   /** Hosts with the same `conf` share one object, so that their files are built once. */
   #filesOf(wiring: Wiring, hosts: readonly HostPlan[]): WiredHostFiles[] {
-    const known = new Map<object, WiredHostFiles>();
+    const filesByOrigins = new Map<object, WiredHostFiles>();
     const { registry } = this.context;
     return hosts.map((host) => {
       const origins = this.#given.origins.get(host.name)!;
-      const files = known.get(origins) ?? new WiredHostFiles(wiring, host, origins, registry);
-      known.set(origins, files);
+      const files =
+        filesByOrigins.get(origins) ?? new WiredHostFiles(wiring, host, origins, registry);
+      filesByOrigins.set(origins, files);
       return files;
     });
   }
 
   /** Returns the settings that it has added. */
   #addLayers(
-    ofHosts: readonly WiredHostFiles[],
+    filesByHost: readonly WiredHostFiles[],
     isWanted: (setting: WiredSetting, files: WiredHostFiles) => boolean,
   ): WiredSetting[] {
-    const all: WiredSetting[] = [];
+    const addedSettings: WiredSetting[] = [];
     const layers = new Map<WiredHostFiles, LayeredFiles>();
-    for (const files of new Set(ofHosts)) {
+    for (const files of new Set(filesByHost)) {
       const added = files.unset().filter((setting) => isWanted(setting, files));
       this.#problems.completed(files, added);
       layers.set(files, files.layersOf(added, this.context.at));
-      all.push(...added);
+      addedSettings.push(...added);
     }
 
-    this.#layers = ofHosts.map((files, at) => [...this.#layers[at]!, layers.get(files)!]);
+    this.#layers = filesByHost.map((files, at) => [...this.#layers[at]!, layers.get(files)!]);
     this.#plans = this.context.draft(this.#layers).plans;
-    return all;
+    return addedSettings;
   }
 
   /**
    * Reports daemons that are still not placed as `roles:` says. To find the cause, undoes the user's settings one at a
    * time, and blames the first that changes the answer of `runsOn`. Reports nothing if no single setting does.
    */
-  #checkPlacement(roles: readonly string[], ofHosts: readonly WiredHostFiles[]): void {
-    const found: Misplacement[] = [];
+  #checkPlacement(roles: readonly string[], filesByHost: readonly WiredHostFiles[]): void {
+    const misplacements: Misplacement[] = [];
     for (const [at, host] of this.#meantHosts().entries()) {
       if (this.hosts[at]!.isExact) continue;
 
-      const files = ofHosts[at]!;
+      const files = filesByHost[at]!;
       for (const role of [...roles, ...this.#helperRoles]) {
         const runs = this.#runsOn(role, host);
         if (runs && roles.includes(role)) this.#problems.repeated(role, host);
         if (runs === undefined || runs === host.roles.includes(role)) continue;
         if (runs && this.#runsAnywhere(role, host)) continue;
         const cause = files.written.find(
-          (own) => this.#runsOn(role, files.without(own, host)) !== runs,
+          (setting) => this.#runsOn(role, files.without(setting, host)) !== runs,
         );
-        if (cause) found.push({ cause, role, host: host.name, isExtra: runs });
+        if (cause) misplacements.push({ cause, role, host: host.name, isExtra: runs });
       }
     }
-    this.#problems.misplaced(found);
+    this.#problems.misplaced(misplacements);
   }
 
   /** The hosts with the roles that they list. The user's files place only the roles that no host lists. */
@@ -230,8 +231,8 @@ class ClusterWiring {
   #placesListed(roles: readonly string[]): boolean {
     return this.#given.plans.every((plan, at) => {
       const { claims, isExact } = this.hosts[at]!;
-      const own = isExact ? [] : claims.filter(({ role }) => roles.includes(role));
-      return own.every(({ role }) => this.#runsOn(role, plan));
+      const wiredClaims = isExact ? [] : claims.filter(({ role }) => roles.includes(role));
+      return wiredClaims.every(({ role }) => this.#runsOn(role, plan));
     });
   }
 

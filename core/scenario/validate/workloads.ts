@@ -27,10 +27,10 @@ function readWorkload({ key, keyAt, value }: MapEntry, scope: Scope): WorkloadMo
   const owner = msg`[the-workload] the workload \`${key}\``;
   const wanted = msg`[map-workload-plugin] a map, such as \`{ workload: plugin/name, host: m1 }\``;
   const map = expectMap(value, owner, scope, wanted);
-  const found = map && readKind(map, keyAt, owner, scope);
-  if (!scope.bind(key, 'workload', keyAt) || !map || !found) return undefined;
+  const declared = map && readKind(map, keyAt, owner, scope);
+  if (!scope.bind(key, 'workload', keyAt) || !map || !declared) return undefined;
 
-  scope.workloads.set(key, found.definition);
+  scope.workloads.set(key, declared.definition);
   const hostEntry = entryOf(map, 'host');
   if (!hostEntry) {
     scope.report('language/missing-key', { where: owner, key: 'host', example: 'm1' }, keyAt);
@@ -38,20 +38,25 @@ function readWorkload({ key, keyAt, value }: MapEntry, scope: Scope): WorkloadMo
 
   const hosts = hostEntry && readSelector(hostEntry.value, scope);
   const entries = map.entries.filter((entry) => entry.key !== 'workload' && entry.key !== 'host');
-  const source = { owner: `\`${found.name}\``, entries, at: keyAt, beside: ['workload', 'host'] };
-  const { definition } = found;
-  const all = readOptions({ ...definition.options, ...PACE_OPTIONS }, source, scope);
-  if (!hosts || !all) return undefined;
+  const source = {
+    owner: `\`${declared.name}\``,
+    entries,
+    at: keyAt,
+    beside: ['workload', 'host'],
+  };
+  const { definition } = declared;
+  const writtenOptions = readOptions({ ...definition.options, ...PACE_OPTIONS }, source, scope);
+  if (!hosts || !writtenOptions) return undefined;
 
-  const { 'slow-after': slowAfter, ...values } = all;
-  const known = definition.fromCluster?.(values as never, scope.cluster) ?? {};
-  const options = mapValues({ ...known, ...values }, (value, name) =>
+  const { 'slow-after': slowAfter, ...values } = writtenOptions;
+  const clusterDefaults = definition.fromCluster?.(values as never, scope.cluster) ?? {};
+  const options = mapValues({ ...clusterDefaults, ...values }, (value, name) =>
     convertDurationToMillis(definition.options[name], value),
   );
 
   return {
     name: key,
-    workload: found.name,
+    workload: declared.name,
     hosts,
     options,
     ...defaultedOptions(definition.options, entries),
@@ -64,12 +69,12 @@ function readKind(map: MapNode, at: Span, owner: Text, scope: Scope) {
   const { workloads } = scope.registry;
   if (!entryOf(map, 'workload')) {
     const names = [...workloads.keys()];
-    const known =
+    const availableHint =
       names.length === 0
         ? msg`[no-loaded-plugin] none of the loaded plugins defines any`
         : msg`[there-are] available: ${formatList(names)}`;
     const parameters = { where: owner, key: 'workload', example: names[0] ?? 'plugin/name' };
-    return scope.report('language/missing-key', parameters, at, known);
+    return scope.report('language/missing-key', parameters, at, availableHint);
   }
 
   const name = scope.scalarAt(map, 'workload', msg`[name-workload] the name of a workload`);

@@ -17,9 +17,13 @@ export function readCallTrigger(
   scope: Scope,
 ): FaultTrigger | undefined {
   const owner = msg`[fault] the fault \`${name.text}\``;
-  const other = entryOf(map, 'before') ?? entryOf(map, 'after');
-  if (other)
-    scope.report('language/misplaced', { key: other.key, verb: owner, owners: '' }, other.keyAt);
+  const callTrigger = entryOf(map, 'before') ?? entryOf(map, 'after');
+  if (callTrigger)
+    scope.report(
+      'language/misplaced',
+      { key: callTrigger.key, verb: owner, owners: '' },
+      callTrigger.keyAt,
+    );
   if (!entryOf(map, 'process') && !entryOf(map, 'host'))
     scope.report('language/missing-option', { owner, option: 'process' }, name.at);
 
@@ -41,10 +45,10 @@ function checkMethod({ text, at }: ScalarNode, scope: Scope): void {
 }
 
 export function isKnownMethod(method: string, registry: Registry): boolean {
-  const known = declaredMethods(registry);
+  const methods = declaredMethods(registry);
   // A plugin's RPC protocol is only a TypeScript type. Accept any RPC method unless a plugin lists them in `calls`.
-  const isUnlisted = !known.some((name) => name.startsWith(PLUGIN_RPC));
-  return known.includes(method) || (isUnlisted && method.startsWith(PLUGIN_RPC));
+  const isUnlisted = !methods.some((name) => name.startsWith(PLUGIN_RPC));
+  return methods.includes(method) || (isUnlisted && method.startsWith(PLUGIN_RPC));
 }
 
 /** Each method, with and without its protocol. */

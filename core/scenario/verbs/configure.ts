@@ -68,7 +68,7 @@ export const configure = defineVerb({
     const selector = readStepHost(step, scope);
     const wanted = msg`[name-conf-file] the name of a configuration file`;
     const name = scope.scalar(verb.value, '`configure`', wanted);
-    const program = scope.cluster.programs?.find((one) => one.name === name?.text);
+    const program = scope.cluster.programs?.find((candidate) => candidate.name === name?.text);
     const file = program?.name ?? (name && findFile(name, scope));
     if (!file) return undefined;
 
@@ -98,11 +98,12 @@ function changesOf(
   scope: Scope,
 ): MapEntry[] {
   const given = map.entries.filter(({ key }) => [...FILE_KEYS, ...PROGRAM_KEYS].includes(key));
-  const other = formatList(keys, 'or');
-  if (given.length === 0) scope.report('language/needs', { key: verb.key, other }, verb.keyAt);
+  const requiredKeys = formatList(keys, 'or');
+  if (given.length === 0)
+    scope.report('language/needs', { key: verb.key, other: requiredKeys }, verb.keyAt);
   for (const { key, keyAt } of given.filter(({ key }) => !keys.includes(key))) {
     const both = `\`configure: ${formatOneLine(verb.value)}\` and \`${key}\``;
-    scope.report('language/both', { keys: both }, keyAt, msg`[write-one-of] write ${other}`);
+    scope.report('language/both', { keys: both }, keyAt, msg`[write-one-of] write ${requiredKeys}`);
   }
   return keys.flatMap((key) => entryOf(map, key) ?? []);
 }
@@ -135,9 +136,11 @@ function hasKeys({ format }: ConfigurationFile): boolean {
 /** Returns the name of the declared file that has this name or path. */
 function findFile({ text, at }: ScalarNode, scope: Scope): string | undefined {
   const files = [...scope.registry.configurationFiles];
-  const found = files.find(([name, { definition }]) => name === text || definition.path === text);
-  if (found && hasKeys(found[1].definition)) return found[0];
-  if (found) {
+  const declaredFile = files.find(
+    ([name, { definition }]) => name === text || definition.path === text,
+  );
+  if (declaredFile && hasKeys(declaredFile[1].definition)) return declaredFile[0];
+  if (declaredFile) {
     const wanted = msg`[xml-or-properties] an XML or properties file`;
     const parameters = { what: '`configure`', wanted, got: `\`${text}\`` };
     const hint = msg`[change-with-write] change this file with \`write\``;

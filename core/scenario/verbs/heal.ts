@@ -51,9 +51,9 @@ export const heal = defineVerb({
       const parameters = { key: 'roles', verb, owners: '`heal: daemons`' };
       return scope.report('language/misplaced', parameters, entry.keyAt);
     }
-    const known = [...new Set(scope.cluster.hosts.flatMap((host) => host.roles))];
+    const clusterRoles = [...new Set(scope.cluster.hosts.flatMap((host) => host.roles))];
     for (const name of scalarsAt(map, 'roles', scope)) {
-      if (!known.includes(name.text)) reportInvalidChoice(scope, name, known);
+      if (!clusterRoles.includes(name.text)) reportInvalidChoice(scope, name, clusterRoles);
     }
     return { ...value, roles };
   },
@@ -64,7 +64,7 @@ export function readFaultHandle(node: SourceNode, scope: Scope): string | undefi
   if (handle === undefined) return undefined;
   const kind = scope.boundKind(handle);
   if (kind === 'fault') return handle;
-  const other = kind === 'workload' ? msg`[workload] a workload` : msg`[step] a step`;
-  const got = kind === 'run' ? msg`[command] a command` : other;
+  const workloadOrStep = kind === 'workload' ? msg`[workload] a workload` : msg`[step] a step`;
+  const got = kind === 'run' ? msg`[command] a command` : workloadOrStep;
   return scope.report('language/wrong-handle', { name: handle, got }, node.at);
 }

@@ -49,8 +49,8 @@ export function readStepTerminal(
   const hostAt = entryOf(map, 'host')?.value.at;
   if (terminal === undefined || !at) return undefined;
 
-  const known = scope.terminal(terminal);
-  if (known === undefined) {
+  const opened = scope.terminal(terminal);
+  if (opened === undefined) {
     if (!scope.openTerminal(terminal, host, at)) return undefined;
     if (!hostAt) {
       const where = msg`[first-step-terminal] the first step in the terminal \`${terminal}\``;
@@ -64,12 +64,12 @@ export function readStepTerminal(
 
   scope.useTerminal(terminal, at);
   // Report nothing more if the terminal's or this step's host was invalid, since that is already reported.
-  if (!known.host || (hostAt && !host)) return undefined;
-  if (hostAt && host && describeSelector(host) !== describeSelector(known.host)) {
-    const parameters = { name: terminal, host: describeSelector(known.host) };
+  if (!opened.host || (hostAt && !host)) return undefined;
+  if (hostAt && host && describeSelector(host) !== describeSelector(opened.host)) {
+    const parameters = { name: terminal, host: describeSelector(opened.host) };
     return scope.report('language/terminal-elsewhere', parameters, hostAt);
   }
-  return { terminal, host: known.host };
+  return { terminal, host: opened.host };
 }
 
 function isOneHost(host: Selector): boolean {

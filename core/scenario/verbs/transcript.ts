@@ -34,9 +34,9 @@ const PROMPTS: readonly RegExp[] = [
 
 function parsePrompt(line: string) {
   for (const shape of PROMPTS) {
-    const found = shape.exec(line)?.groups;
-    if (!found) continue;
-    const { user = '', host = '', directory = '', text = '' } = found;
+    const promptParts = shape.exec(line)?.groups;
+    if (!promptParts) continue;
+    const { user = '', host = '', directory = '', text = '' } = promptParts;
     return { user, host, directory, text: text.trim() };
   }
   return undefined;
@@ -60,14 +60,14 @@ export const transcript = defineVerb({
 
     const isValid = new MatcherReader(scope).checkTemplate(node);
     const lines = linesOf(node);
-    const first = lines.find(({ text }) => text.trim() !== '');
-    if (!first || !parsePrompt(first.text)) {
+    const firstLine = lines.find(({ text }) => text.trim() !== '');
+    if (!firstLine || !parsePrompt(firstLine.text)) {
       const example = `root@${scope.hosts[0] ?? 'm1'}:~# hostname`;
-      return scope.report('language/no-prompt', { example }, first?.at ?? node.at);
+      return scope.report('language/no-prompt', { example }, firstLine?.at ?? node.at);
     }
 
     const commands: (PastedCommand | undefined)[] = [];
-    for (let at = lines.indexOf(first); at < lines.length; ) {
+    for (let at = lines.indexOf(firstLine); at < lines.length; ) {
       const end = nextPrompt(lines, at);
       commands.push(readCommand(lines.slice(at, end), scope));
       at = end;

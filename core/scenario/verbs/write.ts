@@ -80,8 +80,8 @@ function isTarget({ text, at }: ScalarNode, fromConf: boolean, scope: Scope): bo
     return false;
   }
 
-  const known = msg`[cluster-files] available files: ${formatList([...files])}`;
-  const hint = declared ? undefined : (didYouMean(name, files) ?? known);
+  const availableHint = msg`[cluster-files] available files: ${formatList([...files])}`;
+  const hint = declared ? undefined : (didYouMean(name, files) ?? availableHint);
   scope.report('cluster/no-conf', { name }, at, hint);
   return false;
 }

@@ -51,21 +51,21 @@ export function setXmlProperty(text: string, names: readonly string[], value: st
   const read = readHadoopXml(text);
   if ('failure' in read || read.end === undefined) return writeHadoopXml([[key, value]]);
 
-  const all = propertyElements(text).flatMap((property) => {
+  const properties = propertyElements(text).flatMap((property) => {
     const [name, value] = [childNamed(property, 'name'), childNamed(property, 'value')];
     return name && value ? [{ property, name, value }] : [];
   });
-  const own = all.filter(({ name }) => names.includes(name.text.trim()));
-  if (own.length > 0) {
+  const matching = properties.filter(({ name }) => names.includes(name.text.trim()));
+  if (matching.length > 0) {
     const element = `<value>${escapeXml(value)}</value>`;
-    return own.reduceRight(
+    return matching.reduceRight(
       (all, property) => replaceRange(all, property.value.start, property.value.end, element),
       text,
     );
   }
 
   const lineEnd = detectLineEnding(text);
-  const last = all.at(-1);
+  const last = properties.at(-1);
   const gapBefore = (at: number) => /(\r?\n)?[ \t]*$/.exec(text.slice(0, at))?.[0] ?? '';
   const outer = last ? gapBefore(last.property.start) : `${lineEnd}  `;
   const inner = last ? gapBefore(last.name.start) : `${lineEnd}    `;

@@ -93,9 +93,9 @@ function readIncluding(
     const visit = (element: XmlElement): void => {
       if (isInclude(element)) {
         const at = place(element.start);
-        const found = include && includedIn(element, at, include, inclusions);
-        if (found) {
-          for (const property of found) properties.push(property);
+        const includedProperties = include && includedIn(element, at, include, inclusions);
+        if (includedProperties) {
+          for (const property of includedProperties) properties.push(property);
           return;
         }
         if (!include) includes.push(at);
@@ -144,17 +144,17 @@ function includedIn(
   inclusions: Inclusions,
 ): readonly XmlProperty[] | undefined {
   const href = element.attributes.href ?? '';
-  const found = include(href);
-  if (!found) {
+  const includedFile = include(href);
+  if (!includedFile) {
     if (childElements(element).some(({ name }) => /(^|:)fallback$/.test(name))) return undefined;
     const why = `Fetch fail on include for '${href}' with no fallback`;
     throw new ReadFailure({ ...at, why, missing: href });
   }
-  if (inclusions.open.includes(found.text))
+  if (inclusions.open.includes(includedFile.text))
     throw new ReadFailure({ ...at, why: `${href} includes itself` });
 
   checkLimit('xmlIncludes', ++inclusions.count, () => at);
-  const read = readIncluding(found.text, found.include, inclusions);
+  const read = readIncluding(includedFile.text, includedFile.include, inclusions);
   if ('failure' in read) {
     throw new ReadFailure({ ...at, why: `${href}: ${read.failure.why}` });
   }
@@ -251,10 +251,10 @@ function propertyOf(element: XmlElement, text: string, place: PositionLookup): X
 /** Offset of the first word in an element, or of the element if it is empty. */
 function textStart(element: XmlElement | undefined, text: string): number | undefined {
   if (!element) return undefined;
-  const first = element.children.find((child: XmlNode) => child instanceof XmlText);
-  if (!first || first instanceof XmlCdata) return element.start;
-  const blank = /^\s*/.exec(text.slice(first.start, first.end))?.[0].length ?? 0;
-  return first.start + blank < first.end ? first.start + blank : element.start;
+  const firstText = element.children.find((child: XmlNode) => child instanceof XmlText);
+  if (!firstText || firstText instanceof XmlCdata) return element.start;
+  const blank = /^\s*/.exec(text.slice(firstText.start, firstText.end))?.[0].length ?? 0;
+  return firstText.start + blank < firstText.end ? firstText.start + blank : element.start;
 }
 
 const HEAD = `<?xml version="1.0" encoding="UTF-8"?>

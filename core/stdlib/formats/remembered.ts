@@ -9,21 +9,21 @@ const MAX_TOTAL_LENGTH = 4_000_000;
 
 /** @param read a pure function; callers must not modify its result */
 export function remembered<T>(read: (text: string) => T): (text: string) => T {
-  const known = new Map<string, T>();
+  const cache = new Map<string, T>();
   let totalLength = 0;
   return (text) => {
-    const found = known.get(text);
-    if (found !== undefined) return found;
+    const cached = cache.get(text);
+    if (cached !== undefined) return cached;
 
     const result = read(text);
     totalLength += text.length;
 
-    if (known.size >= MAX_TEXTS || totalLength > MAX_TOTAL_LENGTH) {
-      known.clear();
+    if (cache.size >= MAX_TEXTS || totalLength > MAX_TOTAL_LENGTH) {
+      cache.clear();
       totalLength = text.length;
     }
 
-    known.set(text, result);
+    cache.set(text, result);
     return result;
   };
 }

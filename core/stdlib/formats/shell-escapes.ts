@@ -84,11 +84,11 @@ export function readEscape(source: string, position: number, style: Style): Deco
 
   for (const [pattern, base] of numbers) {
     pattern.lastIndex = position;
-    const found = pattern.exec(source);
-    if (!found) continue;
-    const code = Number.parseInt(found[1] || '0', base);
+    const match = pattern.exec(source);
+    if (!match) continue;
+    const code = Number.parseInt(match[1] || '0', base);
     const text = /u/i.test(char) ? toCharacter(code) : byteCharacter(code & 0xff);
-    return { text, end: position + found[0].length };
+    return { text, end: position + match[0].length };
   }
 
   return { text: `\\${char}`, end: position + 1 };

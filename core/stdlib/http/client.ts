@@ -115,8 +115,8 @@ export function exchange(sys: System, target: HttpTarget, request: HttpCall): Pr
       request.onOpen?.();
       attempt.sent(connection.remote);
       if (request.call) sys.beginCall(request.call, connection);
-      const first = request.onContinue ? new Uint8Array(0) : body;
-      connection.write(writeMessage(`${method} ${target.path} HTTP/1.1`, headers, first));
+      const initialBody = request.onContinue ? new Uint8Array(0) : body;
+      connection.write(writeMessage(`${method} ${target.path} HTTP/1.1`, headers, initialBody));
       waitForBytes();
     };
     connection.onData = (bytes) => {

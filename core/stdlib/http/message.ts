@@ -71,7 +71,7 @@ export class MessageReader {
     this.chunks.push(bytes);
     this.length += bytes.length;
 
-    const known = this.head;
+    const earlierHead = this.head;
     this.head ??= this.readHead();
     if (!this.head) return undefined;
 
@@ -80,13 +80,13 @@ export class MessageReader {
 
     const content = this.hasBody(first) ? this.readBody(headers, end) : NO_BODY;
     if (!content) {
-      if (!known) this.options.onHead?.(headers);
+      if (!earlierHead) this.options.onHead?.(headers);
       return undefined;
     }
 
-    const rest = end + content.size;
-    this.chunks = [this.all().slice(rest)];
-    this.length -= rest;
+    const messageEnd = end + content.size;
+    this.chunks = [this.all().slice(messageEnd)];
+    this.length -= messageEnd;
     this.searched = 0;
     this.head = undefined;
     return { head, first, headers, body: content.body };
@@ -127,15 +127,15 @@ export class MessageReader {
     if (blank < 0) return undefined;
 
     const end = blank + BLANK_LINE.length;
-    const all = decoder.decode(bytes.subarray(0, end));
-    const [first = '', ...lines] = all.slice(0, -BLANK_LINE.length).split('\r\n');
+    const headText = decoder.decode(bytes.subarray(0, end));
+    const [first = '', ...lines] = headText.slice(0, -BLANK_LINE.length).split('\r\n');
 
     const headers = new Map<string, string>();
     for (const line of lines) {
       const colon = line.indexOf(':');
       headers.set(line.slice(0, colon).toLowerCase(), line.slice(colon + 1).trim());
     }
-    return { head: all, first, headers, end };
+    return { head: headText, first, headers, end };
   }
 
   private all(): Uint8Array {

@@ -199,9 +199,9 @@ function encodeResponse(
   };
 
   // Collapse line breaks, since the reason phrase may be a multi-line exception message.
-  const first = `HTTP/1.1 ${status} ${reason.replaceAll(/[\r\n]+/g, ' ')}`;
+  const statusLine = `HTTP/1.1 ${status} ${reason.replaceAll(/[\r\n]+/g, ' ')}`;
   return {
-    bytes: writeMessage(first, headers, method === 'HEAD' ? NO_BYTES : content),
+    bytes: writeMessage(statusLine, headers, method === 'HEAD' ? NO_BYTES : content),
     closes:
       clientCloses || serverCloses || (version === 'HTTP/1.0' && connectionHeader !== 'keep-alive'),
   };

@@ -40,8 +40,8 @@ export function noteIfRealAttribute(sys: System, modelerType: string, attribute:
 }
 
 function realAttributesOf(modelerType: string): string[] {
-  const found = Object.entries(REAL_ATTRIBUTES).find(([start]) => modelerType.startsWith(start));
-  return found?.[1].split(/\s+/) ?? [];
+  const bean = Object.entries(REAL_ATTRIBUTES).find(([start]) => modelerType.startsWith(start));
+  return bean?.[1].split(/\s+/) ?? [];
 }
 
 function noteAbsent(sys: System, attribute: string): void {

@@ -56,9 +56,9 @@ export function javaStart(
   directories: readonly string[] = [],
 ): JavaStart {
   const refusals = releases.map((release) => refusalsOf(words, release));
-  if (refusals.every((own) => own.length > 0)) {
+  if (refusals.every((errors) => errors.length > 0)) {
     const isShared = ({ output }: Refusal) =>
-      refusals.every((own) => own.some((other) => other.output === output));
+      refusals.every((errors) => errors.some((other) => other.output === output));
     return { starts: false, output: (refusals.flat().find(isShared) ?? refusals[0]![0]!).output };
   }
 
@@ -87,7 +87,7 @@ export function javaStartError(
 
 function refusalsOf(words: readonly string[], release: number): Refusal[] {
   const isLenient = isOn('IgnoreUnrecognizedVMOptions', words);
-  const ofWords = words.flatMap((word, at) => {
+  const wordErrors = words.flatMap((word, at) => {
     const error =
       sizeError(word) ?? (isLenient ? undefined : flagError(word, words.slice(0, at), release));
     return error ? { word, output: `${error}\n${NOT_CREATED}` } : [];
@@ -102,7 +102,7 @@ function refusalsOf(words: readonly string[], release: number): Refusal[] {
   const heapError = heapFlagError(words.join(' '));
 
   return compact([
-    ...ofWords,
+    ...wordErrors,
     (bytesOf(stack) || MIN_STACK_BYTES) < MIN_STACK_BYTES && {
       word: stack,
       output: `The Java thread stack size specified is too small. Specify at least 136k\n${NOT_CREATED}`,

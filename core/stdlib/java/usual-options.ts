@@ -109,7 +109,8 @@ function isInRange(name: string, amount: number | undefined): boolean {
 
 /** The default of `ParallelGCThreads` depends on the processors, so it may be as low as 1. */
 function isInOrder(name: string, words: readonly string[]): boolean {
-  const given = (flag: string) => amountOf(words.findLast((own) => own.startsWith(`-XX:${flag}=`)));
+  const given = (flag: string) =>
+    amountOf(words.findLast((word) => word.startsWith(`-XX:${flag}=`)));
   const [lower, upper] = ORDERED.find((pair) => pair.some((flag) => flag === name)) ?? [];
   if (!lower || !upper) return true;
   return (given(lower) ?? 0) <= (given(upper) ?? (upper === 'ParallelGCThreads' ? 1 : 100));

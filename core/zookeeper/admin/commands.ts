@@ -169,24 +169,24 @@ function setTraceMask(clients: ConnectedClients, text: string | undefined): obje
 
 /** This server's `server.N` entry, with the client address that it actually listens on. */
 function ownSpec({ config, peer }: ConnectedClients): ServerSpec | undefined {
-  const own = peer?.membership.current.member(peer.sid);
-  if (own === undefined || config.clientPort === 0) return own;
+  const member = peer?.membership.current.member(peer.sid);
+  if (member === undefined || config.clientPort === 0) return member;
   const { clientPort, clientPortAddress = '0.0.0.0' } = config;
-  return { ...own, clientPort, clientAddress: clientPortAddress };
+  return { ...member, clientPort, clientAddress: clientPortAddress };
 }
 
 function zabState(server: ZooKeeperServer | undefined, clients: ConnectedClients): object {
-  const own = ownSpec(clients);
-  if (server === undefined || own === undefined) return { voting: false, zabstate: '' };
+  const member = ownSpec(clients);
+  if (server === undefined || member === undefined) return { voting: false, zabstate: '' };
 
   const zxid = server.db.lastZxid;
   return {
-    myid: own.sid,
+    myid: member.sid,
     is_leader: server.mode === 'leader',
-    quorum_address: addressesJson(own.host, own.quorumPort),
-    election_address: addressesJson(own.host, own.electionPort),
-    client_address: clientAddress(own),
-    voting: own.role === 'participant',
+    quorum_address: addressesJson(member.host, member.quorumPort),
+    election_address: addressesJson(member.host, member.electionPort),
+    client_address: clientAddress(member),
+    voting: member.role === 'participant',
     last_zxid: `0x${zxid.toString(16)}`,
     zab_epoch: zxid >> 32n,
     zab_counter: zxid & 0xffff_ffffn,

@@ -25,19 +25,19 @@ export async function connect(
 ): Promise<Client> {
   const { timeout, waitMs } = options;
   // The options of the constructor work here too, except that sessions are always renewed.
-  const others = Object.entries(options).filter(([name, value]) =>
+  const constructorOptions = Object.entries(options).filter(([name, value]) =>
     name === 'renew' ? value === true : OPTIONS_OF.ZooKeeper.includes(name),
   );
   checkOptions(
     sys,
     'connect',
     options,
-    unique([...OPTIONS_OF.connect, ...others.map(([name]) => name)]),
+    unique([...OPTIONS_OF.connect, ...constructorOptions.map(([name]) => name)]),
   );
 
   const servers = typeof quorum === 'string' ? quorum : quorum.join(',');
   const client = new Client(sys, servers, {
-    ...Object.fromEntries(others),
+    ...Object.fromEntries(constructorOptions),
     ...(timeout !== undefined && { timeoutMs: timeout }),
     renew: true,
   });
@@ -82,8 +82,8 @@ export class Client extends ZooKeeper {
         if (options.mode !== 'ephemeral' || !isOutcomeUnknown(error) || this.isClosed) throw error;
         if (is(error, 'sessionExpired')) continue;
       }
-      const found = await statAfterSync(this, path);
-      if (found) return found.ephemeralOwner === this.sessionId ? found : undefined;
+      const existing = await statAfterSync(this, path);
+      if (existing) return existing.ephemeralOwner === this.sessionId ? existing : undefined;
     }
   }
 

@@ -84,12 +84,12 @@ export function setWatchesPackets(
   chroot: string,
   relativeZxid: bigint,
 ): ClientPacket[] {
-  const all = WATCH_TABLES.flatMap((table) =>
+  const watchedPaths = WATCH_TABLES.flatMap((table) =>
     watches.paths(table).map((path) => ({ table, path: withChroot(chroot, path) })),
   );
 
   const packets: ClientPacket[] = [];
-  for (let at = 0; at < all.length; ) {
+  for (let at = 0; at < watchedPaths.length; ) {
     const lists: Record<WatchTableName, string[]> = {
       data: [],
       exists: [],
@@ -98,8 +98,8 @@ export function setWatchesPackets(
       recursive: [],
     };
 
-    for (let length = 0; length < SET_WATCHES_MAX_LENGTH && at < all.length; at++) {
-      const { table, path } = all[at] as (typeof all)[number];
+    for (let length = 0; length < SET_WATCHES_MAX_LENGTH && at < watchedPaths.length; at++) {
+      const { table, path } = watchedPaths[at] as (typeof watchedPaths)[number];
       lists[table].push(path);
       length += path.length;
     }

@@ -94,8 +94,8 @@ export class Watches {
   remove(unwatch: Unwatch, err: number): RemoveResult {
     const toNotify = new Map<number, Set<Watcher>>();
     const { path, watcher, kind, local } = unwatch;
-    const found = TABLES_TO_CHECK[kind].some((table) => this.#has(table, path, watcher));
-    if (!found) return { err: Code.noWatcher, toNotify };
+    const isRegistered = TABLES_TO_CHECK[kind].some((table) => this.#has(table, path, watcher));
+    if (!isRegistered) return { err: Code.noWatcher, toNotify };
     if (err !== Code.ok && !local) return { err, toNotify };
     for (const table of TABLES_TO_CLEAR[kind]) {
       const type = REMOVED_EVENT[table];
@@ -130,8 +130,8 @@ export class Watches {
    */
   trigger({ type, path }: WatchedEvent): Set<Watcher> {
     if (path === null) {
-      const all = Object.values(this.#tables).flatMap((table) => [...table.values()]);
-      return new Set(all.flatMap((watchers) => [...watchers]));
+      const watcherSets = Object.values(this.#tables).flatMap((table) => [...table.values()]);
+      return new Set(watcherSets.flatMap((watchers) => [...watchers]));
     }
     const tables = TRIGGERED_TABLES[type];
     if (tables === undefined) return new Set();

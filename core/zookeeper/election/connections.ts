@@ -63,8 +63,8 @@ export class ElectionConnections {
   }
 
   start(attempt = 1): void {
-    const own = this.members.self;
-    if (!own) return;
+    const self = this.members.self;
+    if (!self) return;
     if (this.handshakeLimit.ms < 0) {
       // Java refuses a negative time-out on each socket, so this server never exchanges a vote.
       this.isStopped = true;
@@ -82,12 +82,12 @@ export class ElectionConnections {
     }
 
     try {
-      const address = this.config.quorumListenOnAllIPs ? undefined : own.host;
-      this.listener = this.net.listen(own.electionPort, (tcp) => this.accept(tcp), { address });
+      const address = this.config.quorumListenOnAllIPs ? undefined : self.host;
+      this.listener = this.net.listen(self.electionPort, (tcp) => this.accept(tcp), { address });
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
 
-      const text = `Exception while listening to address ${javaAddress(this.sys, own.host, own.electionPort)}`;
+      const text = `Exception while listening to address ${javaAddress(this.sys, self.host, self.electionPort)}`;
       const place = 'QuorumCnxManager$Listener$ListenerHandler';
       this.logger.error(place, text, bindError(error));
 
@@ -96,7 +96,7 @@ export class ElectionConnections {
         const hint = 'Use zookeeper.electionPortBindRetry property to increase retry count.';
         this.logger.error(
           place,
-          `Leaving listener thread for address ${own.host}:${own.electionPort} after ${attempt} errors. ${hint}`,
+          `Leaving listener thread for address ${self.host}:${self.electionPort} after ${attempt} errors. ${hint}`,
         );
         this.sys.exit(Exit.electionPortInUse);
       }

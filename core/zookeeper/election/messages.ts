@@ -115,17 +115,17 @@ export class Deframer {
 
   /** Returns the complete payloads, or `'invalid'` (close the connection) for a length <= 0 or above 512 KiB. */
   push(bytes: Uint8Array): Uint8Array[] | 'invalid' {
-    const all = concatBytes([this.rest, bytes]);
+    const buffered = concatBytes([this.rest, bytes]);
     const payloads: Uint8Array[] = [];
     let at = 0;
-    while (all.length - at >= 4) {
-      const length = view(all).getInt32(at);
+    while (buffered.length - at >= 4) {
+      const length = view(buffered).getInt32(at);
       if (length <= 0 || length > PACKET_MAX_BYTES) return 'invalid';
-      if (all.length - at - 4 < length) break;
-      payloads.push(all.subarray(at + 4, at + 4 + length));
+      if (buffered.length - at - 4 < length) break;
+      payloads.push(buffered.subarray(at + 4, at + 4 + length));
       at += 4 + length;
     }
-    this.rest = all.subarray(at);
+    this.rest = buffered.subarray(at);
     return payloads;
   }
 }

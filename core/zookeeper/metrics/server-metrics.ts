@@ -47,17 +47,17 @@ export function serverMetrics(): ServerMetrics {
   }
 
   const named = Object.entries(metrics);
-  const all = named.map(([, metric]) => metric);
+  const metricList = named.map(([, metric]) => metric);
 
   // V8 has turned `metrics` into a hash table. The copy has fields, which are much faster to read.
   return {
     ...(metrics as unknown as Metrics),
     *lines() {
-      for (const metric of all) yield* metric.lines();
+      for (const metric of metricList) yield* metric.lines();
     },
     all: () => named,
     reset() {
-      for (const metric of all) metric.reset();
+      for (const metric of metricList) metric.reset();
     },
   };
 }

@@ -82,8 +82,8 @@ export const MultiRequest: Codec<readonly MultiOperation[]> = {
     const operations: MultiOperation[] = [];
     for (let type = readHeader(input); type !== undefined; type = readHeader(input)) {
       const operation = readOperation(input, type);
-      const first = operations[0] ?? operation;
-      if (isReadOperation(first) !== isReadOperation(operation)) {
+      const firstOperation = operations[0] ?? operation;
+      if (isReadOperation(firstOperation) !== isReadOperation(operation)) {
         throw new JuteError('Mixing different kind of ops');
       }
       operations.push(operation);

@@ -36,6 +36,6 @@ export function nextLeader(leader: ServerSpec, change: AckSet, later: readonly A
     );
     return end < 0 ? later.length : end;
   };
-  const others = members.voters.filter((sid) => sid !== leader.sid && change.acks.has(sid));
-  return others.sort((a, b) => consecutiveAcks(b) - consecutiveAcks(a) || a - b)[0] as number;
+  const candidates = members.voters.filter((sid) => sid !== leader.sid && change.acks.has(sid));
+  return candidates.sort((a, b) => consecutiveAcks(b) - consecutiveAcks(a) || a - b)[0] as number;
 }

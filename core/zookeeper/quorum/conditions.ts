@@ -22,16 +22,16 @@ export const WAITING_FOR_DISK: Condition = {
 
 export function looking(tally: VoteTally, members: QuorumMembership): Condition {
   const what = msg`[zookeeper-looking] is looking for a leader`;
-  const own = members.isVoter(members.sid)
+  const condition = members.isVoter(members.sid)
     ? (lacksQuorum(what, tally.support) ?? { message: what })
     : {
         message: msg`[zookeeper-looking-without-vote] is looking for a leader, and has no vote itself`,
       };
   const report = tally.reportOfLeader;
-  if (!report) return own;
+  if (!report) return condition;
   const [from, leader] = [report.sid, report.leader].map((sid) => members.member(sid)?.host ?? sid);
   const reported = msg`[zookeeper-reported-leader] ; ${from} last reported that ${leader} leads`;
-  return { ...own, message: concat`${own.message}${reported}` };
+  return { ...condition, message: concat`${condition.message}${reported}` };
 }
 
 export function awaitingFollowers(

@@ -223,8 +223,10 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
 
   private synchronise(handler: LearnerHandler): void {
     const plan = planLearnerSync(this.parts, handler.sid, handler.lastZxid);
-    const rest = handler.isObserver ? undefined : this.broadcast?.outstandingAfter(plan.upTo);
-    handler.synchronise(plan, rest ?? [], this.epochZxid);
+    const outstanding = handler.isObserver
+      ? undefined
+      : this.broadcast?.outstandingAfter(plan.upTo);
+    handler.synchronise(plan, outstanding ?? [], this.epochZxid);
     handler.isForwarding = true;
   }
 
@@ -263,8 +265,8 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
     this.quorumTimer?.cancel();
     this.snapshot();
 
-    const first = this.epochZxid | initialCounter(sys, config.initialZxid);
-    const start = mutant(sys, 'reuse-zxid') ? db.lastZxid - 1n : first;
+    const firstZxid = this.epochZxid | initialCounter(sys, config.initialZxid);
+    const start = mutant(sys, 'reuse-zxid') ? db.lastZxid - 1n : firstZxid;
     const history = { zxid: db.lastZxid, tree: db.tree.digest };
     const quorum = (config.reconfigEnabled ? membership.lastSeen : membership.current).minimum;
     sys.observe('zookeeper/established', { epoch: this.epoch, quorum, ...history });

@@ -62,10 +62,10 @@ export class LearnerServer extends ZooKeeperServer {
 
     const swapped = mutant(this.sys, 'commit-out-of-order') && this.proposals.length > 1;
     const request = swapped ? this.proposals.splice(1, 1)[0] : this.proposals.shift();
-    const found = request?.entry?.zxid;
-    const isExpected = found === zxid || mutant(this.sys, 'commit-out-of-order');
+    const pendingZxid = request?.entry?.zxid;
+    const isExpected = pendingZxid === zxid || mutant(this.sys, 'commit-out-of-order');
     if (request === undefined || !isExpected) {
-      const pending = found === undefined ? 'none' : `0x${found.toString(16)}`;
+      const pending = pendingZxid === undefined ? 'none' : `0x${pendingZxid.toString(16)}`;
       const text = `Committing zxid 0x${zxid.toString(16)} but next pending txn ${pending}`;
       this.logger.error('FollowerZooKeeperServer', text);
       this.sys.exit(Exit.unmatchedCommit);

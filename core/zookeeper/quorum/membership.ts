@@ -64,8 +64,8 @@ export class QuorumMembership {
 
   /** Hosts of the other voters. */
   get otherVoters(): readonly string[] {
-    const others = this.voters.filter((sid) => sid !== this.sid);
-    return others.flatMap((sid) => this.member(sid)?.host ?? []);
+    const otherVoters = this.voters.filter((sid) => sid !== this.sid);
+    return otherVoters.flatMap((sid) => this.member(sid)?.host ?? []);
   }
 
   isVoter(sid: number): boolean {

@@ -41,8 +41,8 @@ export function createMasterPicker(
   return (members, leader) => {
     if (port <= 0 || members.voters.length === 0)
       return { source: quorumAddressOf(members, leader), delayMs: observerReconnectDelayMs };
-    const ofMembers = attempts.get(members) ?? rounds(members);
-    attempts.set(members, ofMembers);
-    return ofMembers.next().value;
+    const rotation = attempts.get(members) ?? rounds(members);
+    attempts.set(members, rotation);
+    return rotation.next().value;
   };
 }

@@ -94,16 +94,17 @@ export class Reconfiguration {
     sys.observe('zookeeper/reconfigured', { version, voters: voters.join(','), quorum });
     restartElection?.();
 
-    const own = next.member(membership.sid);
+    const self = next.member(membership.sid);
     try {
-      if (own?.clientPort !== undefined) this.clientPort.moveTo(own.clientPort, own.clientAddress);
+      if (self?.clientPort !== undefined)
+        this.clientPort.moveTo(self.clientPort, self.clientAddress);
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
       logger.error('NIOServerCnxnFactory', `Error reconfiguring client port: ${error.message}`);
     }
 
     if (membership.isObserver !== isObserver) {
-      logger.info('QuorumPeer', `Becoming ${ROLE_TEXTS[own?.role ?? 'none']}`);
+      logger.info('QuorumPeer', `Becoming ${ROLE_TEXTS[self?.role ?? 'none']}`);
     }
     return true;
   }

@@ -56,9 +56,9 @@ export function planSync(history: LeaderHistory, peer: bigint): SyncPlan {
   const { lastProcessed, committed } = history;
   if (peer === lastProcessed) return { method: 'DIFF', zxid: peer, entries: [], upTo: peer };
   const upTo = committed.at(-1)?.zxid ?? lastProcessed;
-  const known = historySince(history, peer);
-  const entries = known?.filter(({ zxid }) => zxid > peer) ?? [];
-  const shared = known && lastSharedZxid(known, peer, upTo);
+  const retained = historySince(history, peer);
+  const entries = retained?.filter(({ zxid }) => zxid > peer) ?? [];
+  const shared = retained && lastSharedZxid(retained, peer, upTo);
   if (shared === undefined)
     return { method: 'SNAP', zxid: lastProcessed, entries: [], upTo: lastProcessed };
   assert(shared <= peer, 'a learner has the zxid from which it is synchronized');

@@ -19,9 +19,9 @@ type Directives = ReadonlyMap<string, string>;
 /** Parses directives such as `realm="…",nonce="…"`. Quotes are optional, and the last duplicate wins. */
 export function parseDirectives(token: Uint8Array): Directives {
   const text = new TextDecoder().decode(token);
-  const found = text.matchAll(/([\w-]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^,\s]*))/g);
+  const matches = text.matchAll(/([\w-]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^,\s]*))/g);
   return new Map(
-    [...found].map(([, key = '', quoted, plain = '']) => {
+    [...matches].map(([, key = '', quoted, plain = '']) => {
       return [key.toLowerCase(), quoted?.replace(/\\(.)/g, '$1') ?? plain];
     }),
   );

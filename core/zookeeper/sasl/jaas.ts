@@ -105,16 +105,16 @@ class Parser {
   private unexpected(wanted: string): JaasError {
     const { kind, text, line } = this.next;
     if (kind === 'end') return problem(`expected [${wanted}], read [end of file]`);
-    const found = kind === 'sign' ? '' : `, found [${text ?? 'null'}]`;
-    return problem(`Line ${line}: expected [${wanted}]${found}`);
+    const foundClause = kind === 'sign' ? '' : `, found [${text ?? 'null'}]`;
+    return problem(`Line ${line}: expected [${wanted}]${foundClause}`);
   }
 
   /** Replaces `${name}` with the value of a JVM property. */
   private expand(value: string): string {
     return value.replace(/\$\{([^}]*)\}/g, (_, name: string) => {
-      const known = name === '/' ? '/' : this.properties.get(name);
-      if (known === undefined) throw new JaasError(`unable to expand property ${name}`);
-      return known;
+      const expansion = name === '/' ? '/' : this.properties.get(name);
+      if (expansion === undefined) throw new JaasError(`unable to expand property ${name}`);
+      return expansion;
     });
   }
 }

@@ -28,10 +28,10 @@ export function readJaas(
   properties: ReadonlyMap<string, string>,
 ): JaasConfig {
   try {
-    const own = [['user.name', sys.user] as const, ...properties];
+    const systemProperties = [['user.name', sys.user] as const, ...properties];
     const file = path.replace(/^=?(file:\/*(?=\/))?/, '');
     const text = sys.disk.readText(file.startsWith('/') ? file : `${sys.cwd}/${file}`);
-    return parseJaas(text, new Map(own));
+    return parseJaas(text, new Map(systemProperties));
   } catch (error) {
     if (!(error instanceof SystemError)) throw error;
     throw new JaasError(`${path} (${ERRNO_TEXT[error.code]})`);

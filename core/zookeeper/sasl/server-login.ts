@@ -62,9 +62,9 @@ export class ServerLogin {
 
   private passwordOf(user: string, options: ReadonlyMap<string, string>): string | undefined {
     const key = 'zookeeper.SASLAuthenticationProvider.superPassword';
-    const found =
+    const password =
       (user === 'super' ? this.properties.get(key) : undefined) ?? options.get(`user_${user}`);
-    if (found !== undefined) return found;
+    if (password !== undefined) return password;
     const text = `User '${user}' not found in list of DIGEST-MD5 authenticateable users.`;
     this.logger.warn('SaslServerCallbackHandler', text);
     return undefined;

@@ -87,9 +87,12 @@ export class ClientPort {
   private limitExceeded(address: string): string | undefined {
     const { config, connections, logger } = this.clients;
     const { maxCnxns, maxClientCnxns } = config;
-    const all = connections.size;
+    const connectionCount = connections.size;
     if (this.isFull) {
-      logger.error('ServerCnxnFactory', `Too many connections ${all} - max is ${maxCnxns}`);
+      logger.error(
+        'ServerCnxnFactory',
+        `Too many connections ${connectionCount} - max is ${maxCnxns}`,
+      );
       return `max allowed is ${maxCnxns}`;
     }
     return this.isFullFor(address) ? `from /${address} - max is ${maxClientCnxns}` : undefined;

@@ -40,9 +40,9 @@ export function systemProperties(
   sys: System,
   config: QuorumConfig,
 ): readonly (readonly [string, string])[] {
-  const own = environment(sys).filter(([key]) =>
+  const builtIn = environment(sys).filter(([key]) =>
     /^(?:java|os\.(?:name|arch|version)|user)/.test(key),
   );
-  const all = new Map([...own, ['file.encoding', 'UTF-8'], ...config.jvmProperties]);
-  return [...all].sort(([a], [b]) => (a < b ? -1 : 1));
+  const properties = new Map([...builtIn, ['file.encoding', 'UTF-8'], ...config.jvmProperties]);
+  return [...properties].sort(([a], [b]) => (a < b ? -1 : 1));
 }

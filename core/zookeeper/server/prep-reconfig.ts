@@ -130,18 +130,18 @@ function sidOf(text: string): number {
 
 /** Whether two servers share an address. Wildcard and loopback addresses do not count. */
 function sharesAddress(a: ServerSpec, b: ServerSpec): boolean {
-  const others = new Set(addressesOf(b));
-  return addressesOf(a).some((address) => others.has(address));
+  const taken = new Set(addressesOf(b));
+  return addressesOf(a).some((address) => taken.has(address));
 }
 
 function addressesOf({ host, quorumPort, electionPort, clientAddress, clientPort }: ServerSpec) {
   const client = clientAddress ?? '0.0.0.0';
-  const all: [string, number | undefined][] = [
+  const endpoints: [string, number | undefined][] = [
     [host, quorumPort],
     [host, electionPort],
     [client, clientPort],
   ];
-  return all
+  return endpoints
     .filter(([name, port]) => port !== undefined && !/^(0\.0\.0\.0|::|localhost$|127\.)/.test(name))
     .map(([name, port]) => `${name}:${port}`);
 }

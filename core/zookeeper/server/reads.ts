@@ -218,9 +218,9 @@ export class ReadReply {
   /** Lists the calling session's ephemeral nodes. The prefix is matched as a string, not by path component. */
   private getEphemerals(): void {
     const prefix = this.input.string() ?? '';
-    const all = this.tree.ephemeralsOf(this.request.session).list();
+    const ephemerals = this.tree.ephemeralsOf(this.request.session).list();
     const isAll = prefix.trim() === '' || prefix.trim() === '/';
-    this.output.strings(isAll ? all : all.filter((path) => path.startsWith(prefix)));
+    this.output.strings(isAll ? ephemerals : ephemerals.filter((path) => path.startsWith(prefix)));
   }
 
   /** Counts descendants. The node count includes the root twice, so ZooKeeper subtracts 2 for "/", but 1 for "". */

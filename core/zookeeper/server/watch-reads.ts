@@ -69,9 +69,9 @@ export function checkWatches(tree: DataTree, request: PathTypeRequest): void {
   const { path } = request;
   if (path === null) throw new JuteError(NULL_FIELD);
   const { children, data } = tablesOf(request.type);
-  const found =
+  const hasWatch =
     (children && isWatched(tree.childWatches, path)) || (data && isWatched(tree.dataWatches, path));
-  if (!found) throw new KeeperError(Code.noWatcher, path);
+  if (!hasWatch) throw new KeeperError(Code.noWatcher, path);
 }
 
 /** Whether the path is watched. Like ZooKeeper, throws if the path has no slash and any recursive watch exists. */

@@ -252,8 +252,8 @@ export class Database {
   proposalsFromLog(zxid: bigint): TxnLogEntry[] {
     const newest = this.snapshots().at(-1);
     const limit = newest ? this.sys.disk.stat(newest.path).size * SNAPSHOT_SIZE_FACTOR : 0;
-    const first = this.log.firstZxid();
-    if (first === undefined || first > zxid) return [];
+    const firstZxid = this.log.firstZxid();
+    if (firstZxid === undefined || firstZxid > zxid) return [];
     const entries: TxnLogEntry[] = [];
     let size = 0;
     for (const entry of this.log.from(zxid)) {

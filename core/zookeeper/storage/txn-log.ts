@@ -53,16 +53,16 @@ export class TxnLog {
    * @throws SystemError ENOSPC or EIO. The file's content is then unknown, so the process must exit.
    */
   append(entries: readonly TxnLogEntry[]): void {
-    const first = entries[0];
-    if (first === undefined) return;
+    const firstEntry = entries[0];
+    if (firstEntry === undefined) return;
 
     const output = this.output;
     if (this.current === undefined) {
       assert(
-        first.zxid === readEntryZxid(first.bytes),
+        firstEntry.zxid === readEntryZxid(firstEntry.bytes),
         'a log file is named after its first record',
       );
-      const path = `${this.directory}/${zxidFileName(LOG_PREFIX, first.zxid)}`;
+      const path = `${this.directory}/${zxidFileName(LOG_PREFIX, firstEntry.zxid)}`;
       this.size = 0;
       this.disk.write(path, new Uint8Array(0));
       this.current = this.disk.open(path);

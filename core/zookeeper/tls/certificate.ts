@@ -98,9 +98,9 @@ export function readCertificate(bytes: Uint8Array): Certificate {
 }
 
 function readExtensions(list: DerElement | undefined): ReadonlyMap<string, Uint8Array> {
-  const all = list === undefined ? [] : partsOf(list.content);
+  const elements = list === undefined ? [] : partsOf(list.content);
   return new Map(
-    all.map(({ content }) => {
+    elements.map(({ content }) => {
       const parts = readDerElements(content);
       if (parts.length === 0) throw new DerError('too short');
       return [decodeOid(parts[0]!.content), parts.at(-1)!.content];

@@ -28,7 +28,7 @@ export class DerError extends Error {}
 
 /** Reads consecutive elements up to the end of the bytes. @throws DerError */
 export function readDerElements(bytes: Uint8Array): DerElement[] {
-  const all: DerElement[] = [];
+  const elements: DerElement[] = [];
   for (let at = 0; at < bytes.length; ) {
     const tag = bytes[at]!;
     let from = at + 2;
@@ -42,11 +42,11 @@ export function readDerElements(bytes: Uint8Array): DerElement[] {
     const end = from + length;
     if (!(end <= bytes.length)) throw new DerError('the data ends too early');
 
-    all.push({ tag, content: bytes.subarray(from, end), whole: bytes.subarray(at, end) });
+    elements.push({ tag, content: bytes.subarray(from, end), whole: bytes.subarray(at, end) });
     at = end;
   }
 
-  return all;
+  return elements;
 }
 
 /** The children of the first element, which must be a sequence or set. @throws DerError */
@@ -99,8 +99,8 @@ export function decodeOid(content: Uint8Array): string {
     value = 0;
   }
   const [head = 0, ...rest] = values;
-  const first = Math.min(2, Math.floor(head / 40));
-  return [first, head - first * 40, ...rest].join('.');
+  const firstArc = Math.min(2, Math.floor(head / 40));
+  return [firstArc, head - firstArc * 40, ...rest].join('.');
 }
 
 /** The range of times that X.509 can encode. */

@@ -157,9 +157,10 @@ export class SecureConnection implements Connection {
       this.onRecord(read.message);
     }
 
-    const rest = this.bytes;
+    const buffered = this.bytes;
     this.bytes = new Uint8Array();
-    if (rest.length > 0 && (this.state as Connection['state']) === 'open') this.onData?.(rest);
+    if (buffered.length > 0 && (this.state as Connection['state']) === 'open')
+      this.onData?.(buffered);
   }
 
   private onRecord(message: TlsMessage | undefined): void {
@@ -191,9 +192,9 @@ export class SecureConnection implements Connection {
       this.check(peer, context) ?? (context.verifiesServers && this.checkHost(peer[0]!, context));
     if (refusal) return this.refuse(refusal);
     this.peer = peer;
-    const own = context.chain ?? [];
-    const isAccepted = accepts && own.some(({ issuer }) => accepts.includes(issuer));
-    this.send({ chain: isAccepted ? encodeChain(own) : [] });
+    const ownChain = context.chain ?? [];
+    const isAccepted = accepts && ownChain.some(({ issuer }) => accepts.includes(issuer));
+    this.send({ chain: isAccepted ? encodeChain(ownChain) : [] });
   }
 
   private onClientMessage({ chain }: TlsMessage, context: TlsContext): void {
@@ -228,13 +229,13 @@ export class SecureConnection implements Connection {
   ): CertificateRejection | undefined {
     const { address } = this.remote;
     // The accepting side knows its peer only by address.
-    const known = this.role.host ?? address;
-    const isAddress = known === address;
+    const peerName = this.role.host ?? address;
+    const isAddress = peerName === address;
     const refusal = verifyHostName(certificate, {
-      host: isAddress ? this.remote.host : known,
+      host: isAddress ? this.remote.host : peerName,
       address,
     });
-    if (!refusal && !isFor(certificate, isAddress ? 'ip' : 'dns', known))
+    if (!refusal && !isFor(certificate, isAddress ? 'ip' : 'dns', peerName))
       context.onMatchByLookup?.(isAddress ? 'reverse' : 'forward');
     return refusal;
   }

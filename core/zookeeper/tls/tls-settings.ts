@@ -62,8 +62,8 @@ export class TlsSettings {
 
   /** The paths of the configured key store and trust store. */
   get files(): readonly string[] {
-    const all = ['keyStore', 'trustStore'].map((store) => this.text(`${store}.location`));
-    return all.filter((path) => path !== '');
+    const locations = ['keyStore', 'trustStore'].map((store) => this.text(`${store}.location`));
+    return locations.filter((path) => path !== '');
   }
 
   private create(): TlsContext {

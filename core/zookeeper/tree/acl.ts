@@ -54,12 +54,13 @@ const WELL_FORMED = new Map<string, (id: string) => unknown>([
 
 function covers({ scheme, id }: Id, ids: readonly Id[], auth: AuthProviders): boolean {
   if (scheme === 'world') return id === 'anyone';
-  const own = ids.filter((other) => other.scheme === scheme).map((other) => other.id);
-  if (scheme === 'ip') return own.some((address) => isInRange(address, id));
-  if (own.length === 0 || !authenticates(scheme, auth)) return false;
+  const clientIds = ids.filter((other) => other.scheme === scheme).map((other) => other.id);
+  if (scheme === 'ip') return clientIds.some((address) => isInRange(address, id));
+  if (clientIds.length === 0 || !authenticates(scheme, auth)) return false;
   // A SASL client that logged in as the JAAS user `super` matches every `sasl` id.
   return (
-    own.includes(id) || (scheme === 'sasl' && (own.includes('super') || id === auth.sasl?.anyUser))
+    clientIds.includes(id) ||
+    (scheme === 'sasl' && (clientIds.includes('super') || id === auth.sasl?.anyUser))
   );
 }
 
@@ -77,8 +78,8 @@ export function digestId(userAndPassword: Uint8Array, hashName: string): string 
 
 /** Returns the enabled schemes, in the iteration order of the `HashMap` in ZooKeeper's `ProviderRegistry`. */
 export function enabledAuthSchemes(auth: AuthProviders): readonly string[] {
-  const all = ['x509', 'sasl', 'ip', 'digest', 'ensemble'] as const;
-  return all.filter((scheme) => scheme === 'ip' || auth[scheme] !== undefined);
+  const schemes = ['x509', 'sasl', 'ip', 'digest', 'ensemble'] as const;
+  return schemes.filter((scheme) => scheme === 'ip' || auth[scheme] !== undefined);
 }
 
 /** Returns the ids that an auth packet grants, or undefined on failure. The super digest also grants `super`. */
@@ -107,12 +108,12 @@ export function ensembleCheck(
 
 /** Merges ids in the real server's hash set order, which is visible in whoAmI and in expanded `auth` ACLs. */
 export function mergeIds(known: readonly Id[], more: readonly Id[]): readonly Id[] {
-  const all = [...known];
+  const merged = [...known];
   for (const id of more) {
-    if (!all.some((other) => other.scheme === id.scheme && other.id === id.id)) all.push(id);
+    if (!merged.some((other) => other.scheme === id.scheme && other.id === id.id)) merged.push(id);
   }
   // Add 1 because ZooKeeper uses a ConcurrentHashMap, which resizes one entry earlier than a HashMap.
-  return inHashOrder(all, idHash, hashMapCapacity(all.length + 1));
+  return inHashOrder(merged, idHash, hashMapCapacity(merged.length + 1));
 }
 
 /** The hash code that Java computes for an id. */

@@ -20,9 +20,9 @@ export class NodeStorage {
     const isOpen = first?.perms === 31 && first.scheme === 'world' && first.id === 'anyone';
     if (acl === null || (isOpen && acl.length === 1)) return OPEN_ACL;
     const key = JSON.stringify(acl);
-    const known = this.lists.get(key) ?? acl;
-    this.lists.set(key, known);
-    return known;
+    const interned = this.lists.get(key) ?? acl;
+    this.lists.set(key, interned);
+    return interned;
   }
 
   data(data: Uint8Array | null): Uint8Array | null {

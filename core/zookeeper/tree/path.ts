@@ -29,10 +29,10 @@ function problemOf(path: string): string | undefined {
   if (!path.startsWith('/'))
     return path === '' ? 'Path length must be > 0' : 'Path must start with / character';
   if (path !== '/' && path.endsWith('/')) return 'Path must not end with / character';
-  const found = INVALID_CHARACTER.exec(path);
-  if (!found) return undefined;
-  const reason = REASONS[found[0]] ?? 'invalid character';
-  return `Invalid path string "${path}" caused by ${reason} @${found.index}`;
+  const invalid = INVALID_CHARACTER.exec(path);
+  if (!invalid) return undefined;
+  const reason = REASONS[invalid[0]] ?? 'invalid character';
+  return `Invalid path string "${path}" caused by ${reason} @${invalid.index}`;
 }
 
 /** Returns the parent path: `/a` for `/a/b`. For `/a`, returns the empty path, which denotes the root. */

@@ -109,10 +109,10 @@ function readDynamicFile(path: string, options: ZooCfgOptions): ReadonlyMap<stri
 function readMyid(dataDir: string, options: ZooCfgOptions): number | undefined {
   const text = options.readFile(`${dataDir.replace(/\/$/, '')}/myid`);
   if (text === undefined) return undefined;
-  const first = text === '' ? 'null' : (text.split(/\r\n|\r|\n/)[0] ?? '');
-  const myid = javaLong(first);
+  const firstLine = text === '' ? 'null' : (text.split(/\r\n|\r|\n/)[0] ?? '');
+  const myid = javaLong(firstLine);
   if (myid !== undefined) return myid;
-  throw new ConfigError(`serverid ${first} is not a number`, ILLEGAL_ARGUMENT);
+  throw new ConfigError(`serverid ${firstLine} is not a number`, ILLEGAL_ARGUMENT);
 }
 
 /** Determines this server's role, validates it, and builds the configuration. */
@@ -212,15 +212,21 @@ function clientListener(
     return { clientPort: port, ...(address !== undefined && { clientPortAddress: address }) };
   }
 
-  const own = self.clientAddress === '0.0.0.0' ? undefined : self.clientAddress;
-  if (port !== 0 && (port !== self.clientPort || (address !== undefined && address !== own))) {
-    const found = `/${self.clientAddress ?? '0.0.0.0'}:${self.clientPort}`;
+  const memberAddress = self.clientAddress === '0.0.0.0' ? undefined : self.clientAddress;
+  if (
+    port !== 0 &&
+    (port !== self.clientPort || (address !== undefined && address !== memberAddress))
+  ) {
+    const dynamicAddress = `/${self.clientAddress ?? '0.0.0.0'}:${self.clientPort}`;
     const text =
       `client address for this server (id = ${self.sid}) in static config file is ` +
       `${address === undefined ? '0.0.0.0/0.0.0.0' : `/${address}`}:${port} is different from client address found in dynamic file: `;
-    throw keys.errorAt('clientPort', text + found);
+    throw keys.errorAt('clientPort', text + dynamicAddress);
   }
-  return { clientPort: self.clientPort, ...(own !== undefined && { clientPortAddress: own }) };
+  return {
+    clientPort: self.clientPort,
+    ...(memberAddress !== undefined && { clientPortAddress: memberAddress }),
+  };
 }
 
 function secureListener(
@@ -235,10 +241,12 @@ function secureListener(
 function jvmProperties(keys: ConfigKeys, options: ZooCfgOptions): Map<string, string> {
   const properties = new Map(options.jvmProperties);
   for (const [name, { value }] of keys.table) {
-    const known = Object.hasOwn(ZOO_KEYS, name) && ZOO_KEYS[name as ZooKeyName].source === 'file';
+    const isFileKey =
+      Object.hasOwn(ZOO_KEYS, name) && ZOO_KEYS[name as ZooKeyName].source === 'file';
     const family = Object.keys(ZOO_KEY_FAMILIES).find((prefix) => name.startsWith(prefix));
     // Membership lines also become properties, which only the admin server shows.
-    if (!known && family !== 'metricsProvider.') properties.set(`zookeeper.${name}`, value.trim());
+    if (!isFileKey && family !== 'metricsProvider.')
+      properties.set(`zookeeper.${name}`, value.trim());
   }
   if (keys.int('secureClientPort') === 0) return properties;
 

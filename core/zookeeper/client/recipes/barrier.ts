@@ -75,29 +75,32 @@ export class DoubleBarrier {
   async enter(data: Data = null, waitMs?: number): Promise<Inside | undefined> {
     const deadline = new Deadline(this.#zk.sys, waitMs);
     for (;;) {
-      const own = await createProtected(this.#zk, this.#path, 'member', data);
-      const lost = this.#zk.lost(own.path);
-      const opened = await this.#waitUntilReady(own, deadline);
+      const ownNode = await createProtected(this.#zk, this.#path, 'member', data);
+      const lost = this.#zk.lost(ownNode.path);
+      const opened = await this.#waitUntilReady(ownNode, deadline);
       if (opened === 'open') {
-        return { lost, leave: (limitMs) => this.#leave(own, limitMs) };
+        return { lost, leave: (limitMs) => this.#leave(ownNode, limitMs) };
       }
 
       lost.settle('it never came inside');
       if (opened === 'late') {
-        await deleteOwnEphemeral(this.#zk, own.path, own.session);
+        await deleteOwnEphemeral(this.#zk, ownNode.path, ownNode.session);
         return undefined;
       }
     }
   }
 
-  async #waitUntilReady(own: ProtectedNode, deadline: Deadline): Promise<'open' | 'late' | 'gone'> {
+  async #waitUntilReady(
+    ownNode: ProtectedNode,
+    deadline: Deadline,
+  ): Promise<'open' | 'late' | 'gone'> {
     for (;;) {
       const ready = new AwaitableWatcher(this.#zk.sys);
       if (await retrying(this.#zk, () => this.#zk.exists(this.#ready, ready.watcher)))
         return 'open';
 
       const inside = await listNodes(this.#zk, this.#path);
-      if (!this.#has(inside, own)) return 'gone';
+      if (!this.#has(inside, ownNode)) return 'gone';
       if (inside.length >= this.#parties) {
         await this.#zk.tryCreate(this.#ready, null, { mode: 'ephemeral' });
         return 'open';
@@ -110,7 +113,7 @@ export class DoubleBarrier {
     }
   }
 
-  async #leave(own: ProtectedNode, waitMs: number | undefined): Promise<boolean> {
+  async #leave(ownNode: ProtectedNode, waitMs: number | undefined): Promise<boolean> {
     const deadline = new Deadline(this.#zk.sys, waitMs);
 
     // Members that enter later belong to the next round.
@@ -118,8 +121,8 @@ export class DoubleBarrier {
     for (;;) {
       const inside = (await listNodes(this.#zk, this.#path)).filter(({ name }) => round.has(name));
       const [first, last] = [inside[0], inside.at(-1)];
-      const isLast = inside.length === 1 && this.#has(inside, own);
-      if (isLast) await deleteOwnEphemeral(this.#zk, own.path, own.session);
+      const isLast = inside.length === 1 && this.#has(inside, ownNode);
+      if (isLast) await deleteOwnEphemeral(this.#zk, ownNode.path, ownNode.session);
 
       if (!first || !last || isLast) {
         await deleteIfExists(this.#zk, this.#ready);
@@ -128,8 +131,8 @@ export class DoubleBarrier {
       if (deadline.isOver) return false;
 
       // The first participant leaves last. It watches the last participant, and everyone else watches the first.
-      const isFirst = own.path === `${this.#path}/${first.name}`;
-      if (!isFirst) await deleteOwnEphemeral(this.#zk, own.path, own.session);
+      const isFirst = ownNode.path === `${this.#path}/${first.name}`;
+      if (!isFirst) await deleteOwnEphemeral(this.#zk, ownNode.path, ownNode.session);
       await this.#wait(isFirst ? last : first, deadline);
     }
   }
@@ -141,7 +144,7 @@ export class DoubleBarrier {
       await deadline.wait(gone);
   }
 
-  #has(members: readonly SequentialNode[], own: ProtectedNode): boolean {
-    return members.some(({ name }) => own.path === `${this.#path}/${name}`);
+  #has(members: readonly SequentialNode[], ownNode: ProtectedNode): boolean {
+    return members.some(({ name }) => ownNode.path === `${this.#path}/${name}`);
   }
 }

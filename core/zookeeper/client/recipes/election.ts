@@ -33,8 +33,8 @@ export class Election {
 
   /** Returns the leader known to the client's server. `zk.untilDeleted(leader.path)` waits for its term to end. */
   async leader(): Promise<Leader | undefined> {
-    const first = await this.#line.first();
-    return first && { ...first, token: first.stat.czxid };
+    const head = await this.#line.first();
+    return head && { ...head, token: head.stat.czxid };
   }
 
   /** Returns the number of candidates, including the leader. */

@@ -25,9 +25,9 @@ export class NaiveMutex {
     await zk.ensure(this.#path);
 
     for (;;) {
-      const own = await zk.tryCreate(path, data, { mode: 'ephemeral' });
-      if (own) {
-        const node = { path, czxid: own.czxid, session: own.ephemeralOwner };
+      const created = await zk.tryCreate(path, data, { mode: 'ephemeral' });
+      if (created) {
+        const node = { path, czxid: created.czxid, session: created.ephemeralOwner };
         return new Held(zk, node, zk.lost(path));
       }
       const changed = new AwaitableWatcher(zk.sys);

@@ -26,12 +26,12 @@ export interface SequentialNode {
 
 /** Parses the names that `createProtected` generated, ignoring all others, and sorts them by creation order. */
 export function parseSequentialNodes(names: readonly string[]): readonly SequentialNode[] {
-  const found: SequentialNode[] = [];
+  const nodes: SequentialNode[] = [];
   for (const name of names) {
     const [, kind, digits] = NAME.exec(name) ?? [];
-    if (kind !== undefined) found.push({ name, kind, sequence: Number(digits) });
+    if (kind !== undefined) nodes.push({ name, kind, sequence: Number(digits) });
   }
-  return found.sort((a, b) => a.sequence - b.sequence);
+  return nodes.sort((a, b) => a.sequence - b.sequence);
 }
 
 /** Lists the children of `parent` that `createProtected` made, oldest first. Empty if `parent` is missing. */
@@ -69,8 +69,8 @@ export async function createProtected(
       if (!isOutcomeUnknown(error)) throw error;
     }
 
-    const found = await retrying(zk, () => findOwn(zk, parent, prefix, mode));
-    if (found) return found;
+    const ownNode = await retrying(zk, () => findOwn(zk, parent, prefix, mode));
+    if (ownNode) return ownNode;
   }
 }
 

@@ -26,13 +26,13 @@ export class WaitQueue {
   async acquire(data: Data, waitMs?: number): Promise<Held | undefined> {
     const deadline = new Deadline(this.zk.sys, waitMs);
     for (;;) {
-      const own = await createProtected(this.zk, this.path, this.kind, data);
-      const turn = await this.waitForTurn(own, deadline);
+      const ownNode = await createProtected(this.zk, this.path, this.kind, data);
+      const turn = await this.waitForTurn(ownNode, deadline);
       if (turn === 'come') {
-        const held = await this.hold(own);
+        const held = await this.hold(ownNode);
         if (held) return held;
       } else if (turn === 'late') {
-        await deleteOwnEphemeral(this.zk, own.path, own.session);
+        await deleteOwnEphemeral(this.zk, ownNode.path, ownNode.session);
         return undefined;
       }
     }
@@ -53,12 +53,12 @@ export class WaitQueue {
   }
 
   private async waitForTurn(
-    own: ProtectedNode,
+    ownNode: ProtectedNode,
     deadline: Deadline,
   ): Promise<'come' | 'late' | 'gone'> {
     for (;;) {
       const line = await this.waiting();
-      const at = line.findIndex(({ name }) => own.path === `${this.path}/${name}`);
+      const at = line.findIndex(({ name }) => ownNode.path === `${this.path}/${name}`);
       if (at < 0) return 'gone';
       const ahead = line.slice(0, at).findLast(({ kind }) => this.blocks(kind));
       if (!ahead) return 'come';
@@ -71,16 +71,17 @@ export class WaitQueue {
   }
 
   /** Starts to monitor the session, then returns the held lock, or undefined if its znode is gone. */
-  private async hold(own: ProtectedNode): Promise<Held | undefined> {
+  private async hold(ownNode: ProtectedNode): Promise<Held | undefined> {
     for (;;) {
-      const lost = this.zk.lost(own.path);
-      const stat = await retrying(this.zk, () => this.zk.exists(own.path));
-      if (stat?.ephemeralOwner !== own.session) {
+      const lost = this.zk.lost(ownNode.path);
+      const stat = await retrying(this.zk, () => this.zk.exists(ownNode.path));
+      if (stat?.ephemeralOwner !== ownNode.session) {
         lost.settle('it never was held');
         return undefined;
       }
       const isShared = !this.blocks(this.kind);
-      if (!lost.settled) return new Held(this.zk, own, lost, isShared ? own.path : this.path);
+      if (!lost.settled)
+        return new Held(this.zk, ownNode, lost, isShared ? ownNode.path : this.path);
     }
   }
 }
