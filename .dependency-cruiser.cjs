@@ -7,10 +7,10 @@ const LAYERS = [
   ['core/workers', 'core/stdlib'],
   ['core/zookeeper'],
   ['core/plugin'],
+  ['core/result'],
   ['core/scenario'],
   ['core/timeline'],
-  ['core/diagnosis', 'core/redaction'],
-  ['core/report'],
+  ['report'],
   ['core/runner'],
   ['features/config', 'features/import', 'features/real', 'features/serve', 'features/why'],
   ['features/services', 'features/trials'],
@@ -21,7 +21,7 @@ const LAYERS = [
 ];
 
 const inAnyOf = (directories) => `^(${directories.join('|')})/`;
-const SOURCE = inAnyOf(['core', 'features', 'cli', 'plugins', 'ui']);
+const SOURCE = inAnyOf(['core', 'report', 'features', 'cli', 'plugins', 'ui']);
 
 const downwards = LAYERS.slice(0, -1).map((layer, number) => ({
   name: `layer-${number}-imports-only-lower-layers`,
@@ -51,7 +51,7 @@ const rules = [
   {
     name: 'core-imports-no-plugin',
     comment: 'Core loads plugins by name.',
-    from: { path: '^(core|features|cli)/' },
+    from: { path: '^(core|report|features|cli)/' },
     to: { path: '^plugins/' },
   },
   {
@@ -59,7 +59,7 @@ const rules = [
     comment: 'A plugin imports the public modules of core, and the api.ts of other plugins.',
     from: { path: '^plugins/([^/]+)/' },
     to: {
-      path: '^(core|features|cli|plugins)/',
+      path: '^(core|report|features|cli|plugins)/',
       pathNot: [
         '^core/plugin/(index|internal|zookeeper|kerberos|real)\\.ts$',
         // Shared with the built-in plugins only.
@@ -79,7 +79,7 @@ const rules = [
   },
   {
     name: 'only-pages-import-pages',
-    from: { path: '^(core|features|cli|plugins)/' },
+    from: { path: '^(core|report|features|cli|plugins)/' },
     to: { path: '^ui/' },
   },
   {
@@ -90,7 +90,7 @@ const rules = [
   {
     name: 'threads-start-fast',
     comment: 'What runs in threads loads neither the YAML parser nor the command line.',
-    from: { path: '^core/(simulator|workers|zookeeper|timeline|diagnosis|runner)/' },
+    from: { path: '^(core/(simulator|workers|zookeeper|timeline|trace|runner)|report/diagnosis)/' },
     to: { path: 'node_modules/(yaml|commander|tinyglobby|jiti)/' },
   },
   { name: 'nothing-unresolved', from: {}, to: { couldNotResolve: true } },

@@ -26,7 +26,9 @@ const built: Plugin = {
 const isCoverage = process.argv.includes('--coverage');
 
 /** Node imports the sources itself: through Vitest, each use of an imported name would call a getter. */
-const SOURCES = new RegExp(`${resolve().replace(/\W/g, '.')}/(core|features|cli|plugins)/.*\\.ts$`);
+const SOURCES = new RegExp(
+  `${resolve().replace(/\W/g, '.')}/(core|report|features|cli|plugins)/.*\\.ts$`,
+);
 
 const { FORBID_SKIPS, LONG_KIND, SLOWEST_FILES } = process.env;
 const longTests = LONG_KIND ? longTestsOfKind(LONG_KIND) : [LONG_TESTS];
@@ -49,7 +51,7 @@ export default defineConfig({
     globalSetup: ['test/support/temporary-folder.ts', 'test/support/build.ts'],
     ...(ownReporters.length > 0 && { reporters: [...ownReporters, 'default'] }),
     coverage: {
-      include: ['{core,features,cli,plugins,ui}/**/*.ts'],
+      include: ['{core,report,features,cli,plugins,ui}/**/*.ts'],
       exclude: ['**/*_pb.ts'],
       reporter: ['text-summary', 'html', 'json-summary'],
       reportOnFailure: true,

@@ -2,8 +2,8 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { packRuns } from '../core/report/reporters/blob.ts';
-import type { JsonReport } from '../core/report/reporters/json.ts';
+import { packRuns } from '../report/reporters/blob.ts';
+import type { JsonReport } from '../report/reporters/json.ts';
 import { CLI, SOURCES, temporaryDirectory } from './places.ts';
 import { run } from './processes.ts';
 

@@ -3,9 +3,9 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { JsonReport } from '../core/report/reporters/json.ts';
 import { loadScenarios } from '../core/scenario/load-scenarios.ts';
 import { addToHadoopXml } from '../core/stdlib/formats/hadoop-xml.ts';
+import type { JsonReport } from '../report/reporters/json.ts';
 import { CLI } from './places.ts';
 import { CLUSTERS, fileOf } from './play.ts';
 

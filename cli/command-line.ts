@@ -3,12 +3,12 @@
 import { type Command, CommanderError } from 'commander';
 import { allErrors, QuorateError } from '../core/base/errors/quorate-error.ts';
 import { commitOutputs, discardOutputs } from '../core/base/output/outputs.ts';
-import { formatError } from '../core/report/error.ts';
-import { SIGNAL_EXIT, USAGE_EXIT } from '../core/report/exit-code.ts';
-import { fittedText } from '../core/report/text/fit.ts';
-import { styleForStream } from '../core/report/text/style.ts';
 import { packageVersion } from '../core/scenario/version.ts';
 import { ConfigProblems } from '../features/config/problems.ts';
+import { formatError } from '../report/error.ts';
+import { SIGNAL_EXIT, USAGE_EXIT } from '../report/exit-code.ts';
+import { fittedText } from '../report/text/fit.ts';
+import { styleForStream } from '../report/text/style.ts';
 import { asQuorateError, toReportedError } from './output/errors.ts';
 import { makeProgram } from './program.ts';
 

@@ -4,18 +4,19 @@ import { english } from '../core/base/errors/message.ts';
 import { unique, uniqueBy } from '../core/base/util/lists.ts';
 import type { ConfigurationFile } from '../core/plugin/declarations/define.ts';
 import { idOf } from '../core/plugin/declarations/statement.ts';
-import { SecretMask } from '../core/redaction/secret-mask.ts';
-import { sanitizeLine } from '../core/report/text/clean.ts';
-import { humanDuration } from '../core/report/text/units.ts';
-import { truncate } from '../core/report/text/width.ts';
+import type { ClusterWarning } from '../core/result/failure.ts';
+import type { ScenarioResult } from '../core/result/result.ts';
 import { runScenario } from '../core/runner/run.ts';
 import type { LoadedCluster } from '../core/scenario/cluster-loader.ts';
 import type { ScenarioModel } from '../core/scenario/model.ts';
-import type { ClusterWarning, ScenarioResult } from '../core/scenario/result.ts';
 import { ProgressBoard } from '../core/workers/progress-board.ts';
 import { CLUSTER_FILE, type ImportedCluster, standInsNamedIn } from '../features/import/index.ts';
 import { loadProject } from '../features/import/load-project.ts';
 import { logOf, startFailureOf } from '../features/trials/working-services.ts';
+import { SecretMask } from '../report/redaction/secret-mask.ts';
+import { sanitizeLine } from '../report/text/clean.ts';
+import { humanDuration } from '../report/text/units.ts';
+import { truncate } from '../report/text/width.ts';
 import type { CommandOutput } from './output/command-output.ts';
 
 /** Exists only in memory. */

@@ -4,10 +4,8 @@
  */
 
 import { unique } from '../core/base/util/lists.ts';
-import { SecretMask } from '../core/redaction/secret-mask.ts';
-import { sanitizeLine } from '../core/report/text/clean.ts';
+import type { Failure } from '../core/result/failure.ts';
 import type { LoadedCluster } from '../core/scenario/cluster-loader.ts';
-import type { Failure } from '../core/scenario/result.ts';
 import { CLUSTER_FILE, type ImportedCluster } from '../features/import/index.ts';
 import {
   buildWorkloadEntries,
@@ -25,6 +23,8 @@ import {
 import { fatalWarnings } from '../features/trials/user-keys.ts';
 import { logOf } from '../features/trials/working-services.ts';
 import { yamlLines } from '../features/trials/yaml-text.ts';
+import { SecretMask } from '../report/redaction/secret-mask.ts';
+import { sanitizeLine } from '../report/text/clean.ts';
 import {
   boot,
   describeWarning,

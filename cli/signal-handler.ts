@@ -1,7 +1,7 @@
 /** Handles Ctrl-C and SIGTERM: the first signal stops the run, the second ends the process. */
 
 import { setImmediate } from 'node:timers/promises';
-import { SIGNAL_EXIT, type StopSignal } from '../core/report/exit-code.ts';
+import { SIGNAL_EXIT, type StopSignal } from '../report/exit-code.ts';
 
 export class SignalHandler {
   signal: StopSignal | undefined;

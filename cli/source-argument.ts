@@ -2,10 +2,10 @@
 
 import { QuorateError } from '../core/base/errors/quorate-error.ts';
 import type { Versions } from '../core/plugin/declarations/releases.ts';
-import { sanitizeLine } from '../core/report/text/clean.ts';
 import { type ImportProblems, isUrl, withoutCredentials } from '../features/import/index.ts';
 import { besideProject, withOwnProject } from '../features/trials/project.ts';
 import { readUserCluster, type UserCluster } from '../features/trials/target.ts';
+import { sanitizeLine } from '../report/text/clean.ts';
 
 /**
  * @param otherSide the argument for the other side of a change

@@ -9,7 +9,7 @@ import { describe, expect, test } from 'vitest';
 import { ERRORS } from '../core/base/errors/table.ts';
 
 const SOURCES = globSync([
-  '{core,features,cli}/**/*.ts',
+  '{core,report,features,cli}/**/*.ts',
   'plugins/**/*.ts',
   'ui/**/*.{ts,tsx}',
   'tools/**/*.ts',

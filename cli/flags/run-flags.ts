@@ -1,8 +1,8 @@
 /** The flags of `quorate run`: validated, without defaults. */
 
 import type { DurationRange } from '../../core/plugin/values/duration.ts';
-import type { JunitFormat, Shard } from '../../core/report/reporter.ts';
 import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
+import type { JunitFormat, Shard } from '../../report/reporter.ts';
 import type { SharedFlags } from '../commands/command.ts';
 import type { NameFilter, TagFilter } from '../selection/filters.ts';
 import type { RealFlags } from './real-flags.ts';

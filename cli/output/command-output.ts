@@ -1,18 +1,18 @@
 /** Output of subcommands without a reporter: data on stdout, problems and errors on stderr. */
 
 import { compact } from '../../core/base/util/lists.ts';
-import { SecretMask } from '../../core/redaction/secret-mask.ts';
-import { formatError } from '../../core/report/error.ts';
-import { USAGE_EXIT } from '../../core/report/exit-code.ts';
-import { outcomeBadge } from '../../core/report/outcome.ts';
-import { formatProblems, type ProblemOptions } from '../../core/report/problems.ts';
-import type { ReportedError, RunSummary } from '../../core/report/reporter.ts';
-import { formatSubstitutions } from '../../core/report/summary/substituted-releases.ts';
-import { formatOutcomeCounts } from '../../core/report/summary/totals.ts';
-import { fittedText } from '../../core/report/text/fit.ts';
-import { type Style, styleForStream } from '../../core/report/text/style.ts';
-import { prepareWidths } from '../../core/report/text/width.ts';
 import type { LoadedFiles } from '../../core/scenario/load-scenarios.ts';
+import { formatError } from '../../report/error.ts';
+import { USAGE_EXIT } from '../../report/exit-code.ts';
+import { outcomeBadge } from '../../report/outcome.ts';
+import { formatProblems, type ProblemOptions } from '../../report/problems.ts';
+import { SecretMask } from '../../report/redaction/secret-mask.ts';
+import type { ReportedError, RunSummary } from '../../report/reporter.ts';
+import { formatSubstitutions } from '../../report/summary/substituted-releases.ts';
+import { formatOutcomeCounts } from '../../report/summary/totals.ts';
+import { fittedText } from '../../report/text/fit.ts';
+import { type Style, styleForStream } from '../../report/text/style.ts';
+import { prepareWidths } from '../../report/text/width.ts';
 import { fileReader } from './outputs.ts';
 
 type CheckedFiles = Pick<LoadedFiles, 'problems' | 'sources'>;

@@ -4,11 +4,11 @@ import { QuorateError, throwAll } from '../../core/base/errors/quorate-error.ts'
 import { commitOutputs } from '../../core/base/output/outputs.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
-import type { SecretMask } from '../../core/redaction/secret-mask.ts';
-import type { ReportDocument } from '../../core/report/document/document.ts';
-import { RENDERERS, type Renderer } from '../../core/report/document/renderers.ts';
-import { reporterError } from '../../core/report/reporters/custom.ts';
 import { packageVersion } from '../../core/scenario/version.ts';
+import type { ReportDocument } from '../../report/document/document.ts';
+import { RENDERERS, type Renderer } from '../../report/document/renderers.ts';
+import type { SecretMask } from '../../report/redaction/secret-mask.ts';
+import { reporterError } from '../../report/reporters/custom.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { DEFAULT_REPORTERS, displayOptions, openWriter } from './outputs.ts';
 

@@ -1,7 +1,7 @@
 /** Converts errors for reporters: a message from the error table, and a stack if unexpected. */
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
-import type { ReportedError } from '../../core/report/reporter.ts';
+import type { ReportedError } from '../../report/reporter.ts';
 
 export function toReportedError(error: QuorateError): ReportedError {
   const { code, message, hint, detail } = error;

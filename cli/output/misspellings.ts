@@ -3,7 +3,7 @@
 import { english } from '../../core/base/errors/message.ts';
 import { groupBy, unique } from '../../core/base/util/lists.ts';
 import type { Problem, Span } from '../../core/plugin/values/source.ts';
-import { pluralize } from '../../core/report/text/units.ts';
+import { pluralize } from '../../report/text/units.ts';
 
 export function isProbableMisspelling({ code, messages }: Problem): boolean {
   return code === 'conf/unknown-key' && messages?.hint?.code === 'did-you-mean';

@@ -2,9 +2,9 @@
 
 import { readText } from '../../core/base/input/text.ts';
 import { type OutputOptions, openOutput } from '../../core/base/output/outputs.ts';
-import type { SecretMask } from '../../core/redaction/secret-mask.ts';
-import type { JunitFormat } from '../../core/report/reporter.ts';
-import { wantsColour } from '../../core/report/text/style.ts';
+import type { SecretMask } from '../../report/redaction/secret-mask.ts';
+import type { JunitFormat } from '../../report/reporter.ts';
+import { wantsColour } from '../../report/text/style.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import type { ReporterChoice } from '../flags/values.ts';
 

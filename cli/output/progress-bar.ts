@@ -1,7 +1,7 @@
 /** Shows on stderr how far a command with many runs is: a bar on a terminal, else a line after 10 s of silence. */
 
-import { sanitizeLine } from '../../core/report/text/clean.ts';
-import { pluralize } from '../../core/report/text/units.ts';
+import { sanitizeLine } from '../../report/text/clean.ts';
+import { pluralize } from '../../report/text/units.ts';
 
 const WIPE = '\r\u001b[2K';
 const DRAWN_EVERY_MS = 250;

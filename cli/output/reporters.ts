@@ -5,16 +5,16 @@
  */
 
 import type { Problem } from '../../core/plugin/values/source.ts';
-import type { SecretMask } from '../../core/redaction/secret-mask.ts';
-import { exitCodeForRun } from '../../core/report/exit-code.ts';
+import { exitCodeForRun } from '../../report/exit-code.ts';
+import type { SecretMask } from '../../report/redaction/secret-mask.ts';
 import type {
   ReportedError,
   Reporter,
   ReporterOptions,
   RunSummary,
-} from '../../core/report/reporter.ts';
-import { reporterError } from '../../core/report/reporters/custom.ts';
-import { makeReporter, REPORTER_NAMES } from '../../core/report/reporters/registry.ts';
+} from '../../report/reporter.ts';
+import { reporterError } from '../../report/reporters/custom.ts';
+import { makeReporter, REPORTER_NAMES } from '../../report/reporters/registry.ts';
 import { CommandOutput } from './command-output.ts';
 import type { DocumentFlags } from './documents.ts';
 import { toReportedError } from './errors.ts';
@@ -50,7 +50,7 @@ export async function openReporters(
   }
 
   if (process.env.GITHUB_ACTIONS === 'true' && !choices.some(({ name }) => name === GITHUB)) {
-    const { githubAnnotations } = await import('../../core/report/reporters/github-actions.ts');
+    const { githubAnnotations } = await import('../../report/reporters/github-actions.ts');
     // Write annotations to stderr. GitHub's runner reads both streams, and stdout may carry a machine-readable report.
     const write = (text: string) => process.stderr.write(text);
     const secondary = { write, colour: false, columns: undefined, verbose, readFile };

@@ -8,13 +8,13 @@
 import { compact, groupBy, unique } from '../../core/base/util/lists.ts';
 import { memoize } from '../../core/base/util/maps.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
-import type { ScenarioRef } from '../../core/report/reporter.ts';
-import { consequenceOf } from '../../core/report/summary/short-notes.ts';
-import { pluralize } from '../../core/report/text/units.ts';
+import type { CaveatResult } from '../../core/result/result.ts';
 import { type LoadedFiles, warningsOf } from '../../core/scenario/load-files.ts';
 import { allSteps, type ScenarioModel } from '../../core/scenario/model.ts';
-import type { CaveatResult } from '../../core/scenario/result.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
+import type { ScenarioRef } from '../../report/reporter.ts';
+import { consequenceOf } from '../../report/summary/short-notes.ts';
+import { pluralize } from '../../report/text/units.ts';
 import { IGNORED_KEYS_FILE, ignoredKeyOf, readIgnoredKeys } from './ignored-keys.ts';
 import { isProbableMisspelling, misspellingNotes } from './misspellings.ts';
 

@@ -1,7 +1,7 @@
 /** Names scenarios whose matrix values or parameters put a secret into their name. */
 
-import type { SecretMask } from '../../core/redaction/secret-mask.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { SecretMask } from '../../report/redaction/secret-mask.ts';
 
 /** Tells apart the cells of a matrix whose names differ only in a secret. `-t` accepts it. */
 export function cellLabel(index: number): string {

@@ -2,9 +2,11 @@
 
 import { messageAt, render } from '../base/errors/message.ts';
 import { QuorateError } from '../base/errors/quorate-error.ts';
+import type { Failure } from '../result/failure.ts';
+import type { ScenarioResult } from '../result/result.ts';
+import type { StepResult } from '../result/step.ts';
 import { blankFailure, blankResult } from '../scenario/blank.ts';
 import type { ScenarioModel, Step } from '../scenario/model.ts';
-import type { Failure, ScenarioResult, StepResult } from '../scenario/result.ts';
 import { placeInUsersFile } from '../scenario/set-up-place.ts';
 import { pickUptimeUs } from '../scenario/uptime.ts';
 import { setupWithUptime } from '../timeline/steps/idle.ts';

@@ -39,7 +39,7 @@ export async function filterConsole({
 }
 
 async function loadMask(source: SecretSource): Promise<ConsoleFilter['mask']> {
-  const { SecretMask } = await import('../redaction/secret-mask.ts');
+  const { SecretMask } = await import('../../report/redaction/secret-mask.ts');
   // Most runs print nothing.
   const mask = lazy(() =>
     'spellings' in source ? SecretMask.of(source.spellings) : new SecretMask(source.scenario),

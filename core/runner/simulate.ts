@@ -3,9 +3,9 @@
  * in a browser.
  */
 
-import type { TraceReader } from '../diagnosis/trace/trace-reader.ts';
+import type { ScenarioResult } from '../result/result.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
-import type { ScenarioResult } from '../scenario/result.ts';
+import type { TraceReader } from '../trace/trace-reader.ts';
 import type { ProbeOutcome } from './clients/client-probe.ts';
 import type { Collected } from './collectors/collector.ts';
 import type { SimulationOptions } from './options.ts';

@@ -2,9 +2,10 @@
 
 import { formatDurationRange } from '../plugin/values/duration.ts';
 import type { Span } from '../plugin/values/source.ts';
-import type { RunChart } from './chart.ts';
+import type { RunChart } from '../result/chart.ts';
+import type { Failure } from '../result/failure.ts';
+import type { ScenarioResult } from '../result/result.ts';
 import type { ScenarioModel } from './model.ts';
-import type { Failure, ScenarioResult } from './result.ts';
 import type { StepBase } from './step-parts.ts';
 import { pickUptimeUs } from './uptime.ts';
 

@@ -6,9 +6,9 @@ import type { ProgramPlan } from '../plugin/declarations/programs.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import type { DurationRange } from '../plugin/values/duration.ts';
 import type { Values } from '../plugin/values/type.ts';
+import type { RunAssumption } from '../result/result.ts';
 import type { WriteBack } from '../simulator/host/disk/write-back.ts';
 import type { SiteLatencies } from '../simulator/host/network/peers.ts';
-import type { RunAssumption } from './result.ts';
 import type { RESTART_POLICY_OPTIONS, SYSTEMD_OPTIONS } from './validate/sections.ts';
 
 /** For `restart-times`. A JVM starts in about 1 s on an idle machine, and took up to 8 s on a busy one. */

@@ -9,7 +9,7 @@ import { testMatcher } from '../plugin/matchers/match.ts';
 import type { Matcher } from '../plugin/matchers/matcher.ts';
 import { formatValueOrLowerBound } from '../plugin/matchers/measurement.ts';
 import type { Span } from '../plugin/values/source.ts';
-import type { MeasureResult, ScenarioResult } from './result.ts';
+import type { MeasureResult, ScenarioResult } from '../result/result.ts';
 
 /** Maps each statistic that `over-seeds` accepts to its quantile. */
 export const STATISTICS = { least: 0, median: 0.5, p99: 0.99, most: 1 } as const;

@@ -3,7 +3,7 @@
 import { messageAt, render } from '../base/errors/message.ts';
 import type { WarningCode } from '../base/errors/warnings.ts';
 import type { Problem } from '../plugin/values/source.ts';
-import type { VacuousCheck } from './result.ts';
+import type { VacuousCheck } from '../result/result.ts';
 import { failingLevel } from './strict-levels.ts';
 
 /**

@@ -4,13 +4,9 @@ import { type Text, TranslatableError } from '../base/errors/message.ts';
 import type { Violation } from '../plugin/matchers/world.ts';
 import { UnavailableValueError } from '../plugin/values/bound-options.ts';
 import type { Span } from '../plugin/values/source.ts';
+import type { InterruptedStep, LookSummary, ShownOperation } from '../result/failure.ts';
+import type { CommandResult } from '../result/step.ts';
 import type { Step } from '../scenario/model.ts';
-import type {
-  CommandResult,
-  InterruptedStep,
-  LookSummary,
-  ShownOperation,
-} from '../scenario/result.ts';
 import type { Check } from '../scenario/step-parts.ts';
 import type { EventRef } from '../simulator/kernel/trace.ts';
 import type { BoundNames } from './view/names.ts';

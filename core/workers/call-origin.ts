@@ -14,10 +14,10 @@ export interface BundledFile {
   readonly lastLine: number;
 }
 
-/** Defined only in a browser, by core/report/web/engine.ts. */
+/** Defined only in a browser, by report/web/engine.ts. */
 const { bundledUserFiles } = globalThis as { bundledUserFiles?: readonly BundledFile[] };
 
-const OWN_DIRECTORIES = ['', '../core/', '../features/', '../cli/', '../plugins/'];
+const OWN_DIRECTORIES = ['', '../core/', '../report/', '../features/', '../cli/', '../plugins/'];
 /** The method of `Machine` that runs a process. The frames below it belong to the executor, and to a test that awaits it. */
 const PROCESS_ENTRY = 'enter';
 /** `markSourceLine`, a method such as `sys.observe`, and its caller. */

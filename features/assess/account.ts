@@ -1,7 +1,7 @@
 /** Builds the report's account: the source files and the untested failures. It needs no runs, so it is shown first. */
 
 import { compact, unique } from '../../core/base/util/lists.ts';
-import { joinNames } from '../../core/report/document/wording.ts';
+import { joinNames } from '../../report/document/wording.ts';
 import { findTopology, OWN_RACKS } from '../import/index.ts';
 import type { UserCluster } from '../trials/target.ts';
 import type { PriorAccount, UntriedFailure } from './assessment.ts';

@@ -1,7 +1,7 @@
 /** The result of `quorate assess`, as plain data. `--reporter json` writes it, with `null` for `undefined`. */
 
 import type { StatementData } from '../../core/plugin/declarations/statement.ts';
-import type { OutageResult } from '../../core/scenario/result.ts';
+import type { OutageResult } from '../../core/result/outage.ts';
 import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
 import type { SourceRecord } from '../changes/source-record.ts';
 import type { IdentifiedAssumption, SourceFile } from '../import/index.ts';

@@ -3,9 +3,9 @@
 import { groupBy } from '../../core/base/util/lists.ts';
 import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
-import { Secrets } from '../../core/redaction/secrets.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
+import { Secrets } from '../../report/redaction/secrets.ts';
 import { ensureClientHost } from '../trials/client-host.ts';
 import type { ClusterDraft } from '../trials/cluster-files.ts';
 import { HostEquivalence, pickRepresentativeHosts } from '../trials/host-equivalence.ts';

@@ -2,7 +2,7 @@
 
 import type { ChangeJudgement, SettingChange } from '../../core/plugin/declarations/procedure.ts';
 import { TRY_UNDER_LOAD } from '../../core/plugin/keys/change-rules.ts';
-import { joinNames } from '../../core/report/document/wording.ts';
+import { joinNames } from '../../report/document/wording.ts';
 import type { TrialDaemon } from '../trials/measurements.ts';
 
 const MAX_PATHS = 3;

@@ -7,8 +7,8 @@ import type { SettingChange } from '../../core/plugin/declarations/procedure.ts'
 import { TRY_UNDER_LOAD } from '../../core/plugin/keys/change-rules.ts';
 import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
 import { BUILT_IN_PLUGINS } from '../../core/plugin/loading/reserved.ts';
-import { isSecretName } from '../../core/redaction/secrets.ts';
 import { JAVA_PRODUCT } from '../../core/stdlib/java/index.ts';
+import { isSecretName } from '../../report/redaction/secrets.ts';
 import type { DifferenceJudgement } from './account.ts';
 import { withOldNames } from './renamed-hosts.ts';
 import type { Roles } from './roles.ts';

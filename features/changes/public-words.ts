@@ -6,8 +6,8 @@
 
 import { posix } from 'node:path';
 import { mayBeSecret, SECRET_MASK } from '../../core/base/util/secret-names.ts';
-import { Secrets } from '../../core/redaction/secrets.ts';
-import type { Token } from '../../core/redaction/shell-words.ts';
+import { Secrets } from '../../report/redaction/secrets.ts';
+import type { Token } from '../../report/redaction/shell-words.ts';
 import { outlineScript } from './script-outline.ts';
 
 /** Programs that take no secrets, so all their arguments go into the checksum. */

@@ -1,7 +1,7 @@
 /** Finds the statements of a shell script, and the branches in which its assignments stand. It computes no value. */
 
 import { posix } from 'node:path';
-import { shellTokens, type Token } from '../../core/redaction/shell-words.ts';
+import { shellTokens, type Token } from '../../report/redaction/shell-words.ts';
 
 /** A simple command, or a single keyword or operator. */
 export interface Piece {

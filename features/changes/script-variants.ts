@@ -5,7 +5,7 @@
 
 import { createHash } from 'node:crypto';
 import { unique, uniqueBy } from '../../core/base/util/lists.ts';
-import { type ShellWordPart, shellParts } from '../../core/redaction/shell-words.ts';
+import { type ShellWordPart, shellParts } from '../../report/redaction/shell-words.ts';
 import {
   assignedName,
   type Branch,

@@ -10,7 +10,7 @@ import { unique } from '../../core/base/util/lists.ts';
 import type { JavaLaunch } from '../../core/plugin/declarations/procedure.ts';
 import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
 import { singleQuoted } from '../../core/plugin/values/shell-words.ts';
-import { isSecretName } from '../../core/redaction/secrets.ts';
+import { isSecretName } from '../../report/redaction/secrets.ts';
 import type { TrialRunner } from '../trials/runner.ts';
 import type { UserCluster } from '../trials/target.ts';
 import { ignoredKeys } from '../trials/user-keys.ts';

@@ -1,12 +1,8 @@
 /** Counts the states, transitions, kinds of faults and points that storms have reached. */
 
 import { unique } from '../../core/base/util/lists.ts';
-import {
-  ENDED_STATE,
-  type RunCoverage,
-  STARTING_STATE,
-} from '../../core/diagnosis/trace/coverage.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
+import { ENDED_STATE, type RunCoverage, STARTING_STATE } from '../../core/trace/coverage.ts';
 import { pointName } from './chain/link.ts';
 import type { Counts, Coverage, PointCounts } from './exploration.ts';
 import { drawnFaults, type Storm, type StormAction, stormFaults } from './storm/storm.ts';

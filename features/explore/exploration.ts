@@ -1,9 +1,9 @@
 /** The result of `quorate explore`, as plain data. `--reporter json` writes it, and `merge-reports` joins it. */
 
 import type { SubstitutedRelease } from '../../core/plugin/declarations/releases.ts';
-import type { Shard } from '../../core/report/reporter.ts';
-import type { ShownOperation } from '../../core/scenario/result.ts';
+import type { ShownOperation } from '../../core/result/failure.ts';
 import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
+import type { Shard } from '../../report/reporter.ts';
 import type { Diagnostic } from '../trials/diagnostic.ts';
 import type { Harm } from '../trials/harm.ts';
 import type { OtherHarm } from '../trials/verdict.ts';

@@ -1,14 +1,13 @@
 /** Prepares a user's scenario for storms: adds clients, finds the targets of faults, and runs it once. */
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
-import type { RunCoverage } from '../../core/diagnosis/trace/coverage.ts';
 import type { ClusterPlan } from '../../core/plugin/cluster-plan.ts';
 import { formatDuration } from '../../core/plugin/values/duration.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import { FAILING_MONITOR_KEYWORDS } from '../../core/scenario/monitors.ts';
 import { DEFAULT_NEMESIS } from '../../core/scenario/nemesis.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
 import { STAGES_BEFORE_RUNNING } from '../../core/scenario/uptime.ts';
 import { LIMITS_OPTIONS } from '../../core/scenario/validate/sections.ts';
@@ -16,6 +15,7 @@ import { entryOf } from '../../core/scenario/validate/shape.ts';
 import { defaultStage } from '../../core/scenario/validate/stages.ts';
 import { LINUX_WRITE_BACK_US } from '../../core/simulator/host/disk/write-back.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
+import type { RunCoverage } from '../../core/trace/coverage.ts';
 import { type Diagnostic, diagnostic } from '../trials/diagnostic.ts';
 import { listFailureModes } from '../trials/failure-modes.ts';
 import { namesBoundIn, namesOfCluster, unusedName } from '../trials/handles.ts';

@@ -1,10 +1,10 @@
 /** Runs one storm, and classifies its failure. */
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
-import type { RunCoverage } from '../../core/diagnosis/trace/coverage.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import { blankFailure } from '../../core/scenario/blank.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
+import type { RunCoverage } from '../../core/trace/coverage.ts';
 import type { Phase } from '../trials/facts.ts';
 import type { Harm } from '../trials/harm.ts';
 import {

@@ -6,7 +6,7 @@
 import { basename } from 'node:path';
 import { compact, uniqueBy } from '../../core/base/util/lists.ts';
 import { stated } from '../../core/plugin/declarations/assumption.ts';
-import { keepOnlyNewlines } from '../../core/redaction/text-edits.ts';
+import { keepOnlyNewlines } from '../../report/redaction/text-edits.ts';
 import { type ImportInput, isDockerfile } from './input.ts';
 import {
   type ConfFile,

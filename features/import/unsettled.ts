@@ -3,8 +3,8 @@
 import { unique, uniqueBy } from '../../core/base/util/lists.ts';
 import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
 import { idOf, statementOf } from '../../core/plugin/declarations/statement.ts';
+import type { RunAssumption } from '../../core/result/result.ts';
 import type { Unsettled } from '../../core/scenario/cluster-model.ts';
-import type { RunAssumption } from '../../core/scenario/result.ts';
 import type { Guess, ImportedCluster } from './imported.ts';
 import { lastReleasedText } from './released-wordings.ts';
 import { assumedNames, isStandIn } from './stand-ins.ts';

@@ -5,10 +5,10 @@ import { withWriteErrors } from '../../core/base/output/write-file.ts';
 import { groupBy, unique } from '../../core/base/util/lists.ts';
 import type { Versions } from '../../core/plugin/declarations/releases.ts';
 import { IMPORT_SOURCE } from '../../core/plugin/loading/loader.ts';
-import { SecretMask } from '../../core/redaction/secret-mask.ts';
 import { loadClusterRegistry } from '../../core/runner/machines.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { leaves } from '../../core/scenario/step-parts.ts';
+import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import {
   type LeftOutCheck,
   type ObservablePart,

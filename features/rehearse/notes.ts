@@ -1,9 +1,9 @@
 /** The notes that accompany a rehearsal's verdict: assumptions, warnings, and reasons for uncertainty. */
 
 import { compact, uniqueBy } from '../../core/base/util/lists.ts';
-import { capitalized, joinNames } from '../../core/report/document/wording.ts';
-import { humanDuration } from '../../core/report/text/units.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
+import { capitalized, joinNames } from '../../report/document/wording.ts';
+import { humanDuration } from '../../report/text/units.ts';
 import { labelsOf } from '../changes/account.ts';
 import { listJudgements } from '../changes/changes.ts';
 import { describeRenamedHosts } from '../changes/renamed-hosts.ts';

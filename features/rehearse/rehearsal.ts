@@ -1,7 +1,7 @@
 /** The result of `quorate rehearse`, as plain data. `--reporter json` writes it as `quorate-rehearsal/1`. */
 
 import type { SubstitutedRelease } from '../../core/plugin/declarations/releases.ts';
-import type { Status } from '../../core/report/document/document.ts';
+import type { Status } from '../../report/document/document.ts';
 import type {
   ChangedSetting,
   Changes,

@@ -8,7 +8,8 @@
 
 import type { MessagePort } from 'node:worker_threads';
 import { type PlainError, toPlainError } from '../../core/base/errors/plain-error.ts';
-import { traceLines } from '../../core/report/trace-lines.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
+import type { StepResult } from '../../core/result/step.ts';
 import type { PauseState } from '../../core/runner/modes/interactive-client.ts';
 import type {
   LiveConnection,
@@ -18,11 +19,11 @@ import type {
 import { runScenario } from '../../core/runner/run.ts';
 import type { NeighbourPlan } from '../../core/runner/specification.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
-import type { ScenarioResult, StepResult } from '../../core/scenario/result.ts';
 import { buildFingerprint, packageVersion } from '../../core/scenario/version.ts';
 import { CLIENT_STAND_IN, standInName } from '../../core/simulator/host/outside/stand-ins.ts';
 import type { PlainValue } from '../../core/simulator/kernel/codec.ts';
 import { saveBytecode } from '../../core/workers/compiled.ts';
+import { traceLines } from '../../report/trace-lines.ts';
 import { type Endpoints, type HostEndpoints, isSamePort, type WebEndpoint } from './endpoints.ts';
 import { Gateway } from './gateway.ts';
 import type { PortPlan } from './ports.ts';

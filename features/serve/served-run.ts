@@ -3,12 +3,13 @@
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { fromPlainError } from '../../core/base/errors/plain-error.ts';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
+import type { StepResult } from '../../core/result/step.ts';
 import { abortedResult, threadDiedError } from '../../core/runner/aborted-run.ts';
 import type { StepAnswer } from '../../core/runner/modes/served-controller.ts';
 import { Watchdog } from '../../core/runner/pool/watchdog.ts';
 import { settleNotes } from '../../core/runner/verdict/verdict.ts';
 import type { Step } from '../../core/scenario/model.ts';
-import type { ScenarioResult, StepResult } from '../../core/scenario/result.ts';
 import type { Endpoints, WebEndpoint } from './endpoints.ts';
 import type { MainMessage, Queries, ServeCall, ServeMessage, ServeTask } from './serve-worker.ts';
 import { ServingThread } from './serving-thread.ts';

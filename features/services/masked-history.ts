@@ -2,8 +2,8 @@
 
 import { getOrCreate } from '../../core/base/util/maps.ts';
 import type { SavedOperation } from '../../core/plugin/history/jepsen/format.ts';
-import { maskSecrets, SecretMask } from '../../core/redaction/secret-mask.ts';
 import type { RecordedOperation } from '../../core/timeline/workloads/recorded.ts';
+import { maskSecrets, SecretMask } from '../../report/redaction/secret-mask.ts';
 
 /** The models need these names, even if a password equals one. */
 const INPUT_FIELDS = ['op', 'key', 'value', 'expected'];

@@ -1,7 +1,7 @@
 /** Follows the state and the last output of each member, for the report of a failure. */
 
+import type { MemberResult } from '../../core/result/result.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
-import type { MemberResult } from '../../core/scenario/result.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';

@@ -3,13 +3,13 @@
 import { msg } from '../../core/base/errors/message.ts';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { warning } from '../../core/plugin/values/problem.ts';
-import { SecretMask } from '../../core/redaction/secret-mask.ts';
-import { humanDuration } from '../../core/report/text/units.ts';
+import type { VacuousCheck } from '../../core/result/result.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import { type RunReport, runScenario } from '../../core/runner/run.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { VacuousCheck } from '../../core/scenario/result.ts';
 import { toNote } from '../../core/scenario/strict.ts';
+import { SecretMask } from '../../report/redaction/secret-mask.ts';
+import { humanDuration } from '../../report/text/units.ts';
 import { inputSourceId } from '../serve/read-recording.ts';
 import { KeptOutput } from './kept-output.ts';
 import { MemberStates } from './member-states.ts';

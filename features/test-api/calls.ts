@@ -1,9 +1,9 @@
 /** Answers a test's questions about the call log. An empty answer must mean that there was no such call. */
 
-import { CALL_OUTCOMES, type CallFilter, filterCalls } from '../../core/diagnosis/calls/filter.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
-import type { CallLog, LoggedCall } from '../../core/scenario/call-log.ts';
+import type { CallLog, LoggedCall } from '../../core/result/call-log.ts';
+import { CALL_OUTCOMES, type CallFilter, filterCalls } from '../../core/trace/calls/filter.ts';
 
 export interface CallQuery extends CallFilter {
   /** Only calls that began at this virtual time or later. */

@@ -11,10 +11,10 @@
 export { QuorateError } from '../../core/base/errors/quorate-error.ts';
 export type { PluginDefinition, TraceEvent } from '../../core/plugin/declarations/define.ts';
 export type { Problem, Span } from '../../core/plugin/values/source.ts';
+export type * from '../../core/result/call-log.ts';
+export type * from '../../core/result/result.ts';
 export type { HostState } from '../../core/runner/modes/interactive-client.ts';
 export type { StepAnswer } from '../../core/runner/modes/served-controller.ts';
-export type * from '../../core/scenario/call-log.ts';
-export type * from '../../core/scenario/result.ts';
 export { WrongStep } from '../serve/control/step-request.ts';
 export type { CallQuery } from './calls.ts';
 export type { DataOf, EventsOf, PlayedEvent } from './events.ts';

@@ -9,8 +9,7 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { TraceEvent } from '../../core/plugin/declarations/define.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
-import type { ScenarioReport } from '../../core/report/reporter.ts';
-import { prepareWidths } from '../../core/report/text/width.ts';
+import type { StepResult } from '../../core/result/step.ts';
 import { abortedResult } from '../../core/runner/aborted-run.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import { RunDeadline } from '../../core/runner/pool/deadline.ts';
@@ -28,7 +27,6 @@ import {
 import type { LoadedFiles } from '../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
-import type { StepResult } from '../../core/scenario/result.ts';
 import {
   STRICT_LEVEL_CHOICES,
   STRICT_LEVELS,
@@ -36,6 +34,8 @@ import {
 } from '../../core/scenario/strict-levels.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { keepingEnvironment } from '../../core/workers/process-globals.ts';
+import type { ScenarioReport } from '../../report/reporter.ts';
+import { prepareWidths } from '../../report/text/width.ts';
 import { loadProject } from '../import/load-project.ts';
 import { inheritedSecrets } from '../services/output-secrets.ts';
 import { runWithCommands } from '../services/run.ts';

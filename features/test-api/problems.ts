@@ -4,12 +4,12 @@ import { isMessage } from '../../core/base/errors/message.ts';
 import type { WarningCode } from '../../core/base/errors/warnings.ts';
 import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
-import { SecretMask } from '../../core/redaction/secret-mask.ts';
-import { formatProblems } from '../../core/report/problems.ts';
-import { plainFormat } from '../../core/report/text/style.ts';
-import { prepareWidths } from '../../core/report/text/width.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
+import { formatProblems } from '../../report/problems.ts';
+import { SecretMask } from '../../report/redaction/secret-mask.ts';
+import { plainFormat } from '../../report/text/style.ts';
+import { prepareWidths } from '../../report/text/width.ts';
 
 const SHARED_MEMORY = 'check/shared-memory';
 const OBJECT_NOTE =

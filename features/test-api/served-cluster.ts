@@ -4,16 +4,16 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { RoleServing } from '../../core/plugin/declarations/role.ts';
 import { servingDeclaration } from '../../core/plugin/loading/served-role.ts';
 import { asAccount } from '../../core/plugin/service-accounts.ts';
-import { SecretMask } from '../../core/redaction/secret-mask.ts';
-import { drawFailure } from '../../core/report/failure/failure.ts';
-import { plainFormat } from '../../core/report/text/style.ts';
-import { prepareWidths } from '../../core/report/text/width.ts';
-import type { TraceLine } from '../../core/report/trace-lines.ts';
+import type { CommandResult } from '../../core/result/step.ts';
 import type { HostState } from '../../core/runner/modes/interactive-client.ts';
 import type { StepAnswer } from '../../core/runner/modes/served-controller.ts';
 import { syntheticSpan, toSourceNode } from '../../core/scenario/load/plain.ts';
-import type { CommandResult } from '../../core/scenario/result.ts';
 import { readStandaloneStep } from '../../core/scenario/validate/standalone-step.ts';
+import { drawFailure } from '../../report/failure/failure.ts';
+import { SecretMask } from '../../report/redaction/secret-mask.ts';
+import { plainFormat } from '../../report/text/style.ts';
+import { prepareWidths } from '../../report/text/width.ts';
+import type { TraceLine } from '../../report/trace-lines.ts';
 import {
   messageWithHint,
   readSentStep,

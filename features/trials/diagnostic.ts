@@ -3,7 +3,7 @@
 import { type Facts, isMessage, valuesIn } from '../../core/base/errors/message.ts';
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import { mapValues } from '../../core/base/util/records.ts';
-import type { CaveatResult } from '../../core/scenario/result.ts';
+import type { CaveatResult } from '../../core/result/result.ts';
 
 /** A warning or a note. Two are the same if their `code` and `facts` are. */
 export interface Diagnostic {

@@ -2,12 +2,10 @@
 
 import type { FailureFacts, FaultFacts } from '../../core/plugin/declarations/failure-mode.ts';
 import type { Violation } from '../../core/plugin/matchers/world.ts';
-import type {
-  CommandResult,
-  Failure,
-  OutageResult,
-  ScenarioResult,
-} from '../../core/scenario/result.ts';
+import type { Failure } from '../../core/result/failure.ts';
+import type { OutageResult } from '../../core/result/outage.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
+import type { CommandResult } from '../../core/result/step.ts';
 import type { Plain } from './yaml-text.ts';
 
 /** When a scenario checks that the service works. */

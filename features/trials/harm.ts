@@ -3,7 +3,7 @@
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import { type MeasureSpec, STANDARD_MEASURES } from '../../core/plugin/declarations/workload.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
-import type { AbortResult, ScenarioResult } from '../../core/scenario/result.ts';
+import type { AbortResult, ScenarioResult } from '../../core/result/result.ts';
 import { measuresThatMustBeZero } from './services.ts';
 
 export interface Harm {

@@ -1,7 +1,7 @@
 /** Reads the output of a run: the state of each daemon over time, and what the clients measured. */
 
-import type { RunChart, StateSpan } from '../../core/scenario/chart.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
+import type { RunChart, StateSpan } from '../../core/result/chart.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import type { TestedService } from './services.ts';
 
 export interface TrialDaemon {

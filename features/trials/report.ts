@@ -2,7 +2,7 @@
 
 import { compact, groupBy } from '../../core/base/util/lists.ts';
 import { pluginNames } from '../../core/plugin/loading/registry.ts';
-import { SecretMask } from '../../core/redaction/secret-mask.ts';
+import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import {
   type Block,
   type DocumentCheck,
@@ -10,11 +10,11 @@ import {
   type ReplayFiles,
   type Section,
   section,
-} from '../../core/report/document/document.ts';
-import { capitalized, joinNames } from '../../core/report/document/wording.ts';
-import { pluralize } from '../../core/report/text/units.ts';
-import { collectUserPlugins } from '../../core/report/web/own-plugins.ts';
-import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
+} from '../../report/document/document.ts';
+import { capitalized, joinNames } from '../../report/document/wording.ts';
+import { SecretMask } from '../../report/redaction/secret-mask.ts';
+import { pluralize } from '../../report/text/units.ts';
+import { collectUserPlugins } from '../../report/web/own-plugins.ts';
 import { describeHarm } from './harm.ts';
 import type { UserCluster } from './target.ts';
 import type { OtherHarm } from './verdict.ts';

@@ -6,7 +6,7 @@ import {
   type WorkloadDefinition,
 } from '../../core/plugin/declarations/workload.ts';
 import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
-import type { Failure } from '../../core/scenario/result.ts';
+import type { Failure } from '../../core/result/failure.ts';
 import { sortByDependencies } from '../../core/scenario/validate/start-roles.ts';
 import { violationsOfKind } from './facts.ts';
 import { namesOfCluster, unusedName } from './handles.ts';

@@ -5,7 +5,7 @@ import VALUE_REFUSALS from '../../clusters/troubles/value-refusals.json' with { 
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import { BUILT_IN_PLUGINS, rootPluginOf } from '../../core/plugin/loading/reserved.ts';
-import type { LeftOut } from '../../core/scenario/experiment-result.ts';
+import type { LeftOut } from '../../core/result/experiment-result.ts';
 import { type ClusterDraft, isSelfContained } from './cluster-files.ts';
 import { placeOfKey } from './user-keys.ts';
 

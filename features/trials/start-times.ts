@@ -4,8 +4,8 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { groupBy } from '../../core/base/util/lists.ts';
 import { formatDuration } from '../../core/plugin/values/duration.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
-import { roundDuration } from '../../core/report/document/wording.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
+import { roundDuration } from '../../report/document/wording.ts';
 
 const ROLE_LIST = new Intl.ListFormat('en-GB');
 

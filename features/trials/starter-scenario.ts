@@ -1,7 +1,7 @@
 /** The scenario that `quorate init --conf` generates: routine maintenance, which a sound cluster passes. */
 
 import { compact } from '../../core/base/util/lists.ts';
-import type { ClusterWarning } from '../../core/scenario/result.ts';
+import type { ClusterWarning } from '../../core/result/failure.ts';
 import { masterRoleQuorums, voteOf } from '../../core/scenario/single-points.ts';
 import { CLUSTER_FILE, type ImportedCluster } from '../import/index.ts';
 import { namesOfCluster, unusedName } from './handles.ts';

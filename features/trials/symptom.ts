@@ -14,8 +14,8 @@ import {
 } from '../../core/base/errors/message.ts';
 import { unique } from '../../core/base/util/lists.ts';
 import type { Violation } from '../../core/plugin/matchers/world.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import { isMonitorKeyword } from '../../core/scenario/monitors.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
 import { messageSignature } from '../../core/timeline/workloads/error-messages.ts';
 import { findOnlyDataViolation, type Phase, violationsOfKind } from './facts.ts';
 import { releasedWordings } from './released-wording.ts';

@@ -7,9 +7,9 @@ import type { PluginDefinition } from '../../core/plugin/declarations/define.ts'
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { namesInAdvice } from '../../core/plugin/values/problem.ts';
 import type { Problem, Span } from '../../core/plugin/values/source.ts';
-import type { Secrets } from '../../core/redaction/secrets.ts';
-import { capitalized } from '../../core/report/document/wording.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
+import { capitalized } from '../../report/document/wording.ts';
+import type { Secrets } from '../../report/redaction/secrets.ts';
 import type { ClusterDraft } from './cluster-files.ts';
 import { type Diagnostic, diagnostic, diagnosticId } from './diagnostic.ts';
 

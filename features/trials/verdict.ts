@@ -22,7 +22,7 @@
 
 import { groupBy } from '../../core/base/util/lists.ts';
 import { every, type Truth } from '../../core/base/util/truth.ts';
-import type { Status } from '../../core/report/document/document.ts';
+import type { Status } from '../../report/document/document.ts';
 import { type Harm, harmId, isCoveredBy, isSevere } from './harm.ts';
 
 /** Aborted runs usually share one cause, so a few examples are enough. */

@@ -12,12 +12,12 @@ import type { PluginDefinition } from '../../core/plugin/declarations/define.ts'
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
 import type { Selector } from '../../core/plugin/matchers/selector.ts';
+import type { LeftOut } from '../../core/result/experiment-result.ts';
+import type { LogQuote } from '../../core/result/failure.ts';
 import type { RunOutput } from '../../core/runner/pool/run-pool.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
-import type { LeftOut } from '../../core/scenario/experiment-result.ts';
 import type { Step } from '../../core/scenario/model.ts';
 import { pluginSpan } from '../../core/scenario/plugin-span.ts';
-import type { LogQuote } from '../../core/scenario/result.ts';
 import type { Check } from '../../core/scenario/step-parts.ts';
 import { type Stage, stagePath } from '../../core/scenario/validate/stages.ts';
 import { startCommand } from '../../core/scenario/validate/start-roles.ts';

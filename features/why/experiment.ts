@@ -8,17 +8,18 @@
 
 import { compact } from '../../core/base/util/lists.ts';
 import { getOrCreate } from '../../core/base/util/maps.ts';
+import { suitsExperiment } from '../../core/result/experiment-result.ts';
+import type { Failure } from '../../core/result/failure.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import type { CollectorRequests } from '../../core/runner/collectors/collectors.ts';
 import type { SpentLimit } from '../../core/runner/collectors/progress.ts';
 import { SILENT } from '../../core/runner/plugin-console.ts';
 import { OrderedScheduler } from '../../core/runner/pool/ordered-scheduler.ts';
 import type { RunPool } from '../../core/runner/pool/run-pool.ts';
-import { suitsExperiment } from '../../core/scenario/experiment-result.ts';
 import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
 import { Sources } from '../../core/scenario/load/sources.ts';
 import type { LoadedFiles } from '../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { Failure, ScenarioResult } from '../../core/scenario/result.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
 import { ClusterKeys } from './cluster-keys.ts';
 import { FailedCheck } from './failed-check.ts';

@@ -1,7 +1,9 @@
 /** The check that has failed: how much of the scenario it needs, and whether it holds in another run. */
 
+import type { Failure } from '../../core/result/failure.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
+import type { StepResult } from '../../core/result/step.ts';
 import { allSteps, type ScenarioModel } from '../../core/scenario/model.ts';
-import type { Failure, ScenarioResult, StepResult } from '../../core/scenario/result.ts';
 import { messageSignature } from '../../core/timeline/workloads/error-messages.ts';
 import type { ExperimentOutcome } from './search.ts';
 

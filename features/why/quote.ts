@@ -3,11 +3,11 @@
 import { unique, uniqueBy } from '../../core/base/util/lists.ts';
 import { mayBeSecret, SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import { UNUSED_VALUE } from '../../core/plugin/keys/configuration-keys.ts';
-import { ConfFileRedactor } from '../../core/redaction/redacted-files.ts';
-import { Secrets } from '../../core/redaction/secrets.ts';
+import type { LeftOut, RaisedLimit } from '../../core/result/experiment-result.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
-import type { LeftOut, RaisedLimit } from '../../core/scenario/experiment-result.ts';
 import type { Step } from '../../core/scenario/model.ts';
+import { ConfFileRedactor } from '../../report/redaction/redacted-files.ts';
+import { Secrets } from '../../report/redaction/secrets.ts';
 import type { KeyCandidate } from './cluster-keys.ts';
 import type { LimitCandidate } from './limits.ts';
 import type { StepCandidate } from './steps.ts';

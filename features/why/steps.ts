@@ -2,9 +2,9 @@
 
 import { groupBy, unique } from '../../core/base/util/lists.ts';
 import type { MapNode, Span } from '../../core/plugin/values/source.ts';
+import type { StepResult } from '../../core/result/step.ts';
 import type { BegunStep } from '../../core/runner/collectors/progress.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../core/scenario/model.ts';
-import type { StepResult } from '../../core/scenario/result.ts';
 import type { StepSources } from '../../core/scenario/validate/scope-context.ts';
 import { asList, entryOf } from '../../core/scenario/validate/shape.ts';
 

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { makeProgram } from '../../cli/program.ts';
-import { formatRoles } from '../../core/report/summary/roles.ts';
-import { styleFor } from '../../core/report/text/style.ts';
+import { formatRoles } from '../../report/summary/roles.ts';
+import { styleFor } from '../../report/text/style.ts';
 import { quorate } from '../support/cli.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-people-'));

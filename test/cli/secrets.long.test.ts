@@ -7,12 +7,12 @@ import { gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { RENDERERS } from '../../core/report/document/renderers.ts';
-import { REPORTER_NAMES } from '../../core/report/reporters/registry.ts';
 import { loadProject } from '../../features/import/load-project.ts';
 import { outcomeOf } from '../../features/real/compare/outcome.ts';
 import { saveOutcome } from '../../features/real/compare/saved.ts';
 import { play } from '../../features/test-api/index.ts';
+import { RENDERERS } from '../../report/document/renderers.ts';
+import { REPORTER_NAMES } from '../../report/reporters/registry.ts';
 import { project, zooCfg } from '../features/assess/project.ts';
 import { quorate, start } from '../support/cli.ts';
 import {

@@ -1,8 +1,8 @@
 /** Changes one assertion of a scenario that has passed, so that the same run contradicts it. */
 
+import type { StepResult } from '../../core/result/step.ts';
 import { blankStep } from '../../core/scenario/blank.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
-import type { StepResult } from '../../core/scenario/result.ts';
 import type { Check } from '../../core/scenario/step-parts.ts';
 
 export interface Mutant<T> {

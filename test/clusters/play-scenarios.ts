@@ -5,11 +5,11 @@
 
 import { afterAll, expect, test } from 'vitest';
 import { makeRegistry } from '../../core/plugin/loading/registry.ts';
+import type { Failure } from '../../core/result/failure.ts';
 import { adaptScenario } from '../../core/runner/replay/adapt-scenario.ts';
 import { withPendingJobsVerified } from '../../core/runner/verdict/pending-jobs.ts';
 import { applyStrict } from '../../core/runner/verdict/verdict.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { Failure } from '../../core/scenario/result.ts';
 import { isAboutAllRuns } from '../../core/scenario/strict.ts';
 import { LATEST_STRICT_LEVEL } from '../../core/scenario/strict-levels.ts';
 import { holdToSaved } from '../real/saved.ts';

@@ -9,7 +9,7 @@ import { MOVED_PAGES } from '../../tools/site/moved-pages.ts';
 import { brokenLinksIn, brokenMentionsIn, leadsSomewhere } from './links.ts';
 import { RELEASED_LINKS } from './released-links.ts';
 
-const SHIPPED = '{core,features,cli,plugins,ui,clusters,docs,examples,schemas,templates}';
+const SHIPPED = '{core,report,features,cli,plugins,ui,clusters,docs,examples,schemas,templates}';
 const files = globSync(['*.md', `${SHIPPED}/**`, '!**/node_modules'], { dot: true }).sort();
 const isPage = (file: string) => file.endsWith('.md');
 const isDead = (link: string) => !leadsSomewhere('README.md', link);

@@ -1,8 +1,8 @@
 /** Holds a simulated run to the outcome that the real software had in the same scenario. */
 
 import { expect } from 'vitest';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
 import { compareRuns } from '../../features/real/compare/compare.ts';
 import type { OutcomeDifference } from '../../features/real/compare/outcome.ts';
 import { outcomeOf } from '../../features/real/compare/outcome.ts';

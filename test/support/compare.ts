@@ -3,8 +3,8 @@
  */
 
 import { expect } from 'vitest';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
 import { falseTimeouts } from '../../tools/combinations/timeout-law.ts';
 import { OtherProcess, type Outcome } from './other-process.ts';
 import { INLINE, play, waysOf } from './ways.ts';

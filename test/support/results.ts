@@ -1,12 +1,13 @@
 /** Builds results for tests of reporters, without running a scenario. */
 
+import type { Failure } from '../../core/result/failure.ts';
+import type { CommandResult, StepResult } from '../../core/result/step.ts';
 import type {
   Reporter,
   ReporterOptions,
   RunSummary,
   ScenarioReport,
-} from '../../core/report/reporter.ts';
-import type { CommandResult, Failure, StepResult } from '../../core/scenario/result.ts';
+} from '../../report/reporter.ts';
 
 export function step(parts: Partial<StepResult> & Pick<StepResult, 'path' | 'title'>): StepResult {
   return {

@@ -1,6 +1,6 @@
 /** Plays a scenario that is given as data, and reduces its result to what tests of checks compare. */
 
-import type { ScenarioResult } from '../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import { play } from '../../features/test-api/index.ts';
 
 export const LINUX = { plugins: ['linux'], hosts: ['m1', 'm2', 'm3'] };

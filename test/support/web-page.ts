@@ -1,7 +1,7 @@
 /** Reads the data that is embedded in an HTML page. */
 
 import { gunzipSync } from 'node:zlib';
-import type { PageData } from '../../core/report/web/embedded.ts';
+import type { PageData } from '../../report/web/embedded.ts';
 
 export function embeddedIn(html: string): PageData {
   const [, packed = ''] = /<script id="quorate"[^>]*>([^<]*)<\/script>/.exec(html) ?? [];

@@ -36,9 +36,9 @@ test('the scripts form no cycle, in which one would read an export before it is 
 test.each([
   ['cli/main.js', /\/(plugins\/linux|core\/timeline|node_modules\/yaml)\//],
   ['core/runner/pool/run-worker.cjs', /\/node_modules\/(yaml|commander)\//],
-  ['core/runner/host-factory.js', /\/(core\/diagnosis|node_modules\/yaml)\//],
-  ['core/workers/host-thread.cjs', /\/(core\/diagnosis|node_modules\/yaml)\//],
-  ['core/plugin/history.js', /\/core\/diagnosis\//],
+  ['core/runner/host-factory.js', /\/(report\/diagnosis|node_modules\/yaml)\//],
+  ['core/workers/host-thread.cjs', /\/(report\/diagnosis|node_modules\/yaml)\//],
+  ['core/plugin/history.js', /\/report\/diagnosis\//],
   ['plugins/zookeeper/index.js', /\/plugins\/hadoop-common\//],
 ])('%s loads nothing of %s', (entry, unwanted) => {
   const sources = sourcesImportedBy(entry);

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type BrowserContext, chromium, type Page } from 'playwright-core';
-import { buildEngineScript } from '../../core/report/web/engine.ts';
-import type { UserPlugins } from '../../core/report/web/own-plugins.ts';
+import { buildEngineScript } from '../../report/web/engine.ts';
+import type { UserPlugins } from '../../report/web/own-plugins.ts';
 
 const QUIET = [
   '--disable-quic',

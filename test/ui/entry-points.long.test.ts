@@ -3,11 +3,11 @@
 import { once } from 'node:events';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
-import type { JsonReport } from '../../core/report/reporters/json.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import type { DecidingSettings } from '../../core/scenario/deciding-settings.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
 import type { DecidingKey } from '../../features/config/keys.ts';
 import { playAll } from '../../features/test-api/index.ts';
+import type { JsonReport } from '../../report/reporters/json.ts';
 import { start } from '../support/cli.ts';
 import { tempProject } from '../support/temp-project.ts';
 import { embeddedIn } from '../support/web-page.ts';

@@ -52,7 +52,7 @@ test('the markup has no untranslated words', () => {
 
 test('each message code has a translation with the same number of facts, and each translation is used', () => {
   const used = new Set(['bilingual']);
-  const wrong = nodesOf(['{core,features,cli,plugins,ui}/**/*.ts'], /\bmsg`/).flatMap(
+  const wrong = nodesOf(['{core,report,features,cli,plugins,ui}/**/*.ts'], /\bmsg`/).flatMap(
     ({ file, node }) => {
       if (node.tag?.name !== 'msg') return [];
       const { code } = msg([node.quasi.quasis[0].value.cooked]);
@@ -83,7 +83,7 @@ test('failures, hints and caveats are messages, not plain strings', () => {
       ? [node.value ?? node.init]
       : [];
   });
-  const caveats = nodesOf(['{core,features,cli,plugins}/**/*.ts'], /\.caveat\(/)
+  const caveats = nodesOf(['{core,report,features,cli,plugins}/**/*.ts'], /\.caveat\(/)
     .filter(({ node }) => node.callee?.property?.name === 'caveat')
     .map(
       ({ node }) =>

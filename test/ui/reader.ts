@@ -1,6 +1,6 @@
 /** Drives a lab of the engine as the page does, and records its events. */
 
-import type { StepResult } from '../../core/scenario/result.ts';
+import type { StepResult } from '../../core/result/step.ts';
 import type {
   EditedFile,
   Engine,

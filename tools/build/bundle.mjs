@@ -33,9 +33,9 @@ const ENTRIES = [
   'core/plugin/http.ts',
   'core/plugin/rpc.ts',
   'core/plugin/history.ts',
-  'core/report/index.ts',
+  'report/index.ts',
   'features/test-api/index.ts',
-  // Browsers run the same modules, put together by core/report/web/engine.ts.
+  // Browsers run the same modules, put together by report/web/engine.ts.
   'ui/engine/worker.ts',
   'bench/main.ts',
   'bench/mesh.ts',

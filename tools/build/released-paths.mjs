@@ -16,4 +16,5 @@ export const RELEASED_PATHS = {
   'features/real/compare/compare': 'core/real/compare/compare',
   'features/serve/serve-worker': 'core/serve/serve-worker',
   'features/test-api/index': 'core/play/index',
+  'report/index': 'core/report/index',
 };

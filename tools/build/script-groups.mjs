@@ -20,7 +20,7 @@ const PLUGINS = [
 ];
 const entryOf = (plugin) => `plugins/${plugin}/index.ts`;
 
-const REPORTER = 'core/report/reporters/pretty.ts';
+const REPORTER = 'report/reporters/pretty.ts';
 /** What the threads of everyday commands load. */
 const USERS = [
   [COMMAND_LINE],

@@ -15,7 +15,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const LOCK = join(ROOT, '.cache', 'building');
 
 const SOURCES = [
-  ...['core', 'features', 'cli', 'plugins', 'ui', 'bench', 'tools/build'],
+  ...['core', 'report', 'features', 'cli', 'plugins', 'ui', 'bench', 'tools/build'],
   ...['clusters/named/texts.json', 'clusters/troubles/value-refusals.json'],
   ...['package-lock.json', 'tsconfig.json', 'tsconfig.build.json', 'NOTICE'],
 ];

@@ -24,7 +24,7 @@ const CHECKS: readonly Check[] = [
   },
   {
     name: 'directions',
-    command: 'depcruise core features cli plugins ui bench --config .dependency-cruiser.cjs',
+    command: 'depcruise core report features cli plugins ui bench --config .dependency-cruiser.cjs',
   },
   { name: 'unused', command: 'knip --no-progress --cache --cache-location .cache/knip' },
   { name: 'lint', command: 'biome check --error-on-warnings .' },

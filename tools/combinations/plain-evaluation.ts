@@ -2,9 +2,9 @@
 
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import { runScenario } from '../../core/runner/run.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
 import { type Reads, ReadTracker } from '../../core/timeline/view/reads.ts';
 import { ProgressBoard } from '../../core/workers/progress-board.ts';
 

@@ -3,8 +3,9 @@
  * Reports take their timeouts from the trace, so the law is asked of every traced one, even if the run has passed.
  */
 
-import type { LoggedCall } from '../../core/scenario/call-log.ts';
-import type { CauseLink, ScenarioResult } from '../../core/scenario/result.ts';
+import type { LoggedCall } from '../../core/result/call-log.ts';
+import type { CauseLink } from '../../core/result/failure-facts.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 
 interface HostEvent {
   /** In microseconds. */

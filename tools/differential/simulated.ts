@@ -1,6 +1,6 @@
 /** Runs scripts in the simulated shell. Many share one simulation, since starting it costs more than a script. */
 
-import type { CommandResult } from '../../core/scenario/result.ts';
+import type { CommandResult } from '../../core/result/step.ts';
 import { play } from '../../features/test-api/index.ts';
 import { DUMP_FILES, ENVIRONMENT, type ScriptCase, type Simulated, textOf } from './case.ts';
 

@@ -114,7 +114,7 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
     tests: ['test/core/plugin/history/**/*.test.ts'],
   },
   reduce: {
-    sources: ['core/redaction/**/*.ts'],
-    tests: ['test/core/redaction/*.test.ts'],
+    sources: ['report/redaction/**/*.ts'],
+    tests: ['test/report/redaction/*.test.ts'],
   },
 };

@@ -1,6 +1,6 @@
 /** The JSON Schema of a course file, for editors. features/interactive/course/read-course.ts has the checks. */
 
-import { LESSON_LEVELS } from '../../core/report/web/embedded.ts';
+import { LESSON_LEVELS } from '../../report/web/embedded.ts';
 
 const text = (description: string) => ({ type: 'string', description });
 const map = (properties: object, ...required: string[]) => ({

@@ -23,7 +23,7 @@ interface Source extends TypeSchemaOptions {
 const SOURCES: Readonly<Record<string, Source>> = {
   'run-report': {
     title: 'The JSON report of `quorate run`, `validate` and `merge-reports`',
-    file: 'core/report/reporters/json.ts',
+    file: 'report/reporters/json.ts',
     type: 'JsonReport',
   },
   assessment: {

@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { scrambleSource } from './scramble.ts';
 
-const SCRAMBLED = ['core', 'features', 'cli', 'plugins'];
+const SCRAMBLED = ['core', 'report', 'features', 'cli', 'plugins'];
 const COPIED = [...SCRAMBLED, 'ui', 'bench', 'package.json', 'tsconfig.json', 'NOTICE'];
 const LINKED = ['node_modules', 'clusters', 'templates', 'schemas', 'docs', 'examples'];
 

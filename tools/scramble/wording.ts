@@ -53,7 +53,7 @@ const IDENTIFIER_MODULE = '/identifiers.ts';
 const DATA_FIELDS = ['symptoms', 'matches', 'among', 'example'];
 /** Constants that hold names or markers, by file. */
 const DATA_CONSTANTS: Readonly<Record<string, readonly string[]>> = {
-  'core/redaction/secret-mask.ts': ['IDENTIFIERS', 'TEXT_FIELDS', 'COMMON_WORDS'],
+  'report/redaction/secret-mask.ts': ['IDENTIFIERS', 'TEXT_FIELDS', 'COMMON_WORDS'],
   'core/scenario/misspelt-command.ts': ['SHELL_WORDS'],
   'core/scenario/named-clusters.ts': ['TUNING'],
   'core/workers/built-in-objects.ts': ['NAMESPACES'],

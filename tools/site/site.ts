@@ -10,7 +10,7 @@ import { Marked } from 'marked';
 import { globSync } from 'tinyglobby';
 import { PageDirectory } from '../../cli/commands/ui/page-files.ts';
 import { buildPlaygroundPage } from '../../cli/commands/ui/playground.ts';
-import { buildWebPage } from '../../core/report/web/page.ts';
+import { buildWebPage } from '../../report/web/page.ts';
 import { toFragment } from '../../ui/page/address.ts';
 import { TUTORIALS } from '../docs/lesson-pages.ts';
 import { MOVED_PAGES } from './moved-pages.ts';

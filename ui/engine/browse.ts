@@ -2,8 +2,8 @@
 
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import type { HostPlan } from '../../core/plugin/declarations/define.ts';
+import type { CommandResult } from '../../core/result/step.ts';
 import type { PauseState } from '../../core/runner/modes/interactive-client.ts';
-import type { CommandResult } from '../../core/scenario/result.ts';
 import type { WebResponse } from './protocol.ts';
 
 type RunCommand = (host: string, line: string) => Promise<CommandResult | undefined>;

@@ -1,10 +1,10 @@
 /** Prepares the calls of a run or a lab for the page. */
 
 import { SECRET_MASK } from '../../core/base/util/secret-names.ts';
-import type { Explainer } from '../../core/diagnosis/explainer.ts';
-import type { SecretMask } from '../../core/redaction/secret-mask.ts';
-import type { CallLog, CallWithValues } from '../../core/scenario/call-log.ts';
+import type { CallLog, CallWithValues } from '../../core/result/call-log.ts';
 import type { CallValue } from '../../core/simulator/host/records/call-values.ts';
+import type { Explainer } from '../../report/diagnosis/explainer.ts';
+import type { SecretMask } from '../../report/redaction/secret-mask.ts';
 import type { RunCalls } from './protocol.ts';
 
 const MAX_SHOWN_EVENTS = 20_000;

@@ -5,12 +5,12 @@
  */
 
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
-import type { Explainer } from '../../core/diagnosis/explainer.ts';
-import type { TraceReader } from '../../core/diagnosis/trace/trace-reader.ts';
 import { NO_SETTINGS } from '../../core/scenario/deciding-settings.ts';
 import type { EventRef } from '../../core/simulator/kernel/trace.ts';
+import type { TraceReader } from '../../core/trace/trace-reader.ts';
 import { gradeSteps } from '../../features/interactive/exercise/grade.ts';
 import type { TypedStepData } from '../../features/interactive/shell/plain-step.ts';
+import type { Explainer } from '../../report/diagnosis/explainer.ts';
 import { NO_CALLS, withEvents } from './calls.ts';
 import { createGradingRunner } from './grade.ts';
 import { LocalLab } from './lab/local-lab.ts';

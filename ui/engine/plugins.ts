@@ -21,7 +21,7 @@ const MODULES: Readonly<Record<string, () => Promise<{ readonly default: unknown
   mapreduce: () => import('../../plugins/mapreduce/index.ts'),
 };
 
-/** The user's plugins by file name, as compiled by core/report/web/own-plugins.ts. */
+/** The user's plugins by file name, as compiled by report/web/own-plugins.ts. */
 const { ownPlugins: USER_PLUGINS = {} } = globalThis as {
   ownPlugins?: Readonly<Record<string, () => { readonly default: unknown }>>;
 };

@@ -5,24 +5,25 @@
 
 import type { Text, Translatable } from '../../core/base/errors/message.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
-import type { PageData, ScenarioLocation } from '../../core/report/web/embedded.ts';
-import type { CallLog } from '../../core/scenario/call-log.ts';
+import type { CallLog } from '../../core/result/call-log.ts';
 import type {
   ChainLink,
   ChartEvent,
   EventQuery,
   ProcessEvent,
   RunChart,
-} from '../../core/scenario/chart.ts';
+} from '../../core/result/chart.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
+import type { StepResult } from '../../core/result/step.ts';
 import type { ExerciseTexts, Trouble } from '../../core/scenario/exercise.ts';
-import type { ScenarioResult, StepResult } from '../../core/scenario/result.ts';
 import type { EventRef } from '../../core/simulator/kernel/trace.ts';
 import type { Solutions } from '../../features/interactive/exercise/solutions.ts';
 import type { Language } from '../../features/interactive/exercise/texts.ts';
 import type { LessonLine } from '../../features/interactive/lesson/lines.ts';
 import type { ShellLocation } from '../../features/interactive/shell/location.ts';
+import type { PageData, ScenarioLocation } from '../../report/web/embedded.ts';
 
-export type { ChainLink, ChartEvent, EventQuery } from '../../core/scenario/chart.ts';
+export type { ChainLink, ChartEvent, EventQuery } from '../../core/result/chart.ts';
 export type { Solutions } from '../../features/interactive/exercise/solutions.ts';
 export type { Language } from '../../features/interactive/exercise/texts.ts';
 export type { LessonLine } from '../../features/interactive/lesson/lines.ts';

@@ -4,6 +4,7 @@
  */
 
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
+import type { CommandResult } from '../../core/result/step.ts';
 import type {
   Breakpoints,
   InteractiveClient,
@@ -11,7 +12,6 @@ import type {
   InteractiveRequest,
   PauseState,
 } from '../../core/runner/modes/interactive-client.ts';
-import type { CommandResult } from '../../core/scenario/result.ts';
 import type { PlainValue } from '../../core/simulator/kernel/codec.ts';
 import type { TypedStepData } from '../../features/interactive/shell/plain-step.ts';
 import { parseTypedStep } from '../../features/interactive/shell/typed-step.ts';

@@ -1,7 +1,6 @@
 /** Renders the text that `quorate run` prints for a run, without colours. */
 
-import { exitCodeForRun } from '../../core/report/exit-code.ts';
-import { prettyReporter } from '../../core/report/reporters/pretty.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import {
   commandForFailure,
   scenarioRef,
@@ -14,7 +13,8 @@ import {
   uptimeFlags,
 } from '../../core/scenario/deciding-settings.ts';
 import type { LoadedFiles } from '../../core/scenario/load-files.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
+import { exitCodeForRun } from '../../report/exit-code.ts';
+import { prettyReporter } from '../../report/reporters/pretty.ts';
 import type { SuiteRun } from './suite.ts';
 
 /** Renders a run's text report. Also returns the result, with `failure.replay` set to the command that repeats it. */

@@ -2,9 +2,9 @@
 
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import { memoize } from '../../core/base/util/maps.ts';
-import type { TraceReader } from '../../core/diagnosis/trace/trace-reader.ts';
-import { maskOfFiles } from '../../core/redaction/secret-mask.ts';
-import type { ScenarioReport } from '../../core/report/reporter.ts';
+import type { CallLog } from '../../core/result/call-log.ts';
+import type { RunChart } from '../../core/result/chart.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import type { SimulationOptions } from '../../core/runner/options.ts';
 import { SILENT } from '../../core/runner/plugin-console.ts';
 import { type Replay, type Replayer, replayOptions } from '../../core/runner/replay/replay.ts';
@@ -16,11 +16,11 @@ import {
   skippedResult,
 } from '../../core/runner/verdict/verdict.ts';
 import { BLANK_CHART } from '../../core/scenario/blank.ts';
-import type { CallLog } from '../../core/scenario/call-log.ts';
-import type { RunChart } from '../../core/scenario/chart.ts';
 import { type DecidingSettings, isSweep } from '../../core/scenario/deciding-settings.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
+import type { TraceReader } from '../../core/trace/trace-reader.ts';
+import { maskOfFiles } from '../../report/redaction/secret-mask.ts';
+import type { ScenarioReport } from '../../report/reporter.ts';
 import { maskCalls, NO_CALLS } from './calls.ts';
 import { isScenario, type LoadedModel } from './open-files.ts';
 import type { RunProgress, RunRequest } from './protocol.ts';

@@ -1,11 +1,11 @@
 /** Finds the runs that `quorate run` judges together, and gives one of them its verdict. */
 
-import type { ScenarioReport } from '../../core/report/reporter.ts';
 import { type PlannedRun, withSeeds } from '../../core/runner/pool/planned-run.ts';
 import { truncateAtLine } from '../../core/runner/up-to-line.ts';
 import { conclude, placeOfRun, SuiteJudge } from '../../core/runner/verdict/verdict.ts';
 import { type DecidingSettings, isSweep } from '../../core/scenario/deciding-settings.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { ScenarioReport } from '../../report/reporter.ts';
 import type { OpenFiles } from './open-files.ts';
 
 export interface SuiteRun extends Pick<PlannedRun, 'scenario' | 'seed' | 'cut'> {

@@ -1,6 +1,6 @@
 /** Encodes the current screen in the URL fragment, so that links, the back button and reloads work. */
 
-import type { ScenarioLocation } from '../../core/report/web/embedded.ts';
+import type { ScenarioLocation } from '../../report/web/embedded.ts';
 
 export type Address =
   | { readonly screen: 'overview' }

@@ -1,7 +1,7 @@
 /** The root component. Selects the screen by the URL fragment. */
 
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { PAGE_ELEMENT_IDS } from '../../core/report/web/embedded.ts';
+import { PAGE_ELEMENT_IDS } from '../../report/web/embedded.ts';
 import { type Address, fromFragment, toFragment } from './address.ts';
 import { CourseScreen } from './course/course-screen.tsx';
 import { lessonAddress, listLessons } from './course/lessons.ts';

@@ -1,7 +1,7 @@
 /** The connection to an engine in a worker. The worker starts on first use, and loads files on demand. */
 
 import { wrap } from 'comlink';
-import { PAGE_ELEMENT_IDS, type PageData } from '../../core/report/web/embedded.ts';
+import { PAGE_ELEMENT_IDS, type PageData } from '../../report/web/embedded.ts';
 import type { Engine, LoadResult, OpenOptions } from '../engine/protocol.ts';
 import { t } from './language/language.ts';
 

@@ -1,8 +1,8 @@
 /** A finished run, as the page keeps it. */
 
-import type { ScenarioLocation } from '../../core/report/web/embedded.ts';
-import type { RunChart } from '../../core/scenario/chart.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
+import type { RunChart } from '../../core/result/chart.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
+import type { ScenarioLocation } from '../../report/web/embedded.ts';
 
 export interface Run extends ScenarioLocation {
   readonly seed: number;

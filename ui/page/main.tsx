@@ -1,8 +1,8 @@
 /** The entry of the page. Renders the app from the JSON that is embedded in the HTML. */
 
 import { render } from 'preact';
-import type { LiveUpdate } from '../../core/report/web/embedded.ts';
-import { PAGE_ELEMENT_IDS, type PageData } from '../../core/report/web/embedded.ts';
+import type { LiveUpdate } from '../../report/web/embedded.ts';
+import { PAGE_ELEMENT_IDS, type PageData } from '../../report/web/embedded.ts';
 import { App } from './app.tsx';
 import { initLanguage } from './language/language-switch.tsx';
 import { Workspace } from './workspace.ts';

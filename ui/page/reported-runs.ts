@@ -1,7 +1,7 @@
 /** Checks that a rerun in the browser matches the run in a report, so that a mismatch never replaces its verdict. */
 
-import type { PageData } from '../../core/report/web/embedded.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
+import type { PageData } from '../../report/web/embedded.ts';
 import type { ReportedSelection } from '../engine/protocol.ts';
 
 /** Failure kinds that are assigned after the simulation, when the run is judged. */

@@ -1,7 +1,7 @@
 /** Compresses files into a string for the URL fragment, and unpacks them. */
 
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
-import type { ScenarioLocation } from '../../core/report/web/embedded.ts';
+import type { ScenarioLocation } from '../../report/web/embedded.ts';
 
 export interface SharedScenario {
   readonly files: Readonly<Record<string, string>>;

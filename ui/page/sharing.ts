@@ -1,6 +1,6 @@
 /** Creates links to this page that contain a scenario. */
 
-import type { PageData } from '../../core/report/web/embedded.ts';
+import type { PageData } from '../../report/web/embedded.ts';
 import { toFragment } from './address.ts';
 import { collectReferencedFiles, packScenario } from './scenario-link.ts';
 

@@ -9,12 +9,12 @@
 import { proxy } from 'comlink';
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
-import type { Course, PageData, ScenarioLocation } from '../../core/report/web/embedded.ts';
+import type { RunChart } from '../../core/result/chart.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import { BLANK_CHART } from '../../core/scenario/blank.ts';
-import type { RunChart } from '../../core/scenario/chart.ts';
 import type { DecidingSettings } from '../../core/scenario/deciding-settings.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
 import type { EventRef } from '../../core/simulator/kernel/trace.ts';
+import type { Course, PageData, ScenarioLocation } from '../../report/web/embedded.ts';
 import type {
   ChainLink,
   ChartEvent,

@@ -1,14 +1,14 @@
 /** The progress of an assessment on stderr: the account, its phases, a line for each row, and the causes and their remedies. */
 
-import { STATUS_MARKS } from '../../../core/report/document/document.ts';
-import { renderSections } from '../../../core/report/document/terminal.ts';
-import { wantsColour } from '../../../core/report/text/style.ts';
 import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
 import type { AssessProgress } from '../../../features/assess/assess.ts';
 import { accountSection } from '../../../features/assess/report/account.ts';
 import { describeTestedFix } from '../../../features/assess/report/changes.ts';
 import { earlySections } from '../../../features/assess/report/document.ts';
 import { formatCellOutage, outcomeStatus } from '../../../features/assess/report/grid.ts';
+import { STATUS_MARKS } from '../../../report/document/document.ts';
+import { renderSections } from '../../../report/document/terminal.ts';
+import { wantsColour } from '../../../report/text/style.ts';
 import type { ProgressBar } from '../../output/progress-bar.ts';
 
 export function showProgress(

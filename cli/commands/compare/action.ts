@@ -2,9 +2,6 @@
 
 import type { Command } from 'commander';
 import { lazy } from '../../../core/base/util/lazy.ts';
-import { maskOfFiles } from '../../../core/redaction/secret-mask.ts';
-import { SIGNAL_EXIT, USAGE_EXIT } from '../../../core/report/exit-code.ts';
-import { prepareWidths } from '../../../core/report/text/width.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
@@ -13,6 +10,9 @@ import {
   formerClusterTexts,
 } from '../../../features/real/compare/legacy-clusters.ts';
 import { type PrepareOptions, prepareRealRuns } from '../../../features/real/prepare.ts';
+import { SIGNAL_EXIT, USAGE_EXIT } from '../../../report/exit-code.ts';
+import { maskOfFiles } from '../../../report/redaction/secret-mask.ts';
+import { prepareWidths } from '../../../report/text/width.ts';
 import { throwConflict } from '../../flags/conflict.ts';
 import { type RealFlags, realOptionsFromFlags } from '../../flags/real-flags.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';

@@ -8,10 +8,10 @@
  */
 
 import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import { loadClusterRegistry } from '../../../core/runner/machines.ts';
 import type { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { allSteps, type ScenarioModel } from '../../../core/scenario/model.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
 import { STAGES_BEFORE_RUNNING } from '../../../core/scenario/uptime.ts';
 import { type Aspect, aspectsOf } from '../../../features/real/compare/aspects.ts';
 import { compareRuns, isExplainedBySlowMachine } from '../../../features/real/compare/compare.ts';

@@ -1,9 +1,6 @@
 /** Formats a comparison: the simulated and the real run step by step, with each difference below its step. */
 
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
-import type { Style } from '../../../core/report/text/style.ts';
-import { formatVersions, humanDuration } from '../../../core/report/text/units.ts';
-import { truncate } from '../../../core/report/text/width.ts';
 import { ASPECTS, type Aspect } from '../../../features/real/compare/aspects.ts';
 import { errorsByConcern } from '../../../features/real/compare/errors.ts';
 import { describeRange } from '../../../features/real/compare/measures.ts';
@@ -18,6 +15,9 @@ import {
   statesAfter,
 } from '../../../features/real/compare/outcome.ts';
 import type { ResultSeeds } from '../../../features/real/compare/seeds.ts';
+import type { Style } from '../../../report/text/style.ts';
+import { formatVersions, humanDuration } from '../../../report/text/units.ts';
+import { truncate } from '../../../report/text/width.ts';
 import { agrees, type ScenarioComparison } from './comparison.ts';
 import { describeDelays } from './delays.ts';
 

@@ -1,7 +1,8 @@
 /** Reports the progress of real runs in plain lines, so that it also shows in a CI log. */
 
-import { humanDuration, pluralize } from '../../../core/report/text/units.ts';
-import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { StepResult } from '../../../core/result/step.ts';
+import { humanDuration, pluralize } from '../../../report/text/units.ts';
 
 const TICK_MS = 10_000;
 /** A step that is still running is reported again after this long. */

@@ -1,7 +1,7 @@
 /** Finds completion candidates for any shell. Called by the scripts in `scripts.ts`. */
 
 import type { Command, Option } from 'commander';
-import { REPORTER_NAMES } from '../../../core/report/reporters/registry.ts';
+import { REPORTER_NAMES } from '../../../report/reporters/registry.ts';
 import { readRunExecutor } from '../../flags/values.ts';
 import { completeFiles } from './files.ts';
 import { type CompletionCandidate, NameCompleter } from './names.ts';

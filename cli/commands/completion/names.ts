@@ -1,9 +1,9 @@
 /** Completes names that the scenario files on the command line define. Reads those files lazily. */
 
 import { groupBy, uniqueBy } from '../../../core/base/util/lists.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import { allSteps } from '../../../core/scenario/model.ts';
+import { pluralize } from '../../../report/text/units.ts';
 
 export interface CompletionCandidate {
   /** The whole word. A word that ends in `=`, `:` or `/` is incomplete. */

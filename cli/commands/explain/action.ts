@@ -3,12 +3,12 @@
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { didYouMean, findHostByName } from '../../../core/plugin/values/names.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
-import { maskOfFiles } from '../../../core/redaction/secret-mask.ts';
-import { formatExplanation, formatHostsOnly } from '../../../core/report/explanation.ts';
-import { prepareWidths } from '../../../core/report/text/width.ts';
 import { explainCluster, explainScenario } from '../../../core/scenario/explain/explain.ts';
 import type { Explanation } from '../../../core/scenario/explain/explanation.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
+import { formatExplanation, formatHostsOnly } from '../../../report/explanation.ts';
+import { maskOfFiles } from '../../../report/redaction/secret-mask.ts';
+import { prepareWidths } from '../../../report/text/width.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { toReportedError } from '../../output/errors.ts';

@@ -1,10 +1,10 @@
 /** Shows the progress of an exploration on stderr: a live line on a terminal, else a line every 10 s. */
 
-import { sanitizeLine } from '../../../core/report/text/clean.ts';
-import { humanDuration, pluralize } from '../../../core/report/text/units.ts';
 import type { ExploreListener } from '../../../features/explore/explore.ts';
 import { formatAction } from '../../../features/explore/storm/storm.ts';
 import type { Trial } from '../../../features/explore/trial.ts';
+import { sanitizeLine } from '../../../report/text/clean.ts';
+import { humanDuration, pluralize } from '../../../report/text/units.ts';
 
 const WIPE = '\r\u001b[2K';
 const LOGGED_EVERY_MS = 10_000;

@@ -6,11 +6,6 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { registerInputFile } from '../../../core/base/output/inputs.ts';
 import { hasOutputMark, readFileHead } from '../../../core/base/output/marks.ts';
 import { openOutput } from '../../../core/base/output/outputs.ts';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { USAGE_EXIT } from '../../../core/report/exit-code.ts';
-import type { Style } from '../../../core/report/text/style.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
-import type { GradedAnswer } from '../../../core/report/web/embedded.ts';
 import { defaultJobs, inlineSize } from '../../../core/runner/pool/default-jobs.ts';
 import { OrderedScheduler } from '../../../core/runner/pool/ordered-scheduler.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
@@ -20,6 +15,11 @@ import { type ExerciseModel, gradeSteps } from '../../../features/interactive/ex
 import { decodeSubmittedText } from '../../../features/interactive/exercise/submission.ts';
 import { goalNames, sum } from '../../../features/interactive/exercise/tutor.ts';
 import { stripControlChars } from '../../../features/interactive/shell/shell-io.ts';
+import { USAGE_EXIT } from '../../../report/exit-code.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import type { Style } from '../../../report/text/style.ts';
+import { pluralize } from '../../../report/text/units.ts';
+import type { GradedAnswer } from '../../../report/web/embedded.ts';
 import { findExerciseFile } from '../../exercises/find-exercises.ts';
 import {
   createPoolRunner,

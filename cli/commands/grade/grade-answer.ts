@@ -18,10 +18,9 @@ import {
   type Text,
   TranslatableError,
 } from '../../../core/base/errors/message.ts';
-import { consequenceOf } from '../../../core/report/summary/short-notes.ts';
-import { styleFor } from '../../../core/report/text/style.ts';
-import { humanDuration } from '../../../core/report/text/units.ts';
-import type { GradedAnswer, ScenarioLocation } from '../../../core/report/web/embedded.ts';
+import { COMMAND_NOT_IN_RELEASE } from '../../../core/result/caveats.ts';
+import type { CaveatResult, ScenarioResult } from '../../../core/result/result.ts';
+import { STOP_ORDER } from '../../../core/result/result.ts';
 import type {
   Breakpoints,
   InteractiveClient,
@@ -30,11 +29,8 @@ import type {
   PauseState,
 } from '../../../core/runner/modes/interactive-client.ts';
 import type { RunPool } from '../../../core/runner/pool/run-pool.ts';
-import { COMMAND_NOT_IN_RELEASE } from '../../../core/scenario/caveats.ts';
 import { bilingual } from '../../../core/scenario/exercise.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { CaveatResult, ScenarioResult } from '../../../core/scenario/result.ts';
-import { STOP_ORDER } from '../../../core/scenario/result.ts';
 import { exerciseName, throwBadAnswer } from '../../../features/interactive/exercise/answer.ts';
 import { CpuLimit } from '../../../features/interactive/exercise/cpu-limit.ts';
 import { type ExerciseModel, GoalChecker } from '../../../features/interactive/exercise/grade.ts';
@@ -46,6 +42,10 @@ import {
 } from '../../../features/interactive/exercise/submission.ts';
 import { goalNames } from '../../../features/interactive/exercise/tutor.ts';
 import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
+import { consequenceOf } from '../../../report/summary/short-notes.ts';
+import { styleFor } from '../../../report/text/style.ts';
+import { humanDuration } from '../../../report/text/units.ts';
+import type { GradedAnswer, ScenarioLocation } from '../../../report/web/embedded.ts';
 import { createPoolRunner, type LoadedExercise } from '../../exercises/open-exercise.ts';
 import { matchExercise } from './assign.ts';
 

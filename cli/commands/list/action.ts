@@ -1,12 +1,12 @@
 /** Implements `quorate list` and `run --list`: prints what would run. */
 
-import { maskOfFiles } from '../../../core/redaction/secret-mask.ts';
-import { formatNote } from '../../../core/report/text/style.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
-import { formatTable, prepareWidths } from '../../../core/report/text/width.ts';
 import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
+import { maskOfFiles } from '../../../report/redaction/secret-mask.ts';
+import { formatNote } from '../../../report/text/style.ts';
+import { pluralize } from '../../../report/text/units.ts';
+import { formatTable, prepareWidths } from '../../../report/text/width.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { type Selection, selectRuns } from '../../selection/selection.ts';

@@ -1,10 +1,10 @@
 /** Implements `quorate merge-reports`: reports the runs of all shards as if one machine had run them. */
 
 import { uniqueBy } from '../../../core/base/util/lists.ts';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import type { ScenarioRef, ScenarioReport } from '../../../core/report/reporter.ts';
 import { SuiteJudge } from '../../../core/runner/verdict/verdict.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import type { ScenarioRef, ScenarioReport } from '../../../report/reporter.ts';
 import type { DocumentFlags } from '../../output/documents.ts';
 import { toReportedError } from '../../output/errors.ts';
 import { openReporters } from '../../output/reporters.ts';

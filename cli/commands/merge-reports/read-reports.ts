@@ -7,13 +7,13 @@ import { listFilesBelow } from '../../../core/base/input/directory.ts';
 import { expandGlobs } from '../../../core/base/input/glob.ts';
 import { readText } from '../../../core/base/input/text.ts';
 import { registerInputFile } from '../../../core/base/output/inputs.ts';
-import { exitCodeForRun } from '../../../core/report/exit-code.ts';
-import type { ScenarioReport } from '../../../core/report/reporter.ts';
-import { unpackRuns } from '../../../core/report/reporters/blob.ts';
-import { JSON_SCHEMA_VERSION, type JsonReport } from '../../../core/report/reporters/json.ts';
 import { describeDamage } from '../../../core/scenario/schema/published.ts';
 import { withStoredSubject } from '../../../core/scenario/step-title.ts';
 import { EXPLORATION_SCHEMA, type Exploration } from '../../../features/explore/exploration.ts';
+import { exitCodeForRun } from '../../../report/exit-code.ts';
+import type { ScenarioReport } from '../../../report/reporter.ts';
+import { unpackRuns } from '../../../report/reporters/blob.ts';
+import { JSON_SCHEMA_VERSION, type JsonReport } from '../../../report/reporters/json.ts';
 
 export type RunReportFile = JsonReport & { readonly file: string };
 export type ExplorationReportFile = Exploration & {

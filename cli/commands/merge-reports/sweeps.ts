@@ -3,7 +3,7 @@
 import { QuorateError, throwAll } from '../../../core/base/errors/quorate-error.ts';
 import { groupBy } from '../../../core/base/util/lists.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
-import type { ScenarioRef, ScenarioReport } from '../../../core/report/reporter.ts';
+import type { ScenarioRef, ScenarioReport } from '../../../report/reporter.ts';
 import type { ReportFile, RunReportFile } from './read-reports.ts';
 
 interface ShardedRun {

@@ -1,9 +1,6 @@
 /** Implements `quorate practise`: the user repairs a cluster that does not work. */
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { USAGE_EXIT } from '../../../core/report/exit-code.ts';
-import { humanDuration } from '../../../core/report/text/units.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import {
   CpuLimit,
@@ -18,6 +15,9 @@ import { LiveSession } from '../../../features/interactive/shell/live-session.ts
 import type { TypedStepData } from '../../../features/interactive/shell/plain-step.ts';
 import { writeScenario } from '../../../features/interactive/shell/save.ts';
 import type { ShellIO } from '../../../features/interactive/shell/shell-io.ts';
+import { USAGE_EXIT } from '../../../report/exit-code.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import { humanDuration } from '../../../report/text/units.ts';
 import { findExerciseFile } from '../../exercises/find-exercises.ts';
 import { createPoolRunner, openExercises } from '../../exercises/open-exercise.ts';
 import { CommandOutput } from '../../output/command-output.ts';

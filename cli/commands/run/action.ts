@@ -1,8 +1,8 @@
 /** Implements `quorate run`. Loaded only after the flags are validated. */
 
 import type { Command } from 'commander';
-import type { RunInfo } from '../../../core/report/reporter.ts';
-import { formatNote, styleForStream } from '../../../core/report/text/style.ts';
+import type { RunInfo } from '../../../report/reporter.ts';
+import { formatNote, styleForStream } from '../../../report/text/style.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { uptimeSetting } from '../../flags/uptime-flag.ts';
 import { readTargets } from '../../selection/targets.ts';

@@ -10,9 +10,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
-import type { DeterminismReport, ScenarioReport } from '../../../core/report/reporter.ts';
-import type { JsonReport } from '../../../core/report/reporters/json.ts';
-import type { TraceLine } from '../../../core/report/trace-lines.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import { loadClusterRegistry } from '../../../core/runner/machines.ts';
 import { SILENT } from '../../../core/runner/plugin-console.ts';
 import { type PlannedRun, replayArguments } from '../../../core/runner/pool/planned-run.ts';
@@ -21,8 +20,10 @@ import { createRunSpecification } from '../../../core/runner/specification.ts';
 import { conclude } from '../../../core/runner/verdict/verdict.ts';
 import { blankFailure } from '../../../core/scenario/blank.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { Failure, ScenarioResult } from '../../../core/scenario/result.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
+import type { DeterminismReport, ScenarioReport } from '../../../report/reporter.ts';
+import type { JsonReport } from '../../../report/reporters/json.ts';
+import type { TraceLine } from '../../../report/trace-lines.ts';
 
 type Execution = Pick<RunRequest['options'], 'executor' | 'perThread' | 'windows'>;
 

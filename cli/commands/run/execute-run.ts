@@ -1,6 +1,7 @@
 /** Executes one planned run, with its replays. `SuiteJudge` gives the final verdict afterwards, in the order of the runs. */
 
-import type { ScenarioReport } from '../../../core/report/reporter.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { TaskHooks } from '../../../core/runner/pool/ordered-scheduler.ts';
 import {
   commandForFailure,
@@ -16,10 +17,9 @@ import {
   settleNotes,
   skippedResult,
 } from '../../../core/runner/verdict/verdict.ts';
-import type { RunChart } from '../../../core/scenario/chart.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
 import { commandsRunner } from '../../../features/services/commands-runner.ts';
+import type { ScenarioReport } from '../../../report/reporter.ts';
 import type { ReporterGroup } from '../../output/reporters.ts';
 import type { SignalHandler } from '../../signal-handler.ts';
 import type { InteractiveRun } from './interactive-run.ts';

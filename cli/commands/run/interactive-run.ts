@@ -2,9 +2,6 @@
 
 import { dirname, resolve } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { styleForStream } from '../../../core/report/text/style.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
 import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
 import type { RunOutput, RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
@@ -13,6 +10,9 @@ import { formatStepFailure } from '../../../features/interactive/shell/format.ts
 import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
 import { writeScenario } from '../../../features/interactive/shell/save.ts';
 import { TroubleHints } from '../../../features/interactive/shell/trouble-hints.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import { styleForStream } from '../../../report/text/style.ts';
+import { pluralize } from '../../../report/text/units.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { openShellIO } from '../../terminal/terminal-io.ts';
 import { troublesWithExercises } from '../troubles/log-lines.ts';

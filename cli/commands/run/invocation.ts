@@ -1,9 +1,9 @@
 /** The first phase of `quorate run`: starts the worker threads, loads the files and opens the reporters. */
 
-import { maskOfFiles, SecretMask } from '../../../core/redaction/secret-mask.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { loadSettingsOf } from '../../../core/scenario/deciding-settings.ts';
 import type { LoadedFiles, LoadOptions } from '../../../core/scenario/load-scenarios.ts';
+import { maskOfFiles, SecretMask } from '../../../report/redaction/secret-mask.ts';
 import type { ReporterGroup } from '../../output/reporters.ts';
 import { openReporters } from '../../output/reporters.ts';
 import type { Selection } from '../../selection/selection.ts';

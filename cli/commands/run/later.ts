@@ -7,12 +7,13 @@
  * verdict.
  */
 
-import { runningTimeouts } from '../../../core/report/failure/later.ts';
+import type { Failure, PendingTimeout } from '../../../core/result/failure.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import { stepOfResult } from '../../../core/runner/replay/adapt-scenario.ts';
 import type { KeepWaiting } from '../../../core/runner/replay/replay.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { Failure, PendingTimeout, ScenarioResult } from '../../../core/scenario/result.ts';
+import { runningTimeouts } from '../../../report/failure/later.ts';
 import { isPastWaiting } from './past-waiting.ts';
 
 const SECOND_US = 1_000_000;

@@ -3,9 +3,10 @@
  * `later.ts` skips its replay for them.
  */
 
+import type { BrokenDaemon, Failure } from '../../../core/result/failure.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import { NOT_MODELLED_FAILURE } from '../../../core/scenario/fails.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../../core/scenario/model.ts';
-import type { BrokenDaemon, Failure, StepResult } from '../../../core/scenario/result.ts';
 
 const COMMAND_NOT_FOUND = 127;
 

@@ -2,9 +2,9 @@
 
 import type { Command } from 'commander';
 import { formatDuration, formatDurationRange } from '../../../core/plugin/values/duration.ts';
-import { formatVersions } from '../../../core/report/text/units.ts';
-import { formatTable } from '../../../core/report/text/width.ts';
 import { CONFIG_KEYS, isMapShape } from '../../../features/config/keys.ts';
+import { formatVersions } from '../../../report/text/units.ts';
+import { formatTable } from '../../../report/text/width.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { defaultJunitFormat } from '../../output/outputs.ts';

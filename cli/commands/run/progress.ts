@@ -1,9 +1,9 @@
 /** A progress line on stderr, shown after one second and only on a terminal. */
 
-import { sanitizeLine } from '../../../core/report/text/clean.ts';
-import { humanDuration } from '../../../core/report/text/units.ts';
-import { prepareWidths, truncate } from '../../../core/report/text/width.ts';
 import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+import { sanitizeLine } from '../../../report/text/clean.ts';
+import { humanDuration } from '../../../report/text/units.ts';
+import { prepareWidths, truncate } from '../../../report/text/width.ts';
 
 const FIRST_AFTER_MS = 1_000;
 const EVERY_MS = 100;

@@ -1,10 +1,10 @@
 /** Compares the result of a replay with its recording. */
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
 import { conclude } from '../../../core/runner/verdict/verdict.ts';
 import { blankFailure } from '../../../core/scenario/blank.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
 
 /** Fails the replay if its trace differs from the recording. The recorded stop does not count as an interruption. */
 export function compareWithRecording(run: PlannedRun, result: ScenarioResult): ScenarioResult {

@@ -4,15 +4,16 @@ import { readFileSync } from 'node:fs';
 import { describeFileError } from '../../../core/base/errors/file-reason.ts';
 import { replaceFile } from '../../../core/base/output/write-file.ts';
 import { groupBy } from '../../../core/base/util/lists.ts';
-import { isDistinctive } from '../../../core/redaction/find-secrets.ts';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import type { ScenarioReport } from '../../../core/report/reporter.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { Rewrite } from '../../../core/result/result.ts';
 import { conclude } from '../../../core/runner/verdict/verdict.ts';
 import { blankFailure } from '../../../core/scenario/blank.ts';
 import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
-import type { Failure, Rewrite } from '../../../core/scenario/result.ts';
 import { inheritedSecrets } from '../../../features/services/output-secrets.ts';
+import { isDistinctive } from '../../../report/redaction/find-secrets.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import type { ScenarioReport } from '../../../report/reporter.ts';
 
 const HAS_SECRET = 'the output contains a secret';
 

@@ -3,11 +3,11 @@
 import { memoize } from '../../../core/base/util/maps.ts';
 import { pluginNames } from '../../../core/plugin/loading/registry.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
-import type { RunInfo } from '../../../core/report/reporter.ts';
-import { collectUserPlugins } from '../../../core/report/web/own-plugins.ts';
 import { type PlannedRun, scenarioRef } from '../../../core/runner/pool/planned-run.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
+import type { RunInfo } from '../../../report/reporter.ts';
+import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
 import { warningNotes } from '../../output/warning-notes.ts';
 import type { Selection } from '../../selection/selection.ts';
 import type { Invocation } from './invocation.ts';

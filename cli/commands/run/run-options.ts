@@ -1,8 +1,8 @@
 /** The options that change a run, as `--last-failed` stores and repeats them. */
 
 import type { Command } from 'commander';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import type { RunSettings } from './settings.ts';
 

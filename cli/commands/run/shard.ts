@@ -1,9 +1,9 @@
 /** `--shard`: selects one machine's share of the runs, and computes the fingerprints that `merge-reports` compares. */
 
-import type { Shard } from '../../../core/report/reporter.ts';
 import { type PlannedRun, replayArguments } from '../../../core/runner/pool/planned-run.ts';
 import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
+import type { Shard } from '../../../report/reporter.ts';
 import type { Selection } from '../../selection/selection.ts';
 
 /** Splits the runs round-robin, so that each shard gets some of each scenario. */

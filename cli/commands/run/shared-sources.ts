@@ -1,13 +1,13 @@
 /** Chooses and reduces the files that an HTML report embeds. */
 
 import { unique } from '../../../core/base/util/lists.ts';
-import type { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { type RedactedSources, redactForPage } from '../../../core/redaction/sources.ts';
 import {
   type LoadedFiles,
   type LoadOptions,
   loadProject,
 } from '../../../features/import/load-project.ts';
+import type { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import { type RedactedSources, redactForPage } from '../../../report/redaction/sources.ts';
 
 export async function sharedSources(
   loaded: LoadedFiles,

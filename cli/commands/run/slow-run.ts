@@ -1,6 +1,6 @@
 /** Suggests `--executor inline` after a slow run with the default executor. */
 
-import type { ScenarioReport } from '../../../core/report/reporter.ts';
+import type { ScenarioReport } from '../../../report/reporter.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 
 const SLOW_MS = 5_000;

@@ -5,14 +5,14 @@
  * which it passes.
  */
 
-import type { ScenarioReport } from '../../../core/report/reporter.ts';
+import { suitsExperiment } from '../../../core/result/experiment-result.ts';
 import { defaultJobs, inlineSize } from '../../../core/runner/pool/default-jobs.ts';
 import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
-import { suitsExperiment } from '../../../core/scenario/experiment-result.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { runExperiment } from '../../../features/why/experiment.ts';
+import type { ScenarioReport } from '../../../report/reporter.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { ProgressBar } from '../../output/progress-bar.ts';
 

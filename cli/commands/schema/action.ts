@@ -14,10 +14,10 @@ import {
 } from '../../../core/plugin/loading/registry.ts';
 import { didYouMean } from '../../../core/plugin/values/names.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
-import { USAGE_EXIT } from '../../../core/report/exit-code.ts';
 import { buildSchema, SCHEMA_KINDS, type SchemaKind } from '../../../core/scenario/schema/index.ts';
 import { findUpwards } from '../../../features/config/find.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
+import { USAGE_EXIT } from '../../../report/exit-code.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import type { SharedFlags } from '../command.ts';
 

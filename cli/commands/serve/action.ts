@@ -1,9 +1,8 @@
 /** Implements `quorate serve`: runs the cluster in a thread until a signal or failure. */
 
 import { checkOutput } from '../../../core/base/output/outputs.ts';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { formatNote, styleForStream } from '../../../core/report/text/style.ts';
-import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import { loadProjectSettings } from '../../../features/config/project-settings.ts';
 import {
   loadServedScenario,
@@ -21,6 +20,8 @@ import { type PortOptions, type PortPlan, planPorts } from '../../../features/se
 import { ServedRun } from '../../../features/serve/served-run.ts';
 import { ServingThread } from '../../../features/serve/serving-thread.ts';
 import type { UserStores } from '../../../features/serve/tls/served-tls.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import { formatNote, styleForStream } from '../../../report/text/style.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { fileReader } from '../../output/outputs.ts';

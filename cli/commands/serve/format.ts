@@ -1,14 +1,9 @@
 /** The output of `quorate serve`: client addresses, each step as it ends, and the result. */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
-import { drawFailure, prepareReportWidths } from '../../../core/report/failure/failure.ts';
-import { formatRunFacts } from '../../../core/report/outcome.ts';
-import { fitLines } from '../../../core/report/text/fit.ts';
-import type { Style } from '../../../core/report/text/style.ts';
-import { formatTable, prepareWidths } from '../../../core/report/text/width.ts';
-import { transcript } from '../../../core/report/transcript.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
 import {
   addressesByHost,
   connectString,
@@ -20,6 +15,12 @@ import {
 import { addressesByHostPort } from '../../../features/serve/forwarding.ts';
 import type { DisabledInvariant } from '../../../features/serve/neighbour-invariants.ts';
 import type { ServedTls } from '../../../features/serve/tls/served-tls.ts';
+import { drawFailure, prepareReportWidths } from '../../../report/failure/failure.ts';
+import { formatRunFacts } from '../../../report/outcome.ts';
+import { fitLines } from '../../../report/text/fit.ts';
+import type { Style } from '../../../report/text/style.ts';
+import { formatTable, prepareWidths } from '../../../report/text/width.ts';
+import { transcript } from '../../../report/transcript.ts';
 
 export interface ServeInfo {
   readonly scenario: ScenarioModel;

@@ -2,16 +2,11 @@
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { SIGNAL_EXIT } from '../../../core/report/exit-code.ts';
-import { drawFailure } from '../../../core/report/failure/failure.ts';
-import type { Style } from '../../../core/report/text/style.ts';
-import { formatTimestamp, pluralize } from '../../../core/report/text/units.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { PauseState } from '../../../core/runner/modes/interactive-client.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
 import { defaultExecutor } from '../../../core/workers/default-executor.ts';
 import { loadProjectSettings } from '../../../features/config/project-settings.ts';
 import { promptAfterFailure } from '../../../features/interactive/shell/after-failure.ts';
@@ -24,6 +19,11 @@ import {
 } from '../../../features/interactive/shell/session-text.ts';
 import type { ShellIO } from '../../../features/interactive/shell/shell-io.ts';
 import { TroubleHints } from '../../../features/interactive/shell/trouble-hints.ts';
+import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
+import { drawFailure } from '../../../report/failure/failure.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import type { Style } from '../../../report/text/style.ts';
+import { formatTimestamp, pluralize } from '../../../report/text/units.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { toReportedError } from '../../output/errors.ts';

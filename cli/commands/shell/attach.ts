@@ -1,10 +1,10 @@
 /** Implements `quorate shell --attach`: opens a shell on a running `quorate serve`. */
 
-import { SIGNAL_EXIT } from '../../../core/report/exit-code.ts';
-import { type Style, styleForStream } from '../../../core/report/text/style.ts';
 import { AttachedSession } from '../../../features/interactive/shell/attached-session.ts';
 import { ControlClient } from '../../../features/interactive/shell/control-client.ts';
 import type { ShellState } from '../../../features/serve/control/routes.ts';
+import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
+import { type Style, styleForStream } from '../../../report/text/style.ts';
 import { throwConflict } from '../../flags/conflict.ts';
 import { SignalHandler } from '../../signal-handler.ts';
 import { openShellIO } from '../../terminal/terminal-io.ts';

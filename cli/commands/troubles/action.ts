@@ -1,10 +1,10 @@
 /** Implements `quorate troubles`: known error messages, with their reason and fix. */
 
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { withoutControls } from '../../../core/report/text/clean.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
 import type { TroubleCause } from '../../../core/scenario/exercise.ts';
 import type { TroubleAnswer } from '../../../features/interactive/troubles/match.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import { withoutControls } from '../../../report/text/clean.ts';
+import { pluralize } from '../../../report/text/units.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import type { SharedFlags } from '../command.ts';
 import { allTroubles, troublesWithExercises } from './log-lines.ts';

@@ -5,16 +5,16 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { hasOutputMark, readFileHead } from '../../../core/base/output/marks.ts';
 import { writeOutput } from '../../../core/base/output/outputs.ts';
 import { compact } from '../../../core/base/util/lists.ts';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { redactForPage } from '../../../core/redaction/sources.ts';
-import { formatNote } from '../../../core/report/text/style.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
-import { buildWebPage } from '../../../core/report/web/page.ts';
 import { ConfigProblems } from '../../../features/config/problems.ts';
 import {
   loadProjectSettings,
   type ProjectSettings,
 } from '../../../features/config/project-settings.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import { redactForPage } from '../../../report/redaction/sources.ts';
+import { formatNote } from '../../../report/text/style.ts';
+import { pluralize } from '../../../report/text/units.ts';
+import { buildWebPage } from '../../../report/web/page.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { WatchedFiles } from '../run/watch/files.ts';
 import { removeSolutions } from './homework.ts';

@@ -7,7 +7,6 @@ import { realpathSync, statSync } from 'node:fs';
 import { basename, dirname, relative, resolve, sep } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { displayPath } from '../../../core/base/util/paths.ts';
-import type { Course } from '../../../core/report/web/embedded.ts';
 import {
   type DecidingSettings,
   loadSettingsOf,
@@ -17,6 +16,7 @@ import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import { isClusterName } from '../../../core/scenario/named-clusters.ts';
 import { isImportedFile } from '../../../core/scenario/source.ts';
 import { loadCourse } from '../../../features/interactive/course/load-course.ts';
+import type { Course } from '../../../report/web/embedded.ts';
 
 export interface PageFiles {
   readonly loaded: LoadedFiles;

@@ -5,9 +5,9 @@
 
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import type { LiveUpdate } from '../../../core/report/web/embedded.ts';
 import { isOwnHost, isOwnOrigin, matchesToken } from '../../../features/serve/control/guard.ts';
 import { listenOnLoopback } from '../../../features/serve/listen.ts';
+import type { LiveUpdate } from '../../../report/web/embedded.ts';
 
 const HEADERS = {
   'cache-control': 'no-store',

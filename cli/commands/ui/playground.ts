@@ -1,11 +1,11 @@
 /** Builds a page without recorded runs, on which readers run the scenarios themselves. */
 
 import { pluginNames } from '../../../core/plugin/loading/registry.ts';
-import { element } from '../../../core/report/text/xml.ts';
-import type { PageData } from '../../../core/report/web/embedded.ts';
-import { collectUserPlugins } from '../../../core/report/web/own-plugins.ts';
-import type { WebPage } from '../../../core/report/web/page.ts';
 import { lessonSections } from '../../../core/scenario/lesson.ts';
+import { element } from '../../../report/text/xml.ts';
+import type { PageData } from '../../../report/web/embedded.ts';
+import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
+import type { WebPage } from '../../../report/web/page.ts';
 import { troublesWithExercises } from '../troubles/log-lines.ts';
 import type { PageFiles } from './page-files.ts';
 

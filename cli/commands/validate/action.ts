@@ -2,10 +2,10 @@
 
 import { groupBy, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import { loadCourse } from '../../../features/interactive/course/load-course.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { openReporters } from '../../output/reporters.ts';
 import { acceptedKeys } from '../../output/warning-notes.ts';

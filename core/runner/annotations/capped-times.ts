@@ -2,8 +2,8 @@
 
 import { groupBy, unique } from '../../base/util/lists.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
+import type { ScenarioResult } from '../../result/result.ts';
 import { allSteps, type ScenarioModel } from '../../scenario/model.ts';
-import type { ScenarioResult } from '../../scenario/result.ts';
 import {
   CAPPED_TAG,
   type CappedTime,

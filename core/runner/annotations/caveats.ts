@@ -9,8 +9,8 @@ import {
   type Text,
 } from '../../base/errors/message.ts';
 import { groupBy } from '../../base/util/lists.ts';
-import { IGNORED_BY_SOME } from '../../scenario/caveats.ts';
-import type { CaveatResult, ScenarioResult } from '../../scenario/result.ts';
+import { IGNORED_BY_SOME } from '../../result/caveats.ts';
+import type { CaveatResult, ScenarioResult } from '../../result/result.ts';
 import { CAPPED_TAG } from '../../simulator/host/records/capped.ts';
 import { CERTAIN_BUG } from '../../simulator/host/records/caveat.ts';
 import { DIAGRAM_TAG } from '../../simulator/host/records/diagram.ts';

@@ -1,6 +1,6 @@
 /** Adds to each fault step the call that triggered it, which comes only after the step has ended. */
 
-import type { StepResult } from '../../scenario/result.ts';
+import type { StepResult } from '../../result/step.ts';
 import { readHitCalls } from '../../simulator/host/records/hit-call.ts';
 import type { Annotation } from '../../simulator/kernel/trace.ts';
 import type { FaultState } from '../../timeline/view/fault-state.ts';

@@ -4,9 +4,9 @@ import { groupBy } from '../../base/util/lists.ts';
 import { isDaemonRole, type Registry } from '../../plugin/loading/registry.ts';
 import { formatSuggestion, nearestStrictly } from '../../plugin/values/names.ts';
 import { warning } from '../../plugin/values/problem.ts';
+import type { ScenarioResult, VacuousCheck } from '../../result/result.ts';
 import { isDeclaredAbsent } from '../../scenario/absent-programs.ts';
 import type { ScenarioModel, Step } from '../../scenario/model.ts';
-import type { ScenarioResult, VacuousCheck } from '../../scenario/result.ts';
 import { moreSevere, toNote } from '../../scenario/strict.ts';
 import {
   fromMistakeAnnotation,

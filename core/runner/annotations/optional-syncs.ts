@@ -1,6 +1,6 @@
 /** Collects the keys that had synced files, or had left them unsynced, when a host lost its power. */
 
-import type { ScenarioResult } from '../../scenario/result.ts';
+import type { ScenarioResult } from '../../result/result.ts';
 import { OPTIONAL_SYNC_TAG, type SyncEffect } from '../../simulator/host/records/optional-syncs.ts';
 import type { Annotation } from '../../simulator/kernel/trace.ts';
 

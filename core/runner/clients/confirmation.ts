@@ -8,7 +8,7 @@
 
 import { msg, type Text } from '../../base/errors/message.ts';
 import { getOrCreate } from '../../base/util/maps.ts';
-import type { VacuousCheck } from '../../scenario/result.ts';
+import type { VacuousCheck } from '../../result/result.ts';
 import type { Leaf } from '../../scenario/step-parts.ts';
 import { noteKey } from '../../scenario/strict.ts';
 import {

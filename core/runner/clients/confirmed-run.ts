@@ -19,8 +19,9 @@
  */
 
 import { msg } from '../../base/errors/message.ts';
+import type { VacuousCheck } from '../../result/result.ts';
+import type { StepResult } from '../../result/step.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { StepResult, VacuousCheck } from '../../scenario/result.ts';
 import type {
   ClientChange,
   ClientEvidence,

@@ -1,7 +1,7 @@
 /** Collects the daemons that end by themselves with an error. */
 
 import { isDaemonRole } from '../../plugin/loading/registry.ts';
-import type { AbortResult } from '../../scenario/result.ts';
+import type { AbortResult } from '../../result/result.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { Collector } from './collector.ts';
 

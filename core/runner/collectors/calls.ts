@@ -1,7 +1,7 @@
 /** Collects the call log, which the hosts keep in every run. */
 
-import { joinRecords, readRecords, withLatestCalls } from '../../diagnosis/calls/read-log.ts';
-import type { CallLog } from '../../scenario/call-log.ts';
+import type { CallLog } from '../../result/call-log.ts';
+import { joinRecords, readRecords, withLatestCalls } from '../../trace/calls/read-log.ts';
 import type { Collector } from './collector.ts';
 
 export interface CallLogSettings {

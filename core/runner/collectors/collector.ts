@@ -1,13 +1,14 @@
 /** The interface of a collector: an optional part of a run that gathers one kind of data for a caller. */
 
-import type { RunCoverage } from '../../diagnosis/trace/coverage.ts';
-import type { TraceReader } from '../../diagnosis/trace/trace-reader.ts';
-import type { CallLog } from '../../scenario/call-log.ts';
-import type { RunChart } from '../../scenario/chart.ts';
-import type { Failure, ScenarioResult } from '../../scenario/result.ts';
+import type { CallLog } from '../../result/call-log.ts';
+import type { RunChart } from '../../result/chart.ts';
+import type { Failure } from '../../result/failure.ts';
+import type { ScenarioResult } from '../../result/result.ts';
 import type { Coordinator, RunOutcome } from '../../simulator/kernel/coordinator.ts';
 import type { Annotation, TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
+import type { RunCoverage } from '../../trace/coverage.ts';
+import type { TraceReader } from '../../trace/trace-reader.ts';
 import type { RunSpecification } from '../specification.ts';
 import type { TimelineProgress } from './progress.ts';
 import type { StartedProcess } from './started-processes.ts';

@@ -1,8 +1,8 @@
 /** The collectors by name. Callers request them with plain data, which can cross threads. */
 
-import { withAwaitedTimeouts } from '../../diagnosis/awaited-timeouts.ts';
-import { lastWarnings, loggedErrors } from '../../diagnosis/log-quote.ts';
-import { explainWaits } from '../../diagnosis/waits.ts';
+import { withAwaitedTimeouts } from '../../../report/diagnosis/awaited-timeouts.ts';
+import { lastWarnings, loggedErrors } from '../../../report/diagnosis/log-quote.ts';
+import { explainWaits } from '../../../report/diagnosis/waits.ts';
 import { abortsCollector } from './aborts.ts';
 import { callsCollector } from './calls.ts';
 import type { Collector } from './collector.ts';

@@ -1,9 +1,9 @@
 /** Collects the coverage of a run, and on request the places where further faults could go. */
 
-import { isCoverageKind } from '../../diagnosis/trace/coverage.ts';
-import { readFootprints, readHostCalls } from '../../diagnosis/trace/footprints.ts';
-import type { Point, PointsRequest } from '../../diagnosis/trace/point.ts';
-import { readPoints } from '../../diagnosis/trace/read-points.ts';
+import { isCoverageKind } from '../../trace/coverage.ts';
+import { readFootprints, readHostCalls } from '../../trace/footprints.ts';
+import type { Point, PointsRequest } from '../../trace/point.ts';
+import { readPoints } from '../../trace/read-points.ts';
 import type { Collector, FinishedRun } from './collector.ts';
 
 export interface CoverageSettings {

@@ -1,7 +1,7 @@
 /** How far a run got: the steps that began, and the limits that ran out. */
 
+import type { TraceIndex } from '../../../report/diagnosis/trace-index.ts';
 import { uniqueBy } from '../../base/util/lists.ts';
-import type { TraceIndex } from '../../diagnosis/trace-index.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
 import { allSteps, type Step } from '../../scenario/model.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';

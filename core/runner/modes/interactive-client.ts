@@ -1,14 +1,15 @@
 /** The messages between a run and its interactive client. They are plain data, so that they can cross threads. */
 
 import type { Translatable } from '../../base/errors/message.ts';
-import type { CallFilter } from '../../diagnosis/calls/filter.ts';
-import type { TraceReader } from '../../diagnosis/trace/trace-reader.ts';
 import type { BoundKind } from '../../plugin/values/types.ts';
+import type { CauseLink } from '../../result/failure-facts.ts';
+import type { ScreenPart, StepResult } from '../../result/step.ts';
 import type { Step } from '../../scenario/model.ts';
-import type { CauseLink, ScreenPart, StepResult } from '../../scenario/result.ts';
 import type { Binding, Check, NameValues } from '../../scenario/step-parts.ts';
 import type { HostProbe } from '../../simulator/host/control/control.ts';
 import type { PlainValue } from '../../simulator/kernel/codec.ts';
+import type { CallFilter } from '../../trace/calls/filter.ts';
+import type { TraceReader } from '../../trace/trace-reader.ts';
 import type { RecentCalls } from './recent-calls.ts';
 
 export interface Breakpoints {

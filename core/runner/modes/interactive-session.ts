@@ -4,12 +4,10 @@
  */
 
 import { messageAt, render } from '../../base/errors/message.ts';
-import { type HostInspector, readCallLog } from '../../diagnosis/calls/read-log.ts';
-import type { TraceReader } from '../../diagnosis/trace/trace-reader.ts';
 import type { Probe } from '../../plugin/declarations/define.ts';
-import type { CallLog } from '../../scenario/call-log.ts';
+import type { CallLog } from '../../result/call-log.ts';
+import type { CommandResult, ScreenPart } from '../../result/step.ts';
 import type { Step } from '../../scenario/model.ts';
-import type { CommandResult, ScreenPart } from '../../scenario/result.ts';
 import type { Binding, Check } from '../../scenario/step-parts.ts';
 import type { HostProbe } from '../../simulator/host/control/control.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
@@ -24,6 +22,8 @@ import type { StepContext } from '../../timeline/steps/step-context.ts';
 import type { NextPath } from '../../timeline/timeline-mode.ts';
 import type { BoundNames } from '../../timeline/view/names.ts';
 import type { MonitoredProbe } from '../../timeline/view/probe-monitor.ts';
+import { type HostInspector, readCallLog } from '../../trace/calls/read-log.ts';
+import type { TraceReader } from '../../trace/trace-reader.ts';
 import type {
   InteractiveClient,
   InteractiveEvent,

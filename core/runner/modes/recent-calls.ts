@@ -1,9 +1,9 @@
 /** Selects the calls that an interactive client asks for. */
 
 import { unique } from '../../base/util/lists.ts';
-import { type CallFilter, filterCalls } from '../../diagnosis/calls/filter.ts';
-import { type FoldedCall, foldCalls } from '../../diagnosis/calls/fold.ts';
-import type { CallLog } from '../../scenario/call-log.ts';
+import type { CallLog } from '../../result/call-log.ts';
+import { type CallFilter, filterCalls } from '../../trace/calls/filter.ts';
+import { type FoldedCall, foldCalls } from '../../trace/calls/fold.ts';
 
 export interface RecentCalls {
   /** In the order of their last calls. */

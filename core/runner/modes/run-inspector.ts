@@ -1,11 +1,11 @@
 /** Answers queries about an active run: processes, names, terminals and causes. */
 
-import type { TraceReader } from '../../diagnosis/trace/trace-reader.ts';
-import type { CauseLink } from '../../scenario/result.ts';
+import type { CauseLink } from '../../result/failure-facts.ts';
 import { MAIN_TERMINAL } from '../../simulator/host/control/control.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { RunContext } from '../../timeline/run-context.ts';
 import type { BoundNames } from '../../timeline/view/names.ts';
+import type { TraceReader } from '../../trace/trace-reader.ts';
 import type { HostState, PauseState } from './interactive-client.ts';
 
 export class RunInspector {

@@ -1,12 +1,12 @@
 /** The interface of simulated, real, served and interactive runs, and the mode of an ordinary simulation. */
 
-import type { TraceReader, TraceReaderSources } from '../../diagnosis/trace/trace-reader.ts';
 import type { Coordinator, Pacer } from '../../simulator/kernel/coordinator.ts';
 import type { Executor } from '../../simulator/kernel/executor.ts';
 import type { LaneMessage } from '../../simulator/kernel/message.ts';
 import type { TimelineHooks, TimelineMode } from '../../timeline/timeline-mode.ts';
 import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
 import type { WorkloadHistories } from '../../timeline/workloads/histories.ts';
+import type { TraceReader, TraceReaderSources } from '../../trace/trace-reader.ts';
 import type { NeighbourPlan, RunSpecification } from '../specification.ts';
 
 export interface RunMode extends TimelineMode {

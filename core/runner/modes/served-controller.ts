@@ -10,8 +10,8 @@
 import { msg } from '../../base/errors/message.ts';
 import type { RoleServing } from '../../plugin/declarations/role.ts';
 import { servedRole } from '../../plugin/loading/served-role.ts';
+import type { StepResult } from '../../result/step.ts';
 import type { Step } from '../../scenario/model.ts';
-import type { StepResult } from '../../scenario/result.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { OutsideGateway } from '../../simulator/host/outside/outside.ts';
 import type { Pacer } from '../../simulator/kernel/coordinator.ts';

@@ -1,6 +1,7 @@
 /** The phase that lets each requested collector gather its data. */
 
-import type { Failure, ScenarioResult } from '../../scenario/result.ts';
+import type { Failure } from '../../result/failure.ts';
+import type { ScenarioResult } from '../../result/result.ts';
 import type { Collected, FinishedRun } from '../collectors/collector.ts';
 import type { Execution } from './execute.ts';
 import type { PreparedRun } from './prepare.ts';

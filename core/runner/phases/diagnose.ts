@@ -1,10 +1,10 @@
 /** The phase after a failed run: finds the causes of its failure in the trace and on the hosts. */
 
-import { explainFailure } from '../../diagnosis/failure.ts';
-import type { TraceReader } from '../../diagnosis/trace/trace-reader.ts';
-import type { Failure } from '../../scenario/result.ts';
+import { explainFailure } from '../../../report/diagnosis/failure.ts';
+import type { Failure } from '../../result/failure.ts';
 import { GOALS_PATH } from '../../timeline/assertions/final-checks.ts';
 import type { FailureDraft } from '../../timeline/outcome.ts';
+import type { TraceReader } from '../../trace/trace-reader.ts';
 import type { Execution } from './execute.ts';
 import type { PreparedRun } from './prepare.ts';
 

@@ -1,9 +1,9 @@
 /** The second phase of a run: advances virtual time until the run ends, and gathers the evidence for its verdict. */
 
-import type { TraceReader } from '../../diagnosis/trace/trace-reader.ts';
 import type { RunOutcome } from '../../simulator/kernel/coordinator.ts';
 import type { Annotation } from '../../simulator/kernel/trace.ts';
 import type { WorkloadHistories } from '../../timeline/workloads/histories.ts';
+import type { TraceReader } from '../../trace/trace-reader.ts';
 import type { ExecutionEvidence } from '../verdict/execution-stages.ts';
 import type { PreparedRun } from './prepare.ts';
 

@@ -4,7 +4,7 @@
  * before the final checks, the extra time to recover could let a strict run pass where a plain one fails.
  */
 
-import type { ScenarioResult } from '../../scenario/result.ts';
+import type { ScenarioResult } from '../../result/result.ts';
 import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
 import { conclude } from '../verdict/verdict.ts';
 import type { PreparedRun } from './prepare.ts';

@@ -1,12 +1,11 @@
 /** The first phase of a run: creates its hosts, its timeline and the coordinator between them. */
 
 import { messageAt, msg } from '../../base/errors/message.ts';
-import { TraceReader, type TraceReaderSources } from '../../diagnosis/trace/trace-reader.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
+import type { VacuousCheck } from '../../result/result.ts';
 import { withDrawnDurations } from '../../scenario/drawn-durations.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import { rejectCommands } from '../../scenario/real-members.ts';
-import type { VacuousCheck } from '../../scenario/result.ts';
 import { Coordinator } from '../../simulator/kernel/coordinator.ts';
 import type { Executor } from '../../simulator/kernel/executor.ts';
 import { errorOfFailedEvent, FAILED_EVENT } from '../../simulator/kernel/failure.ts';
@@ -16,6 +15,7 @@ import { TimelineRunner } from '../../timeline/timeline-runner.ts';
 import { ObservedCluster } from '../../timeline/view/observed-cluster.ts';
 import { ReadTracker } from '../../timeline/view/reads.ts';
 import type { WorkloadHistories } from '../../timeline/workloads/histories.ts';
+import { TraceReader, type TraceReaderSources } from '../../trace/trace-reader.ts';
 import type { ClientProbe } from '../clients/client-probe.ts';
 import type { Collector } from '../collectors/collector.ts';
 import { createCollectors } from '../collectors/collectors.ts';

@@ -3,9 +3,10 @@
 import { uniqueBy } from '../../base/util/lists.ts';
 import { collectSubstitutedReleases } from '../../plugin/declarations/releases.ts';
 import { statementOf } from '../../plugin/declarations/statement.ts';
+import type { Failure } from '../../result/failure.ts';
+import type { ScenarioResult } from '../../result/result.ts';
 import { blankResult } from '../../scenario/blank.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { Failure, ScenarioResult } from '../../scenario/result.ts';
 import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
 import { collectCappedTimes } from '../annotations/capped-times.ts';
 import { collectCaveats } from '../annotations/caveats.ts';

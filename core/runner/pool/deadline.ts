@@ -1,9 +1,9 @@
 /** Enforces `--timeout`, a run's wall-clock limit: first asks the run to stop, then terminates its thread. */
 
+import { humanDuration } from '../../../report/text/units.ts';
 import { QuorateError } from '../../base/errors/quorate-error.ts';
-import { humanDuration } from '../../report/text/units.ts';
+import type { ScenarioResult } from '../../result/result.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { ScenarioResult } from '../../scenario/result.ts';
 import { abortedFailure } from '../aborted-run.ts';
 import { conclude } from '../verdict/verdict.ts';
 

@@ -1,12 +1,13 @@
 /** The worker thread that executes runs. It reports over a port, and polls a shared stop flag. */
 
 import type { MessagePort } from 'node:worker_threads';
+import { traceLines } from '../../../report/trace-lines.ts';
 import { english } from '../../base/errors/message.ts';
 import { type PlainError, toPlainError } from '../../base/errors/plain-error.ts';
 import { importPlugin } from '../../plugin/loading/loader.ts';
-import { traceLines } from '../../report/trace-lines.ts';
+import type { ScenarioResult } from '../../result/result.ts';
+import type { StepResult } from '../../result/step.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { ScenarioResult, StepResult } from '../../scenario/result.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import { saveBytecode } from '../../workers/compiled.ts';
 import type { Collected } from '../collectors/collector.ts';
@@ -112,7 +113,7 @@ export default async function runWorker(
 /** The mask needs the parsers of all formats, so a thread loads it only for a trace that may have a secret. */
 async function withoutSecrets(trace: readonly TraceRecord[], { traceSecrets }: RunTask) {
   if (trace.length === 0 || !traceSecrets?.size) return trace;
-  const { SecretMask } = await import('../../redaction/secret-mask.ts');
+  const { SecretMask } = await import('../../../report/redaction/secret-mask.ts');
   return SecretMask.of(traceSecrets).inData(trace);
 }
 

@@ -3,7 +3,8 @@
  * Runs are deterministic, so nothing before that moment differs. A request is plain data, which can cross threads.
  */
 
-import type { ScenarioResult, StepResult } from '../../scenario/result.ts';
+import type { ScenarioResult } from '../../result/result.ts';
+import type { StepResult } from '../../result/step.ts';
 import type { TimeLimit } from '../../scenario/step-parts.ts';
 import type { Instant } from '../../timeline/temporal/client-moments.ts';
 import type { Experiment, WatchEvidence } from '../../timeline/watch/experiment.ts';

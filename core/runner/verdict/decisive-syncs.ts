@@ -1,9 +1,9 @@
 /** Finds out by experiment whether a key that syncs files has decided a run's verdict in a power failure. */
 
 import { unique } from '../../base/util/lists.ts';
-import { suitsExperiment } from '../../scenario/experiment-result.ts';
+import { suitsExperiment } from '../../result/experiment-result.ts';
+import type { DecisiveSync, ScenarioResult } from '../../result/result.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { DecisiveSync, ScenarioResult } from '../../scenario/result.ts';
 import type { Replayer } from '../replay/replay.ts';
 
 /** The experiment can double the time of a run, so a sweep makes it only for this many seeds. */

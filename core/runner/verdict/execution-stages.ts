@@ -2,7 +2,7 @@
 
 import { msg, type Text } from '../../base/errors/message.ts';
 import type { Span } from '../../plugin/values/source.ts';
-import type { Sighting } from '../../scenario/result.ts';
+import type { Sighting } from '../../result/result.ts';
 import { type LocatedFailure, NO_STEPS } from '../../timeline/assertions/expected-failure.ts';
 import { sometimesFailure } from '../../timeline/assertions/final-checks.ts';
 import type { FailureDraft } from '../../timeline/outcome.ts';

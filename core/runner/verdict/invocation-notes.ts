@@ -1,10 +1,10 @@
 /** The notes that depend on how a scenario is run, and not on what happened in the run. */
 
 import { formatList, warning } from '../../plugin/values/problem.ts';
+import type { ScenarioResult } from '../../result/result.ts';
 import { REALISTIC_RESTART_TIME } from '../../scenario/cluster-model.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 import { monitoredChecks } from '../../scenario/monitors.ts';
-import type { ScenarioResult } from '../../scenario/result.ts';
 import { toNote } from '../../scenario/strict.ts';
 
 interface InvocationFacts {

@@ -2,8 +2,8 @@
 
 import { messageAt } from '../../base/errors/message.ts';
 import { warning } from '../../plugin/values/problem.ts';
+import type { CaveatResult, ScenarioResult } from '../../result/result.ts';
 import { allSteps, type ScenarioModel } from '../../scenario/model.ts';
-import type { CaveatResult, ScenarioResult } from '../../scenario/result.ts';
 import { toNote } from '../../scenario/strict.ts';
 
 export const KNOWN_BUG = 'check/known-bug';

@@ -1,7 +1,7 @@
 /** Judges empty checks over all runs of a file, since one cell or seed can refute such a note for the others. */
 
 import { groupBy } from '../../base/util/lists.ts';
-import type { ScenarioResult } from '../../scenario/result.ts';
+import type { ScenarioResult } from '../../result/result.ts';
 import { isAboutAllRuns, moreSevere, noteKey } from '../../scenario/strict.ts';
 
 /** The notes go to the last run of the file, unless some run has refuted them. */

@@ -2,8 +2,8 @@
 
 import { messageAt } from '../../base/errors/message.ts';
 import { warning } from '../../plugin/values/problem.ts';
+import type { ScenarioResult } from '../../result/result.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { ScenarioResult } from '../../scenario/result.ts';
 import { noteKey, toNote } from '../../scenario/strict.ts';
 import { JOB_RUNNING } from '../../timeline/assertions/job-harm.ts';
 import type { Replayer } from '../replay/replay.ts';

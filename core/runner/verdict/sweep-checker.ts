@@ -3,9 +3,10 @@
  * the limits of `over-seeds`. A failure is reported on the run with the last seed.
  */
 
+import type { ScenarioReport } from '../../../report/reporter.ts';
+import { describeSeed } from '../../../report/summary/uptime.ts';
 import { describeMatcher } from '../../plugin/matchers/match.ts';
-import type { ScenarioReport } from '../../report/reporter.ts';
-import { describeSeed } from '../../report/summary/uptime.ts';
+import type { Failure } from '../../result/failure.ts';
 import { blankFailure } from '../../scenario/blank.ts';
 import {
   distributions,
@@ -13,7 +14,6 @@ import {
   seedsWithoutValue,
   testLimit,
 } from '../../scenario/over-seeds.ts';
-import type { Failure } from '../../scenario/result.ts';
 
 interface SweepFailure {
   readonly failure: Failure;

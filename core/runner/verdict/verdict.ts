@@ -23,12 +23,13 @@
  * and must get the runs in order. A shard sees only some runs, so `judgeInShard` leaves them to `merge-reports`.
  */
 
-import type { ScenarioReport } from '../../report/reporter.ts';
+import type { ScenarioReport } from '../../../report/reporter.ts';
+import type { Failure } from '../../result/failure.ts';
+import type { ScenarioResult } from '../../result/result.ts';
 import { blankFailure, blankResult } from '../../scenario/blank.ts';
 import type { DecidingSettings } from '../../scenario/deciding-settings.ts';
 import type { ExpectedFailure } from '../../scenario/fails.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { Failure, ScenarioResult } from '../../scenario/result.ts';
 import { isAboutAllRuns } from '../../scenario/strict.ts';
 import {
   failingLevel,

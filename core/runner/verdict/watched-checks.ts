@@ -5,10 +5,10 @@
  * record, but runs nothing itself. Where the record is not enough, it asks for replays, called experiments.
  */
 
+import type { ScenarioResult } from '../../result/result.ts';
+import type { CheckWatch } from '../../result/watches.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { ScenarioResult } from '../../scenario/result.ts';
 import type { StrictLevel } from '../../scenario/strict-levels.ts';
-import type { CheckWatch } from '../../scenario/watches.ts';
 import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
 import type { MadeExperiment } from '../../timeline/watch/judge/inquiry.ts';
 import { judgeWatches, type RecordedRun } from '../../timeline/watch/judge/judge.ts';

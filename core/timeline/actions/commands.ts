@@ -6,7 +6,8 @@
  * such as run a missing program (core/simulator/host/records/gaps.ts).
  */
 
-import type { CommandResult, Rewrite, ScreenPart } from '../../scenario/result.ts';
+import type { Rewrite } from '../../result/result.ts';
+import type { CommandResult, ScreenPart } from '../../result/step.ts';
 import {
   MAIN_TERMINAL,
   originalTerminal,

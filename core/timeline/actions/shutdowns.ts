@@ -9,7 +9,7 @@
 import { msg, render } from '../../base/errors/message.ts';
 import type { ProcessView } from '../../plugin/declarations/define.ts';
 import type { Span } from '../../plugin/values/source.ts';
-import { type CaveatResult, STOP_ORDER } from '../../scenario/result.ts';
+import { type CaveatResult, STOP_ORDER } from '../../result/result.ts';
 import { sortByDependencies } from '../../scenario/validate/start-roles.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { Signal } from '../../simulator/host/system.ts';

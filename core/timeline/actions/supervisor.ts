@@ -3,8 +3,8 @@
 import { getOrCreate } from '../../base/util/maps.ts';
 import type { HostPlan } from '../../plugin/cluster-plan.ts';
 import type { ProcessView } from '../../plugin/declarations/define.ts';
+import type { BrokenDaemon } from '../../result/failure.ts';
 import type { Systemd } from '../../scenario/cluster-model.ts';
-import type { BrokenDaemon } from '../../scenario/result.ts';
 import { sortByDependencies, startCommand } from '../../scenario/validate/start-roles.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { annotateGap } from '../../simulator/host/records/gaps.ts';

@@ -1,6 +1,6 @@
 /** Records the attempts of a check: their number, time range, and whether the result changed. */
 
-import type { LookSummary } from '../../scenario/result.ts';
+import type { LookSummary } from '../../result/failure.ts';
 
 export class Attempts {
   /** Undefined before the first attempt. */

@@ -10,6 +10,7 @@ import {
   type Text,
   term,
 } from '../../base/errors/message.ts';
+import type { Failure } from '../../result/failure.ts';
 import { blankFailure } from '../../scenario/blank.ts';
 import {
   type ExpectedFailure,
@@ -17,7 +18,6 @@ import {
   LOST_WRITES,
   NOT_MODELLED_FAILURE,
 } from '../../scenario/fails.ts';
-import type { Failure } from '../../scenario/result.ts';
 import type { FailureDraft } from '../outcome.ts';
 
 /** The `as` and `name` values of the steps in which a run failed. */

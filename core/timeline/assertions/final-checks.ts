@@ -2,9 +2,9 @@
 
 import { concat, messageAt, msg, render, type Text, term } from '../../base/errors/message.ts';
 import { describeMatcher } from '../../plugin/matchers/match.ts';
+import type { Sighting } from '../../result/result.ts';
 import { labelsOf } from '../../scenario/fails.ts';
 import type { Goal, Step } from '../../scenario/model.ts';
-import type { Sighting } from '../../scenario/result.ts';
 import { translatableTitle } from '../../scenario/step-title.ts';
 import { EXAMINER_TERMINAL } from '../../simulator/host/control/control.ts';
 import { type FailureDraft, isStepError, StepFailure, type StepScope } from '../outcome.ts';

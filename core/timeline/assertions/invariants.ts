@@ -4,7 +4,7 @@ import { concat, render, type Text } from '../../base/errors/message.ts';
 import type { InvariantDefinition } from '../../plugin/declarations/define.ts';
 import { eventKind } from '../../plugin/loading/reserved.ts';
 import { warning } from '../../plugin/values/problem.ts';
-import type { VacuousCheck } from '../../scenario/result.ts';
+import type { VacuousCheck } from '../../result/result.ts';
 import { toNote } from '../../scenario/strict.ts';
 import type { StrictRule } from '../../scenario/strict-levels.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';

@@ -9,12 +9,12 @@
 import { concat, messageAt, msg, render, type Text, term } from '../../base/errors/message.ts';
 import type { Truth } from '../../base/util/truth.ts';
 import type { Verdict } from '../../plugin/matchers/world.ts';
+import type { Sighting } from '../../result/result.ts';
 import {
   MONITOR_KEYWORDS,
   type MonitoredChecks,
   type MonitorKeyword,
 } from '../../scenario/monitors.ts';
-import type { Sighting } from '../../scenario/result.ts';
 import { type Check, leaves, type Whenever } from '../../scenario/step-parts.ts';
 import { formatSeconds } from '../../simulator/kernel/time.ts';
 import type { EventRef } from '../../simulator/kernel/trace.ts';

@@ -3,7 +3,7 @@
 import { msg } from '../../base/errors/message.ts';
 import { mapValues } from '../../base/util/records.ts';
 import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
-import type { CommandResult } from '../../scenario/result.ts';
+import type { CommandResult } from '../../result/step.ts';
 import { commandResult, type TypedCommand, visibleOutput } from '../actions/commands.ts';
 import { compareResult } from '../assertions/compare-result.ts';
 import { noteGaps } from '../assertions/gap-notes.ts';

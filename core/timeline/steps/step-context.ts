@@ -1,7 +1,8 @@
 /** The parts of a run that its steps can use. */
 
+import type { OtherFailure } from '../../result/failure.ts';
+import type { StepResult } from '../../result/step.ts';
 import type { Step } from '../../scenario/model.ts';
-import type { OtherFailure, StepResult } from '../../scenario/result.ts';
 import type { Binding } from '../../scenario/step-parts.ts';
 import type { Commands } from '../actions/commands.ts';
 import type { FileEdits } from '../actions/edits.ts';

@@ -2,7 +2,7 @@
 
 import { msg } from '../../base/errors/message.ts';
 import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
-import type { CommandResult } from '../../scenario/result.ts';
+import type { CommandResult } from '../../result/step.ts';
 import { commandResult, type TypedCommand } from '../actions/commands.ts';
 import type { NamedTerminal } from '../actions/terminals.ts';
 import {

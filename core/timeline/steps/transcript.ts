@@ -7,7 +7,7 @@ import { msg } from '../../base/errors/message.ts';
 import { matchText, trimmedLines } from '../../plugin/matchers/pattern.ts';
 import { firstDifference, updateExpectedScreen } from '../../plugin/matchers/screen-text.ts';
 import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
-import type { CommandResult } from '../../scenario/result.ts';
+import type { CommandResult } from '../../result/step.ts';
 import type { PastedCommand, PastedLine } from '../../scenario/verbs/transcript.ts';
 import { commandResult, type TypedCommand, visibleOutput } from '../actions/commands.ts';
 import { mismatchFailure, noPowerMismatch } from '../assertions/compare-result.ts';

@@ -17,8 +17,8 @@ import type {
 } from '../../plugin/history/collections/types.ts';
 import type { ModelInput } from '../../plugin/history/models.ts';
 import { isEqual, valueKey } from '../../plugin/history/value-key.ts';
+import type { CollectionSummary, LostValue } from '../../result/history-result.ts';
 import { LOST_WRITES } from '../../scenario/fails.ts';
-import type { CollectionSummary, LostValue } from '../../scenario/history-result.ts';
 import { formatSeconds } from '../../simulator/kernel/time.ts';
 import { vacuousHistory } from './no-verdict.ts';
 import {

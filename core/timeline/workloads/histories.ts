@@ -11,8 +11,8 @@ import {
 import type { Model } from '../../plugin/history/model.ts';
 import { MODELS } from '../../plugin/history/models.ts';
 import { MODEL_OPERATIONS } from '../../plugin/workload/operations.ts';
+import type { HistoryResult, WorkloadResult } from '../../result/result.ts';
 import type { WorkloadModel } from '../../scenario/model.ts';
-import type { HistoryResult, WorkloadResult } from '../../scenario/result.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { FailureDraft } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';

@@ -6,7 +6,7 @@ import type { Period } from '../../plugin/declarations/workload.ts';
 import { eventKind } from '../../plugin/loading/reserved.ts';
 import type { Measurement } from '../../plugin/matchers/measurement.ts';
 import { toMeasurement } from '../../plugin/matchers/measurement.ts';
-import type { CheckedMeasure, MeasureResult, TakeoverResult } from '../../scenario/result.ts';
+import type { CheckedMeasure, MeasureResult, TakeoverResult } from '../../result/result.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';

@@ -13,7 +13,7 @@ import { getOrCreate } from '../../base/util/maps.ts';
 import type { MeasureSpec, Period } from '../../plugin/declarations/workload.ts';
 import { isStandardMeasure } from '../../plugin/declarations/workload.ts';
 import type { MeasureValue } from '../../plugin/matchers/measurement.ts';
-import type { OperationSeries } from '../../scenario/chart.ts';
+import type { OperationSeries } from '../../result/chart.ts';
 import type { EventRef, TraceRecord } from '../../simulator/kernel/trace.ts';
 import { messageSignature } from './error-messages.ts';
 import { operationSeries, type TimedOperation } from './operation-series.ts';

@@ -1,7 +1,7 @@
 /** Turns a workload's operations into the points of its latency plot. */
 
 import { groupBy, maxBy } from '../../base/util/lists.ts';
-import type { OperationSeries } from '../../scenario/chart.ts';
+import type { OperationSeries } from '../../result/chart.ts';
 import type { LoggedOperation } from './subject.ts';
 
 export type TimedOperation = Pick<LoggedOperation, 'beganAt' | 'endedAt' | 'end'>;

@@ -3,7 +3,7 @@
 import type { Message, Text } from '../../base/errors/message.ts';
 import type { HistoryOperation } from '../../plugin/history/model.ts';
 import { valueKey } from '../../plugin/history/value-key.ts';
-import type { HistoryResult } from '../../scenario/result.ts';
+import type { HistoryResult } from '../../result/result.ts';
 import { truncate } from '../../scenario/validate/shape.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { FailureDraft } from '../outcome.ts';

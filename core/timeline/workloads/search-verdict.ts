@@ -10,7 +10,7 @@ import {
   type HistoryOperation,
   type Model,
 } from '../../plugin/history.ts';
-import type { ShownOperation } from '../../scenario/result.ts';
+import type { ShownOperation } from '../../result/failure.ts';
 import type { ProgressListener } from '../../simulator/kernel/lane.ts';
 import type { FailureDraft } from '../outcome.ts';
 import { uncheckedHistory, vacuousHistory } from './no-verdict.ts';

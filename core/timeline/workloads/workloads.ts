@@ -31,9 +31,9 @@ import {
 } from '../../plugin/matchers/measurement.ts';
 import type { NameResolver } from '../../plugin/matchers/pattern.ts';
 import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
-import type { OutageBar, WorkloadOperations } from '../../scenario/chart.ts';
+import type { OutageBar, WorkloadOperations } from '../../result/chart.ts';
+import type { MeasureResult, WorkloadResult } from '../../result/result.ts';
 import type { WorkloadModel } from '../../scenario/model.ts';
-import type { MeasureResult, WorkloadResult } from '../../scenario/result.ts';
 import { leaves } from '../../scenario/step-parts.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { timeoutDescription } from '../../simulator/host/records/timeout.ts';

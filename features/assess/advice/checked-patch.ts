@@ -2,10 +2,10 @@
 
 import { posix } from 'node:path';
 import { displayPath } from '../../../core/base/util/paths.ts';
-import { createQuotableLineTest } from '../../../core/redaction/quotable.ts';
-import { Secrets } from '../../../core/redaction/secrets.ts';
 import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
 import type { ConfEdit } from '../../../core/stdlib/formats/conf-edit.ts';
+import { createQuotableLineTest } from '../../../report/redaction/quotable.ts';
+import { Secrets } from '../../../report/redaction/secrets.ts';
 import type { Patch } from '../../import/index.ts';
 import { clusterFiles } from '../../trials/cluster-files.ts';
 import type { UserCluster } from '../../trials/target.ts';

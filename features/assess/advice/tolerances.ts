@@ -1,6 +1,6 @@
 /** Finds the longest pause, slowest fsync and highest packet loss that a role tolerates. */
 
-import type { Band } from '../../../core/scenario/chart.ts';
+import type { Band } from '../../../core/result/chart.ts';
 import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
 import { isSevere } from '../../trials/harm.ts';
 import type { TrialOutput } from '../../trials/runner.ts';

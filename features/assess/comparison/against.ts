@@ -7,8 +7,8 @@
 
 import { compact, unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import { every, type Truth } from '../../../core/base/util/truth.ts';
-import type { Status } from '../../../core/report/document/document.ts';
-import { capitalized } from '../../../core/report/document/wording.ts';
+import type { Status } from '../../../report/document/document.ts';
+import { capitalized } from '../../../report/document/wording.ts';
 import { labelsOf, reasonFor } from '../../changes/account.ts';
 import type { Objection, Untouched } from '../../changes/gate.ts';
 import { isReleasedText } from '../../import/index.ts';

@@ -1,8 +1,8 @@
 /** Describes accepted risks for all report formats. A service that never recovers is always mentioned. */
 
 import { compact } from '../../../core/base/util/lists.ts';
-import { joinNames, roundDuration } from '../../../core/report/document/wording.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
+import { joinNames, roundDuration } from '../../../report/document/wording.ts';
+import { pluralize } from '../../../report/text/units.ts';
 import type { Acceptance, Row } from '../assessment.ts';
 import { isWithinStatedLength, neverRecovers } from '../comparison/policy.ts';
 

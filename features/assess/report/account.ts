@@ -6,9 +6,9 @@ import {
   pairsBlock,
   type Section,
   section,
-} from '../../../core/report/document/document.ts';
-import { capitalized, joinNames } from '../../../core/report/document/wording.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
+} from '../../../report/document/document.ts';
+import { capitalized, joinNames } from '../../../report/document/wording.ts';
+import { pluralize } from '../../../report/text/units.ts';
 import type { SourceFile } from '../../import/index.ts';
 import type { DetectedCluster } from '../../trials/target.ts';
 import type { Assessment, PriorAccount, UntriedFailure } from '../assessment.ts';

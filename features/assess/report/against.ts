@@ -8,10 +8,10 @@ import {
   type ReportDocument,
   STATUS_MARKS,
   section,
-} from '../../../core/report/document/document.ts';
-import { capitalized, joinNames, singleLineValue } from '../../../core/report/document/wording.ts';
-import { verdictWithSubstitutions } from '../../../core/report/summary/substituted-releases.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
+} from '../../../report/document/document.ts';
+import { capitalized, joinNames, singleLineValue } from '../../../report/document/wording.ts';
+import { verdictWithSubstitutions } from '../../../report/summary/substituted-releases.ts';
+import { pluralize } from '../../../report/text/units.ts';
 import { describeHarm } from '../../trials/harm.ts';
 import { otherHarmsSection } from '../../trials/report.ts';
 import { statusOf } from '../../trials/verdict.ts';

@@ -1,9 +1,9 @@
 /** The report in a terminal without `-v`. It omits details, but nothing that limits the verdict. */
 
 import { compact, groupBy, unique } from '../../../core/base/util/lists.ts';
-import { type Block, list, type Section, section } from '../../../core/report/document/document.ts';
-import { joinNames } from '../../../core/report/document/wording.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
+import { type Block, list, type Section, section } from '../../../report/document/document.ts';
+import { joinNames } from '../../../report/document/wording.ts';
+import { pluralize } from '../../../report/text/units.ts';
 import { otherHarmsSection } from '../../trials/report.ts';
 import { sessionsSection } from '../../trials/sessions.ts';
 import { guessedDaemons } from '../../trials/target.ts';

@@ -6,9 +6,9 @@ import {
   pairsBlock,
   type Section,
   section,
-} from '../../../core/report/document/document.ts';
-import { describeEdit } from '../../../core/report/document/wording.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
+} from '../../../report/document/document.ts';
+import { describeEdit } from '../../../report/document/wording.ts';
+import { pluralize } from '../../../report/text/units.ts';
 import type { AdviceDecision, Assessment, FailureCause, FailureTable, Row } from '../assessment.ts';
 import { describeStructuralChange, describeTest, describeValues } from './changes.ts';
 import { type ExplainOptions, explainRows } from './explanations.ts';

@@ -13,14 +13,14 @@ import {
   type Section,
   STATUS_MARKS,
   section,
-} from '../../../core/report/document/document.ts';
+} from '../../../report/document/document.ts';
 import {
   capitalized,
   joinNames,
   roundDuration,
   singleLineValue,
   whenAny,
-} from '../../../core/report/document/wording.ts';
+} from '../../../report/document/wording.ts';
 import { UNDER_LOAD } from '../../trials/failure-modes.ts';
 import { limitOf } from '../../trials/limits.ts';
 import { durationOf } from '../../trials/scenario.ts';

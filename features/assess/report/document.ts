@@ -1,16 +1,16 @@
 /** The report of `quorate assess`, as a document. */
 
 import { compact } from '../../../core/base/util/lists.ts';
+import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
 import {
   type DocumentCheck,
   list,
   type ReportDocument,
   type Section,
   section,
-} from '../../../core/report/document/document.ts';
-import { roundDuration } from '../../../core/report/document/wording.ts';
-import { verdictWithSubstitutions } from '../../../core/report/summary/substituted-releases.ts';
-import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
+} from '../../../report/document/document.ts';
+import { roundDuration } from '../../../report/document/wording.ts';
+import { verdictWithSubstitutions } from '../../../report/summary/substituted-releases.ts';
 import {
   clusterName,
   collectReplayFiles,

@@ -1,23 +1,23 @@
 /** Explains failing rows: the breakdown of each outage, and other problems of their runs. */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
+import type { OutageResult } from '../../../core/result/outage.ts';
+import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
+import { shortenMessage } from '../../../core/timeline/workloads/error-messages.ts';
 import {
   type Block,
   list,
   type Panel,
   pairsBlock,
   type TimeBreakdown,
-} from '../../../core/report/document/document.ts';
+} from '../../../report/document/document.ts';
 import {
   capitalized,
   joinNames,
   roundDuration,
   singleLineValue,
-} from '../../../core/report/document/wording.ts';
-import { outageRemainder } from '../../../core/report/failure/outage.ts';
-import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
-import type { OutageResult } from '../../../core/scenario/result.ts';
-import { shortenMessage } from '../../../core/timeline/workloads/error-messages.ts';
+} from '../../../report/document/wording.ts';
+import { outageRemainder } from '../../../report/failure/outage.ts';
 import { configuredValue } from '../../trials/user-keys.ts';
 import type { Cell, Row } from '../assessment.ts';
 import {

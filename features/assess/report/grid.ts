@@ -13,8 +13,8 @@ import {
   type Status,
   type Table,
   type Tone,
-} from '../../../core/report/document/document.ts';
-import { joinNames } from '../../../core/report/document/wording.ts';
+} from '../../../report/document/document.ts';
+import { joinNames } from '../../../report/document/wording.ts';
 import { statusOf } from '../../trials/verdict.ts';
 import type { Cell, FailureTable, Row, RowOutcome } from '../assessment.ts';
 import { hasLoss, truthOfOutcome } from '../rows/outcome.ts';

@@ -1,14 +1,14 @@
 /** The report's unknowns, risks and notes, which its full and short forms share. */
 
 import { compact } from '../../../core/base/util/lists.ts';
-import { type Block, list, type Section, section } from '../../../core/report/document/document.ts';
+import { type Block, list, type Section, section } from '../../../report/document/document.ts';
 import {
   capitalized,
   joinNames,
   roundDuration,
   whenAny,
-} from '../../../core/report/document/wording.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
+} from '../../../report/document/wording.ts';
+import { pluralize } from '../../../report/text/units.ts';
 import { describeBrokenService } from '../../trials/report.ts';
 import type { BrokenService } from '../../trials/working-services.ts';
 import { missingFailures } from '../account.ts';

@@ -5,7 +5,7 @@ import {
   releaseLine,
   type SubstitutedRelease,
 } from '../../../core/plugin/declarations/releases.ts';
-import { capitalized, joinNames, whenAny } from '../../../core/report/document/wording.ts';
+import { capitalized, joinNames, whenAny } from '../../../report/document/wording.ts';
 import type { Assessment, NewerDefault, Row, SimulatedRelease } from '../assessment.ts';
 
 const MAX_NAMED_ROWS = 2;

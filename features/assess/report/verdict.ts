@@ -7,9 +7,9 @@ import {
   type Section,
   type Status,
   section,
-} from '../../../core/report/document/document.ts';
-import { capitalized, joinNames, roundDuration } from '../../../core/report/document/wording.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
+} from '../../../report/document/document.ts';
+import { capitalized, joinNames, roundDuration } from '../../../report/document/wording.ts';
+import { pluralize } from '../../../report/text/units.ts';
 import { brokenClauses, brokenState, describeOtherHarm } from '../../trials/report.ts';
 import { decideVerdict } from '../../trials/verdict.ts';
 import type { BrokenService } from '../../trials/working-services.ts';

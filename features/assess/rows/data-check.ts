@@ -1,7 +1,7 @@
 /** Checks the data of clients that never recovered, in a run in which an operator repairs the fault. */
 
-import { roundDuration } from '../../../core/report/document/wording.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import { roundDuration } from '../../../report/document/wording.ts';
 import { diagnostic, noteFields, notesOf } from '../../trials/diagnostic.ts';
 import { isSevere, largestHarms } from '../../trials/harm.ts';
 import { countLosses } from '../../trials/measurements.ts';

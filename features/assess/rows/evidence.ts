@@ -1,8 +1,9 @@
 /** Collects the facts of a failing cell that failure modes are matched against. */
 
-import { outageRemainder } from '../../../core/report/failure/outage.ts';
-import { humanDuration } from '../../../core/report/text/units.ts';
-import type { ScenarioResult, TimeSpent } from '../../../core/scenario/result.ts';
+import type { TimeSpent } from '../../../core/result/outage.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import { outageRemainder } from '../../../report/failure/outage.ts';
+import { humanDuration } from '../../../report/text/units.ts';
 import { extractFailureFacts, faultFacts, outageFacts } from '../../trials/facts.ts';
 import type { Evidence } from '../../trials/failure-modes.ts';
 import { CURE_LINES } from '../../trials/identifiers.ts';

@@ -8,11 +8,12 @@
 import { identityOf, messageAt } from '../../../core/base/errors/message.ts';
 import { uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Truth } from '../../../core/base/util/truth.ts';
-import { consequenceOf } from '../../../core/report/summary/short-notes.ts';
+import { COMMAND_NOT_IN_RELEASE } from '../../../core/result/caveats.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { CaveatResult, ScenarioResult } from '../../../core/result/result.ts';
 import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
-import { COMMAND_NOT_IN_RELEASE } from '../../../core/scenario/caveats.ts';
-import type { CaveatResult, Failure, ScenarioResult } from '../../../core/scenario/result.ts';
 import { SCRIPT_INCOMPLETE } from '../../../core/simulator/host/records/mistakes.ts';
+import { consequenceOf } from '../../../report/summary/short-notes.ts';
 import { diagnostic, diagnosticOfCaveat, noteFields, notesOf } from '../../trials/diagnostic.ts';
 import { isUndecided, unfinishedReason } from '../../trials/facts.ts';
 import { type Harm, isSevere, largestHarms } from '../../trials/harm.ts';

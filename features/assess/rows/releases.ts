@@ -7,8 +7,8 @@ import {
   runningProducts,
   simulatedVersion,
 } from '../../../core/plugin/declarations/releases.ts';
+import type { TimeSpent } from '../../../core/result/outage.ts';
 import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
-import type { TimeSpent } from '../../../core/scenario/result.ts';
 import { compareVersions } from '../../../core/simulator/host/release.ts';
 import { declaredKey } from '../../trials/user-keys.ts';
 import type { Assessment, Cell, NewerDefault, SimulatedRelease } from '../assessment.ts';

@@ -1,6 +1,6 @@
 /** Runs one attempt: a single failure, with a given seed and fault time. */
 
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import {
   type Diagnostic,
   diagnostic,

@@ -7,8 +7,8 @@
  */
 
 import { getOrCreate } from '../../../core/base/util/maps.ts';
-import type { Point } from '../../../core/diagnosis/trace/point.ts';
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import type { Point } from '../../../core/trace/point.ts';
 import { COMBINATION_NAMES } from '../../trials/identifiers.ts';
 import { mayInject, obeysRules } from '../storm/budget.ts';
 import { paceOf } from '../storm/pace.ts';

@@ -6,9 +6,9 @@
  * steps that time it. Waits are given in multiples of the service's failover time.
  */
 
-import type { Point, PointDaemon } from '../../../core/diagnosis/trace/point.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import type { Point, PointDaemon } from '../../../core/trace/point.ts';
 import { unusedName } from '../../trials/handles.ts';
 import { mayInject, obeysRules } from '../storm/budget.ts';
 import { untilEvent } from '../storm/fault-generator.ts';

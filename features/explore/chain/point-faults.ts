@@ -5,7 +5,7 @@
  * is listed twice is drawn twice as often.
  */
 
-import type { Point } from '../../../core/diagnosis/trace/point.ts';
+import type { Point } from '../../../core/trace/point.ts';
 import { COMBINATION_NAMES } from '../../trials/identifiers.ts';
 import { systemOf } from '../storm/role-use.ts';
 import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';

@@ -3,7 +3,7 @@
  * diverges.
  */
 
-import type { Point, PointsRequest } from '../../../core/diagnosis/trace/point.ts';
+import type { Point, PointsRequest } from '../../../core/trace/point.ts';
 import { stormToScenario } from '../storm/scenario.ts';
 import {
   HEAL_EVERYTHING_ACTION,

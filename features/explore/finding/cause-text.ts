@@ -2,13 +2,14 @@
 
 import { english } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
-import { formatCauses } from '../../../core/report/failure/causes.ts';
-import { formatHistory } from '../../../core/report/failure/history.ts';
-import { checkFacts } from '../../../core/report/failure/model/check.ts';
-import { formatOutage, longOutages } from '../../../core/report/failure/outage.ts';
-import { INDENT, type LabelledRow, labelled } from '../../../core/report/failure/screen.ts';
-import { styleFor } from '../../../core/report/text/style.ts';
-import type { CauseLink, Failure } from '../../../core/scenario/result.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { CauseLink } from '../../../core/result/failure-facts.ts';
+import { formatCauses } from '../../../report/failure/causes.ts';
+import { formatHistory } from '../../../report/failure/history.ts';
+import { checkFacts } from '../../../report/failure/model/check.ts';
+import { formatOutage, longOutages } from '../../../report/failure/outage.ts';
+import { INDENT, type LabelledRow, labelled } from '../../../report/failure/screen.ts';
+import { styleFor } from '../../../report/text/style.ts';
 
 export function textForCauses(failure: Failure): string[] {
   const {

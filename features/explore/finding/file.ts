@@ -1,11 +1,11 @@
 /** Writes a finding as a scenario with comments. */
 
 import type { MapNode } from '../../../core/plugin/values/source.ts';
-import { wrapText } from '../../../core/report/document/terminal.ts';
-import { withoutControls } from '../../../core/report/text/clean.ts';
 import { syntheticSpan, toSourceNode } from '../../../core/scenario/load/plain.ts';
 import { formatListItem } from '../../../core/scenario/load/write-yaml.ts';
 import { FINDING_HEADING } from '../../../core/scenario/saved-finding.ts';
+import { wrapText } from '../../../report/document/terminal.ts';
+import { withoutControls } from '../../../report/text/clean.ts';
 import { yamlLines } from '../../trials/yaml-text.ts';
 import type { StormFinding } from '../exploration.ts';
 import { stormToScenario } from '../storm/scenario.ts';

@@ -9,7 +9,7 @@ import { join, posix } from 'node:path';
 import { compact } from '../../../core/base/util/lists.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
-import { failureReasons } from '../../../core/report/failure/failure.ts';
+import { failureReasons } from '../../../report/failure/failure.ts';
 import { type Phase, violationsOfKind } from '../../trials/facts.ts';
 import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
 import { type Harm, isSevere, largestHarms } from '../../trials/harm.ts';

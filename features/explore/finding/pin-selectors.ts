@@ -1,6 +1,6 @@
 /** Pins random selectors to the hosts they chose in a run, so that removing a step does not affect other steps. */
 
-import type { RunCoverage } from '../../../core/diagnosis/trace/coverage.ts';
+import type { RunCoverage } from '../../../core/trace/coverage.ts';
 import type { Plain, Storm, StormAction } from '../storm/storm.ts';
 
 const RANDOM_SELECTOR = /^\s*(?:any|(?:majority|minority|\d+) of)\s+/;

@@ -1,8 +1,8 @@
 /** Makes the failure of a storm name the lines of its saved file, without running that file. */
 
 import { dirname } from 'node:path';
+import type { Failure } from '../../../core/result/failure.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { Failure } from '../../../core/scenario/result.ts';
 
 interface Place {
   readonly file: string;

@@ -1,6 +1,6 @@
 /** Says how reliably a finding with real processes fails. */
 
-import { pluralize } from '../../../core/report/text/units.ts';
+import { pluralize } from '../../../report/text/units.ts';
 import type { Reproduction } from '../exploration.ts';
 
 export function describeReproduction({ reruns, failed }: Reproduction): string {

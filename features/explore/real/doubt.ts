@@ -1,8 +1,8 @@
 /** Decides whether a run with real processes is evidence about the service. */
 
-import { humanDuration } from '../../../core/report/text/units.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import { LOST_WRITES } from '../../../core/scenario/fails.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import { humanDuration } from '../../../report/text/units.ts';
 import { type Diagnostic, diagnostic } from '../../trials/diagnostic.ts';
 
 /** Why a run counts neither as a pass nor as a finding. */

@@ -1,10 +1,10 @@
 /** Adapts the rules and checks of storms to real processes, which run in wall-clock time. */
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import { failureReasons } from '../../../core/report/failure/failure.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { Nemesis } from '../../../core/scenario/nemesis.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import { failureReasons } from '../../../report/failure/failure.ts';
 import { diagnostic } from '../../trials/diagnostic.ts';
 import { portablePath } from '../copy-scenario.ts';
 import type { Pace } from '../storm/pace.ts';

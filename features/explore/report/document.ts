@@ -3,9 +3,7 @@
 import { basename } from 'node:path';
 import { compact } from '../../../core/base/util/lists.ts';
 import { pluginNames } from '../../../core/plugin/loading/registry.ts';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { redactForPage } from '../../../core/redaction/sources.ts';
-import { drawHistorySvg } from '../../../core/report/chart/history-svg.ts';
+import { drawHistorySvg } from '../../../report/chart/history-svg.ts';
 import {
   type Block,
   type DocumentCheck,
@@ -17,11 +15,13 @@ import {
   type ReportDocument,
   section,
   type Table,
-} from '../../../core/report/document/document.ts';
-import { capitalized, describeEdit } from '../../../core/report/document/wording.ts';
-import { verdictWithSubstitutions } from '../../../core/report/summary/substituted-releases.ts';
-import { humanDuration, pluralize } from '../../../core/report/text/units.ts';
-import { collectUserPlugins } from '../../../core/report/web/own-plugins.ts';
+} from '../../../report/document/document.ts';
+import { capitalized, describeEdit } from '../../../report/document/wording.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import { redactForPage } from '../../../report/redaction/sources.ts';
+import { verdictWithSubstitutions } from '../../../report/summary/substituted-releases.ts';
+import { humanDuration, pluralize } from '../../../report/text/units.ts';
+import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
 import { loadProject } from '../../import/load-project.ts';
 import { describeOtherHarm, otherHarmChecks, otherHarmsSection } from '../../trials/report.ts';
 import {

@@ -1,11 +1,11 @@
 /** Lists the storms with which every search begins: single faults, one round of each pattern, and outages at events. */
 
 import { uniqueBy } from '../../../core/base/util/lists.ts';
-import type { Point } from '../../../core/diagnosis/trace/point.ts';
 import { areBuiltIn } from '../../../core/plugin/loading/reserved.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import { SHORT_WATCH_US } from '../../../core/timeline/watch/durations.ts';
+import type { Point } from '../../../core/trace/point.ts';
 import { OPENING_NAMES } from '../../trials/identifiers.ts';
 import { Link, pointName } from '../chain/link.ts';
 import { actionsBefore } from '../chain/windows.ts';

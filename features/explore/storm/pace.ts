@@ -1,9 +1,9 @@
 /** Measures how fast a user's own service reacts, so that its storms wait no longer than it needs. */
 
-import type { RunCoverage } from '../../../core/diagnosis/trace/coverage.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import { WORKLOAD_KIND } from '../../../core/timeline/workloads/operations.ts';
+import type { RunCoverage } from '../../../core/trace/coverage.ts';
 import { hitsLeader, untilEvent, untilState } from './fault-generator.ts';
 import { createWaitAction, type StormAction } from './storm.ts';
 import type { TargetRole } from './storm-random.ts';

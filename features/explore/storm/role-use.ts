@@ -1,14 +1,14 @@
 /** Derives from the footprints of runs whether a user's role writes to its disk, and which systems it depends on. */
 
 import { unique } from '../../../core/base/util/lists.ts';
-import type { RunCoverage } from '../../../core/diagnosis/trace/coverage.ts';
-import type { Footprint } from '../../../core/diagnosis/trace/footprints.ts';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import {
   areBuiltIn,
   NODE_ONLY_PLUGIN,
   rootPluginOf,
 } from '../../../core/plugin/loading/reserved.ts';
+import type { RunCoverage } from '../../../core/trace/coverage.ts';
+import type { Footprint } from '../../../core/trace/footprints.ts';
 
 export interface RoleUse {
   /** Whether the role has changed its own disk at any time. */

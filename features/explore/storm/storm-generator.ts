@@ -7,10 +7,10 @@
  * are `fresh`, `targeted` or `mutated`. `losses` are the faults that the cluster should survive without healing.
  */
 
-import type { EventAfterStep, RunCoverage } from '../../../core/diagnosis/trace/coverage.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import { pickUptimeUs, TRIAL_UPTIME } from '../../../core/scenario/uptime.ts';
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import type { EventAfterStep, RunCoverage } from '../../../core/trace/coverage.ts';
 import { CHECK_NAMES } from '../../trials/identifiers.ts';
 import { Chains } from '../chain/chains.ts';
 import type { OwnService, ScenarioUnderTest } from '../subject.ts';

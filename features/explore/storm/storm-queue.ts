@@ -6,8 +6,8 @@
  * across all shards.
  */
 
-import type { Shard } from '../../../core/report/reporter.ts';
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import type { Shard } from '../../../report/reporter.ts';
 import type { Storm } from './storm.ts';
 import type { StormGenerator } from './storm-generator.ts';
 

@@ -1,11 +1,11 @@
 /** Finds the targets of faults in a cluster, and the faults that it should survive without being healed. */
 
-import { ENDED_STATE, type RunCoverage } from '../../../core/diagnosis/trace/coverage.ts';
 import type { ClusterPlan } from '../../../core/plugin/cluster-plan.ts';
 import { leadingStates } from '../../../core/plugin/declarations/service.ts';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import type { Nemesis } from '../../../core/scenario/nemesis.ts';
 import { findSinglePoints } from '../../../core/scenario/single-points.ts';
+import { ENDED_STATE, type RunCoverage } from '../../../core/trace/coverage.ts';
 import { IF_POSSIBLE, type StormAction, type Victim } from './storm.ts';
 import type { FaultTargets } from './storm-random.ts';
 

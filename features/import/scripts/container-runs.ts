@@ -1,6 +1,6 @@
 /** Rewrites a command that starts a container as the plain commands that have the same effect on files. */
 
-import { shellTokens } from '../../../core/redaction/shell-words.ts';
+import { shellTokens } from '../../../report/redaction/shell-words.ts';
 
 interface Mount {
   readonly source: string;

@@ -8,12 +8,12 @@ import { toPosixPath } from '../../../core/base/util/paths.ts';
 import { didYouMean } from '../../../core/plugin/values/names.ts';
 import { type ProblemSink, report } from '../../../core/plugin/values/problem.ts';
 import type { Problem, ScalarNode } from '../../../core/plugin/values/source.ts';
-import type { Course, CourseLesson, LocalizedTitle } from '../../../core/report/web/embedded.ts';
 import { lessonSections } from '../../../core/scenario/lesson.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
 import { Sources } from '../../../core/scenario/load/sources.ts';
 import { allSteps } from '../../../core/scenario/model.ts';
+import type { Course, CourseLesson, LocalizedTitle } from '../../../report/web/embedded.ts';
 import { type LoadedFiles, type LoadOptions, loadProject } from '../../import/load-project.ts';
 import { type ParsedLesson, type ParsedTexts, readCourse } from './read-course.ts';
 

@@ -8,12 +8,8 @@ import type {
   ScalarNode,
   SourceNode,
 } from '../../../core/plugin/values/source.ts';
-import {
-  type CourseLesson,
-  LESSON_LEVELS,
-  type TitleText,
-} from '../../../core/report/web/embedded.ts';
 import { asList, checkKeys, entryOf, expectMap } from '../../../core/scenario/validate/shape.ts';
+import { type CourseLesson, LESSON_LEVELS, type TitleText } from '../../../report/web/embedded.ts';
 
 /** Title and description as parsed. Missing texts are filled in later from the lesson's file. */
 export interface ParsedTexts {

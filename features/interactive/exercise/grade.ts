@@ -11,6 +11,7 @@ import {
   type Translatable,
 } from '../../../core/base/errors/message.ts';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import type {
   Breakpoints,
   InteractiveClient,
@@ -19,7 +20,6 @@ import type {
   PauseState,
 } from '../../../core/runner/modes/interactive-client.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
 import type { InteractiveRunner } from '../shell/live-options.ts';
 import type { TypedStepData } from '../shell/plain-step.ts';
 import { parseTypedStep } from '../shell/typed-step.ts';

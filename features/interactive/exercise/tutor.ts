@@ -1,13 +1,13 @@
 /** Formats an exercise's task, failing output, hints and verdict, for the terminal and the web UI. */
 
-import type { Style } from '../../../core/report/text/style.ts';
+import type { CommandResult, StepResult } from '../../../core/result/step.ts';
 import {
   type ExerciseTexts,
   exerciseHelpTexts,
   SYMPTOM_HANDLE,
 } from '../../../core/scenario/exercise.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { CommandResult, StepResult } from '../../../core/scenario/result.ts';
+import type { Style } from '../../../report/text/style.ts';
 import type { LessonLine } from '../lesson/lines.ts';
 import type { InteractiveRunner } from '../shell/live-options.ts';
 import type { TypedStepData } from '../shell/plain-step.ts';

@@ -2,7 +2,7 @@
 
 import type { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { nearest } from '../../../core/plugin/values/names.ts';
-import type { Style } from '../../../core/report/text/style.ts';
+import type { Style } from '../../../report/text/style.ts';
 import { commandUnavailableError } from './colon-command.ts';
 import { parseColonCommand } from './colon-commands.ts';
 import type { LiveSession } from './live-session.ts';

@@ -5,10 +5,10 @@
  */
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import type { Style } from '../../../core/report/text/style.ts';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
 import type { PauseState } from '../../../core/runner/modes/interactive-client.ts';
 import type { StepAnswer } from '../../../core/runner/modes/served-controller.ts';
+import type { Style } from '../../../report/text/style.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import type { ShellState } from '../../serve/control/routes.ts';
 import type { ColonContext, ShellAction } from './colon-command.ts';
 import { commandUnavailableError } from './colon-command.ts';

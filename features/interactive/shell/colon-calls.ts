@@ -1,21 +1,21 @@
 /** `:calls`: reads its filters, and formats the folded calls. */
 
 import { concat, msg, type Text } from '../../../core/base/errors/message.ts';
-import { CALL_OUTCOMES, type CallFilter } from '../../../core/diagnosis/calls/filter.ts';
-import type { FoldedCall } from '../../../core/diagnosis/calls/fold.ts';
 import { findHostByName } from '../../../core/plugin/values/names.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
+import type { RecentCalls } from '../../../core/runner/modes/recent-calls.ts';
+import { CALL_OUTCOMES, type CallFilter } from '../../../core/trace/calls/filter.ts';
+import type { FoldedCall } from '../../../core/trace/calls/fold.ts';
 import {
   formatOutcome,
   formatParty,
   formatPlace,
   formatRequest,
-} from '../../../core/report/failure/calls.ts';
-import { sanitizeLine } from '../../../core/report/text/clean.ts';
-import { type Style, styled } from '../../../core/report/text/style.ts';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
-import { padStart } from '../../../core/report/text/width.ts';
-import type { RecentCalls } from '../../../core/runner/modes/recent-calls.ts';
+} from '../../../report/failure/calls.ts';
+import { sanitizeLine } from '../../../report/text/clean.ts';
+import { type Style, styled } from '../../../report/text/style.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
+import { padStart } from '../../../report/text/width.ts';
 import { type ColonCommand, type ColonContext, throwUsage } from './colon-command.ts';
 
 const DEFAULT_ROWS = 20;

@@ -1,6 +1,6 @@
 /** Tab completion: colon commands and their hosts, roles, states, faults and names. */
 
-import { CALL_OUTCOMES } from '../../../core/diagnosis/calls/filter.ts';
+import { CALL_OUTCOMES } from '../../../core/trace/calls/filter.ts';
 import type { ColonContext } from './colon-command.ts';
 import { COLON_COMMANDS } from './colon-commands.ts';
 

@@ -4,13 +4,13 @@ import { type IncomingMessage, request } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
+import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import type {
   HostState,
   InteractiveEvent,
   InteractiveRequest,
 } from '../../../core/runner/modes/interactive-client.ts';
 import type { StepAnswer } from '../../../core/runner/modes/served-controller.ts';
-import type { CauseLink } from '../../../core/scenario/result.ts';
 import type { ShellState } from '../../serve/control/routes.ts';
 import { InputError, TYPED_FILE_NAME, type TypedStepData } from './plain-step.ts';
 

@@ -3,11 +3,11 @@
 import { msg } from '../../../core/base/errors/message.ts';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { MapEntry, SourceNode } from '../../../core/plugin/values/source.ts';
-import type { Style } from '../../../core/report/text/style.ts';
 import type { Breakpoints, PauseState } from '../../../core/runner/modes/interactive-client.ts';
 import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { isVerb } from '../../../core/scenario/verbs/index.ts';
+import type { Style } from '../../../report/text/style.ts';
 import type { TypedStep } from './plain-step.ts';
 import { formatStep } from './step-text.ts';
 

@@ -11,14 +11,14 @@ import {
 } from '../../../core/base/errors/message.ts';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { compact } from '../../../core/base/util/lists.ts';
-import { formatCauses } from '../../../core/report/failure/causes.ts';
-import { type Style, styled } from '../../../core/report/text/style.ts';
-import { displayWidth, padEnd } from '../../../core/report/text/width.ts';
 import type {
   HostState,
   InteractiveEvent,
   StepError,
 } from '../../../core/runner/modes/interactive-client.ts';
+import { formatCauses } from '../../../report/failure/causes.ts';
+import { type Style, styled } from '../../../report/text/style.ts';
+import { displayWidth, padEnd } from '../../../report/text/width.ts';
 import { formatRecentCalls } from './colon-calls.ts';
 import { COLON_COMMANDS } from './colon-commands.ts';
 import type { InputError } from './plain-step.ts';

@@ -1,7 +1,6 @@
 /** The options of an interactive session. */
 
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
-import type { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import type {
   Breakpoints,
   InteractiveClient,
@@ -9,6 +8,7 @@ import type {
 } from '../../../core/runner/modes/interactive-client.ts';
 import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import type { LocalCommandOptions } from './local-commands.ts';
 import type { TypedStepData } from './plain-step.ts';
 import type { ShellIO } from './shell-io.ts';

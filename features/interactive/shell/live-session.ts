@@ -13,8 +13,6 @@
 import { messageAt, msg, type Text } from '../../../core/base/errors/message.ts';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { collectPluginNames } from '../../../core/plugin/loading/plugin-names.ts';
-import { styled } from '../../../core/report/text/style.ts';
-import { pluralize } from '../../../core/report/text/units.ts';
 import type {
   Breakpoints,
   InteractiveClient,
@@ -23,6 +21,8 @@ import type {
   PauseState,
 } from '../../../core/runner/modes/interactive-client.ts';
 import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
+import { styled } from '../../../report/text/style.ts';
+import { pluralize } from '../../../report/text/units.ts';
 import { assertStepAllowed, hideTeacherSteps } from '../exercise/rules.ts';
 import { willPrompt } from '../exercise/will-prompt.ts';
 import type { ColonContext, ShellAction } from './colon-command.ts';

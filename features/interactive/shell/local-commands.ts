@@ -1,9 +1,9 @@
 /** The colon commands that the shell handles without involving the run. */
 
 import { msg, type Text } from '../../../core/base/errors/message.ts';
-import type { Style } from '../../../core/report/text/style.ts';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
 import type { PauseState } from '../../../core/runner/modes/interactive-client.ts';
+import type { Style } from '../../../report/text/style.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import type { ShellAction } from './colon-command.ts';
 import { commandUnavailableError } from './colon-command.ts';
 import { FAULT_COMMANDS } from './colon-faults.ts';

@@ -2,8 +2,8 @@
 
 import { lazy } from '../../../core/base/util/lazy.ts';
 import { SECRET_MASK } from '../../../core/base/util/secret-names.ts';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import { diffLines } from './diff-lines.ts';
 import type { ComparedOutcome, ComparedRuns, ComparedStep, OutcomeDifference } from './outcome.ts';
 import { atOtherSpeeds, maskWorkloadNumbers } from './workload-numbers.ts';

@@ -1,6 +1,6 @@
 /** Chooses the real daemons whose errors are shown with a difference. */
 
-import type { DaemonErrors } from '../../../core/scenario/result.ts';
+import type { DaemonErrors } from '../../../core/result/result.ts';
 import { type ComparedOutcome, statesAfter } from './outcome.ts';
 
 /**

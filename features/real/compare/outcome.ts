@@ -3,15 +3,10 @@
 import { codesIn, messageAt } from '../../../core/base/errors/message.ts';
 import { SECRET_MASK } from '../../../core/base/util/secret-names.ts';
 import { describeMeasure } from '../../../core/plugin/matchers/measurement.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { DaemonErrors, MeasureResult, ScenarioResult } from '../../../core/result/result.ts';
+import type { CommandResult, StepResult } from '../../../core/result/step.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type {
-  CommandResult,
-  DaemonErrors,
-  Failure,
-  MeasureResult,
-  ScenarioResult,
-  StepResult,
-} from '../../../core/scenario/result.ts';
 
 export interface OutcomeDifference {
   readonly step: string;

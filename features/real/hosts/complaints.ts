@@ -1,7 +1,7 @@
 /** Picks the warnings and errors from the log of a real daemon, for failure reports and comparisons. */
 
-import { maskSecrets } from '../../../core/redaction/secret-mask.ts';
-import type { LoggedError } from '../../../core/scenario/result.ts';
+import type { LoggedError } from '../../../core/result/result.ts';
+import { maskSecrets } from '../../../report/redaction/secret-mask.ts';
 
 const ENTRY = /^\d{4}-\d\d-\d\d[ T][\d:,.]+ +(?:\[myid:\d*\] - )?([A-Z]+)\b/;
 /** The lines of a banner, and the frames of a stack trace, which would crowd out the error itself. */

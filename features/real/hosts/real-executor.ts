@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import type { DaemonErrors } from '../../../core/result/result.ts';
 import { buildHostImage } from '../../../core/runner/machines.ts';
-import type { DaemonErrors } from '../../../core/scenario/result.ts';
 import type {
   Executor,
   WindowRequest,

@@ -9,8 +9,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { DaemonErrors } from '../../../core/result/result.ts';
 import type { RunSpecification } from '../../../core/runner/specification.ts';
-import type { DaemonErrors } from '../../../core/scenario/result.ts';
 import {
   decodeHostCommand,
   type HostCommand,

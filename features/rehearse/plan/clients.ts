@@ -1,7 +1,7 @@
 /** Plans the restart of applications, which read their files only once. */
 
 import { keyCatalogue } from '../../../core/plugin/keys/key-catalogue.ts';
-import { joinNames } from '../../../core/report/document/wording.ts';
+import { joinNames } from '../../../report/document/wording.ts';
 import { changesBetween } from '../../changes/settings.ts';
 import { daemonChanges, hostNamed, type RolloutClusters } from '../../changes/subject.ts';
 import { CLIENT_HOSTS } from '../../trials/identifiers.ts';

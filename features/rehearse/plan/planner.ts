@@ -17,8 +17,8 @@ import type {
   SettingEdit,
   ShellCommand,
 } from '../../../core/plugin/declarations/procedure.ts';
-import { joinNames } from '../../../core/report/document/wording.ts';
 import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
+import { joinNames } from '../../../report/document/wording.ts';
 import { changesBetween, withEdits } from '../../changes/settings.ts';
 import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
 import { FileEditor } from '../runbook/edit-commands.ts';

@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import { compact, groupBy } from '../../../core/base/util/lists.ts';
 import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import { quoted } from '../../../core/plugin/values/shell-words.ts';
-import { joinNames } from '../../../core/report/document/wording.ts';
+import { joinNames } from '../../../report/document/wording.ts';
 import type { RolloutClusters } from '../../changes/subject.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
 import { HELPERS_FILE, helperBlock, helperFile, helpersFor } from '../runbook/helpers.ts';

@@ -3,8 +3,8 @@
 import { compact, groupBy, unique } from '../../../core/base/util/lists.ts';
 import type { KeyChange } from '../../../core/plugin/declarations/failure-mode.ts';
 import type { SettingChange } from '../../../core/plugin/declarations/procedure.ts';
-import { joinNames } from '../../../core/report/document/wording.ts';
 import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
+import { joinNames } from '../../../report/document/wording.ts';
 import { listFailureModes, UNDER_LOAD } from '../../trials/failure-modes.ts';
 
 /** Returns one text for each set of changed keys that is a known fix for a failure of OLD. */

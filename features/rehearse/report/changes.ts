@@ -1,7 +1,7 @@
 /** Describes the differences between OLD and NEW, each with how it bears on the verdict. */
 
 import { compact, groupBy } from '../../../core/base/util/lists.ts';
-import { capitalized, joinNames, singleLineValue } from '../../../core/report/document/wording.ts';
+import { capitalized, joinNames, singleLineValue } from '../../../report/document/wording.ts';
 import { isRedactedValue } from '../../changes/settings.ts';
 import type {
   ChangedSetting,

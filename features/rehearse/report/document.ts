@@ -11,10 +11,10 @@ import {
   STATUS_MARKS,
   section,
   type Table,
-} from '../../../core/report/document/document.ts';
-import { capitalized, joinNames, roundDuration } from '../../../core/report/document/wording.ts';
-import { verdictWithSubstitutions } from '../../../core/report/summary/substituted-releases.ts';
-import { humanDuration, pluralize } from '../../../core/report/text/units.ts';
+} from '../../../report/document/document.ts';
+import { capitalized, joinNames, roundDuration } from '../../../report/document/wording.ts';
+import { verdictWithSubstitutions } from '../../../report/summary/substituted-releases.ts';
+import { humanDuration, pluralize } from '../../../report/text/units.ts';
 import { listJudgements } from '../../changes/changes.ts';
 import type { RolloutClusters } from '../../changes/subject.ts';
 import {

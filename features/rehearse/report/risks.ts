@@ -1,7 +1,7 @@
 /** Describes the results of injected faults, in one sentence for each group of steps with the same risk. */
 
 import { compact, groupBy, runsOf } from '../../../core/base/util/lists.ts';
-import { joinNames } from '../../../core/report/document/wording.ts';
+import { joinNames } from '../../../report/document/wording.ts';
 import type { FaultResult } from '../rehearsal.ts';
 
 export function isUnsurvivedFault({ stopped, harm, recovers }: FaultResult): boolean {

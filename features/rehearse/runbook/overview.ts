@@ -1,9 +1,9 @@
 /** The parts of a runbook that have no commands: the steps with their duration, the rollback, and the checks. */
 
 import { compact, unique } from '../../../core/base/util/lists.ts';
-import { type Block, list } from '../../../core/report/document/document.ts';
-import { joinNames } from '../../../core/report/document/wording.ts';
-import { humanDuration } from '../../../core/report/text/units.ts';
+import { type Block, list } from '../../../report/document/document.ts';
+import { joinNames } from '../../../report/document/wording.ts';
+import { humanDuration } from '../../../report/text/units.ts';
 import type { Rehearsal, StepReport } from '../rehearsal.ts';
 import { describeRisks, stepsText } from '../report/risks.ts';
 import { longestOutagePerService } from '../runs/outcome.ts';

@@ -2,9 +2,9 @@
 
 import { compact, groupBy, runsOf, unique } from '../../../core/base/util/lists.ts';
 import { quoted } from '../../../core/plugin/values/shell-words.ts';
-import { type Block, list, type Panel } from '../../../core/report/document/document.ts';
-import { capitalized, joinNames, singleLineValue } from '../../../core/report/document/wording.ts';
-import { humanDuration } from '../../../core/report/text/units.ts';
+import { type Block, list, type Panel } from '../../../report/document/document.ts';
+import { capitalized, joinNames, singleLineValue } from '../../../report/document/wording.ts';
+import { humanDuration } from '../../../report/text/units.ts';
 import { isRedactedValue } from '../../changes/settings.ts';
 import { type Plain, yamlLines } from '../../trials/yaml-text.ts';
 import type { Rehearsal, Rollback, RollbackResult, Rollbacks, StepReport } from '../rehearsal.ts';

@@ -1,8 +1,9 @@
 /** Analyses a trial run per plan step: timing, outages, running daemons and problems. */
 
 import { compact, groupBy } from '../../../core/base/util/lists.ts';
-import { humanDuration } from '../../../core/report/text/units.ts';
-import type { CommandResult, Failure, StepResult } from '../../../core/scenario/result.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { CommandResult, StepResult } from '../../../core/result/step.ts';
+import { humanDuration } from '../../../report/text/units.ts';
 import { isUndecided, outputLines } from '../../trials/facts.ts';
 import { fatalAbort, type Harm } from '../../trials/harm.ts';
 import { countLosses, type DaemonSpan, daemonSpans } from '../../trials/measurements.ts';

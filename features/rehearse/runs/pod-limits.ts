@@ -1,7 +1,7 @@
 /** What Kubernetes or Docker would do beyond the simulated replacement of a pod, such as kill it for a probe. */
 
 import { compact, unique } from '../../../core/base/util/lists.ts';
-import { humanDuration } from '../../../core/report/text/units.ts';
+import { humanDuration } from '../../../report/text/units.ts';
 import { daemonChanges, type RolloutClusters } from '../../changes/subject.ts';
 import { daemonSpans } from '../../trials/measurements.ts';
 import type { Plan } from '../plan/plan.ts';

@@ -2,7 +2,7 @@
 
 import { unique } from '../../../core/base/util/lists.ts';
 import { keyCatalogue } from '../../../core/plugin/keys/key-catalogue.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { Plan } from '../plan/plan.ts';
 import type { Changes } from '../rehearsal.ts';
 import type { RehearsalContext } from './trial.ts';

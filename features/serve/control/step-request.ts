@@ -2,15 +2,15 @@
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
-import { formatProblems } from '../../../core/report/problems.ts';
-import { plainFormat } from '../../../core/report/text/style.ts';
-import { prepareWidths } from '../../../core/report/text/width.ts';
 import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
 import type { Step } from '../../../core/scenario/model.ts';
 import {
   readStandaloneStep,
   type StandaloneStepContext,
 } from '../../../core/scenario/validate/standalone-step.ts';
+import { formatProblems } from '../../../report/problems.ts';
+import { plainFormat } from '../../../report/text/style.ts';
+import { prepareWidths } from '../../../report/text/width.ts';
 
 /** The file name shown in errors and results for a step that was sent over HTTP. */
 export const SENT_FILE_NAME = '(sent)';

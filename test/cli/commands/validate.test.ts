@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import type { JsonReport } from '../../../core/report/reporters/json.ts';
+import type { JsonReport } from '../../../report/reporters/json.ts';
 import { quorate } from '../../support/cli.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-validate-'));

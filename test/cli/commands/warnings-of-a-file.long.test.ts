@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { JsonReport } from '../../../core/report/reporters/json.ts';
+import type { JsonReport } from '../../../report/reporters/json.ts';
 import { tempProject } from '../../support/temp-project.ts';
 
 const WAIT = 'timeline: [{ wait: 1ms }]\n';

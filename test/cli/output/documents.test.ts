@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { openDocument } from '../../../cli/output/documents.ts';
 import { discardOutputs } from '../../../core/base/output/outputs.ts';
-import type { ReportDocument } from '../../../core/report/document/document.ts';
+import type { ReportDocument } from '../../../report/document/document.ts';
 
 const DOCUMENT: ReportDocument = {
   command: 'assess',

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { msg, render } from '../../../core/base/errors/message.ts';
-import { shortNotes } from '../../../core/report/summary/short-notes.ts';
+import { shortNotes } from '../../../report/summary/short-notes.ts';
 import { quorate } from '../../support/cli.ts';
 import { scenario } from '../../support/results.ts';
 

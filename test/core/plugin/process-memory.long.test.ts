@@ -77,7 +77,14 @@ test('Vitest coverage marks the lines that no process ran, while hosts stay isol
   const { cwd, node } = project(SOURCES);
   const modules = join(cwd, 'node_modules');
   // A copy, since Vitest would translate a linked package.
-  for (const part of ['dist/core', 'dist/features', 'dist/cli', 'dist/plugins', 'package.json'])
+  for (const part of [
+    'dist/core',
+    'dist/report',
+    'dist/features',
+    'dist/cli',
+    'dist/plugins',
+    'package.json',
+  ])
     cpSync(part, join(modules, 'quorate', part), { recursive: true });
   symlinkSync(resolve('node_modules'), join(modules, 'quorate/node_modules'));
   for (const name of ['vitest', '@vitest'])

@@ -1,7 +1,7 @@
 /** The first violation, ordered by time and then by host, ends the run on all hosts. */
 
 import { describe, expect, test } from 'vitest';
-import { traceLines as linesOf } from '../../../core/report/trace-lines.ts';
+import { traceLines as linesOf } from '../../../report/trace-lines.ts';
 import { scenarioOf } from '../../support/scenario-text.ts';
 import { INLINE, play, type Way, waysOf } from '../../support/ways.ts';
 

@@ -27,7 +27,7 @@ test('each released level has exactly the rules that it was released with', () =
 
 test('no further code names a released rule', () => {
   const tables = ['core/scenario/strict-levels.ts', 'core/base/errors/warnings.ts'];
-  const files = globSync('{core,features,cli,plugins}/**/*.ts', { ignore: tables });
+  const files = globSync('{core,report,features,cli,plugins}/**/*.ts', { ignore: tables });
   const counts = countMentions(files.map((file) => readFileSync(file, 'utf8')));
 
   const counted = RELEASED_RULES.map(([rule]) => `${rule}: ${counts.get(rule) ?? 0}`);

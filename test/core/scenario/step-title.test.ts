@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { english } from '../../../core/base/errors/message.ts';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import {
   chartTitle,
   entryTitle,
@@ -9,6 +8,7 @@ import {
   withStoredSubject,
 } from '../../../core/scenario/step-title.ts';
 import { play } from '../../../features/test-api/index.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 
 const FILE_EXISTS = { file: '/f', host: 'a', exists: true };
 const { steps } = (

@@ -1,7 +1,7 @@
 /** Tiny scenarios for the tests of steps and checks: two hosts, and a lamp whose check says what a command tells it to. */
 
 import { definePlugin, t } from '../../../core/plugin/index.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import { play } from '../../../features/test-api/index.ts';
 
 /** `dim` is on by the letter of the check, and `dark` is off; both are doubted. */

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { runNotes } from '../../../core/report/outcome.ts';
+import { runNotes } from '../../../report/outcome.ts';
 import { describeRow as describeAt } from '../../../ui/page/chart/picking.ts';
 import { layOutRows } from '../../../ui/page/chart/rows.ts';
 import { project } from '../../features/assess/project.ts';

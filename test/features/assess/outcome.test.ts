@@ -1,8 +1,9 @@
 /** From the result of a run to cells, from several outcomes to the worst, and from rows to claims. */
 
 import { describe, expect, test } from 'vitest';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
-import type { Failure, ScenarioResult } from '../../../core/scenario/result.ts';
 import type { Assessment, Cell, Row, RowOutcome } from '../../../features/assess/assessment.ts';
 import { claimsOf } from '../../../features/assess/comparison/claims.ts';
 import { withAcceptance } from '../../../features/assess/comparison/policy.ts';

@@ -3,7 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { ServiceDefinition } from '../../../core/plugin/declarations/service.ts';
-import type { Failure, ScenarioResult } from '../../../core/scenario/result.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import {
   measureMargins,
   measurePauseTolerance,

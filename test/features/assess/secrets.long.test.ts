@@ -4,11 +4,11 @@
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { ConfFileRedactor } from '../../../core/redaction/redacted-files.ts';
-import { Secrets } from '../../../core/redaction/secrets.ts';
 import { readHadoopXml } from '../../../core/stdlib/formats/hadoop-xml.ts';
 import { clusterFiles } from '../../../features/trials/cluster-files.ts';
 import { readUserCluster } from '../../../features/trials/target.ts';
+import { ConfFileRedactor } from '../../../report/redaction/redacted-files.ts';
+import { Secrets } from '../../../report/redaction/secrets.ts';
 import { embeddedIn } from '../../support/web-page.ts';
 import { MARKER, markedValue, plantedIn, SOURCES } from './planted.ts';
 import { PLAIN_HDFS, project } from './project.ts';

@@ -4,11 +4,11 @@ import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { readSourceArgument } from '../../../cli/source-argument.ts';
-import { redactSources } from '../../../core/redaction/sources.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { listCorrectionChanges } from '../../../features/changes/corrections.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
 import type { UserCluster } from '../../../features/trials/target.ts';
+import { redactSources } from '../../../report/redaction/sources.ts';
 import { zooCfg } from '../assess/project.ts';
 import { folderWith, site, type Texts } from './support.ts';
 

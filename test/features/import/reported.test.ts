@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { Secrets } from '../../../core/redaction/secrets.ts';
 import { listFailureModes } from '../../../features/trials/failure-modes.ts';
 import { readUserCluster, type UserCluster } from '../../../features/trials/target.ts';
+import { Secrets } from '../../../report/redaction/secrets.ts';
 import { folderWith, haKeys, imported, site } from './support.ts';
 
 test('the name of a missing Secret is not taken for a secret', async () => {

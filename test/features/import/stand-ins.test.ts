@@ -2,10 +2,10 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Secrets } from '../../../core/redaction/secrets.ts';
 import { standInsOf } from '../../../features/import/index.ts';
 import { readUserCluster, type UserCluster } from '../../../features/trials/target.ts';
 import { listImportantWarnings } from '../../../features/trials/user-keys.ts';
+import { Secrets } from '../../../report/redaction/secrets.ts';
 import { folderWith, haKeys, imported, site, type Texts } from './support.ts';
 
 const SCHEDULERS = 'org.apache.hadoop.yarn.server.resourcemanager.scheduler';

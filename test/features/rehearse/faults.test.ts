@@ -1,7 +1,7 @@
 /** Which failures are tried in the middle of a plan, and what they count for, on runs whose results are scripted. */
 
 import { describe, expect, test } from 'vitest';
-import type { Failure } from '../../../core/scenario/result.ts';
+import type { Failure } from '../../../core/result/failure.ts';
 import type { Plan, PlanStep } from '../../../features/rehearse/plan/plan.ts';
 import {
   FaultTrials,

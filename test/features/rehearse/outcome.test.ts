@@ -1,7 +1,9 @@
 /** What a run of a plan shows, and which step is blamed for it, on runs whose results are scripted. */
 
 import { describe, expect, test } from 'vitest';
-import type { Failure, ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import type { Changes, RehearsalProblem } from '../../../features/rehearse/rehearsal.ts';
 import { findDataLossStep, stepReports } from '../../../features/rehearse/runs/diagnose.ts';
 import { findFatalDifferences } from '../../../features/rehearse/runs/fatal-differences.ts';

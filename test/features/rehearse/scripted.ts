@@ -1,7 +1,9 @@
 /** A rehearsal of a made-up cluster, whose runs end as a script says. Each step of a timeline takes 10 s. */
 
 import { parse } from 'yaml';
-import type { Failure, ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import type { RolloutClusters } from '../../../features/changes/subject.ts';
 import type { PlanStep } from '../../../features/rehearse/plan/plan.ts';
 import { RoleCatalog } from '../../../features/rehearse/plan/roles.ts';

@@ -1,7 +1,7 @@
 /** A member that ends without being asked to is noticed. */
 
 import { expect, test } from 'vitest';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import { play } from '../../../features/test-api/index.ts';
 import { IDLE, ONE, playMember, TWO } from './support.ts';
 

@@ -1,9 +1,9 @@
 /** Masking a history must not change what it proves. */
 
 import { expect, test } from 'vitest';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import type { RecordedOperation } from '../../../core/timeline/workloads/recorded.ts';
 import { maskedHistory } from '../../../features/services/masked-history.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 
 test('masked values stay distinct, and numbers and names stay intact', () => {
   const secrets = ['Made"Up4711', 'MadeUp4712', '123456', 'append', 'value'];

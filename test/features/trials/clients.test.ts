@@ -4,10 +4,10 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { ClusterPlan, HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import type { PluginDefinition } from '../../../core/plugin/declarations/define.ts';
-import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
+import type { Failure } from '../../../core/result/failure.ts';
 import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
-import type { Failure } from '../../../core/scenario/result.ts';
 import { ensureClientHost } from '../../../features/trials/client-host.ts';
 import { countLosses, leadersAt, processesAt } from '../../../features/trials/measurements.ts';
 import {

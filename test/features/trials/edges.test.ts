@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { RehearsalProblem } from '../../../features/rehearse/rehearsal.ts';
 import { arePreexisting, type MeasuredRun } from '../../../features/rehearse/runs/regressions.ts';
 import { fatalAbort, findHarms, largestHarms } from '../../../features/trials/harm.ts';

@@ -6,12 +6,10 @@ import type { ClusterPlan } from '../../../core/plugin/cluster-plan.ts';
 import type { FailureFacts } from '../../../core/plugin/declarations/failure-mode.ts';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import type { Violation } from '../../../core/plugin/matchers/world.ts';
-import type {
-  CommandResult,
-  Failure,
-  OutageResult,
-  ScenarioResult,
-} from '../../../core/scenario/result.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { OutageResult } from '../../../core/result/outage.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { CommandResult } from '../../../core/result/step.ts';
 import {
   extractFailureFacts,
   faultFacts,

@@ -4,11 +4,12 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { definePlugin } from '../../../core/plugin/index.ts';
-import { Secrets } from '../../../core/redaction/secrets.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { Failure, ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
 import { GivenPlugins } from '../../../features/test-api/object-plugins.ts';
 import {
   applyClusterLayers,
@@ -19,6 +20,7 @@ import { firstValidCluster } from '../../../features/trials/target.ts';
 import { ClusterVariant, Interrupted } from '../../../features/trials/variant.ts';
 import type { RecordedRun } from '../../../features/trials/verdict.ts';
 import { findWorkingServices } from '../../../features/trials/working-services.ts';
+import { Secrets } from '../../../report/redaction/secrets.ts';
 import { failure, result, step } from './scripted.ts';
 
 const ROOT = join(process.cwd(), 'nowhere');

@@ -1,13 +1,9 @@
 /** Results of runs that never ran, for the code that judges them. */
 
+import type { Failure } from '../../../core/result/failure.ts';
+import type { MeasureResult, ScenarioResult, WorkloadResult } from '../../../core/result/result.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import { blankFailure } from '../../../core/scenario/blank.ts';
-import type {
-  Failure,
-  MeasureResult,
-  ScenarioResult,
-  StepResult,
-  WorkloadResult,
-} from '../../../core/scenario/result.ts';
 import type { Harm } from '../../../features/trials/harm.ts';
 
 export function lost(amount: number, of = 'calls.lost'): Harm {

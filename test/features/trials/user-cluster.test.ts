@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { Secrets } from '../../../core/redaction/secrets.ts';
 import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
 import { type ClusterDraft, clusterFiles } from '../../../features/trials/cluster-files.ts';
 import { patchCluster } from '../../../features/trials/patch.ts';
@@ -28,6 +27,7 @@ import {
   warningsInLog,
 } from '../../../features/trials/user-keys.ts';
 import type { OtherHarm } from '../../../features/trials/verdict.ts';
+import { Secrets } from '../../../report/redaction/secrets.ts';
 import { project, zooCfg } from '../assess/project.ts';
 import { lost } from './scripted.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import { findHarms, type Harm } from '../../../features/trials/harm.ts';
 import {
   decideVerdict,

@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import { Sources } from '../../../core/scenario/load/sources.ts';
-import type { StepResult } from '../../../core/scenario/result.ts';
 import { ClusterKeys } from '../../../features/why/cluster-keys.ts';
 import { withoutSteps } from '../../../features/why/steps.ts';
 import { load } from '../../core/scenario/validate/by-roles.ts';

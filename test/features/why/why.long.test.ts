@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Failure } from '../../../core/scenario/result.ts';
+import type { Failure } from '../../../core/result/failure.ts';
 import { quorate, start } from '../../support/cli.ts';
 import { scratchDirectory } from '../../support/scratch.ts';
 

@@ -1,6 +1,6 @@
 /** Makes command lines with bad values from the synopses of commands, and finds those that end a run. */
 
-import type { CommandResult } from '../../../core/scenario/result.ts';
+import type { CommandResult } from '../../../core/result/step.ts';
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import { play } from '../../../features/test-api/index.ts';
 

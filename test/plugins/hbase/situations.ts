@@ -1,7 +1,7 @@
 /** Scenarios of HBase for tests, on the cluster of the examples. */
 
 import { fileURLToPath } from 'node:url';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import { play } from '../../../features/test-api/index.ts';
 import hbaseTest from '../../fixtures/plugins/hbase-test.ts';
 import hdfsTest from '../../fixtures/plugins/hdfs-test.ts';

@@ -5,7 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { CommandResult } from '../../../core/scenario/result.ts';
+import type { CommandResult } from '../../../core/result/step.ts';
 import { play } from '../../../features/test-api/index.ts';
 
 const SESSION = `

@@ -1,7 +1,7 @@
 /** The arguments and results that the engine hands to the page. */
 
 import { expect, test } from 'vitest';
-import { SecretMask } from '../../../core/redaction/secret-mask.ts';
+import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import { maskCalls, NO_CALLS } from '../../../ui/engine/calls.ts';
 import { openEngine } from '../../../ui/engine/engine.ts';
 import { call } from '../page/calls/draw.ts';

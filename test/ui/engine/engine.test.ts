@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { Band } from '../../../core/scenario/chart.ts';
+import type { Band } from '../../../core/result/chart.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { openEngine } from '../../../ui/engine/engine.ts';
 import { play } from '../../support/ways.ts';

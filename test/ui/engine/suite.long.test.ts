@@ -1,8 +1,8 @@
 /** The page judges a run together with the same other runs as the command line, and by the same rules. */
 
 import { expect, test } from 'vitest';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import { NO_SETTINGS } from '../../../core/scenario/deciding-settings.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
 import { openEngine } from '../../../ui/engine/engine.ts';
 import { loadFileSet, modelForLab } from '../../../ui/engine/open-files.ts';
 import { selectionOf } from '../../../ui/page/reported-runs.ts';

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import { STRICT_LEVELS, type StrictLevel } from '../../../core/scenario/strict-levels.ts';
 import type { Dice } from '../draw/dice.ts';
 import { drawFault } from '../draw/faults.ts';

@@ -2,7 +2,7 @@
 
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import { drawCheck } from '../draw/checks.ts';
 import { drawCluster } from '../draw/cluster.ts';
 import { drawCombination } from '../draw/combination.ts';

@@ -3,7 +3,7 @@
  * first failure, so the watch must fail before any spot check does, and a new check at that moment must fail too.
  */
 
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { Dice } from '../draw/dice.ts';
 import type { YamlMap } from '../draw/model.ts';
 import { drawTrouble } from '../draw/trouble.ts';

@@ -24,7 +24,11 @@ interface SinceOptions {
   readonly tests: readonly string[] | undefined;
 }
 
-const SOURCES = ['{core,features,cli,plugins,ui}/**/*.{ts,tsx}', '!**/*_pb.ts', '!**/*.d.ts'];
+const SOURCES = [
+  '{core,report,features,cli,plugins,ui}/**/*.{ts,tsx}',
+  '!**/*_pb.ts',
+  '!**/*.d.ts',
+];
 const TESTS = ['test/**/*.test.ts', '!**/*.meta.test.ts', '!test/{package,tools}/**'];
 /** Most strings are wording, and the compiler notices a missing `?.`. */
 const EXCLUDED_MUTATIONS = ['StringLiteral', 'OptionalChaining'];

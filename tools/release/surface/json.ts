@@ -10,7 +10,7 @@ import { TypeParts } from './types.ts';
 
 /** The files that write JSON, for the outputs that are not written in their command's directory of `cli`. */
 const OTHER_WRITERS: Readonly<Record<string, RegExp>> = {
-  run: /^core\/report\/.*\bjson\b/,
+  run: /^(core\/)?report\/.*\bjson\b/,
   'run --trace': /\btrace-(lines|file)\b/,
   'serve --control': /\bserve\/control\//,
   assess: /\bassess\/report\/|\breport\/document\//,

@@ -10,7 +10,7 @@ export class Sources {
   readonly files: ReadonlyMap<string, ts.SourceFile>;
 
   constructor(readonly checkout: string) {
-    const paths = globSync('{core,features,cli,plugins}/**/*.ts', { cwd: checkout }).sort();
+    const paths = globSync('{core,report,features,cli,plugins}/**/*.ts', { cwd: checkout }).sort();
     const { config } = ts.readConfigFile(join(checkout, 'tsconfig.json'), ts.sys.readFile);
     const { options, fileNames } = ts.parseJsonConfigFileContent(
       { ...config, include: [], files: paths },

@@ -2,15 +2,14 @@
 
 import { english, msg, TranslatableError } from '../../../core/base/errors/message.ts';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import { readCallLog } from '../../../core/diagnosis/calls/read-log.ts';
-import type { TraceReader } from '../../../core/diagnosis/trace/trace-reader.ts';
-import { styleFor } from '../../../core/report/text/style.ts';
-import { prepareWidths } from '../../../core/report/text/width.ts';
-import type { CallLog } from '../../../core/scenario/call-log.ts';
-import type { ChainLink, RunChart } from '../../../core/scenario/chart.ts';
-import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
+import type { CallLog } from '../../../core/result/call-log.ts';
+import type { ChainLink, RunChart } from '../../../core/result/chart.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import { drainMicrotasks } from '../../../core/simulator/kernel/microtasks.ts';
 import type { EventRef } from '../../../core/simulator/kernel/trace.ts';
+import { readCallLog } from '../../../core/trace/calls/read-log.ts';
+import type { TraceReader } from '../../../core/trace/trace-reader.ts';
 import {
   collectSolutions,
   type Solutions,
@@ -23,6 +22,8 @@ import { LiveSession } from '../../../features/interactive/shell/live-session.ts
 import { LoginStack } from '../../../features/interactive/shell/login-stack.ts';
 import type { TypedStepData } from '../../../features/interactive/shell/plain-step.ts';
 import { TroubleHints } from '../../../features/interactive/shell/trouble-hints.ts';
+import { styleFor } from '../../../report/text/style.ts';
+import { prepareWidths } from '../../../report/text/width.ts';
 import { callsSince, maskCalls, withEvents } from '../calls.ts';
 import { createGradingRunner } from '../grade.ts';
 import type {

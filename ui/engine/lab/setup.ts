@@ -3,7 +3,6 @@
 import { isSeq, parseDocument } from 'yaml';
 import { uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
-import { maskOfFiles, type SecretMask } from '../../../core/redaction/secret-mask.ts';
 import type { Breakpoints } from '../../../core/runner/modes/interactive-client.ts';
 import { type LessonSection, lessonSections } from '../../../core/scenario/lesson.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../../../core/scenario/model.ts';
@@ -17,6 +16,7 @@ import { formatBaseScenario } from '../../../features/interactive/shell/base.ts'
 import { AFTER_LAST_STEP, FileSteps } from '../../../features/interactive/shell/file-steps.ts';
 import type { TypedStep } from '../../../features/interactive/shell/plain-step.ts';
 import { formatSession } from '../../../features/interactive/shell/session-text.ts';
+import { maskOfFiles, type SecretMask } from '../../../report/redaction/secret-mask.ts';
 import {
   isScenario,
   type LoadedModel,

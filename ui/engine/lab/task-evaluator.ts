@@ -1,12 +1,12 @@
 /** Evaluates the tasks of an interactive session when the user takes over, and after each step. */
 
-import type { TraceReader } from '../../../core/diagnosis/trace/trace-reader.ts';
 import type {
   InteractiveClient,
   InteractiveEvent,
   InteractiveRequest,
   PauseState,
 } from '../../../core/runner/modes/interactive-client.ts';
+import type { TraceReader } from '../../../core/trace/trace-reader.ts';
 
 /** A generator that yields `tasks` and `bind` requests, and is resumed with the result of each. */
 export type TaskEvaluation<Result = void> = Generator<

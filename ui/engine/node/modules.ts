@@ -1,6 +1,6 @@
 /**
  * Browser replacements for the Node modules that the simulator imports. They are bundled as
- * `dist/ui/modules.js`, which core/report/web/engine.ts links to the engine.
+ * `dist/ui/modules.js`, which report/web/engine.ts links to the engine.
  */
 
 import * as path from 'pathe';

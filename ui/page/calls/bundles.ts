@@ -8,7 +8,7 @@
 
 import { groupBy } from '../../../core/base/util/lists.ts';
 import { getOrCreate } from '../../../core/base/util/maps.ts';
-import { resultKey } from '../../../core/diagnosis/calls/fold.ts';
+import { resultKey } from '../../../core/trace/calls/fold.ts';
 import type { Bundle, CallEntry, DiagramEntries } from './entries.ts';
 import { findPeriodicCalls } from './periodic.ts';
 import { findQuorumCalls } from './quorum-calls.ts';

@@ -1,8 +1,8 @@
 /** The Calls view: a sequence diagram with its filters. Holds the selection and the unfolded repeats. */
 
 import { useContext, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
-import type { LoggedCall } from '../../../core/scenario/call-log.ts';
+import type { LoggedCall } from '../../../core/result/call-log.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import type { SelectedEvent } from '../chart/picking.ts';
 import { t } from '../language/language.ts';
 import { Legend, type LegendEntry } from '../parts/legend.tsx';

@@ -1,7 +1,7 @@
 /** Lists what the user's plugins wrote to `console`, around the selected time. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import { t, translateField } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';
 import { Paragraph } from '../parts/inline-markup.tsx';

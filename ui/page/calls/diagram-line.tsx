@@ -2,8 +2,8 @@
 
 import type { ComponentChildren } from 'preact';
 import { uniqueBy } from '../../../core/base/util/lists.ts';
-import { isFailed } from '../../../core/diagnosis/calls/filter.ts';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
+import { isFailed } from '../../../core/trace/calls/filter.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import { t } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';
 import {

@@ -7,9 +7,10 @@
 
 import { messageAt, type Text } from '../../../core/base/errors/message.ts';
 import { unique } from '../../../core/base/util/lists.ts';
-import type { CallWithValues, LocatedEvent } from '../../../core/scenario/call-log.ts';
-import type { RunChart, StateSpan } from '../../../core/scenario/chart.ts';
-import type { Failure, StepResult } from '../../../core/scenario/result.ts';
+import type { CallWithValues, LocatedEvent } from '../../../core/result/call-log.ts';
+import type { RunChart, StateSpan } from '../../../core/result/chart.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import type { SourceLine } from '../../../core/simulator/host/system.ts';
 import type { EventRef } from '../../../core/simulator/kernel/trace.ts';
 import type { RunCalls } from '../../engine/protocol.ts';

@@ -1,6 +1,6 @@
 /** Narrows the entries of a sequence diagram to what the user asks for. */
 
-import { filterCalls } from '../../../core/diagnosis/calls/filter.ts';
+import { filterCalls } from '../../../core/trace/calls/filter.ts';
 import type { DiagramEntries } from './entries.ts';
 import type { Lifeline } from './lifelines.ts';
 

@@ -4,8 +4,8 @@
  */
 
 import { getOrCreate } from '../../../core/base/util/maps.ts';
-import type { CallParty } from '../../../core/scenario/call-log.ts';
-import type { RunChart, StateSpan } from '../../../core/scenario/chart.ts';
+import type { CallParty } from '../../../core/result/call-log.ts';
+import type { RunChart, StateSpan } from '../../../core/result/chart.ts';
 import { countUntil } from './sorted.ts';
 
 export interface Lifeline {

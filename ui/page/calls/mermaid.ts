@@ -2,7 +2,7 @@
 
 import type { ShortHostNames } from '../../../core/base/util/host-names.ts';
 import { compact } from '../../../core/base/util/lists.ts';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import { t } from '../language/language.ts';
 import { type CallEntry, lifelinesOf } from './entries.ts';
 import type { Lifeline } from './lifelines.ts';

@@ -1,7 +1,7 @@
 /** Recognises periodic calls by their timing, so that a plugin need not declare its heartbeats. */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
-import { requestKey } from '../../../core/diagnosis/calls/fold.ts';
+import { requestKey } from '../../../core/trace/calls/fold.ts';
 import type { CallEntry, DiagramEntries } from './entries.ts';
 import { countChanges } from './repeats.ts';
 

@@ -7,7 +7,7 @@ import {
   requestKey,
   resultKey,
   withoutNumbers,
-} from '../../../core/diagnosis/calls/fold.ts';
+} from '../../../core/trace/calls/fold.ts';
 import {
   type CallEntry,
   type DiagramEntries,

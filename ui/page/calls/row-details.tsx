@@ -1,8 +1,8 @@
 /** All that is known of the selected row of a sequence diagram, without the cuts that its label needs. */
 
 import { compact } from '../../../core/base/util/lists.ts';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
-import type { CallParty } from '../../../core/scenario/call-log.ts';
+import type { CallParty } from '../../../core/result/call-log.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import { t } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';
 import { SourceLink } from '../source/source-link.tsx';

@@ -2,11 +2,11 @@
 
 import type { ShortHostNames } from '../../../core/base/util/host-names.ts';
 import { compact, groupBy, unique, uniqueBy } from '../../../core/base/util/lists.ts';
-import { resultKey } from '../../../core/diagnosis/calls/fold.ts';
-import { formatRanges } from '../../../core/report/chart/host-groups.ts';
-import { formatOutcome } from '../../../core/report/failure/calls.ts';
-import { formatTimestamp, humanDuration } from '../../../core/report/text/units.ts';
-import type { LoggedCall } from '../../../core/scenario/call-log.ts';
+import type { LoggedCall } from '../../../core/result/call-log.ts';
+import { resultKey } from '../../../core/trace/calls/fold.ts';
+import { formatRanges } from '../../../report/chart/host-groups.ts';
+import { formatOutcome } from '../../../report/failure/calls.ts';
+import { formatTimestamp, humanDuration } from '../../../report/text/units.ts';
 import { t, translate } from '../language/language.ts';
 import { describeState } from '../picture/playback.ts';
 import { hasStalled, isUneventful } from './bundles.ts';

@@ -1,6 +1,6 @@
 /** Lays out a chain of causes on the chart: a point for each event, and the lines between them. */
 
-import type { CauseLink } from '../../../core/scenario/result.ts';
+import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import { findProcessRow, type Row } from './rows.ts';
 import type { TimeScale } from './time-scale.ts';
 

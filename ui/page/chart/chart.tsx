@@ -1,9 +1,9 @@
 /** The interactive chart of a run: the state of each role over virtual time. */
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { groupByHistory } from '../../../core/report/chart/host-groups.ts';
-import type { ChartPeriod, RunChart } from '../../../core/scenario/chart.ts';
-import type { CauseLink } from '../../../core/scenario/result.ts';
+import type { ChartPeriod, RunChart } from '../../../core/result/chart.ts';
+import type { CauseLink } from '../../../core/result/failure-facts.ts';
+import { groupByHistory } from '../../../report/chart/host-groups.ts';
 import { t } from '../language/language.ts';
 import { useDarkMode, useSize } from '../parts/hooks.ts';
 import { useHostNames } from '../parts/host-names.ts';

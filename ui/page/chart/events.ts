@@ -1,7 +1,7 @@
 /** Loads the events in view from the engine, debounced while the view moves. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { ChartEvent, ChartPeriod, EventQuery } from '../../../core/scenario/chart.ts';
+import type { ChartEvent, ChartPeriod, EventQuery } from '../../../core/result/chart.ts';
 
 export type ReadEvents = (query: EventQuery) => Promise<readonly ChartEvent[]>;
 

@@ -3,7 +3,7 @@
  * a frame costs the same for a hundred events as for a million.
  */
 
-import type { ChartPeriod } from '../../../core/scenario/chart.ts';
+import type { ChartPeriod } from '../../../core/result/chart.ts';
 import { binarySearch, exponentialSearch } from './search.ts';
 import type { TimeScale } from './time-scale.ts';
 

@@ -1,6 +1,6 @@
 /** Draws the column after the time axis of a failed run: which daemons were not working, and why. */
 
-import { DEFECT_MARK } from '../../../core/report/chart/defects.ts';
+import { DEFECT_MARK } from '../../../report/chart/defects.ts';
 import { t, translateField } from '../language/language.ts';
 import type { CanvasPen } from './pen.ts';
 import { ROW_HEIGHT, type Row } from './rows.ts';

@@ -9,7 +9,7 @@
  * group of similar hosts, whereas `scale.folds()` are periods that the time axis compresses.
  */
 
-import { lookOf, type ShownSpan, shownSpans } from '../../../core/report/chart/defects.ts';
+import { lookOf, type ShownSpan, shownSpans } from '../../../report/chart/defects.ts';
 import { t, translate, translateField } from '../language/language.ts';
 import { describePlace, listHosts } from '../parts/host-names.ts';
 import { describeState } from '../picture/playback.ts';

@@ -1,6 +1,6 @@
 /** Finds the periods that contain a given time. */
 
-import type { ChartPeriod } from '../../../core/scenario/chart.ts';
+import type { ChartPeriod } from '../../../core/result/chart.ts';
 import { binarySearch } from './search.ts';
 
 /** Whether a period contains `timeMs`. The period's end is exclusive, unless it is the end of the chart. */

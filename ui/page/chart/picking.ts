@@ -1,11 +1,11 @@
 /** Hit testing for the chart: the event or state at a position, and the neighbouring events. */
 
 import { messageAt, msg } from '../../../core/base/errors/message.ts';
-import { shownSpans } from '../../../core/report/chart/defects.ts';
-import { conditionsAt } from '../../../core/report/chart/failure-marks.ts';
-import { formatTimestamp, humanDuration } from '../../../core/report/text/units.ts';
-import type { ChartEvent, ChartPeriod, OutageBar } from '../../../core/scenario/chart.ts';
+import type { ChartEvent, ChartPeriod, OutageBar } from '../../../core/result/chart.ts';
 import type { EventRef } from '../../../core/simulator/kernel/trace.ts';
+import { shownSpans } from '../../../report/chart/defects.ts';
+import { conditionsAt } from '../../../report/chart/failure-marks.ts';
+import { formatTimestamp, humanDuration } from '../../../report/text/units.ts';
 import { t, translate, translateField } from '../language/language.ts';
 import { describeState } from '../picture/playback.ts';
 import { periodAt } from './periods.ts';

@@ -3,8 +3,8 @@
  * its name and faults and its roles. Hosts that are alike share the rows of the first, until the user opens them.
  */
 
-import type { RackGroup } from '../../../core/report/chart/host-groups.ts';
-import type { Band, HostChart, OutageBar, RunChart } from '../../../core/scenario/chart.ts';
+import type { Band, HostChart, OutageBar, RunChart } from '../../../core/result/chart.ts';
+import type { RackGroup } from '../../../report/chart/host-groups.ts';
 
 export interface Row {
   /** A unique key that stays the same when rows are added. */

@@ -2,8 +2,8 @@
 
 import type { Text } from '../../../core/base/errors/message.ts';
 import type { ShortHostNames } from '../../../core/base/util/host-names.ts';
-import type { ChartEvent, ChartPeriod, FaultBar, RunChart } from '../../../core/scenario/chart.ts';
-import type { CauseLink } from '../../../core/scenario/result.ts';
+import type { ChartEvent, ChartPeriod, FaultBar, RunChart } from '../../../core/result/chart.ts';
+import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import type { Row } from './rows.ts';
 import type { TimeScale } from './time-scale.ts';
 

@@ -1,8 +1,8 @@
 /** Converts the steps of a run to bars that do not overlap. */
 
-import { leafSteps } from '../../../core/report/chart/chart-bars.ts';
-import type { StepResult } from '../../../core/scenario/result.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import { chartTitle } from '../../../core/scenario/step-title.ts';
+import { leafSteps } from '../../../report/chart/chart-bars.ts';
 import type { StepBar } from './scene.ts';
 
 /** Returns a bar for each leaf step. Groups of steps get no bar. */

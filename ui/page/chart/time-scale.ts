@@ -1,6 +1,6 @@
 /** Maps virtual time to pixels, and back. */
 
-import type { ChartPeriod } from '../../../core/scenario/chart.ts';
+import type { ChartPeriod } from '../../../core/result/chart.ts';
 import { interpolate, type TimeFolding } from './folding.ts';
 
 /** The visible range, in the displayed time of `TimeFolding`. */

@@ -1,8 +1,8 @@
 /** The state of a chart's viewport: the visible period, and whether idle time is folded. */
 
 import { useMemo, useState } from 'preact/hooks';
-import { shownSpans } from '../../../core/report/chart/defects.ts';
-import type { ChartPeriod, RunChart } from '../../../core/scenario/chart.ts';
+import type { ChartPeriod, RunChart } from '../../../core/result/chart.ts';
+import { shownSpans } from '../../../report/chart/defects.ts';
 import { foldIdleTime, identityTimeFolding, interpolate, type TimeFolding } from './folding.ts';
 import type { StepBar } from './scene.ts';
 import { panView, type VisibleRange, zoomView } from './time-scale.ts';

@@ -1,11 +1,7 @@
 /** The start page of a course: its chapters, the student's progress, and a search field. */
 
 import { useState } from 'preact/hooks';
-import {
-  type Course,
-  LESSON_LEVELS,
-  type LocalizedTitle,
-} from '../../../core/report/web/embedded.ts';
+import { type Course, LESSON_LEVELS, type LocalizedTitle } from '../../../report/web/embedded.ts';
 import { language, t } from '../language/language.ts';
 import { LanguageSwitch } from '../language/language-switch.tsx';
 import { useStore } from '../parts/hooks.ts';

@@ -1,6 +1,6 @@
 /** The lessons of a course: their order and their links. */
 
-import type { Course, CourseLesson } from '../../../core/report/web/embedded.ts';
+import type { Course, CourseLesson } from '../../../report/web/embedded.ts';
 import type { ScenarioInfo } from '../../engine/protocol.ts';
 import { type Address, toFragment } from '../address.ts';
 import { language } from '../language/language.ts';

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { ScenarioLocation } from '../../../core/report/web/embedded.ts';
+import type { ScenarioLocation } from '../../../report/web/embedded.ts';
 import type { Replay, ReplayRequest } from '../../engine/protocol.ts';
 import type { Workspace } from '../workspace.ts';
 

@@ -1,6 +1,6 @@
 /** The fault buttons of an interactive session, each with the shell line that it types. */
 
-import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
 import type { PageText } from '../language/language.ts';
 
 export interface FaultTarget {

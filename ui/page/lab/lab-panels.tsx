@@ -1,8 +1,8 @@
 /** The panels of a lab that a wide page shows side by side, and a narrow page in tabs. */
 
-import { setupEndOf } from '../../../core/report/chart/chart-bars.ts';
-import type { ChartPeriod, RunChart } from '../../../core/scenario/chart.ts';
-import type { StepResult } from '../../../core/scenario/result.ts';
+import type { ChartPeriod, RunChart } from '../../../core/result/chart.ts';
+import type { StepResult } from '../../../core/result/step.ts';
+import { setupEndOf } from '../../../report/chart/chart-bars.ts';
 import type { LessonLine } from '../../engine/protocol.ts';
 import { t } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';

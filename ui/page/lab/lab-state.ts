@@ -1,7 +1,8 @@
 /** The state that a lab's panels share. It is kept above them, since a narrow page unmounts the hidden ones. */
 
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import type { CauseLink, StepResult } from '../../../core/scenario/result.ts';
+import type { CauseLink } from '../../../core/result/failure-facts.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import { NO_FILTER } from '../calls/filter.ts';
 import { useCalls } from '../calls/use-calls.ts';
 import { stepBars } from '../chart/steps.ts';

@@ -1,10 +1,11 @@
 /** The page's side of a lab, which is an interactive session: its terminals, steps, tasks and chart. */
 
 import { messageAt, type Text } from '../../../core/base/errors/message.ts';
-import type { ScenarioLocation } from '../../../core/report/web/embedded.ts';
-import type { RunChart } from '../../../core/scenario/chart.ts';
-import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import { originalTerminal } from '../../../core/simulator/host/control/control.ts';
+import type { ScenarioLocation } from '../../../report/web/embedded.ts';
 import type {
   EditedFile,
   Lab,

@@ -1,7 +1,7 @@
 /** The toolbar of an interactive session: faults for the selected host or process, wait and undo. */
 
 import { useState } from 'preact/hooks';
-import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
 import { type PageText, t } from '../language/language.ts';
 import { useStore } from '../parts/hooks.ts';
 import { useHostNames } from '../parts/host-names.ts';

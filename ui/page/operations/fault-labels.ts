@@ -1,6 +1,6 @@
 /** Places the faults of a latency plot, with their names in rows above it. */
 
-import type { FaultBar } from '../../../core/scenario/chart.ts';
+import type { FaultBar } from '../../../core/result/chart.ts';
 import type { TimeScale } from '../chart/time-scale.ts';
 
 const MAX_ROWS = 4;

@@ -1,6 +1,6 @@
 /** The logarithmic latency axis, which spans whole powers of ten. */
 
-import type { OperationSeries } from '../../../core/scenario/chart.ts';
+import type { OperationSeries } from '../../../core/result/chart.ts';
 
 /** A logarithmic axis has no 0, so faster operations are drawn here. */
 const MIN_LATENCY_MS = 0.01;

@@ -1,9 +1,9 @@
 /** Draws each operation of a workload by its start time and latency, over the faults. */
 
 import { useMemo, useRef } from 'preact/hooks';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
-import type { OperationSeries, RunChart } from '../../../core/scenario/chart.ts';
-import type { LostValue } from '../../../core/scenario/history-result.ts';
+import type { OperationSeries, RunChart } from '../../../core/result/chart.ts';
+import type { LostValue } from '../../../core/result/history-result.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import { identityTimeFolding } from '../chart/folding.ts';
 import { axisTicks } from '../chart/ticks.ts';
 import { TimeScale } from '../chart/time-scale.ts';

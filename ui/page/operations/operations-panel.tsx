@@ -1,8 +1,8 @@
 /** The Operations tab: a latency plot for each workload, with its legend and what its history has shown. */
 
-import { describeHistory } from '../../../core/report/summary/history.ts';
-import type { OperationSeries, RunChart } from '../../../core/scenario/chart.ts';
-import type { WorkloadResult } from '../../../core/scenario/result.ts';
+import type { OperationSeries, RunChart } from '../../../core/result/chart.ts';
+import type { WorkloadResult } from '../../../core/result/result.ts';
+import { describeHistory } from '../../../report/summary/history.ts';
 import { t, translate } from '../language/language.ts';
 import { LatencyPlot } from './latency-plot.tsx';
 import { MARK_ORDER, MARKS, type Mark } from './marks.ts';

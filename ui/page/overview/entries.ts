@@ -1,7 +1,7 @@
 /** Builds the rows of the overview: one for each scenario, with its runs of all seeds. */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
-import type { Course, ScenarioLocation } from '../../../core/report/web/embedded.ts';
+import type { Course, ScenarioLocation } from '../../../report/web/embedded.ts';
 import type { ScenarioInfo } from '../../engine/protocol.ts';
 import { displayName, findLessonByFile } from '../course/lessons.ts';
 import type { Run } from '../finished-run.ts';

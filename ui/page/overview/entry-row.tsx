@@ -1,6 +1,6 @@
 /** One scenario of the overview: its result, its name, and why it failed. */
 
-import { humanDuration } from '../../../core/report/text/units.ts';
+import { humanDuration } from '../../../report/text/units.ts';
 import { toFragment } from '../address.ts';
 import { loadWork } from '../lab/saved-work.ts';
 import { type PageText, t } from '../language/language.ts';

@@ -1,8 +1,8 @@
 /** A failure in one line, for the list of scenarios. */
 
 import { compact } from '../../../core/base/util/lists.ts';
+import type { Failure } from '../../../core/result/failure.ts';
 import { isMonitorKeyword } from '../../../core/scenario/monitors.ts';
-import type { Failure } from '../../../core/scenario/result.ts';
 import { t, translateField } from '../language/language.ts';
 
 type Summarized = Pick<Failure, 'kind' | 'message' | 'expected' | 'actual' | 'messages'>;

@@ -1,6 +1,6 @@
 /** The table of grades. Clicking an answer opens the cluster in the state that the answer left. */
 
-import type { Grades } from '../../../core/report/web/embedded.ts';
+import type { Grades } from '../../../report/web/embedded.ts';
 import { toFragment } from '../address.ts';
 import { language, t, translateField, translateTerm } from '../language/language.ts';
 import { LanguageSwitch } from '../language/language-switch.tsx';

@@ -5,7 +5,7 @@ import {
   type MatrixRow,
   type MatrixTable,
   matrixTables,
-} from '../../../core/report/summary/matrix.ts';
+} from '../../../report/summary/matrix.ts';
 import { toFragment } from '../address.ts';
 import type { Run } from '../finished-run.ts';
 import { t, translate, translateTerm } from '../language/language.ts';

@@ -1,6 +1,6 @@
 /** The PASS, FAIL or SKIP badge of a run. */
 
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import { t } from '../language/language.ts';
 
 export function Badge({ result }: { result: Pick<ScenarioResult, 'passed' | 'skipped'> }) {

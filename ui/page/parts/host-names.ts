@@ -4,7 +4,7 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { hostNames, type ShortHostNames } from '../../../core/base/util/host-names.ts';
 import { compact } from '../../../core/base/util/lists.ts';
-import { formatRanges, type RackGroup } from '../../../core/report/chart/host-groups.ts';
+import { formatRanges, type RackGroup } from '../../../report/chart/host-groups.ts';
 import { t } from '../language/language.ts';
 
 export const HostNamesContext = createContext(hostNames([]));

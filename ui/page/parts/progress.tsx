@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import type { Text } from '../../../core/base/errors/message.ts';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import { t, translate } from '../language/language.ts';
 import type { Workspace } from '../workspace.ts';
 import { useStore } from './hooks.ts';

@@ -1,6 +1,6 @@
 /** Says next to a run's badge that another release was simulated in place of the selected one. */
 
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import { t } from '../language/language.ts';
 
 export function SubstitutedReleases({ result }: { result: ScenarioResult }) {

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { english } from '../../../core/base/errors/message.ts';
-import { DEFECT_MARK, lookOf } from '../../../core/report/chart/defects.ts';
+import { DEFECT_MARK, lookOf } from '../../../report/chart/defects.ts';
 import type { ChartProps } from '../chart/chart.tsx';
 import { t, translate, translateField, translateTerm } from '../language/language.ts';
 import { listHosts, useHostNames } from '../parts/host-names.ts';

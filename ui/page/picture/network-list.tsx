@@ -1,7 +1,7 @@
 /** The network of a large cluster in words, since arcs between all its hosts would hide each other. */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
-import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
 import { t, translateField } from '../language/language.ts';
 import { describePlace, listHosts, useHostNames } from '../parts/host-names.ts';
 import { type MessageInTransit, networkFaultsAt, wholePlaceOf } from './scene.ts';

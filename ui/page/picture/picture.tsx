@@ -5,13 +5,13 @@
 
 import { useRef } from 'preact/hooks';
 import { runsOf } from '../../../core/base/util/lists.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
 import {
   groupHosts,
   MAX_UNFOLDED_HOSTS,
   type RackGroup,
-} from '../../../core/report/chart/host-groups.ts';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
-import type { RunChart } from '../../../core/scenario/chart.ts';
+} from '../../../report/chart/host-groups.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import { periodContains } from '../chart/periods.ts';
 import { outageLabel } from '../chart/picking.ts';
 import { t } from '../language/language.ts';

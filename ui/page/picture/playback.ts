@@ -4,8 +4,8 @@
  */
 
 import { messageAt } from '../../../core/base/errors/message.ts';
-import { type ShownSpan, withDefect } from '../../../core/report/chart/defects.ts';
-import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
+import { type ShownSpan, withDefect } from '../../../report/chart/defects.ts';
 import type { TimeFolding } from '../chart/folding.ts';
 import { t, translateField, translateTerm } from '../language/language.ts';
 

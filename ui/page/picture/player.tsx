@@ -1,8 +1,8 @@
 /** Playback controls. They advance the selected time, slowly where much happens and fast elsewhere. */
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
-import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import { interpolate } from '../chart/folding.ts';
 import { t } from '../language/language.ts';
 import { Icon } from '../parts/icon.tsx';

@@ -1,8 +1,8 @@
 /** Lists the latest events before the selected time, newest first. */
 
-import { MAX_UNFOLDED_HOSTS } from '../../../core/report/chart/host-groups.ts';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
-import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
+import { MAX_UNFOLDED_HOSTS } from '../../../report/chart/host-groups.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import { binarySearch } from '../chart/search.ts';
 import { t } from '../language/language.ts';
 import { listHosts, useHostNames } from '../parts/host-names.ts';

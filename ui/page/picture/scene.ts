@@ -2,16 +2,16 @@
 
 import { english, messageAt, type Text } from '../../../core/base/errors/message.ts';
 import { uniqueBy } from '../../../core/base/util/lists.ts';
-import { type ShownSpan, shownSpans } from '../../../core/report/chart/defects.ts';
-import { conditionsAt } from '../../../core/report/chart/failure-marks.ts';
-import type { Located } from '../../../core/report/chart/host-groups.ts';
 import type {
   ChartCondition,
   Flight,
   Hold,
   LinkChange,
   RunChart,
-} from '../../../core/scenario/chart.ts';
+} from '../../../core/result/chart.ts';
+import { type ShownSpan, shownSpans } from '../../../report/chart/defects.ts';
+import { conditionsAt } from '../../../report/chart/failure-marks.ts';
+import type { Located } from '../../../report/chart/host-groups.ts';
 import { periodAt, periodContains } from '../chart/periods.ts';
 import { binarySearch } from '../chart/search.ts';
 

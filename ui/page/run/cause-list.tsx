@@ -1,8 +1,8 @@
 /** Lists a chain of causes, nearest first. Clicking an event selects its time. */
 
-import { describeRepeats } from '../../../core/report/failure/repeats.ts';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
-import type { CauseLink } from '../../../core/scenario/result.ts';
+import type { CauseLink } from '../../../core/result/failure-facts.ts';
+import { describeRepeats } from '../../../report/failure/repeats.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import { t, translate, translateField } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';
 import { SourceLink } from '../source/source-link.tsx';

@@ -1,9 +1,9 @@
 /** Shows the expected and the actual value of a failure, as two fields or as a line diff. */
 
-import { seenField } from '../../../core/report/failure/model/check.ts';
-import { lineDiff } from '../../../core/report/text/line-diff.ts';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
-import type { Failure } from '../../../core/scenario/result.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import { seenField } from '../../../report/failure/model/check.ts';
+import { lineDiff } from '../../../report/text/line-diff.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import { t, translateField } from '../language/language.ts';
 
 const MARKS = { both: '  ', expected: '- ', actual: '+ ' } as const;

@@ -1,8 +1,8 @@
 /** Shows what `run --why` has found, or else offers its command. */
 
 import { english } from '../../../core/base/errors/message.ts';
-import { experimentParts } from '../../../core/report/failure/experiment.ts';
-import type { Failure } from '../../../core/scenario/result.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import { experimentParts } from '../../../report/failure/experiment.ts';
 import { t, translate } from '../language/language.ts';
 
 export function ExperimentResult({ failure }: { readonly failure: Failure }) {

@@ -1,6 +1,6 @@
 /** The note that says when a failed check would have passed: "48.5 s after the deadline". */
 
-import { formatTimestamp, humanDuration } from '../../../core/report/text/units.ts';
+import { formatTimestamp, humanDuration } from '../../../report/text/units.ts';
 import { t } from '../language/language.ts';
 import type { ExtendedRun } from './extended-run.ts';
 

@@ -1,6 +1,6 @@
 /** Finds out whether a failed check would have passed later, by repeating the run with longer time limits. */
 
-import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
 import type { SelectedEvent } from '../chart/picking.ts';
 import type { Run } from '../finished-run.ts';
 import type { Workspace } from '../workspace.ts';

@@ -1,8 +1,8 @@
 /** Lists the facts of one section of a failure report. Clicking a fact selects its time or its call. */
 
-import type { ReportFact } from '../../../core/report/failure/model/fact.ts';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
-import type { LoggedCall } from '../../../core/scenario/call-log.ts';
+import type { LoggedCall } from '../../../core/result/call-log.ts';
+import type { ReportFact } from '../../../report/failure/model/fact.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import { t, translate } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';
 import { InlineMarkup } from '../parts/inline-markup.tsx';

@@ -1,11 +1,12 @@
 /** Shows the report of a failure: what failed, what is wrong now, what the timeline did, and what to try next. */
 
 import type { ComponentChildren } from 'preact';
-import { markedPlace } from '../../../core/report/failure/interrupted-steps.ts';
-import type { ReportFact } from '../../../core/report/failure/model/fact.ts';
-import { type FailedRun, failureReport } from '../../../core/report/failure/model/report.ts';
-import { eventFact } from '../../../core/report/failure/model/wording.ts';
-import type { CauseLink, Failure } from '../../../core/scenario/result.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { CauseLink } from '../../../core/result/failure-facts.ts';
+import { markedPlace } from '../../../report/failure/interrupted-steps.ts';
+import type { ReportFact } from '../../../report/failure/model/fact.ts';
+import { type FailedRun, failureReport } from '../../../report/failure/model/report.ts';
+import { eventFact } from '../../../report/failure/model/wording.ts';
 import { type PageText, t, translateField } from '../language/language.ts';
 import { repeatsActual } from '../overview/failure-summary.ts';
 import { useHostNames } from '../parts/host-names.ts';

@@ -1,9 +1,9 @@
 /** Draws the operations that prove that a history is not linearizable. */
 
 import { h, type VNode } from 'preact';
-import { drawHistorySvg } from '../../../core/report/chart/history-svg.ts';
-import type { XmlElement } from '../../../core/report/text/xml.ts';
-import type { ShownOperation } from '../../../core/scenario/result.ts';
+import type { ShownOperation } from '../../../core/result/failure.ts';
+import { drawHistorySvg } from '../../../report/chart/history-svg.ts';
+import type { XmlElement } from '../../../report/text/xml.ts';
 import { t } from '../language/language.ts';
 
 export function HistoryPicture({ operations }: { operations: readonly ShownOperation[] }) {

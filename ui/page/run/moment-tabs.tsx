@@ -1,7 +1,7 @@
 /** The tabs that show a run at the selected time: terminals, inspector, web pages, source and console. */
 
-import { setupEndOf } from '../../../core/report/chart/chart-bars.ts';
-import { withInterruptedSteps } from '../../../core/report/failure/interrupted-steps.ts';
+import { setupEndOf } from '../../../report/chart/chart-bars.ts';
+import { withInterruptedSteps } from '../../../report/failure/interrupted-steps.ts';
 import { ConsolePanel } from '../calls/console-panel.tsx';
 import type { LoadedCalls } from '../calls/use-calls.ts';
 import { InspectPanel } from '../inspect/inspect-panel.tsx';

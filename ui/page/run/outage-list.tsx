@@ -1,8 +1,8 @@
 /** Shows who waited how long, and which time-outs the time went to. */
 
-import { outageRemainder } from '../../../core/report/failure/outage.ts';
-import { humanDuration } from '../../../core/report/text/units.ts';
-import type { OutageResult } from '../../../core/scenario/result.ts';
+import type { OutageResult } from '../../../core/result/outage.ts';
+import { outageRemainder } from '../../../report/failure/outage.ts';
+import { humanDuration } from '../../../report/text/units.ts';
 import { t } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';
 

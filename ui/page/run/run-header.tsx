@@ -1,7 +1,7 @@
 /** The header of a run: its name, its result, and links to share it or to continue it in a shell. */
 
 import { useState } from 'preact/hooks';
-import { SHORT_HASH_LENGTH } from '../../../core/report/outcome.ts';
+import { SHORT_HASH_LENGTH } from '../../../report/outcome.ts';
 import { toFragment } from '../address.ts';
 import { findLessonByFile, lessonAfter, lessonLink } from '../course/lessons.ts';
 import type { Run } from '../finished-run.ts';

@@ -9,19 +9,17 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { hostNames } from '../../../core/base/util/host-names.ts';
 import { compact } from '../../../core/base/util/lists.ts';
-import { setupEndOf } from '../../../core/report/chart/chart-bars.ts';
-import { withFailureMarks } from '../../../core/report/chart/failure-marks.ts';
-import { MAX_UNFOLDED_HOSTS } from '../../../core/report/chart/host-groups.ts';
-import {
-  markedPlace,
-  withInterruptedSteps,
-} from '../../../core/report/failure/interrupted-steps.ts';
-import { runningTimeouts } from '../../../core/report/failure/later.ts';
-import { humanDuration } from '../../../core/report/text/units.ts';
-import type { LoggedCall } from '../../../core/scenario/call-log.ts';
-import type { ChartPeriod, EventQuery } from '../../../core/scenario/chart.ts';
+import type { LoggedCall } from '../../../core/result/call-log.ts';
+import type { ChartPeriod, EventQuery } from '../../../core/result/chart.ts';
+import type { CauseLink } from '../../../core/result/failure-facts.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import { LOST_WRITES } from '../../../core/scenario/fails.ts';
-import type { CauseLink, StepResult } from '../../../core/scenario/result.ts';
+import { setupEndOf } from '../../../report/chart/chart-bars.ts';
+import { withFailureMarks } from '../../../report/chart/failure-marks.ts';
+import { MAX_UNFOLDED_HOSTS } from '../../../report/chart/host-groups.ts';
+import { markedPlace, withInterruptedSteps } from '../../../report/failure/interrupted-steps.ts';
+import { runningTimeouts } from '../../../report/failure/later.ts';
+import { humanDuration } from '../../../report/text/units.ts';
 import { NO_FILTER } from '../calls/filter.ts';
 import { useCalls } from '../calls/use-calls.ts';
 import type { SelectedEvent } from '../chart/picking.ts';

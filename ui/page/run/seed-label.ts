@@ -1,7 +1,7 @@
 /** Names a run by its seed, and by its uptime if it has one. */
 
-import { humanDuration } from '../../../core/report/text/units.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import { humanDuration } from '../../../report/text/units.ts';
 import { t } from '../language/language.ts';
 
 export function seedLabel({ seed, uptimeMs }: Pick<ScenarioResult, 'seed' | 'uptimeMs'>): string {

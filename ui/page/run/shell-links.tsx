@@ -1,6 +1,6 @@
 /** Links that repeat a failed run, and then give the user its terminals. */
 
-import type { Failure } from '../../../core/scenario/result.ts';
+import type { Failure } from '../../../core/result/failure.ts';
 import { toFragment } from '../address.ts';
 import type { Run } from '../finished-run.ts';
 import { t } from '../language/language.ts';

@@ -3,10 +3,10 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ShortHostNames } from '../../../core/base/util/host-names.ts';
 import { runsOf } from '../../../core/base/util/lists.ts';
-import { stepTimeMs } from '../../../core/report/step-time.ts';
-import { formatTimestamp, humanDuration } from '../../../core/report/text/units.ts';
-import type { StepResult } from '../../../core/scenario/result.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 import { translatableTitle } from '../../../core/scenario/step-title.ts';
+import { stepTimeMs } from '../../../report/step-time.ts';
+import { formatTimestamp, humanDuration } from '../../../report/text/units.ts';
 import type { LessonLine } from '../../engine/protocol.ts';
 import { LineText } from '../lab/line-text.tsx';
 import { t, translate } from '../language/language.ts';

@@ -1,10 +1,10 @@
 /** The summary of a passed run: caveats, notes about checks, takeovers and measures. */
 
-import { describeCapped } from '../../../core/report/failure/capped.ts';
-import { describeDecisiveSync } from '../../../core/report/summary/decisive-syncs.ts';
-import { formatTimestamp, humanDuration } from '../../../core/report/text/units.ts';
-import { programsOf } from '../../../core/scenario/caveats.ts';
-import type { CaveatResult, ScenarioResult } from '../../../core/scenario/result.ts';
+import { programsOf } from '../../../core/result/caveats.ts';
+import type { CaveatResult, ScenarioResult } from '../../../core/result/result.ts';
+import { describeCapped } from '../../../report/failure/capped.ts';
+import { describeDecisiveSync } from '../../../report/summary/decisive-syncs.ts';
+import { formatTimestamp, humanDuration } from '../../../report/text/units.ts';
 import { t, translate, translateField, translateTerm } from '../language/language.ts';
 import { listHosts, useHostNames } from '../parts/host-names.ts';
 import { InlineMarkup } from '../parts/inline-markup.tsx';

@@ -1,8 +1,8 @@
 /** Read-only terminals of a finished run, as they were at the selected time. The set-up is folded away. */
 
 import { useMemo, useState } from 'preact/hooks';
-import type { ChartPeriod, RunChart } from '../../../core/scenario/chart.ts';
-import type { ScreenPart } from '../../../core/scenario/result.ts';
+import type { ChartPeriod, RunChart } from '../../../core/result/chart.ts';
+import type { ScreenPart } from '../../../core/result/step.ts';
 import { binarySearch } from '../chart/search.ts';
 import { t } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';

@@ -1,8 +1,8 @@
 /** Reconstructs the contents of a run's terminals at a given time. */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
-import type { ChartPeriod, TimedScreen } from '../../../core/scenario/chart.ts';
-import type { ScreenPart } from '../../../core/scenario/result.ts';
+import type { ChartPeriod, TimedScreen } from '../../../core/result/chart.ts';
+import type { ScreenPart } from '../../../core/result/step.ts';
 import { binarySearch } from '../chart/search.ts';
 
 /** A terminal with all its output, oldest first. */

@@ -1,6 +1,6 @@
 /** Summarizes the state of a host for a terminal's title: `leader · active`, `no power`. */
 
-import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
 import { periodAt } from '../chart/periods.ts';
 import { t, translateTerm } from '../language/language.ts';
 

@@ -1,8 +1,8 @@
 /** A small browser for the web pages of the simulated daemons, at the selected time. */
 
 import { useState } from 'preact/hooks';
-import { formatTimestamp } from '../../../core/report/text/units.ts';
-import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
+import { formatTimestamp } from '../../../report/text/units.ts';
 import type { Replay, WebSite } from '../../engine/protocol.ts';
 import { t, translateField } from '../language/language.ts';
 import { useLoaded } from '../parts/hooks.ts';

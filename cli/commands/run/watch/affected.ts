@@ -5,11 +5,11 @@
 
 import { isAbsolute } from 'node:path';
 import { groupBy, unique } from '../../../../core/base/util/lists.ts';
-import type { ScenarioReport } from '../../../../core/report/reporter.ts';
-import { pluralize } from '../../../../core/report/text/units.ts';
 import type { PlannedRun } from '../../../../core/runner/pool/planned-run.ts';
 import { fingerprint } from '../../../../core/scenario/fingerprint/fingerprint.ts';
 import type { ClusterModel } from '../../../../core/scenario/model.ts';
+import type { ScenarioReport } from '../../../../report/reporter.ts';
+import { pluralize } from '../../../../report/text/units.ts';
 import type { Selection } from '../../../selection/selection.ts';
 
 /** The fingerprint of each file that has run to its end -> whether it passed. */

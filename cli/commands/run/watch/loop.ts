@@ -2,9 +2,9 @@
 
 import { basename, relative, resolve } from 'node:path';
 import { QuorateError } from '../../../../core/base/errors/quorate-error.ts';
-import { SIGNAL_EXIT } from '../../../../core/report/exit-code.ts';
-import { type Style, styleForStream } from '../../../../core/report/text/style.ts';
-import { pluralize } from '../../../../core/report/text/units.ts';
+import { SIGNAL_EXIT } from '../../../../report/exit-code.ts';
+import { type Style, styleForStream } from '../../../../report/text/style.ts';
+import { pluralize } from '../../../../report/text/units.ts';
 import type { RunFlags } from '../../../flags/run-flags.ts';
 import { readTargets } from '../../../selection/targets.ts';
 import type { Verdicts } from './affected.ts';

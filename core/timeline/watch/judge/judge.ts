@@ -20,10 +20,10 @@
  * expires just after an unrelated fault has ended looks exactly like one that the end of that fault has removed.
  */
 
-import type { VacuousCheck } from '../../../scenario/result.ts';
+import type { VacuousCheck } from '../../../result/result.ts';
+import type { CheckWatch } from '../../../result/watches.ts';
 import type { StrictLevel } from '../../../scenario/strict-levels.ts';
 import { type WatchRules, watchRulesOf, withoutReplays } from '../../../scenario/watch-levels.ts';
-import type { CheckWatch } from '../../../scenario/watches.ts';
 import type { Experiment } from '../experiment.ts';
 import type { RecordedCheck } from '../record.ts';
 import { findFrozenExcuse } from './frozen-excuses.ts';

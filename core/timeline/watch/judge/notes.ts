@@ -8,7 +8,7 @@
 import { type Facts, messageAt, msg, render, type Text } from '../../../base/errors/message.ts';
 import { groupBy } from '../../../base/util/lists.ts';
 import { warning } from '../../../plugin/values/problem.ts';
-import type { VacuousCheck } from '../../../scenario/result.ts';
+import type { VacuousCheck } from '../../../result/result.ts';
 import { moreSevere, noteKey, toNote } from '../../../scenario/strict.ts';
 import { codeOfRule, type StrictLevel, type StrictRule } from '../../../scenario/strict-levels.ts';
 import type { WatchRules } from '../../../scenario/watch-levels.ts';

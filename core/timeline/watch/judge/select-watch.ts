@@ -5,9 +5,9 @@
  */
 
 import type { Truth } from '../../../base/util/truth.ts';
+import type { UnwatchedReason } from '../../../result/watches.ts';
 import { LASTING_CHECK_CODES } from '../../../scenario/strict.ts';
 import type { WatchRules } from '../../../scenario/watch-levels.ts';
-import type { UnwatchedReason } from '../../../scenario/watches.ts';
 import { INSTANT_US, LONG_WATCH_US, SHORT_WATCH_US } from '../durations.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
 import { isHarmBefore, pastSince } from './signals.ts';

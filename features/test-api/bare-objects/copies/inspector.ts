@@ -12,7 +12,9 @@ const SLOT = '__quorateInspected';
 /** Expressions run in the main context, whereas Jest gives each test file another. */
 const MAIN_GLOBAL: object = runInThisContext('globalThis');
 /** Quorate's own code: built, and as sources in a clone. */
-const OWN_DIRECTORIES = ['', '../core/', '../plugins/'].map((path) => compiledModule(path));
+const OWN_DIRECTORIES = ['', '../core/', '../report/', '../plugins/'].map((path) =>
+  compiledModule(path),
+);
 
 interface Property {
   readonly name: string;

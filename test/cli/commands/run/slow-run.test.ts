@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { slowRunNote } from '../../../../cli/commands/run/slow-run.ts';
-import { formatNote, styleFor } from '../../../../core/report/text/style.ts';
+import { formatNote, styleFor } from '../../../../report/text/style.ts';
 import { withoutSlowRunNote } from '../../../support/cli.ts';
 
 const run = {

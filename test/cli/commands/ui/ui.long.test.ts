@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import type { LiveUpdate } from '../../../../core/report/web/embedded.ts';
+import type { LiveUpdate } from '../../../../report/web/embedded.ts';
 import { quorate, start } from '../../../support/cli.ts';
 import { ask } from '../../../support/http.ts';
 import { embeddedIn } from '../../../support/web-page.ts';

@@ -10,8 +10,8 @@ import {
   RefusedError,
   type System,
 } from '../../../../core/plugin/index.ts';
-import { describeHistory } from '../../../../core/report/summary/history.ts';
 import { play } from '../../../../features/test-api/index.ts';
+import { describeHistory } from '../../../../report/summary/history.ts';
 
 interface Behaviour {
   readonly lagMs?: number;

@@ -1,10 +1,10 @@
 /** Each call has its own identity: in the options of a fault, in the report, and as a point of a search. */
 
 import { expect, test } from 'vitest';
-import { hitRemark } from '../../../../core/report/transcript.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { FINDING_HEADING } from '../../../../core/scenario/saved-finding.ts';
 import type { LoadedScenario } from '../../../../core/scenario/scenario-loader.ts';
+import { hitRemark } from '../../../../report/transcript.ts';
 import { INLINE, play } from '../../../support/ways.ts';
 
 const OLD_HEADING = '# Found by `quorate explore`, in storm 3.';

@@ -1,9 +1,9 @@
 /** The runs that the checks of sweeps and replays leave alone. Each has a twin that they do not. */
 
 import { expect, test } from 'vitest';
-import type { ScenarioReport } from '../../../../core/report/reporter.ts';
 import { SweepChecker } from '../../../../core/runner/verdict/sweep-checker.ts';
 import { preparedForLevel } from '../../../../core/runner/verdict/verdict.ts';
+import type { ScenarioReport } from '../../../../report/reporter.ts';
 import { stub } from '../../../support/stub.ts';
 
 test.each([

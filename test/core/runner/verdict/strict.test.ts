@@ -3,9 +3,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import type { ScenarioResult, VacuousCheck } from '../../../../core/result/result.ts';
 import { NotesOfFile } from '../../../../core/runner/verdict/notes-of-file.ts';
 import { applyStrict } from '../../../../core/runner/verdict/verdict.ts';
-import type { ScenarioResult, VacuousCheck } from '../../../../core/scenario/result.ts';
 import { noteKey } from '../../../../core/scenario/strict.ts';
 import { play, playAll } from '../../../../features/test-api/index.ts';
 import { quorate } from '../../../support/cli.ts';

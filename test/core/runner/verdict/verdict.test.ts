@@ -1,7 +1,7 @@
 /** Each stage of the verdict on its own, without running a scenario. */
 
 import { describe, expect, test } from 'vitest';
-import type { ScenarioReport } from '../../../../core/report/reporter.ts';
+import type { Sighting, VacuousCheck } from '../../../../core/result/result.ts';
 import type { Replay } from '../../../../core/runner/replay/replay.ts';
 import type { ExecutionEvidence } from '../../../../core/runner/verdict/execution-stages.ts';
 import {
@@ -16,10 +16,10 @@ import {
 } from '../../../../core/runner/verdict/verdict.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../../core/scenario/model.ts';
-import type { Sighting, VacuousCheck } from '../../../../core/scenario/result.ts';
 import { noteKey } from '../../../../core/scenario/strict.ts';
 import { NO_STEPS } from '../../../../core/timeline/assertions/expected-failure.ts';
 import type { FailureDraft } from '../../../../core/timeline/outcome.ts';
+import type { ScenarioReport } from '../../../../report/reporter.ts';
 import { failure, scenario as report } from '../../../support/results.ts';
 
 const AT = { file: 'a.yaml', line: 3, column: 5, length: 1 };

@@ -1,7 +1,7 @@
 /** The keys that every step may have, each on a step of every verb. */
 
 import { expect, test } from 'vitest';
-import type { StepResult } from '../../../../core/scenario/result.ts';
+import type { StepResult } from '../../../../core/result/step.ts';
 import type { COMMON_STEP_KEYS } from '../../../../core/scenario/verbs/common.ts';
 import type { Verb } from '../../../../core/scenario/verbs/index.ts';
 import { play } from '../../../../features/test-api/index.ts';

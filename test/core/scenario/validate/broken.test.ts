@@ -6,10 +6,10 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { formatProblems } from '../../../../core/report/problems.ts';
-import { styleFor } from '../../../../core/report/text/style.ts';
-import { prepareWidths } from '../../../../core/report/text/width.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
+import { formatProblems } from '../../../../report/problems.ts';
+import { styleFor } from '../../../../report/text/style.ts';
+import { prepareWidths } from '../../../../report/text/width.ts';
 import { testPlugins } from './plugins.ts';
 
 const FOLDER = new URL('../../../golden/language/', import.meta.url);

@@ -2,9 +2,9 @@
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { formatProblems } from '../../../../core/report/problems.ts';
-import { styleFor } from '../../../../core/report/text/style.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
+import { formatProblems } from '../../../../report/problems.ts';
+import { styleFor } from '../../../../report/text/style.ts';
 import { quorate } from '../../../support/cli.ts';
 
 const FOLDER = 'test/golden/warnings';

@@ -1,7 +1,7 @@
 /** Which failure satisfies `fails`, on failures that never happened. */
 
 import { expect, test } from 'vitest';
-import type { Failure } from '../../../../core/scenario/result.ts';
+import type { Failure } from '../../../../core/result/failure.ts';
 import { applyExpectedFailure } from '../../../../core/timeline/assertions/expected-failure.ts';
 import { failure } from '../../../features/trials/scripted.ts';
 

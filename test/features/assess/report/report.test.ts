@@ -3,12 +3,9 @@
 import { join } from 'node:path';
 import { parseXml } from '@rgrove/parse-xml';
 import { describe, expect, test } from 'vitest';
-import { Secrets } from '../../../../core/redaction/secrets.ts';
-import type { RenderOptions } from '../../../../core/report/document/document.ts';
-import { RENDERERS } from '../../../../core/report/document/renderers.ts';
+import type { TimeSpent } from '../../../../core/result/outage.ts';
 import type { LoadedCluster } from '../../../../core/scenario/cluster-loader.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
-import type { TimeSpent } from '../../../../core/scenario/result.ts';
 import type {
   AdvisedChange,
   Assessment,
@@ -20,6 +17,9 @@ import { assessmentDocument } from '../../../../features/assess/report/document.
 import { type ImportedCluster, importCluster } from '../../../../features/import/index.ts';
 import type { UserCluster } from '../../../../features/trials/target.ts';
 import { listImportantWarnings } from '../../../../features/trials/user-keys.ts';
+import type { RenderOptions } from '../../../../report/document/document.ts';
+import { RENDERERS } from '../../../../report/document/renderers.ts';
+import { Secrets } from '../../../../report/redaction/secrets.ts';
 import { lost } from '../../trials/scripted.ts';
 import { HA, HA_HDFS, project } from '../project.ts';
 

@@ -1,7 +1,7 @@
 /** Which faults real processes get, and which of their failures count. */
 
 import { expect, test } from 'vitest';
-import type { ScenarioResult } from '../../../../core/scenario/result.ts';
+import type { ScenarioResult } from '../../../../core/result/result.ts';
 import { doubtAbout } from '../../../../features/explore/real/doubt.ts';
 import { forRealProcesses } from '../../../../features/explore/real/faults.ts';
 import { runnerInThisThread } from '../support.ts';

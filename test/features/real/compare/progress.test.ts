@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { RealProgress } from '../../../../cli/commands/compare/progress.ts';
-import type { StepResult } from '../../../../core/scenario/result.ts';
+import type { StepResult } from '../../../../core/result/step.ts';
 
 test('a new step is reported within ten seconds, and a long one every minute', () => {
   vi.useFakeTimers();

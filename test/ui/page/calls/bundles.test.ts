@@ -1,7 +1,7 @@
 /** The calls that the Calls view hides, and those that share a row. */
 
 import { expect, test } from 'vitest';
-import type { CallWithValues } from '../../../../core/scenario/call-log.ts';
+import type { CallWithValues } from '../../../../core/result/call-log.ts';
 import { toMermaid } from '../../../../ui/page/calls/mermaid.ts';
 import { A, call, draw, EVENT, everySecond, NAMES } from './draw.ts';
 

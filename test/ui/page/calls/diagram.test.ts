@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { StateSpan } from '../../../../core/scenario/chart.ts';
+import type { StateSpan } from '../../../../core/result/chart.ts';
 import { callsSince } from '../../../../ui/engine/calls.ts';
 import type { DiagramFilter } from '../../../../ui/page/calls/filter.ts';
 import { MAX_MERMAID_ROWS, toMermaid } from '../../../../ui/page/calls/mermaid.ts';

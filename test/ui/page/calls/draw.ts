@@ -1,8 +1,8 @@
 /** Builds calls, and lays them out as the Calls view does. */
 
 import { hostNames } from '../../../../core/base/util/host-names.ts';
-import type { CallWithValues } from '../../../../core/scenario/call-log.ts';
-import type { RunChart } from '../../../../core/scenario/chart.ts';
+import type { CallWithValues } from '../../../../core/result/call-log.ts';
+import type { RunChart } from '../../../../core/result/chart.ts';
 import { classifyCalls, mergeBundles } from '../../../../ui/page/calls/bundles.ts';
 import { collectEntries } from '../../../../ui/page/calls/entries.ts';
 import { type DiagramFilter, filterEntries, NO_FILTER } from '../../../../ui/page/calls/filter.ts';

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { groupByHistory } from '../../../../core/report/chart/host-groups.ts';
-import type { RunChart, StateSpan } from '../../../../core/scenario/chart.ts';
+import type { RunChart, StateSpan } from '../../../../core/result/chart.ts';
+import { groupByHistory } from '../../../../report/chart/host-groups.ts';
 import { layOutChain } from '../../../../ui/page/chart/chain.ts';
 import {
   foldIdleTime,

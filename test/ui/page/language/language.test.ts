@@ -8,7 +8,7 @@ import { msg } from '../../../../core/base/errors/message.ts';
 import { ERRORS } from '../../../../core/base/errors/table.ts';
 import { WARNINGS } from '../../../../core/base/errors/warnings.ts';
 import { describeNodeKind, problem } from '../../../../core/plugin/values/problem.ts';
-import { LESSON_LEVELS } from '../../../../core/report/web/embedded.ts';
+import { LESSON_LEVELS } from '../../../../report/web/embedded.ts';
 import { language, t, translate, translateField } from '../../../../ui/page/language/language.ts';
 import { ERRORS as CHINESE_ERRORS } from '../../../../ui/page/language/zh/errors.ts';
 import { PAGE } from '../../../../ui/page/language/zh/page.ts';

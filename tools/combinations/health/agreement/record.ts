@@ -9,11 +9,11 @@ import {
 import type { Truth } from '../../../../core/base/util/truth.ts';
 import { IMPORT_SOURCE } from '../../../../core/plugin/loading/loader.ts';
 import type { Verdict, Violation } from '../../../../core/plugin/matchers/world.ts';
+import type { CommandResult, StepResult } from '../../../../core/result/step.ts';
 import { createInlineExecutor } from '../../../../core/runner/machines.ts';
 import { simulate } from '../../../../core/runner/simulate.ts';
 import type { RunSpecification } from '../../../../core/runner/specification.ts';
 import type { ScenarioModel } from '../../../../core/scenario/model.ts';
-import type { CommandResult, StepResult } from '../../../../core/scenario/result.ts';
 import type { Check } from '../../../../core/scenario/step-parts.ts';
 import { CheckRun } from '../../../../core/timeline/assertions/check-run.ts';
 import { SignalRecording } from '../../../../core/timeline/assertions/signal-recording.ts';

@@ -1,8 +1,8 @@
 /** How a host records the servers and outcomes of its calls. */
 
 import { expect, test } from 'vitest';
-import { joinRecords } from '../../../../../core/diagnosis/calls/read-log.ts';
 import { CallRecorder } from '../../../../../core/simulator/host/records/call-recorder.ts';
+import { joinRecords } from '../../../../../core/trace/calls/read-log.ts';
 import { stub } from '../../../../support/stub.ts';
 
 const SERVER = { host: 'alias', address: '10.0.0.2', port: 80 };

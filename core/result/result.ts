@@ -1,0 +1,290 @@
+/** The result of a run, as plain data. `--reporter json` writes it unchanged. */
+
+import type { Translatable } from '../base/errors/message.ts';
+import type { SubstitutedRelease } from '../plugin/declarations/releases.ts';
+import type { MeasureUnit } from '../plugin/matchers/measurement.ts';
+import type { Span } from '../plugin/values/source.ts';
+import type { CappedTime } from '../simulator/host/records/capped.ts';
+import type { SyncEffect } from '../simulator/host/records/optional-syncs.ts';
+import type { EarlyCheck, FollowedCheck, WatchOutcome } from './deprecated-watches.ts';
+import type { Failure } from './failure.ts';
+import type { CollectionSummary } from './history-result.ts';
+import type { OutageResult, TimeSpent } from './outage.ts';
+import type { StepResult } from './step.ts';
+import type { CheckWatch } from './watches.ts';
+
+export interface ScenarioResult {
+  readonly name: string;
+  readonly file: string;
+  readonly line: number;
+  /** The stage at which the timeline began. */
+  readonly start: string;
+  /** Matrix name -> value; empty without `matrix`. */
+  readonly cell: Readonly<Record<string, string>>;
+  /** Parameters from the command line. */
+  readonly params: Readonly<Record<string, string>>;
+  readonly seed: number;
+  /** How long the cluster idled before the timeline. Absent if the scenario has no `uptime`. */
+  readonly uptimeMs?: number;
+  /** The range from which the seed picked `uptimeMs`, as `--uptime` takes it: `1m..10m`. */
+  readonly uptimeRange?: string;
+  readonly executor: 'threads' | 'inline' | 'real';
+  /** Set for a run against real daemons. */
+  readonly real?: RealRunResult;
+  /** Set if some roles were real processes, so that the run is not deterministic. `lagMs`: how far the simulation fell behind them. */
+  readonly realProcesses?: {
+    readonly lagMs: number;
+    /** As they were at the failure, or else at the end. May be absent if the run passed. */
+    readonly members?: readonly MemberResult[];
+  };
+  readonly passed: boolean;
+  /** The reason why the scenario was skipped. Skipped scenarios count as passed. */
+  readonly skipped: string | undefined;
+  /** True if the run was cancelled before it finished. */
+  readonly interrupted: boolean;
+  readonly steps: readonly StepResult[];
+  readonly failure: Failure | undefined;
+  /** The failure that the scenario's `fails` key expects, if it occurred as specified. */
+  readonly expectedFailure?: Failure | undefined;
+  /** @deprecated Use `expectedFailure`, which has the same value. Older reports have only this field. */
+  readonly brokeAsTold: Failure | undefined;
+  /** Invariants that the scenario disables, with the reason. */
+  readonly without: readonly { readonly invariant: string; readonly because: string }[];
+  /** The scenario's `sometimes` checks, and whether each held in this run. */
+  readonly sightings: readonly Sighting[];
+  /** The notes of the run, such as a check that held only because there was no process or event to check. */
+  readonly vacuous: readonly VacuousCheck[];
+  /** In a matrix or a sweep: the notes that this run refutes for all runs of its file, as `CODE FILE:LINE:COLUMN`. */
+  readonly exercised?: readonly string[];
+  /** Only with `--verbose`, in a strict run whose steps have passed: the watch that each check got. */
+  readonly watches?: readonly CheckWatch[];
+  /** @deprecated Never set. */
+  readonly earlyChecks?: readonly EarlyCheck[];
+  /** @deprecated Never set. */
+  readonly followedChecks?: readonly FollowedCheck[];
+  /** The roles that take about the same time to restart with every seed. Present only until the sweep is judged. */
+  readonly unvariedRestarts?: readonly string[];
+  /** The sync properties that affected a file when a host lost power. Present only until the run is judged. */
+  readonly syncEffects?: readonly SyncOfHost[];
+  /** @deprecated Never set. */
+  readonly watch?: WatchOutcome;
+  /** Points at which the real software may behave differently, earliest first. Absent if none. */
+  readonly caveats?: readonly CaveatResult[];
+  /** The guesses and substitutes of an imported cluster that are not settled. Absent if none. */
+  readonly assumptions?: readonly RunAssumption[];
+  /** The selected releases for which another one was simulated. Absent if none. */
+  readonly substitutedReleases?: readonly SubstitutedRelease[];
+  /** Times that programs asked for and did not get. Absent if none. */
+  readonly capped?: readonly CappedResult[];
+  /** The keys that have decided whether data survived a power failure, and with that the verdict. Absent if none. */
+  readonly decisiveSyncs?: readonly DecisiveSync[];
+  /** For a failed run of `assess` or `explore`: the last warnings and errors of all logs. */
+  readonly warnings?: readonly string[];
+  /** For a cell of a matrix, and a run of `assess`, `rehearse` or `explore`: the daemons that ended by themselves with an error. */
+  readonly aborts?: readonly AbortResult[];
+  readonly workloads: readonly WorkloadResult[];
+  /** Measures that plugins define, such as `zookeeper.without-leader`. */
+  readonly measures: Readonly<Record<string, MeasureResult>>;
+  /** The measures that checks have read, and those that `over-seeds` limits. Absent if none. */
+  readonly checkedMeasures?: readonly CheckedMeasure[];
+  /** Each workload's longest outage, if it lasted a second or more, longest first. In a sweep, only for a matrix. */
+  readonly outages?: readonly OutageResult[];
+  /** The longest part of `outages`. For a cell of a matrix without any: the longest time-out that a step waited for. */
+  readonly longestWait?: TimeSpent;
+  /** The last failover of each role that a plugin's measure tracks, if it began during the timeline. */
+  readonly takeovers?: readonly TakeoverResult[];
+  /** With `-u`: the updates to write to the expected output in the scenario file. */
+  readonly rewrites?: readonly Rewrite[] | undefined;
+  readonly traceHash: string;
+  readonly traceEvents: number;
+  readonly virtualTimeMs: number;
+  readonly wallTimeMs: number;
+}
+
+/** The latest real process of a role on a host. */
+export interface MemberResult {
+  readonly host: string;
+  readonly role: string;
+  /** One of the role's states, or `starting`. A process that has exited keeps its last one. */
+  readonly state: string;
+  /** The output line behind the state, or the outcome and the answer of the poll. */
+  readonly evidence?:
+    | { readonly source: 'printed' | 'answered' | 'failed' | 'timeout'; readonly text: string }
+    | undefined;
+  readonly isPaused: boolean;
+  /** `signal` has no `SIG`. It is `POWER` after a power failure, and empty if the process ended by itself. */
+  readonly exit?: { readonly code: number; readonly signal: string };
+  /** Its last lines, oldest first. */
+  readonly output: readonly string[];
+}
+
+export interface RealRunResult {
+  /** The version of each product. */
+  readonly versions: Readonly<Record<string, string>>;
+  /** The time that was added to each limit. */
+  readonly slackMs: number;
+  readonly errors?: readonly DaemonErrors[];
+  /** The folder into which `--keep-logs` has copied the logs. */
+  readonly logs?: string;
+}
+
+/** The last warnings and errors in the log of a real daemon, oldest first. */
+export interface DaemonErrors {
+  readonly host: string;
+  readonly program: string;
+  readonly entries: readonly LoggedError[];
+}
+
+export interface LoggedError {
+  readonly atMs: number;
+  readonly level: 'WARN' | 'ERROR' | 'FATAL';
+  /** The message, and the first line of its exception. */
+  readonly text: string;
+}
+
+export interface CappedResult extends CappedTime {
+  readonly programs: readonly string[];
+  /** The configuration property through which the programs request the time, if their plugin names it. */
+  readonly key?: string;
+  /** True if the requested time is a default, rather than a configured value. */
+  readonly isDefault?: boolean;
+}
+
+export interface SyncOfHost {
+  readonly key: string;
+  readonly effect: SyncEffect;
+  readonly host: string;
+}
+
+export interface DecisiveSync {
+  /** A key that makes a program sync its files, such as `dfs.datanode.synconclose`. */
+  readonly key: string;
+  /** The property's value. With the opposite value, the run gets the opposite verdict. */
+  readonly isSynced: boolean;
+  /** The hosts that lose data without the sync. */
+  readonly hosts: readonly string[];
+}
+
+export interface AbortResult {
+  readonly host: string;
+  readonly role: string;
+  readonly atMs: number;
+}
+
+export interface RunAssumption {
+  /** The identifier for `settled`. Absent in the reports of earlier releases. */
+  readonly id?: string;
+  /** A few words, such as `invented workers`. */
+  readonly summary: string;
+  readonly text: string;
+}
+
+/** The name of the caveat that a shutdown stopped the systems of a host one after another. */
+export const STOP_ORDER = 'the stop order of a reboot';
+
+/** A note that the run hit a known bug of the real software, or a feature that is not modelled. */
+export interface CaveatResult extends Translatable {
+  readonly kind: 'known-bug' | 'not-modelled';
+  /** The bug id (`HDFS-16689`), or the unmodelled configuration key or option. Unique within a result. */
+  readonly name: string;
+  /** `Hadoop 3.3.6 would fail here (HDFS-16689): …`. Like `program` and `atMs`, describes the first affected host. */
+  readonly text: string;
+  /** For a known bug: true if the real release would certainly fail at this point, not just possibly. */
+  readonly isCertain?: boolean;
+  readonly program: string;
+  readonly atMs: number;
+  readonly hosts: readonly string[];
+  /** `hosts`, grouped by the first program that was affected on each. Absent if that is `program` on all of them. */
+  readonly programs?: readonly { readonly program: string; readonly hosts: readonly string[] }[];
+}
+
+export type { EarlyCheck, WatchedCheck, WatchOutcome } from './deprecated-watches.ts';
+
+/** An update for `-u`: replaces the expected output lines of a transcript with the actual output. */
+export interface Rewrite {
+  readonly file: string;
+  /** The line number of the command. The expected output starts on the next line. */
+  readonly line: number;
+  readonly indent: number;
+  readonly before: readonly string[];
+  readonly after: readonly string[];
+}
+
+/** A measured number. Durations are in microseconds. */
+export interface MeasureResult extends Translatable {
+  readonly value: number;
+  readonly unit: MeasureUnit;
+  /** The value is a lower bound: the length of an interval that had not ended. */
+  readonly isOpen?: boolean;
+  /** The formatted value, as in reports. */
+  readonly text: string;
+}
+
+export interface CheckedMeasure {
+  readonly measure: string;
+  /** Set if the check is about a part of the run: `during cut`. */
+  readonly part?: string;
+  /** The value for that part when it was last checked, if it had one. */
+  readonly ofPart?: MeasureResult;
+}
+
+/** A failover: no host had the role between `fromMs` and `toMs`. */
+export interface TakeoverResult {
+  /** The role: `active NameNode`. */
+  readonly of: string;
+  readonly before: string;
+  readonly after: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+export interface WorkloadResult {
+  readonly name: string;
+  readonly workload: string;
+  readonly hosts: readonly string[];
+  /** Workload processes that exited before they were asked to stop, with the reason. */
+  readonly early: readonly { readonly host: string; readonly how: string; readonly atMs: number }[];
+  readonly measures: Readonly<Record<string, MeasureResult>>;
+  /** A warning, set if a check used the overall `longest-gap` but one client, file or region waited much longer. */
+  readonly gapHides?: string;
+  /** Every outage of a second or more. Only with the collector `outages`. */
+  readonly outages?: readonly Pick<OutageResult, 'fromMs' | 'toMs' | 'isOpen'>[];
+  /** The result of the linearizability check. Set only if the workload declares a data model. */
+  readonly history?: HistoryResult;
+}
+
+export interface HistoryResult {
+  /** The number of operations checked: acknowledged operations, and operations without a response. */
+  readonly operations: number;
+  /** Undefined if the check ran out of budget. Never true with `collection`, whose checks are weaker. */
+  readonly linearizable: boolean | undefined;
+  /** Set for the models `set` and `append`. */
+  readonly collection?: CollectionSummary;
+}
+
+/** The result of a `sometimes` check in one run. */
+export interface Sighting extends Translatable {
+  readonly check: string;
+  readonly at: Span;
+  /** When the check first held; undefined if it never did. */
+  readonly seenMs: number | undefined;
+  /** The last value that the check observed, if the check never held. */
+  readonly saw: string;
+}
+
+export interface VacuousCheck extends Translatable {
+  /** The check's source text, such as `never: …`, or the name of an invariant. */
+  readonly check: string;
+  /** The location; undefined for an invariant, which is defined in a plugin. */
+  readonly at: Span | undefined;
+  /** The reason: the subject or event that never occurred. */
+  readonly why: string;
+  /** The code of the warning, if the check proved less than it seems to say. It fails a run from its strict level on. */
+  readonly code?: string;
+  /** The strict rule that gave the note: `code`, or `code:case`. Reports before 0.1.9 omit it if it equals `code`. */
+  readonly rule?: string;
+  /** The note only informs, at every strict level. */
+  readonly isMinor?: boolean;
+  /** With `code`: a better check. */
+  readonly hint?: string | undefined;
+}

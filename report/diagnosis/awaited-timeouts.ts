@@ -1,0 +1,64 @@
+/** Finds the time-outs that had to expire before a step could pass. A longer run thus explains a missed deadline. */
+
+import { groupBy, unique } from '../../core/base/util/lists.ts';
+import type { CauseLink } from '../../core/result/failure-facts.ts';
+import type { StepResult } from '../../core/result/step.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { Explainer } from './explainer.ts';
+import { describeTimeout } from './time-spent.ts';
+
+/** Shorter timeouts are ignored, since they are the ticks and retries of ordinary work. */
+const MIN_TIMEOUT_MS = 1_000;
+const WAITING_VERBS = ['expect', 'run', 'wait'];
+
+export function withAwaitedTimeouts(
+  steps: readonly StepResult[],
+  explainer: Explainer,
+): StepResult[] {
+  return steps.map((step) => {
+    const timeOuts = linksTo(awaitedTimeouts(step, explainer), explainer);
+    return timeOuts.length > 0 ? { ...step, timeOuts } : step;
+  });
+}
+
+/** Returns the timeouts that expired during the step and are among the causes of its passing, oldest first. */
+export function awaitedTimeouts(step: StepResult, explainer: Explainer): TraceRecord[] {
+  if (!step.passed || step.setup || !WAITING_VERBS.includes(step.verb)) return [];
+
+  const { history } = explainer;
+  const isDuring = ({ time }: TraceRecord) =>
+    time / 1_000 > step.startMs && time / 1_000 <= step.endMs;
+  const events = history.sources.trace.filter(isDuring);
+  const passed = events.findLast(
+    ({ kind, data }) => kind === 'timeline/passed' && data.path === step.path,
+  );
+
+  // A retried command and a check with `for` pass on a timer, so their recorded causes do not lead to the takeover that
+  // they waited for. Follow the causes of the step's last takeover too.
+  const isIndirect = step.verb === 'run' || step.heldForMs !== undefined;
+  const takeover = isIndirect ? events.findLast((event) => history.takesLead(event)) : undefined;
+
+  return unique([passed, takeover].flatMap((end) => history.origins.chain(end)))
+    .filter((event) => event.kind === EVENT_KIND.timeout && isDuring(event))
+    .filter(({ data }) => Number(data.ms) >= MIN_TIMEOUT_MS)
+    .sort((a, b) => a.time - b.time);
+}
+
+/** Returns one link for each property (or label, if there is no property): its last expiry, with a count. */
+function linksTo(timeouts: readonly TraceRecord[], explainer: Explainer): CauseLink[] {
+  const links = groupBy(timeouts, ({ data }) => String(data.key || data.label)).map((same) => {
+    const last = same.at(-1)!;
+    const link = explainer.linkTo(last);
+    // A session expires on the server, but its owner has the property that sets the timeout.
+    const { key = '' } = describeTimeout(last, explainer.history);
+
+    return {
+      ...link,
+      key: link.key?.replace(String(last.data.key), key),
+      ...(key !== last.data.key && { property: key }),
+      ...(same.length > 1 && { times: same.length }),
+    };
+  });
+  return links.sort((a, b) => a.timeMs - b.timeMs);
+}

@@ -1,0 +1,94 @@
+/** Tells the daemons that do not work at the end of a failed run from those that do. It observes, and infers nothing. */
+
+import { unique } from '../../core/base/util/lists.ts';
+import type { HostPlan } from '../../core/plugin/cluster-plan.ts';
+import { leadingStates } from '../../core/plugin/declarations/service.ts';
+import type { BrokenDaemon, DaemonHealth } from '../../core/result/failure.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import { endingOf } from './endings.ts';
+import { lastErrorOf, type SymptomSources } from './symptoms.ts';
+import type { HostProgram } from './trace-index.ts';
+
+export async function daemonHealth(
+  runner: TimelineRunner,
+  sources: SymptomSources,
+): Promise<DaemonHealth> {
+  const broken: BrokenDaemon[] = [];
+  let healthy = 0;
+  let unstarted = 0;
+
+  for (const host of runner.scenario.cluster.hosts) {
+    for (const role of unique(runner.viewSources.members.daemonsOn(host))) {
+      const daemon = { lane: host.index, program: role };
+      const state = brokenState(runner, host, role);
+      if (state === undefined) healthy++;
+      else if (state === 'gone' && sources.history.changesOf(daemon).length === 0) unstarted++;
+      else {
+        const nextStart = runner.supervisor.nextStartOf(host, role);
+        const reason = await reasonOf(daemon, state, sources);
+        const hasDefect = runner.view
+          .running(role)
+          .some(({ published }) => published.defect === state);
+        broken.push({
+          host: host.name,
+          role,
+          state,
+          ...(hasDefect && { hasDefect }),
+          ...reason,
+          ...(nextStart && { nextStart }),
+        });
+      }
+    }
+  }
+
+  return { broken, healthy, unstarted };
+}
+
+async function reasonOf(
+  daemon: HostProgram,
+  state: string,
+  sources: SymptomSources,
+): Promise<Pick<BrokenDaemon, 'error' | 'ending'>> {
+  const { history, usage } = sources;
+  const last = history.changesOf(daemon).at(-1);
+  const hasEnded = state === 'gone' && last?.kind === EVENT_KIND.exited;
+  const ending = hasEnded ? endingOf(last, history, usage) : undefined;
+  // What a daemon logs while it shuts down on request is not why it is gone.
+  const error = ending?.signal ? undefined : await lastErrorOf(daemon, sources);
+  // The role last ran as a command, such as a format. That clean exit does not explain why the daemon is missing.
+  if (!error && hasEnded && !ending?.signal && history.endsCommand(last)) return {};
+  return { ...(error && !error.isVague && { error: error.message }), ...(ending && { ending }) };
+}
+
+/**
+ * Undefined for a daemon that works. A standby counts as broken while its role has no leader.
+ *
+ * The result is the first that applies: `powered off`, `gone`, `paused`, `starting` (it has not reported a state
+ * yet), the defect that it has published, or its own state. Its own state counts as broken if the role lacks a leader
+ * or the state is classified as `seeks` (not ready), but never if it is the daemon's idle state.
+ */
+function brokenState(runner: TimelineRunner, host: HostPlan, role: string): string | undefined {
+  const { view, registry } = runner;
+  if (!view.isPowered(host.name)) return 'powered off';
+
+  const all = view.running(role);
+  const own = all.find((process) => process.host === host.name);
+  const definition = registry.roles.get(role)?.definition;
+  if (!own || !definition) return 'gone';
+  if (own.stopped) return 'paused';
+  if (own.state === undefined) return definition.states.length > 0 ? 'starting' : undefined;
+
+  const { defect, idleState = definition.idleState?.(host) } = own.published;
+  if (defect) return defect;
+  if (own.state === idleState) return undefined;
+
+  const leading = leadingStates(definition);
+  const leads = all.some(({ state = '', stopped }) => !stopped && leading.includes(state));
+  const lacksLeader = leading.length > 0 && !leads;
+  return lacksLeader || definition.standing?.[own.state] === 'seeks' ? own.state : undefined;
+}
+
+export function isDown({ state }: BrokenDaemon): boolean {
+  return ['gone', 'paused', 'powered off'].includes(state);
+}

@@ -1,0 +1,101 @@
+/** Finds what last changed the znode of a failed check, or one of its children: a request, or the end of a session. */
+
+import { msg, render } from '../../../core/base/errors/message.ts';
+import { maxBy } from '../../../core/base/util/lists.ts';
+import type { LoggedCall } from '../../../core/result/call-log.ts';
+import type { CauseLink } from '../../../core/result/failure-facts.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
+import { hexId } from '../../../core/stdlib/java/index.ts';
+import { EPHEMERAL_PREFIX } from '../../../core/zookeeper/events.ts';
+import { parentOf } from '../../../core/zookeeper/tree/path.ts';
+import type { TraceIndex } from '../trace-index.ts';
+import { LINK, type Subject } from './subjects.ts';
+
+export interface ZnodeChange {
+  readonly link: CauseLink;
+  /** The process whose ephemeral znode is gone. */
+  readonly owner?: Subject;
+}
+
+const WRITES = ['create', 'delete', 'setData', 'setACL', 'multi'];
+
+export function lastChangeOf(
+  znode: string,
+  calls: readonly LoggedCall[],
+  history: TraceIndex,
+  endUs: number,
+): ZnodeChange | undefined {
+  const isAffected = (path: string) => path === znode || (parentOf(path) || '/') === znode;
+  const writes = calls.filter(
+    ({ protocol, method, outcome, paths }) =>
+      protocol === 'zookeeper' &&
+      WRITES.includes(method) &&
+      outcome === 'answered' &&
+      paths.some(isAffected),
+  );
+
+  const write = maxBy(writes, ({ endMs = 0 }) => endMs);
+  const closed = history.sources.trace.findLast(
+    (record) => record.time < endUs && deletedBy(record).some(isAffected),
+  );
+  if (closed && closed.time / 1_000 >= (write?.startMs ?? 0))
+    return endOfSession(closed, deletedBy(closed).find(isAffected)!, writes, history);
+  return write && { link: linkToWrite(write) };
+}
+
+/** Returns the ephemeral znodes that the end of a session deleted. The event lists them in `awaits`, with a prefix. */
+function deletedBy({ kind, awaits }: TraceRecord): string[] {
+  if (kind !== 'zookeeper/session-closed') return [];
+  return awaits.map((note) => note.slice(EPHEMERAL_PREFIX.length));
+}
+
+function linkToWrite({ from, method, paths, startMs, place }: LoggedCall): CauseLink {
+  const sentence = msg`[last-write] last acknowledged write: ${method} ${paths.join(' ')}`;
+  const who = { host: from.host, process: from.role ?? '' };
+  return { timeMs: startMs, ...who, ...render({ sentence }), key: undefined, place };
+}
+
+/**
+ * Attributes the deletion of `path` to the process that held the session, and to the line that created the znode. If
+ * that process still runs, it is also returned as a stuck `owner`, so that the report can show where it waits.
+ */
+function endOfSession(
+  closed: TraceRecord,
+  path: string,
+  writes: readonly LoggedCall[],
+  history: TraceIndex,
+): ZnodeChange {
+  const { trace, cluster } = history.sources;
+  const { session } = closed.data;
+  const hasExpired = trace.some(
+    ({ kind, data }) => kind === 'zookeeper/session-expired' && data.session === session,
+  );
+  const sentence = hasExpired
+    ? msg`[expiry-deleted] its session expired, which deleted ${path}`
+    : msg`[close-deleted] its session was closed, which deleted ${path}`;
+  const link = { timeMs: closed.time / 1_000, ...render({ sentence }), key: undefined };
+
+  const held = history.disturbances.holderOf(hexId(session as bigint));
+  if (!held) return { link: { ...link, host: '', process: 'a client' } };
+
+  const [host, role] = [cluster.hosts[held.lane - 1]?.name ?? '', history.programOf(held)];
+  // The path of a sequential znode begins with the one in its request.
+  const create = writes.findLast(
+    ({ from, method, paths: [requested = ''] }) =>
+      method === 'create' &&
+      from.host === host &&
+      from.pid === held.pid &&
+      path.startsWith(requested),
+  );
+  const isRunning = !trace.some(
+    ({ kind, lane, pid }) => kind === EVENT_KIND.exited && lane === held.lane && pid === held.pid,
+  );
+
+  return {
+    link: { ...link, host, process: role, place: create?.place },
+    ...(isRunning && {
+      owner: { host, role, link: LINK.needed, isStuck: true, createdMs: create?.endMs },
+    }),
+  };
+}

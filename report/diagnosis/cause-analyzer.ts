@@ -1,0 +1,359 @@
+/**
+ * Selects the events that explain a failure, starting from what failed: an operation, a daemon or an event.
+ * Something that is stuck emits no event, so its chain continues with a blocked attempt or a broken role of its service.
+ *
+ * A chain runs backwards in time: it starts at the effect, and its last event is its root. A member is one daemon of a
+ * role, and its `change` is its latest start, exit, pause, resumption or new state. A role is broken if it has no
+ * leader or too few healthy members (role-health.ts). `end` is the time of the failure, in microseconds.
+ */
+
+import { msg } from '../../core/base/errors/message.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { WORKLOAD_KIND } from '../../core/timeline/workloads/operations.ts';
+import { type BlockedAttempt, blockedAttempts, retriedAttempt } from './blocked-attempts.ts';
+import { hasTimeoutAfter, isFault } from './disturbances.ts';
+import { isOfSilentPeer } from './error-text.ts';
+import { type ChainPart, describeUnfinished, filesLostInPowerLoss } from './explainer.ts';
+import { findInjectedFaults, type InjectedFault } from './injected-faults.ts';
+import { STEP_KIND } from './origins.ts';
+import { type DaemonStatus, isReachable, RoleHealth } from './role-health.ts';
+import type { HostProgram, TraceIndex } from './trace-index.ts';
+
+export interface Diagnosis {
+  /** Chains of events. Each chain is the inferred cause of the previous chain. */
+  readonly parts: readonly ChainPart[];
+  /** Nothing ties the chain to the failed check, so it gives context but names no cause. */
+  readonly isCircumstantial?: boolean;
+  /** Stuck processes, whose logs may contain the reason. */
+  readonly stuck?: readonly HostProgram[];
+}
+
+/** A daemon counts as stuck only if its state had not changed for this long when the run failed. */
+const MIN_STUCK_US = 1_000_000;
+
+export class CauseAnalyzer {
+  readonly faults: readonly InjectedFault[];
+  private readonly health: RoleHealth;
+
+  constructor(
+    private readonly history: TraceIndex,
+    private readonly end: number,
+  ) {
+    this.faults = findInjectedFaults(history);
+    this.health = new RoleHealth(history, this.faults);
+  }
+
+  /**
+   * Explains an event. A workload's count may be due to lost writes, and its other events are treated as operations. A
+   * daemon's latest change stands for its current state, so the question is why it is in that state, or stuck there.
+   * Any other event gets the chain of its direct causes.
+   */
+  diagnose(record: TraceRecord): Diagnosis {
+    const { kind } = record;
+    if (kind === WORKLOAD_KIND.verified || kind === WORKLOAD_KIND.measured)
+      return this.withLostWrites({ events: [record] }, this.history.countedBy(record)?.time);
+    if (this.history.sources.registry.workloads.has(this.history.programOf(record)))
+      return this.diagnoseOperation(record);
+
+    const member = this.health.member(this.history.actorOf(record));
+    if (member?.change.time !== record.time || !this.history.changes.has(record))
+      return this.withLostWrites(this.reactionChain(record));
+    if (!this.isStuck(member)) return this.diagnoseState(record, member);
+
+    // If a daemon of the same role has just gone down, diagnose that daemon instead.
+    const fresh = this.health
+      .members(member.program)
+      .find((candidate) => candidate.isDown && this.changedRecently(candidate));
+    return fresh ? this.diagnoseChange(fresh.change) : this.diagnoseStuck(member);
+  }
+
+  /**
+   * Diagnoses a failure with no associated event, starting from a broken role.
+   * With `peers`, only their services count. `error` is what the failed command printed.
+   */
+  diagnoseCluster(peers?: readonly HostProgram[], error = ''): Diagnosis | undefined {
+    const { registry } = this.history.sources;
+    const called = peers?.map(({ program }) => registry.roles.get(program)?.plugin);
+    const plugins = registry.plugins.filter(({ name }) => called?.includes(name) ?? true);
+    const roles = plugins.flatMap(({ name }) => this.health.brokenRoles(name));
+    return this.diagnoseBrokenRoles(roles, error);
+  }
+
+  /** The events that broke a service on which the program of `record` depends. They need not be its cause. */
+  eventsOfDependencies(record: TraceRecord): TraceRecord[] {
+    const roles = this.health.brokenDependencies(this.history.pluginOf(record));
+    return this.diagnoseBrokenRoles(roles, '')?.parts.flatMap(({ events }) => events) ?? [];
+  }
+
+  /** Whether other steps have broken a role that the program of `record` needs, so that it might fail without `step` too. */
+  isBrokenWithout(step: TraceRecord, record: TraceRecord): boolean {
+    const { history, health } = this;
+    const plugin = history.pluginOf(record);
+    const roles = [...health.brokenRoles(plugin), ...health.brokenDependencies(plugin)];
+    const endsAtOtherStep = (events: readonly TraceRecord[]) =>
+      events.at(-1)?.kind === STEP_KIND && events.at(-1) !== step && this.isExplained(events);
+    const isDownByOtherStep = ({ isDown, change }: DaemonStatus) =>
+      isDown && endsAtOtherStep(history.origins.reactions(change));
+    return roles.some(
+      (role) =>
+        (!health.isAuxiliary(role) && health.hasTooFewWithout(role, isDownByOtherStep)) ||
+        (health.isLeaderless(role) && endsAtOtherStep(eventsAtRoot(this.diagnoseRole(role).parts))),
+    );
+  }
+
+  /** A broken role explains why a client got no response, but not why a server rejected its request. */
+  private diagnoseBrokenRoles(roles: readonly string[], error: string): Diagnosis | undefined {
+    const wasRejected = error !== '' && !isOfSilentPeer(error);
+    for (const role of roles) {
+      const diagnosis = this.diagnoseRole(role);
+      if (this.isExplained(eventsAtRoot(diagnosis.parts)))
+        return { ...diagnosis, isCircumstantial: wasRejected || this.health.isAuxiliary(role) };
+    }
+    return undefined;
+  }
+
+  /** Whether the chain reaches a crash, a fault or a command, and not just the cluster's startup or a `heal` step. */
+  private isExplained(events: readonly TraceRecord[]): boolean {
+    const root = events.at(-1);
+    if (events.some((event) => this.history.failed(event))) return true;
+    if (root?.kind !== STEP_KIND) return false;
+    const path = String(root.data.path);
+    // A path that starts with '0' belongs to the cluster's setup, and not to the user's timeline.
+    return !path.startsWith('0') && this.history.sources.stepAt(path)?.verb !== 'heal';
+  }
+
+  /** Explains why a daemon exited, was paused, or has just changed its state. */
+  private diagnoseChange(record: TraceRecord): Diagnosis {
+    const { history } = this;
+    const hasError = history.exitedWithError(record);
+    const own = { ...this.directCause(record), repeats: hasError ? 1 : 0 };
+    const isCause = (event: TraceRecord) =>
+      isFault(event) || (event !== record && history.failed(event));
+    if (!hasError || own.events.some(isCause)) return { parts: [own] };
+    // Keep only the daemon's own events. No fault or crash led to its error, and healthy peers do not explain it.
+    const events = own.events.filter((event) => history.isEventOf(event, history.actorOf(record)));
+    return { parts: [{ ...own, events }] };
+  }
+
+  /**
+   * Explains a daemon's state. If the state is older than a fault, the events that led to it do not explain why it has
+   * persisted, so the chain says that it is unchanged.
+   */
+  private diagnoseState(record: TraceRecord, member: DaemonStatus): Diagnosis {
+    const diagnosis = this.diagnoseChange(record);
+    const isOld = !member.isDown && this.faults.some(({ from }) => from >= record.time);
+    if (!isOld || this.isExplained(eventsAtRoot(diagnosis.parts))) return diagnosis;
+    const faulty = this.health.members(member.program).find(({ activeFault }) => activeFault);
+    return {
+      parts: [unchanged(member), ...this.faultOn(faulty ?? member)],
+      isCircumstantial: true,
+    };
+  }
+
+  private changedRecently({ change }: DaemonStatus): boolean {
+    return this.end - change.time < MIN_STUCK_US;
+  }
+
+  private isStuck(member: DaemonStatus): boolean {
+    return !this.changedRecently(member) && this.isWaiting(member);
+  }
+
+  /** Whether the daemon is running, but is not ready, or has not become the leader although its role has none. */
+  isWaiting(daemon: HostProgram): boolean {
+    const member = this.health.member(daemon);
+    if (!member) return false;
+    const { program, state, isDown } = member;
+    const { standing = {}, states } = this.history.sources.registry.roles.get(program)!.definition;
+    if (isDown) return false;
+    if (state === undefined) return states.length > 0;
+    return (
+      standing[state] === 'seeks' ||
+      (standing[state] !== 'leads' && this.health.isLeaderless(program))
+    );
+  }
+
+  /**
+   * Explains why a running daemon does not become ready or take the lead.
+   *
+   * The first of these explanations that exists is used:
+   * 1. A blocked attempt that a rival retried, such as fencing. The rivals are all the plugin's masters if the role has
+   *    no leader, and otherwise the partners, which include the daemon itself.
+   * 2. A cause with a different root from that in 3: a partner that is down, a worker's broken master role (`leaders`),
+   *    a blocked attempt since the daemon's last change, or a fault on the daemon.
+   * 3. The chain behind the daemon's or a partner's last change (`own`), if `isExplained` accepts it.
+   * 4. A worker's broken master role, even if nothing explains why it is broken.
+   * 5. A fault on an unreachable rival.
+   */
+  private diagnoseStuck(member: DaemonStatus): Diagnosis {
+    const { history, health } = this;
+    const { program, lane, change } = member;
+    const plugin = history.pluginOf(change);
+    const broken = health.brokenRoles(plugin);
+    const leaders = health.isMaster(program) ? [] : broken.filter((role) => health.isMaster(role));
+
+    // Also consider the plugin's other master roles on this host, which depend on each other (NameNode and ZKFC).
+    const masters = this.membersOf(health.rolesOf(plugin).filter((role) => health.isMaster(role)));
+    const partners = health.isMaster(program)
+      ? masters.filter((master) => master.lane === lane)
+      : [member];
+    const rivals = health.isLeaderless(program) ? masters : partners;
+    const still = unchanged(member);
+
+    for (const rival of rivals.filter(({ isDown }) => !isDown)) {
+      const attempt = retriedAttempt(history, rival);
+      if (attempt) return { parts: [still, this.partOf(attempt)], stuck: [rival] };
+    }
+
+    const own = [member, ...partners]
+      .map((daemon) => this.reactionChain(daemon.change))
+      .find(({ events }) => this.isExplained(events));
+    const isOtherCause = (parts: readonly ChainPart[]) =>
+      this.isExplained(eventsAtRoot(parts)) && eventsAtRoot(parts).at(-1) !== own?.events.at(-1);
+    const causes = firstOf<readonly ChainPart[]>(
+      isOtherCause,
+      ...partners
+        .filter(({ isDown }) => isDown)
+        .map((partner) => () => this.diagnoseChange(partner.change).parts),
+      ...leaders.map((role) => () => this.diagnoseRole(role).parts),
+      ...[member, ...partners].map((daemon) => () => this.lastBlockedAttempt(daemon, change.time)),
+      () => this.faultOn(member),
+    );
+    if (causes) return { parts: [still, ...causes], stuck: partners };
+    if (own) {
+      const parts = own.events[0] === change ? [own] : [still, own];
+      return { parts, stuck: own.events.some(isFault) ? [] : partners };
+    }
+    if (leaders[0])
+      return { parts: [still, ...this.diagnoseRole(leaders[0]).parts], stuck: partners };
+
+    const lost = rivals.find((rival) => rival.activeFault && !isReachable(rival));
+    return { parts: [still, ...(lost ? this.faultOn(lost) : [])], stuck: partners };
+  }
+
+  /**
+   * Explains a role, which must be broken. Starts from a reachable member that has not taken the vacant lead, or else
+   * one that is down, or else one with a fault. In each case, the member that changed last is chosen.
+   */
+  private diagnoseRole(role: string): Diagnosis {
+    const members = this.health.members(role).sort((a, b) => b.change.time - a.change.time);
+    const contender = members.find(
+      (member) => isReachable(member) && this.health.isLeaderless(role),
+    );
+    if (contender) return this.diagnoseStuck(contender);
+    const out =
+      members.find(({ isDown }) => isDown) ?? members.find(({ activeFault }) => activeFault)!;
+    if (out.isDown) return this.diagnoseChange(out.change);
+    return { parts: this.faultOn(out) };
+  }
+
+  /**
+   * Explains why an operation failed or still waits, or why a workload makes no progress.
+   *
+   * Tries the operation's own chain, then the client's last blocked attempt, then the service's broken roles. An
+   * inferred cause is dropped if it involves a timeout that expired only after the operation had failed.
+   */
+  private diagnoseOperation(record: TraceRecord): Diagnosis {
+    const { history, health } = this;
+    const client = history.actorOf(record);
+    const broken = health.brokenRoles(history.pluginOf(record));
+    const words = describeUnfinished(record);
+    const own = words ? { events: [record], words } : this.reactionChain(record);
+    const stuck = words ? [client] : [];
+    if (this.isExplained(own.events)) return { parts: [own] };
+
+    const blocked = this.lastBlockedAttempt(client, (history.beginOf(record) ?? record).time);
+    const cause = this.isExplained(eventsAtRoot(blocked))
+      ? { parts: blocked }
+      : this.diagnoseBrokenRoles(broken, String(record.data.why ?? ''));
+    // Keep only the client's events, since the server's work on a rejected operation is not a cause.
+    const events = own.events.filter((event) => history.isEventOf(event, client));
+    const head = { ...own, events };
+
+    const hasFailedBefore =
+      Boolean(record.data.why) &&
+      cause?.parts.some((part) => hasTimeoutAfter(part.events, record.time));
+    if (!cause || hasFailedBefore) return { ...this.withLostWrites(head), stuck };
+    return { ...cause, parts: [head, ...cause.parts], stuck };
+  }
+
+  /** Adds to a chain without a fault the first power loss since `sinceUs` that destroyed unsynced writes. */
+  private withLostWrites(chain: ChainPart, sinceUs = 0): Diagnosis {
+    const loss = this.faults
+      .flatMap(({ effects }) => effects)
+      .find((effect) => effect.time >= sinceUs && filesLostInPowerLoss(effect).length > 0);
+    if (!loss || chain.events.some(isFault)) return { parts: [chain] };
+    const events = chain.events.filter(({ kind }) => kind !== STEP_KIND);
+    return { parts: [{ ...chain, events }, this.reactionChain(loss)], isCircumstantial: true };
+  }
+
+  /**
+   * Returns the chain of direct causes of an event, omitting round trips to the daemons of other plugins.
+   *
+   * For example, `ZKFC <- ZooKeeper <- the same ZKFC` loses the ZooKeeper events, unless one of them met an obstacle.
+   */
+  private reactionChain(record: TraceRecord): ChainPart {
+    const { history } = this;
+    const events: TraceRecord[] = [];
+    for (const event of history.origins.reactions(record)) {
+      const own = events.findLastIndex(
+        (record) => record.lane === event.lane && record.pid === event.pid,
+      );
+      const isDetour = (record: TraceRecord) =>
+        history.pluginOf(record) !== history.pluginOf(event) && !history.origins.obstacleOf(record);
+      if (event.pid !== 0 && own >= 0 && events.slice(own + 1).every(isDetour))
+        events.length = own + 1;
+      events.push(event);
+    }
+
+    return { events };
+  }
+
+  /** Returns an event's causes. For a blocked daemon, follows what blocked it, not the request it was handling. */
+  private directCause(record: TraceRecord): ChainPart {
+    const { history } = this;
+    const actor = history.actorOf(record);
+    const chain = this.reactionChain(record);
+    const other = chain.events.find((event) => !history.isEventOf(event, actor));
+    if (other && history.disturbances.lasts(other)) return chain;
+    const blocked = blockedAttempts(history, actor, record.time).at(-1);
+    return blocked?.attempt[0] === record ? this.partOf(blocked) : chain;
+  }
+
+  private lastBlockedAttempt(actor: HostProgram, since: number): ChainPart[] {
+    const blocked = blockedAttempts(this.history, actor, since).at(-1);
+    return blocked ? [this.partOf(blocked)] : [];
+  }
+
+  private partOf({ attempt, obstacle }: BlockedAttempt): ChainPart {
+    const events = [...attempt, ...this.reactionChain(obstacle).events];
+    return { events, repeats: attempt.length };
+  }
+
+  /** The chain from a daemon back to the fault that still affects it, if any. */
+  private faultOn({ activeFault, lane }: DaemonStatus): ChainPart[] {
+    if (!activeFault) return [];
+    const effect = activeFault.effects.find((record) => record.lane === lane);
+    return [effect ? this.reactionChain(effect) : { events: [activeFault.step] }];
+  }
+
+  private membersOf(roles: readonly string[]): DaemonStatus[] {
+    return roles.flatMap((role) => this.health.members(role));
+  }
+}
+
+function unchanged({ change, state = 'starting' }: DaemonStatus): ChainPart {
+  return { events: [change], words: msg`[still] is still ${state}` };
+}
+
+function eventsAtRoot(parts: readonly ChainPart[]): readonly TraceRecord[] {
+  return parts.at(-1)?.events ?? [];
+}
+
+/** Returns the first result that `isGood` accepts, without computing later ones. */
+function firstOf<T>(isGood: (result: T) => boolean, ...makers: (() => T)[]): T | undefined {
+  for (const make of makers) {
+    const result = make();
+    if (isGood(result)) return result;
+  }
+  return undefined;
+}

@@ -1,0 +1,86 @@
+/** Says how a daemon ended, and who sent the signal that ended it. */
+
+import type { DaemonEnding, SignalSender } from '../../core/result/failure.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import type { SentSignal } from '../../core/simulator/host/records/audit.ts';
+import type { EventRef, TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { baseName } from './changes.ts';
+import { STEP_KIND } from './origins.ts';
+import type { TraceIndex } from './trace-index.ts';
+import type { Usage } from './usage.ts';
+
+/** A daemon catches these in order to shut down, and then exits by itself. */
+const SHUTDOWN_SIGNALS: readonly string[] = ['TERM', 'INT'];
+
+export function endingOf(exit: TraceRecord, history: TraceIndex, usage: Usage): DaemonEnding {
+  const code = Number(exit.data.code);
+  // The signal that killed the process, or '' if it exited by itself, possibly because a signal asked it to.
+  const fatal = String(exit.data.signal);
+  const wanted = fatal === '' ? SHUTDOWN_SIGNALS : [fatal];
+  const sent = usage.audits
+    .get(exit.lane)
+    ?.signals.find(({ pid, signal }) => pid === exit.pid && wanted.includes(signal));
+  if (!sent) return fatal === '' ? { code } : { code, signal: fatal };
+  return { code, signal: sent.signal, sender: senderOf(sent, exit.lane, history) };
+}
+
+function senderOf(sent: SentSignal, lane: number, history: TraceIndex): SignalSender {
+  const start = history.startOf(lane, sent.senderPid);
+  // No known process sent the signal, so look for a step among its causes.
+  if (!start) return stepBehind(sent.cause ?? undefined, history);
+  const [path = '', ...operands] = start.data.argv as readonly string[];
+  const isCommand = !history.isDaemon(start) && !start.data.terminal;
+  return {
+    ...(isCommand && { command: [baseName(path), ...operands].join(' ') }),
+    ...ownerOf(start, sent.time, history),
+  };
+}
+
+/** The daemon or step for which a process was acting at this time. */
+function ownerOf(start: TraceRecord, timeUs: number, history: TraceIndex): SignalSender {
+  const lineage = lineageOf(start, history);
+  const daemon = lineage.find((process) => history.isDaemon(process));
+  if (daemon) {
+    const host = history.sources.cluster.hosts[daemon.lane - 1]!.name;
+    return { daemon: { host, role: history.programOf(daemon) } };
+  }
+
+  // `root` is the oldest ancestor, such as a terminal's shell, and `job` is its child in this lineage. If the root
+  // acted itself, there is no job.
+  const root = lineage.at(-1)!;
+  const job = lineage.at(-2);
+  if (root.data.terminal) return stepBehind(lineTyped(root, job?.time ?? timeUs, history), history);
+
+  // A service, such as an SSH server, acts for the client whose request has made it start the job.
+  const isOfClient = ({ lane, pid }: TraceRecord) =>
+    pid !== 0 && (lane !== root.lane || pid !== root.pid);
+  const request = history.origins.chain(job).slice(1).find(isOfClient);
+  const client = request && history.startOf(request.lane, request.pid);
+  return client ? ownerOf(client, request.time, history) : {};
+}
+
+/** The start events of a process and of its ancestors, nearest first. */
+function lineageOf(start: TraceRecord, history: TraceIndex): TraceRecord[] {
+  const parent = history.startOf(start.lane, Number(start.data.ppid));
+  return parent ? [start, ...lineageOf(parent, history)] : [start];
+}
+
+function lineTyped(shell: TraceRecord, untilUs: number, history: TraceIndex) {
+  return history.sources.trace.findLast(
+    ({ kind, lane, time, data }) =>
+      kind === EVENT_KIND.output &&
+      data.stream === 'typed' &&
+      lane === shell.lane &&
+      data.terminal === shell.data.terminal &&
+      time <= untilUs,
+  );
+}
+
+function stepBehind(event: EventRef | undefined, history: TraceIndex): SignalSender {
+  const begin = history.origins.reactions(event).find(({ kind }) => kind === STEP_KIND);
+  const step = begin && history.sources.stepAt(String(begin.data.path));
+  // The steps that a plugin adds to start the cluster are in no file.
+  // Their location is a placeholder such as `(plugin zookeeper)`, which the user cannot open.
+  if (!step || step.at.file.startsWith('(')) return {};
+  return { step: { title: step.title, file: step.at.file, line: step.at.line } };
+}

@@ -1,0 +1,178 @@
+/** Picks the error out of a log, the output of a command, or a stack. */
+
+import { compact, unique } from '../../core/base/util/lists.ts';
+import { hasToken } from '../../core/base/util/tokens.ts';
+import { type LogWarning, WARNING_LEVEL } from '../../core/simulator/host/records/log-warnings.ts';
+import { messageSignature } from '../../core/timeline/workloads/error-messages.ts';
+
+export interface ErrorText {
+  readonly time: number;
+  /** The one line that says most. */
+  readonly message: string;
+  /** All lines of the error, and of the errors that it led to. */
+  readonly text: string;
+}
+
+/** A line that starts with an exception's class, such as `Caused by: java.io.IOException: …`. */
+const EXCEPTION = /^(?:Caused by: |Exception in thread "\S+" )?[\w.$]*\w(?:Exception|Error)(?::|$)/;
+/** The line break after `IOException:`, if a message follows and not a stack frame. */
+const CLASS_ALONE = /((?:Exception|Error)\)?:)[ \t]*\n\s*(?!\s|at )/g;
+const SEVERE = /\b(?:ERROR|FATAL)\b|\wException\b/;
+/** A log line's prefix: `DATE TIME WARN logger: ` (Hadoop) or `DATE TIME [myid:1] - WARN [thread] - ` (ZooKeeper). */
+const LOG_HEAD = /^[\d-]+ [\d:,]+ (?:\[myid:[^\]]*\] - )?[A-Z]+ +(?:\[.*?\] - |\S+: )/;
+const INFO_LINE = /^[\d-]+ [\d:,]+ (?:\[myid:[^\]]*\] - )?INFO .*$/gm;
+const OF_PEER =
+  /Connect(?:ion)?(?:Loss|Exception| refused| reset)|Time(?:d )?out(?:Exception|\b)|NoRouteToHost|EOFException|EndOfStream|SessionExpired|Broken pipe|Socket closed/i;
+/** What healthy daemons answer or log while their service has no leader. */
+const NO_LEADER = /ZooKeeperServer not running|StandbyException|any valid remote NN/;
+/** A line of output that looks like an error. The last alternative matches prefixes such as `ls: ` and `-bash: `. */
+const COMPLAINT =
+  /exception|error|fail|cannot|denied|\bno[t ]|invalid|unknown|exceed|unable|beyond|insufficient|^-?[a-z]\w+: /i;
+/** Entries this close together belong to one attempt. */
+const ATTEMPT_US = 500_000;
+const MAX_MESSAGE_LENGTH = 240;
+/** Leaves room on the screen for the line that names a property. */
+const MAX_INTRODUCTION_LENGTH = 110;
+const MAX_OUTPUT_LINES = 50;
+
+/**
+ * Whether the error says only that a peer did not answer or does not lead. The trace explains that better.
+ *
+ * Dotted names are ignored, so that a property such as `ipc.client.connect.timeout` is not mistaken for a timeout.
+ */
+export function isOfSilentPeer(message: string): boolean {
+  return (
+    NO_LEADER.test(message) || OF_PEER.test(message.replace(/[\w-]+(?:\.[a-z][\w-]*){2,}/g, ''))
+  );
+}
+
+/**
+ * Returns the error of the last attempt: the severe entries within `ATTEMPT_US` of the last one. An attempt's first
+ * exception causes the others, so the message is the first that is not about an unresponsive peer. Failing that, it is
+ * the last exception, or else the attempt's headline.
+ */
+export function lastError(
+  log: readonly LogWarning[],
+  editedKeys: readonly string[] = [],
+): ErrorText | undefined {
+  const severe = log.filter(([, text]) => SEVERE.test(text) || !WARNING_LEVEL.test(text));
+  const [time] = severe.at(-1) ?? [];
+  if (time === undefined) return undefined;
+  const attempt = severe.filter(([at]) => at >= time - ATTEMPT_US);
+  const entries = wholeEntries(attempt).map(([, text]) => linesOf(text));
+  const thrown = entries.flatMap((lines) => innermostException(lines, editedKeys) ?? []);
+  const line =
+    thrown.find((text) => !isOfSilentPeer(text)) ?? thrown.at(-1) ?? headline(entries[0]);
+  return { time, message: shortened(line ?? ''), text: entries.flat().join('\n') };
+}
+
+export function lastWarning(log: readonly LogWarning[]): ErrorText | undefined {
+  const [time, entry = ''] = wholeEntries(log).at(-1) ?? [];
+  const lines = linesOf(entry);
+  if (time === undefined) return undefined;
+  return { time, message: shortened(headline(lines)), text: lines.join('\n') };
+}
+
+/** Every warning and error of a log. */
+export function allErrors(
+  log: readonly LogWarning[],
+  editedKeys: readonly string[] = [],
+): (ErrorText & { isSevere: boolean })[] {
+  return wholeEntries(log).map(([time, text]) => {
+    const lines = linesOf(text);
+    const thrown = innermostException(lines.slice(1), editedKeys);
+    // `Connection refused` alone does not say who called whom.
+    const line =
+      thrown && !isOfSilentPeer(thrown) ? thrown : compact([lines[0], thrown]).join(': ');
+    return { time, text, message: shortened(line), isSevere: SEVERE.test(text) };
+  });
+}
+
+/** Rejoins entries that were logged line by line: a line without a level continues the entry of the same instant. */
+function wholeEntries(log: readonly LogWarning[]): LogWarning[] {
+  const entries: [time: number, text: string][] = [];
+  for (const [time, text] of log) {
+    const last = entries.at(-1);
+    if (last?.[0] === time && !WARNING_LEVEL.test(text)) last[1] += `\n${text}`;
+    else entries.push([time, text]);
+  }
+  return entries;
+}
+
+/** Returns the first line, except for a JVM that cannot start, which gives its reason on the second. */
+function headline([first = '', second]: readonly string[] = []): string {
+  return first.startsWith('Error occurred during') ? (second ?? first) : first;
+}
+
+/**
+ * Returns the last exception in `lines`. If its message has several lines, appends the line that names an edited
+ * property, or else the last line if the first ends with a colon.
+ */
+function innermostException(
+  lines: readonly string[],
+  editedKeys: readonly string[],
+): string | undefined {
+  const at = lines.findLastIndex((text) => EXCEPTION.test(text));
+  const line = lines[at];
+  if (line === undefined || at === lines.length - 1) return line;
+  const message = lines.slice(at);
+  const [naming] = editedKeys.flatMap((key) => message.find((text) => hasToken(text, key)) ?? []);
+  if (naming && naming !== line) return `${introduction(shortened(line))} … ${naming}`;
+  return line.endsWith(':') ? `${line} … ${lines.at(-1)}` : line;
+}
+
+function introduction(line: string): string {
+  if (line.length <= MAX_INTRODUCTION_LENGTH) return line;
+  return line.slice(0, line.lastIndexOf(' ', MAX_INTRODUCTION_LENGTH));
+}
+
+/** The times at which a log has this error. */
+export function timesOf({ message }: ErrorText, log: readonly LogWarning[]): number[] {
+  const isSame = (line: string) => messageSignature(shortened(line)) === messageSignature(message);
+  return [...new Set(log.filter(([, text]) => linesOf(text).some(isSame)).map(([time]) => time))];
+}
+
+export function errorInOutput(output: string, time: number): ErrorText | undefined {
+  const lines = linesOf(output.replace(INFO_LINE, ''))
+    .filter((line) => COMPLAINT.test(line))
+    .slice(-MAX_OUTPUT_LINES);
+  const line = lines.findLast((text) => text.includes('Exception')) ?? lines.at(-1);
+  return line ? { time, message: shortened(line), text: lines.join('\n') } : undefined;
+}
+
+/** The first frame of a stack that is in one of these folders, and not in a package below it. */
+export function placeInStack(stack: string, directories: readonly string[]) {
+  // Captures the file and line of `at f (FILE:7:35)` or `at FILE:7:35`, without any `?query` after the file.
+  const frames = stack.matchAll(/^\s+at (?:async )?(?:.*? \()?(.+?)(?:\?.*?)?:(\d+):\d+\)?$/gm);
+  for (const [, source = '', line] of frames) {
+    const file = source.startsWith('file:')
+      ? decodeURIComponent(source).replace(/^file:\/\/(\/(?=\w:))?/, '')
+      : source.replaceAll('\\', '/');
+    const isIn = (directory: string) =>
+      file.startsWith(directory) && !file.includes('node_modules/', directory.length);
+    if (directories.some(isIn)) return { file, line: Number(line) };
+  }
+  return undefined;
+}
+
+/** The message of an exception may begin with a line break, which would leave its class alone on the first line. */
+export function withMessageBesideClass(text: string): string {
+  return text.replace(CLASS_ALONE, '$1 ');
+}
+
+function linesOf(text: string): string[] {
+  const lines = withMessageBesideClass(text).split('\n');
+  return lines.map((line) => line.replace(LOG_HEAD, '').trim());
+}
+
+/** Drops the packages of exceptions, and the exceptions that only wrap another. */
+export function shortened(line: string): string {
+  const whole = line
+    .replace(/^Caused by: |^.*Unhandled Java exception: /, '')
+    .replace(/\b(?:[a-z]\w*\.)+(?:\w+\$)?(?=\w+(?:Exception|Error)\b)/g, '')
+    .replace(/^(?:\w+Exception: )+(?=\w+Exception: )/, '')
+    .replace(/; For more details see:.*/, '');
+  // A wrapper may repeat the message of its cause.
+  const text = unique(whole.split('; ')).join('; ');
+  return text.length > MAX_MESSAGE_LENGTH ? `${text.slice(0, MAX_MESSAGE_LENGTH)} …` : text;
+}

@@ -1,0 +1,67 @@
+/** Describes the cluster at the end of a failed run. */
+
+import { concat, english, msg, type Text, term } from '../../core/base/errors/message.ts';
+import type { LinkRule } from '../../core/simulator/host/network/links.ts';
+import { formatSeconds, SECOND } from '../../core/simulator/kernel/time.ts';
+import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { ActiveFault } from '../../core/timeline/view/fault-state.ts';
+
+/** Formats cut links: `cut: m2 | m1, m3` for both directions, or with an arrow for one. */
+function cutLinks(rules: readonly LinkRule[]): Text[] {
+  const ways = rules
+    .filter(({ cut }) => cut)
+    .map(({ from, to, ports }) => ({ from: from.join(', '), to: to.join(', '), ports }));
+  const lines = ways.map(({ from, to, ports }) => {
+    const back = ways.some((other) => other.from === to && other.to === from);
+    const sides = back ? [from, to].sort().join(' | ') : `${from} -> ${to}`;
+    return msg`[cut] cut: ${sides}${ports.length > 0 ? msg`[port] , port ${ports.join(', ')}` : ''}`;
+  });
+  return [...new Map(lines.map((line) => [english(line), line])).values()];
+}
+
+/** The final state: daemons that run or should run, hosts without power, and active faults. */
+export function describeFinalState({
+  registry,
+  view,
+  scenario,
+  faultState,
+}: TimelineRunner): Text[] {
+  const living = view.processes().filter(({ program }) => registry.roles.has(program));
+  const lines = scenario.cluster.hosts.flatMap(({ name, roles }) => {
+    if (!view.isPowered(name)) return [msg`[powered-off] ${name} powered off`];
+
+    const here = living.filter(({ host, jvm, program }) => {
+      return host === name && (jvm || roles.includes(program));
+    });
+    const gone = roles.filter((role) => !here.some(({ program }) => program === role));
+
+    return [
+      ...here.map(({ program, state = 'starting', stopped, rank }) => {
+        const what = registry.roles.get(program)?.definition.rankIs;
+        const ranked = what !== undefined && rank > 0 ? `, ${what} ${rank}` : '';
+        return concat`${name} ${program} ${term(state)}${ranked}${stopped ? msg`[paused] , paused` : ''}`;
+      }),
+      ...gone.map((role) => msg`[failure-gone] ${name} ${role} gone`),
+    ];
+  });
+
+  const faults = [...faultState.active].flatMap(([id, fault]) =>
+    describeActiveFault(fault, faultState.linksOf.get(id) ?? []),
+  );
+  return [...lines, ...faults];
+}
+
+/** A fault that does not describe itself is quoted, with the links that it has cut. */
+function describeActiveFault(
+  { title, beganAt, describe }: ActiveFault,
+  rules: readonly LinkRule[],
+): Text[] {
+  const effects = describe();
+  if (effects)
+    return effects.map((effect) => msg`[effect-since] ${effect} since ${formatSeconds(beganAt)}`);
+  const seconds = (beganAt / SECOND).toFixed(3);
+  return [
+    msg`[force-since] since ${seconds} s, the fault \`${title}\` has been active`,
+    ...cutLinks(rules),
+  ];
+}

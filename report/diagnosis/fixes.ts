@@ -1,0 +1,98 @@
+/** Chooses the `fix` of a failure. Each hint needs evidence that ties it to the check that failed. */
+
+import { english, joinTexts, messageAt, msg, type Text } from '../../core/base/errors/message.ts';
+import { unique } from '../../core/base/util/lists.ts';
+import { hintForNotFound } from '../../core/scenario/misspelt-command.ts';
+import { findSinglePoints } from '../../core/scenario/single-points.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import type { FailureDraft } from '../../core/timeline/outcome.ts';
+import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import { failedWorkloads } from './failed-programs.ts';
+import { startOrderHint } from './start-order.ts';
+import type { SymptomSources } from './symptoms.ts';
+import { unformedServiceHint } from './unformed-service.ts';
+
+export function fixFor(
+  draft: FailureDraft,
+  runner: TimelineRunner,
+  sources: SymptomSources,
+): Text | undefined {
+  return (
+    singlePointHint(draft, runner, sources) ??
+    draft.hint ??
+    startOrderHint(runner, draft, sources.usage) ??
+    unformedServiceHint(runner, draft) ??
+    hintForNotFound(english(draft.actual ?? ''), runner.registry) ??
+    notStartedAtBootHint(draft, runner, sources)
+  );
+}
+
+/** Advises a standby if the failed workload still waits, and needs a role that was lost with a single host. */
+function singlePointHint(
+  draft: FailureDraft,
+  runner: TimelineRunner,
+  { history, usage }: SymptomSources,
+): Text | undefined {
+  const { scenario, registry, view, timeline, faultState } = runner;
+  const needed = usage.programsBehind(waitingWorkloads(draft, runner));
+
+  const isLostToFault = (host: string, program: string) => {
+    const last = history.changesOf({ lane: timeline.laneOf(host), program }).at(-1);
+    const works = view.running(program).some((one) => one.host === host && !one.stopped);
+    return !works && last !== undefined && !history.exitedWithError(last);
+  };
+
+  const faultyHosts = unique([...faultState.injected.values()].flatMap(({ hosts }) => hosts));
+  const points = faultyHosts.flatMap((faulty) =>
+    findSinglePoints(
+      scenario.cluster,
+      registry,
+      (host, role) => host === faulty && isLostToFault(host, role),
+    ),
+  );
+  const hints = points
+    .filter(({ role }) => needed.includes(role))
+    .map((point) =>
+      scenario.cluster.unsettled?.guessedRoles.includes(point.role)
+        ? msg`[guessed-single-point] Quorate guessed which hosts run ${point.role}, so your cluster may survive this. List each host's \`daemons\` in the cluster file.`
+        : messageAt(point, 'advice'),
+    );
+  return joinTexts(hints, ' ') || undefined;
+}
+
+/** The programs of the failed workloads that have not recovered: a process has failed, or an outage has not ended. */
+function waitingWorkloads(draft: FailureDraft, runner: TimelineRunner): string[] {
+  const { workloads, scenario } = runner;
+  const waiting = [
+    ...workloads.failedProcesses.map(({ program }) => program),
+    ...workloads.checkedOutages.flatMap(({ model, outage }) =>
+      outage.endedBy ? [] : model.workload,
+    ),
+  ];
+  return failedWorkloads(draft, scenario).filter((program) => waiting.includes(program));
+}
+
+/**
+ * Suggests `heal: daemons` if all the daemons that the check found missing have stayed down after their hosts rebooted.
+ */
+function notStartedAtBootHint(
+  { violations = [] }: FailureDraft,
+  { scenario, timeline, view }: TimelineRunner,
+  { history }: SymptomSources,
+): Text | undefined {
+  const missed = violations.filter((violation) => violation.kind === 'daemon');
+  const gone = missed.filter(({ state }) => state === 'gone');
+
+  const wasLostAtBoot = ({ host, role }: (typeof gone)[number]) => {
+    const lane = timeline.laneOf(host);
+    const exit = history.changesOf({ lane, program: role }).at(-1);
+    if (!exit || history.exitedWithError(exit) || !view.isPowered(host)) return false;
+    return history.sources.trace.some(
+      (event) => event.kind === EVENT_KIND.booted && event.lane === lane && event.time >= exit.time,
+    );
+  };
+
+  const [first] = gone;
+  if (!first || scenario.cluster.systemd || !gone.every(wasLostAtBoot)) return undefined;
+  return msg`[daemon-stays-down] ${first.role} on ${first.host} is down and does not restart automatically. Use \`heal: daemons\` to start it.`;
+}

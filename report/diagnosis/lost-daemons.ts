@@ -1,0 +1,72 @@
+/** Follows the recorded causes from the daemons that made a check false to the steps that stopped or restarted them. */
+
+import { groupBy, unique } from '../../core/base/util/lists.ts';
+import type { CauseLink } from '../../core/result/failure-facts.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { Explainer } from './explainer.ts';
+import { STEP_KIND } from './origins.ts';
+import type { SymptomSources } from './symptoms.ts';
+
+/** `event` is the daemon's last change. */
+export interface LostDaemon {
+  readonly event: TraceRecord;
+  readonly step: TraceRecord;
+}
+
+/**
+ * Pairs each event of the evidence with the step that caused it, oldest first. Returns nothing if any event has no such
+ * step, since that event may matter more than the others.
+ */
+export function lostDaemons(
+  evidence: readonly TraceRecord[],
+  sources: SymptomSources,
+): LostDaemon[] {
+  const lost = unique(evidence).flatMap((event) => {
+    const step = stepBehind(event, sources);
+    return step ? { event, step } : [];
+  });
+  return lost.length === unique(evidence).length
+    ? lost.sort((a, b) => a.event.time - b.event.time)
+    : [];
+}
+
+/**
+ * Lists each step, followed by its effects. A command's title names no host, so it is shown with the affected daemon's
+ * host.
+ */
+export function describeLosses(lost: readonly LostDaemon[], explainer: Explainer): CauseLink[] {
+  return groupBy(lost, ({ step }) => String(step.data.path)).flatMap((ofStep) => {
+    const { step } = ofStep[0]!;
+    const effects = ofStep.map(({ event }) => explainer.linkTo(event));
+    const isFault = explainer.history.sources.stepAt(String(step.data.path))?.verb === 'fault';
+    const host = isFault || effects.length > 1 ? '' : effects[0]!.host;
+    return [{ ...explainer.linkTo(step), host }, ...effects];
+  });
+}
+
+/**
+ * Returns the step that directly stopped, paused or freshly started the daemon. A daemon that exited with an error of
+ * its own is not attributed to a step.
+ */
+function stepBehind(event: TraceRecord, sources: SymptomSources): TraceRecord | undefined {
+  const { history } = sources;
+  if (!history.isDaemon(event) || history.exitedWithError(event)) return undefined;
+  const isDown = event.kind === EVENT_KIND.exited || event.kind === EVENT_KIND.stopped;
+  if (!isDown && !isFreshlyStarted(event, sources)) return undefined;
+  const origin = isDown ? event : history.startOf(event.lane, event.pid);
+  const root = history.origins.reactions(origin).at(-1);
+  // A path that starts with '0' belongs to the cluster's setup, and not to the user's timeline.
+  const isOfTimeline = root?.kind === STEP_KIND && !String(root.data.path).startsWith('0');
+  return isOfTimeline ? root : undefined;
+}
+
+/** Whether a daemon is still in its first state. A restart does not explain why it is stuck, or why it leads. */
+function isFreshlyStarted(event: TraceRecord, { history, isWaiting }: SymptomSources): boolean {
+  const daemon = history.actorOf(event);
+  const states = history
+    .changesOf(daemon)
+    .filter(({ kind, pid }) => kind === EVENT_KIND.state && pid === event.pid);
+  const isFirst = event.kind === EVENT_KIND.state && states.length === 1;
+  return isFirst && !isWaiting(daemon) && !history.takesLead(states[0]!);
+}

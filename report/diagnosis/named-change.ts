@@ -1,0 +1,105 @@
+/**
+ * Finds the edit that an error quotes: its property, its value or its path, letter for letter. That tells the reader
+ * where the quoted name comes from. It does not prove that the edit is wrong, so no report calls it the cause.
+ */
+
+import { unique } from '../../core/base/util/lists.ts';
+import { hasPath, hasToken } from '../../core/base/util/tokens.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { baseName, inForceAt, type RecordedChange } from './changes.ts';
+import type { Symptom, SymptomSources } from './symptoms.ts';
+import { normalized } from './usage.ts';
+
+/** A class, an address or a path. A number or a plain word may stand for anything, unless it is in quotes. */
+const COMPOUND_NAME = /[a-z]\w*[._:/]\w|\d:\d|^\//i;
+/** A state that a daemon reaches just before its error does not show that it worked. */
+const MIN_WORKING_US = 100_000;
+
+/**
+ * Returns the edit that the error quotes, preferring a step's edit to a line of the initial configuration. Returns
+ * undefined if that leaves several candidates.
+ */
+export function changeNamedBy(
+  symptom: Symptom,
+  sources: SymptomSources,
+): RecordedChange | undefined {
+  const named = inForceAt(sources.changes, symptom.time).filter(
+    (change) =>
+      lineNaming(change, symptom) !== undefined &&
+      wasRead(change, symptom, sources) &&
+      !hasWorkedSince(change, symptom, sources),
+  );
+  const ofSteps = named.filter(({ step }) => step);
+  const found = ofSteps.length > 0 ? ofSteps : named;
+  return unique(found.map(({ step, key }) => step ?? key)).length === 1 ? found.at(-1) : undefined;
+}
+
+/**
+ * Returns the last line of the error that names the change, in one of three ways: by the property (for a change to a
+ * whole file, by words such as `myid file`), by the value in double quotes, or by a compound name. That name is an item
+ * of the comma-separated value or, for a whole file, its path or base name.
+ *
+ * A client's error quotes the paths and addresses of its request whatever went wrong. So for a client, compound names
+ * count only if a step has set the property on the client's host.
+ */
+export function lineNaming(
+  { key, value = '', path, step, lane }: RecordedChange,
+  { kind, text, actor }: Pick<Symptom, 'kind' | 'text' | 'actor'>,
+): string | undefined {
+  const names =
+    key === undefined ? [path, baseName(path)] : value.split(/\s*,\s*/).map(withoutFileScheme);
+  const hasName = (line: string, name: string) =>
+    COMPOUND_NAME.test(name) && (name.startsWith('/') ? hasPath : hasToken)(normalized(line), name);
+  const isOwnSetting = key !== undefined && step !== undefined && lane === actor.lane;
+
+  return text
+    .split('\n')
+    .findLast(
+      (line) =>
+        hasToken(line, key ?? `${baseName(path)} file`) ||
+        (value !== '' && line.includes(`"${value}"`)) ||
+        ((kind !== 'client' || isOwnSetting) && names.some((name) => hasName(line, name))),
+    );
+}
+
+function withoutFileScheme(value: string): string {
+  return value.replace(/^file:(\/\/)?/, '');
+}
+
+/**
+ * Whether the failing program can have seen the change. For a client, a read by a daemon counts too, since clients
+ * relay the errors of daemons.
+ */
+function wasRead(
+  { lane, path, time, key }: RecordedChange,
+  { kind, actor }: Symptom,
+  { usage, history }: SymptomSources,
+): boolean {
+  if (kind !== 'client')
+    return lane === actor.lane && (key === undefined || usage.hasUsed(actor, path, time));
+  return usage
+    .programsOn(lane)
+    .filter(({ program }) => lane === actor.lane || history.sources.registry.roles.has(program))
+    .some((reader) => usage.hasUsed(reader, path, time));
+}
+
+/** Whether the daemon had started with this change before, and has led, or has run until it was stopped. */
+function hasWorkedSince(
+  { time }: RecordedChange,
+  { kind, actor, time: failedAt }: Symptom,
+  { history }: SymptomSources,
+): boolean {
+  const events = history
+    .changesOf(actor)
+    .filter((event) => event.time >= time && event.time < failedAt - MIN_WORKING_US);
+  const has = (pid: number, wanted: string) =>
+    events.some((event) => event.pid === pid && event.kind === wanted);
+  const showsWork = (event: TraceRecord) =>
+    history.takesLead(event) ||
+    (kind === 'exit' && history.failed(event) && !history.exitedWithError(event));
+
+  return events
+    .filter(showsWork)
+    .some(({ pid }) => has(pid, EVENT_KIND.started) && has(pid, EVENT_KIND.state));
+}

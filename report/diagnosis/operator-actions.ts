@@ -1,0 +1,130 @@
+/** Lists the operator's actions that had no effect: commands whose failure was tolerated, and edits that daemons have not reread. */
+
+import { msg, render, type Text } from '../../core/base/errors/message.ts';
+import { groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
+import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
+import type { CauseLink } from '../../core/result/failure-facts.ts';
+import type { CommandResult, StepResult } from '../../core/result/step.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import { baseName, inForceAt, type RecordedChange } from './changes.ts';
+import { errorInOutput } from './error-text.ts';
+import { printedBy, type SymptomSources } from './symptoms.ts';
+import type { HostProgram, TraceIndex } from './trace-index.ts';
+
+const MAX_ACTIONS = 4;
+
+/**
+ * The latest come first.
+ * @param plugins only their daemons can bear on the failure; undefined if any can
+ */
+export function ineffectiveActions(
+  steps: readonly StepResult[],
+  sources: SymptomSources,
+  plugins: ReadonlySet<string> | undefined,
+): CauseLink[] {
+  return [...toleratedFailures(steps, sources.history), ...unreadEdits(sources, plugins)]
+    .sort((a, b) => b.timeMs - a.timeMs)
+    .slice(0, MAX_ACTIONS);
+}
+
+function toleratedFailures(steps: readonly StepResult[], history: TraceIndex): CauseLink[] {
+  const all = steps.flatMap((step) => step.commands.map((command) => ({ step, command })));
+  const lastAttempts = uniqueBy(all.reverse(), ({ command }) => `${command.host} ${command.text}`);
+  return lastAttempts
+    .filter(({ step, command }) => command.exit && toleratesFailure(step, history))
+    .map(({ step: { file, line }, command }) => ({
+      timeMs: command.endMs,
+      host: command.host,
+      process: '',
+      ...render({ sentence: describeFailure(command) }),
+      key: undefined,
+      place: { file, line },
+    }));
+}
+
+/**
+ * Whether a passed `run` step would also have accepted exit status 0. If it demands a failure, that failure is
+ * intended.
+ */
+function toleratesFailure({ path, passed, setup }: StepResult, history: TraceIndex): boolean {
+  const step = history.sources.stepAt(path);
+  if (!passed || setup || step?.verb !== 'run') return false;
+  const { exit } = step.result;
+  return exit === 'any' || (Array.isArray(exit) && exit.includes(0));
+}
+
+function describeFailure(command: CommandResult): Text {
+  const { text, exit = 0 } = command;
+  const output = printedBy(command);
+  const error = errorInOutput(output, 0)?.message;
+  return error
+    ? msg`[tolerated-error] \`${text}\` exited with status ${exit}: ${error}`
+    : msg`[tolerated-exit] \`${text}\` exited with status ${exit}`;
+}
+
+/** One entry for each step and file. It names no value, since that may be a secret. */
+function unreadEdits(
+  sources: SymptomSources,
+  plugins: ReadonlySet<string> | undefined,
+): CauseLink[] {
+  const { history, changes, end } = sources;
+  const { registry, stepAt } = history.sources;
+  const edits = inForceAt(changes, end).filter(({ step, key }) => step && key);
+  const bearsOnFailure = (role: string) => plugins?.has(registry.roles.get(role)!.plugin) ?? true;
+
+  return groupBy(edits, ({ step, path }) => `${step!.data.path} ${path}`).flatMap((ofStep) => {
+    const unread = unreadByRole(ofStep, sources).filter(({ daemon }) =>
+      bearsOnFailure(daemon.program),
+    );
+    if (unread.length === 0) return [];
+
+    const { step, time, path } = ofStep[0]!;
+    const { file, line } = stepAt(String(step!.data.path))!.at;
+    const keys = unique(unread.map(({ edit }) => edit.key)).join(', ');
+    const roles = unique(unread.map(({ daemon }) => daemon.program)).join(', ');
+    const sentence = msg`[edit-not-reread] ${keys} changed in ${baseName(path)}, which has not been reread by ${roles}`;
+    const place = { file, line };
+
+    return {
+      timeMs: time / 1_000,
+      host: '',
+      process: '',
+      ...render({ sentence }),
+      key: undefined,
+      place,
+    };
+  });
+}
+
+/**
+ * Returns the running daemons that have not reread these edits. Skips a role if any of its daemons has reread the file.
+ */
+function unreadByRole(edits: readonly RecordedChange[], sources: SymptomSources) {
+  const { history, usage } = sources;
+  const readers = edits.flatMap((edit) =>
+    readersOf(edit, sources).map((daemon) => ({ edit, daemon })),
+  );
+  return groupBy(readers, ({ daemon }) => daemon.program)
+    .filter((role) => !role.some(({ edit, daemon }) => usage.hasUsed(daemon, edit.path, edit.time)))
+    .flat()
+    .filter(({ daemon }) => isRunning(daemon, history));
+}
+
+/** The daemons on the edited host that have loaded the file, and that use the property. */
+function readersOf(
+  { lane, path, key }: RecordedChange,
+  { history, usage }: SymptomSources,
+): HostProgram[] {
+  const { registry, cluster } = history.sources;
+  const host = cluster.hosts[lane - 1]!;
+  const setting = { file: baseName(path), key };
+  return usage
+    .programsOn(lane)
+    .filter((actor) => registry.roles.has(actor.program) && usage.hasUsed(actor, path, 0))
+    .filter(({ program }) => keyCatalogue(registry).isReadBy(program, setting, host));
+}
+
+function isRunning(daemon: HostProgram, history: TraceIndex): boolean {
+  const change = history.changesOf(daemon).at(-1);
+  return change !== undefined && change.kind !== EVENT_KIND.exited;
+}

@@ -1,0 +1,105 @@
+/** What the user's own roles did between the faults and the failure. The author knows the fault, but not the reaction. */
+
+import { groupBy, unique } from '../../core/base/util/lists.ts';
+import type { OwnEvent } from '../../core/result/failure.ts';
+import type { CauseLink } from '../../core/result/failure-facts.ts';
+import { mayBeTruncated } from '../../core/simulator/host/records/log-warnings.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { messageSignature } from '../../core/timeline/workloads/error-messages.ts';
+import { isFault } from './disturbances.ts';
+import { lastWarning } from './error-text.ts';
+import type { Explainer } from './explainer.ts';
+import { countRepeats } from './repeats.ts';
+import { type SymptomSources, unusualEntries } from './symptoms.ts';
+import type { HostProgram } from './trace-index.ts';
+
+/** An event that a daemon emits more often belongs to its routine. */
+const MAX_RARE_TIMES = 3;
+const MAX_OF_A_KIND = 20;
+
+/** The faults that fired, and the rare events and the warnings since the first. Empty without roles of the user. */
+export async function ownEvents(
+  explainer: Explainer,
+  sources: SymptomSources,
+  timelineStartUs: number,
+): Promise<OwnEvent[]> {
+  const { history } = sources;
+  const { cluster, trace } = history.sources;
+  const daemons = cluster.hosts.flatMap(({ index: lane, roles }) =>
+    unique(roles)
+      .filter((role) => explainer.isUsersRole(role))
+      .map((program) => ({ lane, program })),
+  );
+  if (daemons.length === 0) return [];
+
+  const begins = trace.filter(isFault);
+  const sinceUs = begins[0]?.time ?? timelineStartUs;
+  const faults = groupBy(begins, ({ data }) => String(data.id)).flatMap(([begin]) => {
+    const step = history.origins.stepOfFault(String(begin!.data.id));
+    return step ? { ...explainer.linkTo(step), timeMs: begin!.time / 1_000 } : [];
+  });
+
+  const warnings: CauseLink[] = [];
+  for (const daemon of daemons) warnings.push(...(await warningsOf(daemon, sinceUs, sources)));
+
+  const last = (kind: OwnEvent['kind'], links: readonly CauseLink[]) =>
+    links
+      .toSorted(byTime)
+      .slice(-MAX_OF_A_KIND)
+      .map((link) => ({ ...link, kind }));
+
+  return [
+    ...last('fault', faults),
+    ...last('event', rareEvents(explainer, sinceUs, sources)),
+    ...last('warning', warnings),
+  ].sort(byTime);
+}
+
+function rareEvents(explainer: Explainer, sinceUs: number, sources: SymptomSources): CauseLink[] {
+  const { history, end } = sources;
+  const isOwn = (record: TraceRecord) =>
+    record.time >= sinceUs &&
+    record.time <= end &&
+    explainer.isUsersRole(history.programOf(record)) &&
+    history.sources.registry.events.get(record.kind)?.plugin === history.pluginOf(record) &&
+    history.importanceOf(record) !== 'low';
+  return groupBy(history.sources.trace.filter(isOwn), ({ lane, kind }) => `${lane} ${kind}`)
+    .filter(({ length }) => length <= MAX_RARE_TIMES)
+    .flat()
+    .map((record) => explainer.linkTo(record));
+}
+
+/** Returns the last occurrence of each distinct warning that the daemon has logged, with a count. */
+async function warningsOf(daemon: HostProgram, sinceUs: number, sources: SymptomSources) {
+  const log = await sources.readLog(daemon);
+  const entries = unusualEntries(log, sources)
+    .filter(([time]) => time >= sinceUs && time <= sources.end)
+    .map((entry) => ({ ...lastWarning([entry])!, logged: entry[1] }))
+    .filter(({ logged }) => !logged.startsWith('\tat '));
+
+  return groupBy(entries, ({ message }) => messageSignature(message)).map((same): CauseLink => {
+    const { time, message, logged } = same.at(-1)!;
+    return {
+      timeMs: time / 1_000,
+      host: sources.history.sources.cluster.hosts[daemon.lane - 1]!.name,
+      process: daemon.program,
+      sentence: message,
+      key: undefined,
+      place: placeOf(daemon.lane, logged, time, sources),
+      ...countRepeats(
+        same.map((entry) => entry.message),
+        mayBeTruncated(log),
+      ),
+    };
+  });
+}
+
+function placeOf(lane: number, what: string, timeUs: number, sources: SymptomSources) {
+  const sites = sources.usage.audits.get(lane)?.sites;
+  const site = sites?.find((other) => other.what === what && other.time === timeUs);
+  return site && sources.placeOf(site.stack);
+}
+
+function byTime(a: CauseLink, b: CauseLink): number {
+  return a.timeMs - b.timeMs;
+}

@@ -1,0 +1,245 @@
+/** Lists what the timeline did, each step with the effects that the trace or a host's records link to it. */
+
+import { msg } from '../../core/base/errors/message.ts';
+import { groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
+import type { StepEffect, StepRecord } from '../../core/result/failure-facts.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import { HOSTS_FILE } from '../../core/simulator/host/network/address-change.ts';
+import { deletionFromNote } from '../../core/simulator/host/records/deletion.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { hexId } from '../../core/stdlib/java/index.ts';
+import { baseName, describeChange, inForceAt, type RecordedChange } from './changes.ts';
+import { isFault, lastsUntilHealed } from './disturbances.ts';
+import { endingOf } from './endings.ts';
+import { type Explainer, filesLostInPowerLoss } from './explainer.ts';
+import type { SymptomSources } from './symptoms.ts';
+import type { TraceIndex } from './trace-index.ts';
+
+interface LinkedEffect {
+  readonly step: TraceRecord | undefined;
+  readonly effect: StepEffect;
+}
+
+/** Bounds for runs that go on for days. */
+const MAX_STEPS = 50;
+const MAX_EFFECTS_OF_A_KIND = 100;
+
+const PERIOD_KINDS: readonly string[] = [
+  'timeline/healed',
+  EVENT_KIND.stopped,
+  EVENT_KIND.continued,
+];
+
+/**
+ * The latest steps, and earlier ones that are still in force or have destroyed data. Oldest first.
+ *
+ * A step is listed only if it injected a fault or had an effect. Setup steps, whose paths start with '0', never are.
+ */
+export function stepRecords(explainer: Explainer, sources: SymptomSources): StepRecord[] {
+  const { history, end } = sources;
+  const trace = history.sources.trace.filter(({ time }) => time <= end);
+  const traced = trace.flatMap((record) => {
+    const effect = effectOf(record, explainer, sources);
+    return effect ? { effect, step: history.origins.stepBehind(record) } : [];
+  });
+  const linked = [
+    ...traced,
+    ...edits(explainer, sources),
+    ...unreadFiles(explainer, sources),
+    ...failedSyncs(explainer, sources),
+  ]
+    .filter(({ effect }) => effect.timeMs <= end / 1_000)
+    .sort((a, b) => a.effect.timeMs - b.effect.timeMs);
+
+  const faults = new Map(
+    trace
+      .filter(isFault)
+      .map((begin) => [history.origins.stepOfFault(String(begin.data.id)), begin]),
+  );
+
+  const effects = new Map(
+    groupBy(linked, ({ step }) => String(step?.sequence)).map((same) => [
+      same[0]!.step,
+      same.map(({ effect }) => effect),
+    ]),
+  );
+
+  const landmarks = trace.filter(({ kind }) => PERIOD_KINDS.includes(kind));
+  const records = unique([...faults.keys(), ...linked.map(({ step }) => step)])
+    .filter((step) => step !== undefined)
+    .filter(({ data }) => !String(data.path).startsWith('0'))
+    .sort((a, b) => a.sequence - b.sequence)
+    .map((step) => ({
+      ...explainer.linkTo(step),
+      path: String(step.data.path),
+      ...periodOf(faults.get(step), landmarks, sources),
+      effects: bounded(effects.get(step) ?? []),
+    }));
+  const lasting = records.filter(
+    (step) => step.isInForce || step.effects.some(({ kind }) => kind === 'lost-data'),
+  );
+  const kept = new Set([...lasting.slice(-MAX_STEPS), ...records.slice(-MAX_STEPS)]);
+  return records.filter((step) => kept.has(step));
+}
+
+function bounded(effects: readonly StepEffect[]): StepEffect[] {
+  const distinct = uniqueBy(
+    effects,
+    ({ host, process, sentence }) => `${host} ${process} ${sentence}`,
+  );
+  return groupBy(distinct, ({ kind }) => kind)
+    .flatMap((ofKind) => ofKind.slice(0, MAX_EFFECTS_OF_A_KIND))
+    .sort((a, b) => a.timeMs - b.timeMs);
+}
+
+/**
+ * Says when a step's fault fired, if it had a trigger. A lasting fault also gets `endMs`, or `isInForce` if it had not
+ * ended by the failure. `begin` is undefined for a step without a fault.
+ */
+function periodOf(
+  begin: TraceRecord | undefined,
+  trace: readonly TraceRecord[],
+  { history, end: failedUs }: SymptomSources,
+): Pick<StepRecord, 'isInForce' | 'endMs' | 'firedMs'> {
+  if (!begin) return {};
+  const { id } = begin.data;
+  const fired = begin.kind === EVENT_KIND.fired ? { firedMs: begin.time / 1_000 } : {};
+  if (!lastsUntilHealed(String(id), history.sources)) return fired;
+  const healed = trace.find(({ kind, data }) => kind === 'timeline/healed' && data.id === id);
+  const endUs = Math.min(healed?.time ?? Infinity, endOfPausesUs(String(id), trace, history));
+  return endUs <= failedUs ? { ...fired, endMs: endUs / 1_000 } : { ...fired, isInForce: true };
+}
+
+/** A pause also ends without `heal`, once each of its processes has been resumed or has died. */
+function endOfPausesUs(fault: string, trace: readonly TraceRecord[], history: TraceIndex): number {
+  const { origins, sources } = history;
+  if (sources.faultState.injected.get(fault)?.name !== 'pause') return Infinity;
+
+  const step = origins.stepOfFault(fault);
+  const ends = trace
+    .filter((record) => record.kind === EVENT_KIND.stopped && origins.stepBehind(record) === step)
+    .map((stop) => {
+      const resumes = ({ kind, lane, pid, time }: TraceRecord) =>
+        kind === EVENT_KIND.continued &&
+        lane === stop.lane &&
+        pid === stop.pid &&
+        time >= stop.time;
+      return (trace.find(resumes) ?? history.exitOf(stop))?.time ?? Infinity;
+    });
+  return ends.length > 0 ? Math.max(...ends) : Infinity;
+}
+
+function effectOf(
+  record: TraceRecord,
+  explainer: Explainer,
+  { history, usage }: SymptomSources,
+): StepEffect | undefined {
+  const { kind, data, lane, time, awaits } = record;
+  if (kind === EVENT_KIND.poweredOff) {
+    const files = filesLostInPowerLoss(record);
+    return files.length > 0 ? { ...explainer.linkTo(record), kind: 'lost-data', files } : undefined;
+  }
+  if (kind === EVENT_KIND.exited && history.isDaemon(record)) {
+    if (history.endsCommand(record)) return undefined;
+    const { signal } = endingOf(record, history, usage);
+    return { ...explainer.linkTo(record), kind: signal ? 'killed' : 'exited' };
+  }
+
+  if (kind === 'zookeeper/session-expired' && typeof data.session === 'bigint') {
+    const held = history.disturbances.holderOf(hexId(data.session));
+    // A command such as `zkCli.sh` leaves its session behind whenever it ends.
+    if (held && hasEndedByItself(held, record, history)) return undefined;
+    const owner = held && { host: explainer.linkTo(held).host, role: history.programOf(held) };
+    return { ...explainer.linkTo(record), kind: 'session-expired', ...(owner && { owner }) };
+  }
+  if (isDamage(record, history)) return { ...explainer.linkTo(record), kind: 'damage' };
+
+  const deleted = deletionFromNote(awaits[0])?.paths.findLast(({ store }) => store !== 'file');
+  if (!deleted) return undefined;
+
+  const sentence = msg`[remote-path-removed] ${deleted.path} is removed from ${deleted.store}`;
+  return { ...explainer.linkOnHost(lane, time, sentence), kind: 'deleted' };
+}
+
+function isDamage({ kind, data }: TraceRecord, { sources }: TraceIndex): boolean {
+  const hint = sources.registry.events.get(kind)?.definition.isDamage ?? false;
+  try {
+    return typeof hint === 'function' ? hint(data) : hint;
+  } catch {
+    // The plugin's `isDamage` has thrown, which must not hide the run's failure. The event did happen, so list it.
+    return true;
+  }
+}
+
+function hasEndedByItself(held: TraceRecord, expiry: TraceRecord, history: TraceIndex): boolean {
+  const exit = history.exitOf(held);
+  return (
+    exit !== undefined &&
+    exit.time < expiry.time &&
+    exit.data.signal === '' &&
+    !history.isDaemon(exit)
+  );
+}
+
+/**
+ * Lists the steps' edits that can matter: all changes to properties, and changes to files that were used. A role's use
+ * counts at any time. Another program's counts only after the edit (`time + 1`), which excludes the write itself.
+ */
+function edits(explainer: Explainer, { changes, usage, history }: SymptomSources): LinkedEffect[] {
+  const { roles } = history.sources.registry;
+
+  // Count reads by any program, since a start script reads a daemon's environment file for it. The hosts file always
+  // counts, because the resolver reads it.
+  const isUsed = ({ lane, path, time }: RecordedChange) =>
+    path === HOSTS_FILE ||
+    usage
+      .programsOn(lane)
+      .some((actor) => usage.hasUsed(actor, path, roles.has(actor.program) ? 0 : time + 1));
+
+  return changes
+    .filter((change) => change.step && (change.key || isUsed(change)))
+    .map((change) => ({
+      step: change.step,
+      effect: {
+        ...explainer.linkOnHost(change.lane, change.time, describeChange(change)),
+        kind: 'edited',
+      },
+    }));
+}
+
+/** Files without properties, such as an exclude list, that a running daemon has read only before they were edited. */
+function unreadFiles(
+  explainer: Explainer,
+  { changes, usage, history, end }: SymptomSources,
+): LinkedEffect[] {
+  return inForceAt(changes, end).flatMap(
+    ({ step, key, action, lane, path, time }): LinkedEffect[] => {
+      if (!step || key || action !== 'written') return [];
+
+      const readers = usage.programsOn(lane).filter((actor) => {
+        const last = history.changesOf(actor).at(-1);
+        const start = last && !history.exitOf(last) && history.startOf(lane, last.pid);
+        return start && usage.hasUsed(actor, path, start.time) && !usage.hasUsed(actor, path, time);
+      });
+      if (readers.length === 0) return [];
+
+      const roles = readers.map(({ program }) => program).join(', ');
+      const sentence = msg`[file-not-reread] ${baseName(path)} has not been reread by ${roles}`;
+      return [{ step, effect: { ...explainer.linkOnHost(lane, time, sentence), kind: 'unread' } }];
+    },
+  );
+}
+
+function failedSyncs(explainer: Explainer, { usage, history }: SymptomSources): LinkedEffect[] {
+  return [...usage.audits].flatMap(([lane, audit]) =>
+    audit.failedSyncs.map(({ path, timeUs, fault }): LinkedEffect => {
+      const name = baseName(path);
+      const sentence = msg`[sync-failed] a failed fsync discards unsynced data in ${name}`;
+      const link = explainer.linkOnHost(lane, timeUs, sentence);
+      return {
+        step: history.origins.stepBehind(fault),
+        effect: { ...link, kind: 'lost-data', files: [name] },
+      };
+    }),
+  );
+}

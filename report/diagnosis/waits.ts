@@ -1,0 +1,44 @@
+/** Says what a run has waited for, whether it passed or not, so that settings can be compared. */
+
+import { maxBy } from '../../core/base/util/lists.ts';
+import type { Failure } from '../../core/result/failure.ts';
+import type { TimeSpent } from '../../core/result/outage.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
+import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import { MIN_OUTAGE_US, periodLength } from '../../core/timeline/workloads/subject.ts';
+import type { TraceReader } from '../../core/trace/trace-reader.ts';
+import { awaitedTimeouts } from './awaited-timeouts.ts';
+import { describeTimeout, explainOutage } from './time-spent.ts';
+
+export function explainWaits(
+  runner: TimelineRunner,
+  reader: TraceReader,
+  failure: Failure | undefined,
+): Pick<ScenarioResult, 'outages' | 'longestWait'> {
+  const outages = runner.workloads.longestOutages
+    .filter(({ outage }) => periodLength(outage) >= MIN_OUTAGE_US)
+    .map(
+      ({ model, outage }) =>
+        // Prefer the failure's explanation of the outage, which also lists the timeouts that are still running.
+        failure?.outages?.find(({ workload }) => workload === model.name) ??
+        explainOutage(model, outage, reader, []),
+    );
+  const ofClients = outages.flatMap(({ spent }) => spent);
+
+  // A cell is one combination of a matrix. The matrix's table compares the longest waits of its cells, so a cell whose
+  // clients did not wait falls back to the timeouts that its steps waited for.
+  const isCell = Object.keys(runner.scenario.cell).length > 0;
+  const waits = ofClients.length === 0 && isCell ? waitsOfSteps(runner, reader) : ofClients;
+  const longestWait = maxBy(waits, ({ ms }) => ms);
+  return { ...(outages.length > 0 && { outages }), ...(longestWait && { longestWait }) };
+}
+
+function waitsOfSteps({ steps }: TimelineRunner, reader: TraceReader): TimeSpent[] {
+  const { explainer } = reader;
+  return steps
+    .flatMap((step) => awaitedTimeouts(step, explainer))
+    .map((record) => {
+      const limitMs = Number(record.data.ms);
+      return { ms: limitMs, limitMs, ...describeTimeout(record, explainer.history) };
+    });
+}

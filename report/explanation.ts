@@ -1,0 +1,248 @@
+/** Formats an explanation of a scenario or cluster as text, designed for 80 columns. */
+
+import { groupBy } from '../core/base/util/lists.ts';
+import type {
+  ExplainedFile,
+  ExplainedHost,
+  ExplainedKey,
+  ExplainedStage,
+  ExplainedStep,
+  Explanation,
+} from '../core/scenario/explain/explanation.ts';
+import type { Style } from './text/style.ts';
+import { formatVersions } from './text/units.ts';
+import { displayWidth, padEnd, wrap } from './text/width.ts';
+
+export interface ExplanationOptions {
+  readonly style: Style;
+  readonly columns: number;
+}
+
+const MARGIN = 3;
+
+export function formatExplanation(explanation: Explanation, options: ExplanationOptions): string[] {
+  const page = new TextBuilder(options);
+  page.title(explanation.name, `${explanation.file}:${explanation.line}`);
+  for (const line of explanation.note?.trimEnd().split('\n') ?? []) page.text(line);
+  page.plain('');
+  page.rows(factsOf(explanation).map(([name, value]) => [options.style.dim(name), value]));
+  drawHosts(explanation.hosts, page, true);
+  page.stages(explanation.stages);
+  page.section('TIMELINE');
+  page.steps(explanation.timeline);
+
+  const { workloads, selectors, faults, checks, invariants } = explanation;
+  const tables = {
+    'WORKLOADS, running alongside the timeline': workloads.map(
+      ({ name, workload, hosts, summary }) => [name, `${workload} on ${hosts}: ${summary}`],
+    ),
+    SELECTORS: selectors.map(({ text, meaning }) => [text, meaning]),
+    FAULTS: faults.map(({ name, summary }) => [name, summary]),
+    CHECKS: checks.map(({ when, check }) => [when, check]),
+    'INVARIANTS, checked at every event': invariants.map(({ name, summary, on, because }) => [
+      name,
+      on ? summary : `disabled: ${because}`,
+    ]),
+  };
+  for (const [heading, rows] of Object.entries(tables)) page.table(heading, rows);
+  return page.lines;
+}
+
+/** Formats only the hosts, for `--host`. */
+export function formatHostsOnly(explanation: Explanation, options: ExplanationOptions): string[] {
+  const page = new TextBuilder(options);
+  page.title(explanation.name, explanation.file);
+  drawHosts(explanation.hosts, page, false);
+  return page.lines;
+}
+
+type Fact = [name: string, value: string | undefined];
+
+function factsOf(explanation: Explanation): [string, string][] {
+  const cell = Object.entries(explanation.cell).map(([name, value]) => `${name}: ${value}`);
+  const facts: Fact[] = [
+    ['skipped', explanation.skip],
+    ['cluster', `${explanation.cluster.name}   ${explanation.cluster.file}`],
+    ['plugins', explanation.plugins.map(({ name }) => name).join(', ')],
+    ['software', formatVersions(explanation.software) || undefined],
+    ['network', explanation.network],
+    ['tags', explanation.tags.join(', ') || undefined],
+    ['seed', explanation.seed?.toString()],
+    ['must fail', explanation.fails],
+    ['matrix', cell.join(', ') || undefined],
+    ...explanation.params.map(
+      ({ name, value, from, type, about }): Fact => [
+        'parameter',
+        `${name} = ${value}   (${type}, ${from})${about === undefined ? '' : `   ${about}`}`,
+      ],
+    ),
+    ...explanation.bindings.map(({ name, value }): Fact => ['let', `${name}: ${value}`]),
+  ];
+  return facts.flatMap(([name, value]) => (value === undefined ? [] : [[name, value]]));
+}
+
+function drawHosts(hosts: readonly ExplainedHost[], page: TextBuilder, isShort: boolean): void {
+  const rows = hosts.flatMap(({ name, address, roles }) => {
+    if (roles.length === 0) return [[name, address, 'no role']];
+    return roles.map(({ role, why }, at) => [
+      at === 0 ? name : '',
+      at === 0 ? address : '',
+      `${role}: ${why}`,
+    ]);
+  });
+  page.table('HOSTS', rows);
+
+  const copies = hosts.flatMap(({ name, files }) => files.map((file) => ({ name, file })));
+  for (const same of groupBy(copies, ({ file }) => JSON.stringify(file))) {
+    const names = same.map(({ name }) => name);
+    page.file(same[0]!.file, names, isShort);
+  }
+}
+
+class TextBuilder {
+  readonly lines: string[] = [];
+  private readonly style: Style;
+  private readonly columns: number;
+  /** The pending section heading. It is printed only when the section gets content. */
+  private heading: string | undefined;
+
+  constructor({ style, columns }: ExplanationOptions) {
+    this.style = style;
+    this.columns = columns;
+  }
+
+  /** Prints a name and its location, on two lines if they do not fit on one. */
+  title(name: string, place: string): void {
+    const { bold, dim } = this.style;
+    const isLong = MARGIN + displayWidth(name) + 3 + displayWidth(place) > this.columns;
+    this.plain(isLong ? bold(name) : `${bold(name)}   ${dim(place)}`);
+    if (isLong) this.plain(dim(place));
+  }
+
+  section(name: string): void {
+    this.heading = name;
+  }
+
+  plain(line: string): void {
+    if (this.heading !== undefined) {
+      if (this.lines.at(-1) !== '') this.lines.push('');
+      this.lines.push(` ${this.style.bold(this.style.cyan(this.heading))}`);
+      this.heading = undefined;
+    }
+    this.lines.push(line === '' ? '' : `${' '.repeat(MARGIN)}${line}`.trimEnd());
+  }
+
+  /** Prints wrapped text. Lines after the first are indented by `indent`. */
+  text(text: string, indent = 0): void {
+    const room = Math.max(this.columns - MARGIN - indent, 20);
+    const [first = '', ...more] = wrapWords(text, room);
+    this.plain(first);
+    for (const line of more) this.plain(' '.repeat(indent) + line);
+  }
+
+  table(heading: string, rows: readonly (readonly string[])[]): void {
+    this.section(heading);
+    this.rows(rows);
+    this.heading = undefined;
+  }
+
+  rows(rows: readonly (readonly string[])[]): void {
+    const widths = (rows[0] ?? []).map((_, at) =>
+      Math.max(...rows.map((row) => displayWidth(row[at] ?? ''))),
+    );
+    const last = widths.length - 1;
+    const before = widths.slice(0, last).reduce((sum, width) => sum + width + 2, 0);
+    // If the other columns leave too little room, start the last column on a new line.
+    const isWide = this.columns - MARGIN - before < MIN_ROOM;
+
+    for (const row of rows) {
+      const cells = row.slice(0, last).map((cell, at) => padEnd(cell, widths[at] ?? 0));
+      const text = row[last] ?? '';
+      if (isWide) {
+        this.plain(cells.join('  '));
+        this.text(`  ${text}`, 2);
+        continue;
+      }
+      const [first = '', ...more] = wrapWords(text, this.columns - MARGIN - before);
+      this.plain([...cells, first].join('  '));
+      for (const line of more) this.plain(' '.repeat(before) + line);
+    }
+  }
+
+  stages(stages: readonly ExplainedStage[]): void {
+    this.section('STAGES');
+    for (const { name, from, by, steps } of stages) {
+      const way = from === undefined ? by : `from ${from}, by ${by}`;
+      const none = steps.length === 0 && from !== undefined ? ', without a step' : '';
+      this.plain(`${this.style.bold(name)}: ${this.style.dim(way + none)}`);
+      this.steps(steps);
+    }
+  }
+
+  steps(steps: readonly ExplainedStep[], indent = 0, width = widthOfPaths(steps)): void {
+    for (const { path, heading, yaml, steps: inner } of steps) {
+      const margin = (text: string) => this.style.dim(padEnd(text, width));
+      const row = (label: string, line: string) =>
+        this.plain(`${margin(label)}  ${' '.repeat(indent)}${line}`.trimEnd());
+      const room = Math.max(this.columns - MARGIN - width - indent - 4, MIN_ROOM);
+      for (const [at, line] of (heading === undefined ? [] : wrapWords(heading, room)).entries()) {
+        row(at === 0 ? path : '', this.style.dim(at === 0 ? `# ${line}` : `#   ${line}`));
+      }
+
+      const isItem = yaml[0]?.startsWith('- ');
+      for (const [at, line] of yaml.entries()) {
+        const label = at === 0 && heading === undefined ? path : '';
+        row(label, isItem ? line : `${at === 0 ? '- ' : '  '}${line}`);
+      }
+      this.steps(inner, yaml.length === 0 ? indent : indent + 4, width);
+    }
+  }
+
+  /** With `isShort`, a long list of keys at their defaults is replaced by a count. */
+  file(file: ExplainedFile, hosts: readonly string[], isShort: boolean): void {
+    this.section(`${file.name} of ${hosts.join(', ')}`);
+    this.plain(this.style.dim(file.path));
+
+    if (file.text !== undefined) {
+      this.plain(this.style.dim(file.origin ?? ''));
+      for (const line of file.text.trimEnd().split('\n')) this.plain(`  ${line}`);
+    }
+
+    const unwritten = file.keys.filter(({ kind }) => kind === 'unwritten');
+    const isMany = isShort && unwritten.length > MAX_DEFAULT_KEYS;
+    const shown = isMany ? file.keys.filter(({ kind }) => kind !== 'unwritten') : file.keys;
+    this.rows(shown.map((key) => this.key(key)));
+    if (!isMany) return;
+
+    const rest = `and ${unwritten.length} properties at their defaults; use --host ${hosts[0]} to show them`;
+    this.plain(this.style.dim(rest));
+  }
+
+  private key({ key, value, origin, kind }: ExplainedKey): string[] {
+    const source = kind === 'written' ? origin : this.style.dim(origin);
+    return [`${key}=${value}`, source];
+  }
+}
+
+const MIN_ROOM = 24;
+/** The short form lists default-valued keys only if there are at most this many. */
+const MAX_DEFAULT_KEYS = 6;
+
+function widthOfPaths(steps: readonly ExplainedStep[]): number {
+  const inner = steps.map(({ steps }) => widthOfPaths(steps));
+  return Math.max(2, ...steps.map(({ path }) => path.length), ...inner);
+}
+
+function wrapWords(text: string, room: number): string[] {
+  const lines: string[] = [];
+  let line = '';
+  for (const word of text.split(/(?<= )/)) {
+    if (line !== '' && displayWidth((line + word).trimEnd()) > room) {
+      lines.push(line.trimEnd());
+      line = '';
+    }
+    line += word;
+  }
+  lines.push(line.trimEnd());
+  return lines.flatMap((wrapped) => wrap(wrapped, room));
+}

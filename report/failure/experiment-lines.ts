@@ -1,0 +1,52 @@
+/** Lays out the result of `run --why` for a terminal of 80 columns. */
+
+import { english } from '../../core/base/errors/message.ts';
+import type { Failure } from '../../core/result/failure.ts';
+import { sanitizeLine } from '../text/clean.ts';
+import type { Style } from '../text/style.ts';
+import { displayWidth, packLines, padEnd, truncate } from '../text/width.ts';
+import { type ExperimentLine, experimentParts } from './experiment.ts';
+
+const LABEL_WIDTH = 16;
+/** The columns left for text, out of 80, after the report's label and margin. */
+const ROOM = 61;
+const GAP = '   ';
+const CONTINUED = '  ';
+/** Longer source lines are truncated, since their beginning is enough to recognize them. */
+const MAX_TEXT_WIDTH = 100;
+
+export function formatExperiment(failure: Failure, style: Style, isVerbose = false): string[] {
+  return experimentParts(failure, !isVerbose).flatMap(({ label, lines, notes }) => {
+    const sentences = notes.flatMap((note) => packLines(english(note).split(' '), ' ', ROOM));
+    return [...formatLines(lines, style, isVerbose), ...sentences].map(
+      (text, at) => style.dim(padEnd(at === 0 ? english(label) : '', LABEL_WIDTH)) + text,
+    );
+  });
+}
+
+/**
+ * Prints each text followed by its place. The places of short texts are aligned in a column. Any other text is wrapped,
+ * with its place on the last row if it fits there, or else below.
+ */
+function formatLines(lines: readonly ExperimentLine[], style: Style, isVerbose: boolean): string[] {
+  const plain = lines.map(({ text, place }) => ({
+    text: isVerbose ? sanitizeLine(text) : truncate(sanitizeLine(text), MAX_TEXT_WIDTH),
+    place: sanitizeLine(english(place)),
+  }));
+  const fits = (width: number, place: string) => width + GAP.length + displayWidth(place) <= ROOM;
+  const short = plain.filter(({ text, place }) => fits(displayWidth(text), place));
+  const aligned = Math.max(0, ...short.map(({ text }) => displayWidth(text)));
+
+  return plain.flatMap(({ text, place }) => {
+    if (fits(aligned, place) && displayWidth(text) <= aligned)
+      return style.bold(padEnd(text, aligned)) + GAP + style.dim(place);
+
+    const rows = packLines(text.split(' '), ' ', ROOM - CONTINUED.length).map(
+      (row, at) => (at === 0 ? '' : CONTINUED) + style.bold(row),
+    );
+
+    return fits(displayWidth(rows.at(-1)!), place)
+      ? rows.with(-1, rows.at(-1) + GAP + style.dim(place))
+      : [...rows, CONTINUED + style.dim(place)];
+  });
+}

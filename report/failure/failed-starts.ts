@@ -1,0 +1,20 @@
+/** Detects scenarios whose cluster failed to start for the same reason, so that the failure is printed only once. */
+
+import { getOrCreate } from '../../core/base/util/maps.ts';
+import { errorInOutput } from '../diagnosis/error-text.ts';
+import type { ScenarioReport } from '../reporter.ts';
+
+export class FailedStarts {
+  private readonly firstByReason = new Map<string, ScenarioReport>();
+
+  /** Returns the earlier scenario whose cluster failed to start for the same reason, if there is one. */
+  earlierLike(scenario: ScenarioReport): ScenarioReport | undefined {
+    const { failure, steps, file, name } = scenario;
+    if (!failure || !steps.some(({ setup, passed }) => setup && !passed)) return undefined;
+    const { message, actual = '', daemons, causes } = failure;
+    const error = errorInOutput(actual, 0)?.message ?? actual;
+    const reason = JSON.stringify([message, error, daemons?.broken, causes.at(-1)?.place]);
+    const first = getOrCreate(this.firstByReason, reason, () => scenario);
+    return first.file === file && first.name === name ? undefined : first;
+  }
+}

@@ -1,0 +1,82 @@
+/** Describes the broken daemons for a failure report: their states or how they exited, and their errors. */
+
+import { concat, english, msg, type Text, term } from '../../../core/base/errors/message.ts';
+import { groupBy, unique } from '../../../core/base/util/lists.ts';
+import { omit } from '../../../core/base/util/records.ts';
+import type { BrokenDaemon, DaemonEnding, SignalSender } from '../../../core/result/failure.ts';
+import type { Priority, ReportFact } from './fact.ts';
+import { eachRoleOn, roleOn } from './wording.ts';
+
+/** Errors are cut at different points, so only their beginnings are compared. */
+const SHAPE_LENGTH = 60;
+const POWERED_OFF = 'powered off';
+
+/** Returns one fact for all daemons with the same role and description. Steps in `file` are cited by line only. */
+export function daemonFacts(broken: readonly BrokenDaemon[], file: string): ReportFact[] {
+  // A powered-off host is reported once, without a role, however many daemons it has.
+  const roleOf = ({ role, state }: BrokenDaemon) => (state === POWERED_OFF ? '' : role);
+  const keyOf = (daemon: BrokenDaemon) => `${roleOf(daemon)} ${english(describe(daemon, file))}`;
+
+  return groupBy(broken, keyOf).map((alike) => {
+    const first = alike[0]!;
+    const hosts = unique(alike.map(({ host }) => host));
+    const text =
+      first.state === POWERED_OFF && hosts.length > 1
+        ? msg`[report-are-off] ${roleOn('', hosts)} are powered off`
+        : concat`${eachRoleOn(roleOf(first), hosts)} ${describe(first, file)}`;
+
+    // An echo repeats an earlier daemon's error, apart from paths and ids, as when several die of one cause. It ranks
+    // lower, and its gist omits the error.
+    const earlier = broken.slice(0, broken.indexOf(first));
+    const isEcho =
+      first.error && earlier.some(({ error }) => error && shapeOf(error) === shapeOf(first.error!));
+
+    return {
+      kind: 'daemon',
+      priority: isEcho ? 'medium' : priorityOf(first),
+      text,
+      gist: isEcho
+        ? english(
+            concat`${eachRoleOn(first.role, hosts)} ${describe(omit(first, ['error']), file)}`,
+          )
+        : undefined,
+    };
+  });
+}
+
+function shapeOf(error: string): string {
+  return error.replace(/\S*[\d/]\S*/g, '').slice(0, SHAPE_LENGTH);
+}
+
+/** Ranks errors and unplanned exits above daemons that the scenario stopped, which its author already knows about. */
+function priorityOf({ error, ending, hasDefect }: BrokenDaemon): Priority {
+  const isUnplanned = ending && (ending.signal === undefined || ending.sender?.daemon);
+  return error || hasDefect || isUnplanned ? 'high' : 'medium';
+}
+
+function describe({ state, error, ending }: BrokenDaemon, file: string): Text {
+  const condition = ending ? describeEnding(ending, file) : msg`[report-is] is ${term(state)}`;
+  return error === undefined || state === POWERED_OFF ? condition : concat`${condition}: ${error}`;
+}
+
+export function describeEnding({ code, signal, sender = {} }: DaemonEnding, file = ''): Text {
+  if (!signal) return msg`[report-exited] exited with status ${code}`;
+  if (signal === 'POWER') return msg`[report-lost-power] died in a power failure`;
+  const agent = describeSender(sender, file);
+  if (signal === 'KILL') return msg`[report-killed] was killed by ${agent ?? 'SIGKILL'}`;
+  if (signal === 'TERM') return msg`[report-stopped] was stopped by ${agent ?? 'SIGTERM'}`;
+  const ended = msg`[report-signalled] was ended by SIG${signal}`;
+  return agent ? msg`[report-signal-from] ${ended} from ${agent}` : ended;
+}
+
+function describeSender({ command, daemon, step }: SignalSender, file: string): Text | undefined {
+  const place =
+    step &&
+    (step.file === file ? msg`[report-line] line ${step.line}` : `${step.file}:${step.line}`);
+  const owner = daemon ? roleOn(daemon.role, [daemon.host]) : place;
+  if (command === undefined) return owner;
+  if (owner === undefined) return `\`${command}\``;
+  return daemon
+    ? msg`[report-which-ran] ${owner}, which ran \`${command}\``
+    : msg`[report-command-in] \`${command}\` in ${owner}`;
+}

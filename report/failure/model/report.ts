@@ -1,0 +1,57 @@
+/** Builds the report of a failure. It is pure, so the stored failures of earlier releases get one too. */
+
+import { english, mapText, msg } from '../../../core/base/errors/message.ts';
+import { ADDRESS_IN_TEXT } from '../../../core/base/util/host-names.ts';
+import { hasToken } from '../../../core/base/util/tokens.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import { adviceFacts } from './advice.ts';
+import { checkFacts } from './check.ts';
+import { errorFacts } from './errors.ts';
+import { type FactKind, type FailureReport, mapFacts, type ReportFact } from './fact.ts';
+import { nowFacts } from './now.ts';
+import { timelineFacts } from './timeline.ts';
+import { waitFacts } from './waits.ts';
+import { joinNotes } from './wording.ts';
+
+export type FailedRun = Pick<ScenarioResult, 'steps' | 'realProcesses'>;
+
+/** Java prints an address as `m1/192.168.0.2`, or as `/192.168.0.2`. */
+const JAVA_ADDRESS = new RegExp(`(?:[\\w.-]*/)?(${ADDRESS_IN_TEXT.source})`, 'g');
+/** The kinds of facts that may quote program output, which must not be altered. */
+const QUOTING_KINDS: readonly FactKind[] = ['daemon', 'condition', 'call', 'error', 'event'];
+const MAX_NAMED_ADDRESSES = 3;
+
+export function failureReport(failure: Failure, run: FailedRun = { steps: [] }): FailureReport {
+  const report: FailureReport = {
+    ...checkFacts(failure, run.steps),
+    waited: waitFacts(failure),
+    now: nowFacts(failure, run.realProcesses?.members ?? []),
+    ...errorFacts(failure),
+    ...timelineFacts(failure, run.steps),
+    next: adviceFacts(failure),
+  };
+  const hosts = new Map(failure.addresses?.map(({ address, host }) => [address, host]));
+  return mapFacts(report, (fact) => withHostNames(fact, hosts));
+}
+
+/**
+ * Explains the IP addresses in a fact. In a timeout, host names replace them. Quoted output stays as it is, and gets a
+ * note such as `(192.168.0.2 is m1)` unless it already names the host.
+ */
+function withHostNames(fact: ReportFact, hosts: ReadonlyMap<string, string>): ReportFact {
+  const { kind, text, note, effects } = fact;
+  if (effects) return { ...fact, effects: effects.map((effect) => withHostNames(effect, hosts)) };
+  if (kind === 'timeout') {
+    const name = (whole: string, address: string) => hosts.get(address) ?? whole;
+    return { ...fact, text: mapText(text, (part) => part.replace(JAVA_ADDRESS, name)) };
+  }
+  if (!QUOTING_KINDS.includes(kind)) return fact;
+
+  const words = english(text).replaceAll('/', ' ');
+  const names = [...hosts]
+    .filter(([address, host]) => hasToken(words, address) && !hasToken(words, host))
+    .slice(0, MAX_NAMED_ADDRESSES)
+    .map(([address, host]) => msg`[report-address] (${address} is ${host})`);
+  return { ...fact, note: joinNotes(note, ...names) };
+}

@@ -1,0 +1,113 @@
+/** The default form of a failure, which fits one screen. `failure.ts` has the whole report, for `-v` and for files. */
+
+import { english } from '../../core/base/errors/message.ts';
+import { compact } from '../../core/base/util/lists.ts';
+import type { Failure } from '../../core/result/failure.ts';
+import type { ScenarioReport } from '../reporter.ts';
+import { formatExcerpt } from '../text/excerpt.ts';
+import { fitLines } from '../text/fit.ts';
+import type { Style } from '../text/style.ts';
+import { formatExperiment } from './experiment-lines.ts';
+import { factLines, labelOf } from './fact-lines.ts';
+import { type FailureOptions, failureTitle } from './failure.ts';
+import { fitReport, MAX_SENTENCE_HEIGHT } from './fit-report.ts';
+import { markedPlace } from './interrupted-steps.ts';
+import { type FailureReport, type ReportFact, SECTIONS, withEffects } from './model/fact.ts';
+import { failureReport } from './model/report.ts';
+import {
+  clip,
+  fits,
+  heightOf,
+  INDENT,
+  type LabelledRow,
+  labelled,
+  SCREEN_COLUMNS,
+} from './screen.ts';
+
+/** Rows for the failure on a 24-row screen. The rest is for replay results, the next command, verdict and prompt. */
+const HEIGHT = 16;
+/** The height with `--why`, whose result needs extra rows and is more useful than the events that it displaces. */
+const HEIGHT_BEFORE_EXPERIMENT = 13;
+const CUT_HEIGHT = 2;
+
+/** Formats the part of a failure that is known before any replay. {@link drawShortEnd} formats the rest. */
+export function drawShortFailure(
+  scenario: ScenarioReport,
+  options: FailureOptions & { readonly awaitsExperiment?: boolean },
+): string[] {
+  const { failure } = scenario;
+  if (!failure) return [];
+
+  const { style, columns = SCREEN_COLUMNS } = options;
+  const { at, remark } = markedPlace(failure);
+  const source = options.readFile(at.file);
+  const format = { style, columns: columns - INDENT.length, remark, linesBefore: 0 };
+  const excerpt = source === undefined ? [] : formatExcerpt(source, at, format);
+
+  // A check's own description may end with advice, so it gets more rows before it is cut.
+  const mayAdvise = isInOwnWords(scenario, failure);
+  const isWhole = mayAdvise && fits([failure.message], MAX_SENTENCE_HEIGHT);
+  const message = style.bold(isWhole ? failure.message : clip(failure.message, CUT_HEIGHT));
+  const head = [
+    failureTitle(scenario, failure, style, excerpt.length === 0),
+    ...[...excerpt, message].map((line) => INDENT + line),
+  ];
+  const whole = failureReport(failure, scenario);
+  const report = { ...withoutMarked(whole, failure, excerpt[0] ?? ''), next: [] };
+
+  // `drawShortEnd` prints the advice. Here it is only measured, to reserve its rows.
+  const advice = adviceLines(
+    whole.next.filter(({ kind }) => kind !== 'later'),
+    style,
+  );
+  const height =
+    (options.awaitsExperiment ? HEIGHT_BEFORE_EXPERIMENT : HEIGHT) -
+    fitLines(head, SCREEN_COLUMNS).length -
+    heightOf(advice);
+
+  const shown = fitReport(report, { height, style, file: at.file, mayAdvise });
+  const rows = SECTIONS.map(
+    (section): LabelledRow => [
+      labelOf(section),
+      withEffects(report[section]).flatMap((fact) => shown.get(fact) ?? []),
+    ],
+  );
+  return [...head, ...labelled(rows, style)];
+}
+
+/** What further runs have shown, the advice, and the one command to type next. */
+export function drawShortEnd(failure: Failure, style: Style): string[] {
+  const { whyCommand, replay } = failure;
+  const findsCause = failure.exit === 1 && whyCommand !== undefined;
+  const command = findsCause
+    ? [whyCommand, style.dim('reruns the scenario to find the cause; -v shows the full report')]
+    : compact([replay && `${replay} -v`]);
+  const next = [...adviceLines(failureReport(failure).next, style), ...command];
+  return [
+    ...formatExperiment(failure, style).map((line) => INDENT + line),
+    ...labelled([['next', next]], style),
+  ];
+}
+
+/** Advice is never shortened, since half of it is of no use. */
+function adviceLines(facts: readonly ReportFact[], style: Style): string[] {
+  return facts.flatMap((fact) => factLines(fact, { style }));
+}
+
+/** Drops the expected result if the marked line of the source excerpt already shows it. */
+function withoutMarked(
+  report: FailureReport,
+  { comparable }: Failure,
+  markedLine: string,
+): FailureReport {
+  const bare = (text: string) => text.replace(/[\s{}:"']/g, '');
+  const isNews = ({ text }: ReportFact) =>
+    comparable || !bare(markedLine).includes(bare(english(text)));
+  return { ...report, expected: report.expected.filter(isNews) };
+}
+
+/** Whether the failure text is a check's own description, rather than command output or a list of daemons. */
+function isInOwnWords({ steps }: ScenarioReport, { step, violations = [] }: Failure): boolean {
+  const failed = steps.findLast(({ path, passed }) => path === step && !passed);
+  return !failed?.commands.length && violations.length <= 1;
+}

@@ -1,0 +1,290 @@
+/**
+ * Removes secrets, and values that the simulation ignores, from the files embedded in a shareable HTML page. File names
+ * and line numbers are preserved. Steps and the text that they quote are unchanged, since the page shows them anyway.
+ */
+
+import { dirname, posix, resolve } from 'node:path';
+import { displayPath } from '../../core/base/util/paths.ts';
+import { mapValues } from '../../core/base/util/records.ts';
+import type { MapNode, ScalarNode, SourceNode } from '../../core/plugin/values/source.ts';
+import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
+import type { LoadedFiles } from '../../core/scenario/load-files.ts';
+import { asList, entryOf } from '../../core/scenario/validate/shape.ts';
+import type { IncludeReader } from '../../core/stdlib/formats/hadoop-xml.ts';
+import { ConfFileRedactor } from './redacted-files.ts';
+import type { SecretMask } from './secret-mask.ts';
+import { isSecretName, Secrets } from './secrets.ts';
+import { redactXml } from './xml.ts';
+import { type ConfRedactor, YamlFile } from './yaml.ts';
+
+export interface RedactedSources {
+  /** File name -> contents. Files that no scenario needs are omitted. */
+  readonly files: ReadonlyMap<string, string>;
+  /** Whether anything was removed that a run could observe, for example by printing a file. */
+  readonly isChanged: boolean;
+  /** The `--param` values that go with `files`. */
+  readonly params?: Readonly<Record<string, string>>;
+  /** Masks other files that the page shows. Set by `redactForPage`. */
+  readonly mask?: SecretMask;
+  /** Returns a copy of `result`, which came from the original files, with the removed text redacted. */
+  redact<T>(result: T): T;
+}
+
+export interface RedactOptions {
+  /** The folder that the names of the files are relative to. */
+  readonly cwd?: string;
+  /** Limits the output to these files. Secrets that also appear in other files are kept, so that logins work. */
+  readonly only?: readonly string[];
+  /** The mask that has already been applied to the results passed to `redact`. */
+  readonly mask?: SecretMask;
+}
+
+const OUR_KEYS = ['timeline', 'hosts', 'cluster', 'extends', 'steps'];
+/** XML files that no plugin declares are treated like this file. */
+const ANY_SITE_FILE = 'core-site.xml';
+const PLACEHOLDER = '${{';
+const COMMENTED_OUT = /^\s*#\s*((?:export )?[\w.-]+=.*)/;
+/** Shorter texts would match by chance. */
+const MIN_REDACTED_LENGTH = 4;
+
+/** Like `redactSources`, but also replaces the passwords that steps and parameters quote. */
+export function redactForPage(
+  loaded: LoadedFiles,
+  mask: SecretMask,
+  cwd?: string,
+): RedactedSources {
+  const redacted = redactSources(loaded, { cwd, mask });
+  const files = mask.inReplayedFiles(redacted.files);
+  const given = givenParams(loaded.loaded);
+  const params = mapValues(given, (value) => mask.inReplayedFile(value));
+  const isMasked =
+    [...files].some(([name, text]) => text !== redacted.files.get(name)) ||
+    Object.keys(given).some((name) => params[name] !== given[name]);
+  return { ...redacted, files, params, mask, isChanged: redacted.isChanged || isMasked };
+}
+
+function givenParams(loaded: LoadedFiles['loaded']): Record<string, string> {
+  return Object.assign({}, ...loaded.map((item) => ('cluster' in item ? item.model.params : {})));
+}
+
+/**
+ * Sorts the loaded files into configuration files (`confNames`: path -> name under `conf:`) and Quorate's YAML files,
+ * and redacts each in its format. Other files are omitted. The text that will be published unchanged (`steps` and
+ * `unredacted`) is collected first, because a credential that it quotes must stay in the configuration too.
+ */
+export function redactSources(
+  { loaded, sources }: LoadedFiles,
+  { cwd = process.cwd(), only, mask }: RedactOptions = {},
+): RedactedSources {
+  const clusters = [...new Set(loaded.map((item) => ('cluster' in item ? item.cluster : item)))];
+  const confNames = new Map(clusters.flatMap((cluster) => confFilesOf(cluster, sources, cwd)));
+  const used = new Set(clusters.flatMap(({ root }) => root.entries.map(({ keyAt }) => keyAt.file)));
+  const yamlFiles = new Map<string, YamlFile>();
+  for (const [path, text] of sources) {
+    if (confNames.has(path)) continue;
+    // An XML file that is not listed under any `conf:` must have been loaded by an `xi:include`.
+    if (/^\s*</.test(text)) confNames.set(path, ANY_SITE_FILE);
+    else {
+      // Skip the YAML files of other tools, which the loader opens when it scans a folder.
+      const file = new YamlFile(text);
+      if (OUR_KEYS.some((key) => file.has(key)) || used.has(path) || isSchema(path, clusters))
+        yamlFiles.set(path, file);
+    }
+  }
+
+  const unredacted = [...sources].flatMap(([path, text]) =>
+    only && !only.includes(path) ? text : [],
+  );
+
+  // A password in a matrix or a parameter reaches the steps too, and must still match the configuration.
+  const values = loaded.flatMap((item) =>
+    'cluster' in item ? Object.entries({ ...item.model.cell, ...item.model.params }) : [],
+  );
+  const steps = [
+    ...[...yamlFiles.values()].flatMap(({ otherValues }) => otherValues),
+    ...values.filter(([, value]) => mask?.secrets.has(value)).map((pair) => pair.join('=')),
+  ].join('\n');
+  const hasExercise = loaded.some((item) => 'cluster' in item && item.model.exercise);
+  const sourceRedactor = new SourceRedactor(clusters, steps, unredacted.join('\n'), hasExercise);
+
+  const includeBeside =
+    (from: string): IncludeReader =>
+    (href) => {
+      const path = displayPath(cwd, resolve(cwd, dirname(from), href));
+      const text = sources.get(path);
+      return text === undefined ? undefined : { text, include: includeBeside(path) };
+    };
+
+  const files = new Map<string, string>();
+  for (const [path, text] of sources) {
+    if (only && !only.includes(path)) continue;
+    const name = confNames.get(path);
+    const redacted = name
+      ? sourceRedactor.redactText(name, text, includeBeside(path))
+      : yamlFiles.get(path)?.redact(sourceRedactor);
+    if (redacted !== undefined) files.set(path, redacted);
+  }
+
+  const replacements = [...sourceRedactor.replacements].map(
+    ([text, by]) => [mask?.inData(text) ?? text, by] as const,
+  );
+  const redact = redactor(new Map(replacements), [...files.values()].join('\n'));
+  return { files, isChanged: sourceRedactor.isChanged, redact };
+}
+
+function isSchema(path: string, clusters: readonly LoadedCluster[]): boolean {
+  return clusters.some(({ registry }) =>
+    [...registry.configurationFiles.values()].some(
+      ({ definition: { schema } }) =>
+        typeof schema === 'string' && posix.basename(schema) === posix.basename(path),
+    ),
+  );
+}
+
+/** Returns the path of each file that a `conf:` refers to, with its name under `conf:`. */
+function confFilesOf(
+  { root, registry }: LoadedCluster,
+  sources: ReadonlyMap<string, string>,
+  cwd: string,
+): [path: string, name: string][] {
+  const entriesOf = (node: SourceNode | undefined) => (node?.kind === 'map' ? node.entries : []);
+  const pathOf = ({ at, text }: ScalarNode) => resolve(cwd, dirname(at.file), text);
+  const hosts = entriesOf(entryOf(root, 'hosts')?.value).map(({ value }) => value);
+  const layers = [root, ...hosts]
+    .filter((node): node is MapNode => node.kind === 'map')
+    .flatMap((map) => entryOf(map, 'conf') ?? [])
+    .flatMap(({ value }) => asList(value));
+
+  const inDirectory = (directory: ScalarNode) =>
+    [...sources.keys()].filter(
+      (path) =>
+        registry.configurationFiles.has(posix.basename(path)) &&
+        resolve(cwd, path).startsWith(pathOf(directory)),
+    );
+
+  return layers.flatMap((layer): [string, string][] =>
+    layer.kind === 'scalar'
+      ? inDirectory(layer).map((path) => [path, posix.basename(path)])
+      : entriesOf(layer).flatMap(({ key, value }) =>
+          asList(value)
+            .filter((node) => node.kind === 'scalar')
+            .map((node): [string, string] => [displayPath(cwd, pathOf(node)), key]),
+        ),
+  );
+}
+
+class SourceRedactor implements ConfRedactor {
+  isChanged = false;
+  private readonly secrets: Secrets;
+  private readonly files: ConfFileRedactor;
+  private readonly quotedLines: ReadonlySet<string>;
+  /** Maps each removed value or line to its replacement. */
+  private readonly removed = new Map<string, string>();
+
+  /** @param hasExercise if true, a misspelt key keeps its value, since the student may have to fix the spelling */
+  constructor(
+    clusters: readonly LoadedCluster[],
+    steps: string,
+    unredacted: string,
+    private readonly hasExercise: boolean,
+  ) {
+    this.secrets = new Secrets(steps, unredacted);
+    this.files = new ConfFileRedactor(clusters, this.secrets, steps);
+    this.quotedLines = new Set(steps.split('\n').map((line) => line.trim()));
+  }
+
+  get replacements(): ReadonlyMap<string, string> {
+    return new Map([...this.removed, ...this.secrets.placeholders]);
+  }
+
+  redactValue(file: string | undefined, key: string, value: string): string {
+    if (this.keeps(value) && !isSecretName(key)) return value;
+    if (value.includes(PLACEHOLDER)) return value;
+    const meant = (this.hasExercise && file && this.files.intendedKey(file, key)) || key;
+    const redacted = this.files.redactValue(file, meant, value);
+    if (redacted === value) return value;
+    this.isChanged = true;
+    this.removed.set(value.trim(), redacted.trim());
+    return redacted;
+  }
+
+  redactText(file: string, text: string, include: IncludeReader = () => undefined): string {
+    const format = this.files.formatOf(file);
+    const redacted =
+      format === 'hadoop-xml' || (!format && /^\s*<.*<property\b/s.test(text))
+        ? redactXml(text, {
+            redactValue: (key, value) =>
+              this.redactValue(format ? file : ANY_SITE_FILE, key, value),
+            keeps: (written) => this.keeps(written),
+            include,
+          })
+        : this.redactLines(file, text);
+    if (redacted === text) return text;
+
+    this.isChanged = true;
+    const [before, after] = [text.split('\n'), redacted.split('\n')];
+    const keptLines = new Set(after);
+    for (const [at, line] of before.entries()) {
+      const replacement = before.length === after.length ? after[at]!.trim() : '';
+      if (!keptLines.has(line)) this.removed.set(line.trim(), replacement);
+    }
+    return redacted;
+  }
+
+  /**
+   * Redacts a file that is not XML, and then restores two kinds of line: those that `keeps` protects, and commented-out
+   * settings that would need no redaction if they were active. Lines are paired by position, so nothing is restored if
+   * their number has changed.
+   */
+  private redactLines(file: string, text: string): string {
+    const redact = (lines: string) =>
+      this.files.redactText(file, lines, (key, value) => this.redactValue(file, key, value));
+    const [before, after] = [text.split('\n'), redact(text).split('\n')];
+    if (before.length !== after.length) return after.join('\n');
+    const hasSettings = this.files.formatOf(file) === 'properties' || /\.(sh|env)$/.test(file);
+    const mayStay = (line: string) => {
+      const [, setting] = (hasSettings && COMMENTED_OUT.exec(line)) || [];
+      return this.keeps(line) || (setting !== undefined && redact(setting) === setting);
+    };
+    return before
+      .map((line, at) => (line !== after[at] && mayStay(line) ? line : after[at]))
+      .join('\n');
+  }
+
+  /** Whether the text must stay unchanged: every line is blank, is quoted by a step, or contains `${{`. */
+  private keeps(written: string): boolean {
+    const isKept = (line: string) =>
+      line.trim() === '' || this.quotedLines.has(line.trim()) || line.includes(PLACEHOLDER);
+    return written.split('\n').every(isKept);
+  }
+}
+
+/**
+ * Creates the `redact` function. Single-word strings are not redacted, since they are names and states.
+ *
+ * Texts that still occur in `kept`, the published files, are left alone. Longer texts are tried first, so that a
+ * shorter one cannot replace only their beginning.
+ */
+function redactor(
+  replacements: ReadonlyMap<string, string>,
+  kept: string,
+): RedactedSources['redact'] {
+  const removed = [...replacements.keys()]
+    .filter((text) => text.length >= MIN_REDACTED_LENGTH && !kept.includes(text))
+    .sort((a, b) => b.length - a.length)
+    .map((text) => text.replace(/[^\w ]/g, (sign) => (sign < '\x7f' ? `\\${sign}` : sign)));
+  if (removed.length === 0) return (result) => result;
+  const pattern = new RegExp(`(?<!\\w)(?:${removed.join('|')})(?!\\w)`, 'g');
+
+  const copy = (value: unknown): unknown => {
+    if (typeof value === 'string')
+      return /[\s=]/.test(value)
+        ? value.replace(pattern, (text) => replacements.get(text)!)
+        : value;
+    if (Array.isArray(value)) return value.map(copy);
+    if (value === null || typeof value !== 'object') return value;
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, copy(item)]));
+  };
+
+  return <T>(result: T) => copy(result) as T;
+}

@@ -1,0 +1,73 @@
+/** Removes the values that the simulation ignores from a Hadoop XML file, preserving line numbers. */
+
+import { parseXml, XmlElement, type XmlNode } from '@rgrove/parse-xml';
+import {
+  escapeXml,
+  type IncludeReader,
+  readHadoopXml,
+  writeHadoopXml,
+} from '../../core/stdlib/formats/hadoop-xml.ts';
+import { applyEdits, keepOnlyNewlines, type TextEdit } from './text-edits.ts';
+
+export interface XmlRedactor {
+  redactValue(key: string, value: string): string;
+  /** Whether a comment, description or value may stay as it is written. */
+  keeps(written: string): boolean;
+  readonly include: IncludeReader;
+}
+
+const PARTS = ['name', 'value', 'final'];
+/** Entities and attributes can hold values anywhere, so a file that uses them is regenerated instead of edited. */
+const UNUSUAL_SYNTAX = /<!DOCTYPE|<property\s+\w/;
+const COMMENTED_OUT = /^<!--\s*(<property>.*<\/property>)\s*-->$/s;
+
+export function redactXml(text: string, redactor: XmlRedactor): string {
+  if (UNUSUAL_SYNTAX.test(text) || 'failure' in readHadoopXml(text)) return rewrite(text, redactor);
+
+  const written = ({ start, end }: XmlNode) => text.slice(start, end);
+  const visit = (node: XmlNode, parent?: XmlElement): TextEdit[] => {
+    const { start, end } = node;
+
+    // Comments, stray text and elements such as `<description>` are either kept whole or blanked.
+    if (!(node instanceof XmlElement) || (parent?.name === 'property' && !isPart(node))) {
+      const isKept = /^(\s*$|<\?xml)/.test(written(node)) || mayStay(written(node), redactor);
+      return isKept ? [] : [{ start, end, text: keepOnlyNewlines(written(node)) }];
+    }
+    if (parent?.name !== 'property') return node.children.flatMap((child) => visit(child, node));
+
+    // The node is a property's `<name>`, `<value>` or `<final>`. It is rewritten if its value is redacted, and also to
+    // drop a comment inside it.
+    const key = parent.children.filter(isPart).findLast(({ name }) => name === 'name')?.text ?? '';
+    const isValue = node.name === 'value' && !redactor.keeps(written(node));
+    const value = isValue ? redactor.redactValue(key.trim(), node.text) : node.text;
+    if (value === node.text && node.children.length <= 1 && !written(node).includes('<!--'))
+      return [];
+
+    const padding = keepOnlyNewlines(written(node)).slice(keepOnlyNewlines(value).length);
+    return [{ start, end, text: `<${node.name}>${escapeXml(value)}</${node.name}>${padding}` }];
+  };
+
+  const document = parseXml(text, { includeOffsets: true, preserveComments: true });
+  const edits = document.children.flatMap((node) => visit(node));
+  return applyEdits(text, edits);
+}
+
+function isPart(node: XmlNode): node is XmlElement {
+  return node instanceof XmlElement && PARTS.includes(node.name);
+}
+
+/** Whether the text may stay unchanged. A harmless commented-out property stays, as an exercise may uncomment it. */
+function mayStay(written: string, redactor: XmlRedactor): boolean {
+  const [, properties] = COMMENTED_OUT.exec(written) ?? [];
+  const enabled = `<configuration>${properties}</configuration>`;
+  return redactor.keeps(written) || (!!properties && redactXml(enabled, redactor) === enabled);
+}
+
+/** Regenerates the file from its properties, which loses the line numbers. An unreadable file loses all properties. */
+function rewrite(text: string, { include, redactValue }: XmlRedactor): string {
+  const read = readHadoopXml(text, include);
+  const properties = 'failure' in read ? [] : read.properties;
+  return writeHadoopXml(
+    properties.map(({ name, value = '', final }) => [name, redactValue(name, value), final]),
+  );
+}

@@ -1,0 +1,105 @@
+/** The job's summary page in GitHub Actions: a table of scenarios, followed by failures. */
+
+import { english } from '../../core/base/errors/message.ts';
+import { drawFailure } from '../failure/failure.ts';
+import { checkNotes, outcomeOf, placedText, summarizeFailure } from '../outcome.ts';
+import type { ReporterOptions, RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
+import { formatAssumptions } from '../summary/assumptions.ts';
+import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
+import { formatSubstitutions } from '../summary/substituted-releases.ts';
+import { formatOutcomeCounts } from '../summary/totals.ts';
+import { withoutControls } from '../text/clean.ts';
+import { plainFormat, styleFor } from '../text/style.ts';
+import { humanDuration } from '../text/units.ts';
+
+/** Stays well below GitHub's one-megabyte limit for the summary page. */
+const MAX_CHARACTERS = 200_000;
+/** Maximum number of rows for passed scenarios. Scenarios that did not pass are always shown. */
+const MAX_PASSED_ROWS = 100;
+
+export function summaryMarkdown(
+  summary: RunSummary,
+  info: RunInfo,
+  { readFile }: Pick<ReporterOptions, 'readFile'>,
+): string {
+  const { scenarios, problems, errors } = summary;
+  const counts = formatOutcomeCounts(summary, styleFor(false)).join(', ');
+  const head = `### Quorate: ${counts || verdict(summary, info)}`;
+  const parts = [head, ''];
+  if (scenarios.length > 0) parts.push(table(scenarios).join('\n'), '');
+  for (const scenario of scenarios) if (scenario.failure) parts.push(details(scenario, readFile));
+
+  for (const { at, message, code } of problems) {
+    parts.push(`- \`${at.file}:${at.line}:${at.column}\` ${inline(message)} (\`${code}\`)`);
+  }
+
+  for (const { message, cure } of errors) parts.push(`- ${inline(message)}. ${inline(cure)}`);
+  const page = `${parts.join('\n').trimEnd()}\n\n`;
+  if (page.length <= MAX_CHARACTERS) return page;
+
+  const cut = page.slice(0, MAX_CHARACTERS);
+  // An odd number of fences means that the cut fell inside a code block, which must be closed.
+  const open = (cut.match(/^````$/gm) ?? []).length % 2 === 0 ? '' : '\n````\n';
+  return `${cut}${open}\n\n… See the log for the rest.\n\n`;
+}
+
+function verdict({ passed }: RunSummary, { mode }: RunInfo): string {
+  if (mode === 'validate') return passed ? 'no problems' : 'problems';
+  return 'no scenarios ran';
+}
+
+function table(scenarios: readonly ScenarioReport[]): string[] {
+  // Only passes without any remark may be hidden.
+  const passed = scenarios.filter(
+    (scenario) =>
+      scenario.passed &&
+      !scenario.caveats &&
+      !scenario.decisiveSyncs &&
+      !scenario.assumptions &&
+      !scenario.substitutedReleases &&
+      checkNotes(scenario).length === 0,
+  );
+
+  const hidden = new Set(passed.slice(MAX_PASSED_ROWS));
+  const shown = scenarios.filter((scenario) => !hidden.has(scenario));
+  const rows = shown.map((scenario) => {
+    const { name, file, seed, virtualTimeMs, wallTimeMs, failure, caveats = [] } = scenario;
+    const remarks = [
+      ...(failure ? [summarizeFailure(failure)] : []),
+      ...formatSubstitutions([scenario]),
+      ...caveats.map(({ text }) => text),
+      ...(scenario.decisiveSyncs ?? []).map(describeDecisiveSync).map(english),
+      ...formatAssumptions([{ ...scenario, caveats: [] }]),
+      ...checkNotes(scenario).map(placedText),
+    ];
+    const cells = [
+      MARKS[outcomeOf(scenario)],
+      [name, ...remarks].map(inline).join('<br>'),
+      `\`${file}\``,
+      String(seed),
+      humanDuration(virtualTimeMs),
+      humanDuration(wallTimeMs),
+    ];
+    return `| ${cells.join(' | ')} |`;
+  });
+
+  const more = hidden.size > 0 ? ['', `And ${hidden.size} more that passed.`] : [];
+  const head = ['| | scenario | file | seed | virtual | real |', '|---|---|---|--:|--:|--:|'];
+  return [...head, ...rows, ...more];
+}
+
+const MARKS = { passed: '✅', failed: '❌', broken: '💥', interrupted: '⏸', skipped: '⏭' } as const;
+
+function details(scenario: ScenarioReport, readFile: ReporterOptions['readFile']): string {
+  const drawn = drawFailure(scenario, plainFormat(readFile));
+  const text = withoutControls(drawn.join('\n')).replaceAll('````', "'''''");
+  const block = ['````', text.trimEnd(), '````'].join('\n');
+  return `<details><summary>${inline(scenario.name)}</summary>\n\n${block}\n\n</details>\n`;
+}
+
+function inline(text: string): string {
+  return withoutControls(text)
+    .replace(/[\r\n]+/g, ' ')
+    .replace(/[&<>]/g, (letter) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;' })[letter]!)
+    .replace(/[\\|*_[\]]/g, '\\$&');
+}

@@ -1,0 +1,153 @@
+/** Reports a sweep of one scenario: the first failure in full, and later failures on one line each. */
+
+import { english } from '../../core/base/errors/message.ts';
+import { groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
+import { isAboutAllRuns, noteKey } from '../../core/scenario/strict.ts';
+import { describeCapped } from '../failure/capped.ts';
+import { checkNotes, formatCaveat, outcomeBadge, placedText } from '../outcome.ts';
+import type { ScenarioReport } from '../reporter.ts';
+import { formatAssumptions, isStopOrder } from '../summary/assumptions.ts';
+import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
+import { formatSubstitutions } from '../summary/substituted-releases.ts';
+import { describeSeed } from '../summary/uptime.ts';
+import type { Style } from '../text/style.ts';
+import { formatNote } from '../text/style.ts';
+import { humanDuration, pluralize } from '../text/units.ts';
+
+/** Maximum number of seeds listed on a line. */
+const MAX_NAMED = 12;
+
+function describeSweepFailure(kind: string, seedCount: string): string {
+  if (kind === 'strict') return `has a check that is vacuous with all ${seedCount}`;
+  return kind === 'sometimes'
+    ? `never satisfies a \`sometimes\` check in ${seedCount}`
+    : `exceeds a limit across ${seedCount}`;
+}
+
+export class SweepSummary {
+  private readonly reports: ScenarioReport[] = [];
+  private readonly failing: ScenarioReport[] = [];
+
+  constructor(private readonly size: number) {}
+
+  /** Returns `first failure` for the failure that should be printed in full. */
+  add(report: ScenarioReport): 'first failure' | 'failure' | 'no failure' {
+    this.reports.push(report);
+    if (report.passed || report.interrupted) return 'no failure';
+    this.failing.push(report);
+    return this.failing.length === 1 ? 'first failure' : 'failure';
+  }
+
+  get complete(): boolean {
+    return this.reports.length === this.size;
+  }
+
+  /** Formats the sweep's verdict, such as ` FAIL  name   fails with 3 of 20 seeds: 4, 9, 17`. */
+  verdict(style: Style, isVerbose = false): string[] {
+    const { reports, failing } = this;
+    const [scenarioReport] = reports;
+    if (!scenarioReport) return [];
+
+    const stopped = reports.filter((report) => report.interrupted).length;
+    // These failures are reported with the last seed, but concern all seeds.
+    const whole = failing.find(({ failureOfSeeds }) => failureOfSeeds !== undefined);
+    const single = failing.filter((report) => report !== whole);
+    const withoutFailure = stopped > 0 ? 'interrupted' : 'passed';
+    const badge = outcomeBadge(failing.length > 0 ? 'failed' : withoutFailure, style);
+    const seedCount = pluralize(reports.length - stopped, 'seed');
+    const outcome =
+      single.length > 0
+        ? `fails with ${single.length} of ${seedCount}: ${listSeeds(single)}`
+        : whole
+          ? describeSweepFailure(whole.failure!.kind, seedCount)
+          : `passes with ${seedCount}`;
+
+    const left = this.size - reports.length + stopped;
+    const rest = left > 0 ? `, ${left} not finished` : '';
+    const result = [outcome + rest, ...formatSubstitutions(reports)].join('   ');
+    const virtual = reports.reduce((sum, { virtualTimeMs }) => sum + virtualTimeMs, 0);
+    const { uptimeRange } = scenarioReport;
+    const uptime = uptimeRange === undefined ? '' : `   uptime ${uptimeRange}`;
+    const facts = style.dim(`${uptime}   ${humanDuration(virtual)} of virtual time`);
+
+    return [
+      ...this.caveats(style),
+      ...this.cappedTimes(style),
+      ...this.decisiveSyncs(style),
+      ...this.checkNotes(style),
+      ...formatAssumptions(reports, isVerbose).map((line) => formatNote(line, style)),
+      `${badge} ${style.bold(scenarioReport.name)}   ${result}${facts}`,
+    ];
+  }
+
+  /** Lists each note about a check once. A note that its subject never existed is shown only if every seed has it. */
+  private checkNotes(style: Style): string[] {
+    const { reports } = this;
+    const all = reports.flatMap((report) =>
+      report.vacuous.filter(({ at }) => at).map((entry) => ({ report, entry })),
+    );
+    const byCheck = groupBy(all, ({ entry }) => noteKey(entry));
+
+    return byCheck.flatMap((group) => {
+      const { entry } = group[0]!;
+      const affected = unique(group.map(({ report }) => report));
+      if (!entry.code && affected.length < reports.length) return [];
+
+      const some = `${affected.length > 1 ? 'seeds' : 'seed'} ${listSeeds(affected)}`;
+      const seeds = isAboutAllRuns(entry.code) ? 'all seeds' : some;
+
+      return checkNotes({ vacuous: [entry] }).map((note) =>
+        formatNote(`${placedText(note)}   ${style.dim(`with ${seeds}`)}`, style),
+      );
+    });
+  }
+
+  private cappedTimes(style: Style): string[] {
+    const all = this.reports.flatMap(({ capped = [] }) => capped);
+    const chosen = uniqueBy(all, ({ programs: _, ...time }) => JSON.stringify(time)).filter(
+      ({ isDefault }) => !isDefault,
+    );
+    return chosen.map((time) => formatNote(english(describeCapped(time)), style));
+  }
+
+  /** Lists each sync property that decided a verdict, with one example seed. Only the first seeds are tested for it. */
+  private decisiveSyncs(style: Style): string[] {
+    const all = this.reports.flatMap(({ seed, decisiveSyncs = [] }) =>
+      decisiveSyncs.map((sync) => ({ seed, sync })),
+    );
+    return uniqueBy(all, ({ sync }) => sync.key).map(({ seed, sync }) =>
+      formatNote(`seed ${seed}: ${english(describeDecisiveSync(sync))}`, style),
+    );
+  }
+
+  /** Lists each caveat once, with the text of its first occurrence and all seeds that hit it. */
+  private caveats(style: Style): string[] {
+    const all = this.reports
+      .flatMap(({ caveats = [] }) => caveats)
+      .filter((caveat) => !isStopOrder(caveat));
+    return uniqueBy(all, ({ name }) => name).map((first) => {
+      const affected = this.reports.filter(({ caveats }) =>
+        caveats?.some(({ name }) => name === first.name),
+      );
+      const seeds = `${affected.length > 1 ? 'seeds' : 'seed'} ${listSeeds(affected)}`;
+      return formatNote(`${formatCaveat(first)}, with ${seeds}`, style);
+    });
+  }
+}
+
+function listSeeds(reports: readonly ScenarioReport[]): string {
+  const seeds = reports.map(({ seed }) => seed);
+  const more = seeds.length > MAX_NAMED ? `, and ${seeds.length - MAX_NAMED} more` : '';
+  return seeds.slice(0, MAX_NAMED).join(', ') + more;
+}
+
+export function formatSeedFailure(report: ScenarioReport, style: Style): string[] {
+  const { failure } = report;
+  if (!failure) return [];
+  const { file, line } = failure.at;
+  const [first = ''] = failure.message.split('\n');
+  return [
+    `   ${style.red('✗')} ${describeSeed(report)}   ${first}   ${style.dim(`${file}:${line}`)}`,
+    `     ${style.dim(failure.replay ?? '')}`.trimEnd(),
+  ];
+}

@@ -1,0 +1,143 @@
+/** Reports whether a matrix variable affects a metric. It does only if the cells' value ranges do not overlap. */
+
+import { joinTexts, msg, type Text } from '../../core/base/errors/message.ts';
+import { groupBy, maxBy } from '../../core/base/util/lists.ts';
+import type { Distribution } from '../../core/scenario/over-seeds.ts';
+
+/**
+ * Above this probability, a difference may be due to chance. Two cells with the same distribution have disjoint ranges
+ * 1 time in 35 with four seeds each, and 1 time in 126 with five.
+ */
+const MAX_CHANCE = 1 / 40;
+
+export interface CellMeasureRange extends Pick<Distribution, 'least' | 'most'> {
+  /** A run has no value, or failed for another reason before its end. */
+  readonly isPartial: boolean;
+}
+
+export interface ComparedCell {
+  readonly cell: Readonly<Record<string, string>>;
+  readonly seeds: number;
+  readonly ranges: ReadonlyMap<string, CellMeasureRange>;
+}
+
+export type CellDifference =
+  | { readonly is: 'none' | 'unknown' }
+  | { readonly is: 'lower'; readonly lowest: string; readonly higher: readonly string[] };
+
+export interface MatrixFinding {
+  readonly measure: string;
+  readonly variable: string;
+  /** The values of the other variables. Empty if the finding holds with all of them. */
+  readonly where: Readonly<Record<string, string>>;
+  readonly difference: CellDifference;
+}
+
+/** Compares the cells that differ in one variable only. */
+export function findDifferences(cells: readonly ComparedCell[], measure: string): MatrixFinding[] {
+  return Object.keys(cells[0]!.cell).flatMap((variable) => {
+    const others = ({ cell: { [variable]: _, ...rest } }: ComparedCell) => rest;
+    const findings = groupBy(cells, (cell) => JSON.stringify(others(cell)))
+      .filter((group) => group.length > 1)
+      .map((group) => {
+        const ranges = group.map(({ cell, ranges }) => ({
+          value: cell[variable]!,
+          range: ranges.get(measure),
+        }));
+        return { measure, variable, where: others(group[0]!), difference: compareRanges(ranges) };
+      });
+    const kinds = groupBy(findings, ({ difference }) => JSON.stringify(difference));
+    return kinds.length === 1 ? { ...findings[0]!, where: {} } : findings;
+  });
+}
+
+/**
+ * Compares the ranges of cells that differ in one variable; `value` is that variable's value. An open end (`isOpen`) is
+ * only a lower bound, so a cell with an open maximum can be higher than another, but never the lowest.
+ * - `lower`: some cells lie entirely above the cell with the smallest maximum, as 5..8 lies above 1..4.
+ * - `none`: every cell has a complete range, and all ranges certainly overlap.
+ * - `unknown`: missing, partial or open values allow neither conclusion.
+ */
+function compareRanges(
+  cells: readonly { readonly value: string; readonly range: CellMeasureRange | undefined }[],
+): CellDifference {
+  const known = cells.flatMap(({ value, range }) =>
+    range && !range.isPartial ? { value, ...range } : [],
+  );
+  const ended = known.filter(({ most }) => !most.isOpen);
+  const lowest = maxBy(ended, ({ most }) => -most.value);
+  const higher = known.filter(({ least }) => lowest && least.value > lowest.most.value);
+  if (lowest && higher.length > 0)
+    return { is: 'lower', lowest: lowest.value, higher: higher.map(({ value }) => value) };
+
+  const reachesAll = ({ least }: CellMeasureRange) =>
+    !least.isOpen && known.every(({ most }) => least.value <= most.value);
+  return { is: known.length === cells.length && known.every(reachesAll) ? 'none' : 'unknown' };
+}
+
+/** The sentences below the table of a matrix. */
+export function describeFindings(
+  cells: readonly ComparedCell[],
+  measures: readonly string[],
+): Text[] {
+  if (measures.length === 0) return [];
+
+  const seeds = Math.min(...cells.map((cell) => cell.seeds));
+  if (seeds === 1)
+    return [
+      msg`[matrix-one-seed] With only one seed, a difference may be due to chance. Compare ranges with \`--seeds 1..10\`.`,
+    ];
+
+  const findings = measures.flatMap((measure) => findDifferences(cells, measure));
+  const alike = groupBy(findings, ({ measure: _, ...finding }) => JSON.stringify(finding));
+  // Every pair of cells and every metric is another opportunity for a chance result, so add up their probabilities.
+  const mayBeChance =
+    chanceOfSeparation(seeds) * pairsIn(cells) * measures.length > MAX_CHANCE &&
+    findings.some(({ difference }) => difference.is === 'lower');
+
+  return [
+    ...alike.map(describeFinding),
+    ...(mayBeChance
+      ? [msg`[matrix-few-seeds] With only ${seeds} seeds, the ranges may differ by chance.`]
+      : []),
+  ];
+}
+
+/** The probability that two cells with the same distribution have disjoint ranges: 2 / C(2 * seeds, seeds). */
+function chanceOfSeparation(seeds: number): number {
+  let chance = 2;
+  for (let drawn = 1; drawn <= seeds; drawn++) chance *= drawn / (seeds + drawn);
+  return chance;
+}
+
+/** The pairs of cells that differ in one variable. */
+function pairsIn(cells: readonly ComparedCell[]): number {
+  const isPair = ({ cell: one }: ComparedCell, { cell: other }: ComparedCell) =>
+    Object.keys(one).filter((variable) => one[variable] !== other[variable]).length === 1;
+  return cells.flatMap((one, at) => cells.slice(0, at).filter((other) => isPair(one, other)))
+    .length;
+}
+
+/** Describes in one sentence a group of findings that differ only in their metric. */
+function describeFinding(alike: readonly MatrixFinding[]): Text {
+  const { variable, where, difference } = alike[0]!;
+  const measures = joinTexts(
+    alike.map(({ measure }) => measure),
+    ', ',
+  );
+
+  const others = Object.entries(where).map((pair) => pair.join(': '));
+  const subject = joinTexts(
+    [measures, ...(others.length > 0 ? [`[${others.join(', ')}]`] : [])],
+    ' ',
+  );
+
+  if (difference.is === 'lower') {
+    const { lowest, higher } = difference;
+    return msg`[matrix-lower] ${subject}: lower with ${variable} ${lowest} than with ${higher.join(', ')}.`;
+  }
+
+  return difference.is === 'none'
+    ? msg`[matrix-same] ${subject}: ${variable} makes no clear difference; the ranges overlap.`
+    : msg`[matrix-unknown] ${subject}: the effect of ${variable} is unknown, because some runs have no final value.`;
+}

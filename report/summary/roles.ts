@@ -1,0 +1,68 @@
+/** Says what runs where, in a line or two: `m1, m2: NameNode   m1 to m4: DataNode   c1: no daemon`. */
+
+import { hostNames } from '../../core/base/util/host-names.ts';
+import { groupBy, unique } from '../../core/base/util/lists.ts';
+import { untunedName } from '../../core/scenario/named-clusters.ts';
+import type { HostRoles } from '../reporter.ts';
+import type { Style } from '../text/style.ts';
+import { packLines } from '../text/width.ts';
+
+const INDENT = '   ';
+const USUAL_COLUMNS = 80;
+/** A longer list of hosts is cut short. */
+const MAX_NAMES = 6;
+
+/** What the built-in clusters change. A test compares it with their files. */
+const TUNING =
+  'syncs closed files to disk, uses shorter timeouts, avoids stale DataNodes, and detects powered-off hosts sooner';
+
+export function formatRoles(
+  hosts: readonly HostRoles[],
+  style: Style,
+  columns = USUAL_COLUMNS,
+): string[] {
+  const { of: shown, domain } = hostNames(hosts.map(({ name }) => name));
+  const hostsOf = (has: (host: HostRoles) => boolean) =>
+    formatHosts(hosts.filter(has).map(({ name }) => shown(name)));
+  const places = unique(hosts.flatMap(({ roles }) => roles)).map((role) => ({
+    role,
+    where: hostsOf(({ roles }) => roles.includes(role)),
+  }));
+
+  const idle = hostsOf(({ roles }) => roles.length === 0);
+  const items = groupBy(
+    idle === '' ? places : [...places, { role: 'no daemon', where: idle }],
+    ({ where }) => where,
+  ).map((group) => `${group[0]!.where}: ${group.map(({ role }) => role).join(', ')}`);
+
+  if (domain !== '') items.push(`(in ${domain})`);
+  return packLines(items, '   ', columns - INDENT.length).map((line) => INDENT + style.dim(line));
+}
+
+/** Warns that a built-in cluster overrides the software's defaults, and names its untuned variant. */
+export function formatTuning(name: string, style: Style, columns = USUAL_COLUMNS): string[] {
+  const words = `${name} is tuned: it ${TUNING};`.split(' ');
+  const advice = `for the defaults, use \`cluster: ${untunedName(name)}\``;
+  const lines = packLines([...words, advice], ' ', columns - INDENT.length);
+  return lines.map((line) => INDENT + style.dim(line));
+}
+
+/** `m1, m2, m3`, `w1 to w40`, or `a, b, c and 9 more`. */
+export function formatHosts(names: readonly string[], maxNames = MAX_NAMES): string {
+  const runs: string[][] = [];
+  for (const name of names) {
+    const last = runs.at(-1);
+    if (last && successorOf(last.at(-1)!) === name) last.push(name);
+    else runs.push([name]);
+  }
+  const parts = runs.flatMap((run) => (run.length > 3 ? [run] : run.map((name) => [name])));
+  const shown = parts
+    .slice(0, maxNames)
+    .map((run) => (run.length > 1 ? `${run[0]} to ${run.at(-1)}` : run[0]));
+  const more = parts.slice(maxNames).flat().length;
+  return shown.join(', ') + (more > 0 ? ` and ${more} more` : '');
+}
+
+function successorOf(name: string): string {
+  return name.replace(/\d+/, (digits) => String(Number(digits) + 1).padStart(digits.length, '0'));
+}

@@ -1,0 +1,56 @@
+/** The notes of a run without `--verbose`: those of one kind share a line. */
+
+import { isMessage } from '../../core/base/errors/message.ts';
+import { groupBy, unique } from '../../core/base/util/lists.ts';
+import { IGNORED_BY_SOME, mapCaveatHosts } from '../../core/result/caveats.ts';
+import type { CaveatResult, VacuousCheck } from '../../core/result/result.ts';
+import { checkNotes, formatCaveat, MAX_LISTED, type Note, runNotes } from '../outcome.ts';
+import type { RunInfo, ScenarioReport } from '../reporter.ts';
+import { isStopOrder } from './assumptions.ts';
+import { formatHosts } from './roles.ts';
+
+export function shortNotes(
+  scenario: ScenarioReport,
+  isNoted: RunInfo['isNotedFor'] = () => false,
+): Note[] {
+  const { vacuous, caveats = [] } = scenario;
+  const placed = vacuous.filter(({ at }) => at !== undefined);
+  const unnoted = caveats.filter((caveat) => !isNoted(caveat, scenario) && !isStopOrder(caveat));
+  return [
+    ...groupBy(placed, ({ code, why, hint }) => `${code} ${why} ${hint}`).map(noteOfChecks),
+    ...groupBy(unnoted, kindOfCaveat).map((same) => ({ text: textOfCaveats(same), at: undefined })),
+    ...runNotes({ ...scenario, vacuous: [], caveats: [], assumptions: [] }, false),
+  ];
+}
+
+function noteOfChecks([first, ...others]: readonly VacuousCheck[]): Note {
+  const places = others.map(({ at }) => `${at?.file}:${at?.line}`);
+  const note = checkNotes({ vacuous: [first!] })[0]!;
+  if (places.length === 0) return note;
+  return { ...note, text: `${note.text} (also at ${unique(places).join(', ')})` };
+}
+
+/** What follows from something that is not modelled, such as `the real daemon may work in another way`. */
+export function consequenceOf({ kind, messages }: CaveatResult) {
+  // `facts[2]` is the second value in `NAME is not modelled: WHAT` (see `describeCaveat`).
+  const consequence = kind === 'not-modelled' ? messages?.text?.facts[2] : undefined;
+  return isMessage(consequence) ? consequence : undefined;
+}
+
+/** The key by which caveats share a line: the code of their consequence. A caveat without one stands alone. */
+function kindOfCaveat(caveat: CaveatResult): string {
+  return consequenceOf(caveat)?.code ?? `${caveat.kind} ${caveat.name}`;
+}
+
+function textOfCaveats(same: readonly CaveatResult[]): string {
+  const first = same[0]!;
+  if (same.length === 1)
+    return formatCaveat(mapCaveatHosts(first, (hosts) => [formatHosts(hosts.toSorted())]));
+  const more = same.length > MAX_LISTED ? ` and ${same.length - MAX_LISTED} more` : '';
+  const names = same.slice(0, MAX_LISTED).map(({ name }) => name);
+  const [consequence, ...others] = unique(same.map((caveat) => consequenceOf(caveat)?.english));
+  const example = others.length > 0 ? `. For ${first.name},` : ':';
+  const extent =
+    kindOfCaveat(first) === IGNORED_BY_SOME ? 'modelled, with exceptions' : 'not modelled';
+  return `${names.join(', ')}${more} are ${extent}${example} ${consequence}`;
+}

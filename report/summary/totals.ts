@@ -1,0 +1,85 @@
+/** The last lines of a text report: number of passed and failed scenarios, and the duration. */
+
+import { uniqueBy } from '../../core/base/util/lists.ts';
+import type { RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
+import type { Style } from '../text/style.ts';
+import { humanDuration, pluralize } from '../text/units.ts';
+import { formatSubstitutions } from './substituted-releases.ts';
+
+export function formatTotals(summary: RunSummary, info: RunInfo, style: Style): string[] {
+  const { scenarios, interrupted } = summary;
+  const parts = formatOutcomeCounts(summary, style);
+  if (scenarios.length + summary.notRun.length === 0)
+    return parts.map((errors) => ` ${errors}; nothing was run`);
+
+  const what = info.seeds ? '      runs' : ' scenarios';
+  const lines = parts.length > 0 ? [`${what}  ${parts.join(', ')}`] : [];
+  if (scenarios.length === 0) return lines;
+
+  lines.push(...formatSubstitutions(scenarios).map((phrase) => `  releases  ${phrase}`));
+  const { total, skipped } = countSteps(scenarios);
+  const virtual = scenarios.reduce((sum, { virtualTimeMs }) => sum + virtualTimeMs, 0);
+  lines.push(`     steps  ${total}${skipped > 0 ? `, ${skipped} skipped` : ''}`);
+  if (interrupted) lines.push(`   stopped  by ${interrupted}; the results above are partial`);
+
+  const time = `${humanDuration(virtual)} of virtual time in ${humanDuration(summary.wallTimeMs)}`;
+  return [...formatFailures(summary, style), '', ...lines, `      time  ${time}`];
+}
+
+export function countSteps(runs: readonly ScenarioReport[]): { total: number; skipped: number } {
+  const counts = { total: 0, skipped: 0 };
+  for (const { steps, omittedSteps } of runs) {
+    counts.total += omittedSteps?.total ?? steps.length;
+    counts.skipped +=
+      omittedSteps?.skipped ?? steps.filter(({ skipped }) => skipped !== undefined).length;
+  }
+  return counts;
+}
+
+/** Lists the scenarios that failed, each once, if there were several scenarios. */
+function formatFailures({ scenarios }: RunSummary, style: Style): string[] {
+  const keyOf = ({ file, name }: ScenarioReport) => `${file} ${name}`;
+  const failed = uniqueBy(
+    scenarios.filter(({ failure }) => failure),
+    keyOf,
+  );
+  if (failed.length === 0 || uniqueBy(scenarios, keyOf).length < 2) return [];
+  const lines = failed.map(({ name, file, failure }) => {
+    const place = failure!.at.file === file ? `${file}:${failure!.at.line}` : file;
+    return `   ${style.red('✗')} ${name}   ${style.dim(place)}`;
+  });
+  return ['', ' Failed:', ...lines];
+}
+
+/** Formats counts such as `2 failed`, `5 passed` and `1 not run`. Zero counts are omitted. */
+export function formatOutcomeCounts(summary: RunSummary, style: Style): string[] {
+  const { scenarios, notRun, problems } = summary;
+  const number = (is: (scenario: ScenarioReport) => boolean) => scenarios.filter(is).length;
+  const skipped = number((scenario) => scenario.skipped !== undefined);
+  const passed = number((scenario) => scenario.passed) - skipped;
+  const stopped = number((scenario) => scenario.interrupted);
+  const failed = scenarios.length - passed - skipped - stopped;
+
+  return [
+    failed > 0 ? style.red(`${failed} failed`) : '',
+    passed > 0 ? style.green(`${passed} passed`) : '',
+    skipped > 0 ? `${skipped} skipped` : '',
+    stopped > 0 ? style.yellow(`${stopped} interrupted`) : '',
+    notRun.length > 0 ? style.yellow(`${notRun.length} not run`) : '',
+    problems.length > 0 ? style.red(pluralize(problems.length, 'error')) : '',
+  ].filter((part) => part !== '');
+}
+
+export function formatValidationSummary(
+  { problems, warnings }: RunSummary,
+  info: RunInfo,
+  style: Style,
+): string[] {
+  if (problems.length > 0) return ['', style.red(` ${pluralize(problems.length, 'problem')}`)];
+  const { scenarios, clusters = 0, stepsFiles = 0 } = info;
+  const steps = stepsFiles > 0 ? `, ${stepsFiles} of steps` : '';
+  const what = `${pluralize(scenarios.length, 'scenario')}, ${pluralize(clusters, 'cluster file')}${steps}`;
+  const also =
+    warnings.length > 0 ? `, ${style.yellow(pluralize(warnings.length, 'warning'))}` : '';
+  return [`${style.green('✓')} ${what}: no problems${also}`];
+}

@@ -1,0 +1,177 @@
+/**
+ * Builds one self-contained HTML file: static content, data, the app (ui/page) and the simulator. `quorate ui`,
+ * exported sites, HTML reports and grades all use this page (docs/reference/browser.md). It fetches nothing, so it
+ * works from a file, a CI artefact or any server.
+ */
+
+import { createHash } from 'node:crypto';
+import { gzipSync } from 'node:zlib';
+import type { SecretMask } from '../redaction/secret-mask.ts';
+import { element, serializeXml, type XmlElement } from '../text/xml.ts';
+import { PAGE_ELEMENT_IDS, type PageData } from './embedded.ts';
+import { buildEngineScript, readBuiltFile } from './engine.ts';
+import { compileUserPlugins, type UserPlugins, type UserScript } from './own-plugins.ts';
+
+export interface WebPage {
+  readonly embedded: PageData;
+  /** The static content, shown without scripts. Every element needs a child, since HTML has no `<div/>`. */
+  readonly still: readonly XmlElement[];
+  /** The style sheet and script for the static content. */
+  readonly assets?: { readonly style: string; readonly script: string } | undefined;
+  readonly language?: string;
+  /** The built-in plugins to include in the page's engine. Default: all. */
+  readonly plugins?: readonly string[] | undefined;
+  readonly ownPlugins?: UserPlugins | undefined;
+  /** Masks the sources of `ownPlugins`, which the page then shows. Without it, they are left out. */
+  readonly mask?: SecretMask | undefined;
+  /** The folder that the embedded file paths are relative to. */
+  readonly folder?: string;
+}
+
+/** The compressed text of a `<script>` element, with the element's id and type. */
+interface Packed {
+  readonly id: string;
+  readonly type: string;
+  readonly packed: string;
+}
+
+/**
+ * Decompresses the scripts and starts the app last. If the browser is too old or blocks scripts, the
+ * static content stays.
+ */
+const START = `(async () => {
+  const unpack = async (packed) => {
+    const bytes = Uint8Array.from(atob(packed), (char) => char.charCodeAt(0));
+    const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
+    return new Response(stream).text();
+  };
+  const packed = [...document.querySelectorAll('script[data-type]')];
+  const texts = await Promise.all(packed.map((script) => unpack(script.textContent)));
+  packed.forEach((script, at) => {
+    const { type } = script.dataset;
+    const made = document.createElement(type === 'text/css' ? 'style' : 'script');
+    made.id = script.id;
+    if (type === 'text/javascript') {
+      made.src = URL.createObjectURL(new Blob([texts[at]], { type }));
+    } else {
+      if (type !== 'text/css') made.type = type;
+      made.textContent = texts[at];
+    }
+    script.replaceWith(made);
+  });
+})();`;
+
+/** Returns the Content Security Policy: the page may run only these scripts and contact only its own server. */
+function policyFor(scripts: readonly string[]): string {
+  const hashes = scripts.map(
+    (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`,
+  );
+
+  return [
+    "default-src 'none'",
+    `script-src ${hashes.join(' ')} blob:`,
+    'worker-src blob:',
+    "style-src 'unsafe-inline'",
+    'img-src data:',
+    "connect-src 'self'",
+    "base-uri 'none'",
+    "form-action 'none'",
+  ].join('; ');
+}
+
+const STATIC_STYLE = `
+#${PAGE_ELEMENT_IDS.still} { max-width: 1240px; margin: auto; padding: 0 16px; font: 15px/1.5 system-ui, sans-serif }
+#${PAGE_ELEMENT_IDS.still} pre { overflow-x: auto; font-size: 13px; line-height: 1.35 }
+#${PAGE_ELEMENT_IDS.still} figure { overflow-x: auto; margin: 16px 0 }`;
+
+export async function buildWebPage(page: WebPage): Promise<string> {
+  const { embedded, plugins, ownPlugins, mask, folder } = page;
+  const userScripts = await compileUserPlugins(ownPlugins ?? new Map());
+  const [licences, app, css, engine] = await Promise.all([
+    packedOnce('licences', async () => {
+      const texts = await Promise.all(['third-party.txt', 'ui/third-party.txt'].map(readBuiltFile));
+      return texts.join('\n\n');
+    }),
+    packedOnce('page', () => readBuiltFile('ui/page.js')),
+    packedOnce('look', () => readBuiltFile('ui/page.css')),
+    ownPlugins?.size
+      ? buildEngineScript(plugins, ownPlugins, userScripts).then(pack)
+      : packedOnce(`engine ${plugins}`, () => buildEngineScript(plugins)),
+  ]);
+
+  // Paths can be private, so embed the folder's path only if a file refers to it.
+  const texts = Object.values(embedded.files);
+  const named = texts.some((text) => folder && text.includes(folder)) ? folder : undefined;
+  const pluginSources = mask && maskedSources([...userScripts.values()], mask);
+  const data = pack(JSON.stringify({ ...embedded, pluginSources, folder: named }));
+  const scripts: readonly Packed[] = [
+    { id: 'third-party-licences', type: 'text/plain', packed: licences! },
+    { id: 'look', type: 'text/css', packed: css! },
+    { id: PAGE_ELEMENT_IDS.data, type: 'application/json', packed: data },
+    { id: PAGE_ELEMENT_IDS.engine, type: 'text/plain', packed: engine! },
+    // The app comes last, since it needs the other scripts.
+    { id: 'page', type: 'text/javascript', packed: app! },
+  ];
+  return renderHtmlPage(embedded.title, page, scripts);
+}
+
+function maskedSources(
+  scripts: readonly UserScript[],
+  mask: SecretMask,
+): PageData['pluginSources'] {
+  return Object.fromEntries(scripts.map(({ name, source }) => [name, mask.inSource(source, name)]));
+}
+
+/** Renders the HTML. If no scripts are passed, the page is purely static, as for a report with nothing to replay. */
+export function renderHtmlPage(
+  title: string,
+  { still, assets, language = 'en' }: Pick<WebPage, 'still' | 'assets' | 'language'>,
+  scripts: readonly Packed[] = [],
+): string {
+  const inline = [...(assets ? [assets.script] : []), ...(scripts.length > 0 ? [START] : [])];
+  const policy = { 'http-equiv': 'Content-Security-Policy', content: policyFor(inline) };
+
+  return [
+    '<!doctype html>',
+    `<html lang="${language}">`,
+    '<head>',
+    '<meta charset="utf-8">',
+    '<meta name="generator" content="Quorate">',
+    openTag('meta', policy),
+    '<meta name="viewport" content="width=device-width, initial-scale=1, interactive-widget=resizes-content">',
+    '<meta name="color-scheme" content="light dark">',
+    serializeXml(element('title', {}, title)).trimEnd(),
+    '</head>',
+    '<body>',
+    `<div id="${PAGE_ELEMENT_IDS.app}"></div>`,
+    `<main id="${PAGE_ELEMENT_IDS.still}">`,
+    `<style>${assets?.style ?? STATIC_STYLE}</style>`,
+    ...still.map((xmlElement) => serializeXml(xmlElement).trimEnd()),
+    '</main>',
+    ...scripts.map(({ id, type, packed }) => {
+      const attributes = { id, type: 'text/plain', 'data-type': type };
+      return `${openTag('script', attributes)}${packed}</script>`;
+    }),
+    ...inline.map((text) => `<script>${text}</script>`),
+    '</body>',
+    '</html>',
+    '',
+  ].join('\n');
+}
+
+function openTag(name: string, attributes: XmlElement['attributes']): string {
+  return serializeXml(element(name, attributes)).replace('/>\n', '>');
+}
+
+const packedCache = new Map<string, Promise<string>>();
+
+/** Compresses an asset and caches it by name, since many pages embed the same assets. */
+function packedOnce(name: string, make: () => Promise<string>): Promise<string> {
+  const packed = packedCache.get(name) ?? make().then(pack);
+  packedCache.set(name, packed);
+  return packed;
+}
+
+function pack(text: string): string {
+  return gzipSync(text, { level: 9, memLevel: 9 }).toString('base64');
+}

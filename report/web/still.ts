@@ -1,0 +1,153 @@
+/**
+ * The static part of a report, shown without scripts: failures first, each with its chart and the text
+ * that `quorate run` prints.
+ */
+
+import { english, joinTexts, msg, type Text } from '../../core/base/errors/message.ts';
+import type { RunChart } from '../../core/result/chart.ts';
+import { drawChart } from '../chart/chart-svg.ts';
+import { withFailureMarks } from '../chart/failure-marks.ts';
+import { drawHistorySvg } from '../chart/history-svg.ts';
+import { outcomeOf, type RunStatus, testCaseName } from '../outcome.ts';
+import { formatProblems } from '../problems.ts';
+import type { ReporterOptions, RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
+import { prettyReporter } from '../reporters/pretty.ts';
+import { matrixTables } from '../summary/matrix.ts';
+import { formatMatrixTable } from '../summary/matrix-table.ts';
+import { formatSeedTable } from '../summary/seed-table.ts';
+import { formatSubstitutions } from '../summary/substituted-releases.ts';
+import { formatTotals } from '../summary/totals.ts';
+import { describeSeed } from '../summary/uptime.ts';
+import { plainFormat, styleFor } from '../text/style.ts';
+import { formatTable, prepareWidths } from '../text/width.ts';
+import { element, type XmlElement } from '../text/xml.ts';
+
+export interface ShownRun {
+  readonly report: ScenarioReport;
+  readonly chart: RunChart | undefined;
+}
+
+export interface StaticReport {
+  readonly info: RunInfo;
+  readonly summary: RunSummary;
+  /** Runs that are shown in full. */
+  readonly shown: readonly ShownRun[];
+  readonly readFile: ReporterOptions['readFile'];
+  readonly redact: (run: ShownRun) => ShownRun;
+}
+
+const PLAIN = styleFor(false);
+const ABOUT =
+  'A report by Quorate, a cluster simulator. The times in its charts and steps are simulated.';
+
+export async function staticReport(content: StaticReport): Promise<XmlElement[]> {
+  const { info, summary, shown, readFile, redact } = content;
+  const { scenarios, problems, notRun } = summary;
+  const parts = [element('h1', {}, english(headline(summary, info.mode)))];
+  parts.push(...formatSubstitutions(scenarios).map((phrase) => element('p', {}, `${phrase}.`)));
+
+  const isSimulated = info.executor !== 'real' && !scenarios.some((run) => run.realProcesses);
+  if (shown.some(({ chart }) => chart) && isSimulated) parts.push(element('p', {}, ABOUT));
+
+  if (problems.length > 0) {
+    await prepareWidths(...problems.map(({ at }) => readFile(at.file) ?? ''));
+    parts.push(text(formatProblems(problems, { ...plainFormat(readFile), hidesValues: true })));
+  }
+
+  for (const { message, cure } of summary.errors)
+    parts.push(element('p', {}, `${message}. ${cure}`));
+  for (const run of shown) parts.push(...(await section(redact(run), info, readFile)));
+
+  const others = scenarios.filter((report) => !shown.some((run) => run.report === report));
+  if (others.length > 0) parts.push(element('h2', {}, 'Other runs'), text(listed(others)));
+
+  const table = info.seeds ? formatSeedTable(scenarios, PLAIN) : [];
+  const matrices = matrixTables(scenarios).flatMap((matrix) => formatMatrixTable(matrix, PLAIN));
+  const end = [...table, ...matrices, ...formatTotals(summary, info, PLAIN)];
+  if (scenarios.length + notRun.length !== 1) parts.push(text(end));
+  return parts;
+}
+
+/** Returns the report's headline, such as `2 of 50 runs failed`. It says "passed" only if the exit code is 0. */
+export function headline(summary: RunSummary, mode: RunInfo['mode']): Text {
+  const { scenarios, problems, errors, exitCode } = summary;
+  const [only] = scenarios;
+  if (!only && problems.length > 0) return 'The files have problems';
+  if (!only)
+    return mode === 'validate' && exitCode === 0
+      ? 'The files have no problems'
+      : 'No scenario was run';
+
+  const count = (...outcomes: RunStatus[]) =>
+    scenarios.filter((report) => outcomes.includes(outcomeOf(report))).length;
+  const [all, failed, skipped] = [scenarios.length, count('failed', 'broken'), count('skipped')];
+  const missing = summary.notRun.length + count('interrupted');
+  const remarks = [
+    ...(skipped > 0 ? [msg`[runs-skipped] ${skipped} skipped`] : []),
+    ...(missing > 0 ? [msg`[runs-unfinished] ${missing} not finished`] : []),
+    ...(problems.length > 0 ? [msg`[files-invalid] some files are invalid`] : []),
+    ...errors.map(({ message }) => message),
+  ];
+  if (all === 1 && remarks.length === skipped)
+    return msg`[one-run] ${only.name}: ${skipped > 0 ? 'skipped' : only.passed ? 'passed' : 'failed'}`;
+  if (failed > 0)
+    return joinTexts([msg`[some-failed] ${failed} of ${all} runs failed`, ...remarks], ', ');
+  if (exitCode !== 0) return msg`[runs-incomplete] Incomplete: ${joinTexts(remarks, ', ')}`;
+  if (skipped === 0) return msg`[all-passed] All ${all} runs passed`;
+  return joinTexts([msg`[some-passed] ${all - skipped} of ${all} runs passed`, ...remarks], ', ');
+}
+
+async function section(
+  { report, chart }: ShownRun,
+  info: RunInfo,
+  readFile: ReporterOptions['readFile'],
+): Promise<XmlElement[]> {
+  const { name, steps } = report;
+  const printed = await prettyText(report, info, readFile);
+  const isOnly = info.scenarios.length === 1;
+  const parts = isOnly ? [] : [element('h2', {}, testCaseName(report))];
+  const { history } = report.failure ?? report.expectedFailure ?? report.brokeAsTold ?? {};
+  if (history) parts.push(element('figure', {}, drawHistorySvg(history)));
+
+  if (chart) {
+    const marked = withFailureMarks(chart, report);
+    await prepareWidths(JSON.stringify(marked.hosts), JSON.stringify(steps));
+    parts.push(element('figure', {}, drawChart(marked, { title: name, steps })));
+  }
+  return [...parts, text(printed.split('\n'))];
+}
+
+/** Returns the text that `quorate run` would print for this run alone. */
+async function prettyText(
+  report: ScenarioReport,
+  info: RunInfo,
+  readFile: ReporterOptions['readFile'],
+): Promise<string> {
+  const printed: string[] = [];
+  const write = (more: string) => void printed.push(more);
+  const options = { write, colour: false, columns: undefined, verbose: false, readFile };
+  const reporter = prettyReporter(options);
+  await reporter.onRunStart?.({ ...info, seeds: undefined, notes: [], scenarios: [report] });
+  await reporter.onScenarioEnd?.(report);
+  return printed.join('');
+}
+
+function listed(reports: readonly ScenarioReport[]): string[] {
+  const rows = reports.slice(0, MAX_LISTED).map((report) => {
+    const { passed, skipped, name, file, line } = report;
+    return [
+      skipped === undefined ? (passed ? '✓' : '✗') : 'skipped',
+      name,
+      describeSeed(report),
+      `${file}:${line}`,
+    ];
+  });
+  const left = reports.length - MAX_LISTED;
+  return [...formatTable(rows), ...(left > 0 ? [`… and ${left} more`] : [])];
+}
+
+const MAX_LISTED = 2_000;
+
+function text(lines: readonly string[]): XmlElement {
+  return element('pre', {}, lines.join('\n').replace(/^\n+/, '').trimEnd());
+}
