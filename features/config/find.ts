@@ -29,9 +29,9 @@ export function findUpwards(
   names: readonly string[],
   directory = process.cwd(),
 ): string | undefined {
-  const found = names.map((name) => join(directory, name)).find(existsSync);
+  const path = names.map((name) => join(directory, name)).find(existsSync);
   return (
-    found ?? (dirname(directory) === directory ? undefined : findUpwards(names, dirname(directory)))
+    path ?? (dirname(directory) === directory ? undefined : findUpwards(names, dirname(directory)))
   );
 }
 

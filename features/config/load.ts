@@ -58,8 +58,8 @@ export async function loadConfig(
  */
 function createExplorer(loaders: Record<string, Loader>): PublicExplorer {
   const { cwd } = process;
-  const own = dirname(fileURLToPath(import.meta.url));
-  process.cwd = () => own;
+  const moduleDirectory = dirname(fileURLToPath(import.meta.url));
+  process.cwd = () => moduleDirectory;
   try {
     const searchPlaces = [...CONFIG_FILE_NAMES];
     return cosmiconfig('quorate', { searchStrategy: 'project', searchPlaces, loaders });
@@ -116,13 +116,13 @@ class ConfigReader {
     this.texts.set(name, text);
     const isPackage = basename(file) === 'package.json';
     const { root, problems } = readYaml(name, text);
-    const own = root?.kind === 'map' && root.entries.find(({ key }) => key === 'quorate');
+    const quorateEntry = root?.kind === 'map' && root.entries.find(({ key }) => key === 'quorate');
     // The errors of a package.json are not ours, unless it has settings for us.
-    if (isPackage && !own && !/"quorate"\s*:\s*\{/.test(text)) return {};
+    if (isPackage && !quorateEntry && !/"quorate"\s*:\s*\{/.test(text)) return {};
     const errors: readonly Problem[] = problems.filter(({ code }) => code !== 'yaml/empty');
     if (errors.length > 0) throw new ConfigProblems(errors, this.texts);
     if (!isPackage) return root;
-    return own ? { quorate: own.value } : {};
+    return quorateEntry ? { quorate: quorateEntry.value } : {};
   }
 
   private async code(file: string, load: (file: string) => Promise<unknown>): Promise<unknown> {
@@ -150,9 +150,9 @@ async function importPlain(file: string): Promise<unknown> {
 
 async function importTyped(file: string): Promise<unknown> {
   const { createJiti } = await import('jiti');
-  const own = fileURLToPath(compiledModule('cli/settings/define.js'));
+  const definePath = fileURLToPath(compiledModule('cli/settings/define.js'));
   const jiti = createJiti(import.meta.url, {
-    alias: { 'quorate/config': own },
+    alias: { 'quorate/config': definePath },
     moduleCache: false,
   });
   return jiti.import(file, { default: true });

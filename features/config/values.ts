@@ -70,7 +70,7 @@ export function readVersions(texts: string, before: Versions | undefined): Versi
 }
 
 export function readStrictLevel(text: string): StrictLevel {
-  const level = STRICT_LEVELS.find((known) => String(known) === text);
+  const level = STRICT_LEVELS.find((candidate) => String(candidate) === text);
   return level ?? throwBadChoice(text, 'strict level', STRICT_LEVEL_CHOICES);
 }
 

@@ -100,7 +100,7 @@ export function openAssumptions(
 export function combinations<T>(choices: readonly (readonly T[])[]): T[][] {
   let ways: T[][] = [[]];
   for (const choice of choices) {
-    ways = [...ways, ...ways.flatMap((way) => choice.map((one) => [...way, one]))];
+    ways = [...ways, ...ways.flatMap((way) => choice.map((option) => [...way, option]))];
     if (ways.length - 1 > MAX_ALTERNATIVES) return [];
   }
   return ways.slice(1);
@@ -170,9 +170,9 @@ export function identifyAssumptions(
   assumed: readonly Assumption[],
   secrets: { inMessage(text: string): string },
 ): IdentifiedAssumption[] {
-  return uniqueBy(assumed, idOf).map((one) => ({
-    id: idOf(one),
-    text: secrets.inMessage(one.why),
+  return uniqueBy(assumed, idOf).map((assumption) => ({
+    id: idOf(assumption),
+    text: secrets.inMessage(assumption.why),
   }));
 }
 

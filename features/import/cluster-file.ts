@@ -86,7 +86,9 @@ function settledText(assumed: readonly Assumption[]): string {
   const lines = [
     'These assumptions can leave verdicts unknown. List one only after you have checked that it is harmless.',
     'settled:',
-    ...uniqueBy(open, idOf).map((one) => `  - ${idOf(one)} # ${oneLine(one.why)}`),
+    ...uniqueBy(open, idOf).map(
+      (assumption) => `  - ${idOf(assumption)} # ${oneLine(assumption.why)}`,
+    ),
   ];
   return lines.map(commentLine).join('');
 }
@@ -112,11 +114,11 @@ function restartTimesText({ startTimes = {} }: ClusterEntries): string {
 /** Formats the `unknown:` section, which keeps the assumptions that affect verdicts in the cluster file. */
 function unknownText({ assumed = [] }: ClusterEntries): string {
   const open = uniqueBy(assumed, idOf).filter(({ affects }) => affects?.verdicts !== 'none');
-  const unknown = open.map((one) => ({
-    id: idOf(one),
-    because: one.why,
-    supply: one.supply,
-    ...one.affects,
+  const unknown = open.map((assumption) => ({
+    id: idOf(assumption),
+    because: assumption.why,
+    supply: assumption.supply,
+    ...assumption.affects,
   }));
   if (unknown.length === 0) return '';
 
@@ -151,8 +153,8 @@ function hostText({ name, words, conf, remark }: HostEntry): string {
 }
 
 /** Formats the `conf:` section. Each assumed layer gets a comment with the reason for it. */
-function confText(all: readonly ConfLayer[]): string {
-  const layers = all.filter(
+function confText(confLayers: readonly ConfLayer[]): string {
+  const layers = confLayers.filter(
     (layer) => typeof layer === 'string' || Object.keys(layer.conf).length > 0,
   );
   const [first, ...more] = layers;

@@ -23,7 +23,7 @@ export function addContainerOptions(
   plugins: readonly PluginDefinition[],
   layers: ConfLayers,
 ): Assumption[] {
-  const all: Options[] = [];
+  const addedOptions: Options[] = [];
   for (const host of hosts) {
     for (const options of optionsOf(host, plugins)) {
       const value = options.words.filter((word) => !REFERENCE.test(word)).join(' ');
@@ -32,20 +32,20 @@ export function addContainerOptions(
         options.script,
         `export ${options.name}=${singleQuoted(value)}`,
       );
-      all.push(options);
+      addedOptions.push(options);
     }
   }
 
-  const incomplete = all.filter(({ words }) => words.some((word) => REFERENCE.test(word)));
-  const names = (some: readonly Options[], part: 'variable' | 'script') =>
-    unique(some.map((options) => options[part]));
+  const incomplete = addedOptions.filter(({ words }) => words.some((word) => REFERENCE.test(word)));
+  const names = (selection: readonly Options[], part: 'variable' | 'script') =>
+    unique(selection.map((options) => options[part]));
 
   return compact<Assumption>([
-    all.length > 0 &&
+    addedOptions.length > 0 &&
       stated(
         assume('container-java-options', {
-          variables: names(all, 'variable'),
-          scripts: names(all, 'script'),
+          variables: names(addedOptions, 'variable'),
+          scripts: names(addedOptions, 'script'),
         }),
       ),
     incomplete.length > 0 && {
@@ -61,16 +61,16 @@ function optionsOf({ machine }: DiscoveredHost, plugins: readonly PluginDefiniti
   const containers = machine?.start?.containers.filter(({ isInit }) => !isInit) ?? [];
   const withDaemons = containers.filter(({ roles }) => roles.length > 0);
 
-  const found: Options[] = [];
+  const containerOptions: Options[] = [];
   for (const { image, variables } of withDaemons.length > 0 ? withDaemons : containers) {
     for (const variable of [...variables.keys()].sort()) {
       const [place] = compact(
         plugins.map(({ importing }) => importing?.javaOptions?.(variable, image)),
       );
       const words = variables.get(variable)?.match(/\S+/g);
-      if (place && words) found.push({ variable, name: variable, ...place, words });
+      if (place && words) containerOptions.push({ variable, name: variable, ...place, words });
     }
   }
 
-  return found;
+  return containerOptions;
 }

@@ -32,7 +32,7 @@ export interface LoadedDraft {
 
 /** Thrown to abort an import with these problems. */
 export class ImportAborted {
-  constructor(readonly found: ImportProblems) {}
+  constructor(readonly result: ImportProblems) {}
 }
 
 type Entries = Omit<ClusterEntries, 'plugins' | 'conf'>;

@@ -44,9 +44,12 @@ export function accountForFiles(
   };
 
   // If the user named a single file, omit its unused neighbours unless they are configuration files.
-  const all = unique([...(input.file ? [input.file, ...confFiles] : input.paths), ...usedPaths]);
+  const listedPaths = unique([
+    ...(input.file ? [input.file, ...confFiles] : input.paths),
+    ...usedPaths,
+  ]);
   const files: SourceFile[] = [
-    ...all.map((path) => ({ path: input.nameOf(path), use: useOf(path) })),
+    ...listedPaths.map((path) => ({ path: input.nameOf(path), use: useOf(path) })),
     ...input.skipped.map((path) => ({ path: `${input.nameOf(path)}/`, use: 'skipped' as const })),
   ];
   return files.sort((a, b) => (a.path < b.path ? -1 : 1));

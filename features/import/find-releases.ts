@@ -99,7 +99,7 @@ export function findReleases(
  */
 export function unknownReleases(
   products: readonly Product[],
-  found: readonly FoundRelease[],
+  releases: readonly FoundRelease[],
   { software = [] }: SourceContents,
   texts: ReadonlyMap<string, string>,
 ): Assumption[] {
@@ -112,7 +112,7 @@ export function unknownReleases(
   if (sign === undefined) return [];
 
   return products
-    .filter((product) => !found.some((release) => release.product === product))
+    .filter((product) => !releases.some((release) => release.product === product))
     .map(({ name, title, modelled }) => ({
       ...assume('unknown-release', { product: title, sign, modelled }),
       summary: `${title} ${modelled}`,
@@ -121,8 +121,8 @@ export function unknownReleases(
     }));
 }
 
-export function versionsByProduct(found: readonly FoundRelease[]): Versions {
-  return Object.fromEntries(found.map(({ product, version }) => [product.name, version]));
+export function versionsByProduct(releases: readonly FoundRelease[]): Versions {
+  return Object.fromEntries(releases.map(({ product, version }) => [product.name, version]));
 }
 
 /** Describes which version was assumed and why, for reports and the cluster file. */
@@ -199,11 +199,11 @@ function inPaths(product: Product, { text, name: file }: Place): Evidence[] {
     `(?<=[\\s="'])(?:apache-)?${product.name}-(\\d+\\.\\d+\\.\\d+)(?=-bin|\\.t|[\\s"'])`,
     'g',
   );
-  const own = [...text.matchAll(pattern), ...text.matchAll(download)].map(
+  const productEvidence = [...text.matchAll(pattern), ...text.matchAll(download)].map(
     ([sign, version = '']) => ({
       version,
       shownBy: shownBy(sign),
     }),
   );
-  return [...own, ...inDistribution(product, text, shownBy)];
+  return [...productEvidence, ...inDistribution(product, text, shownBy)];
 }

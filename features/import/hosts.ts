@@ -105,11 +105,13 @@ export class HostRegistry {
     return (
       candidates.find((host) => namesOf(host).includes(wanted)) ??
       candidates.find((host) => {
-        const own = namesOf(host).filter((candidate) => shortName(candidate) === shortName(name));
+        const similarNames = namesOf(host).filter(
+          (candidate) => shortName(candidate) === shortName(name),
+        );
         // A pod or container has names in many domains, so its short name is enough to match.
         return (
           host.machine !== undefined ||
-          own.every((alias) => alias.startsWith(wanted) || wanted.startsWith(alias))
+          similarNames.every((alias) => alias.startsWith(wanted) || wanted.startsWith(alias))
         );
       })
     );
@@ -130,8 +132,10 @@ export class HostRegistry {
   /** Finds or creates the host with this name. */
   add(name: string): DiscoveredHost {
     const [address = name, ...names] = this.#lines.get(name.toLowerCase()) ?? [];
-    const known = [name, ...names, address].map((alias) => this.find(alias)).find((host) => host);
-    const host = known ?? this.#create(isIPv4(name) ? (names[0] ?? name) : name);
+    const existing = [name, ...names, address]
+      .map((alias) => this.find(alias))
+      .find((host) => host);
+    const host = existing ?? this.#create(isIPv4(name) ? (names[0] ?? name) : name);
     for (const alias of [name, address, ...names]) this.addAlias(host, alias);
     return host;
   }
@@ -160,8 +164,8 @@ export class HostRegistry {
     if (isIPv4(name)) {
       if (isRoutable(name) && !this.find(name)) host.address ??= name;
     } else if (validHostName(name) === name || SELECTOR_KEYWORDS.includes(name)) {
-      const known = [host.name, shortName(host.name), ...host.aliases];
-      if (!known.some((alias) => alias.toLowerCase() === name.toLowerCase()))
+      const existingNames = [host.name, shortName(host.name), ...host.aliases];
+      if (!existingNames.some((alias) => alias.toLowerCase() === name.toLowerCase()))
         host.aliases.add(name);
     }
     this.#index.set(shortName(name), (this.#index.get(shortName(name)) ?? new Set()).add(host));

@@ -89,7 +89,7 @@ export async function importCluster(
     if (reading && input.problems.length === 0)
       return await clusterOf(input, systems, reading, options);
   } catch (error) {
-    if (error instanceof ImportAborted) return error.found;
+    if (error instanceof ImportAborted) return error.result;
     reportTooManyHosts(error, input);
   }
 
@@ -171,7 +171,7 @@ function collectAssumptions(
   const restarts = restartPoliciesOf(drafted, podsOf(placement, drafted, systems));
 
   const disk = corrections.hasDiskSize ? undefined : assumedDisk(loaded, drafted);
-  const own: Assumption[] = [
+  const importAssumptions: Assumption[] = [
     ...releases.map(describeRelease).map(stated),
     ...unknownReleases(
       running.filter((product) => !corrections.software[product.name]),
@@ -187,10 +187,10 @@ function collectAssumptions(
     ...(disk ? [disk.assumption] : []),
     ...layout.assumptions,
   ];
-  const remarks = uniqueBy(own, idOf).map(({ why }) => why);
+  const remarks = uniqueBy(importAssumptions, idOf).map(({ why }) => why);
   const open = layers.assumed.filter((assumption) => !isSettled(assumption, corrections));
   const { assumed, guesses } = withoutCorrected(
-    [...own, ...layers.assumed],
+    [...importAssumptions, ...layers.assumed],
     collectGuesses(loaded, placement, open, () => startCommands(input, reading)),
     corrections,
   );
@@ -288,9 +288,9 @@ function sourceLookups(
   const clusterLines = cluster.files.get(CLUSTER_FILE)!.split('\n');
   return {
     placeInSource(at) {
-      const found = layers.locateInSource({ code: '', message: '', at }).at;
-      const isDerived = layers.derived.has(found.file) && !reading.isPublished;
-      return at.file === CLUSTER_FILE || isDerived ? undefined : found;
+      const sourceSpan = layers.locateInSource({ code: '', message: '', at }).at;
+      const isDerived = layers.derived.has(sourceSpan.file) && !reading.isPublished;
+      return at.file === CLUSTER_FILE || isDerived ? undefined : sourceSpan;
     },
     isAtStandIn: (at) => assumptionsAt(at, clusterLines, layers.assumed).some(isStandIn),
     isComposed: (at) =>

@@ -165,9 +165,9 @@ export class ImportInput {
   }
 
   report(code: ErrorCode, parameters: Facts, at: Span, hint?: Text): undefined {
-    const found = problem(code, parameters, at, hint);
-    const key = JSON.stringify(found);
-    if (!this.problems.some((other) => JSON.stringify(other) === key)) this.problems.push(found);
+    const reported = problem(code, parameters, at, hint);
+    const key = JSON.stringify(reported);
+    if (!this.problems.some((other) => JSON.stringify(other) === key)) this.problems.push(reported);
     return undefined;
   }
 

@@ -73,20 +73,22 @@ export class ConfLayers {
       this.#shared.set(copy.name, copy);
       return;
     }
-    const own = this.#own.get(host) ?? new Map<string, ConfFile>();
-    if (copy.text === this.#shared.get(copy.name)?.text) own.delete(copy.name);
-    else this.#own.set(host, own.set(copy.name, copy));
+    const hostFiles = this.#own.get(host) ?? new Map<string, ConfFile>();
+    if (copy.text === this.#shared.get(copy.name)?.text) hostFiles.delete(copy.name);
+    else this.#own.set(host, hostFiles.set(copy.name, copy));
   }
 
   /** Gives a host its own version of a script, which begins with this line. */
   prependLine(host: string, name: string, line: string): void {
-    const rest = this.#own.get(host)?.get(name) ?? this.#shared.get(name);
+    const original = this.#own.get(host)?.get(name) ?? this.#shared.get(name);
     const locate: ConfFile['locate'] = (at, key) => {
-      if (!rest || at.line === 1) return undefined;
+      if (!original || at.line === 1) return undefined;
       const inRest = { ...at, line: at.line - 1 };
-      return rest.path ? { ...inRest, file: this.nameOf(rest.path) } : rest.locate?.(inRest, key);
+      return original.path
+        ? { ...inRest, file: this.nameOf(original.path) }
+        : original.locate?.(inRest, key);
     };
-    const text = `${line}\n${rest?.text ?? ''}`;
+    const text = `${line}\n${original?.text ?? ''}`;
     this.add({ name, text, locate, edit: () => 'It contains no properties.' }, host);
   }
 
@@ -98,7 +100,7 @@ export class ConfLayers {
   get files(): ReadonlySet<string> {
     return new Set([
       ...this.#shared.keys(),
-      ...[...this.#own.values()].flatMap((own) => [...own.keys()]),
+      ...[...this.#own.values()].flatMap((hostFiles) => [...hostFiles.keys()]),
       ...this.assumed.flatMap(({ conf }) => Object.keys(conf)),
     ]);
   }
@@ -126,12 +128,14 @@ export class ConfLayers {
 
   /** Returns a host's layers. Repeats the assumed keys for a host-specific file, which replaces the shared layers. */
   ofHost(host: string): ConfLayer[] {
-    const own = this.#own.get(host) ?? new Map<string, ConfFile>();
+    const hostFiles = this.#own.get(host) ?? new Map<string, ConfFile>();
     const repeated = this.assumed.flatMap(({ conf, host: only }) => {
-      const files = Object.entries(conf).filter(([name]) => own.has(name) && only === undefined);
+      const files = Object.entries(conf).filter(
+        ([name]) => hostFiles.has(name) && only === undefined,
+      );
       return files.length > 0 ? [{ why: '', conf: Object.fromEntries(files) }] : [];
     });
-    const written = own.size > 0 ? [this.#listed([...own.values()], host)] : [];
+    const written = hostFiles.size > 0 ? [this.#listed([...hostFiles.values()], host)] : [];
     return [...written, ...repeated, ...this.assumed.filter((conf) => conf.host === host)];
   }
 
@@ -199,8 +203,8 @@ export class ConfLayers {
     const isInPlace = ({ path, name }: ConfFile) =>
       path && basename(path) === name && input.paths.includes(path);
     if (input.file || !input.isPlain || !copies.every(isInPlace)) return undefined;
-    const found = systems.confFilesAmong(input.paths);
-    const isSame = found.every(
+    const confPaths = systems.confFilesAmong(input.paths);
+    const isSame = confPaths.every(
       (path) => this.#shared.get(basename(path))?.text === input.text(path),
     );
     return isSame ? relativeReference(this.into, input.directory) : undefined;

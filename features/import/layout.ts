@@ -94,7 +94,7 @@ export async function completeFiles(context: ImportContext): Promise<ImportedFil
   const { input, systems, reading, hosts, draft } = context;
   const { layers } = draft;
   const { loaded } = draft.choice;
-  const ofContainers = addContainerOptions(hosts.all, loaded, layers);
+  const containerAssumptions = addContainerOptions(hosts.all, loaded, layers);
   const namedFiles = new NamedFiles(input, reading, hosts, loaded, systems);
   const written = await namedFiles.addTo(draft, context.source);
 
@@ -105,7 +105,7 @@ export async function completeFiles(context: ImportContext): Promise<ImportedFil
     layers.assumed.push(...withTouched(missing, plugin, loaded));
     if (missing.some(({ conf }) => Object.keys(conf).length > 0)) completed = await draft.files();
   }
-  return { written, completed, assumptions: [...ofContainers, ...namedFiles.assumptions] };
+  return { written, completed, assumptions: [...containerAssumptions, ...namedFiles.assumptions] };
 }
 
 export async function placeDaemons(context: ImportContext, files: ImportedFiles): Promise<Layout> {
@@ -117,7 +117,7 @@ export async function placeDaemons(context: ImportContext, files: ImportedFiles)
   const racked = loaded.flatMap(
     ({ importing }) => importing?.racks?.(completed.anywhere, source) ?? [],
   );
-  const ofHosts = findHosts(context, files, racked);
+  const hostAssumptions = findHosts(context, files, racked);
   const standIns = layers.assumed.flatMap(({ affects }) =>
     affects?.verdicts === 'machine' ? affects.hosts : [],
   );
@@ -144,7 +144,7 @@ export async function placeDaemons(context: ImportContext, files: ImportedFiles)
 
   // A single host that the files call `localhost` runs its own clients, since that name works from nowhere else.
   const client = hosts.local && !second ? first.name : freeName(hosts);
-  const assumptions = [...ofHosts, ...placement.assumptions, ...racks.assumptions];
+  const assumptions = [...hostAssumptions, ...placement.assumptions, ...racks.assumptions];
   return { placement, racks, standIns, client, assumptions };
 }
 

@@ -23,8 +23,8 @@ export function loadProject(
   const importSource = async ({ path, into, corrections }: SourceRequest) => {
     // Most clusters have no source, and so start without this code.
     const { importCluster } = await import('./import-cluster.ts');
-    const found = await importCluster(displayPath(process.cwd(), path), { into, corrections });
-    return 'problems' in found ? found : sourceForLoader(found, cwd);
+    const imported = await importCluster(displayPath(process.cwd(), path), { into, corrections });
+    return 'problems' in imported ? imported : sourceForLoader(imported, cwd);
   };
   return loadScenarios(paths, { importSource, ...options });
 }
@@ -41,8 +41,8 @@ export function sourceForLoader(imported: ImportedCluster, cwd: string): Importe
     unsettled: listUnsettled(imported),
     placeInSource(at) {
       if (!files.has(inImport(at).file)) return at;
-      const found = imported.placeInSource(inImport(at));
-      return found && { ...found, file: displayPath(cwd, resolve(found.file)) };
+      const sourceSpan = imported.placeInSource(inImport(at));
+      return sourceSpan && { ...sourceSpan, file: displayPath(cwd, resolve(sourceSpan.file)) };
     },
     isAtStandIn: (at) => imported.isAtStandIn(inImport(at)),
     isComposed: (at) => imported.isComposed(inImport(at)),

@@ -36,10 +36,10 @@ export class NamedFiles {
   /** Adds the named files to the draft, then those that they name in turn. @throws ImportAborted */
   async addTo(draft: DraftLoader, source: ImportSource): Promise<DraftHostFiles> {
     const files = await draft.files();
-    const own = draft.layers.hostsWithOwn.flatMap((name) => this.hosts.find(name) ?? []);
+    const hostsWithFiles = draft.layers.hostsWithOwn.flatMap((name) => this.hosts.find(name) ?? []);
     const before = this.#placed.size;
 
-    for (const plan of [files.anywhere, ...own.map(files.of)]) {
+    for (const plan of [files.anywhere, ...hostsWithFiles.map(files.of)]) {
       for (const plugin of this.plugins) {
         for (const { path, isNeeded } of plugin.importing?.namedFiles?.(plan, source) ?? []) {
           const isThere = Object.values(plan.conf).some((file) => file.path === path);
@@ -105,8 +105,8 @@ export class NamedFiles {
     const ownedBy = (host?: DiscoveredHost) =>
       candidates.filter((other) => this.#ownerOf(other) === host);
     const hostFiles = this.hosts.all.flatMap((host) => {
-      const found = mountedAt(path, host) ?? this.#bestFor(path, ownedBy(host));
-      return found ? { ...found, host: host.name } : [];
+      const hostFile = mountedAt(path, host) ?? this.#bestFor(path, ownedBy(host));
+      return hostFile ? { ...hostFile, host: host.name } : [];
     });
 
     const inline = this.reading.texts?.get(name);
@@ -116,14 +116,14 @@ export class NamedFiles {
     const shared = unowned ?? hostFiles[0] ?? (inline === undefined ? undefined : { text: inline });
     if (!shared) return false;
 
-    const copyOf = (found: Found) => ({
-      ...found,
+    const copyOf = (file: Found) => ({
+      ...file,
       name: path,
       edit: () => 'It contains no properties.',
     });
 
     layers.add(copyOf(shared));
-    for (const found of hostFiles) layers.add(copyOf(found), found.host);
+    for (const hostFile of hostFiles) layers.add(copyOf(hostFile), hostFile.host);
     return true;
   }
 
@@ -172,6 +172,6 @@ function covers({ target }: Mount, path: string): boolean {
 /** Counts the trailing segments that two different paths share: 2 for `/etc/zk/jaas.conf` and `m1/zk/jaas.conf`. */
 function equalLastParts(first: string, second: string): number {
   const parts = first.split('/').reverse();
-  const others = second.split('/').reverse();
-  return parts.findIndex((part, at) => part !== others[at]);
+  const secondParts = second.split('/').reverse();
+  return parts.findIndex((part, at) => part !== secondParts[at]);
 }

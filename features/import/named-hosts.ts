@@ -29,8 +29,11 @@ export function addNamedHosts(
   const byAddress = new Map(racked.toReversed().map(({ address, name }) => [address, name]));
   const alike = new Map(groupBy(names, shortName).map((group) => [shortName(group[0]!), group]));
   for (const name of names.filter((candidate) => candidate !== LOCALHOST)) {
-    const own = byAddress.get(name) ?? name;
-    hosts.addAlias(hosts.add(fullyQualifiedName(own, alike.get(shortName(own)) ?? [])), name);
+    const hostName = byAddress.get(name) ?? name;
+    hosts.addAlias(
+      hosts.add(fullyQualifiedName(hostName, alike.get(shortName(hostName)) ?? [])),
+      name,
+    );
     hosts.addSharedAlias(name);
   }
 

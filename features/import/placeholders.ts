@@ -154,12 +154,12 @@ function scriptsOf(
   { machines = [], texts = new Map() }: SourceContents,
 ): string[] {
   const files = input.directoryFiles.filter((path) => isScriptName(basename(path)));
-  const all = [
+  const scripts = [
     ...files.map((path) => input.text(path) ?? ''),
     ...[...texts].flatMap(([name, text]) => (isScriptName(name) ? text : [])),
     ...machines.flatMap(({ start }) => start?.commands ?? []),
   ];
-  return [...new Set(all)].map(plainScript);
+  return [...new Set(scripts)].map(plainScript);
 }
 
 export function isScriptName(name: string): boolean {
@@ -175,8 +175,8 @@ export function plainScript(text: string): string {
 export function onlyFillsPlaceholders(command: string): boolean {
   // In double quotes, the shell replaces `$name` before `sed` sees it.
   if (/"s[/|#@,~+]\$/.test(command)) return false;
-  const all = command.match(/(?<=["'; ])s[/|#@,~+]/g)?.length ?? 0;
-  return all > 0 && replacementsIn(command).length === all;
+  const substitutionCount = command.match(/(?<=["'; ])s[/|#@,~+]/g)?.length ?? 0;
+  return substitutionCount > 0 && replacementsIn(command).length === substitutionCount;
 }
 
 /** Returns a script's `sed` substitutions of placeholders. Ignores other `sed` edits, which may be conditional. */
@@ -323,18 +323,18 @@ class PlaceholderFiller {
     const body = withoutComments(text);
     if (!ANY_PLACEHOLDER.test(body) && !words.some((word) => body.includes(word))) return [];
 
-    const found = this.#placesToCheck(text, body).flatMap(({ value, line }) => {
+    const placeholders = this.#placesToCheck(text, body).flatMap(({ value, line }) => {
       const general: string[] = value.match(new RegExp(ANY_PLACEHOLDER, 'g')) ?? [];
-      const others = words.filter(
+      const sedWords = words.filter(
         (word) =>
           value.includes(word) && !general.some((placeholder) => placeholder.includes(word)),
       );
 
-      return [...general, ...others]
+      return [...general, ...sedWords]
         .filter((word) => !this.context.isReference(word))
         .map((placeholder) => ({ placeholder, line }));
     });
-    return uniqueBy(found, ({ placeholder }) => placeholder);
+    return uniqueBy(placeholders, ({ placeholder }) => placeholder);
   }
 
   /** Returns the values to check for placeholders: a host list's lines, or template statements and required keys. */

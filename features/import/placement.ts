@@ -41,20 +41,20 @@ export class RolePlacer {
    */
   constructor(
     private readonly plugins: readonly PluginDefinition[],
-    private readonly known: HostRegistry,
+    private readonly registry: HostRegistry,
     private readonly source: ImportSource,
     written: DraftHostFiles,
     private readonly completed: DraftHostFiles,
     standIns: readonly string[],
   ) {
-    for (const host of known.all) this.#roles.set(host, new Map());
+    for (const host of registry.all) this.#roles.set(host, new Map());
     const hinted = plugins.flatMap(({ importing }) => Object.entries(importing?.daemons ?? {}));
     for (const [role] of hinted) {
       const read = new Set(this.#implied(role, written));
       const implied = this.#implied(role, completed);
 
-      const shown = new Set(known.all.filter(({ machine }) => machine?.roles.includes(role)));
-      const likely = known.all.filter(({ machine }) => machine?.likely?.includes(role));
+      const shown = new Set(registry.all.filter(({ machine }) => machine?.roles.includes(role)));
+      const likely = registry.all.filter(({ machine }) => machine?.likely?.includes(role));
       const open = implied.filter(({ machine }) => machine && !machine.isExact);
       const inside = [...shown, ...(implied.length > 0 ? open : likely)];
       // Prefer hosts that the source lists. Use hosts that only the configuration files mention as a fallback.
@@ -72,7 +72,7 @@ export class RolePlacer {
 
   /** The hosts that have a daemon. */
   get hosts(): DiscoveredHost[] {
-    return this.known.all.filter((host) => this.rolesOf(host).size > 0);
+    return this.registry.all.filter((host) => this.rolesOf(host).size > 0);
   }
 
   /** Returns the host's roles. A role maps to true if its placement there is a guess. */
@@ -82,7 +82,7 @@ export class RolePlacer {
 
   /** The plugins' view of the cluster: the hosts that have daemons or could be given some. */
   get cluster(): DraftCluster {
-    const usable = this.known.all.filter(
+    const usable = this.registry.all.filter(
       (host) =>
         this.rolesOf(host).size > 0 ||
         !this.source.listsHosts ||
@@ -106,11 +106,11 @@ export class RolePlacer {
     const { runsOn } = this.plugins.flatMap(({ roles = {} }) => roles[role] ?? [])[0]!;
     const decided = runsOn?.(files.anywhere)
       ? []
-      : this.known.all.filter((host) => runsOn?.(files.of(host)));
+      : this.registry.all.filter((host) => runsOn?.(files.of(host)));
     const isOpen = decided.length === 0 || runsOn?.(files.anywhere) === undefined;
     const named = files.named
       .filter((host) => isOpen && host.role === role)
-      .flatMap(({ name }) => this.known.find(name) ?? []);
+      .flatMap(({ name }) => this.registry.find(name) ?? []);
     return [...new Set([...decided, ...named])];
   }
 
@@ -145,7 +145,7 @@ export class RolePlacer {
   }
 
   #describeUnusualHosts(writtenNames: readonly string[]): void {
-    const written = new Set(writtenNames.map((name) => this.known.find(name)));
+    const written = new Set(writtenNames.map((name) => this.registry.find(name)));
     const isInvented = (host: DiscoveredHost) =>
       !host.machine && !written.has(host) && !isInTexts(host, this.source);
 
@@ -153,7 +153,7 @@ export class RolePlacer {
       assumptionAbout: (hosts: string[], detail: string) => Assumption,
       matches: (host: DiscoveredHost) => boolean,
     ) => {
-      const hosts = this.known.all.filter(matches);
+      const hosts = this.registry.all.filter(matches);
       const names = hosts.map(({ name }) => name);
       // Keep invented hosts in `names`. They are hashed into the assumption's id, which users list under `settled`.
       const invented = hosts.filter(isInvented).map(({ name }) => name);

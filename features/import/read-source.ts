@@ -91,6 +91,6 @@ export function readSource(input: ImportInput, systems: PluginCatalog): SourceCo
 
 function hasOnlyCharts(input: ImportInput, systems: PluginCatalog): boolean {
   const charts = findHelmCharts(input);
-  const known = systems.confFilesAmong(input.candidates(/./));
-  return known.every((path) => charts.some((chart) => path.startsWith(chart + sep)));
+  const confPaths = systems.confFilesAmong(input.candidates(/./));
+  return confPaths.every((path) => charts.some((chart) => path.startsWith(chart + sep)));
 }

@@ -216,11 +216,15 @@ const MAX_TEXT_LENGTH = 1_000_000;
 /** Returns name -> text for the source's small files. If several have the same name, the longest wins. */
 export function readSmallFiles(input: ImportInput, reading: SourceContents): Map<string, string> {
   const { texts = new Map(), copies } = reading;
-  const found = listSmallFiles(input, reading).map(
+  const smallFiles = listSmallFiles(input, reading).map(
     ([path, text]) => [basename(path), text] as const,
   );
-  const all = [...found, ...texts, ...copies.map(({ name, text }) => [name, text] as const)];
-  return new Map(all.sort(([, a], [, b]) => a.length - b.length));
+  const namedTexts = [
+    ...smallFiles,
+    ...texts,
+    ...copies.map(({ name, text }) => [name, text] as const),
+  ];
+  return new Map(namedTexts.sort(([, a], [, b]) => a.length - b.length));
 }
 
 export function listSmallFiles(

@@ -14,8 +14,8 @@ import RELEASED from './released-wordings.json' with { type: 'json' };
 type Templates = Readonly<Record<string, string>>;
 
 /** The newest release comes first, and each other one lists only what differs from the one above it. */
-const RELEASES: readonly Templates[] = Object.values(RELEASED.templates).map((_, at, all) =>
-  Object.assign({}, ...all.slice(0, at + 1)),
+const RELEASES: readonly Templates[] = Object.values(RELEASED.templates).map((_, at, newestFirst) =>
+  Object.assign({}, ...newestFirst.slice(0, at + 1)),
 );
 
 /** Stands for `{detail}`, which is not a fact and so may be any text. */

@@ -45,8 +45,9 @@ function unstartedRoles({ input, reading, systems }: ImportContext, roles: strin
   if (started.length === 0 || STARTS_UNNAMED.test(scripts)) return [];
   // The launcher of a system with one daemon, such as `zkServer.sh`, need not name it.
   for (const { launchers = [], daemons = {} } of systems.hints) {
-    const own = Object.keys(daemons);
-    if (own.length === 1 && launchers.some((name) => scripts.includes(name))) started.push(...own);
+    const pluginRoles = Object.keys(daemons);
+    if (pluginRoles.length === 1 && launchers.some((name) => scripts.includes(name)))
+      started.push(...pluginRoles);
   }
   return roles.filter((role) => !started.includes(role));
 }

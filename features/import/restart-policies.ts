@@ -43,9 +43,9 @@ function hostsOf(policies: readonly RestartPolicy[]): string[] {
   return policies.flatMap(({ hosts }) => hosts);
 }
 
-function describe(known: readonly string[], doubted: readonly string[]): Assumption[] {
+function describe(hostsWithPolicy: readonly string[], doubted: readonly string[]): Assumption[] {
   return compact<Assumption>([
-    known.length > 0 && stated(assume('restart-policy', { hosts: known })),
+    hostsWithPolicy.length > 0 && stated(assume('restart-policy', { hosts: hostsWithPolicy })),
     doubted.length > 0 && {
       ...assume('unknown-restart', { hosts: doubted }),
       affects: { verdicts: 'restarts', hosts: doubted },

@@ -70,7 +70,7 @@ export function standInsNamedIn(
   const words = new Set(error.match(/[\w./-]*\w/g));
   return assumed.filter((assumption) => {
     const { id, names } = statementOf(assumption);
-    const set = imported.filter((one) => idOf(one) === id).flatMap(assumedNames);
+    const set = imported.filter((candidate) => idOf(candidate) === id).flatMap(assumedNames);
     return [...names, ...set].some((name) => words.has(name));
   });
 }

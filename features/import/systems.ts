@@ -205,7 +205,7 @@ export class PluginCatalog {
     const [type] = this.#declared(file, key);
     type?.read(
       { kind: 'scalar', text, at },
-      plainContext({ problem: (found) => problems.push(found) }),
+      plainContext({ problem: (problem) => problems.push(problem) }),
     );
     return problems.length === 0;
   }
@@ -230,11 +230,11 @@ export class PluginCatalog {
   fileOf(key: string): string | undefined {
     const files = [...this.files].filter(([, { format }]) => format === 'hadoop-xml');
     const has = (names: readonly string[]) => names.some((name) => matchesNamePattern(name, key));
-    const found =
+    const declaring =
       files.find(([, { keys }]) => has(Object.keys(keys))) ??
       files.find(([, { known }]) => has(known?.() ?? [])) ??
       files.find(([, { renamed = {} }]) => Object.hasOwn(renamed, key));
-    return found?.[0];
+    return declaring?.[0];
   }
 
   /** Whether {@link keysIn} finds all keys of a text. False if the text is invalid or has includes. */

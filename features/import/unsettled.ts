@@ -48,15 +48,23 @@ function listAssumptions(
   const open = uniqueBy(assumed.filter(isStandIn), idOf);
   const placement = describePlacement(guesses.filter(({ kind }) => kind !== 'keys'));
 
-  const ofKind = (kind: ReturnType<typeof kindOf>) =>
+  const describeKind = (kind: ReturnType<typeof kindOf>) =>
     open
-      .filter((one) => kindOf(one) === kind)
-      .map((one) =>
+      .filter((assumption) => kindOf(assumption) === kind)
+      .map((assumption) =>
         // Guesses that only place daemons share one summary.
-        describe(one, one.places && !('conf' in one) ? placement[0]?.summary : undefined),
+        describe(
+          assumption,
+          assumption.places && !('conf' in assumption) ? placement[0]?.summary : undefined,
+        ),
       );
 
-  return [...ofKind('doubt'), ...ofKind('guess'), ...placement, ...ofKind('equivalent')];
+  return [
+    ...describeKind('doubt'),
+    ...describeKind('guess'),
+    ...placement,
+    ...describeKind('equivalent'),
+  ];
 }
 
 function kindOf({ affects }: Assumption) {

@@ -49,8 +49,8 @@ export async function loadWithImpliedRoles(
   // Each host's `roles:` entry. The added client host is looked up as `undefined`, and has none.
   const claims = new Map<DiscoveredHost | undefined, string[]>();
   for (const host of hosts) {
-    const own = rolesOf(placed, host).filter((role) => !isImplied(role, host));
-    if (own.length > 0) claims.set(host, own);
+    const explicitRoles = rolesOf(placed, host).filter((role) => !isImplied(role, host));
+    if (explicitRoles.length > 0) claims.set(host, explicitRoles);
   }
 
   // Set `roles:` on at least one host, or a plugin with no configuration files would put its role on every host.

@@ -38,8 +38,8 @@ export async function findLackingCommands(
     return support.lacks?.({ args, operands, ...filesOf(host) });
   };
 
-  const own = processes.filter((process) => isStartedByScenario(process, registry));
-  return unique(compact(own.map(lackingIn)));
+  const scenarioProcesses = processes.filter((process) => isStartedByScenario(process, registry));
+  return unique(compact(scenarioProcesses.map(lackingIn)));
 }
 
 /** What a simulated script or daemon starts does not count, because its real counterpart works differently. */

@@ -25,11 +25,11 @@ export function withSlack(
     step.verb === 'fault' ? [step.as] : [],
   );
   const slack = new Slack(slackMs * 1_000, new Set(faults), isDuration);
-  const ofStage = new Slack(slackMs * 1_000 * STAGE_SLACK_FACTOR, new Set(), isDuration);
+  const stageSlack = new Slack(slackMs * 1_000 * STAGE_SLACK_FACTOR, new Set(), isDuration);
 
   return {
     ...scenario,
-    setup: scenario.setup.map((step) => ofStage.step(step)),
+    setup: scenario.setup.map((step) => stageSlack.step(step)),
     timeline: scenario.timeline.map((step) => slack.step(step)),
     whenever: slack.rules(scenario.whenever),
     eventually: scenario.eventually.map((goal) => ({
@@ -121,7 +121,10 @@ export function findMeasureSpec(
 ): Omit<MeasureSpec, 'about'> | undefined {
   const [owner, name = ''] = measure.split(/\.(.*)/);
   const workload = workloads.find((plan) => plan.name === owner)?.workload ?? '';
-  const own = registry.workloads.get(workload)?.definition.measures;
-  const specs: Readonly<Record<string, MeasureSpec>> = { ...own, ...STANDARD_MEASURES };
+  const workloadMeasures = registry.workloads.get(workload)?.definition.measures;
+  const specs: Readonly<Record<string, MeasureSpec>> = {
+    ...workloadMeasures,
+    ...STANDARD_MEASURES,
+  };
   return registry.measures.get(measure)?.definition ?? specs[name];
 }

@@ -49,7 +49,7 @@ export function findUnsupportedFeatures(
 ): UnsupportedFeature[] {
   const checker = new SupportChecker(registry, realPlugins);
   const at = (place: Span) => (what: string) => ({ what, at: place });
-  const found = [
+  const features = [
     ...checker.ofCluster(scenario.cluster).map(at(scenario.at)),
     ...scenario.workloads.flatMap((workload) =>
       checker.ofWorkload(workload.workload).map(at(workload.at)),
@@ -66,9 +66,9 @@ export function findUnsupportedFeatures(
 
   const by = scenario.fails?.by;
   if (by !== undefined && registry.invariants.has(by)) {
-    found.push(at(scenario.at)(`the invariant \`${by}\``));
+    features.push(at(scenario.at)(`the invariant \`${by}\``));
   }
-  return uniqueBy(found, ({ what }) => what);
+  return uniqueBy(features, ({ what }) => what);
 }
 
 /** Returns the command names in a scenario's steps, on a best-effort basis. */
@@ -88,8 +88,8 @@ export class SupportChecker {
     const roles = realPlugins.flatMap((real) => Object.values(real.roles ?? {}));
     for (const sign of roles.flatMap((role) => role.events ?? [])) {
       const fields = loggedEventFields(sign);
-      const others = this.events.get(sign.kind) ?? fields;
-      const common = fields.filter((field) => others.includes(field));
+      const earlierFields = this.events.get(sign.kind) ?? fields;
+      const common = fields.filter((field) => earlierFields.includes(field));
       this.events.set(sign.kind, common);
     }
   }
@@ -197,8 +197,10 @@ export class SupportChecker {
 
   private ofEvent(kind: string, fields: object): string[] {
     if (!this.isKnown(kind)) return [`the event \`${kind}\``];
-    const known = this.events.get(kind);
-    const unknown = Object.keys(fields).filter((field) => known && !known.includes(field));
+    const loggedFields = this.events.get(kind);
+    const unknown = Object.keys(fields).filter(
+      (field) => loggedFields && !loggedFields.includes(field),
+    );
     return unknown.map((field) => `\`${field}\` of the event \`${kind}\``);
   }
 

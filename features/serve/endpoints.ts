@@ -56,7 +56,9 @@ export function connectStringsByHost(
   kind: 'clients' | 'secure',
 ): Readonly<Record<string, string>> {
   const having = ofHosts.filter((endpoints) => endpoints[kind].length > 0);
-  return Object.fromEntries(having.map((one) => [one.host, connectString(one[kind])]));
+  return Object.fromEntries(
+    having.map((endpoints) => [endpoints.host, connectString(endpoints[kind])]),
+  );
 }
 
 /** Returns the connect string for clients, such as `127.0.0.1:2181,127.0.0.1:2182`. */

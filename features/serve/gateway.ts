@@ -228,7 +228,7 @@ class LaneGateway implements OutsideGateway {
     if (this.connector)
       return void this.connector().then((socket) => this.onDialled(connection, socket));
 
-    const route = this.routes.find((known) => known.port === port);
+    const route = this.routes.find((candidate) => candidate.port === port);
     if (!route) return this.push({ kind: 'refused', connection });
 
     const socket = connect({

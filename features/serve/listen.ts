@@ -19,6 +19,8 @@ export function listenOnLoopback(server: Server, port: number, what: string): Pr
 
 function listenError(error: NodeJS.ErrnoException, port: number, what: string): Error {
   if (error.code === 'EADDRINUSE') return new QuorateError('serve/port-in-use', { port, what });
-  const known = error.errno === undefined ? undefined : getSystemErrorMap().get(error.errno);
-  return known ? new QuorateError('serve/port-refused', { port, what, why: known[1] }) : error;
+  const systemError = error.errno === undefined ? undefined : getSystemErrorMap().get(error.errno);
+  return systemError
+    ? new QuorateError('serve/port-refused', { port, what, why: systemError[1] })
+    : error;
 }

@@ -30,7 +30,7 @@ export function findUncheckableInvariants(
   }));
 
   return [...registry.invariants].flatMap(([invariant, { plugin, definition }]) => {
-    if (without.some((known) => known.invariant === invariant)) return [];
+    if (without.some((disabled) => disabled.invariant === invariant)) return [];
     const events = Object.keys({ ...definition.background, ...definition.on });
     const read = [plugin, ...events.map((name) => eventKind(plugin, name).split('/')[0]!)];
     const servers = joined.filter(({ plugins }) => plugins.some((name) => read.includes(name)));

@@ -17,9 +17,10 @@ export function withResolvedPlugins(recording: string, scenario: ScenarioModel):
   return withPlugins(scenario, (plugin) => {
     // Also try suffixes of the path: only one file may have moved, and old recordings store absolute paths.
     const moved = pathSuffixes(plugin).flatMap((path) => [resolve(directory, path), resolve(path)]);
-    const found = [resolve(directory, plugin), ...moved].find((path) => existsSync(path));
-    if (found === undefined) throw new QuorateError('serve/plugin-moved', { recording, plugin });
-    return found;
+    const existingPath = [resolve(directory, plugin), ...moved].find((path) => existsSync(path));
+    if (existingPath === undefined)
+      throw new QuorateError('serve/plugin-moved', { recording, plugin });
+    return existingPath;
   });
 }
 

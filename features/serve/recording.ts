@@ -77,11 +77,11 @@ export class Recorder {
     header: RecordingHeader,
   ) {
     // Append to the final path, so that the recording survives a crash.
-    const first = { ...header, scenario: withRelativePlugins(file, header.scenario) };
+    const portableHeader = { ...header, scenario: withRelativePlugins(file, header.scenario) };
     const isDirect = withWriteErrors(file, () => isStream(file));
-    if (!isDirect) replaceFile(file, `${stringifyTagged(first)}\n`);
+    if (!isDirect) replaceFile(file, `${stringifyTagged(portableHeader)}\n`);
     this.descriptor = withWriteErrors(file, () => openSync(file, 'a'));
-    if (isDirect) this.write([first]);
+    if (isDirect) this.write([portableHeader]);
   }
 
   /** Writes synchronously: the recording must contain the input even if a program then hangs. */

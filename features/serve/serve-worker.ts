@@ -205,13 +205,18 @@ class ServedWorker {
       gate.listen(secured.map(({ host, port }) => ({ host, port, at: 0 }))),
       gate.listen(doors),
     ]);
-    const ofHosts = await Promise.all(clientHosts.map((host) => this.listenFor(host, plaintext)));
+    const hostEndpoints = await Promise.all(
+      clientHosts.map((host) => this.listenFor(host, plaintext)),
+    );
 
     if (web) {
       this.gateway.onListening = () => void this.openWeb().catch(this.fail);
       await this.openWeb();
     }
-    this.post({ kind: 'ready', endpoints: { clients, secure, doors: forwarded, ofHosts } });
+    this.post({
+      kind: 'ready',
+      endpoints: { clients, secure, doors: forwarded, ofHosts: hostEndpoints },
+    });
   }
 
   /** Opens free ports whose connections originate on the host. */

@@ -32,17 +32,17 @@ export class WebGuard {
    */
   filterRequest(bytes: Buffer): Buffer | undefined {
     if (!this.expectsHead) return bytes;
-    const all = Buffer.concat([this.buffered, bytes]);
+    const received = Buffer.concat([this.buffered, bytes]);
     this.buffered = EMPTY;
-    const text = all.toString('latin1', 0, MAX_HEAD_BYTES);
-    if (!REQUEST_LINE.test(text) && !UNFINISHED_LINE.test(text)) return all;
+    const text = received.toString('latin1', 0, MAX_HEAD_BYTES);
+    if (!REQUEST_LINE.test(text) && !UNFINISHED_LINE.test(text)) return received;
     const end = text.search(/\n\r?\n/);
     if (end < 0) {
-      this.buffered = all;
-      return all.length < MAX_HEAD_BYTES ? EMPTY : undefined;
+      this.buffered = received;
+      return received.length < MAX_HEAD_BYTES ? EMPTY : undefined;
     }
     this.expectsHead = false;
-    return this.isAllowed(text.slice(0, end)) ? all : undefined;
+    return this.isAllowed(text.slice(0, end)) ? received : undefined;
   }
 
   /**

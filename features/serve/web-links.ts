@@ -45,20 +45,22 @@ export class LinkRewriter {
     const isHead = this.held.length > 0 || startsWith(bytes, 'HTTP/1.');
     if (!this.awaitsHead || !isHead) return bytes;
 
-    const all = Buffer.concat([this.held, bytes]);
+    const received = Buffer.concat([this.held, bytes]);
     this.held = EMPTY;
 
-    const end = all.indexOf('\r\n\r\n') + 4;
-    const head = all.toString('latin1', 0, end);
-    const body = all.subarray(end);
+    const end = received.indexOf('\r\n\r\n') + 4;
+    const head = received.toString('latin1', 0, end);
+    const body = received.subarray(end);
     // Wait for more bytes if the headers are incomplete (`indexOf` gave -1), or if the body may begin with a link.
     if (end < 4 || (this.asksForBody && mayBecomeLink(head, body))) {
-      if (all.length > MAX_BUFFERED_BYTES) return all;
-      this.held = all;
+      if (received.length > MAX_BUFFERED_BYTES) return received;
+      this.held = received;
       return EMPTY;
     }
     if (INTERIM.test(head)) {
-      return body.length === 0 ? all : Buffer.concat([latin1(head), this.rewriteResponse(body)]);
+      return body.length === 0
+        ? received
+        : Buffer.concat([latin1(head), this.rewriteResponse(body)]);
     }
 
     this.awaitsHead = false;
@@ -74,9 +76,9 @@ export class LinkRewriter {
 
   /** Rewrites the links in the headers and in a JSON body. For the latter, it corrects the content or chunk length. */
   private rewrite(head: string, body: Buffer): Uint8Array {
-    const newHead = head.replace(LINK_HEADER, (all, before: string, authority: string) => {
+    const newHead = head.replace(LINK_HEADER, (header, before: string, authority: string) => {
       const local = this.localOf(authority);
-      return local === undefined ? all : before + local;
+      return local === undefined ? header : before + local;
     });
     const [link, size, authority = ''] =
       (JSON_TYPE.test(head) && JSON_LINK.exec(body.toString('latin1', 0, 1_024))) || [];

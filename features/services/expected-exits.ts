@@ -63,10 +63,10 @@ export function causeBeganUs(actions: readonly Action[], untilUs: number): numbe
   const causes = actions.filter(
     ({ beganUs, isHeal, isQuery }) => beganUs <= untilUs && !isHeal && !isQuery,
   );
-  const first = causes.findLast(
+  const earliestCause = causes.findLast(
     ({ beganUs }, at) => at === 0 || beganUs > causes[at - 1]!.endedUs + INSTANT_US,
   );
-  return first?.beganUs ?? Number.NEGATIVE_INFINITY;
+  return earliestCause?.beganUs ?? Number.NEGATIVE_INFINITY;
 }
 
 function checksThatSeeExits(checks: readonly Check[]): Check[] {
@@ -109,10 +109,10 @@ function withoutExit(
   const overrides: Partial<StepView> = {
     processes: (program) => [
       ...world.processes(program),
-      ...revived.filter((one) => (program ?? one.program) === one.program),
+      ...revived.filter((process) => (program ?? process.program) === process.program),
     ],
     processesOn: (host, program) =>
-      overrides.processes!(program).filter((one) => one.host === host),
+      overrides.processes!(program).filter((process) => process.host === host),
     eventsOfRun: (kind) =>
       world
         .eventsOfRun(kind)

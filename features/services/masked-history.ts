@@ -10,10 +10,10 @@ const INPUT_FIELDS = ['op', 'key', 'value', 'expected'];
 
 export function maskedHistory(
   operations: readonly RecordedOperation[],
-  known: SecretMask,
+  knownSecrets: SecretMask,
 ): SavedOperation[] {
   const mask = new SecretMask(
-    known,
+    knownSecrets,
     operations.flatMap(({ input, output }) => [input, output]),
   );
   const [texts, numbers] = [new Map<string, string>(), new Map<string, number>()];

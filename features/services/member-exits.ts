@@ -49,12 +49,12 @@ export class MemberExits {
 
   onChecksPassed(checks: readonly Check[], world: StepView, sinceUs: number | undefined): void {
     const { runWatch, timeline } = this.runner;
-    const found = findExpected(this.runner, checks, world, [...this.unexpected.values()]);
-    if (found.length === 0) return;
+    const expectedExits = findExpected(this.runner, checks, world, [...this.unexpected.values()]);
+    if (expectedExits.length === 0) return;
 
     const causeUs = causeBeganUs(runWatch?.record.actions ?? [], sinceUs ?? timeline.now);
     for (const [id, exit] of this.unexpected) {
-      if (!found.includes(exit)) continue;
+      if (!expectedExits.includes(exit)) continue;
       exit.isBeforeCause = exit.timeUs < causeUs;
       this.unexpected.delete(id);
       this.expected.set(id, exit);
@@ -93,9 +93,9 @@ export class MemberExits {
   /** The note is about the unexpected exits, or else those that came too early. Without either, it only informs. */
   private updateNote({ name, command }: CommandProgram): void {
     const { notes } = this.runner;
-    const ofProgram = (all: ReadonlyMap<string, Exit>) =>
-      [...all.values()].filter(({ program }) => program.name === name);
-    const [unexpected, expected] = [ofProgram(this.unexpected), ofProgram(this.expected)];
+    const programExitsIn = (exits: ReadonlyMap<string, Exit>) =>
+      [...exits.values()].filter(({ program }) => program.name === name);
+    const [unexpected, expected] = [programExitsIn(this.unexpected), programExitsIn(this.expected)];
     const early = expected.filter(({ isBeforeCause }) => isBeforeCause);
     const noted = { title: 'command', at: command.at };
 

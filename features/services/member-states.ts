@@ -68,10 +68,12 @@ export class MemberStates {
     if (failure || !commandPrograms(cluster).some(({ name }) => name === role)) return;
 
     const { roles } = cluster.hosts.find(({ name }) => name === host)!;
-    const known = [...this.members].filter(([, one]) => one.host === host && one.role === role);
-    const [exited] = known.find(([, { exit }]) => exit) ?? [];
+    const roleMembers = [...this.members].filter(
+      ([, one]) => one.host === host && one.role === role,
+    );
+    const [exited] = roleMembers.find(([, { exit }]) => exit) ?? [];
     if (exited !== undefined) this.members.delete(exited);
-    else if (known.length >= roles.filter((one) => one === role).length) return;
+    else if (roleMembers.length >= roles.filter((hostRole) => hostRole === role).length) return;
     this.lastStartUs = record.time;
     this.members.set(processOf(record), {
       host,

@@ -73,14 +73,16 @@ export function launchOf(program: ProgramPlan, member: Member, request: StartReq
  * program, are replaced with the real process's PATH.
  */
 function withTypedVariables(
-  own: Readonly<Record<string, string>>,
+  defaults: Readonly<Record<string, string>>,
   { host, env }: StartRequest,
 ): Record<string, string> {
-  if (env.PATH === undefined) return { ...own, ...env };
+  if (env.PATH === undefined) return { ...defaults, ...env };
   const simulated = loginEnvironment(host).get('PATH')!.split(':');
-  const real = own.PATH?.split(':') ?? simulated;
-  const directories = env.PATH.split(':').flatMap((one) => (simulated.includes(one) ? real : one));
-  return { ...own, ...env, PATH: unique(directories).join(':') };
+  const real = defaults.PATH?.split(':') ?? simulated;
+  const directories = env.PATH.split(':').flatMap((directory) =>
+    simulated.includes(directory) ? real : directory,
+  );
+  return { ...defaults, ...env, PATH: unique(directories).join(':') };
 }
 
 export function inputOf({ bytes, isLast }: InputChunk): Input {

@@ -32,18 +32,18 @@ function isSuspect(name: string, value: string): boolean {
 }
 
 /** Masks the known secrets, and those that the data names itself, as in `password=…`. */
-export function withoutSecrets<T>(data: T, known: SecretMask): T {
-  return new SecretMask(known, data).inData(data);
+export function withoutSecrets<T>(data: T, knownSecrets: SecretMask): T {
+  return new SecretMask(knownSecrets, data).inData(data);
 }
 
 export function maskedReport(
   { result, trace, ...collected }: RunReport,
-  known: SecretMask,
+  knownSecrets: SecretMask,
 ): RunReport {
   // Leave three fields unmasked. `name` and `cell` identify the run. `--update` writes `rewrites` to the scenario file,
   // and masks only the copy that it reports.
   const { name, cell, rewrites, ...reported } = result;
-  const mask = new SecretMask(known, reported, collected);
+  const mask = new SecretMask(knownSecrets, reported, collected);
   return {
     ...mask.inData(collected),
     result: { ...mask.inData(reported), name, cell, rewrites },

@@ -106,7 +106,9 @@ export class RealProcesses {
   private onRequest(request: ProcessRequest, nowUs: number): void {
     if (request.kind === 'start') return this.start(request, nowUs);
     const { name, pid } = request;
-    const id = this.started.findLastIndex((one) => one.name === name && one.pid === pid);
+    const id = this.started.findLastIndex(
+      (process) => process.name === name && process.pid === pid,
+    );
     this.pace.holdFor(async () => {
       if (request.kind === 'signal')
         await this.tellKeeper({ kind: 'signal', id, signal: request.signal });

@@ -28,13 +28,16 @@ export default async function runMasked(
   options: RunOptions,
   { keepLogs }: { readonly keepLogs?: string } = {},
 ): Promise<RunReport> {
-  const known = new SecretMask(scenario, inheritedSecrets());
-  const onStep: RunOptions['onStep'] = (step) => options.onStep(withoutSecrets(step, known));
+  const knownSecrets = new SecretMask(scenario, inheritedSecrets());
+  const onStep: RunOptions['onStep'] = (step) => options.onStep(withoutSecrets(step, knownSecrets));
   const kept = keepLogs === undefined ? undefined : new KeptOutput(keepLogs, scenario.file);
   try {
-    return maskedReport(await runWithCommands(scenario, { ...options, onStep }, kept), known);
+    return maskedReport(
+      await runWithCommands(scenario, { ...options, onStep }, kept),
+      knownSecrets,
+    );
   } finally {
-    kept?.save(known);
+    kept?.save(knownSecrets);
   }
 }
 

@@ -56,18 +56,20 @@ export class ClusterKeys {
     const { root, registry } = this.cluster;
     const context = { registry, sources: this.sources, reporter: SILENT };
 
-    const found: KeyCandidate[] = [];
+    const candidates: KeyCandidate[] = [];
     for (const owner of [root, ...hostEntries(root).map(({ value }) => value)]) {
       if (owner.kind !== 'map') continue;
       for (const [conf, { layers }] of readConf(entryOf(owner, 'conf'), context))
-        found.push(...layers.flatMap((layer) => this.keysOfLayer(conf, layer)));
+        candidates.push(...layers.flatMap((layer) => this.keysOfLayer(conf, layer)));
     }
 
     for (const { key, value } of root.entries.filter(({ key }) => TIMINGS.includes(key)))
-      if (value.kind === 'map') found.push(...keysOfMap(undefined, value, `${key}.`));
-    const own = found.filter(({ places }) => !places.some(({ at }) => isClusterName(at.file)));
+      if (value.kind === 'map') candidates.push(...keysOfMap(undefined, value, `${key}.`));
+    const userKeys = candidates.filter(
+      ({ places }) => !places.some(({ at }) => isClusterName(at.file)),
+    );
 
-    return groupBy(own, identityOf).map((same) => ({
+    return groupBy(userKeys, identityOf).map((same) => ({
       ...same[0]!,
       places: same.flatMap(({ places }) => places),
     }));

@@ -111,7 +111,9 @@ class Experiment {
       run,
     });
     const quote = (candidates: readonly Candidate[]) =>
-      mostPrecise(candidates.filter(isRemovable)).flatMap((one) => this.quoter.linesOf(one));
+      mostPrecise(candidates.filter(isRemovable)).flatMap((candidate) =>
+        this.quoter.linesOf(candidate),
+      );
 
     return {
       passesWithout: quote(confirmed),

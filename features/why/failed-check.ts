@@ -64,17 +64,17 @@ export class FailedCheck {
 
   private isSameCheck({ by, at }: Failure, steps: readonly StepResult[]): boolean {
     if (this.step) return steps.some((step) => this.isSameStep(step) && !step.passed);
-    const own = this.failure;
-    return by === own.by && at.file === own.at.file && at.line === own.at.line;
+    const original = this.failure;
+    return by === original.by && at.file === original.at.file && at.line === original.at.line;
   }
 
   private isSameStep({ path, setup, file, line, verb, title }: StepResult): boolean {
-    const own = this.step;
-    if (own?.setup) return setup;
-    if (path !== own?.path || file !== own.file || line !== own.line) return false;
+    const original = this.step;
+    if (original?.setup) return setup;
+    if (path !== original?.path || file !== original.file || line !== original.line) return false;
     // Titles may contain a seed-dependent host, so compare them only where the path is ambiguous: all final checks have
     // the path `end`, and a `wait` may be the replacement for a removed step.
-    return path === 'end' || verb === 'wait' ? title === own.title : true;
+    return path === 'end' || verb === 'wait' ? title === original.title : true;
   }
 }
 

@@ -137,8 +137,8 @@ class Search<T> {
    */
   private smallestHolding(candidate: T): readonly T[] {
     const parts = this.openParts(candidate);
-    const isConfirmed = (one: T) => this.confirmed.has(one);
-    const holds = (one: T) => this.outcomes.get(one) === 'holds';
+    const isConfirmed = (part: T) => this.confirmed.has(part);
+    const holds = (part: T) => this.outcomes.get(part) === 'holds';
     const counts = [candidate, ...parts].some(isConfirmed) ? isConfirmed : holds;
     const enough = parts.filter(counts);
     const isTelling = enough.length === 1 || (enough.length > 0 && enough.length < parts.length);
@@ -151,11 +151,11 @@ class Search<T> {
     const [again] = await this.run([{ changes: [], seed }]);
     if (again && !isFailure(again)) this.end = 'not-repeated';
     const smallest = Array.from({ length: IF_SOMETIMES_FAILING.seeds + 1 }, (_, at) => at + 1);
-    const others = smallest.filter((other) => other !== seed);
-    await this.trySeeds(others.slice(0, IF_ALWAYS_FAILING.seeds));
+    const otherSeeds = smallest.filter((other) => other !== seed);
+    await this.trySeeds(otherSeeds.slice(0, IF_ALWAYS_FAILING.seeds));
     if (this.failingSeeds.length === IF_ALWAYS_FAILING.seeds) return;
     this.standard = IF_SOMETIMES_FAILING;
-    await this.trySeeds(others.slice(IF_ALWAYS_FAILING.seeds, IF_SOMETIMES_FAILING.seeds));
+    await this.trySeeds(otherSeeds.slice(IF_ALWAYS_FAILING.seeds, IF_SOMETIMES_FAILING.seeds));
   }
 
   private async trySeeds(seeds: readonly number[]): Promise<void> {

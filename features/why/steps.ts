@@ -48,7 +48,7 @@ export function stepCandidates(
     earlier.slice(0, earlier.findLastIndex(({ verb }) => verb !== 'wait') + 1),
   );
   const byLine = new Map(
-    groupBy(allSteps(timeline), placeOf).map((all) => [placeOf(all[0]!), all]),
+    groupBy(allSteps(timeline), placeOf).map((sameLine) => [placeOf(sameLine[0]!), sameLine]),
   );
 
   return groupBy(actions, placeOf).flatMap((begun) => {
@@ -161,8 +161,8 @@ function pauseFor(step: Step, ran: StepResult | undefined): Step<'wait'> {
 }
 
 function withoutKeys(step: Step<'configure'>, candidates: readonly StepCandidate[]): Step {
-  const own = candidates.filter(({ steps }) => steps.includes(step));
-  const stays = (name: string) => !own.some(({ key }) => key === name);
+  const stepCandidates = candidates.filter(({ steps }) => steps.includes(step));
+  const stays = (name: string) => !stepCandidates.some(({ key }) => key === name);
   const set = Object.fromEntries(Object.entries(step.set).filter(([key]) => stays(key)));
   return { ...step, set, unset: step.unset.filter(stays) };
 }

@@ -56,20 +56,20 @@ function parseAddress(text: string): GivenAddress {
   const url = URL.canParse(text.trim()) ? new URL(text.trim()) : undefined;
   const scheme = url?.protocol.slice(0, -1) ?? '';
   // A `#`, `?` or `/` in a password ends the host early, and a part of the password would pass for the port.
-  const rest = url && url.pathname + url.search.replace(/\buser\.name=[^&]*/, '') + url.hash;
-  if (!url?.hostname || !Object.hasOwn(DEFAULT_PORTS, scheme) || rest?.includes('@'))
+  const afterHost = url && url.pathname + url.search.replace(/\buser\.name=[^&]*/, '') + url.hash;
+  if (!url?.hostname || !Object.hasOwn(DEFAULT_PORTS, scheme) || afterHost?.includes('@'))
     throw new QuorateError('import/bad-url', { url: withoutCredentials(text) });
 
   const path = scheme === 'zk' ? '' : url.pathname.replace(/\/+$/, '');
-  const known = scheme as DaemonAddress['scheme'];
+  const validScheme = scheme as DaemonAddress['scheme'];
   const userName = url.searchParams.get('user.name');
   const decoded = (part: string) =>
     new URLSearchParams(`v=${part.replace(/[+&]/g, encodeURIComponent)}`).get('v');
 
   return {
-    scheme: known,
+    scheme: validScheme,
     host: withoutBrackets(url.hostname),
-    port: url.port === '' ? DEFAULT_PORTS[known] : Number(url.port),
+    port: url.port === '' ? DEFAULT_PORTS[validScheme] : Number(url.port),
     ...(path && { path }),
     ...(url.username && { login: `${decoded(url.username)}:${decoded(url.password)}` }),
     ...(userName && { userName }),

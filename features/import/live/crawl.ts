@@ -55,14 +55,14 @@ export async function crawl(
 ): Promise<Survey> {
   const { ask, asked } = remembering(askOnce);
   const given = await inTurns(urls, (url) => findPages(url, ask));
-  let found = await visit(given, ask, systems, new HostRegistry());
+  let pass = await visit(given, ask, systems, new HostRegistry());
 
   // Clients and peers may know a server by different names, which only its response reveals. Responses are cached, so a
   // second pass does not repeat requests.
-  const renamed = found.daemons.flatMap((daemon) => {
+  const renamed = pass.daemons.flatMap((daemon) => {
     const { host, isListed } = reportOf(daemon) ?? {};
-    const own = found.hosts.find(daemon.host)!;
-    return host && isListed && found.hosts.find(host) !== own ? { host, own } : [];
+    const own = pass.hosts.find(daemon.host)!;
+    return host && isListed && pass.hosts.find(host) !== own ? { host, own } : [];
   });
   if (renamed.length > 0) {
     const hosts = new HostRegistry();
@@ -72,10 +72,10 @@ export async function crawl(
       for (const alias of compact([!isBare && own.name, own.address, ...own.aliases]))
         hosts.addAlias(joined, alias);
     }
-    found = await visit(given, ask, systems, hosts);
+    pass = await visit(given, ask, systems, hosts);
   }
 
-  return { ...found, given, asked: await asked() };
+  return { ...pass, given, asked: await asked() };
 }
 
 /**
@@ -176,23 +176,24 @@ function toAsk(daemons: readonly FoundDaemon[], systems: PluginCatalog): FoundDa
 
 /** Wraps `askOnce` with a response cache. `asked` lists all requests, each with its failure, if any. */
 function remembering(askOnce: Ask) {
-  const all = new Map<
+  const requests = new Map<
     string,
     { address: DaemonAddress; question: Question; answer: ReturnType<Ask> }
   >();
 
   const ask: Ask = (address, question) => {
     const id = `${formatAddress(address)} ${question.text}`;
-    if (!all.has(id)) all.set(id, { address, question, answer: askOnce(address, question) });
-    return all.get(id)!.answer;
+    if (!requests.has(id))
+      requests.set(id, { address, question, answer: askOnce(address, question) });
+    return requests.get(id)!.answer;
   };
 
   const asked = () =>
     Promise.all(
-      [...all.keys()].sort().map(async (id) => {
-        const { answer, ...what } = all.get(id)!;
-        const found = await answer;
-        return typeof found === 'string' ? what : { ...what, ...found };
+      [...requests.keys()].sort().map(async (id) => {
+        const { answer, ...what } = requests.get(id)!;
+        const response = await answer;
+        return typeof response === 'string' ? what : { ...what, ...response };
       }),
     );
 

@@ -144,25 +144,27 @@ function lacksValue({ key, isUnfilled }: PublishedKey, systems: PluginCatalog): 
 }
 
 /**
- * Merges the settings of one host's daemons (`own`). For each key, the first of these wins:
+ * Merges the settings of one host's daemons. For each key, the first of these wins:
  * 1. A value that one of them read from a file.
  * 2. If they overwrote the key, a value that any other daemon read from a file.
  * 3. A value that one of them set at run time.
  *
  * `isAbsent` rules out 2 and 3: a daemon that loaded the file and left the key alone shows what the file really has.
  */
-function settingsOf(own: readonly Reader[], all: readonly Reader[]): Setting[] {
+function settingsOf(hostReaders: readonly Reader[], clusterReaders: readonly Reader[]): Setting[] {
   const written = (readers: readonly Reader[]) =>
     readers.flatMap(({ settings }) => settings.filter(({ isWritten }) => isWritten));
 
-  const overwritten = new Set(own.flatMap((reader) => [...reader.overwritten]));
+  const overwritten = new Set(hostReaders.flatMap((reader) => [...reader.overwritten]));
   const isAbsent = ({ file, key }: Setting, readers: readonly Reader[]) =>
     readers.some((reader) => reader.files.has(file) && !reader.overwritten.has(key));
   const candidates = [
-    ...written(own),
-    ...written(all).filter((setting) => overwritten.has(setting.key) && !isAbsent(setting, own)),
-    ...own.flatMap(({ settings }) =>
-      settings.filter((setting) => !setting.isWritten && !isAbsent(setting, all)),
+    ...written(hostReaders),
+    ...written(clusterReaders).filter(
+      (setting) => overwritten.has(setting.key) && !isAbsent(setting, hostReaders),
+    ),
+    ...hostReaders.flatMap(({ settings }) =>
+      settings.filter((setting) => !setting.isWritten && !isAbsent(setting, clusterReaders)),
     ),
   ];
   return groupBy(candidates, ({ file, key }) => `${file} ${key}`).map((group) => group[0]!);
@@ -254,10 +256,14 @@ function hiddenKeys(daemons: readonly FoundDaemon[], systems: PluginCatalog): As
 
 /** Only the daemons that read a key need its variables, so it is enough that one has filled them in. */
 function unfilledKeys(daemons: readonly FoundDaemon[], systems: PluginCatalog): Assumption[] {
-  const all = daemons.flatMap((daemon) => reportOf(daemon)?.keys ?? []);
+  const publishedKeys = daemons.flatMap((daemon) => reportOf(daemon)?.keys ?? []);
   const isFilled = (name: string) =>
-    all.some(({ key, from, isUnfilled }) => key === name && !isUnfilled && isSetByUser(from));
-  const names = unique(all.filter((key) => lacksValue(key, systems)).map(({ key }) => key));
+    publishedKeys.some(
+      ({ key, from, isUnfilled }) => key === name && !isUnfilled && isSetByUser(from),
+    );
+  const names = unique(
+    publishedKeys.filter((key) => lacksValue(key, systems)).map(({ key }) => key),
+  );
   const open = names.filter((name) => !isFilled(name));
   if (open.length === 0) return [];
   const statement = assume('unfilled-properties', { keys: open });

@@ -84,14 +84,14 @@ function failureOf(error: unknown): NoAnswer {
 
 /** Resolves like Node, but refuses a name that leads where no daemon can be. */
 const checkedLookup: LookupFunction = (name, options, done) =>
-  lookup(name, options, (error, found, family) => {
+  lookup(name, options, (error, resolved, family) => {
     const hosts = error
       ? []
-      : typeof found === 'string'
-        ? [found]
-        : found.map(({ address }) => address);
+      : typeof resolved === 'string'
+        ? [resolved]
+        : resolved.map(({ address }) => address);
     const isAllowed = hosts.every((host) => isContactable({ host, port: 1 }));
-    done(isAllowed ? error : new Unanswered('forbidden'), found, family);
+    done(isAllowed ? error : new Unanswered('forbidden'), resolved, family);
   });
 
 async function readPage(

@@ -149,15 +149,15 @@ async function readDaemons(
 }
 
 function machinesOf(daemons: readonly FoundDaemon[], { hosts }: Survey): SourceHost[] {
-  return groupBy(daemons, ({ host }) => host).map((own) => {
-    const { name, aliases, address } = hosts.find(own[0]!.host)!;
-    const rack = own.find((daemon) => daemon.rack)?.rack;
+  return groupBy(daemons, ({ host }) => host).map((hostDaemons) => {
+    const { name, aliases, address } = hosts.find(hostDaemons[0]!.host)!;
+    const rack = hostDaemons.find((daemon) => daemon.rack)?.rack;
     return {
       name,
       aliases: [...aliases],
       address,
       rack,
-      roles: own.map(({ role }) => role),
+      roles: hostDaemons.map(({ role }) => role),
       isExact: true,
     };
   });
@@ -242,15 +242,15 @@ function unreadDaemons(
 }
 
 /** The role of these daemons, and those without pages on their hosts, such as a failover controller. */
-function withCompanions(group: readonly FoundDaemon[], all: readonly FoundDaemon[]): string[] {
-  const beside = all.filter(
+function withCompanions(group: readonly FoundDaemon[], running: readonly FoundDaemon[]): string[] {
+  const beside = running.filter(
     (other) => !other.address && group.some(({ host }) => host === other.host),
   );
   return unique([...group, ...beside].map(({ role }) => role));
 }
 
 /** Returns an assumption for each HA group that has no active or no standby master, unlike its simulation. */
-function elections(peers: readonly FoundDaemon[], all: readonly FoundDaemon[]): Assumption[] {
+function elections(peers: readonly FoundDaemon[], running: readonly FoundDaemon[]): Assumption[] {
   const voters = peers.flatMap((daemon) => {
     const election = reportOf(daemon)?.election;
     return election ? { daemon, ...election } : [];
@@ -259,7 +259,9 @@ function elections(peers: readonly FoundDaemon[], all: readonly FoundDaemon[]): 
   // An unread peer may be the active one, and already has its own assumption.
   if (peers.some((daemon) => !reportOf(daemon))) return [];
   return groupBy(voters, ({ group }) => group).flatMap((group): Assumption[] => {
-    const lacking = ['active', 'standby'].find((one) => group.every(({ state }) => state !== one));
+    const lacking = ['active', 'standby'].find((required) =>
+      group.every(({ state }) => state !== required),
+    );
     if (!lacking || (lacking === 'standby' && group.length === 1)) return [];
 
     const daemons = group.map(({ daemon }) => daemon);
@@ -271,7 +273,7 @@ function elections(peers: readonly FoundDaemon[], all: readonly FoundDaemon[]): 
     return [
       {
         ...assume('missing-state', { role: daemons[0]!.role, lacking, states }),
-        affects: { verdicts, roles: withCompanions(daemons, all) },
+        affects: { verdicts, roles: withCompanions(daemons, running) },
         supply: `the URL again, when one is ${lacking}`,
       },
     ];

@@ -34,7 +34,7 @@ export async function withVariablesFilled(
     if (!open.includes(key)) return key;
     const value =
       filled.get(key.key) ??
-      key.value.replace(VARIABLE, (all, name) => properties.get(name) ?? all);
+      key.value.replace(VARIABLE, (reference, name) => properties.get(name) ?? reference);
     return { ...key, value, isUnfilled: needsDaemon(value) };
   });
 }

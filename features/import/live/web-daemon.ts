@@ -59,11 +59,12 @@ export async function readWebDaemon(
     .flatMap(({ daemons = {} }) => Object.entries(daemons))
     .flatMap(([role, { published }]): Candidate[] => (published ? [[role, published]] : []))
     .sort(([a], [b]) => Number(b === expected) - Number(a === expected));
-  const found = await identify(address, ask, candidates, expected);
-  if ('failure' in found) return found;
+  const identified = await identify(address, ask, candidates, expected);
+  if ('failure' in identified) return identified;
 
-  const [role, hints] = found.candidate;
-  const bean = (part: string) => found.beans.find(({ name }) => String(name).includes(part)) ?? {};
+  const [role, hints] = identified.candidate;
+  const bean = (part: string) =>
+    identified.beans.find(({ name }) => String(name).includes(part)) ?? {};
   try {
     const keys = await withVariablesFilled(written, bean(RUNTIME), (page) => ask(address, page));
     const values = Object.fromEntries(keys.map(({ key, value }) => [key, value]));

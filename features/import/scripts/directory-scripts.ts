@@ -97,9 +97,9 @@ function scriptsNamedIn(
   const words = new Set(plainScript(texts.join('\n')).match(/[\w.-]+/g));
   const named = scripts.filter((path) => words.has(basename(path)));
   if (named.length === 0) return [];
-  const others = scripts.filter((path) => !named.includes(path));
+  const unnamed = scripts.filter((path) => !named.includes(path));
   const namedTexts = named.map((path) => input.text(path) ?? '');
-  return [...named, ...scriptsNamedIn(namedTexts, others, input)];
+  return [...named, ...scriptsNamedIn(namedTexts, unnamed, input)];
 }
 
 /** The paths of the configuration files that are mounted into the containers of a host. */
@@ -111,11 +111,11 @@ function mountedPaths({ start }: SourceHost): string[] {
 
 /** Fills in the variables that the container has, or to which all Dockerfiles give one value. */
 function filledIn(text: string, { start }: SourceHost, dockerfiles: readonly string[]): string {
-  return text.replace(/\$\{(\w+)\}|\$(\w+)/g, (all, braced?: string, bare?: string) => {
+  return text.replace(/\$\{(\w+)\}|\$(\w+)/g, (reference, braced?: string, bare?: string) => {
     const name = braced ?? bare!;
     const setting = new RegExp(`^ENV(?: .*)? ${name}[= ]"?([^\\s"]+)`, 'gm');
     const values = unique([...dockerfiles.join('\n').matchAll(setting)].map(([, value]) => value));
-    return start?.variables.get(name) ?? (values.length === 1 ? values[0]! : all);
+    return start?.variables.get(name) ?? (values.length === 1 ? values[0]! : reference);
   });
 }
 

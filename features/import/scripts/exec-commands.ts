@@ -46,8 +46,8 @@ export function withExecutedDaemons(
   });
 
   const withAdded = (host: SourceHost) => {
-    const own = added.filter((daemon) => runsOn(daemon, host)).map(({ role }) => role);
-    return { ...host, roles: unique([...host.roles, ...own]) };
+    const addedRoles = added.filter((daemon) => runsOn(daemon, host)).map(({ role }) => role);
+    return { ...host, roles: unique([...host.roles, ...addedRoles]) };
   };
 
   return {

@@ -139,7 +139,7 @@ function startLine({
 }: Sandbox): string {
   const full = domain ? `${hostName}.${domain}` : hostName;
   const answers = `-d|--domain) echo ${argvToShellLine([domain ?? ''])};; -f|--fqdn) echo ${argvToShellLine([full])};; *) echo ${argvToShellLine([hostName])};;`;
-  const all = new Map([
+  const sandboxFiles = new Map([
     ...launchers.map((path) => [path, LAUNCHER] as const),
     // A container's address is its name, as everywhere in an import.
     [`${SANDBOX_BIN}/hostname`, `#!/bin/bash\ncase "$1" in ${answers} esac\n`],
@@ -160,18 +160,18 @@ function startLine({
     ...command,
   ];
 
-  all.set(
+  sandboxFiles.set(
     `${OWN}/start`,
     `cd /; touch ${LACKS_FILE}; chmod 666 ${LACKS_FILE}\n${argvToShellLine(argv)} </dev/null >/dev/null 2>&1\necho $? >${OWN}/exit\n`,
   );
 
-  const parents = [...all.keys()].map((path) => posix.dirname(path));
+  const parents = [...sandboxFiles.keys()].map((path) => posix.dirname(path));
   const setup = [
     argvToShellLine(['mkdir', '-p', ...new Set([...directories, ...parents])]),
-    ...[...all].map(
+    ...[...sandboxFiles].map(
       ([path, text]) => `echo '${toBase64(text)}' | base64 -d > ${argvToShellLine([path])}`,
     ),
-    argvToShellLine(['chmod', '+x', ...all.keys()]),
+    argvToShellLine(['chmod', '+x', ...sandboxFiles.keys()]),
   ];
   // In Base64, so that nothing in the user's text is taken for a placeholder of the scenario language.
   return `echo '${toBase64(setup.join('\n'))}' | base64 -d | bash; bash ${OWN}/start &`;

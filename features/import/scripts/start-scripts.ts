@@ -46,8 +46,9 @@ export async function withStartScripts(
   for (const machine of reading.machines ?? []) {
     const { name, start, roles, likely = [] } = machine;
     const file = start?.containers.flatMap((container) => writtenFile(container, systems) ?? [])[0];
-    const own = [...roles, ...likely];
-    if (!file || (own.length === 0 && !hasFiles(machine, copies) && !PREPARES.test(name))) continue;
+    const hostRoles = [...roles, ...likely];
+    if (!file || (hostRoles.length === 0 && !hasFiles(machine, copies) && !PREPARES.test(name)))
+      continue;
     if (stuck.has(start!.owner)) continue;
 
     const outcome: Awaited<ReturnType<typeof runContainers>> =
@@ -62,7 +63,7 @@ export async function withStartScripts(
           file,
           obstacle: outcome.obstacle,
         }),
-        ...(own.length > 0 && { affects: { verdicts: 'services', roles: own } }),
+        ...(hostRoles.length > 0 && { affects: { verdicts: 'services', roles: hostRoles } }),
         supply: outcome.supply ? `${outcome.supply}; or ${SUPPLY}` : SUPPLY,
       });
       continue;

@@ -147,8 +147,10 @@ function groupsOf(service: DocumentNode, systems: PluginCatalog): Group[] {
   ];
   const types = written.map((value) => ({ value, type: value.get('roleType').text ?? '' }));
 
-  const ofRoles = new Set(service.get('roles').items.map((role) => role.get('type').text ?? ''));
-  const bare = [...ofRoles]
+  const instanceTypes = new Set(
+    service.get('roles').items.map((role) => role.get('type').text ?? ''),
+  );
+  const bare = [...instanceTypes]
     .filter((type) => !types.some((other) => other.type === type))
     .map((type) => ({ value: service.get('roleConfigGroups', type), type }));
 
@@ -185,21 +187,23 @@ function ofDeployment(
     const [id, name = id ?? '', address, rack] = ['hostId', 'hostname', 'ipAddress', 'rackId'].map(
       (key) => host.get(key).text,
     );
-    const own = (byHost.get(id) ?? []).filter(({ group }) => group.roles.length > 0);
-    const roles = own.flatMap(({ group }) => group.roles);
+    const instances = (byHost.get(id) ?? []).filter(({ group }) => group.roles.length > 0);
+    const roles = instances.flatMap(({ group }) => group.roles);
 
     return {
       machines: [{ name, address, rack, roles, isExact: true }],
-      groups: own.map(({ group }) => group),
-      overrides: own.map(({ role }) => role),
+      groups: instances.map(({ group }) => group),
+      overrides: instances.map(({ role }) => role),
     };
   });
 }
 
-function ofTemplates(root: DocumentNode, all: readonly Group[]): HostGroup[] {
+function ofTemplates(root: DocumentNode, roleGroups: readonly Group[]): HostGroup[] {
   return root.get('hostTemplates').items.map((template) => {
     const names = template.get('roleConfigGroupsRefNames').texts;
-    const groups = all.filter(({ name = '', roles }) => names.includes(name) && roles.length > 0);
+    const groups = roleGroups.filter(
+      ({ name = '', roles }) => names.includes(name) && roles.length > 0,
+    );
     const roles = groups.flatMap((group) => group.roles);
     const named = root
       .get('instantiator', 'hosts')
@@ -263,10 +267,10 @@ class Settings {
   files(owners: readonly DocumentNode[]): ConfFile[] {
     const read = owners.map((owner) => this.#keysOf(owner));
     const keys = [...read.flatMap(({ plain }) => plain), ...read.flatMap(({ valves }) => valves)];
-    return groupBy(keys, ({ file }) => file).map((ofFile) => {
-      const values = new Map(ofFile.map((entry) => [entry.key, entry]));
+    return groupBy(keys, ({ file }) => file).map((fileKeys) => {
+      const values = new Map(fileKeys.map((entry) => [entry.key, entry]));
       const sorted = new Map([...values].sort(([a], [b]) => (a < b ? -1 : 1)));
-      return confFileFromKeys(this.systems, ofFile[0]!.file, sorted, () => CANNOT_PATCH_CLOUDERA);
+      return confFileFromKeys(this.systems, fileKeys[0]!.file, sorted, () => CANNOT_PATCH_CLOUDERA);
     });
   }
 
@@ -282,8 +286,8 @@ class Settings {
   }
 
   #keysOf(owner: DocumentNode): { plain: Key[]; valves: Key[] } {
-    const known = this.#read.get(owner);
-    if (known) return known;
+    const cached = this.#read.get(owner);
+    if (cached) return cached;
 
     const keys = { plain: [] as Key[], valves: [] as Key[] };
     const lists = [['serviceConfigs'], ['configs'], ['config', 'items'], ['items']];
@@ -296,7 +300,7 @@ class Settings {
         this.#declared.get(normalize(name.replace(/_list$/, '')));
       const inValve =
         value !== undefined && name.endsWith('safety_valve') ? this.#inValve(name, value) : [];
-      keys.valves.push(...inValve.map((found) => ({ ...found, at })));
+      keys.valves.push(...inValve.map((valveKey) => ({ ...valveKey, at })));
 
       if (key && value !== undefined)
         keys.plain.push(...this.#asProperty(name, { ...key, value, at }));
@@ -314,7 +318,7 @@ class Settings {
       variable === undefined ? setting.get('value').text : this.#variables.get(variable);
     const value = written?.replace(
       /\{\{([\w-]+)\}\}/g,
-      (all, name) => this.#variables.get(name) ?? all,
+      (reference, name) => this.#variables.get(name) ?? reference,
     );
     return value !== undefined && /\{\{|^<[\w ]+>$/.test(value) ? undefined : value;
   }

@@ -85,9 +85,12 @@ export class ComposeContainer {
   #mounts(service: ComposeField, chain: readonly ComposeField[]): Mount[] {
     const inherited = service.get('volumes_from').items.flatMap((named) => {
       const [name = ''] = (named.text ?? '').replace(/^container:/, '').split(':');
-      const other = serviceNamed(this.model, name)?.[1];
-      if (!other) this.missing.push({ field: 'volumes_from', path: name, named, isExternal: true });
-      return other && !chain.includes(other) ? this.#mounts(other, [...chain, service]) : [];
+      const provider = serviceNamed(this.model, name)?.[1];
+      if (!provider)
+        this.missing.push({ field: 'volumes_from', path: name, named, isExternal: true });
+      return provider && !chain.includes(provider)
+        ? this.#mounts(provider, [...chain, service])
+        : [];
     });
 
     const volumes = service.get('volumes').items.map((volume) => ({

@@ -208,15 +208,15 @@ export class ComposeModel {
       ? { ...definition.scope, directory: dirname(file) }
       : definition.scope;
     const roots = DocumentNode.allIn(this.input, file, true).map((value) => ({ value, scope }));
-    const found = servicesOf(new ComposeField(this, roots)).get(name);
+    const baseService = servicesOf(new ComposeField(this, roots)).get(name);
     const id = `${file} ${name}`;
-    if (!found.isMap || chain.includes(id)) {
+    if (!baseService.isMap || chain.includes(id)) {
       this.input.report('import/unknown-service', { name }, base.at());
       return [definition];
     }
 
     return [
-      ...found.definitions.flatMap((inherited) => this.#extended(inherited, [...chain, id])),
+      ...baseService.definitions.flatMap((inherited) => this.#extended(inherited, [...chain, id])),
       definition,
     ];
   }

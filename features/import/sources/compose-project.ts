@@ -149,16 +149,16 @@ function startedServices(model: ComposeModel, systems: PluginCatalog) {
     return texts.length === 0 || model.profiles.some(isNamed);
   };
 
-  const all = [...model.services].filter(([, field]) => field.isMap);
-  const started = all.filter(isActive).map(read);
-  const others = all.filter((service) => !isActive(service));
-  if (others.length === 0) return { started, remarks: [] };
+  const defined = [...model.services].filter(([, field]) => field.isMap);
+  const started = defined.filter(isActive).map(read);
+  const inactive = defined.filter((service) => !isActive(service));
+  if (inactive.length === 0) return { started, remarks: [] };
 
-  const services = others.map(([name]) => name);
+  const services = inactive.map(([name]) => name);
   return started.some(hasDaemon)
     ? { started, remarks: [outside(assume('inactive-services', { services }))] }
     : {
-        started: all.map(read),
+        started: defined.map(read),
         remarks: [
           {
             ...assume('all-profiles'),
@@ -262,9 +262,11 @@ function machinesOf(
   }
 
   // Prefer an alias without `_`, since Java rejects `_` in a URI's host name.
-  const own = name.includes('_') ? (aliases.find((alias) => !alias.includes('_')) ?? name) : name;
-  const others = [name, ...aliases, ...generated(1)].filter((alias) => alias !== own);
-  return [{ ...common, name: own, aliases: others, address }];
+  const hostName = name.includes('_')
+    ? (aliases.find((alias) => !alias.includes('_')) ?? name)
+    : name;
+  const hostAliases = [name, ...aliases, ...generated(1)].filter((alias) => alias !== hostName);
+  return [{ ...common, name: hostName, aliases: hostAliases, address }];
 }
 
 function isGlobal(field: ComposeField): boolean {
@@ -282,8 +284,8 @@ function namespaceOwner(field: ComposeField): string | undefined {
 
 /** Merges services that share a network namespace, with another service or with the host, into one host. */
 function shareHosts(model: ComposeModel, machines: Map<Service, SourceHost[]>): void {
-  const all = [...machines.keys()];
-  const onMachine = all.filter(
+  const services = [...machines.keys()];
+  const onMachine = services.filter(
     (service) => networkMode(service.field).text === 'host' && hasDaemon(service),
   );
   const roles = onMachine.flatMap(({ daemons }) => [
@@ -292,12 +294,12 @@ function shareHosts(model: ComposeModel, machines: Map<Service, SourceHost[]>): 
 
   // A host runs each role once, so host-network services stay separate hosts if any two share a role.
   const isOneHost = new Set(roles).size === roles.length;
-  for (const service of all) {
+  for (const service of services) {
     const named = namespaceOwner(service.field) ?? '';
     const owner =
       isOneHost && onMachine.includes(service)
         ? onMachine[0]
-        : all.find(({ name }) => name === serviceNamed(model, named)?.[0]);
+        : services.find(({ name }) => name === serviceNamed(model, named)?.[0]);
     const [host] = (owner && machines.get(owner)) ?? [];
     const [own] = machines.get(service)!;
     if (!host || !own) continue;
@@ -325,8 +327,8 @@ function checkService(model: ComposeModel, { field, container }: Service): strin
   checkFields(input, field);
 
   const mode = networkMode(field);
-  const other = namespaceOwner(field);
-  if (mode.text === 'none' || (other !== undefined && !serviceNamed(model, other))) {
+  const owner = namespaceOwner(field);
+  if (mode.text === 'none' || (owner !== undefined && !serviceNamed(model, owner))) {
     const why = `takes the service out of the project's networks`;
     input.reportUnsupported(`network_mode: ${mode.text}`, why, mode.at());
   }
@@ -348,8 +350,8 @@ function checkNetworks(
   files: ReadonlyMap<Service, readonly ConfFile[]>,
 ): void {
   const networksOf = ({ field }: Service) => {
-    const own = field.get('networks');
-    const keys = [...own.texts, ...own.entries.map(([key]) => key)];
+    const networks = field.get('networks');
+    const keys = [...networks.texts, ...networks.entries.map(([key]) => key)];
     return (keys.length > 0 ? keys : ['default']).map((key) => {
       const network = root.get('networks', key);
       return network.get('name').text ?? network.get('external', 'name').text ?? key;
@@ -365,10 +367,11 @@ function checkNetworks(
     if (apart.length < attached.length - 1 || apart.length === 0) continue;
 
     const named = systems.hostNamesIn(files.get(service)!);
-    const other = apart.find(({ container }) =>
+    const unreachable = apart.find(({ container }) =>
       container.spec.names.some((name) => named.includes(name)),
     );
     const at = service.field.at();
-    if (other) input.report('import/no-network', { name: service.name, other: other.name }, at);
+    if (unreachable)
+      input.report('import/no-network', { name: service.name, other: unreachable.name }, at);
   }
 }

@@ -204,8 +204,8 @@ export function containerStartContext(
 
 /** Returns the container's variable if it still has this value. Otherwise a script set it, so edits have no effect. */
 function withValue({ variables }: ContainerSpec, name: string, value: string): Variable {
-  const own = variables.get(name);
-  return own?.value === value ? own : { value, set: () => {} };
+  const variable = variables.get(name);
+  return variable?.value === value ? variable : { value, set: () => {} };
 }
 
 function valuesOf(variables: Iterable<[string, Variable]>): Map<string, string> {

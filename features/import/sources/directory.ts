@@ -98,11 +98,11 @@ export function readDirectory(
 /** Whether a file with a non-standard name belongs to another application or is a sample, and should be ignored. */
 function isOfOtherProduct(
   copy: ConfFile,
-  all: readonly ConfFile[],
+  copies: readonly ConfFile[],
   systems: PluginCatalog,
 ): boolean {
   if (basename(copy.path!) === copy.name || systems.hostNamesIn([copy]).length > 0) return false;
-  const hasOthers = all.some(({ name }) => name !== copy.name && systems.hasKeys(name));
+  const hasOthers = copies.some(({ name }) => name !== copy.name && systems.hasKeys(name));
   return hasOthers || effectOf(copy, systems) === '';
 }
 
@@ -124,18 +124,18 @@ function isForeignHostList(
   input: ImportInput,
   systems: PluginCatalog,
   list: ConfFile,
-  all: readonly ConfFile[],
+  copies: readonly ConfFile[],
 ): boolean {
   if (systems.hasKeys(list.name) || systems.hostNamesIn([list]).length === 0) return false;
 
   const directory = dirname(list.path!);
   const isBeside = (path: string) => dirname(path) === directory;
-  const siteFiles = all.filter(({ name, path }) => systems.hasKeys(name) && isBeside(path!));
+  const siteFiles = copies.filter(({ name, path }) => systems.hasKeys(name) && isBeside(path!));
 
   if (isInClientDirectory(input, systems, list)) {
     // A directory with the only copy of a site file belongs to the cluster, whatever its name.
-    const ofDaemons = all.filter((copy) => !isInClientDirectory(input, systems, copy));
-    return siteFiles.every(({ name }) => ofDaemons.some((copy) => copy.name === name));
+    const daemonCopies = copies.filter((copy) => !isInClientDirectory(input, systems, copy));
+    return siteFiles.every(({ name }) => daemonCopies.some((copy) => copy.name === name));
   }
 
   const isProductFile = (path: string) => isClientProduct(basename(path).split('-')[0]!, systems);
@@ -148,15 +148,15 @@ function withoutCopiesOfClients(
   systems: PluginCatalog,
   copies: readonly ConfFile[],
 ): ConfFile[] {
-  const ofDaemons = copies.filter((copy) => !isInClientDirectory(input, systems, copy));
+  const daemonCopies = copies.filter((copy) => !isInClientDirectory(input, systems, copy));
 
   // An equal copy stays, so that a patch changes it too.
   return copies.filter((copy) => {
-    if (ofDaemons.includes(copy)) return true;
-    const others = ofDaemons.filter(
+    if (daemonCopies.includes(copy)) return true;
+    const daemonVersions = daemonCopies.filter(
       (other) => other.name === copy.name && effectOf(other, systems) !== '',
     );
-    return others.length === 0 || others.some(({ text }) => text === copy.text);
+    return daemonVersions.length === 0 || daemonVersions.some(({ text }) => text === copy.text);
   });
 }
 

@@ -32,19 +32,19 @@ export function interpolate(text: string, lookup: VariableLookup, unset: OnUnset
   const [all, dollar, bare, braced, operator = ''] = start;
   const from = start.index + all.length;
   const end = braced ? closingBraceAt(text, from) : from;
-  const rest = interpolate(text.slice(braced ? end + 1 : end), lookup, unset);
-  if (dollar) return `${text.slice(0, start.index)}$${rest}`;
+  const suffix = interpolate(text.slice(braced ? end + 1 : end), lookup, unset);
+  if (dollar) return `${text.slice(0, start.index)}$${suffix}`;
 
   const name = (bare ?? braced)!;
-  const found = lookup(name);
-  const value = operator.startsWith(':') && found === '' ? undefined : found;
+  const assigned = lookup(name);
+  const value = operator.startsWith(':') && assigned === '' ? undefined : assigned;
   const argument = () => interpolate(text.slice(from, end), lookup, unset);
   if (value === undefined && !/[-+]/.test(operator)) unset(name, operator.endsWith('?'));
 
   // `${A-x}` yields `x` if A is unset, and `${A+x}` if it is set. With a colon, an empty value counts as unset.
   const usesArgument = operator.endsWith(value === undefined ? '-' : '+');
   const put = usesArgument ? argument() : (value ?? '');
-  return text.slice(0, start.index) + put + rest;
+  return text.slice(0, start.index) + put + suffix;
 }
 
 function closingBraceAt(text: string, from: number): number {

@@ -101,13 +101,15 @@ export class PodReader {
     private readonly name: string,
   ) {
     this.#spec = template.get('spec');
-    const all = this.#spec.get('initContainers').items;
-    const sidecars = all.filter((container) => container.get('restartPolicy').text === 'Always');
-    const first = all
+    const initContainers = this.#spec.get('initContainers').items;
+    const sidecars = initContainers.filter(
+      (container) => container.get('restartPolicy').text === 'Always',
+    );
+    const initSpecs = initContainers
       .filter((value) => !sidecars.includes(value))
       .map((value) => this.#container(value, []));
     const containers = [...this.#spec.get('containers').items, ...sidecars];
-    this.specs = containers.map((container) => this.#container(container, first));
+    this.specs = containers.map((container) => this.#container(container, initSpecs));
   }
 
   /** Reads a container. `first` are the init containers, which are assumed to copy their files into shared volumes. */
@@ -119,12 +121,12 @@ export class PodReader {
       .get('volumeMounts')
       .items.map((mount) => this.#mount(mount, variables));
     const image = container.get('image').text ?? '';
-    const own = visibleFiles(mounts, { image, command, variables });
-    const files = [...first, own].flatMap(({ mounted }) => mounted);
+    const visible = visibleFiles(mounts, { image, command, variables });
+    const files = [...first, visible].flatMap(({ mounted }) => mounted);
 
     return {
       names: [nameOf(this.owner), container.get('name').text ?? ''],
-      ...own,
+      ...visible,
       image,
       command,
       replacesEntrypoint: container.get('command').exists,
@@ -147,8 +149,10 @@ export class PodReader {
         nameOf(store) === name.text &&
         shareNamespace(store, this.owner),
     );
-    const own = fitting.findLast((store) => namespaceOf(store) === namespaceOf(this.owner));
-    const store = own ?? fitting[0];
+    const inSameNamespace = fitting.findLast(
+      (store) => namespaceOf(store) === namespaceOf(this.owner),
+    );
+    const store = inSameNamespace ?? fitting[0];
     if (!store && reference.get('optional').text !== 'true')
       this.missing.push({ kind, name, isConfiguration });
     return store ? readStoreEntries(store) : [];
@@ -214,11 +218,12 @@ export class PodReader {
 
     for (const item of container.get('env').items) {
       const written = item.get('value');
-      const found = item.get('valueFrom').exists
+      const resolved = item.get('valueFrom').exists
         ? this.#valueFrom(item.get('valueFrom'))
         : { text: expanded(written.text ?? '', variables), value: written.exists ? written : item };
       const name = item.get('name').text ?? '';
-      if (found) variables.set(name, { value: found.text, at: () => found.value.at(), set });
+      if (resolved)
+        variables.set(name, { value: resolved.text, at: () => resolved.value.at(), set });
     }
 
     return variables;
@@ -248,8 +253,8 @@ export class PodReader {
 
 /** Expands `$(NAME)` to an earlier variable, and `$$` to `$`. */
 function expanded(text: string, variables: ReadonlyMap<string, Variable>): string {
-  return text.replace(/\$\$|\$\(([\w.-]+)\)/g, (all, name?: string) =>
-    name === undefined ? '$' : (variables.get(name)?.value ?? all),
+  return text.replace(/\$\$|\$\(([\w.-]+)\)/g, (reference, name?: string) =>
+    name === undefined ? '$' : (variables.get(name)?.value ?? reference),
   );
 }
 

@@ -162,15 +162,15 @@ function readinessOf(
   });
   if (probes.length === 0) return undefined;
 
-  const all = (texts: readonly string[]) =>
+  const joinWithAnd = (texts: readonly string[]) =>
     texts.length === 1 ? texts[0]! : texts.map((text) => `(${text})`).join(' && ');
   const commands = probes.flatMap(({ command }) => command ?? []);
   const longestMs = (field: string, defaultSeconds: number) =>
     Math.max(...probes.map(({ probe }) => millisOf(probe.get(field), defaultSeconds)));
 
   return {
-    written: all(probes.map(({ written }) => written)),
-    ...(commands.length === probes.length && { command: all(commands) }),
+    written: joinWithAnd(probes.map(({ written }) => written)),
+    ...(commands.length === probes.length && { command: joinWithAnd(commands) }),
     initialDelayMs: longestMs('initialDelaySeconds', 0),
     periodMs: longestMs('periodSeconds', DEFAULT_PERIOD_SECONDS) || DEFAULT_PERIOD_SECONDS * 1_000,
   };

@@ -215,8 +215,10 @@ const NO_CONTAINER = { names: [], image: '', command: [], mounted: [], setVariab
 /** Drops a subfolder such as `old/` if it repeats a workload of the folder that the user has named. */
 function withoutOtherVersions(input: ImportInput, defined: readonly DocumentNode[]) {
   const workloads = defined.filter((object) => WORKLOADS.includes(object.get('kind').text ?? ''));
-  const own = workloads.filter(({ file }) => dirname(file) === input.directory);
-  const repeated = workloads.filter((other) => own.some((owner) => isOtherVersion(owner, other)));
+  const topLevel = workloads.filter(({ file }) => dirname(file) === input.directory);
+  const repeated = workloads.filter((other) =>
+    topLevel.some((owner) => isOtherVersion(owner, other)),
+  );
   const otherVersions = unique(repeated.map(({ file }) => dirname(file)));
   const objects = defined.filter(({ file }) => !otherVersions.includes(dirname(file)));
   return { objects, otherVersions };
@@ -275,15 +277,15 @@ function isOtherVersion(a: DocumentNode, b: DocumentNode): boolean {
 function ownersOf(ofKind: OfKind): { owners: DocumentNode[]; remarks: Assumption[] } {
   const hasControllers = ofKind('StatefulSet', 'Deployment', 'DaemonSet').length > 0;
   // An export also lists the Pods and ReplicaSets that controllers created. Skip them, or their pods would count twice.
-  const all = ofKind(...WORKLOADS).filter(
+  const candidates = ofKind(...WORKLOADS).filter(
     (owner) => !hasControllers || !owner.get('metadata', 'ownerReferences').exists,
   );
 
   // A Map keeps the last entry for a key, so reversing the list keeps the first workload of each name.
-  const firsts = new Map(all.toReversed().map((owner) => [nameOf(owner), owner]));
-  const others = all.filter((owner) => !shareNamespace(owner, firsts.get(nameOf(owner))!));
-  const left = [...new Set(others.map((owner) => namespaceOf(owner)!))];
-  const kept = all.filter((owner) => !left.includes(namespaceOf(owner) ?? ''));
+  const firsts = new Map(candidates.toReversed().map((owner) => [nameOf(owner), owner]));
+  const repeats = candidates.filter((owner) => !shareNamespace(owner, firsts.get(nameOf(owner))!));
+  const left = [...new Set(repeats.map((owner) => namespaceOf(owner)!))];
+  const kept = candidates.filter((owner) => !left.includes(namespaceOf(owner) ?? ''));
   const owners = [...new Map(kept.map((owner) => [nameOf(owner), owner])).values()];
   const twice = [...new Set(kept.filter((owner) => !owners.includes(owner)).map(nameOf))];
   const remarks = compact([
@@ -397,10 +399,10 @@ function externalName(service: DocumentNode): string | undefined {
 
 /** The hosts behind a Service. */
 function hostsBehind(service: DocumentNode, workloads: readonly Workload[]): string[] {
-  const own =
+  const targetName =
     service.get('spec', 'selector', 'statefulset.kubernetes.io/pod-name').text ??
     externalName(service);
-  if (own !== undefined) return [own];
+  if (targetName !== undefined) return [targetName];
   const selector = service.get('spec', 'selector').entries;
   return workloads
     .filter(({ owner }) => selector.length > 0 && shareNamespace(owner, service))

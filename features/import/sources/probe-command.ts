@@ -24,10 +24,10 @@ export function adaptProbeCommand(
 ): string | undefined {
   const text = written.replace(
     /\$\{(\w+)\}|\$(\w+)/g,
-    (all, braced, bare) => variables.get(braced ?? bare)?.value ?? all,
+    (reference, braced, bare) => variables.get(braced ?? bare)?.value ?? reference,
   );
-  const known = hints.map((hint) => hint.probeCommand?.(text)).find((command) => command);
-  if (known) return known;
+  const pluginCommand = hints.map((hint) => hint.probeCommand?.(text)).find((command) => command);
+  if (pluginCommand) return pluginCommand;
 
   const words = commandWords(text);
   const isAvailable = (word: string) =>
@@ -40,7 +40,7 @@ export function adaptProbeCommand(
   const namesFile = /(^|[\s<])\/(?!dev\/null\b)/;
 
   // Strip the folders from program names, since a simulated host has its programs on the PATH.
-  const command = words.reduce((all, word) => all.replace(word, posix.basename(word)), text);
+  const command = words.reduce((line, word) => line.replace(word, posix.basename(word)), text);
   const isRunnable = words.length > 0 && words.every(isAvailable);
   return isRunnable && !needsImage && !namesFile.test(command) ? command : undefined;
 }

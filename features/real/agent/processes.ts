@@ -39,8 +39,8 @@ export class DaemonMonitor {
 
   /** Returns the pid of the program's running process, and the log path of its most recent process. */
   find(program: string): { readonly pid: number | undefined; readonly log: string | undefined } {
-    const found = [...this.living.values()].find((daemon) => daemon.program === program);
-    return { pid: found?.pid, log: this.lastLogs.get(program) };
+    const running = [...this.living.values()].find((daemon) => daemon.program === program);
+    return { pid: running?.pid, log: this.lastLogs.get(program) };
   }
 
   poll(): void {

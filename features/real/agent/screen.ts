@@ -21,14 +21,14 @@ export class Screen {
   }
 
   write(stream: Stream, text: string): void {
-    let all = this.unfinished[stream] + text;
-    if (stream === 'stdout' && this.echo !== undefined && all.includes('\n')) {
-      if (all.startsWith(this.echo)) all = all.slice(this.echo.length);
+    let pending = this.unfinished[stream] + text;
+    if (stream === 'stdout' && this.echo !== undefined && pending.includes('\n')) {
+      if (pending.startsWith(this.echo)) pending = pending.slice(this.echo.length);
       this.echo = undefined;
     }
-    const end = all.lastIndexOf('\n') + 1;
-    this.unfinished[stream] = all.slice(end);
-    this.show(stream, all.slice(0, end));
+    const end = pending.lastIndexOf('\n') + 1;
+    this.unfinished[stream] = pending.slice(end);
+    this.show(stream, pending.slice(0, end));
   }
 
   flush(): void {

@@ -9,8 +9,8 @@ export type Aspect = (typeof ASPECTS)[number];
 
 /** Returns the aspects in which the runs differ, the most serious first. */
 export function aspectsOf(differences: readonly OutcomeDifference[]): Aspect[] {
-  const found = differences.map(aspectOf);
-  return ASPECTS.filter((aspect) => found.includes(aspect));
+  const differing = differences.map(aspectOf);
+  return ASPECTS.filter((aspect) => differing.includes(aspect));
 }
 
 function aspectOf({ what, isLate, isUnending }: OutcomeDifference): Aspect {

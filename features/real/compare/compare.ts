@@ -32,7 +32,7 @@ export async function compareRuns(scenario: ScenarioModel, sides: ComparedRuns):
   const { simulated, real } = sides;
   const registry = await loadClusterRegistry(scenario, IMPORT_SOURCE);
   const mask = createOutputMask(scenario.cluster, await loadRealPluginsFor(registry));
-  const ofCommands = await compareCommands(scenario, sides, mask);
+  const commandDifferences = await compareCommands(scenario, sides, mask);
   const seeds = new SeedSampler(simulated, scenario.seed, sides.rerun);
   const waits = await compareWaits(scenario, seeds, real, sides.slackMs);
   const slowStarts = waits.slowStarts.length > 0 ? waits.slowStarts : undefined;
@@ -43,14 +43,14 @@ export async function compareRuns(scenario: ScenarioModel, sides: ComparedRuns):
   const slow = shortfall ?? (lateWork && { step: lateWork.step, measure: lateWork.measure });
   const slowClients =
     slow && wereOnlySlow(slow, sides, (await measures()).differences) ? slow : undefined;
-  const ofWork = lateWork && !slowClients ? [lateWork.difference] : [];
-  const inSteps = [...ofCommands, ...ofWork, ...waits.differences];
-  const found = { differences: inSteps, ranges: [], slowStarts, slowClients };
+  const workDifferences = lateWork && !slowClients ? [lateWork.difference] : [];
+  const inSteps = [...commandDifferences, ...workDifferences, ...waits.differences];
+  const stepFindings = { differences: inSteps, ranges: [], slowStarts, slowClients };
   // The real run ended early, so its daemons and measures are not comparable.
-  if (shortfall && slowClients) return found;
+  if (shortfall && slowClients) return stepFindings;
 
   const result = compareResults(simulated, real);
-  if (result.length > 0) return { ...found, differences: [...inSteps, ...result] };
+  if (result.length > 0) return { ...stepFindings, differences: [...inSteps, ...result] };
   const moments = await compareMoments(seeds, real, sides.slackMs);
   const daemons = compareDaemons(
     commonPart(simulated, real),
@@ -59,7 +59,11 @@ export async function compareRuns(scenario: ScenarioModel, sides: ComparedRuns):
     registry,
   );
   const { differences, ranges } = await measures();
-  return { ...found, differences: [...inSteps, ...moments, ...daemons, ...differences], ranges };
+  return {
+    ...stepFindings,
+    differences: [...inSteps, ...moments, ...daemons, ...differences],
+    ranges,
+  };
 }
 
 /**
@@ -91,8 +95,9 @@ function missingSteps(simulated: ComparedOutcome, real: ComparedOutcome): Outcom
 function compareResults(simulated: ComparedOutcome, real: ComparedOutcome): OutcomeDifference[] {
   if (haveSameResult(simulated, real)) return real.failure ? [] : missingSteps(simulated, real);
 
-  const first = simulated.failure && (!real.failure || simulated.steps.length <= real.steps.length);
-  const step = (first ? simulated : real).failure?.step ?? real.steps.at(-1)!.path;
+  const simulationFailedFirst =
+    simulated.failure && (!real.failure || simulated.steps.length <= real.steps.length);
+  const step = (simulationFailedFirst ? simulated : real).failure?.step ?? real.steps.at(-1)!.path;
 
   const messages = ({ failure }: ComparedOutcome) => {
     if (failure?.step === step) return failure.said;

@@ -34,10 +34,10 @@ export function observablePart(scenario: ScenarioModel, needsOf: NeedsOf): Obser
   const remover = new CheckRemover(needsOf);
   const eventually = scenario.eventually.flatMap((goal) => remover.fromGoal(goal));
   const timeline = remover.fromSteps(scenario.timeline, eventually.length > 0).steps;
-  const rest = { ...scenario, ...remover.fromMonitors(scenario), timeline, eventually };
+  const reduced = { ...scenario, ...remover.fromMonitors(scenario), timeline, eventually };
   const leftOut = uniqueBy(remover.leftOut, ({ check, line }) => `${line} ${check}`);
   if (leftOut.length === 0) return { scenario, leftOut };
-  return { scenario: rest, leftOut: leftOut.toSorted((a, b) => a.line - b.line) };
+  return { scenario: reduced, leftOut: leftOut.toSorted((a, b) => a.line - b.line) };
 }
 
 export function writtenText({ title, writtenTitle = title }: Titled): string {
@@ -78,12 +78,12 @@ class CheckRemover {
   }
 
   /** Goes backwards, since a step that waits can be left out only if nothing is left after it. */
-  fromSteps(all: readonly Step[], isFollowed: boolean): Rest {
+  fromSteps(original: readonly Step[], isFollowed: boolean): Rest {
     let goesOn = isFollowed;
-    const steps = all.toReversed().map((step) => {
-      const rest = this.fromStep(step, goesOn);
-      goesOn ||= rest.goesOn;
-      return rest.steps;
+    const steps = original.toReversed().map((step) => {
+      const remainder = this.fromStep(step, goesOn);
+      goesOn ||= remainder.goesOn;
+      return remainder.steps;
     });
     return { steps: steps.reverse().flat(), goesOn };
   }

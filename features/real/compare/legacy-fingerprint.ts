@@ -43,8 +43,14 @@ function legacyFingerprint(scenario: ScenarioModel, ignoredKeys: readonly string
   const detailed = last.filter(
     (step) => step.verb === 'steps' || (step.verb === 'expect' && step.throughout),
   );
-  const all = [hosts, start, clients, [...timeline, ...detailed].map(stepFingerprint), checks];
-  return createHash('sha256').update(JSON.stringify(all)).digest('hex').slice(0, DIGITS);
+  const hashedParts = [
+    hosts,
+    start,
+    clients,
+    [...timeline, ...detailed].map(stepFingerprint),
+    checks,
+  ];
+  return createHash('sha256').update(JSON.stringify(hashedParts)).digest('hex').slice(0, DIGITS);
 }
 
 function settingsIn({ keys, text }: ConfPlan, ignoredKeys: readonly string[]): string[] {

@@ -38,8 +38,9 @@ export async function compareMeasures(
     // Skip `longest-gap`: in a real run, it often measures the startup of the workload's JVM.
     const isLimited = checked.includes(measure) && name !== 'longest-gap';
 
-    let found: MeasureDifference | undefined;
-    if (spec?.isHarm || name === 'unserved') found = compareCount(measure, seeds.first, text);
+    let measureDifference: MeasureDifference | undefined;
+    if (spec?.isHarm || name === 'unserved')
+      measureDifference = compareCount(measure, seeds.first, text);
     else if (spec?.unit === 'duration' && (isLimited || name === 'longest-outage')) {
       const compared = await compareDuration(
         measure,
@@ -48,11 +49,11 @@ export async function compareMeasures(
         startupDelayMs(seeds.first, real),
       );
       if (compared) ranges.push(compared.range);
-      found = compared?.difference;
+      measureDifference = compared?.difference;
     }
 
     const what = name === 'lost' ? 'lost writes' : 'measure';
-    if (found) differences.push({ step, what, measure, ...found });
+    if (measureDifference) differences.push({ step, what, measure, ...measureDifference });
   }
 
   return { differences, ranges };

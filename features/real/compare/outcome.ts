@@ -244,8 +244,12 @@ function storedMeasure({ value, unit, isOpen }: MeasureResult): string {
   return `${isOpen ? 'at least ' : ''}${describeMeasure(value, unit)}`;
 }
 
-function errorsSince(all: readonly DaemonErrors[], fromMs: number, zeroMs: number): DaemonErrors[] {
-  return all.flatMap((daemon) => {
+function errorsSince(
+  daemons: readonly DaemonErrors[],
+  fromMs: number,
+  zeroMs: number,
+): DaemonErrors[] {
+  return daemons.flatMap((daemon) => {
     const recent = daemon.entries.filter(({ atMs }) => atMs >= fromMs);
     const severe = recent.filter(({ level }) => level !== 'WARN');
     const entries = (severe.length > 0 ? severe : recent)
@@ -260,11 +264,11 @@ function errorsSince(all: readonly DaemonErrors[], fromMs: number, zeroMs: numbe
  * `never` check (a monitor) can fail during any step, depending on timing, so there the same check must have failed
  * after the same number of faults.
  */
-export function haveSameResult(one: ComparedOutcome, other: ComparedOutcome): boolean {
-  if (one.passed !== other.passed) return false;
-  const [first, second] = [one.failure?.monitor, other.failure?.monitor];
-  const isAtSameStep = one.failure?.step === other.failure?.step;
-  if (!first && !second) return isAtSameStep && haveSameReason(one, other);
+export function haveSameResult(outcome: ComparedOutcome, other: ComparedOutcome): boolean {
+  if (outcome.passed !== other.passed) return false;
+  const [first, second] = [outcome.failure?.monitor, other.failure?.monitor];
+  const isAtSameStep = outcome.failure?.step === other.failure?.step;
+  if (!first && !second) return isAtSameStep && haveSameReason(outcome, other);
   if (!first || !second) return false;
   // A saved outcome lacks its secrets, so the text of its check may match no other.
   if ((first.check + second.check).includes(SECRET_MASK)) return isAtSameStep;
@@ -272,7 +276,7 @@ export function haveSameResult(one: ComparedOutcome, other: ComparedOutcome): bo
   if (isAtSameStep && !(first.during && second.during)) return true;
   // If one side survived until a later fault, it tolerates more.
   const faults = (side: ComparedOutcome) => begunSteps(side).filter(({ verb }) => verb === 'fault');
-  return faults(one).length === faults(other).length;
+  return faults(outcome).length === faults(other).length;
 }
 
 /** Tells apart failures at the same step. An older outcome without `wrongMeasures` matches any reason. */

@@ -72,7 +72,7 @@ export function fingerprintsWithSentences(scenario: ScenarioModel): string[] {
   if (!unsettled) return [fingerprint(counted, countedPart)];
   const { guessedRoles } = unsettled;
   return compact([unsettled.assumptions, unsettled.asReleased]).map((worded) => {
-    const assumptions = worded.map((one) => omit(one, ['id']));
+    const assumptions = worded.map((assumption) => omit(assumption, ['id']));
     const cluster = { ...counted.cluster, unsettled: { assumptions, guessedRoles } };
     return fingerprint({ ...counted, cluster }, countedPart);
   });

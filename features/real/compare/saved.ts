@@ -69,16 +69,16 @@ export function savedOutcomePath({ file }: Pick<ScenarioModel, 'file'>): string 
  * @throws QuorateError real/bad-outcome
  */
 export function findSavedOutcome(scenario: ScenarioModel): SavedOutcome | 'none' | 'out of date' {
-  const all = readSaved(savedOutcomePath(scenario));
+  const outcomes = readSaved(savedOutcomePath(scenario));
   const fingerprints = fingerprintsOf(scenario);
-  const own = all.filter(
+  const matching = outcomes.filter(
     (entry) =>
       fingerprints.includes(entry.fingerprint) &&
       isOfReleases(entry, scenario) &&
       !(isLegacy(entry) && hasEarlyStep(scenario, entry.outcome)),
   );
   const named = (entry: SavedOutcome) => entry.name === scenario.name;
-  return own.find(named) ?? own[0] ?? (all.some(named) ? 'out of date' : 'none');
+  return matching.find(named) ?? matching[0] ?? (outcomes.some(named) ? 'out of date' : 'none');
 }
 
 /** @param played the part of the scenario that real hosts can run */
@@ -101,8 +101,8 @@ function isOfReleases({ versions }: SavedOutcome, { cluster }: ScenarioModel): b
 
 export function hasOutcomeOfIdleMachine(scenario: ScenarioModel): boolean {
   const fingerprints = fingerprintsOf(scenario);
-  const all = readOrEmpty(savedOutcomePath(scenario));
-  return all.some((saved) => fingerprints.includes(saved.fingerprint) && !saved.overload);
+  const outcomes = readOrEmpty(savedOutcomePath(scenario));
+  return outcomes.some((saved) => fingerprints.includes(saved.fingerprint) && !saved.overload);
 }
 
 /** Replaces the saved outcome of this scenario, and keeps the outcomes of other matrix cells. */
@@ -120,12 +120,12 @@ export function saveOutcome(
   };
 
   const fingerprints = fingerprintsOf(scenario);
-  const others = readOrEmpty(file).filter(
+  const keptOutcomes = readOrEmpty(file).filter(
     (other) =>
       other.name !== saved.name &&
       (!fingerprints.includes(other.fingerprint) || !isOfReleases(other, scenario)),
   );
-  const scenarios = [...others, saved].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const scenarios = [...keptOutcomes, saved].sort((a, b) => (a.name < b.name ? -1 : 1));
 
   createParentDirectory(file);
   replaceFile(file, `${JSON.stringify({ format: FORMAT, scenarios }, undefined, 1)}\n`);

@@ -22,7 +22,7 @@ export function listUnconfirmed(parts: readonly (Titled & { at: Span })[]): Unco
 
 /** The steps of the timeline and of `eventually`, at any depth. */
 export function unskippedSteps({ timeline, eventually }: ScenarioModel): Step[] {
-  const all = allSteps([...timeline, ...eventually.flatMap((goal) => goal.steps)]);
-  const skipped = new Set(allSteps(all.filter(({ skip }) => skip !== undefined)));
-  return all.filter((step) => !skipped.has(step));
+  const steps = allSteps([...timeline, ...eventually.flatMap((goal) => goal.steps)]);
+  const skipped = new Set(allSteps(steps.filter(({ skip }) => skip !== undefined)));
+  return steps.filter((step) => !skipped.has(step));
 }

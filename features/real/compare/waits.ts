@@ -56,12 +56,12 @@ export async function compareWaits(
 
   for (const [step, { fault, ms: realMs }] of waitsIn(real)) {
     hasStarted ||= starts.has(step);
-    const withDrift = (all: readonly number[]) =>
-      all.flatMap((ms) => [ms, ms + (driftsMs.get(fault) ?? 0)]);
+    const withDrift = (waitsMs: readonly number[]) =>
+      waitsMs.flatMap((ms) => [ms, ms + (driftsMs.get(fault) ?? 0)]);
     const extraMs = slackMs * (hasStarted || starts.has(fault) ? 1 : SLACK_SHARE);
     const sample = await seeds.sample(
       (outcome) => waitsIn(outcome).get(step)?.ms,
-      (all) => isNear(realMs, withDrift(all), extraMs),
+      (waitsMs) => isNear(realMs, withDrift(waitsMs), extraMs),
     );
     if (!sample) continue;
     if (!sample.agrees) {

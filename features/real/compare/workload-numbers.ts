@@ -40,17 +40,20 @@ export function maskWorkloadNumbers(
   samples: readonly (readonly string[])[],
 ): string[] {
   return unique(lines.map(shapeOf)).flatMap((shape) => {
-    const ofShape = (output: readonly string[]) => output.filter((line) => shapeOf(line) === shape);
-    const similar = samples.map(ofShape).filter(({ length }) => length > 0);
+    const linesWithShape = (output: readonly string[]) =>
+      output.filter((line) => shapeOf(line) === shape);
+    const similar = samples.map(linesWithShape).filter(({ length }) => length > 0);
     // A line that every sample has is data, even if its neighbours vary.
     const isConstant = (line: string) => similar.every((sample) => sample.includes(line));
     const varying = (sample: readonly string[]) => sample.filter((line) => !isConstant(line));
-    const masked = varying(ofShape(lines)).map((line) => maskLine(line, similar.map(varying)));
+    const masked = varying(linesWithShape(lines)).map((line) =>
+      maskLine(line, similar.map(varying)),
+    );
 
     // A listing has one line for each file or job that the workload has created. Its length varies with the speed, so
     // lines that are equal after masking are merged.
     const isListing = unique(similar.map(({ length }) => length)).length > 1;
-    const kept = [...ofShape(lines).filter(isConstant), ...masked];
+    const kept = [...linesWithShape(lines).filter(isConstant), ...masked];
     return isListing ? unique(kept) : kept;
   });
 }

@@ -63,10 +63,10 @@ export class AgentConnection {
 
 /** Unlike `readline`, drops a last line without an end: an agent can be killed in the middle of a report. */
 export function onWholeLines(input: Readable, onLine: (line: string) => void): void {
-  let rest = '';
+  let partialLine = '';
   input.setEncoding('utf8').on('data', (chunk: string) => {
-    const lines = (rest + chunk).split('\n');
-    rest = lines.pop()!;
+    const lines = (partialLine + chunk).split('\n');
+    partialLine = lines.pop()!;
     for (const line of lines) onLine(line);
   });
 }

@@ -45,8 +45,8 @@ function withEntry(earlier: readonly LoggedError[], whole: LoggedError): LoggedE
   const entry = { ...whole, text: maskSecrets(whole.text.slice(0, MAX_TEXT_LENGTH)) };
   // Retries differ only in their numbers.
   const shapeOf = ({ text }: LoggedError) => text.replace(/\d+/g, '');
-  const all = [...earlier.filter((other) => shapeOf(other) !== shapeOf(entry)), entry];
-  const warnings = all.filter(({ level }) => level === 'WARN').slice(-MAX_KEPT);
-  const errors = all.filter(({ level }) => level !== 'WARN').slice(-MAX_KEPT);
-  return all.filter((one) => warnings.includes(one) || errors.includes(one));
+  const entries = [...earlier.filter((other) => shapeOf(other) !== shapeOf(entry)), entry];
+  const warnings = entries.filter(({ level }) => level === 'WARN').slice(-MAX_KEPT);
+  const errors = entries.filter(({ level }) => level !== 'WARN').slice(-MAX_KEPT);
+  return entries.filter((logged) => warnings.includes(logged) || errors.includes(logged));
 }

@@ -155,10 +155,10 @@ function learnPublished(daemon: Daemon, role: RealRole, line: string): void {
 }
 
 function eventIn(line: string, pattern: RealEvent, pid: number): HostEvent[] {
-  const found = pattern.line.exec(line);
-  if (!found) return [];
-  const data: Record<string, PlainValue> = { ...pattern.data, logLine: found[0].trim() };
-  for (const [field, text = ''] of Object.entries(found.groups ?? {})) {
+  const match = pattern.line.exec(line);
+  if (!match) return [];
+  const data: Record<string, PlainValue> = { ...pattern.data, logLine: match[0].trim() };
+  for (const [field, text = ''] of Object.entries(match.groups ?? {})) {
     data[field] = fieldValueOf(text);
   }
   return [{ kind: pattern.kind, data, pid }];

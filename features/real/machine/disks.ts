@@ -46,8 +46,8 @@ export class Disks {
   ): Promise<Disks> {
     const root = isolation.rootOf(host);
     // Sorted, so that a parent is mounted before the directories in it.
-    const all = ['/', ...directories.toSorted()];
-    const devices = new Map(all.map((directory, at) => [directory, `${root}-disk-${at}`]));
+    const mountPoints = ['/', ...directories.toSorted()];
+    const devices = new Map(mountPoints.map((directory, at) => [directory, `${root}-disk-${at}`]));
     for (const [directory, device] of devices) {
       await isolation.mount(MOUNT_DISK, [device, root + directory, `${capacityBytes}`]);
       if (directory === '/') makeRoot(isolation.seenFromOutside(root));

@@ -76,7 +76,7 @@ export async function install(options: InstallOptions): Promise<Installation> {
   };
 
   const steps = [
-    ...software.flatMap((one) => softwareSteps(one, { jdk, build, onProgress })),
+    ...software.flatMap((product) => softwareSteps(product, { jdk, build, onProgress })),
     ...helperSteps(plugins, software, { jdk, build, onProgress }),
   ];
 
@@ -127,7 +127,9 @@ function helperSteps(
     if (!existsSync(join(real.directory, 'build.sh'))) return [];
 
     const { plugin } = real;
-    const declared = plugins.slice(0, at + 1).flatMap((one) => Object.keys(one.software ?? {}));
+    const declared = plugins
+      .slice(0, at + 1)
+      .flatMap((earlier) => Object.keys(earlier.software ?? {}));
     const before = software.flatMap(({ name, directory }) =>
       declared.includes(name) ? directory : [],
     );
@@ -146,7 +148,7 @@ function helperSteps(
 }
 
 /** Checks that sandboxing works by trying it, because kernels and containers restrict it in many ways. */
-async function openCheckedIsolation(others: readonly string[]): Promise<IsolatedNetwork> {
+async function openCheckedIsolation(otherMissing: readonly string[]): Promise<IsolatedNetwork> {
   const missing = missingSandboxTools();
   let isolation: IsolatedNetwork | undefined;
   let why: string | undefined;
@@ -160,10 +162,10 @@ async function openCheckedIsolation(others: readonly string[]): Promise<Isolated
   }
 
   if (why !== undefined) missing.push(`user namespaces (${why.split('\n')[0]})`);
-  if (isolation && missing.length + others.length === 0) return isolation;
+  if (isolation && missing.length + otherMissing.length === 0) return isolation;
 
   await isolation?.close();
-  throw new QuorateError('real/missing', { what: [...missing, ...others].join(', ') });
+  throw new QuorateError('real/missing', { what: [...missing, ...otherMissing].join(', ') });
 }
 
 function sourcesOf({ directory }: RealPlugin): string[] {

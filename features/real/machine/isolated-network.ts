@@ -90,10 +90,10 @@ export class IsolatedNetwork {
   start({ name, readable, writable, command }: SandboxCommand): ChildProcess {
     const sandboxArgs = sandboxArguments(this.rootOf(name), name, readable, writable);
     const variables = [...loginEnvironment(name)].flatMap((pair) => ['--setenv', ...pair]);
-    const own = `/proc/${this.holder.pid}/ns`;
+    const namespaces = `/proc/${this.holder.pid}/ns`;
     const bwrap = ['bwrap', '--info-fd', '3', ...sandboxArgs, ...variables, ...command];
     const stdio: StdioOptions = ['pipe', 'pipe', 'pipe', 'pipe'];
-    return this.enter([`--net=${own}/net`, `--mount=${own}/mnt`, ...bwrap], stdio);
+    return this.enter([`--net=${namespaces}/net`, `--mount=${namespaces}/mnt`, ...bwrap], stdio);
   }
 
   /** Runs a command in a sandbox until it exits. Returns the reason if it failed. */

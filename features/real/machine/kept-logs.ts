@@ -16,9 +16,9 @@ const LOG_NAME = /\.(log|out)$|^(syslog|stdout|stderr)$/;
  * @throws QuorateError command-line/unwritable
  */
 export function createLogDirectory(directory: string, scenarioFile: string): string {
-  const first = join(directory, parse(scenarioFile).name);
-  let path = first;
-  for (let number = 2; existsSync(path); number++) path = `${first}-${number}`;
+  const preferredPath = join(directory, parse(scenarioFile).name);
+  let path = preferredPath;
+  for (let number = 2; existsSync(path); number++) path = `${preferredPath}-${number}`;
   withWriteErrors(path, () => mkdirSync(path, { recursive: true }));
   return path;
 }

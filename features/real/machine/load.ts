@@ -41,8 +41,8 @@ export function attributeLoad(measured: Load, busyShare: number): HighLoad {
 async function sampleBusyShare(): Promise<number> {
   const [startMs, ownStart] = [busyMs(), process.cpuUsage()];
   await setTimeout(SAMPLE_MS);
-  const own = process.cpuUsage(ownStart);
-  const othersMs = busyMs() - startMs - (own.user + own.system) / 1_000;
+  const ownUsage = process.cpuUsage(ownStart);
+  const othersMs = busyMs() - startMs - (ownUsage.user + ownUsage.system) / 1_000;
   return othersMs / (SAMPLE_MS * cpus().length);
 }
 

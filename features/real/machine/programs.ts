@@ -54,10 +54,10 @@ export function missingSandboxTools(): string[] {
   return missingNetworkTools({ bwrap: 'bubblewrap' });
 }
 
-/** @param others more programs, each mapped to its package name */
-export function missingNetworkTools(others: Readonly<Record<string, string>>): string[] {
+/** @param extraPrograms more programs, each mapped to its package name */
+export function missingNetworkTools(extraPrograms: Readonly<Record<string, string>>): string[] {
   if (process.platform !== 'linux') return ['Linux'];
-  return describeMissing({ ...NETWORK_PROGRAMS, ...others });
+  return describeMissing({ ...NETWORK_PROGRAMS, ...extraPrograms });
 }
 
 /** @param onHosts the programs that the sandboxed hosts need, each mapped to its package name */

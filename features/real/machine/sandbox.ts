@@ -64,8 +64,8 @@ export function sandboxArguments(
     ...within('/etc').filter((path) => IN_ETC.test(path.slice('/etc/'.length))),
     ...CERTIFICATES,
   ].filter((path) => existsSync(path));
-  const mounts = (how: string, all: Mounts) =>
-    Object.entries(all).flatMap(([inside, outside]) => [how, outside, inside]);
+  const mounts = (how: string, paths: Mounts) =>
+    Object.entries(paths).flatMap(([inside, outside]) => [how, outside, inside]);
 
   return [
     ...['--unshare-user', '--unshare-pid', '--unshare-net', '--unshare-ipc', '--unshare-uts'],

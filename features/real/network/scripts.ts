@@ -30,8 +30,8 @@ export function disconnectScript(host: HostPlan): string {
  * @param cluster its `hosts` has one entry for each address that a host has had, oldest first
  */
 export function addressScript(host: HostPlan, { hosts, network }: ClusterModel): string {
-  const others = hosts.filter(({ address }) => address !== host.address);
-  const known = network.unreachable === 'silent' ? others : [];
+  const peers = hosts.filter(({ address }) => address !== host.address);
+  const staticNeighbours = network.unreachable === 'silent' ? peers : [];
   // Services find their subnet by the mask. The saved outcomes of `compare` were recorded without one.
   const mask = network.isolated ? '24 noprefixroute' : '32';
 
@@ -41,8 +41,10 @@ export function addressScript(host: HostPlan, { hosts, network }: ClusterModel):
     // A host may have been given the subnet's broadcast address.
     ...(network.isolated ? ['route flush table local type broadcast dev eth0\n'] : []),
     ...(network.unreachable === 'neighbour' ? [FORGET_NEIGHBOURS_SOON] : []),
-    ...others.map(({ address }) => `route replace ${address} dev eth0\n`),
-    ...known.map((plan) => `neighbour replace ${plan.address} lladdr ${macOf(plan)} dev eth0\n`),
+    ...peers.map(({ address }) => `route replace ${address} dev eth0\n`),
+    ...staticNeighbours.map(
+      (plan) => `neighbour replace ${plan.address} lladdr ${macOf(plan)} dev eth0\n`,
+    ),
   ].join('');
 }
 

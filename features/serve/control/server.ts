@@ -58,19 +58,20 @@ export async function startControlServer(options: ControlOptions): Promise<Contr
 }
 
 function errorResponse(error: unknown): RouteResponse {
-  const known = error instanceof QuorateError;
-  const code = known ? error.code : 'command-line/defect';
-  const message = known ? error.message : String(error);
-  const cure = known ? error.hint : ERRORS[code].hint;
+  const isQuorateError = error instanceof QuorateError;
+  const code = isQuorateError ? error.code : 'command-line/defect';
+  const message = isQuorateError ? error.message : String(error);
+  const cure = isQuorateError ? error.hint : ERRORS[code].hint;
   const answer = jsonResponse({
     error: { code, message, cure },
     ...(error instanceof WrongStep && stepErrorDetails(error)),
   });
-  const status = STATUS[code] ?? (known ? 400 : INTERNAL_ERROR);
+  const status = STATUS[code] ?? (isQuorateError ? 400 : INTERNAL_ERROR);
 
   const headers: Record<string, string> = {};
   if (code === 'serve/no-token') headers['WWW-Authenticate'] = 'Bearer';
-  if (known && code === 'serve/no-such-method') headers.Allow = String(error.parameters.allowed);
+  if (isQuorateError && code === 'serve/no-such-method')
+    headers.Allow = String(error.parameters.allowed);
   // Close the connection to avoid reading the rest of an oversized body.
   if (code === 'serve/too-large') headers.Connection = 'close';
   return { ...answer, status, headers };

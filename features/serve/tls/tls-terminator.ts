@@ -51,11 +51,11 @@ export class TlsTerminator {
     const ignore = () => {};
     socket.on('error', ignore);
     socket.once('readable', () => {
-      const first = socket.read() as Buffer | null;
-      if (first === null) return socket.destroy();
+      const firstChunk = socket.read() as Buffer | null;
+      if (firstChunk === null) return socket.destroy();
       socket.off('error', ignore);
-      socket.unshift(first);
-      if (first[0] === HANDSHAKE) this.server.emit('connection', socket);
+      socket.unshift(firstChunk);
+      if (firstChunk[0] === HANDSHAKE) this.server.emit('connection', socket);
       else this.handlers.open(socket);
     });
   }

@@ -55,19 +55,19 @@ function identityIn(bytes: Buffer, password: string): TlsIdentity {
 /** The trusted certificates, in PEM. @throws QuorateError serve/bad-key-store */
 export function readTrustStore(path: string, password: string): readonly string[] {
   return readStoreFile(path, (bytes) => {
-    const all = trustedIn(bytes, password);
-    if (all.length === 0) throw new UnusableStore('it has no certificates');
-    return all;
+    const certificates = trustedIn(bytes, password);
+    if (certificates.length === 0) throw new UnusableStore('it has no certificates');
+    return certificates;
   });
 }
 
 function trustedIn(bytes: Buffer, password: string): readonly string[] {
   const text = bytes.toString('latin1');
   if (PEM.test(text)) return text.match(CERTIFICATE) ?? [];
-  const all = isJks(bytes)
+  const certificates = isJks(bytes)
     ? javaStore(bytes, password).trusted
     : readPkcs12Certificates(bytes, password);
-  return all.map((der) => pemOf({ der }));
+  return certificates.map((der) => pemOf({ der }));
 }
 
 function javaStore(bytes: Buffer, password: string) {

@@ -45,9 +45,9 @@ export class ProcessTree {
   /** Signals only what our shell has started, since a shell without a trap would die and pass nothing on. */
   signalMain(signal: NodeJS.Signals): void {
     if (this.leader === undefined) return;
-    const all = HAS_PROC ? listProcesses() : [];
+    const processes = HAS_PROC ? listProcesses() : [];
     const signalOrDescend = (pid: number): void => {
-      const children = all.filter(({ ppid }) => ppid === pid);
+      const children = processes.filter(({ ppid }) => ppid === pid);
       const isWrapper = children.length > 0 && this.isOurShell(pid) && !catches(pid, signal);
       if (isWrapper) for (const child of children) signalOrDescend(child.pid);
       else send(pid, signal);
@@ -82,14 +82,15 @@ export class ProcessTree {
   /** Returns the arguments for `kill(2)`. Without `/proc`, that is only the process group. */
   find(): number[] {
     if (!HAS_PROC) return this.leader !== undefined && send(-this.leader, 0) ? [-this.leader] : [];
-    const all = listProcesses();
+    const processes = listProcesses();
     // Forget the session once it is empty, since the kernel may reuse its id for an unrelated process.
-    if (!all.some(({ session }) => session === this.leader)) this.leader = undefined;
-    const found = new Set(all.filter((one) => this.isMember(one)));
+    if (!processes.some(({ session }) => session === this.leader)) this.leader = undefined;
+    const members = new Set(processes.filter((candidate) => this.isMember(candidate)));
     // Iterating a Set also visits what is added meanwhile, so this finds descendants at any depth.
-    for (const parent of found) for (const one of all) if (one.ppid === parent.pid) found.add(one);
-    for (const { pid, startTime } of found) this.known.set(pid, startTime);
-    return [...found].map(({ pid }) => pid);
+    for (const parent of members)
+      for (const child of processes) if (child.ppid === parent.pid) members.add(child);
+    for (const { pid, startTime } of members) this.known.set(pid, startTime);
+    return [...members].map(({ pid }) => pid);
   }
 
   /**

@@ -98,10 +98,10 @@ export class IsolatedHost {
     const { keeper, network } = this;
     if (!keeper) return;
     network.simulatedServers = simulated;
-    const own = simulated.filter(({ address }) => address === this.address);
+    const localServers = simulated.filter(({ address }) => address === this.address);
     await this.listenOn(
       keeper,
-      own.map(({ port }) => port),
+      localServers.map(({ port }) => port),
     );
     await this.prepareDelays(keeper);
     await network.apply();
