@@ -45,43 +45,53 @@ export function stormCoverage(
   coverage: RunCoverage,
 ): Coverage {
   const { actions, combination, opening } = storm;
-  const ones = (names: readonly string[]): Counts =>
-    Object.fromEntries(names.map((name) => [name, 1]));
-
-  const byRole = (rows: readonly (readonly string[])[]) => {
-    const all: Record<string, Counts> = {};
-    for (const [role = '', ...states] of rows)
-      all[role] = { ...all[role], [states.join(' → ')]: 1 };
-    return all;
-  };
-
-  // The faults that struck, and the other actions that were not skipped. Action `at` has the step path `at + 1`.
-  const done = actions.filter(({ step }, at) =>
-    step.fault
-      ? coverage.struck.includes(`${at + 1}`)
-      : !result.steps.some(({ path, skipped }) => path === `${at + 1}` && skipped),
-  );
+  const effective = effectiveActions(storm, result, coverage);
 
   // A point is hit only if each step of its link did its part: the point came, and the fault struck.
   const links = unique(actions.flatMap(({ link }) => link ?? []));
-  const hit = links.filter((link) =>
-    actions.every((one) => one.link !== link || done.includes(one)),
+  const hitLinks = links.filter((link) =>
+    actions.every((action) => action.link !== link || effective.includes(action)),
   );
-  // A combination counts if the last link and the last fault took effect (`isTried`). A storm of the opening needs all
-  // of its links and at least one drawn fault (`hasStruck`).
-  const isTried = hit.at(-1) === links.at(-1) && done.includes(stormFaults(storm).at(-1)!);
-  const hasStruck =
-    hit.length === links.length && drawnFaults(storm).some((fault) => done.includes(fault));
+
+  const isCombinationTried =
+    hitLinks.at(-1) === links.at(-1) && effective.includes(stormFaults(storm).at(-1)!);
+  const isOpeningCompleted =
+    hitLinks.length === links.length &&
+    drawnFaults(storm).some((fault) => effective.includes(fault));
 
   return {
-    states: byRole(coverage.states),
-    transitions: byRole(coverage.transitions),
-    kinds: ones(done.flatMap(({ kind }) => kind ?? [])),
+    states: onesByRole(coverage.states),
+    transitions: onesByRole(coverage.transitions),
+    kinds: ones(effective.flatMap(({ kind }) => kind ?? [])),
     pairs: ones(coverage.pairs),
-    points: pointCoverage(coverage, hit),
-    opening: ones(opening && hasStruck ? [opening] : []),
-    combinations: ones(combination && isTried ? [combination] : []),
+    points: pointCoverage(coverage, hitLinks),
+    opening: ones(opening && isOpeningCompleted ? [opening] : []),
+    combinations: ones(combination && isCombinationTried ? [combination] : []),
   };
+}
+
+/** The faults that struck, and the other actions that were not skipped. */
+function effectiveActions(
+  { actions }: Storm,
+  { steps }: ScenarioResult,
+  { struck }: RunCoverage,
+): StormAction[] {
+  return actions.filter(({ step }, index) => {
+    const stepPath = `${index + 1}`;
+    if (step.fault) return struck.includes(stepPath);
+    return !steps.some(({ path, skipped }) => path === stepPath && skipped);
+  });
+}
+
+function ones(names: readonly string[]): Counts {
+  return Object.fromEntries(names.map((name) => [name, 1]));
+}
+
+function onesByRole(rows: readonly (readonly string[])[]): Record<string, Counts> {
+  const counts: Record<string, Counts> = {};
+  for (const [role = '', ...states] of rows)
+    counts[role] = { ...counts[role], [states.join(' → ')]: 1 };
+  return counts;
 }
 
 function pointCoverage(coverage: RunCoverage, hits: readonly NonNullable<StormAction['link']>[]) {

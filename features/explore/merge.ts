@@ -3,31 +3,15 @@
 import { groupBy, maxBy } from '../../core/base/util/lists.ts';
 import { noteFields, notesOf } from '../trials/diagnostic.ts';
 import { harmId } from '../trials/harm.ts';
+import type { OtherHarm } from '../trials/verdict.ts';
 import { addCoverage, untestedScenario } from './coverage.ts';
 import type { Exploration, StormFinding } from './exploration.ts';
 
 export function combineShardExplorations(shards: readonly Exploration[]): Exploration {
-  const sum = (value: (exploration: Exploration) => number) =>
-    shards.reduce((all, shard) => all + value(shard), 0);
-
-  // For each cause, keep the finding with the fewest steps, or the earliest on a tie, and add up the storms.
-  const byCause = new Map<string, StormFinding>();
-  const found = shards.flatMap(({ findings }) => findings);
-  for (const finding of found.toSorted((a, b) => a.first - b.first)) {
-    const known = byCause.get(finding.cause);
-    const isSmaller = (finding.scenario?.steps ?? 0) < (known?.scenario?.steps ?? 0);
-    const storms = finding.storms + (known?.storms ?? 0);
-    byCause.set(finding.cause, { ...(known && !isSmaller ? known : finding), storms });
-  }
-
-  const listed = shards.flatMap(({ otherHarms = [] }) => otherHarms);
-  const otherHarms = groupBy(listed, harmId).map((group) => ({
-    ...group.reduce((most, harm) => (harm.amount > most.amount ? harm : most)),
-    runs: group.reduce((all, { runs }) => all + runs, 0),
-  }));
+  const otherHarms = mergeOtherHarms(shards);
   const coverage = shards.map((shard) => shard.coverage).reduce(addCoverage);
   const unreached = untestedScenario(coverage);
-  const inconclusive = sum((shard) => shard.inconclusive ?? 0);
+  const inconclusive = totalOf(shards, 'inconclusive');
 
   return {
     ...shards[0]!,
@@ -35,14 +19,40 @@ export function combineShardExplorations(shards: readonly Exploration[]): Explor
     passed: shards.every(({ passed }) => passed) && !unreached,
     untested: shards.find(({ untested }) => untested)?.untested ?? unreached,
     interrupted: shards.some(({ interrupted }) => interrupted),
-    storms: sum(({ storms }) => storms),
-    failed: sum(({ failed }) => failed),
+    storms: totalOf(shards, 'storms'),
+    failed: totalOf(shards, 'failed'),
     ...(inconclusive > 0 && { inconclusive }),
     wallTimeMs: Math.max(...shards.map(({ wallTimeMs }) => wallTimeMs)),
     longestFaultMs: maxBy(shards, ({ longestFaultMs = 0 }) => longestFaultMs)!.longestFaultMs,
-    findings: [...byCause.values()],
+    findings: mergeFindings(shards),
     ...(otherHarms.length > 0 && { otherHarms }),
     coverage,
     ...noteFields(shards.flatMap(notesOf)),
   };
+}
+
+/** For each cause, keeps the finding with the fewest steps, or the earliest on a tie, and adds up the storms. */
+function mergeFindings(shards: readonly Exploration[]): StormFinding[] {
+  const findings = shards.flatMap((shard) => shard.findings).sort((a, b) => a.first - b.first);
+
+  return groupBy(findings, ({ cause }) => cause).map((group) => {
+    const shortest = maxBy(group, ({ scenario }) => -(scenario?.steps ?? 0))!;
+    return { ...shortest, storms: totalOf(group, 'storms') };
+  });
+}
+
+function mergeOtherHarms(shards: readonly Exploration[]): OtherHarm[] {
+  const harms = shards.flatMap(({ otherHarms = [] }) => otherHarms);
+
+  return groupBy(harms, harmId).map((group) => {
+    const largest = maxBy(group, ({ amount }) => amount)!;
+    return { ...largest, runs: totalOf(group, 'runs') };
+  });
+}
+
+function totalOf<Key extends string>(
+  items: readonly Partial<Record<Key, number | undefined>>[],
+  key: Key,
+): number {
+  return items.reduce((total, item) => total + (item[key] ?? 0), 0);
 }

@@ -3,6 +3,7 @@
 import { compact, unique } from '../../core/base/util/lists.ts';
 import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
+import type { Diagnostic } from '../trials/diagnostic.ts';
 import { diagnostic } from '../trials/diagnostic.ts';
 import { requireFirstScenario, type TrialOutput, type TrialRunner } from '../trials/runner.ts';
 import { withRealPace } from './real/subject.ts';
@@ -16,6 +17,7 @@ import {
   systemsReachedFrom,
 } from './storm/role-use.ts';
 import { stormToScenario } from './storm/scenario.ts';
+import type { StormAction } from './storm/storm.ts';
 import { withoutLongWait } from './storm/storm.ts';
 import type { FaultTargets, TargetRole } from './storm/storm-random.ts';
 import type { FirstRun, OwnRole, ScenarioUnderTest } from './subject.ts';
@@ -73,44 +75,59 @@ async function runFailover(
 /** Takes the systems that nothing uses out of the targets, unless the user has chosen the targets or the kinds of faults. */
 function withoutUnused(
   subject: ScenarioUnderTest,
-  own: readonly OwnRole[],
+  usersRoles: readonly OwnRole[],
   runs: ObservedRuns,
 ): ScenarioUnderTest {
   const { registry, nemesis } = subject;
   // The connections of real processes are not seen.
-  const unused =
-    nemesis.targets || nemesis.kinds || subject.isReal ? [] : unusedSystems(subject, own, runs);
-  const roles = subject.targets.roles
-    .filter(({ role }) => !unused.includes(systemOf(role, registry)!))
-    .map((target) => own.find(({ role }) => role === target.role) ?? target);
-  const isHit = (host: string, role?: string) =>
-    roles.some((target) => (role ?? target.role) === target.role && target.hosts.includes(host));
-  const hosts = subject.targets.hosts.filter((host) => isHit(host));
-  const targets: FaultTargets = { ...subject.targets, roles, hosts };
+  const keepsEverySystem = nemesis.targets || nemesis.kinds || subject.isReal;
+  const unused = keepsEverySystem ? [] : unusedSystems(subject, usersRoles, runs);
+
+  const targets = remainingTargets(subject, usersRoles, unused);
   const generator = subject.generator.aimedAt(
     targets,
-    (name) => !unused.includes(rootPluginOf(name)),
+    (plugin) => !unused.includes(rootPluginOf(plugin)),
   );
-
-  const isOfCall = (kind: string) => registry.faults.get(kind)?.definition.isAtCall;
-  const notes = unused.map((system) =>
-    diagnostic(
-      'explore/unused-system',
-      { system },
-      `No faults target \`${system}\`, because your service did not connect to it. Use \`nemesis.targets\` to override this.`,
-    ),
-  );
+  const isCallFault = (kind: string) => registry.faults.get(kind)?.definition.isAtCall;
 
   return {
     ...subject,
     targets,
     generator,
-    kinds: subject.kinds.filter((kind) => generator.kinds.includes(kind) || isOfCall(kind)),
-    lasting: subject.lasting.filter(({ victims = [] }) =>
-      victims.every((victim) => victim.hosts.some((host) => isHit(host, victim.role))),
-    ),
-    notes: [...subject.notes, ...notes],
+    kinds: subject.kinds.filter((kind) => generator.kinds.includes(kind) || isCallFault(kind)),
+    lasting: subject.lasting.filter((fault) => hitsOnlyTargets(fault, targets)),
+    notes: [...subject.notes, ...unused.map(unusedSystemNote)],
   };
+}
+
+function remainingTargets(
+  { targets, registry }: ScenarioUnderTest,
+  usersRoles: readonly OwnRole[],
+  unused: readonly string[],
+): FaultTargets {
+  const roles = targets.roles
+    .filter(({ role }) => !unused.includes(systemOf(role, registry)!))
+    .map((target) => usersRoles.find(({ role }) => role === target.role) ?? target);
+  const hosts = targets.hosts.filter((host) => isTargeted(roles, host));
+  return { ...targets, roles, hosts };
+}
+
+function hitsOnlyTargets({ victims = [] }: StormAction, { roles }: FaultTargets): boolean {
+  return victims.every(({ hosts, role }) => hosts.some((host) => isTargeted(roles, host, role)));
+}
+
+function isTargeted(targets: readonly TargetRole[], host: string, role?: string): boolean {
+  return targets.some(
+    (target) => (role === undefined || role === target.role) && target.hosts.includes(host),
+  );
+}
+
+function unusedSystemNote(system: string): Diagnostic {
+  return diagnostic(
+    'explore/unused-system',
+    { system },
+    `No faults target \`${system}\`, because your service did not connect to it. Use \`nemesis.targets\` to override this.`,
+  );
 }
 
 /**

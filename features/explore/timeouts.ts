@@ -2,6 +2,7 @@
 
 import { parse } from 'yaml';
 import { maxBy } from '../../core/base/util/lists.ts';
+import type { ConfigurationFile } from '../../core/plugin/declarations/configuration-file.ts';
 import { typeOfKey } from '../../core/plugin/keys/configuration-keys.ts';
 import { isPluginDeployed } from '../trials/services.ts';
 import type { ConfiguredTimeout } from './exploration.ts';
@@ -51,30 +52,44 @@ function durationMs({ key, value, isDuration }: Setting): number {
   return SECONDS_NAME.test(key) && !/millisec/i.test(key) ? amount * 1_000 : amount;
 }
 
-function fileSettings({ own, cluster, registry, nemesis }: ScenarioUnderTest): Setting[] {
-  const servers = cluster.hosts.filter(({ roles }) => roles.length > 0);
-  return [...registry.configurationFiles].flatMap(([name, { plugin, definition }]) => {
-    if (isUsersPlugin(plugin) !== (own !== undefined)) return [];
+function fileSettings(subject: ScenarioUnderTest): Setting[] {
+  const hasUsersService = subject.own !== undefined;
 
-    const files = servers.map(({ conf }) => conf[name]);
-    if (definition.format === 'document')
-      return files.flatMap((file) =>
-        documentSettings(file ? parse(file.text, { logLevel: 'silent' }) : definition.contents),
-      );
+  return [...subject.registry.configurationFiles].flatMap(([name, { plugin, definition }]) => {
+    if (isUsersPlugin(plugin) !== hasUsersService) return [];
+    if (definition.format !== 'document') return propertySettings(name, definition, subject);
 
-    // The built-in plugins declare hundreds of defaults, most of which no outage touches.
-    const declared = own ? Object.entries(definition.keys) : [];
-    const defaults = Object.fromEntries(declared.map(([key, type]) => [key, type.default]));
-    const varied = Object.entries(nemesis.keys?.[name] ?? {});
-
-    return [
-      ...files.flatMap((file) => Object.entries({ ...defaults, ...file?.keys })),
-      ...varied.flatMap(([key, values]) => values.map((value) => [key, value] as const)),
-    ].flatMap(([key, value]) => {
-      const type = typeOfKey(definition, key);
-      return type ? { key, value, isDuration: type.kind === 'duration' } : [];
-    });
+    return filesOnServers(name, subject).flatMap((file) =>
+      documentSettings(file ? parse(file.text, { logLevel: 'silent' }) : definition.contents),
+    );
   });
+}
+
+/** The values of a file's properties on each server, and those that `nemesis.keys` tries. */
+function propertySettings(
+  name: string,
+  definition: ConfigurationFile,
+  subject: ScenarioUnderTest,
+): Setting[] {
+  // The built-in plugins declare hundreds of defaults, most of which no outage touches.
+  const declared = subject.own ? Object.entries(definition.keys) : [];
+  const defaults = Object.fromEntries(declared.map(([key, type]) => [key, type.default]));
+
+  const configured = filesOnServers(name, subject).flatMap((file) =>
+    Object.entries({ ...defaults, ...file?.keys }),
+  );
+  const varied = Object.entries(subject.nemesis.keys?.[name] ?? {}).flatMap(([key, values]) =>
+    values.map((value) => [key, value] as const),
+  );
+
+  return [...configured, ...varied].flatMap(([key, value]) => {
+    const type = typeOfKey(definition, key);
+    return type ? { key, value, isDuration: type.kind === 'duration' } : [];
+  });
+}
+
+function filesOnServers(name: string, { cluster }: ScenarioUnderTest) {
+  return cluster.hosts.filter(({ roles }) => roles.length > 0).map(({ conf }) => conf[name]);
 }
 
 function documentSettings(value: unknown, path: readonly string[] = []): Setting[] {

@@ -38,6 +38,8 @@ interface Combination extends Pick<Route, 'point' | 'depth'> {
   readonly fault: PointFault;
 }
 
+type Search = 'sweep' | 'deep';
+
 export class Chains {
   /** By site, and then by what is known of the service's state there. */
   private readonly routes = new Map<string, Map<string, Route>>();
@@ -90,36 +92,51 @@ export class Chains {
    * The combination is counted even if no route allows it, so that the next call moves on to another.
    */
   next(random: RandomStream): Storm | undefined {
-    const isDeep = ++this.drawn % DEEP_EVERY === 0;
-    const counts = this.draws[isDeep ? 'deep' : 'sweep'];
-    const draws = (key: string) => counts.get(key) ?? 0;
-    const count = (key: string) => counts.set(key, draws(key) + 1);
-
-    const [combination] = ranked([...this.combinations.values()], random, (one) => [
-      ...turnKeys(one).map(draws),
-      Number(isAnswerToRead(one.point)),
-      draws(pointName(one.point)),
-      isDeep ? 0 : one.depth,
-    ]);
+    const search = ++this.drawn % DEEP_EVERY === 0 ? 'deep' : 'sweep';
+    const [combination] = this.rankCombinations(search, random);
     if (!combination) return undefined;
 
     const { name, site, point, fault } = combination;
-    for (const key of [...turnKeys(combination), pointName(point)]) count(key);
+    this.countDraws(search, [...turnKeys(combination), pointName(point)]);
 
-    const all = [...this.routes.get(site)!.values()].filter(({ depth }) => !isDeep || depth > 0);
-    const routes = ranked(all, random, (route) => [
-      route.depth + (isDeep ? draws(route.point.situation) : 0),
-      isDeep ? draws(`after:${route.lastFault}`) : 0,
-      this.failoversUntil(route),
-    ]);
-
-    for (const route of routes) {
+    for (const route of this.rankRoutes(site, search, random)) {
       const chain = this.extend(route, fault, random);
       if (!chain) continue;
-      for (const key of [route.point.situation, `after:${route.lastFault}`]) count(key);
-      return isDeep ? chain : { ...chain, combination: name };
+
+      this.countDraws(search, [route.point.situation, lastFaultKey(route)]);
+      return search === 'deep' ? chain : { ...chain, combination: name };
     }
     return undefined;
+  }
+
+  private rankCombinations(search: Search, random: RandomStream): Combination[] {
+    return ranked([...this.combinations.values()], random, (combination) => [
+      ...turnKeys(combination).map((key) => this.timesDrawn(search, key)),
+      Number(isAnswerToRead(combination.point)),
+      this.timesDrawn(search, pointName(combination.point)),
+      search === 'deep' ? 0 : combination.depth,
+    ]);
+  }
+
+  private rankRoutes(site: string, search: Search, random: RandomStream): Route[] {
+    const routes = [...this.routes.get(site)!.values()];
+    if (search === 'sweep')
+      return ranked(routes, random, (route) => [route.depth, this.failoversUntil(route)]);
+
+    const routesWithFault = routes.filter(({ depth }) => depth > 0);
+    return ranked(routesWithFault, random, (route) => [
+      route.depth + this.timesDrawn(search, route.point.situation),
+      this.timesDrawn(search, lastFaultKey(route)),
+      this.failoversUntil(route),
+    ]);
+  }
+
+  private timesDrawn(search: Search, key: string): number {
+    return this.draws[search].get(key) ?? 0;
+  }
+
+  private countDraws(search: Search, keys: readonly string[]): void {
+    for (const key of keys) this.draws[search].set(key, this.timesDrawn(search, key) + 1);
   }
 
   /**
@@ -162,6 +179,10 @@ export class Chains {
  */
 function turnKeys({ name, fault, point }: Combination): string[] {
   return [name, fault.name, `${fault.name} at ${pointName(point)} of ${point.role}`];
+}
+
+function lastFaultKey({ lastFault }: Route): string {
+  return `after:${lastFault}`;
 }
 
 /** Sorts by the first rank that differs, and equal items at random. */

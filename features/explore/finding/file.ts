@@ -9,6 +9,7 @@ import { withoutControls } from '../../../report/text/clean.ts';
 import { yamlLines } from '../../trials/yaml-text.ts';
 import type { StormFinding } from '../exploration.ts';
 import { stormToScenario } from '../storm/scenario.ts';
+import type { Storm } from '../storm/storm.ts';
 import { describeLink, type Plain } from '../storm/storm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { buildStormCluster, type Trial } from '../trial.ts';
@@ -29,41 +30,55 @@ export function formatFindingFile(
   { storm, result }: Trial,
   subject: ScenarioUnderTest,
   header: FindingHeader,
-) {
+): { text: string; steps: number } {
   const { timeline, eventually, ...head } = stormToScenario(storm, subject);
-  const cluster = buildStormCluster(
-    storm,
-    subject,
-    result.failure?.kind === 'kernel/too-many-events',
-  );
+  const isLivelock = result.failure?.kind === 'kernel/too-many-events';
+  const cluster = buildStormCluster(storm, subject, isLivelock);
 
-  const comment = (text: string, indent = '') =>
-    wrapText(withoutControls(text), WIDTH - 2).map((line) => `${indent}# ${line}`);
-  const steps = timeline.flatMap((step, at) => {
-    const { kind, link } = storm.actions[at] ?? {};
-    const own = formatListItem(toSourceNode(step, syntheticSpan('')) as MapNode, WIDTH - 2);
-    const isFault = kind !== undefined || step.fault !== undefined;
-    const isFirstOfLink = link !== undefined && storm.actions[at - 1]?.link !== link;
-    const remark = [
-      ...(isFirstOfLink ? [`At ${describeLink(link)}:`] : []),
-      ...(isFault && !link && header.isMinimal
-        ? ['This step is required to reproduce the failure.']
-        : []),
-    ].flatMap((text) => comment(text, '  '));
-    return [...remark, ...own.map((line) => `  ${line}`.trimEnd())];
-  });
-
-  const text = [
-    `${FINDING_HEADING}, ${header.first > 0 ? `in storm ${header.first}` : 'without a storm'}.`,
-    ...(header.reproduction ? comment(describeReproduction(header.reproduction)) : []),
-    ...(header.spares ? comment(describeSpares(header.spares)) : []),
-    ...(header.why ? comment(header.why) : []),
-    ...(header.cure ? comment(`Fix: ${header.cure}`) : []),
-    ...(header.keys ? yamlLines({ conf: header.keys }).map((line) => `#   ${line}`) : []),
+  const lines = [
+    ...headerLines(header),
     ...yamlLines({ name: header.title.replaceAll('${{', '$ {{'), cluster, ...head }),
     'timeline:',
-    ...steps,
+    ...timeline.flatMap((step, index) => stepLines(step, stepComment(step, index, storm, header))),
     ...yamlLines({ eventually }),
   ];
-  return { text: `${text.join('\n')}\n`, steps: timeline.length };
+  return { text: `${lines.join('\n')}\n`, steps: timeline.length };
+}
+
+function headerLines({ first, reproduction, spares, why, cure, keys }: FindingHeader): string[] {
+  const origin = first > 0 ? `in storm ${first}` : 'without a storm';
+
+  const lines = [`${FINDING_HEADING}, ${origin}.`];
+  if (reproduction) lines.push(...commentLines(describeReproduction(reproduction)));
+  if (spares) lines.push(...commentLines(describeSpares(spares)));
+  if (why) lines.push(...commentLines(why));
+  if (cure) lines.push(...commentLines(`Fix: ${cure}`));
+  if (keys) lines.push(...yamlLines({ conf: keys }).map((line) => `#   ${line}`));
+  return lines;
+}
+
+function stepComment(
+  step: Plain,
+  index: number,
+  { actions }: Storm,
+  { isMinimal }: FindingHeader,
+): string | undefined {
+  const { kind, link } = actions[index] ?? {};
+  if (link) {
+    const isFirstOfLink = actions[index - 1]?.link !== link;
+    return isFirstOfLink ? `At ${describeLink(link)}:` : undefined;
+  }
+
+  const isFault = kind !== undefined || step.fault !== undefined;
+  return isFault && isMinimal ? 'This step is required to reproduce the failure.' : undefined;
+}
+
+function stepLines(step: Plain, comment: string | undefined): string[] {
+  const item = formatListItem(toSourceNode(step, syntheticSpan('')) as MapNode, WIDTH - 2);
+  const lines = item.map((line) => `  ${line}`.trimEnd());
+  return comment ? [...commentLines(comment, '  '), ...lines] : lines;
+}
+
+function commentLines(text: string, indent = ''): string[] {
+  return wrapText(withoutControls(text), WIDTH - 2).map((line) => `${indent}# ${line}`);
 }

@@ -178,37 +178,21 @@ export class FindingCollector {
     return alike.find(explains) ?? (open.length >= MAX_PER_SYMPTOM ? open[0] : undefined);
   }
 
-  /**
-   * Builds a finding without saving it. Its name is the failure mode's id, or else the symptom with a suffix: the
-   * faults for an inexact symptom (`-after-kill-and-pause`), or a number (`-2`) for an exact one whose name is taken.
-   * `nemesis.accept` may list a symptom with or without the suffix, so users' files depend on these names.
-   */
+  /** Builds a finding without saving it. */
   private findingOf(
     { trial, cause }: StormDiagnosis,
     first: number,
     { isMinimal = false, reproduction }: Reduction = {},
   ): StormFinding {
     const { storm, result } = trial;
-    const { name: symptom, formerNames = [], title, isExact, detail } = trial.symptom!;
+    const { title } = trial.symptom!;
     const subject = this.trials.subjects[storm.subject]!;
-    const faults = stormFaults(storm);
-    const variants = [...new Set(faults.map(describeFaultVariant))].sort();
 
-    // Accepting an outage during a fault must not accept one after healing. Simulated causes keep their released names.
-    const when = subject.isReal && trial.phase === 'during-fault' ? 'during' : 'after';
-    const after =
-      isExact || faults.length === 0 ? '' : `-${when}-${slugify(variants.join('-and-'))}`;
-    const others = this.groups.filter(
-      (group) =>
-        isExact && group.trial.symptom!.name === symptom && group.trial.symptom!.detail !== detail,
-    );
+    const { name, acceptableNames } = this.namesOf({ trial, cause });
+    const accepted = subject.nemesis.accept.find((entry) =>
+      acceptableNames.includes(entry.cause),
+    )?.because;
 
-    const suffix = `${after}${others.length > 0 ? `-${others.length + 1}` : ''}`;
-    const name = cause?.id ?? symptom + suffix;
-    const names = cause
-      ? [name]
-      : [symptom, ...formerNames].flatMap((stem) => [stem, stem + suffix]);
-    const accepted = subject.nemesis.accept.find((entry) => names.includes(entry.cause))?.because;
     const cure = cause ? [cause.fix, cause.cost ?? []].flat().join(' ') : result.failure!.cure;
     const spares = rolesWithSpares(trial, subject);
     const header = { title, first, isMinimal, reproduction, spares, why: cause?.why, cure };
@@ -231,6 +215,38 @@ export class FindingCollector {
         },
       }),
     };
+  }
+
+  /**
+   * A finding's name is the failure mode's id, or else the symptom with a suffix. `nemesis.accept` may list a symptom
+   * with or without the suffix, so users' files depend on these names.
+   */
+  private namesOf({ trial, cause }: StormDiagnosis): { name: string; acceptableNames: string[] } {
+    if (cause) return { name: cause.id, acceptableNames: [cause.id] };
+
+    const { name, formerNames = [], isExact } = trial.symptom!;
+    const suffix = isExact ? this.numberSuffix(trial) : this.faultsSuffix(trial);
+    const acceptableNames = [name, ...formerNames].flatMap((stem) => [stem, stem + suffix]);
+    return { name: name + suffix, acceptableNames };
+  }
+
+  /** Returns a suffix such as `-2` if the name of the trial's symptom is taken. */
+  private numberSuffix({ symptom }: Trial): string {
+    const namesakes = this.groups
+      .map(({ trial }) => trial.symptom!)
+      .filter(({ name, detail }) => name === symptom!.name && detail !== symptom!.detail);
+    return namesakes.length > 0 ? `-${namesakes.length + 1}` : '';
+  }
+
+  /** Returns a suffix such as `-after-kill-and-pause`. */
+  private faultsSuffix({ storm, phase }: Trial): string {
+    const variants = [...new Set(stormFaults(storm).map(describeFaultVariant))].sort();
+    if (variants.length === 0) return '';
+
+    // Accepting an outage during a fault must not accept one after healing. Simulated causes keep their released names.
+    const { isReal } = this.trials.subjects[storm.subject]!;
+    const when = isReal && phase === 'during-fault' ? 'during' : 'after';
+    return `-${when}-${slugify(variants.join('-and-'))}`;
   }
 
   /** Makes the explanation cite the lines of the saved file and of users' code, mostly by running that file. Also tests the fix. */

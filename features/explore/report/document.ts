@@ -24,15 +24,10 @@ import { humanDuration, pluralize } from '../../../report/text/units.ts';
 import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
 import { loadProject } from '../../import/load-project.ts';
 import { describeOtherHarm, otherHarmChecks, otherHarmsSection } from '../../trials/report.ts';
-import {
-  type Counts,
-  type Coverage,
-  EXPLORATION_SCHEMA,
-  type Exploration,
-  type StormFinding,
-} from '../exploration.ts';
+import { EXPLORATION_SCHEMA, type Exploration, type StormFinding } from '../exploration.ts';
 import { describeReproduction } from '../finding/reproduction.ts';
 import { describeSpares } from '../finding/spares.ts';
+import { coverageBlocks } from './coverage-blocks.ts';
 
 const MAX_RISKS = 3;
 
@@ -40,7 +35,7 @@ export function explorationDocument(
   exploration: Exploration,
   mask = new SecretMask(),
 ): ReportDocument {
-  const { path, cluster, passed, findings, interrupted, untested, storms, failed } = exploration;
+  const { path, cluster, findings, failed } = exploration;
   const masked = findings.map((finding) => withMaskedScenario(finding, mask));
   const notes = [...exploration.notes, ...masked.flatMap(warnOfSecrets)];
   const open = findings.filter(({ accepted }) => accepted === undefined);
@@ -56,37 +51,24 @@ export function explorationDocument(
   );
   const table = section('Findings', findings.length > 0 ? [tableOf(findings)] : []);
   const explanations = section('Details', open.map(findingPanel));
-
-  const fixes = (isSafe: boolean) =>
-    open
-      .filter(({ saferFix }) => (saferFix === undefined) === isSafe)
-      .flatMap(({ cause, set = [] }) => set.map((key) => `${describeEdit(key)} (${cause})`));
-
-  const harmed = otherHarmChecks(exploration.otherHarms);
-  const acceptedHarms = findings.flatMap(({ cause, accepted, harms = [] }) =>
-    accepted === undefined
-      ? []
-      : harms.map(({ text }) => `With the accepted cause ${cause}, ${text}.`),
-  );
-
   const harms = [
     ...otherHarmsSection(exploration.otherHarms),
-    ...section('Accepted damage', list(acceptedHarms)),
+    ...section('Accepted damage', list(findings.flatMap(describeAcceptedHarms))),
   ];
-  const stopped = interrupted ? 'stopped' : (untested ?? describeInconclusive(exploration));
-  const failure = stopped ? { message: stopped, blocks: [] } : undefined;
+
+  const safeFixes = open.filter(({ saferFix }) => saferFix === undefined).flatMap(describeFix);
+  const unsafeFixes = open.filter(({ saferFix }) => saferFix !== undefined).flatMap(describeFix);
+  const harmChecks = otherHarmChecks(exploration.otherHarms);
+  const hasFailure = open.length > 0 || harmChecks.length > 0;
 
   return {
     command: 'explore',
     path,
     name: cluster ? `Cluster ${cluster}` : basename(path),
-    status: passed ? 'pass' : open.length > 0 || harmed.length > 0 ? 'fail' : 'unknown',
+    status: statusOf(exploration, hasFailure),
     verdict: verdictWithSubstitutions(verdictOf(exploration), exploration.substitutedReleases),
     scope: `A storm is a run with one or more faults. ${pluralize(failed, 'run')} failed. Seed ${exploration.seed}, took ${humanDuration(exploration.wallTimeMs)}.`,
-    scores:
-      storms > 0 && !untested
-        ? [{ label: 'storms survived', value: Math.max(0, storms - failed), total: storms }]
-        : [],
+    scores: scoresOf(exploration),
     sections: [
       ...section('Largest risks', risks(open), 'highlights'),
       ...table,
@@ -108,11 +90,11 @@ export function explorationDocument(
       summary: [
         ...progress,
         ...table,
-        ...section('What to change', list(fixes(true))),
-        ...section('Your decision: changes that weaken safety', list(fixes(false))),
+        ...section('What to change', list(safeFixes)),
+        ...section('Your decision: changes that weaken safety', list(unsafeFixes)),
       ],
     },
-    checks: [{ name: 'the storms are run', failure }, ...findings.map(checkOf), ...harmed],
+    checks: [completionCheck(exploration), ...findings.map(checkOf), ...harmChecks],
     json: {
       schema: EXPLORATION_SCHEMA,
       data: {
@@ -122,6 +104,31 @@ export function explorationDocument(
     },
     replays: () => replaysOf(findings, mask),
   };
+}
+
+function statusOf({ passed }: Exploration, hasFailure: boolean): ReportDocument['status'] {
+  if (passed) return 'pass';
+  return hasFailure ? 'fail' : 'unknown';
+}
+
+function scoresOf({ storms, failed, untested }: Exploration): ReportDocument['scores'] {
+  if (storms === 0 || untested) return [];
+  return [{ label: 'storms survived', value: Math.max(0, storms - failed), total: storms }];
+}
+
+function completionCheck(exploration: Exploration): DocumentCheck {
+  const { interrupted, untested } = exploration;
+  const message = interrupted ? 'stopped' : (untested ?? describeInconclusive(exploration));
+  return { name: 'the storms are run', failure: message ? { message, blocks: [] } : undefined };
+}
+
+function describeFix({ cause, set = [] }: StormFinding): string[] {
+  return set.map((edit) => `${describeEdit(edit)} (${cause})`);
+}
+
+function describeAcceptedHarms({ cause, accepted, harms = [] }: StormFinding): string[] {
+  if (accepted === undefined) return [];
+  return harms.map(({ text }) => `With the accepted cause ${cause}, ${text}.`);
 }
 
 function withMaskedScenario(finding: StormFinding, mask: SecretMask): StormFinding {
@@ -308,53 +315,4 @@ function stepsText({ faults, isMinimal = true, reproduction }: StormFinding): st
   return faults.length === 1
     ? 'This step reproduces it:'
     : `These ${faults.length} steps are all needed to reproduce it:`;
-}
-
-function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'reached', Block[]> {
-  const { states, transitions, kinds, pairs, points = {}, opening = {} } = coverage;
-  const hits = (role: string): Counts =>
-    Object.fromEntries(Object.entries(points[role] ?? {}).map(([name, { hit }]) => [name, hit]));
-  const names = (counts: Counts, isReached: boolean) =>
-    Object.keys(counts).filter((name) => counts[name]! > 0 === isReached);
-  const share = (counts: Counts) =>
-    `${names(counts, true).length} of ${Object.keys(counts).length}`;
-
-  const counted = (counts: Counts) =>
-    names(counts, true)
-      .map((name) => `${name} (${counts[name]})`)
-      .join(', ');
-
-  const roles = Object.keys(states);
-  const withPoints = roles.filter((role) => points[role]);
-  const rows = roles.map((role) => [role, share(states[role]!), share(transitions[role] ?? {})]);
-  const ofPoints = (text: (counts: Counts) => string) =>
-    withPoints.map((role) => [`points of ${role}`, text(hits(role))] as const);
-  const missed = roles.map((role) => {
-    const never = names(states[role]!, false);
-    // Omit transitions to or from an unreached state, since the state itself is already listed.
-    const ways = names(transitions[role] ?? {}, false).filter(
-      (way) => !way.split(' → ').some((state) => never.includes(state)),
-    );
-    return [role, [...never, ...ways].join(', ')] as const;
-  });
-
-  const reached = roles.map(
-    (role) => [role, counted({ ...states[role], ...transitions[role] })] as const,
-  );
-  const table = {
-    head: ['', 'states', 'transitions'],
-    rows: rows.map((row) => row.map((text) => ({ text }))),
-  };
-  const text = `${share(kinds)} fault types were injected, covering ${pluralize(Object.keys(pairs).length, 'combination')} of a fault and a daemon state.`;
-
-  return {
-    overview: [{ text }, ...(rows.length > 0 ? [table] : [])],
-    missed: pairsBlock([
-      ...missed,
-      ...ofPoints((counts) => names(counts, false).sort().join(', ')),
-      ['faults', names(kinds, false).join(', ')],
-      ['opening', names(opening, false).join(', ')],
-    ]),
-    reached: pairsBlock([...reached, ...ofPoints(counted), ['faults', counted(kinds)]]),
-  };
 }

@@ -55,6 +55,13 @@ interface FaultDuringCommand {
   readonly lasting: StormAction;
 }
 
+/** What happens between two faults. */
+interface Interlude {
+  /** One wait, or none. */
+  readonly delay: readonly StormAction[];
+  readonly restart?: StormAction | undefined;
+}
+
 export class FaultGenerator {
   /** The kinds of faults and commands that have a target in this cluster. */
   readonly kinds: readonly string[];
@@ -148,36 +155,13 @@ export class FaultGenerator {
     random: RandomStream,
   ): StormAction[] {
     const kind = random.pick(kinds);
-    const chance = (percent: number) => random.chance(percent * 10_000);
-    const last = before && chance(50) ? targetOf(before) : {};
-    const again = last.host && chance(40) ? { host: last.host } : last;
+    const preferred = drawRepeatedTarget(before, random);
+    const interlude = this.drawInterlude(before, random);
 
-    // Start most faults before the previous one ends, since overlapping faults find the most bugs.
-    const lastsMs = parseMicrosOrZero(before?.step.for) / 1_000;
-    const gaps = lastsMs > 0 && chance(60) ? [[1, Math.ceil(lastsMs * 0.7)] as const] : GAPS;
-    // Nothing can start on a host without power, so a restart waits until that fault ends.
-    const isOff = before?.kind === 'power-off';
-    const restart = before && chance(lastsMs > 0 && !isOff ? 15 : 50) ? [this.restart(random)] : [];
-    const pauseMs = isOff && restart.length > 0 ? lastsMs + 1_000 : drawMs(gaps, random);
-    const delay = before && (isOff || !chance(15)) ? [createWaitAction(pauseMs)] : [];
-
-    const affected = before ? this.rolesAffectedBy(before, restart[0]) : [];
-    if (affected.length > 0 && chance(30)) {
-      const target = random.pick(affected);
-      const preferred = { role: target.role, state: random.pick(target.states) };
-      const fault = this.fault(kind, random, preferred);
-      const start = restart.flatMap((action) => [...delay, action]);
-      return fault ? [...start, { step: untilState(preferred) }, fault] : [];
-    }
-
-    const fault = this.fault(kind, random, again);
-    if (!fault) return [];
-
-    const trigger = { call: random.pick(CALLS), nth: random.int(1, 6) };
-    const triggered =
-      chance(20) && withTrigger(fault, { [random.pick(['before', 'after'])]: trigger });
-    const start = restart.flatMap((action) => [action, createWaitAction(drawMs(GAPS, random))]);
-    return [...delay, ...start, triggered || fault];
+    const affected = before ? this.rolesAffectedBy(before, interlude.restart) : [];
+    if (affected.length > 0 && percentChance(30, random))
+      return this.faultAtStateChange(kind, random.pick(affected), interlude, random);
+    return this.faultAfterDelay(kind, preferred, interlude, random);
   }
 
   /** Draws a restart. Half of the time some roles stay down, so that daemons start without their dependencies. */
@@ -240,6 +224,51 @@ export class FaultGenerator {
     return createWaitAction(drawMs(isLast ? LAST_GAPS : GAPS, random));
   }
 
+  private drawInterlude(before: StormAction | undefined, random: RandomStream): Interlude {
+    // Start most faults before the previous one ends, since overlapping faults find the most bugs.
+    const lastsMs = parseMicrosOrZero(before?.step.for) / 1_000;
+    const overlaps = lastsMs > 0 && percentChance(60, random);
+    const gaps: Range[] = overlaps ? [[1, Math.ceil(lastsMs * 0.7)]] : GAPS;
+
+    const isOff = before?.kind === 'power-off';
+    const restartPercent = lastsMs > 0 && !isOff ? 15 : 50;
+    const restart =
+      before && percentChance(restartPercent, random) ? this.restart(random) : undefined;
+
+    // Nothing can start on a host without power, so a restart waits until that fault ends.
+    const delayMs = isOff && restart ? lastsMs + 1_000 : drawMs(gaps, random);
+    const isImmediate = !before || (!isOff && percentChance(15, random));
+    return { delay: isImmediate ? [] : [createWaitAction(delayMs)], restart };
+  }
+
+  private faultAtStateChange(
+    kind: string,
+    { role, states }: TargetRole,
+    { delay, restart }: Interlude,
+    random: RandomStream,
+  ): StormAction[] {
+    const preferred = { role, state: random.pick(states) };
+    const fault = this.fault(kind, random, preferred);
+    if (!fault) return [];
+
+    const injection = [{ step: untilState(preferred) }, fault];
+    return restart ? [...delay, restart, ...injection] : injection;
+  }
+
+  private faultAfterDelay(
+    kind: string,
+    preferred: PreferredTarget,
+    { delay, restart }: Interlude,
+    random: RandomStream,
+  ): StormAction[] {
+    const fault = this.fault(kind, random, preferred);
+    if (!fault) return [];
+
+    const injection = sometimesAtCall(fault, random);
+    if (!restart) return [...delay, injection];
+    return [...delay, restart, this.gap(random), injection];
+  }
+
   /** Returns the roles likely to change state after an action. Waiting on any other role would mostly time out. */
   private rolesAffectedBy(
     { kind = '', victims = [] }: StormAction,
@@ -295,6 +324,27 @@ export function withTrigger(fault: StormAction, trigger: Plain): StormAction | u
   const { [IF_POSSIBLE]: _, ...step } = fault.step;
   if (!SEVERE.includes(fault.kind ?? '') || Array.isArray(step.host)) return undefined;
   return { ...fault, step: { ...step, ...trigger, [IF_POSSIBLE]: true } };
+}
+
+function sometimesAtCall(fault: StormAction, random: RandomStream): StormAction {
+  const call = { call: random.pick(CALLS), nth: random.int(1, 6) };
+  if (!percentChance(20, random)) return fault;
+  return withTrigger(fault, { [random.pick(['before', 'after'])]: call }) ?? fault;
+}
+
+/** Prefers the victim of `before`, its host, or nothing. */
+function drawRepeatedTarget(
+  before: StormAction | undefined,
+  random: RandomStream,
+): PreferredTarget {
+  if (!before || !percentChance(50, random)) return {};
+
+  const target = targetOf(before);
+  return target.host && percentChance(40, random) ? { host: target.host } : target;
+}
+
+function percentChance(percent: number, random: RandomStream): boolean {
+  return random.chance(percent * 10_000);
 }
 
 /** Returns a fault's victim as a preferred target: by host, or by state if the host is chosen during the run. */

@@ -1,5 +1,6 @@
 /** Turns a storm into an ordinary scenario: its actions, then healing, then the checks. */
 
+import { unique } from '../../../core/base/util/lists.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import type { Phase } from '../../trials/facts.ts';
 import { namesBoundIn, unusedName } from '../../trials/handles.ts';
@@ -57,84 +58,151 @@ export function phaseOfStep(
  * - With a `trigger`: wait for it, inject `lasting` during the command, check the service, and then heal.
  * - Otherwise: heal and check. Then, if there is a `lasting` fault, inject it, check, heal and check again.
  */
-function timelineOf(storm: Storm, subject: ScenarioUnderTest) {
-  const { actions, lasting, isRepeated, trigger, skipsAudits, skipsWaits } = storm;
-  const within = storm.shortLimit ?? formatDuration(subject.nemesis.within);
-  const clients = Object.keys(subject.workloads).flatMap((handle) =>
-    storm.idle?.includes(handle) ? [] : { handle },
-  );
-  const realWait = subject.isReal ? untilFailover(paceOf(subject)).step.wait : undefined;
-  const served = (since?: string) => allServedChecks(clients, since);
-  const ofDaemons = (cluster: string) => (subject.isWhole ? daemonChecks(cluster, subject) : []);
-  const steps: Plain[] = actions.map(({ step, phase, loss }) => {
-    if (loss)
-      return { ...step, expect: [...served(String(step.since)), ...ofDaemons('led')], within };
-    if (phase === 'before-faults' && !step.expect) return { ...step, expect: served(), within };
-    return step;
-  });
+function timelineOf(storm: Storm, subject: ScenarioUnderTest): StormTimeline {
+  const { actions, lasting, isRepeated, trigger, skipsAudits } = storm;
+  const timeline = new StormTimeline(storm, subject);
+  for (const action of actions) timeline.addAction(action);
+
+  if (!lasting) {
+    timeline.healAndUndoCommands();
+  } else if (trigger) {
+    timeline.waitForTrigger(trigger);
+    timeline.injectLasting(lasting);
+    timeline.healAndUndoCommands();
+  } else {
+    if (actions.some(({ kind }) => kind !== undefined)) timeline.healAndUndoCommands();
+    const injections = isRepeated ? 2 : 1;
+    for (let count = 0; count < injections; count++) {
+      timeline.injectLasting(lasting);
+      timeline.heal();
+    }
+  }
+
+  if (!skipsAudits) timeline.addAudits(subject.audits);
+  return timeline;
+}
+
+/** A timeline under construction. Each public method appends steps. */
+class StormTimeline {
+  readonly steps: Plain[] = [];
   /** The index of a step -> its phase. */
-  const phases = new Map(actions.map(({ phase }, at) => [at, phase]));
-  const unused = (name: string) =>
-    unusedName(name, [...subject.takenNames, ...namesBoundIn(steps)]);
-  const add = (phase: Phase, step: Plain) => {
-    if (step.expect) phases.set(steps.length, phase);
-    steps.push(step);
-  };
-  const check = (phase: Phase, expect: readonly Plain[]) => {
-    if (expect.length > 0) add(phase, { name: CHECK_NAMES[phase], expect, within });
-  };
+  readonly phases = new Map<number, Phase | undefined>();
+  /** The time limit of every check. */
+  private readonly within: string;
+  private readonly clients: readonly { handle: string }[];
+
+  constructor(
+    private readonly storm: Storm,
+    private readonly subject: ScenarioUnderTest,
+  ) {
+    this.within = storm.shortLimit ?? formatDuration(subject.nemesis.within);
+    this.clients = Object.keys(subject.workloads)
+      .filter((handle) => !storm.idle?.includes(handle))
+      .map((handle) => ({ handle }));
+  }
+
+  addAction(action: StormAction): void {
+    this.phases.set(this.steps.length, action.phase);
+    this.steps.push(this.stepWithChecks(action));
+  }
+
+  waitForTrigger(trigger: Plain): void {
+    if (this.storm.actions.some(({ stops }) => stops))
+      this.steps.push(UNTIL_STOPPED, RESTART_DAEMONS_ACTION.step);
+    this.steps.push(trigger);
+  }
+
+  injectLasting({ step }: StormAction): void {
+    this.addWithRecovery(step, 'during-fault');
+  }
+
+  heal(): void {
+    this.addWithRecovery({ heal: 'everything' }, 'after-healing');
+  }
+
+  healAndUndoCommands(): void {
+    const audits = this.storm.skipsAudits ? [] : this.commandSteps('audit');
+    const undoSteps = this.commandSteps('undo');
+
+    if (undoSteps.length + audits.length > 0) this.steps.push({ heal: 'everything' });
+    // Wait for the leaders first, so that an outage does not count as a failed audit.
+    if (audits.length > 0) this.addCheck('after-healing', daemonChecks('led', this.subject));
+    this.addAudits(audits);
+
+    this.steps.push(...undoSteps);
+    this.heal();
+  }
+
+  addAudits(audits: readonly Plain[]): void {
+    for (const audit of audits) this.steps.push({ ...audit, within: this.within });
+  }
+
+  private stepWithChecks({ step, phase, loss }: StormAction): Plain {
+    const { clients, within } = this;
+    if (loss) {
+      const served = allServedChecks(clients, String(step.since));
+      return { ...step, expect: [...served, ...daemonChecks('led', this.subject)], within };
+    }
+
+    if (phase === 'before-faults' && !step.expect)
+      return { ...step, expect: allServedChecks(clients), within };
+    return step;
+  }
+
   /** Adds the step, and the checks that the service returns after it. */
-  const expectRecovery = (step: Plain, phase: keyof typeof RECOVERIES) => {
-    const { after, cluster, handles } = RECOVERIES[phase];
-    const [begun, as] = [unused(handles[0]), unused(handles[1])];
-    const also = ofDaemons(cluster);
-    steps.push({ ...step, as: begun });
-    if (clients.length + also.length === 0) return;
+  private addWithRecovery(step: Plain, phase: keyof typeof RECOVERIES): void {
+    const { storm, subject, clients, within } = this;
+    const {
+      after,
+      cluster,
+      handles: [stepName, waitName],
+    } = RECOVERIES[phase];
+    const takenNames = [...subject.takenNames, ...namesBoundIn(this.steps)];
+    const stepHandle = unusedName(stepName, takenNames);
+    const clusterChecks = daemonChecks(cluster, subject);
+
+    this.steps.push({ ...step, as: stepHandle });
+    if (clients.length + clusterChecks.length === 0) return;
 
     // Without clients, a single check with `since` could be satisfied by the daemons' state before the wait. So check
     // twice.
-    const isTwice = clients.length === 0 || subject.nemesis.within < SHORT_LIMIT_MICROS;
-    if (isTwice || skipsWaits) check(phase, [...served(begun), ...also]);
-    if (skipsWaits) return;
+    const checksTwice = clients.length === 0 || subject.nemesis.within < SHORT_LIMIT_MICROS;
+    if (checksTwice || storm.skipsWaits)
+      this.addCheck(phase, [...allServedChecks(clients, stepHandle), ...clusterChecks]);
+    if (storm.skipsWaits) return;
 
-    const recovery = { after, within, as, also, ...(!isTwice && { since: begun }) };
-    for (const part of clientsRecoverSteps(clients, { ...recovery, name: CHECK_NAMES[phase] }))
-      add(
-        phase,
-        part.wait ? { ...part, wait: storm.paced?.[after] ?? realWait ?? part.wait } : part,
-      );
-  };
-  const heal = () => expectRecovery({ heal: 'everything' }, 'after-healing');
-  const audit = (all: readonly Plain[]) => steps.push(...all.map((step) => ({ ...step, within })));
-  const ofCommands = (key: 'audit' | 'undo') => [
-    ...new Set(actions.flatMap<Plain>((action) => action[key] ?? [])),
-  ];
-  /** Heals the cluster, and undoes the operator's commands. */
-  const recover = () => {
-    const [audits, undone] = [skipsAudits ? [] : ofCommands('audit'), ofCommands('undo')];
-    if (undone.length + audits.length > 0) steps.push({ heal: 'everything' });
-    // Wait for the leaders first, so that an outage does not count as a failed audit.
-    if (audits.length > 0) check('after-healing', ofDaemons('led'));
-    audit(audits);
-    steps.push(...undone);
-    heal();
-  };
-  const injectLasting = ({ step }: StormAction) => expectRecovery(step, 'during-fault');
-
-  if (lasting && trigger) {
-    if (actions.some(({ stops }) => stops)) steps.push(UNTIL_STOPPED, RESTART_DAEMONS_ACTION.step);
-    steps.push(trigger);
-    injectLasting(lasting);
-    recover();
-  } else {
-    if (!lasting || actions.some(({ kind }) => kind !== undefined)) recover();
-    for (let left = isRepeated ? 2 : 1; lasting && left > 0; left--) {
-      injectLasting(lasting);
-      heal();
-    }
+    const recovery = clientsRecoverSteps(clients, {
+      after,
+      within,
+      as: unusedName(waitName, takenNames),
+      also: clusterChecks,
+      ...(!checksTwice && { since: stepHandle }),
+      name: CHECK_NAMES[phase],
+    });
+    for (const recoveryStep of recovery) this.add(phase, this.withPacedWait(recoveryStep, after));
   }
-  if (!skipsAudits) audit(subject.audits);
-  return { steps, phases };
+
+  private withPacedWait(step: Plain, after: 'fault' | 'repair'): Plain {
+    if (!step.wait) return step;
+
+    const { storm, subject } = this;
+    const realWait = subject.isReal ? untilFailover(paceOf(subject)).step.wait : undefined;
+    return { ...step, wait: storm.paced?.[after] ?? realWait ?? step.wait };
+  }
+
+  private commandSteps(key: 'audit' | 'undo'): Plain[] {
+    return unique(this.storm.actions.flatMap<Plain>((action) => action[key] ?? []));
+  }
+
+  private addCheck(phase: Phase, expect: readonly Plain[]): void {
+    if (expect.length > 0)
+      this.add(phase, { name: CHECK_NAMES[phase], expect, within: this.within });
+  }
+
+  private add(phase: Phase, step: Plain): void {
+    if (step.expect) this.phases.set(this.steps.length, phase);
+    this.steps.push(step);
+  }
 }
 
 /**
@@ -142,7 +210,9 @@ function timelineOf(storm: Storm, subject: ScenarioUnderTest) {
  * gets a check for at most one leader. By itself it does not wait for a deposed leader to step down, and real storms
  * end too soon to rely on that.
  */
-function daemonChecks(cluster: string, { isReal, targets }: ScenarioUnderTest): Plain[] {
+function daemonChecks(cluster: string, { isWhole, isReal, targets }: ScenarioUnderTest): Plain[] {
+  if (!isWhole) return [];
+
   const roles = isReal && cluster === 'whole' ? targets.roles : [];
   const counts = roles
     .filter(({ leads, hasOneLeader }) => leads && hasOneLeader)

@@ -282,39 +282,37 @@ export class StormGenerator {
   /** Replays an earlier storm up to a rarely used injection point, and injects a fault there. */
   private targeted(random: RandomStream): Storm {
     const { generator } = this.subject;
-    const ofStates = random.int(0, 1) === 0;
-    const all = [...this.points.values()].filter(({ isState }) => isState === ofStates);
-    if (all.length === 0) return this.fresh(random);
-
-    // Take the least tried of three random points.
-    const point = [0, 1, 2]
-      .map(() => random.pick(all))
-      .reduce((rarest, other) => (other.tried < rarest.tried ? other : rarest));
+    const point = this.drawRarePoint(random);
+    if (!point) return this.fresh(random);
     point.tried++;
 
     const { storm, moment } = random.pick([...point.reachedBy.values()]);
-    const { host, role, state, event, delayMs } = moment;
+    const { host, role, state, event } = moment;
     const preferred = random.int(0, 3) > 0 ? { host, role } : {};
     const kinds = generator.pickKinds(random);
     const fault = generator.fault(random.pick(kinds), random, preferred);
     if (!fault) return this.fresh(random);
 
-    const wait = { event, host, ...(state !== undefined && { role, state }) };
-    const within = formatStormDuration((Math.ceil(delayMs / 10_000) + 1) * 10_000);
-    const triggered =
-      preferred.host && !state && random.int(0, 1) && withTrigger(fault, { after: { event } });
-    const injection = triggered
-      ? [triggered]
-      : [{ step: { wait, within, [IF_POSSIBLE]: true } }, fault];
-    const count = stepOf(moment);
-    const lastUserStep = storm.actions.findLastIndex(isUserAction) + 1;
-    const before = storm.actions.slice(0, Math.max(count, lastUserStep));
-    const healing = count > storm.actions.length ? [HEAL_EVERYTHING_ACTION] : [];
+    const actions = actionsLeadingTo(moment, storm);
+    const triesTrigger = preferred.host && !state && random.int(0, 1);
+    const triggered = triesTrigger && withTrigger(fault, { after: { event } });
+    if (triggered) actions.push(triggered);
+    else actions.push(untilMoment(moment), fault);
 
     // Half of the time add a second fault, since the states that follow the injected fault are also new.
-    const more = random.int(0, 1) ? generator.next(kinds, fault, random) : [];
-    const actions = [...before, ...healing, ...injection, ...more, generator.gap(random, true)];
+    if (random.int(0, 1)) actions.push(...generator.next(kinds, fault, random));
+    actions.push(generator.gap(random, true));
     return { ...storm, actions, ...this.drawLasting(random) };
+  }
+
+  /** Takes the least tried of three random points, which are either all state changes or all other events. */
+  private drawRarePoint(random: RandomStream): InjectionPoint | undefined {
+    const wantsState = random.int(0, 1) === 0;
+    const candidates = [...this.points.values()].filter(({ isState }) => isState === wantsState);
+    if (candidates.length === 0) return undefined;
+
+    const sample = Array.from({ length: 3 }, () => random.pick(candidates));
+    return sample.reduce((rarest, point) => (point.tried < rarest.tried ? point : rarest));
   }
 
   /** Mutates an earlier storm: adds a fault, and changes the durations of some others. */
@@ -363,6 +361,21 @@ function warmedUp(storm: Storm, { pace }: OwnService): Storm {
   const { actions } = withoutLongWait(storm);
   const answers = untilAnswers(pace, WARM_UP_ANSWERS);
   return { ...storm, actions: [...actions, { ...answers, isOwn: true, isWarmUp: true }] };
+}
+
+/** The start of a storm up to this event. It never omits a step of the user. */
+function actionsLeadingTo(moment: EventAfterStep, { actions }: Storm): StormAction[] {
+  const followsHealing = stepOf(moment) > actions.length;
+  if (followsHealing) return [...actions, HEAL_EVERYTHING_ACTION];
+
+  const lastUserStep = actions.findLastIndex(isUserAction) + 1;
+  return actions.slice(0, Math.max(stepOf(moment), lastUserStep));
+}
+
+function untilMoment({ event, host, role, state, delayMs }: EventAfterStep): StormAction {
+  const wait = { event, host, ...(state !== undefined && { role, state }) };
+  const within = formatStormDuration((Math.ceil(delayMs / 10_000) + 1) * 10_000);
+  return { step: { wait, within, [IF_POSSIBLE]: true } };
 }
 
 /** Returns the 1-based number of the action that precedes this event. */
