@@ -7,6 +7,7 @@
 import { setMaxListeners } from 'node:events';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { TraceEvent } from '../../core/plugin/declarations/define.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import type { StepResult } from '../../core/result/step.ts';
@@ -219,6 +220,12 @@ async function load(
 /** Resolves when the most recently queued inline run has finished. Used to serialize inline runs. */
 let lastInlineRun: Promise<unknown> = Promise.resolve();
 
+function queueInlineRun<T>(start: () => Promise<T>): Promise<T> {
+  const running = lastInlineRun.then(start);
+  lastInlineRun = running.catch(() => {});
+  return running;
+}
+
 async function runOne<P extends readonly GivenPlugin[]>(
   scenario: ScenarioModel,
   seed: number,
@@ -238,9 +245,6 @@ async function runOne<P extends readonly GivenPlugin[]>(
 
   const executor = real ? 'inline' : chosen;
   const registry = registries.get(scenario.cluster);
-  const hasUserClient = (registry?.plugins ?? []).some(
-    ({ name, writes }) => writes?.attempt && !areBuiltIn([name]),
-  );
 
   const start = () =>
     runAndSettle({
@@ -248,34 +252,43 @@ async function runOne<P extends readonly GivenPlugin[]>(
       seed,
       settings,
       plugins,
-      hasUserClient,
+      hasUserClient: hasUserClient(registry),
       // With `threads`, the user's code must stay out of the test's thread in replays too.
       run: (model, variant) =>
         runWithTimeout(model, { ...variant, seed, executor }, options.timeoutMs),
     });
 
-  const running = executor === 'inline' ? lastInlineRun.then(start) : start();
-  if (executor === 'inline') lastInlineRun = running.catch(() => {});
-
+  const running = executor === 'inline' ? queueInlineRun(start) : start();
   const { result: settled, trace, calls } = await running;
+
   const { seedLimits } = scenario;
   const result = judge({ ...settled, ...(isSweep(settings) && { seedLimits }) });
   await prepareWidths(JSON.stringify(result), ...sources.values());
 
   const events = registry?.events.keys() ?? [];
-  const replay = result.failureOfSeeds ? 'play(…)' : `play(…, { seed: ${seed} })`;
-  const failure = result.failure && { ...result.failure, replay };
+  const secretSources = result.realProcesses ? [inheritedSecrets(), result] : [];
 
   return new PlayedRun<P>({
-    result: { ...result, failure },
+    result: withReplayCall(result, seed),
     trace: toTraceEvents(trace, scenario),
     calls,
     kinds: [...events],
     warnings: [...warnings, ...warnOfMistakes(result)],
     notes: noteSharedMemory(plugins.definitions, scenario),
-    inputs: [sources, scenario, ...(result.realProcesses ? [inheritedSecrets(), result] : [])],
+    inputs: [sources, scenario, ...secretSources],
     readFile: (file) => sources.get(file),
   });
+}
+
+function hasUserClient(registry: Registry | undefined): boolean {
+  const plugins = registry?.plugins ?? [];
+  return plugins.some(({ name, writes }) => writes?.attempt && !areBuiltIn([name]));
+}
+
+/** Makes a failure show the call of `play` that repeats it. */
+function withReplayCall(result: ScenarioReport, seed: number): ScenarioReport {
+  const replay = result.failureOfSeeds ? 'play(…)' : `play(…, { seed: ${seed} })`;
+  return { ...result, failure: result.failure && { ...result.failure, replay } };
 }
 
 async function runWithTimeout(

@@ -15,6 +15,7 @@ import { Sources } from '../../../core/scenario/load/sources.ts';
 import { allSteps } from '../../../core/scenario/model.ts';
 import type { Course, CourseLesson, LocalizedTitle } from '../../../report/web/embedded.ts';
 import { type LoadedFiles, type LoadOptions, loadProject } from '../../import/load-project.ts';
+import type { ParsedCourse } from './read-course.ts';
 import { type ParsedLesson, type ParsedTexts, readCourse } from './read-course.ts';
 
 export interface LoadedCourse {
@@ -24,6 +25,9 @@ export interface LoadedCourse {
   readonly course: Course | undefined;
   readonly courseFiles: readonly string[];
 }
+
+/** The file of each lesson, or undefined if it does not exist. */
+type LessonFiles = ReadonlyMap<ParsedLesson, string | undefined>;
 
 export async function loadCourse(
   paths: readonly string[],
@@ -40,16 +44,8 @@ export async function loadCourse(
 
   const problems: Problem[] = [];
   const reporter: ProblemSink = { problem: (problem) => problems.push(problem) };
-  const courses = [...texts].flatMap(([name, text]) => {
-    const read = readYaml(name, text);
-    problems.push(...read.problems);
-    return (read.root && readCourse(read.root, reporter)) ?? [];
-  });
-
-  const lessons = courses.flatMap(({ chapters }) => chapters.flatMap((chapter) => chapter.lessons));
-  const files = new Map(
-    lessons.map((lesson) => [lesson, resolveLessonFile(lesson.file, sources, reporter)]),
-  );
+  const courses = [...texts].flatMap(([name, text]) => parseCourse(name, text, reporter) ?? []);
+  const files = resolveLessonFiles(courses, sources, reporter);
   const scenarioPaths = [
     ...roots.filter((path) => !texts.has(sources.nameOf(path))),
     ...[...files.values()].filter((file) => file !== undefined),
@@ -60,23 +56,36 @@ export async function loadCourse(
     ...options,
     stopped: () => scenarioPaths.length === 0,
   });
-  const [course] = courses.map(({ chapters, ...written }) => ({
-    ...withDefaultTexts(written),
-    chapters: chapters.map((chapter) => ({
-      ...withDefaultTexts(chapter),
-      lessons: chapter.lessons.flatMap(
-        (lesson) => buildLesson(lesson, files.get(lesson), loaded, reporter) ?? [],
-      ),
-    })),
-  }));
+  // Only the first course is used, but the problems of all are reported.
+  const [course] = courses.map((parsed) => buildCourse(parsed, files, loaded, reporter));
 
   problems.sort(({ at: a }, { at: b }) => a.line - b.line || a.column - b.column);
-  const others = scenarioPaths.length === 0 && problems.length > 0 ? [] : loaded.problems;
-  const all = {
-    sources: new Map([...loaded.sources, ...texts]),
-    problems: [...problems, ...others],
-  };
-  return { loaded: { ...loaded, ...all }, course, courseFiles };
+  const isEmptyBecauseInvalid = scenarioPaths.length === 0 && problems.length > 0;
+  if (!isEmptyBecauseInvalid) problems.push(...loaded.problems);
+
+  const sourceTexts = new Map([...loaded.sources, ...texts]);
+  return { loaded: { ...loaded, sources: sourceTexts, problems }, course, courseFiles };
+}
+
+function parseCourse(name: string, text: string, reporter: ProblemSink): ParsedCourse | undefined {
+  const { root, problems } = readYaml(name, text);
+  for (const problem of problems) reporter.problem(problem);
+  return root && readCourse(root, reporter);
+}
+
+function buildCourse(
+  course: ParsedCourse,
+  files: LessonFiles,
+  loaded: LoadedFiles,
+  reporter: ProblemSink,
+): Course {
+  const chapters = course.chapters.map((chapter) => ({
+    ...withDefaultTexts(chapter),
+    lessons: chapter.lessons.flatMap(
+      (lesson) => buildLesson(lesson, files.get(lesson), loaded, reporter) ?? [],
+    ),
+  }));
+  return { ...withDefaultTexts(course), chapters };
 }
 
 /** Returns the file name and text if the path refers to a course. */
@@ -90,6 +99,19 @@ function courseAt(path: string, sources: Sources): [string, string][] {
   // A `course.yaml` given by its path is a course. Other files need `chapters`, as they may belong to another tool.
   const isCourse = has('chapters') || (!isDirectory && basename(name) === 'course.yaml');
   return isCourse ? [[name, read.text]] : [];
+}
+
+function resolveLessonFiles(
+  courses: readonly ParsedCourse[],
+  sources: Sources,
+  reporter: ProblemSink,
+): LessonFiles {
+  const lessons = courses
+    .flatMap((course) => course.chapters)
+    .flatMap((chapter) => chapter.lessons);
+  return new Map(
+    lessons.map((lesson) => [lesson, resolveLessonFile(lesson.file, sources, reporter)]),
+  );
 }
 
 function resolveLessonFile(

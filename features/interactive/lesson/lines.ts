@@ -11,6 +11,9 @@ import { isUnfinished } from '../shell/continuation.ts';
 import { type PlainMap, type PlainYaml, type TypedStepData, toPlain } from '../shell/plain-step.ts';
 import { toFlowYaml } from '../shell/step-text.ts';
 
+const CONFIGURE_KEYS = ['configure', 'set', 'unset', 'args', 'env'];
+const LOWER_BOUND_OF_RANGE = /^.*\.\./;
+
 export interface LessonLine {
   /** Undefined if the host does not matter. */
   readonly host: string | undefined;
@@ -94,57 +97,70 @@ function toPlainSteps(
   const onHosts = (selector: Selector, steps: (host: string) => TypedStepData[]) =>
     names.hosts(selector).flatMap((host) => steps(host).map((typed) => ({ host, ...typed })));
   const plain = toPlain(written.get(step)!) as PlainMap;
-  // Keep only the upper bound of a `within` range, since a student starts waiting later than the timeline does.
-  const limit: PlainMap = plain.within
-    ? { within: String(plain.within).replace(/^.*\.\./, '') }
-    : {};
 
   switch (step.verb) {
     case 'run':
       return onHosts(step.host, () => commandsOf(step).map((run) => ({ run: names.fill(run) })));
-    case 'type': {
-      const { input } = step;
-      return onHosts(step.host, () => [
-        { type: 'key' in input ? input.key : names.fill(input.line) },
-      ]);
-    }
+    case 'type':
+      return onHosts(step.host, () => [typedInput(step, names)]);
     case 'transcript':
       return step.commands.map(({ host, text }) => ({ host, run: names.fill(text) }));
     case 'write':
-      return onHosts(step.host, (host) =>
-        step.targets.map((target) => {
-          const files = Object.values(cluster.hosts.find(({ name }) => name === host)?.conf ?? {});
-          const file = files.find(({ name, path }) => name === target || path === target);
-          const { content = file?.text ?? '', append } = step.source;
-          const text: PlainMap = append === undefined ? { content } : { append };
-          return names.fillAll({ write: file?.path ?? target, ...text }) as TypedStepData;
-        }),
-      );
-    case 'configure': {
-      const edit = Object.entries(plain).filter(([key]) =>
-        /^(configure|set|unset|args|env)$/.test(key),
-      );
-      return onHosts(step.host, () => [names.fillAll(Object.fromEntries(edit)) as TypedStepData]);
-    }
-    case 'fault': {
-      const keys = ['fault', 'for', 'before', 'after', ...Object.keys(step.options)];
-      const options = Object.entries(plain).filter(([key]) => keys.includes(key));
-      // Keep the fault's handle only if the fault persists, so that `:heal` can refer to it.
-      const handle: PlainMap =
-        step.as === undefined || step.fault === 'kill' ? {} : { as: step.as };
-      return [{ ...(names.fillAll(Object.fromEntries(options)) as TypedStepData), ...handle }];
-    }
+      return onHosts(step.host, (host) => writeSteps(step, host, cluster, names));
+    case 'configure':
+      return onHosts(step.host, () => [filledKeys(plain, CONFIGURE_KEYS, names)]);
+    case 'fault':
+      return [faultStep(step, plain, names)];
     case 'heal':
       return [{ heal: plain.heal! }];
     case 'wait':
-      return [{ wait: names.fillAll(plain.wait!), ...limit }];
+      return [{ wait: names.fillAll(plain.wait!), ...upperLimit(plain) }];
     case 'expect':
-      return step.within && !step.screen
-        ? [{ expect: names.fillAll(plain.expect!), ...limit }]
-        : [];
+      if (!step.within || step.screen) return [];
+      return [{ expect: names.fillAll(plain.expect!), ...upperLimit(plain) }];
     default:
       return [];
   }
+}
+
+function typedInput({ input }: Step<'type'>, names: NameResolver): TypedStepData {
+  return { type: 'key' in input ? input.key : names.fill(input.line) };
+}
+
+function writeSteps(
+  { targets, source }: Step<'write'>,
+  host: string,
+  cluster: ClusterModel,
+  names: NameResolver,
+): TypedStepData[] {
+  const files = Object.values(cluster.hosts.find(({ name }) => name === host)?.conf ?? {});
+
+  return targets.map((target) => {
+    const file = files.find(({ name, path }) => name === target || path === target);
+    const { content = file?.text ?? '', append } = source;
+    const text: PlainMap = append === undefined ? { content } : { append };
+    return names.fillAll({ write: file?.path ?? target, ...text }) as TypedStepData;
+  });
+}
+
+function faultStep(step: Step<'fault'>, plain: PlainMap, names: NameResolver): TypedStepData {
+  const keys = ['fault', 'for', 'before', 'after', ...Object.keys(step.options)];
+  const fault = filledKeys(plain, keys, names);
+
+  // Keep the fault's handle only if the fault persists, so that `:heal` can refer to it.
+  if (step.as === undefined || step.fault === 'kill') return fault;
+  return { ...fault, as: step.as };
+}
+
+/** Keeps only these keys of a step, and substitutes the names in their values. */
+function filledKeys(plain: PlainMap, keys: readonly string[], names: NameResolver): TypedStepData {
+  const entries = Object.entries(plain).filter(([key]) => keys.includes(key));
+  return names.fillAll(Object.fromEntries(entries)) as TypedStepData;
+}
+
+/** Keeps only the upper bound of a `within` range, since a student starts waiting later than the timeline does. */
+function upperLimit({ within }: PlainMap): PlainMap {
+  return within ? { within: String(within).replace(LOWER_BOUND_OF_RANGE, '') } : {};
 }
 
 function commandsOf({ text, stdin, env, dir }: Step<'run'>): string[] {

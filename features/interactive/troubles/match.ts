@@ -105,40 +105,77 @@ export class TroubleMatcher {
    * 4. The best general trouble that needs no `context`.
    * @param column matches that end at or before this column are ignored
    */
-  private inLine(line: LogLine, { lines, previous }: LogEntry, column = 0): TroubleMatch[] {
-    const matching = this.messages
-      .matching(line.text)
-      .map((index) => this.rules[index]!)
-      .filter(({ message }) => column === 0 || endOfLastMatch(message, line.text) > column);
-    if (matching.length === 0) return [];
-    const lengthOf = ({ message }: Rule) => message.exec(line.text)?.[0].length ?? 0;
-    const hasPattern = ({ trouble }: Rule) => Number(trouble.pattern !== undefined);
-    // One message can contain another, so prefer the longest match, then a trouble with an explicit `pattern`.
-    const isLast = ({ trouble }: Rule) => Number(trouble.onlyInside === true);
-    const rules = matching.sort(
-      (a, b) => isLast(a) - isLast(b) || lengthOf(b) - lengthOf(a) || hasPattern(b) - hasPattern(a),
-    );
-    const matchesOf = (chosen: readonly Rule[], isCandidate = chosen.length > 1) =>
-      chosen.map(({ trouble }) => ({ trouble, line, isCandidate }));
-    const confirmedBy = (around: readonly LogLine[]) =>
-      rules.filter(({ context }) => around.some(({ text }) => context?.test(text)));
+  private inLine(line: LogLine, entry: LogEntry, column = 0): TroubleMatch[] {
+    const rules = this.matchingRules(line, column);
+    if (rules.length === 0) return [];
 
-    // Look for context in this line, then this entry, then the previous entry (only if this entry names no port).
-    const hasPort = lines.some(({ text }) => PORT.test(text));
-    const confirmed = [[line], lines, hasPort ? [] : previous]
-      .map(confirmedBy)
-      .find((found) => found.length > 0);
+    const confirmed = confirmedRules(rules, line, entry);
     const unconditional = rules.filter(({ context }) => context === undefined);
     const specific = unconditional.find(({ trouble }) => !trouble.general);
-    if (specific && !(confirmed && lengthOf(confirmed[0]!) >= lengthOf(specific)))
-      return matchesOf([specific]);
-    if (confirmed) return matchesOf(confirmed);
 
-    // No context matched. Keep context-dependent troubles as candidates only if the entry names no logger or port.
-    const namesOrigin = hasPort || startsLogEntry(lines[0]!.text);
-    const possible = namesOrigin ? [] : rules.filter(({ context }) => context !== undefined);
-    return possible.length > 0 ? matchesOf(possible, true) : matchesOf(unconditional.slice(0, 1));
+    const [bestConfirmed] = confirmed;
+    if (
+      specific &&
+      (!bestConfirmed || matchLength(specific, line) > matchLength(bestConfirmed, line))
+    )
+      return toMatches([specific], line, { isCandidate: false });
+    if (bestConfirmed) return toMatches(confirmed, line, { isCandidate: confirmed.length > 1 });
+
+    const namesOrigin = namesPort(entry) || startsLogEntry(entry.lines[0]!.text);
+    const unconfirmed = rules.filter(({ context }) => context !== undefined);
+    if (!namesOrigin && unconfirmed.length > 0)
+      return toMatches(unconfirmed, line, { isCandidate: true });
+
+    return toMatches(unconditional.slice(0, 1), line, { isCandidate: false });
   }
+
+  /** Returns the best rule first. */
+  private matchingRules(line: LogLine, column: number): Rule[] {
+    return this.messages
+      .matching(line.text)
+      .map((index) => this.rules[index]!)
+      .filter(({ message }) => column === 0 || endOfLastMatch(message, line.text) > column)
+      .sort((a, b) => compareRules(a, b, line));
+  }
+}
+
+/** One message can contain another, so prefer the longest match, then a trouble with an explicit `pattern`. */
+function compareRules(a: Rule, b: Rule, line: LogLine): number {
+  const isOnlyInside = ({ trouble }: Rule) => Number(trouble.onlyInside === true);
+  const hasPattern = ({ trouble }: Rule) => Number(trouble.pattern !== undefined);
+  return (
+    isOnlyInside(a) - isOnlyInside(b) ||
+    matchLength(b, line) - matchLength(a, line) ||
+    hasPattern(b) - hasPattern(a)
+  );
+}
+
+/** Looks for context in this line, then this entry, then the previous entry (only if this entry names no port). */
+function confirmedRules(rules: readonly Rule[], line: LogLine, entry: LogEntry): Rule[] {
+  const scopes = [[line], entry.lines];
+  if (!namesPort(entry)) scopes.push(entry.previous);
+
+  for (const lines of scopes) {
+    const confirmed = rules.filter(({ context }) => lines.some(({ text }) => context?.test(text)));
+    if (confirmed.length > 0) return confirmed;
+  }
+  return [];
+}
+
+function namesPort({ lines }: LogEntry): boolean {
+  return lines.some(({ text }) => PORT.test(text));
+}
+
+function matchLength({ message }: Rule, { text }: LogLine): number {
+  return message.exec(text)?.[0].length ?? 0;
+}
+
+function toMatches(
+  rules: readonly Rule[],
+  line: LogLine,
+  { isCandidate }: Pick<TroubleMatch, 'isCandidate'>,
+): TroubleMatch[] {
+  return rules.map(({ trouble }) => ({ trouble, line, isCandidate }));
 }
 
 function endOfLastMatch(pattern: RegExp, text: string): number {

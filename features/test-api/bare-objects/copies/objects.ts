@@ -83,34 +83,38 @@ function contentsRecipe(value: object, inspector: Inspector): Recipe | undefined
     const time = value.getTime();
     return { parts: [time], create: () => new Date(time) };
   }
-  if (Array.isArray(value)) return { parts: [], create: () => [] };
-  if (types.isMap(value) || types.isWeakMap(value)) {
-    const entries = types.isMap(value) ? [...value] : weakEntriesOf(value, inspector);
-    return {
-      parts: entries.flat(),
-      create: () => (types.isMap(value) ? new Map() : new WeakMap()),
-      fill(copy: Map<unknown, unknown>, copyOf) {
-        for (const [key, item] of entries) copy.set(copyOf(key), copyOf(item));
-      },
-    };
-  }
 
-  if (types.isSet(value) || types.isWeakSet(value)) {
-    const items = types.isSet(value)
-      ? [...value]
-      : weakEntriesOf(value, inspector).map(([, item]) => item);
-    return {
-      parts: items,
-      create: () => (types.isSet(value) ? new Set() : new WeakSet()),
-      fill(copy: Set<unknown>, copyOf) {
-        for (const item of items) copy.add(copyOf(item));
-      },
-    };
-  }
+  if (Array.isArray(value)) return { parts: [], create: () => [] };
+  if (types.isMap(value) || types.isWeakMap(value)) return mapRecipe(value, inspector);
+  if (types.isSet(value) || types.isWeakSet(value)) return setRecipe(value, inspector);
 
   const isOrdinary = (tag === undefined || tag === 'EventTarget') && !types.isBoxedPrimitive(value);
   const isGlobal = [process.env, Object.prototype].includes(value);
   return isOrdinary && !isGlobal ? { parts: [], create: () => ({}) } : undefined;
+}
+
+function mapRecipe(map: object, inspector: Inspector): Recipe {
+  const entries = types.isMap(map) ? [...map] : weakEntriesOf(map, inspector);
+
+  return {
+    parts: entries.flat(),
+    create: () => (types.isMap(map) ? new Map() : new WeakMap()),
+    fill(copy: Map<unknown, unknown>, copyOf) {
+      for (const [key, item] of entries) copy.set(copyOf(key), copyOf(item));
+    },
+  };
+}
+
+function setRecipe(set: object, inspector: Inspector): Recipe {
+  const items = types.isSet(set) ? [...set] : weakEntriesOf(set, inspector).map(([, item]) => item);
+
+  return {
+    parts: items,
+    create: () => (types.isSet(set) ? new Set() : new WeakSet()),
+    fill(copy: Set<unknown>, copyOf) {
+      for (const item of items) copy.add(copyOf(item));
+    },
+  };
 }
 
 function weakEntriesOf(collection: object, inspector: Inspector): unknown[][] {
